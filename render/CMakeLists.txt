@@ -13,6 +13,7 @@ raftarium_library(render_views
     picture/clients_view.cpp
     picture/cluster_display.cpp
     picture/diagram.cpp
+    picture/diagram_scene.cpp
     picture/internals.cpp
     picture/lanes.cpp
     picture/log_paint.cpp

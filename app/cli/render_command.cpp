@@ -211,6 +211,8 @@ void AddFigureOnlyFlags(CommandLine& args, RenderOptions& options, exports::Figu
              _("Marks to add: timers, progress, clients, values, disks"));
     args.Add("--no-messages", figure.hides_messages,
              _("Omit the messages in flight from the cluster view"));
+    args.Add("--fields", figure.lists_fields,
+             _("Label the messages of a sequence diagram with their fields"));
     args.Add("--focus", figure.shows_focus,
              _("Mark the latest event: its message, or its check of a log"));
     AddFigureFlags(args, figure.width_mm, figure.use_serif_font);

@@ -495,6 +495,7 @@ class FigureLayout {
         const bool hides_messages = options_.hides_messages && draw == &views::DrawRing;
         panel.settings = hides_messages ? &shot.settings_without_messages : &shot.settings;
         panel.tally_shown_elsewhere = HasLogs() || Has(views::ViewById("members"));
+        panel.lists_fields = options_.lists_fields;
         panel.is_slide = panel.names_groups_inside = drawing_slides_;
         // The rules are those of the event in focus.
         panel.hides_focus = !drawing_slides_ && !options_.shows_focus && draw != &views::DrawRules;
@@ -524,14 +525,9 @@ class FigureLayout {
     // Draws one panel, increasing its height until the view fits.
     Result<Drawing> PanelOf(const Shot& shot, views::ViewKind view, float panel_width,
                             views::FigurePanel& panel) {
-        constexpr raft::sim::Micros kDiagramSpan = 60 * raft::sim::kMillisecond;
         const raft::sim::Micros to =
             range_.to.value_or(std::max<raft::sim::Micros>(shot.run->history().now(), 1));
-        const raft::sim::Micros from =
-            range_.from.value_or(view == views::ViewById("diagram") &&
-                                         shot.run->cluster().Knows(raft::sim::Knowledge::kInternals)
-                                     ? std::max<raft::sim::Micros>(to - kDiagramSpan, 0)
-                                     : 0);
+        const raft::sim::Micros from = range_.from.value_or(0);
         if (to <= from) {
             return Error{
                 raft::FormatText(_("--from must be earlier than the time of the figure, {time}"),

@@ -18,6 +18,7 @@
 #include "render/dialogs/dialogs.h"
 #include "render/panels/panels.h"
 #include "render/picture/annotations.h"
+#include "render/picture/diagram_scene.h"
 #include "render/picture/time_axis.h"
 #include "render/state/export_options.h"
 #include "render/state/view_kinds.h"
@@ -50,6 +51,7 @@ struct ExportDialog {
     std::map<raft::sim::ScreenPart, bool> marks{};
     std::optional<bool> shows_messages{};
     bool shows_focus = false;
+    bool lists_fields = false;
     bool hides_commands = false;
     int clip_seconds = 15;
     PixelSize clip_size{960, 540};
@@ -457,6 +459,7 @@ class ExportSheet {
             .times = {{.kind = TimeSpec::Kind::kBookmark}},
             .shows_focus = dialog_.shows_focus,
             .hides_messages = !HasMessages() && HasView(ViewById("ring")),
+            .lists_fields = dialog_.lists_fields && HasView(ViewById("diagram")),
             // Rounded, so that the command has exactly this value.
             .width_mm = std::round(static_cast<double>(ui_.figure_width_mm) * 10) / 10,
             .use_serif_font = ui_.figure_uses_serif && view_.app_state.can_write_pdf});
@@ -602,6 +605,9 @@ class ExportSheet {
         if ((HasView(ViewById("ring")) || HasView(ViewById("logs"))) &&
             buttons.Button("focus", view_.Say(_("Latest event")), dialog_.shows_focus))
             dialog_.shows_focus = !dialog_.shows_focus;
+        if (HasView(ViewById("diagram")) && !SettingsOf(view_).has_explicit_fields &&
+            buttons.Button("fields", view_.Say(_("RPC fields")), dialog_.lists_fields))
+            dialog_.lists_fields = !dialog_.lists_fields;
         if (!SettingsOf(view_).hides_commands &&
             buttons.Button("commands", view_.Say(_("Commands", "a mark")), !dialog_.hides_commands))
             dialog_.hides_commands = !dialog_.hides_commands;
@@ -746,7 +752,7 @@ class ExportSheet {
         constexpr Micros kSpan = 60 * raft::sim::kMillisecond;
         if (std::exchange(range_.axis_moment, &moment) != &moment) {
             const bool is_current = &moment == &range_.moments[range_.current_index];
-            range_.axis_start = is_current ? static_cast<Micros>(RangeInView(view_).start_time)
+            range_.axis_start = is_current ? DiagramSceneOf(view_, 0, area.width()).axis.start()
                                            : std::min(moment.story_start, moment.at - kSpan);
             range_.axis_start = ClipStartFor(std::min(range_.axis_start, moment.at));
             range_.axis_end = moment.at;

@@ -216,20 +216,14 @@ std::vector<Rect> RectsOf(const ScreenTargets& targets, const FigurePanel& panel
     if (time_range && (!panel.time_axis_rect || time_range->low < panel.start_time ||
                        time_range->high > panel.end_time))
         return {};
-    const auto x_of = [&](Micros at) {
-        const auto elapsed = static_cast<float>(at - panel.start_time);
-        return panel.time_axis_rect->min.x +
-               panel.time_axis_rect->width() * elapsed /
-                   static_cast<float>(panel.end_time - panel.start_time);
-    };
     std::vector<Rect> rects;
     ScreenTargets::EntryOf next_entry;
     for (const Anchor* anchor : AnchorsOf(targets, panel)) {
         const Rect& box = anchor->box;
         const auto& entries = anchor->target.entries;
         if (time_range) {
-            rects.push_back(
-                {{x_of(time_range->low), box.min.y}, {x_of(time_range->high), box.max.y}});
+            rects.push_back({{panel.x_of_time(time_range->low), box.min.y},
+                             {panel.x_of_time(time_range->high), box.max.y}});
         } else if (!entries.empty() && entries[0] == next_entry) {
             rects.back() = Union(rects.back(), box);
         } else {

@@ -1,17 +1,20 @@
 // The sequence diagram: a lane for each server with its role and term, and an arrow for each
-// message. It shows the recent past, or a fixed range with the fields of each RPC.
+// message. diagram_scene.h says which messages and times it shows.
 #include <algorithm>
 #include <array>
 #include <cmath>
+#include <iterator>
 #include <map>
 #include <set>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "raft/sim/cluster/print.h"
 #include "raft/sim/history/history_queries.h"
 #include "render/picture/annotations.h"
 #include "render/picture/cluster_display.h"
+#include "render/picture/diagram_scene.h"
 #include "render/picture/lanes.h"
 #include "render/picture/picture.h"
 #include "render/picture/shapes.h"
@@ -26,170 +29,144 @@ using raft::MessageType;
 using sim::EventId;
 using sim::Micros;
 
-constexpr float kNameColumnWidthMin = 46;
-constexpr std::size_t kArrowsMax = 400;   // More would be unreadable.
 constexpr float kFigurePitch = 62;        // The usual distance between lanes in a figure,
 constexpr float kFigurePitchMin = 44;     // and the least.
 constexpr std::size_t kKeyLinesMax = 30;  // For distinct messages, and for footnotes.
 
 enum class ArrowLabels : std::uint8_t {
-    kBrief,    // With a word.
+    kBrief,    // With a word or two.
     kFields,   // With a card that lists the RPC's fields.
     kNumbers,  // With a number; the fields are listed below the diagram.
 };
 
-struct Arrow {
-    EventId send_event_id = 0;
-    std::size_t from_lane = 0;  // Lane indices; S1 is 0.
-    std::size_t to_lane = 0;
-    Micros sent_at = 0;
-    Micros ends_at = 0;
-    MessageType type{};
-    bool is_heartbeat_or_rejection = false;  // A heartbeat, or a reply that rejects.
-    bool lost = false;
-    bool in_flight = false;
-    std::vector<std::string> fields{};  // "term=2" and so on; only in figures.
-};
-
 // Returns the arrow's message, or null if its event is unavailable. The next call may invalidate
 // it.
-const raft::Message* MessageOf(const View& view, const Arrow& arrow) {
+const raft::Message* MessageOf(const View& view, const MessageArrow& arrow) {
     const sim::Event* const event = view.app_state.find_event(arrow.send_event_id);
     const auto* const message_event =
         event == nullptr ? nullptr : std::get_if<sim::MessageEvent>(&event->body);
     return message_event == nullptr ? nullptr : &message_event->message;
 }
 
+// Returns "term=2" and so on.
+std::vector<std::string> FieldsOf(const View& view, const MessageArrow& arrow) {
+    const raft::Message* const message = MessageOf(view, arrow);
+    if (message == nullptr) return {};
+    return RpcFieldTexts(*message, SettingsOf(view));
+}
+
 // Returns "RequestVote: term=2, lastLogIndex=4".
-std::string KeyTextOf(const Arrow& arrow) {
+std::string KeyTextOf(const View& view, const MessageArrow& arrow) {
     std::string text = raft::NameOf(arrow.type);
-    for (const std::string& field : arrow.fields)
-        text += (&field == arrow.fields.data() ? ": " : ", ") + field;
+    const char* separator = ": ";
+    for (const std::string& field : FieldsOf(view, arrow))
+        text += std::exchange(separator, ", ") + field;
     return text;
 }
 
-// Returns the messages in `range` in the order sent, at most the last `kArrowsMax`.
-std::vector<Arrow> ArrowsWithin(const View& view, const AxisRange& range) {
-    // A run of unknown time scale may last minutes, over which arrows would be vertical lines.
-    if (!view.cluster.Knows(Knowledge::kInternals) && range.length() > 2 * sim::kSecond) return {};
-    const sim::History& history = view.app_state.history;
-    const sim::IndexedPath path(history, history.branch());
-    const EventId last = std::min(path.LastEventUntil(static_cast<Micros>(range.end_time)),
-                                  history.cluster().last_event());
-    std::vector<Arrow> arrows;
-    const auto add = [&](EventId send_event_id, Micros begin, Micros end,
-                         const sim::EventSummary& event_summary) {
-        const bool was_delivered = event_summary.kind == sim::SummaryKind::kDelivered;
-        const std::size_t sender =
-            was_delivered ? event_summary.peer_number : event_summary.server_number;
-        const std::size_t receiver =
-            was_delivered ? event_summary.server_number : event_summary.peer_number;
-        if (sender == 0 || receiver == 0 || sender == receiver) return;
-        const auto type = static_cast<std::uint8_t>(event_summary.detail &
-                                                    ~sim::EventSummary::kHeartbeatOrRejection);
-        if (IsHidden(view, static_cast<MessageType>(type), NodeAt(sender - 1),
-                     NodeAt(receiver - 1)))
-            return;
-        arrows.push_back({send_event_id, sender - 1, receiver - 1, begin, end,
-                          static_cast<MessageType>(type),
-                          (event_summary.detail & sim::EventSummary::kHeartbeatOrRejection) != 0,
-                          event_summary.kind == sim::SummaryKind::kLost,
-                          event_summary.kind == sim::SummaryKind::kSent});
-    };
-    const EventId first = path.LastEventUntil(static_cast<Micros>(range.start_time) - 1) + 1;
-    path.Each(first, last, [&](EventId id, Micros at, const sim::EventSummary& event_summary) {
-        const bool is_message_end = event_summary.kind == sim::SummaryKind::kDelivered ||
-                                    event_summary.kind == sim::SummaryKind::kLost;
-        if (!is_message_end || event_summary.send_distance == 0 ||
-            static_cast<double>(at) < range.start_time)
-            return;
-        add(id - event_summary.send_distance, path.Find(id - event_summary.send_distance).at, at,
-            event_summary);
-    });
-    for (const sim::InFlightMessage* in_flight_message : view.cluster.network().InFlight()) {
-        const auto send_event = path.Find(in_flight_message->cause);
-        const bool is_in_range = static_cast<double>(in_flight_message->sent_at) <= range.end_time;
-        if (send_event.summary == nullptr || send_event.summary->kind != sim::SummaryKind::kSent ||
-            !is_in_range)
-            continue;
-        add(in_flight_message->cause, in_flight_message->sent_at, in_flight_message->due_at,
-            *send_event.summary);
+// Returns what a request carries, or else its name. REQUIRES: it is no reply.
+std::string ContentOf(const View& view, const MessageArrow& arrow) {
+    if (arrow.is_heartbeat) return view.Say(_("Heartbeat"));
+    const bool is_append = arrow.type == MessageType::kAppendEntries;
+    const raft::Message* const message = is_append ? MessageOf(view, arrow) : nullptr;
+    if (message == nullptr || !view.cluster.Knows(Knowledge::kInternals))
+        return raft::NameOf(arrow.type);
+    if (sim::HasStatedSize(*message)) return sim::PrintSize(sim::PayloadSize(*message));
+    const auto& append = std::get<raft::AppendEntries>(message->body);
+    if (append.entries.empty()) return "prevLogIndex=" + std::to_string(append.prev_log.index);
+    const std::string first = std::to_string(append.prev_log.index + 1);
+    if (append.entries.size() > 1) {
+        const std::string last = std::to_string(append.prev_log.index + append.entries.size());
+        return view.translator.Say(_("entries {first}–{last}"), {{"first", first}, {"last", last}});
     }
-    std::ranges::sort(arrows, {}, &Arrow::send_event_id);
-    if (arrows.size() <= kArrowsMax) return arrows;
-    if (view.report != nullptr) {
-        view.report->fit_error = raft::FormatText(_("the diagram would have {n} messages, but the "
-                                                    "limit is {most}; choose a shorter time range"),
-                                                  {{"n", arrows.size()}, {"most", kArrowsMax}});
+    const std::string command = CellOf(view, append.entries[0]).label;
+    return command.empty() ? view.translator.Say(_("entry {index}"), {{"index", first}}) : command;
+}
+
+TextStyle LaneNameStyle(const Theme& theme) {
+    return {theme.text, theme.font_size.body, FontKind::kSemiBold};
+}
+
+// Returns the part of `area` that the names, the time axis and any braces leave to the lanes.
+Rect LanesAreaOf(const View& view, Canvas& canvas, const Rect& area) {
+    const Theme& theme = view.theme;
+    float names_width = 0;
+    for (const Slot slot : ShownSlots(view)) {
+        const std::string name = view.translator.Server(NodeAt(slot));
+        names_width = std::max(names_width, canvas.MeasureText(name, LaneNameStyle(theme)).x);
     }
-    arrows.erase(arrows.begin(), arrows.end() - kArrowsMax);
-    return arrows;
+    const float braces_width = view.style.time_range ? WidthOfSideBraces(view, canvas) : 0;
+    return {area.min + Vec2{std::min(names_width + theme.spacing.medium, area.width() / 3),
+                            theme.spacing.tight},
+            area.max - Vec2{theme.spacing.tight + std::min(braces_width, area.width() / 3),
+                            26 * theme.scale}};
 }
 
 class Diagram {
   public:
     // `pitch` is the distance between lanes in a figure. On screen, they fill the area.
-    Diagram(const View& view, Canvas& canvas, const Rect& area, const AxisRange& range,
+    Diagram(const View& view, Canvas& canvas, const Rect& area, const DiagramScene& scene,
             float pitch = 0)
-        : view_(view), theme_(view.theme), canvas_(canvas), area_(area), range_(range) {
-        float names_width = kNameColumnWidthMin * theme_.scale;
+        : view_(view),
+          theme_(view.theme),
+          canvas_(canvas),
+          area_(area),
+          scene_(scene),
+          lanes_area_(LanesAreaOf(view, canvas, area)) {
         float count = 0;
         for (const sim::Server& server : view.cluster.servers()) {
             lane_rows_.push_back(count);
-            if (IsHidden(view, server.id())) continue;
-            count += 1;
-            const float name_width =
-                canvas.MeasureText(view.translator.Server(server.id()), NameStyle()).x;
-            names_width = std::max(names_width,
-                                   std::min(name_width + theme_.spacing.medium, area.width() / 3));
+            if (!IsHidden(view, server.id())) count += 1;
         }
-        const float right_margin = view.style.time_range ? WidthOfSideBraces(view, canvas) : 0;
-        lanes_area_ = {
-            {area.min.x + names_width, area.min.y + theme_.spacing.large},
-            {area.max.x - theme_.spacing.large - std::min(right_margin, area.width() / 3),
-             area.max.y - 30 * theme_.scale}};
-        pitch_ = pitch > 0
-                     ? pitch
-                     : std::min(lanes_area_.height() / std::max(count, 1.0F), 110 * theme_.scale);
-        margin_ = (pitch > 0 ? std::min(pitch, kFigurePitch) : pitch_) / 2;
-        axis_y_ = lanes_area_.min.y + pitch_ * (count - 1) + 2 * margin_ + theme_.spacing.small;
+        // A label fits between the outer lanes and the edges.
+        margin_ = HalfBand() + theme_.font_size.tiny + theme_.spacing.tight;
+        const float room = (lanes_area_.height() - 2 * margin_) / std::max(count - 1, 1.0F);
+        pitch_ = pitch > 0 ? pitch : Clamp(room, 1.0F, 110 * theme_.scale);
+        axis_y_ = lanes_area_.min.y + pitch_ * (count - 1) + 2 * margin_;
+        // A brace below the last lane needs more.
+        if (pitch > 0 && !view.report->annotations.empty()) axis_y_ += theme_.spacing.medium;
     }
 
     // Returns the number of arrows whose label found no space.
-    std::size_t Draw(const std::vector<Arrow>& arrows, ArrowLabels labels) {
-        DrawAxis();
+    std::size_t Draw(ArrowLabels labels) {
         DrawNames();
-        DrawBands();
+        DrawLanes();
+        DrawAxis();
+        for (const Bar& bar : bars_) DrawBar(bar);
         // Annotations and footnotes refer to times within a fixed range.
         const std::optional<TimeRange>& fixed_range = view_.style.time_range;
         if (fixed_range) {
             view_.report->time_axis_rect = lanes_area_;
+            view_.report->start_time = scene_.axis.start();
+            view_.report->x_of_time = [axis = scene_.axis](Micros at) { return axis.X(at); };
             for (const Rect& brace : AreasOfBracesBelow(view_, canvas_, area_.width()))
                 occupied_rects_.push_back(brace);
         }
-        for (const Arrow& arrow : arrows) DrawArrow(arrow);
-        if (fixed_range) MarkFootnotes(*fixed_range);
+        for (const MessageArrow& arrow : scene_.arrows) DrawArrow(arrow);
+        for (const Bar& bar : bars_) LabelBar(bar);
+        if (fixed_range) MarkFootnotes({scene_.axis.start(), fixed_range->end});
         if (!view_.cluster.Knows(Knowledge::kInternals)) DrawCuts();
         for (const auto& [at, text] : event_labels_) LabelEvent(at, text);
-        std::size_t unlabeled_count = 0;
-        for (const Arrow& arrow : arrows) unlabeled_count += Label(arrow, labels) ? 0U : 1U;
+        const std::size_t unlabeled_count = labels == ArrowLabels::kBrief
+                                                ? LabelReplies() + LabelRequests()
+                                                : LabelWithFields(labels);
         DrawKey();
         return unlabeled_count;
     }
 
   private:
-    [[nodiscard]] float X(double at) const {
-        return lanes_area_.min.x +
-               static_cast<float>((at - range_.start_time) / range_.length()) * lanes_area_.width();
-    }
-    [[nodiscard]] float X(Micros at) const { return X(static_cast<double>(at)); }
+    // The time in which a server was a leader or a candidate.
+    struct Bar {
+        Rect box{};
+        DisplayRole role{};
+        raft::Term term = 0;
+    };
+
+    [[nodiscard]] float X(Micros at) const { return scene_.axis.X(at); }
     [[nodiscard]] float Y(std::size_t lane) const {
         return lanes_area_.min.y + margin_ + pitch_ * lane_rows_[lane];
     }
     [[nodiscard]] float HalfBand() const { return theme_.font_size.small * 0.62F; }
-    [[nodiscard]] TextStyle NameStyle() const {
-        return {theme_.text, theme_.font_size.body, FontKind::kSemiBold};
-    }
 
     void DrawNames() {
         const float left = area_.min.x + 4 * theme_.scale;
@@ -197,8 +174,9 @@ class Diagram {
         for (std::size_t lane = 0; lane < lane_rows_.size(); ++lane) {
             if (IsHidden(view_, NodeAt(lane))) continue;
             const std::string name = view_.translator.Server(NodeAt(lane));
-            DrawEllipsized(canvas_, {left, Y(lane)}, name, NameStyle(), width);
-            const float right = left + std::min(canvas_.MeasureText(name, NameStyle()).x, width);
+            DrawEllipsized(canvas_, {left, Y(lane)}, name, LaneNameStyle(theme_), width);
+            const float right =
+                left + std::min(canvas_.MeasureText(name, LaneNameStyle(theme_)).x, width);
             occupied_rects_.push_back(
                 {{left, Y(lane) - HalfBand()}, {right + 2, Y(lane) + HalfBand()}});
             view_.AnchorAt(occupied_rects_.back(), NodeAt(lane));
@@ -207,19 +185,55 @@ class Diagram {
         }
     }
 
+    // Draws the axis below each interval, and a break across all lanes between each two.
     void DrawAxis() {
-        const Stroke line{theme_.text, theme_.thin_stroke};
-        const TextStyle style = LabelStyle();
-        canvas_.Line({lanes_area_.min.x, axis_y_}, {lanes_area_.max.x, axis_y_}, line);
-        const double step = TickStep(range_.length(), lanes_area_.width(), 70 * theme_.scale);
+        const Stroke line{theme_.text_muted, theme_.thin_stroke};
+        const std::vector<TimeInterval>& intervals = scene_.axis.intervals();
+        float left = lanes_area_.min.x;
+        for (std::size_t i = 1; i < intervals.size(); ++i) {
+            const Rect gap{{X(intervals[i - 1].end), Y(0) - HalfBand()},
+                           {X(intervals[i].start), axis_y_}};
+            const float half = gap.width() * 0.27F;
+            const float x = gap.center().x;
+            canvas_.Line({left, axis_y_}, {x - half, axis_y_}, line);
+            left = x + half;
+            canvas_.FillRect({{x - half, gap.min.y}, {left, axis_y_}}, 0, theme_.stage_fill);
+            for (const float edge : {x - half, left}) {
+                const Vec2 slant = Vec2{-2, 4} * theme_.scale;
+                canvas_.Line(Vec2{edge, axis_y_} - slant, Vec2{edge, axis_y_} + slant, line);
+            }
+            for (const Slot lane : ShownSlots(view_)) {
+                for (const float offset : {-0.55F, 0.0F, 0.55F})
+                    canvas_.Disc({x + offset * half, Y(lane)}, half * 0.15F, theme_.text_muted);
+            }
+        }
+        canvas_.Line({left, axis_y_}, {lanes_area_.max.x, axis_y_}, line);
+        DrawTicks();
+    }
+
+    // Each interval has ticks at round times, or else one at its start.
+    void DrawTicks() {
+        const TextStyle style{theme_.text_muted, theme_.font_size.tiny, FontKind::kRegular,
+                              Align::kCenter};
         const float y = axis_y_ + theme_.spacing.small + style.size / 2;
-        for (double at = std::ceil(range_.start_time / step) * step; at <= range_.end_time;
-             at += step) {
-            const float x = X(at);
-            canvas_.Line({x, axis_y_}, {x, axis_y_ + theme_.spacing.tight}, line);
-            const std::string text = TickLabel(at, step);
-            if (x + canvas_.MeasureText(text, style).x / 2 > area_.max.x) continue;
+        const auto step =
+            static_cast<Micros>(TickStep(1 / scene_.axis.scale(), 1, 56 * theme_.scale));
+        float free_x = area_.min.x;
+        const auto tick = [&](Micros at, Micros precision) {
+            const std::string text =
+                TickLabel(static_cast<double>(at), static_cast<double>(precision));
+            const float half = canvas_.MeasureText(text, style).x / 2;
+            const float x = std::min(X(at), area_.max.x - half - 1);
+            if (x - half < free_x) return;
+            canvas_.Line({X(at), axis_y_}, {X(at), axis_y_ + theme_.spacing.tight},
+                         {style.color, theme_.thin_stroke});
             canvas_.Text({x, y}, text, style);
+            free_x = x + half + theme_.spacing.small;
+        };
+        for (const auto& [start, end] : scene_.axis.intervals()) {
+            const Micros first = (start + step - 1) / step * step;
+            if (first > end) tick(start, std::min(step, sim::kMillisecond));
+            for (Micros at = first; at <= end; at += step) tick(at, step);
         }
         key_top_ = y + style.size * 1.5F;
     }
@@ -235,7 +249,7 @@ class Diagram {
             if (right <= left || IsHidden(view_, NodeAt(lane))) return;
             canvas_.Line({left, y}, {right, y}, {theme_.alarm, theme_.normal_stroke});
             const std::array middle{Vec2{(left + right) / 2, y + theme_.font_size.tiny * 0.7F}};
-            Write(middle, view_.Say(_("link cut")));
+            Write(middle, view_.Say(_("link cut")), LabelStyle());
         };
         sim::IndexedPath(history, history.branch())
             .Each(
@@ -250,109 +264,161 @@ class Diagram {
         for (const auto& [lane, from] : cut_start_times) draw(lane, from, view_.cluster.now());
     }
 
-    void DrawBands() {
+    void DrawLanes() {
         const Lanes lanes(view_.app_state.history, Lanes::Until::kNow);
-        for (std::size_t lane = 0; lane < lanes.size(); ++lane) {
-            if (IsHidden(view_, NodeAt(lane))) continue;
+        const auto start = static_cast<double>(scene_.axis.start());
+        for (const Slot lane : ShownSlots(view_)) {
             // Start a microsecond early, to tell the spans that begin within the range.
-            for (const LaneSpan& span : lanes.Spans(lane, range_.start_time - 1, range_.end_time)) {
-                if (span.end_time >= range_.start_time) DrawBand(lane, span);
+            for (const LaneSpan& span :
+                 lanes.Spans(lane, start - 1, static_cast<double>(scene_.end_time))) {
+                if (span.end_time >= start) DrawSpan(lane, span);
             }
         }
     }
 
-    void DrawBand(std::size_t lane, const LaneSpan& band) {
-        const float from = X(std::max(band.start_time, range_.start_time));
-        const float to = X(band.end_time);
+    // Draws a line, or else adds a bar.
+    void DrawSpan(std::size_t lane, const LaneSpan& span) {
+        const auto start = static_cast<Micros>(span.start_time);
+        const auto end = static_cast<Micros>(span.end_time);
+        const bool begins_in_range = start >= scene_.axis.start();
+        // What is still going on reaches a little further, so that its beginning is visible.
+        const float overhang = end == scene_.end_time ? theme_.spacing.small : 0;
+        const float from = begins_in_range ? X(start) : lanes_area_.min.x;
+        const float to = std::min(X(end) + overhang, lanes_area_.max.x);
         const float y = Y(lane);
-        const bool begins_in_range = band.start_time >= range_.start_time;
-        const Stroke line{theme_.text, theme_.normal_stroke};
-        if (band.role == DisplayRole::kUnknown)
+        if (span.role == DisplayRole::kUnknown)
             return DrawUnknownInterval(canvas_, theme_, from, to, y);
-        const bool knows_why = view_.cluster.Knows(Knowledge::kInternals);
-        if (band.role == DisplayRole::kDown || band.role == DisplayRole::kPaused) {
-            canvas_.Line({from, y}, {to, y}, {theme_.link_color, theme_.thin_stroke});
-            if (!begins_in_range || band.start_time == 0) return;
-            const bool is_down = band.role == DisplayRole::kDown;
-            if (is_down)
+        if (span.role == DisplayRole::kDown || span.role == DisplayRole::kPaused) {
+            const float dash = 2 * theme_.scale;
+            canvas_.Line({from, y}, {to, y},
+                         {theme_.link_color, theme_.thin_stroke, dash, 2 * dash});
+            const bool is_down = span.role == DisplayRole::kDown;
+            if (is_down && begins_in_range && start > 0)
                 DrawIcon(canvas_, Icon::kCross, {from, y}, 11 * theme_.scale, theme_.alarm);
+            const bool knows_why = view_.cluster.Knows(Knowledge::kInternals);
             event_labels_.emplace_back(Vec2{from, y}, view_.Say(!is_down    ? _("paused")
-                                                                : knows_why ? _("crash")
+                                                                : knows_why ? _("crashed")
                                                                             : _("stopped")));
             return;
         }
-        const bool is_leader = band.role == DisplayRole::kLeader;
-        const bool is_campaigning =
-            band.role == DisplayRole::kCandidate || band.role == DisplayRole::kPreCandidate;
-        if (!is_leader && !is_campaigning) return canvas_.Line({from, y}, {to, y}, line);
-        const Rect box{{from, y - HalfBand()}, {std::max(to, from + 2), y + HalfBand()}};
-        const TermHue& hue = theme_.Term(HueOf(band.term));
-        canvas_.FillRect(box, 0, is_leader ? hue.outline : theme_.panel_fill);
-        // As in the terms view, hatching means an election.
-        if (is_campaigning)
-            Hatch(canvas_, box, 6 * theme_.scale, {hue.outline, theme_.thin_stroke});
-        canvas_.StrokeRect(box, 0, {hue.outline, theme_.normal_stroke});
-        occupied_rects_.push_back(box);
-        band_boxes_.push_back(box);
-        if (is_leader) WriteTerm(band.term, box);
-        if (is_campaigning && begins_in_range && knows_why)
-            event_labels_.emplace_back(Vec2{from, y}, view_.Say(_("timeout")));
+        if (span.role != DisplayRole::kLeader && span.role != DisplayRole::kCandidate &&
+            span.role != DisplayRole::kPreCandidate)
+            return canvas_.Line({from, y}, {to, y}, {theme_.link_color, theme_.normal_stroke});
+        // A fork of the history splits a span.
+        if (bars_.empty() || bars_.back().role != span.role || bars_.back().term != span.term ||
+            !bars_.back().box.Inset(-0.5F).Contains({from, y}))
+            bars_.push_back({{{from, y - HalfBand()}, {}}, span.role, span.term});
+        bars_.back().box.max = {std::max(to, from + 2), y + HalfBand()};
     }
 
-    // Labels a leader's band with the longest text that fits.
-    void WriteTerm(raft::Term term, const Rect& box) {
-        const std::string number = TermNumber(view_, term);
-        const TextStyle style{theme_.text_on_accent, theme_.font_size.tiny, FontKind::kSemiBold};
-        for (const MsgId& wording : {_("term {term}, leader"), _("term {term}")}) {
-            const std::string text = view_.translator.Say(wording, {{"term", number}});
-            if (canvas_.MeasureText(text, style).x > box.width() - theme_.spacing.small) continue;
-            return canvas_.Text({box.min.x + theme_.spacing.tight, box.center().y}, text, style);
-        }
-        const float half = canvas_.MeasureText(number, style).x / 2;
-        if (!view_.cluster.Knows(Knowledge::kInternals) && 2 * half < box.width())
-            canvas_.Text(box.center() - Vec2{half, 0}, number, style);
+    // As in the ring, a leader is solid and a candidate is hollow.
+    [[nodiscard]] Color FillOf(const Bar& bar) const {
+        if (bar.role != DisplayRole::kLeader) return theme_.panel_fill;
+        return theme_.Term(HueOf(bar.term)).outline;
     }
 
-    // Returns where an arrow meets `lane`: on its line, or at the edge of a band drawn there.
-    [[nodiscard]] Vec2 Foot(Micros at, std::size_t lane, std::size_t other_lane) const {
+    void DrawBar(const Bar& bar) {
+        const Color color = theme_.Term(HueOf(bar.term)).outline;
+        const float dash = bar.role == DisplayRole::kPreCandidate ? 4 * theme_.scale : 0;
+        FramedRect(canvas_, bar.box, std::min(theme_.corner_radius_small, bar.box.width() / 2),
+                   FillOf(bar), {color, theme_.normal_stroke, dash, dash / 2});
+        occupied_rects_.push_back(bar.box);
+    }
+
+    // Writes the longest text that fits into the bar. A leader that has just won is named beside
+    // it.
+    void LabelBar(const Bar& bar) {
+        const bool is_leader = bar.role == DisplayRole::kLeader;
+        const std::string role = RoleTitle(bar.role, view_.translator);
+        const std::string number = TermNumber(view_, bar.term);
+        const Placeholders names{{"role", role}, {"term", number}};
+        const TextStyle style{is_leader ? theme_.text_on_accent : theme_.text,
+                              theme_.font_size.tiny, FontKind::kSemiBold};
+        Rect room = bar.box.Inset(theme_.spacing.tight * 0.75F);
+        const auto write = [&](const std::string& text, const TextStyle& text_style) {
+            const float width = canvas_.MeasureText(text, text_style).x;
+            if (width > room.width()) return false;
+            // Arrows pass behind the text.
+            canvas_.FillRect({room.min, {room.min.x + width, room.max.y}}, 0, FillOf(bar));
+            canvas_.Text({room.min.x, room.center().y}, text, text_style);
+            room.min.x += width + theme_.spacing.small;
+            return true;
+        };
+        const bool has_role = write(view_.translator.Say(_("{role}, term {term}"), names), style) ||
+                              write(role, style);
+        if (!has_role && !write(view_.translator.Say(_("term {term}"), names), style))
+            write("t" + number, style);
+        if (!has_role && is_leader && bar.box.max.x > X(scene_.end_time))
+            event_labels_.emplace_back(bar.box.center(), role);
+        const auto is_its_split_vote = [&](const sim::Milestone& one) {
+            return one.kind == sim::Milestone::Kind::kSplitVote && one.term == bar.term &&
+                   one.at <= scene_.end_time;
+        };
+        if (bar.role == DisplayRole::kCandidate &&
+            std::ranges::any_of(MilestonesOf(view_).past(), is_its_split_vote))
+            write(view_.Say(_("split vote")), {theme_.alarm, style.size, style.font});
+    }
+
+    // Returns the bar that `lane` has at `at`, or null. Of two that meet there, it is the later.
+    [[nodiscard]] const Bar* BarAt(Micros at, std::size_t lane) const {
         const Vec2 point{X(at), Y(lane)};
-        const bool is_inside_band = std::ranges::any_of(
-            band_boxes_, [&](const Rect& box) { return box.Inset(-0.5F).Contains(point); });
-        if (!is_inside_band) return point;
-        return point + Vec2{0, other_lane > lane ? HalfBand() : -HalfBand()};
+        const auto found = std::find_if(bars_.rbegin(), bars_.rend(), [&](const Bar& bar) {
+            return bar.box.Inset(-0.5F).Contains(point);
+        });
+        return found == bars_.rend() ? nullptr : &*found;
     }
 
-    [[nodiscard]] std::pair<Vec2, Vec2> LineOf(const Arrow& arrow) const {
+    // Returns where an arrow meets `lane`: on its line, or at the edge of a bar.
+    [[nodiscard]] Vec2 Foot(Micros at, std::size_t lane, std::size_t other_lane) const {
+        const float offset = BarAt(at, lane) == nullptr ? 0 : HalfBand();
+        return {X(at), Y(lane) + (other_lane > lane ? offset : -offset)};
+    }
+
+    // A message that has not arrived stops short of its receiver: one that is lost or held halfway
+    // from the lane before, and one in flight where it is now.
+    [[nodiscard]] std::pair<Vec2, Vec2> LineOf(const MessageArrow& arrow) const {
         const Vec2 from = Foot(arrow.sent_at, arrow.from_lane, arrow.to_lane);
-        const Vec2 full_end = Foot(arrow.ends_at, arrow.to_lane, arrow.from_lane);
-        return {from, arrow.lost ? Lerp(from, full_end, 0.6F) : full_end};
+        if (arrow.fate == MessageArrow::Fate::kDelivered)
+            return {from, Foot(arrow.ends_at, arrow.to_lane, arrow.from_lane)};
+        const float stop_y =
+            Y(arrow.to_lane) + (arrow.to_lane > arrow.from_lane ? -pitch_ : pitch_) / 2;
+        if (arrow.fate != MessageArrow::Fate::kInFlight) return {from, {X(arrow.ends_at), stop_y}};
+        const float progress =
+            static_cast<float>(scene_.end_time - arrow.sent_at) /
+            static_cast<float>(std::max<Micros>(arrow.ends_at - arrow.sent_at, 1));
+        const float last_y =
+            std::lerp(stop_y, Foot(scene_.end_time, arrow.to_lane, arrow.from_lane).y, 0.5F);
+        return {from, {X(scene_.end_time), std::lerp(from.y, last_y, progress)}};
     }
 
-    void DrawArrow(const Arrow& arrow) {
+    // A request has the color of its sender's term. Heartbeats and rejections recede.
+    [[nodiscard]] Color ColorOf(const MessageArrow& arrow) const {
+        if (arrow.is_heartbeat || arrow.is_rejection) return theme_.text_muted;
+        const Bar* const bar = BarAt(arrow.sent_at, arrow.from_lane);
+        if (bar == nullptr || raft::IsReply(arrow.type)) return theme_.text;
+        return theme_.Term(HueOf(bar->term)).outline;
+    }
+
+    void DrawArrow(const MessageArrow& arrow) {
+        using enum MessageArrow::Fate;
         const auto [from, to] = LineOf(arrow);
-        if (to.x < lanes_area_.min.x || from.x > lanes_area_.max.x) return;
-        const Color color = arrow.is_heartbeat_or_rejection && !raft::IsReply(arrow.type)
-                                ? theme_.text_muted
-                                : theme_.text;
-        const Stroke line{color, theme_.thin_stroke};
-        canvas_.PushClip(
-            {{lanes_area_.min.x, lanes_area_.min.y}, {lanes_area_.max.x, lanes_area_.max.y + 99}});
-        canvas_.Line(from, to, line);
-        if (arrow.lost) DrawIcon(canvas_, Icon::kCross, to, 8 * theme_.scale, theme_.alarm);
-        if (!arrow.lost && !arrow.in_flight) {
-            DrawArrowHead(canvas_, from, to, 9 * theme_.scale, 0.4F, color);
-            // As in the ring, a reply's arrowhead is hollow.
-            const Vec2 inner =
-                Lerp(to, from, 2.6F * theme_.scale / std::max(Distance(from, to), 1.0F));
-            if (raft::IsReply(arrow.type))
-                DrawArrowHead(canvas_, from, inner, 5.4F * theme_.scale, 0.4F, theme_.panel_fill);
-        }
-        canvas_.PopClip();
-        const float end_margin = 4 * theme_.scale;
-        for (const Vec2 end : {from, to})
-            occupied_rects_.push_back(Rect{end, end}.Inset(-end_margin));
         const auto visible_segment = ClipSegment(from, to, lanes_area_);
         if (!visible_segment) return;
+        const Color color = ColorOf(arrow);
+        const float dash = arrow.is_rejection ? 3 * theme_.scale : 0;
+        const float width = theme_.thin_stroke * (arrow.is_heartbeat ? 0.7F : 1.1F);
+        canvas_.Line(visible_segment->first, to, {color, width, dash, dash * 0.7F});
+        const float head = 8 * theme_.scale;
+        if (arrow.fate == kLost) {
+            DrawIcon(canvas_, Icon::kCross, to, head, theme_.alarm);
+        } else if (arrow.fate == kHeld) {
+            canvas_.Disc(to, head * 0.7F, theme_.panel_fill);
+            DrawIcon(canvas_, Icon::kPause, to, head, theme_.text);
+        } else if (Distance(from, to) > head) {
+            DrawArrowHead(canvas_, from, to, head, 0.36F, color);
+        }
+        for (const Vec2 end : {from, to})
+            occupied_rects_.push_back(Rect{end, end}.Inset(-head / 2));
         arrow_segments_.push_back(*visible_segment);
         const Vec2 middle = Lerp(visible_segment->first, visible_segment->second, 0.6F);
         view_.AnchorAt({middle, middle}, arrow.type, NodeAt(arrow.from_lane),
@@ -366,7 +432,7 @@ class Diagram {
     // Reserves a rectangle of `size` around the first of `candidate_centers` that hides the fewest
     // arrows, and at most `hidden_max`. Returns nullopt if there is none.
     std::optional<Rect> Reserve(std::span<const Vec2> candidate_centers, Vec2 size,
-                                std::ptrdiff_t hidden_max = kArrowsMax) {
+                                std::ptrdiff_t hidden_max = PTRDIFF_MAX) {
         const Vec2 half = size * 0.5F;
         const auto box_around = [&](Vec2 middle) {
             middle.x = std::max(std::min(middle.x, area_.max.x - half.x), area_.min.x + half.x);
@@ -403,12 +469,13 @@ class Diagram {
     }
 
     // Centers `text` on the best of `candidate_centers`. Returns false if all of them are occupied.
-    bool Write(std::span<const Vec2> candidate_centers, const std::string& text) {
-        const auto box = Reserve(candidate_centers, {canvas_.MeasureText(text, LabelStyle()).x + 2,
-                                                     theme_.font_size.tiny * 0.9F});
+    bool Write(std::span<const Vec2> candidate_centers, const std::string& text,
+               const TextStyle& style, std::ptrdiff_t hidden_max = PTRDIFF_MAX) {
+        const Vec2 size{canvas_.MeasureText(text, style).x + 4, style.size * 0.9F};
+        const auto box = Reserve(candidate_centers, size, hidden_max);
         if (!box) return false;
         canvas_.FillRect(*box, 0, theme_.panel_fill.WithAlpha(0.85F));
-        canvas_.Text(box->center(), text, LabelStyle());
+        canvas_.Text(box->center(), text, style);
         return true;
     }
 
@@ -446,7 +513,7 @@ class Diagram {
         }
     }
 
-    void MarkFootnotes(const TimeRange& range) {
+    void MarkFootnotes(const TimeInterval& range) {
         for (const sim::Footnote& footnote : SettingsOf(view_).footnotes) {
             if (footnote.at < range.start || footnote.at > range.end ||
                 !view_.cluster.Has(footnote.server) || IsHidden(view_, footnote.server))
@@ -482,80 +549,143 @@ class Diagram {
 
     // ---- Labels ----
 
-    // Labels a timeout, crash or pause next to its point on the lane.
-    void LabelEvent(Vec2 at, const std::string& text) {
-        const float x_offset = canvas_.MeasureText(text, LabelStyle()).x / 2 + theme_.spacing.small;
-        // Arrows leave a timeout to the right. Without timers, prefer the right, above the fault.
-        const float preferred_x_offset =
-            view_.cluster.Knows(Knowledge::kTimersAndProgress) ? -x_offset : x_offset;
-        const float near_offset = HalfBand() + theme_.font_size.tiny / 2;
-        const float far_offset = near_offset + theme_.spacing.tight + theme_.thin_stroke;
-        std::vector<Vec2> candidate_centers;
-        for (const float y : {-near_offset, near_offset, -far_offset, far_offset}) {
-            for (const float x : {preferred_x_offset, -preferred_x_offset, 0.0F})
-                candidate_centers.push_back(at + Vec2{x, y});
+    // Returns the centers for `text` just above and below the lane at `at`, the best first.
+    [[nodiscard]] std::vector<Vec2> PlacesBeside(Vec2 at, const std::string& text,
+                                                 const TextStyle& style) const {
+        const float half = canvas_.MeasureText(text, style).x / 2;
+        const float near_offset = HalfBand() + style.size / 2 + theme_.thin_stroke;
+        const float far_offset = near_offset + theme_.spacing.tight;
+        std::vector<Vec2> centers;
+        for (const float x :
+             {half, -half - theme_.spacing.small, half + theme_.spacing.small, 0.0F}) {
+            for (const float y : {-near_offset, near_offset, -far_offset, far_offset})
+                centers.push_back(at + Vec2{x, y});
         }
-        if (!Write(candidate_centers, text)) view_.ReportOmittedLabels(1);
+        return centers;
     }
 
-    // Returns a short label for a message; empty for heartbeats and plain acknowledgements.
-    [[nodiscard]] std::string WordsOf(const Arrow& arrow) const {
-        switch (arrow.type) {
-            case MessageType::kRequestVoteReply:
-            case MessageType::kPreVoteReply:
-                return view_.Say(arrow.is_heartbeat_or_rejection ? _("rejected", "a vote")
-                                                                 : _("granted"));
-            case MessageType::kAppendEntriesReply:
-            case MessageType::kInstallSnapshotReply:
-                return arrow.is_heartbeat_or_rejection ? view_.Say(_("rejected", "an append")) : "";
-            case MessageType::kAppendEntries:
-                if (arrow.is_heartbeat_or_rejection) return {};
-                break;
-            default:
-                return raft::NameOf(arrow.type);
-        }
-        const raft::Message* const message = MessageOf(view_, arrow);
-        const auto* const append =
-            message == nullptr ? nullptr : std::get_if<raft::AppendEntries>(&message->body);
-        if (message != nullptr && sim::HasStatedSize(*message))
-            return sim::PrintSize(sim::PayloadSize(*message));
-        if (append == nullptr || append->entries.empty() ||
-            !view_.style.labels_arrows_with_commands)
-            return raft::NameOf(arrow.type);
-        if (append->entries.size() == 1) return sim::PrintEntryContent(append->entries[0]);
-        return view_.translator.Say(_("{n} entries"),
-                                    {{"n", std::to_string(append->entries.size())}});
-    }
-
-    // Places the label on its arrow, preferably at the end where the arrows of a broadcast or of
-    // its replies are farthest apart. Returns false if there is no space.
-    bool Label(const Arrow& arrow, ArrowLabels labels) {
+    // Returns points on the arrow, beginning at the end where the arrows of a broadcast or of its
+    // replies are farthest apart. An arrow that is barely visible has none, and needs no label.
+    [[nodiscard]] std::vector<Vec2> PlacesOn(const MessageArrow& arrow) const {
         const auto [from, to] = LineOf(arrow);
-        auto visible_segment = ClipSegment(from, to, lanes_area_);
-        if (!visible_segment) return true;
-        if (!raft::IsReply(arrow.type)) std::swap(visible_segment->first, visible_segment->second);
-        const float length = Distance(visible_segment->first, visible_segment->second);
-        // Distance from the arrow's ends.
-        const float end_clearance = 1.4F * theme_.font_size.tiny;
-        std::vector<Vec2> candidate_centers;
-        for (float distance = end_clearance; distance <= length - end_clearance / 2;
-             distance += theme_.spacing.tight) {
-            candidate_centers.push_back(
-                Lerp(visible_segment->first, visible_segment->second, distance / length));
+        auto segment = ClipSegment(from, to, lanes_area_);
+        if (!segment) return {};
+        if (!raft::IsReply(arrow.type)) std::swap(segment->first, segment->second);
+        const float length = Distance(segment->first, segment->second);
+        const float end_clearance = theme_.font_size.tiny;
+        std::vector<Vec2> centers;
+        for (float distance = end_clearance; distance <= length - end_clearance;
+             distance += theme_.spacing.hairline)
+            centers.push_back(Lerp(segment->first, segment->second, distance / length));
+        return centers;
+    }
+
+    // Labels a crash, a pause or a new leader next to its point on the lane.
+    void LabelEvent(Vec2 at, const std::string& text) {
+        if (!Write(PlacesBeside(at, text, LabelStyle()), text, LabelStyle()))
+            view_.ReportOmittedLabels(1);
+    }
+
+    // Puts a solid "yes" or "ok" or a hollow "no" on each reply, except to a heartbeat. Returns the
+    // number of those without space.
+    std::size_t LabelReplies() {
+        std::size_t unlabeled_count = 0;
+        for (const MessageArrow& arrow : scene_.arrows) {
+            if (!raft::IsReply(arrow.type) || arrow.is_heartbeat) continue;
+            const std::vector<Vec2> places = PlacesOn(arrow);
+            const bool is_vote = arrow.type == MessageType::kRequestVoteReply ||
+                                 arrow.type == MessageType::kPreVoteReply;
+            // The index has the answer only for these.
+            const bool has_answer = is_vote || arrow.type == MessageType::kAppendEntriesReply;
+            const char* const text = view_.Say(arrow.is_rejection ? _("no", "a reply")
+                                               : is_vote          ? _("yes", "a reply")
+                                               : has_answer       ? _("ok", "a reply")
+                                                                  : _("reply"));
+            const bool is_solid = is_vote && !arrow.is_rejection;
+            const TextStyle style{is_solid ? theme_.panel_fill : ColorOf(arrow),
+                                  theme_.font_size.tiny, FontKind::kSemiBold, Align::kCenter};
+            const Vec2 size{canvas_.MeasureText(text, style).x + style.size / 2, style.size};
+            // An acknowledgement is what a reader expects, so its label must not hide other arrows.
+            const bool is_needed = is_vote || arrow.is_rejection;
+            const auto box = Reserve(places, size, is_needed ? PTRDIFF_MAX : 1);
+            if (!box && is_needed && !places.empty()) unlabeled_count += 1;
+            if (!box) continue;
+            FramedRect(canvas_, *box, size.y / 2, is_solid ? theme_.text : theme_.panel_fill,
+                       {ColorOf(arrow), theme_.thin_stroke});
+            canvas_.Text(box->center(), text, style);
         }
-        // An arrow that is barely visible at the edge needs no label.
-        if (candidate_centers.empty()) return true;
-        if (labels == ArrowLabels::kFields) return WriteFields(arrow, candidate_centers);
-        if (labels == ArrowLabels::kNumbers) return WriteNumber(arrow, candidate_centers);
-        const std::string text = WordsOf(arrow);
-        return text.empty() || Write(candidate_centers, text);
+        return unlabeled_count;
+    }
+
+    // Gives the equal requests that a server sends at once one label. Returns the number of labels
+    // without space. "Heartbeat" and "AppendEntries" are written once, where they hide nothing.
+    std::size_t LabelRequests() {
+        using Requests = std::map<std::string, std::vector<const MessageArrow*>>;  // By content.
+        std::map<std::pair<Micros, std::size_t>, Requests> broadcasts;
+        for (const MessageArrow& arrow : scene_.arrows) {
+            const auto [from, to] = LineOf(arrow);
+            // A request that is just leaving has no arrow yet.
+            if (!raft::IsReply(arrow.type) && from != to)
+                broadcasts[{arrow.sent_at, arrow.from_lane}][ContentOf(view_, arrow)].push_back(
+                    &arrow);
+        }
+        std::size_t unlabeled_count = 0;
+        bool has_named_append = false;
+        bool has_named_heartbeat = false;
+        for (const auto& [origin, requests] : broadcasts) {
+            const bool is_whole = requests.size() == 1;
+            for (const auto& [content, arrows] : requests) {
+                if (arrows[0]->is_heartbeat) {
+                    has_named_heartbeat =
+                        has_named_heartbeat || WriteRequests(arrows, content, is_whole, 0);
+                    continue;
+                }
+                const std::string name = raft::NameOf(arrows[0]->type);
+                if (!has_named_append && content != name) {
+                    has_named_append =
+                        WriteRequests(arrows, name + ": " + content, is_whole, is_whole ? 0 : 1);
+                    if (has_named_append) continue;
+                }
+                // A label across many arrows would belong to none of them.
+                if (!WriteRequests(arrows, content, is_whole, std::ssize(arrows) + 2))
+                    unlabeled_count += 1;
+            }
+        }
+        return unlabeled_count;
+    }
+
+    // Writes `text` on one of `arrows` or, if no others leave there, beside their common origin.
+    bool WriteRequests(std::span<const MessageArrow* const> arrows, const std::string& text,
+                       bool is_whole_broadcast, std::ptrdiff_t hidden_max) {
+        const MessageArrow& first = *arrows[0];
+        const TextStyle style{ColorOf(first), theme_.font_size.tiny,
+                              first.is_heartbeat ? FontKind::kRegular : FontKind::kSemiBold,
+                              Align::kCenter};
+        std::vector<Vec2> places;
+        if (is_whole_broadcast && first.sent_at >= scene_.axis.start())
+            places = PlacesBeside({X(first.sent_at), Y(first.from_lane)}, text, style);
+        for (const MessageArrow* arrow : arrows)
+            std::ranges::copy(PlacesOn(*arrow), std::back_inserter(places));
+        return places.empty() || Write(places, text, style, hidden_max);
+    }
+
+    std::size_t LabelWithFields(ArrowLabels labels) {
+        std::size_t unlabeled_count = 0;
+        for (const MessageArrow& arrow : scene_.arrows) {
+            const std::vector<Vec2> places = PlacesOn(arrow);
+            if (places.empty()) continue;
+            const bool has_label = labels == ArrowLabels::kFields ? WriteFields(arrow, places)
+                                                                  : WriteNumber(arrow, places);
+            if (!has_label) unlabeled_count += 1;
+        }
+        return unlabeled_count;
     }
 
     // Equal messages share a number.
-    bool WriteNumber(const Arrow& arrow, std::span<const Vec2> candidate_centers) {
+    bool WriteNumber(const MessageArrow& arrow, std::span<const Vec2> candidate_centers) {
         const auto box = Reserve(candidate_centers, BadgeSize());
         if (!box) return false;
-        const std::string text = KeyTextOf(arrow);
+        const std::string text = KeyTextOf(view_, arrow);
         const auto line = static_cast<std::size_t>(
             std::ranges::find(key_lines_, text, &KeyLine::text) - key_lines_.begin());
         if (line == key_lines_.size()) key_lines_.push_back({text, theme_.text});
@@ -563,11 +693,10 @@ class Diagram {
         return true;
     }
 
-    // Draws a card that lies on its own arrow and touches no other. A reply, which has a hollow
-    // arrowhead, needs no title.
-    bool WriteFields(const Arrow& arrow, std::vector<Vec2> points) {
-        const bool has_title = !raft::IsReply(arrow.type) || arrow.fields.empty();
-        std::vector<std::string> lines = arrow.fields;
+    // Draws a card that lies on its own arrow and touches no other. The fields of a reply name it.
+    bool WriteFields(const MessageArrow& arrow, std::vector<Vec2> points) {
+        std::vector<std::string> lines = FieldsOf(view_, arrow);
+        const bool has_title = !raft::IsReply(arrow.type) || lines.empty();
         if (has_title) lines.insert(lines.begin(), raft::NameOf(arrow.type));
         const auto style_of = [&](std::size_t line) {
             return TextStyle{theme_.text, theme_.font_size.tiny,
@@ -602,8 +731,8 @@ class Diagram {
     const Theme& theme_;
     Canvas& canvas_;
     const Rect area_;
-    const AxisRange range_;
-    Rect lanes_area_{};
+    const DiagramScene& scene_;
+    const Rect lanes_area_;
     std::vector<float> lane_rows_{};  // The position of each lane, not counting hidden ones.
     float pitch_ = 0;
     float margin_ = 0;  // Above the first lane and below the last.
@@ -612,28 +741,28 @@ class Diagram {
     std::vector<KeyLine> key_lines_{};
     std::vector<Rect> occupied_rects_{};  // Areas that labels must avoid.
     std::vector<std::pair<Vec2, Vec2>> arrow_segments_{};
-    std::vector<std::pair<Vec2, std::string>> event_labels_{};  // Timeouts, crashes and pauses.
-    std::vector<Rect> band_boxes_{};                            // Bands of candidates and leaders.
+    std::vector<std::pair<Vec2, std::string>> event_labels_{};  // For `LabelEvent`.
+    std::vector<Bar> bars_{};
 };
 
-// Draws the fields of each message on its arrow, with the lanes as far apart as that requires.
-// Failing that, the arrows get numbers, and if there are too many for a key, brief labels.
-void DrawDiagramWithFields(const View& view, Canvas& canvas, const Rect& area,
-                           const AxisRange& range) {
+// Draws a figure, with the lanes as far apart as its labels require. Fields that do not fit on the
+// arrows are listed in a key, and if there are too many for that, the labels are brief.
+void DrawDiagramFigure(const View& view, Canvas& canvas, const Rect& area,
+                       const DiagramScene& scene) {
     constexpr float kPitchMax = 170;
     constexpr float kLanesHeightMax = 340;
     FigurePanel& panel = *view.report;
-    std::vector<Arrow> arrows = ArrowsWithin(view, range);
     if (!panel.fit_error.empty()) return;
-    const bool shows_fields =
-        !SettingsOf(view).message_fields.empty() && view.cluster.Knows(Knowledge::kInternals);
+    const FigureSettings& settings = SettingsOf(view);
+    const bool wants_fields = (panel.lists_fields || settings.has_explicit_fields) &&
+                              !settings.message_fields.empty() &&
+                              view.cluster.Knows(Knowledge::kInternals);
     std::set<std::string> distinct_messages;
-    for (Arrow& arrow : arrows) {
-        if (!shows_fields || distinct_messages.size() > kKeyLinesMax) break;
-        if (const raft::Message* const message = MessageOf(view, arrow))
-            arrow.fields = RpcFieldTexts(*message, SettingsOf(view));
-        distinct_messages.insert(KeyTextOf(arrow));
+    for (const MessageArrow& arrow : scene.arrows) {
+        if (wants_fields && distinct_messages.size() <= kKeyLinesMax)
+            distinct_messages.insert(KeyTextOf(view, arrow));
     }
+    const bool shows_fields = wants_fields && distinct_messages.size() <= kKeyLinesMax;
     const float lane_gap_count = static_cast<float>(ShownSlots(view).size()) - 1;
     const float pitch_max =
         Clamp(kLanesHeightMax / std::max(lane_gap_count, 1.0F), kFigurePitch, kPitchMax);
@@ -641,18 +770,17 @@ void DrawDiagramWithFields(const View& view, Canvas& canvas, const Rect& area,
         panel.anchors.clear();
         panel.omitted_label_count = 0;
         const std::size_t unlabeled_count =
-            Diagram(view, target_canvas, area, range, pitch).Draw(arrows, labels);
-        panel.omitted_label_count += unlabeled_count;
+            Diagram(view, target_canvas, area, scene, pitch).Draw(labels);
+        panel.omitted_label_count +=
+            wants_fields && !shows_fields ? scene.arrows.size() : unlabeled_count;
         return unlabeled_count;
     };
-    if (!shows_fields || distinct_messages.size() > kKeyLinesMax) {
+    if (!shows_fields) {
         draw(canvas, ArrowLabels::kBrief, kFigurePitch);
-        if (shows_fields)
-            panel.omitted_label_count = std::max(panel.omitted_label_count, arrows.size());
         return;
     }
     for (const ArrowLabels labels : {ArrowLabels::kFields, ArrowLabels::kNumbers}) {
-        if (labels == ArrowLabels::kFields && arrows.size() > kKeyLinesMax) continue;
+        if (labels == ArrowLabels::kFields && scene.arrows.size() > kKeyLinesMax) continue;
         for (float pitch = kFigurePitchMin; pitch <= pitch_max; pitch += 18) {
             DisplayList trial_canvas(canvas);
             if (draw(trial_canvas, labels, pitch) > 0) continue;
@@ -668,12 +796,13 @@ void DrawDiagramWithFields(const View& view, Canvas& canvas, const Rect& area,
 void DrawDiagram(const View& view, const Rect& area) {
     BeginPanel("###diagram", area, view.theme.panel_fill);
     ImguiCanvas canvas = WindowCanvas(view);
-    if (const std::optional<TimeRange>& fixed = view.style.time_range) {
-        DrawDiagramWithFields(view, canvas, area,
-                              {static_cast<double>(fixed->start), static_cast<double>(fixed->end)});
+    const Rect lanes = LanesAreaOf(view, canvas, area);
+    const float margin = view.theme.spacing.small;
+    const DiagramScene scene = DiagramSceneOf(view, lanes.min.x + margin / 2, lanes.max.x - margin);
+    if (view.style.time_range) {
+        DrawDiagramFigure(view, canvas, area, scene);
     } else {
-        const AxisRange range = RangeInView(view);
-        Diagram(view, canvas, area, range).Draw(ArrowsWithin(view, range), ArrowLabels::kBrief);
+        Diagram(view, canvas, area, scene).Draw(ArrowLabels::kBrief);
     }
     EndPanel();
 }

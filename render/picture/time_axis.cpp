@@ -1,12 +1,11 @@
-// Chooses the range of a time axis, and spaces and labels its ticks.
+// Maps times to a time axis, and spaces and labels its ticks.
 #include "render/picture/time_axis.h"
 
 #include <algorithm>
 #include <array>
 #include <cmath>
 #include <cstdint>
-
-#include "raft/sim/script/profiles.h"
+#include <utility>
 
 namespace render::views {
 
@@ -61,24 +60,41 @@ double EndOfRun(const View& view) {
     return static_cast<double>(std::max(end, history.now()));
 }
 
-AxisRange RangeInView(const View& view) {
-    // The range has this length, or covers the whole run if that is shorter.
-    constexpr double kUsualLength = 400'000;
-    constexpr double kShortestLength = 10'000;
-    // No heartbeats crowd a diagram without messages.
-    constexpr double kLengthWithoutMessages = 300'000'000;
-    // Where the current time is, as a fraction of the range.
-    constexpr double kNowFraction = 0.8;
-    const raft::sim::Speed speed_factor =
-        raft::sim::Profiles()[view.cluster.options().profile_index].playback_speed /
-        raft::sim::kSpeedDefault;
-    const double longest_length = view.cluster.Knows(Knowledge::kAllMessages)
-                                      ? kUsualLength * static_cast<double>(speed_factor)
-                                      : kLengthWithoutMessages;
-    const double length = Clamp(EndOfRun(view) / kNowFraction, kShortestLength, longest_length);
-    const auto now = static_cast<double>(view.app_state.history.now());
-    const double from = std::max(0.0, now - kNowFraction * length);
-    return {from, from + length};
+bool Contains(std::span<const TimeInterval> intervals, raft::sim::Micros at,
+              raft::sim::Micros margin) {
+    const auto found = std::ranges::lower_bound(intervals, at - margin, {}, &TimeInterval::end);
+    return found != intervals.end() && found->start <= at + margin;
+}
+
+BrokenAxis::BrokenAxis(std::vector<TimeInterval> intervals, float left, float right,
+                       float theme_scale, double scale_max)
+    : intervals_(std::move(intervals)) {
+    const double width = std::max(right - left, 1.0F);
+    const auto break_count = static_cast<double>(intervals_.size() - 1);
+    // Very many breaks leave half of the width to the intervals.
+    const double gap =
+        std::min<double>(kAxisBreakWidth * theme_scale, width / 2 / std::max(break_count, 1.0));
+    double length = 0;
+    for (const auto& [start, end] : intervals_) length += static_cast<double>(end - start);
+    scale_ = std::min((width - gap * break_count) / std::max(length, 1.0), scale_max);
+    double x = left;
+    for (const auto& [start, end] : intervals_) {
+        lefts_.push_back(x);
+        x += static_cast<double>(end - start) * scale_ + gap;
+    }
+}
+
+float BrokenAxis::X(raft::sim::Micros at) const {
+    const auto next = std::ranges::upper_bound(intervals_, at, {}, &TimeInterval::start);
+    const auto i =
+        static_cast<std::size_t>(std::max<std::ptrdiff_t>(next - intervals_.begin() - 1, 0));
+    const auto [start, end] = intervals_[i];
+    const auto to_scale = [&](raft::sim::Micros time) {
+        return lefts_[i] + static_cast<double>(time - start) * scale_;
+    };
+    if (at <= end || next == intervals_.end()) return static_cast<float>(to_scale(at));
+    const double fraction = static_cast<double>(at - end) / static_cast<double>(next->start - end);
+    return static_cast<float>(std::lerp(to_scale(end), lefts_[i + 1], fraction));
 }
 
 double TickStep(double range, float width_pixels, float min_spacing) {

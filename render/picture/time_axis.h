@@ -1,25 +1,50 @@
-// The range and the ticks of a time axis, as in the sequence diagram.
-// Times are virtual microseconds, as doubles so that a pixel can fall between two.
+// The scale and the ticks of a time axis, as in the sequence diagram.
+// Times are virtual microseconds.
 #pragma once
 
+#include <span>
 #include <string>
+#include <vector>
 
 #include "render/state/view.h"
 
 namespace render::views {
 
-// An interval of virtual time in microseconds.
-struct AxisRange {
-    double start_time = 0;
-    double end_time = 1;
+// Includes both ends.
+struct TimeInterval {
+    raft::sim::Micros start = 0;
+    raft::sim::Micros end = 0;
+};
 
-    [[nodiscard]] double length() const { return end_time - start_time; }
+// Returns whether `at` is within `margin` of one of `intervals`, which are sorted and disjoint.
+[[nodiscard]] bool Contains(std::span<const TimeInterval> intervals, raft::sim::Micros at,
+                            raft::sim::Micros margin = 0);
+
+inline constexpr float kAxisBreakWidth = 26;  // In unscaled pixels.
+
+// A time axis that draws some intervals to one scale, with a break between each two.
+class BrokenAxis {
+  public:
+    BrokenAxis() = default;
+    // Fills the room from x = `left` to `right`, unless that takes more than `scale_max` pixels per
+    // microsecond. REQUIRES: `intervals` is sorted, disjoint and not empty.
+    BrokenAxis(std::vector<TimeInterval> intervals, float left, float right, float theme_scale,
+               double scale_max = 1e6);
+
+    [[nodiscard]] const std::vector<TimeInterval>& intervals() const { return intervals_; }
+    [[nodiscard]] raft::sim::Micros start() const { return intervals_.front().start; }
+    [[nodiscard]] double scale() const { return scale_; }  // Pixels per microsecond.
+    // Increases with `at`, also within a break and beyond the ends.
+    [[nodiscard]] float X(raft::sim::Micros at) const;
+
+  private:
+    std::vector<TimeInterval> intervals_{};
+    std::vector<double> lefts_{};  // The x of the start of each interval.
+    double scale_ = 1;
 };
 
 // Returns the last time to show on this branch. A narration's future stays hidden.
 [[nodiscard]] double EndOfRun(const View& view);
-// Returns the range that the sequence diagram shows. It follows the current time.
-[[nodiscard]] AxisRange RangeInView(const View& view);
 
 // Returns a round tick interval such that ticks are at least `min_spacing` pixels apart when a
 // duration of `range` spans `width_pixels`.

@@ -50,6 +50,7 @@ std::string FigureFlags(const FigureOptions& figure) {
     text += ListFlag("--with", figure.added_parts, part_name);
     text += ListFlag("--without", figure.hidden_parts, part_name);
     if (figure.hides_messages) text += " --no-messages";
+    if (figure.lists_fields) text += " --fields";
     if (figure.shows_focus) text += " --focus";
     text += " --width " + ShortDecimal(figure.width_mm) + "mm";
     if (figure.use_serif_font) text += " --font serif";

@@ -82,7 +82,7 @@ struct FigureOptions {
     // Each view is drawn at each of these times, in order. Empty: at the session's current time.
     std::vector<TimeSpec> times{};
     // The range of views that have a time axis. Default: from the start of the run to the time
-    // drawn; for the time diagram, the last 60 ms.
+    // drawn; for the sequence diagram, the latest steps that fit.
     std::optional<TimeSpec> range_start{};
     std::optional<TimeSpec> range_end{};
     // Marks to leave out, and marks to add to the default ones. The first list takes precedence.
@@ -91,6 +91,7 @@ struct FigureOptions {
     // Mark the event in focus: its message or its check of a log, and the leader's tally.
     bool shows_focus = false;
     bool hides_messages = false;  // Leave the messages in flight out of the cluster view.
+    bool lists_fields = false;    // Label the messages of a sequence diagram with their fields.
     double width_mm = 180;        // In millimetres.
     bool use_serif_font = false;
 

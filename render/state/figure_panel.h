@@ -1,6 +1,7 @@
 // One panel of an exported figure: the options passed to its view, and the results reported back.
 #pragma once
 
+#include <functional>
 #include <limits>
 #include <optional>
 #include <set>
@@ -83,6 +84,7 @@ struct FigurePanel {
     bool is_slide = false;               // It will be projected.
     bool names_groups_inside = false;    // Within the outline around their discs, if possible.
     bool hides_focus = false;            // Draw the cluster as if no event were in focus.
+    bool lists_fields = false;           // In a sequence diagram, even if the script selects none.
     bool tally_shown_elsewhere = false;  // The figure also has the logs or the Members view.
     // An earlier state of the same run, or null. The logs mark the entries that are new since then,
     // and strike out those that are lost.
@@ -95,8 +97,10 @@ struct FigurePanel {
     std::vector<Anchor> anchors{};
     std::vector<HitArea> hit_areas{};  // Of messages and links, which `anchors` do not identify.
     std::optional<Rect> bounds{};      // In the window: the bounds of the panels that have anchors.
-    // From the x of `start_time` to the x of `end_time`, if drawn to scale.
+    // For a sequence diagram: the area of its lanes, and the x of a time. It also sets
+    // `start_time`.
     std::optional<Rect> time_axis_rect{};
+    std::function<float(raft::sim::Micros)> x_of_time{};
     std::vector<Rect> background_rects{};  // Filled rectangles that annotations may cover.
     raft::LocalizedText fit_error{};  // Why the content cannot be shown in full; empty if it can.
     bool is_crowded = false;          // The content fits, but more space would help.

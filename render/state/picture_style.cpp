@@ -157,7 +157,6 @@ void AdaptToFigure(PictureStyle& style, const View& view, FigurePanel& panel) {
     style.spreads_messages = false;
     style.counts_omitted_labels = false;
     style.logs_show_state_machines = false;
-    style.labels_arrows_with_commands = false;
     style.adds_term_to_names = true;  // It may be printed without color.
     style.shares_ring_layout = true;
     style.ring_font_min = style.ring_font_max = panel.is_slide ? std::ceil(font_size) : font_size;

@@ -49,7 +49,6 @@ struct PictureStyle {
     bool spreads_messages = false;      // Moves overlapping symbols apart.
     bool shows_focused_message = true;  // The message of the event in focus.
     bool focuses_past_messages = true;  // Also one that was lost, or checked a while ago.
-    bool shows_all_fields = true;       // Otherwise only those that the script has selected.
 
     // ---- Clients ----
     bool shows_client_messages = true;     // Those in flight. Held and lost ones are always shown.
@@ -69,9 +68,8 @@ struct PictureStyle {
     bool shows_all_checks = true;  // Otherwise only a consistency check that deletes entries.
 
     // ---- Views with a time axis, and the roles ----
-    std::optional<TimeRange> time_range{};  // Without it, the axis follows and marks the clock.
-    bool labels_arrows_with_commands = true;
-    bool shows_role_history = true;  // Counts the transitions, and marks the latest.
+    std::optional<TimeRange> time_range{};  // Without it, the axis follows the clock.
+    bool shows_role_history = true;         // Counts the transitions, and marks the latest.
 
     // ---- Sizes ----
     // The smallest font around the ring grows with the area, within these limits.

@@ -423,7 +423,7 @@ TEST_CASE("figure: the other views omit nothing in a narrow figure") {
     };
     CHECK(Has(in_column(views::ViewById("clients")), ">C12<"));
     CHECK(Has(Read(in_column(views::ViewById("terms"))), "\n1 2 3 4 5 "));
-    CHECK(Has(TriedAs(script,
+    CHECK(Has(TriedAs(script + "load 200/s\nrun 1s\n",
                       {.views = {views::ViewById("diagram")}, .range_start = session::TimeSpec()}),
               "limit is 400"));
     CHECK(Has(in_column(views::ViewById("events")), " earlier events<"));
@@ -433,17 +433,34 @@ TEST_CASE("figure: the other views omit nothing in a narrow figure") {
     CHECK(Has(story, "S1 crashed"));
 }
 
-TEST_CASE("figure: each arrow of a time diagram has its own label, also in a column") {
+TEST_CASE("figure: a sequence diagram labels a broadcast and each vote, also in a column") {
     for (const double width : {88.9, 180.0}) {
         const std::string svg = DrawnAs("fields none\nrun 20ms\ntimeout S2\nrun 1s\n",
                                         {.views = {views::ViewById("diagram")},
                                          .range_start = At("election:1"),
                                          .range_end = At("election:1+10ms"),
                                          .width_mm = width});
-        CHECK(Times(svg, ">timeout<") == 1);
-        CHECK(Times(svg, ">RequestVote<") == 4);
-        CHECK(Times(svg, ">granted<") == 4);
-        CHECK(Has(svg, "leader<"));
+        CHECK(Times(svg, ">Candidate, term 1<") == 1);
+        CHECK(Times(svg, ">RequestVote<") == 1);
+        CHECK(Times(svg, ">yes<") == 4);
+        CHECK(Has(svg, ">Leader"));
+    }
+}
+
+TEST_CASE("figure: a sequence diagram covers whole elections, without the wait between them") {
+    const std::string script = ReadWholeFile("assets/scenarios/split-vote.raft").value();
+    exports::FigureOptions options = Of("diagram", 88.9);
+    for (const auto& [time, requests, yes_count] :
+         {std::tuple("election:1", 2U, 2U), {"election:2", 3U, 4U}}) {
+        CAPTURE(time);
+        options.times = {At(time)};
+        const std::string svg = DrawnAs(script, options);
+        CHECK(Times(svg, ">RequestVote<") >= requests);
+        CHECK(Times(svg, ">yes<") >= yes_count);
+        CHECK(Times(svg, ">no<") == 2);
+        CHECK(Times(svg, ">split vote<") == 2);
+        CHECK_FALSE(Has(svg, ">100 ms<"));
+        CHECK(WarningsOf(FigureOf(script, options)) == "");
     }
 }
 
@@ -540,6 +557,8 @@ TEST_CASE("figure: messages show their fields, on the arrows or in a key") {
     CHECK_FALSE(Has(repair, "leaderCommit"));
 
     options = Of("diagram", 88.9);
+    CHECK_FALSE(Has(DrawnAs("timeout S2\nrun 30ms\n", options), "lastLogIndex"));
+    options.lists_fields = true;
     const std::string election = DrawnAs("timeout S2\nrun 30ms\n", options);
     CHECK(Times(election, ">RequestVote: term=1, lastLogIndex=0, lastLogTerm=0<") == 1);
     CHECK(Times(election, ">1<") == 4 + 1);

@@ -14,7 +14,9 @@
 #include "raft/sim/script/script.h"
 #include "render/picture/annotations.h"
 #include "render/picture/cluster_display.h"
+#include "render/picture/diagram_scene.h"
 #include "render/picture/log_scene.h"
+#include "render/picture/picture.h"
 #include "tests/render/headless.h"
 #include "tests/render/recording_canvas.h"
 #include "tests/seeds.h"
@@ -234,6 +236,26 @@ void CheckLogs(View view, Canvas& metrics, const Rect& area,
     for (const std::string& fault : LogOmissions(view, scene, paper)) FAIL_CHECK("logs: " << fault);
 }
 
+// Returns the faults of the texts of a sequence diagram in `area`, which has no smaller font.
+std::vector<std::string> DiagramFaults(const RecordingCanvas& paper, const Rect& area,
+                                       float font_min) {
+    std::vector<std::string> faults;
+    std::vector<std::pair<Rect, std::string>> texts;
+    for (const Shape& shape : paper.shapes()) {
+        if (shape.kind != ShapeKind::kText) continue;
+        const Rect ink = shape.bounds.Inset(0.15F * shape.bounds.height());
+        if (shape.bounds.height() < font_min - 0.01F)
+            faults.push_back(shape.text + " is too small");
+        if (!area.Contains(ink.min) || !area.Contains(ink.max))
+            faults.push_back(shape.text + " leaves the area");
+        for (const auto& [box, text] : texts) {
+            if (ink.Overlaps(box)) faults.push_back(shape.text + " covers " + text);
+        }
+        texts.emplace_back(ink, shape.text);
+    }
+    return faults;
+}
+
 struct Medium {
     const char* name = "";
     Vec2 window{};
@@ -276,6 +298,35 @@ bool CheckScene(HeadlessScreen& screen, const Medium& medium, const Rect& area,
     return omits_labels;
 }
 
+// Checks the sequence diagram of the current state, which is a figure if the medium is one.
+void CheckDiagram(HeadlessScreen& screen, const Medium& medium, const Rect& area) {
+    ImGui::NewFrame();
+    ImguiCanvas metrics(*ImGui::GetBackgroundDrawList(), screen.fonts);
+    screen.Draw([&](const View& window) {
+        RecordingCanvas paper(&metrics);
+        FigurePanel panel;
+        View view = window;
+        view.export_canvas = &paper;
+        Rect bounds = area;
+        if (medium.figure_area) {
+            view.report = &panel;
+            view.style.time_range = {0, view.cluster.now()};
+            bounds.max.y = medium.window.y;  // A figure grows with its lanes.
+        }
+        DrawDiagram(view, bounds);
+        for (const std::string& fault : DiagramFaults(paper, bounds, view.theme.font_size.tiny))
+            FAIL_CHECK("diagram: ", fault);
+        for (const raft::sim::Server& server : view.cluster.servers())
+            CHECK(paper.HasText(view.translator.Server(server.id())));
+        const DiagramScene scene = DiagramSceneOf(view, bounds.min.x, bounds.max.x);
+        for (const raft::sim::InFlightMessage* in_flight : view.cluster.network().InFlight())
+            CHECK(std::ranges::count(scene.arrows, in_flight->cause,
+                                     &MessageArrow::send_event_id) == 1);
+    });
+    ImGui::Render();
+    NullBackend::AcknowledgeTextures();
+}
+
 // Returns the counts by number of servers.
 std::array<Counts, 10> CheckRandomStates(const Medium& medium) {
     HeadlessScreen screen(medium.window);
@@ -300,6 +351,7 @@ std::array<Counts, 10> CheckRandomStates(const Medium& medium) {
                 INFO(std::string(medium.name),
                      std::string(language == kChinese ? ", Chinese\n" : "\n"), script);
                 screen.ui.language = language;
+                CheckDiagram(screen, medium, area);
                 counts.at(server_count).scenes += 1;
                 if (!CheckScene(screen, medium, area, earlier_cluster)) continue;
                 counts.at(server_count).with_omissions += 1;

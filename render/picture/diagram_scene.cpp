@@ -1,0 +1,316 @@
+// Reads the messages of the sequence diagram from the event index, and finds the idle time.
+#include "render/picture/diagram_scene.h"
+
+#include <algorithm>
+#include <map>
+#include <optional>
+#include <utility>
+
+#include "raft/sim/history/history_queries.h"
+#include "render/picture/annotations.h"
+#include "render/picture/lanes.h"
+
+namespace render::views {
+
+namespace {
+
+using raft::sim::EventId;
+using raft::sim::EventSummary;
+using raft::sim::Micros;
+using raft::sim::SummaryKind;
+
+// How many events before the end are searched for steps, and after it for arrivals.
+constexpr EventId kSearchedEventCount = 10'000;
+
+// Returns the messages that end at `start` or later and were sent until `end`, in the order sent.
+std::vector<MessageArrow> ArrowsWithin(const View& view, const raft::sim::IndexedPath& path,
+                                       Micros start, Micros end) {
+    using enum MessageArrow::Fate;
+    std::vector<MessageArrow> arrows;
+    const auto add = [&](EventId send_event_id, Micros ends_at, MessageArrow::Fate fate) {
+        const auto [sent_at, send] = path.Find(send_event_id);
+        if (send == nullptr || send->kind != SummaryKind::kSent || sent_at > end ||
+            send->server_number == 0 || send->peer_number == 0 ||
+            send->server_number == send->peer_number)
+            return;
+        const std::size_t from = send->server_number - 1U;
+        const std::size_t to = send->peer_number - 1U;
+        const auto type =
+            static_cast<raft::MessageType>(send->detail & ~EventSummary::kHeartbeatOrRejection);
+        if (IsHidden(view, type, NodeAt(from), NodeAt(to))) return;
+        const bool has_flag = (send->detail & EventSummary::kHeartbeatOrRejection) != 0;
+        arrows.push_back({send_event_id, from, to, sent_at, ends_at, type, fate,
+                          has_flag && !raft::IsReply(type), has_flag && raft::IsReply(type)});
+    };
+    const EventId last =
+        std::min(path.LastEventUntil(end) + kSearchedEventCount, view.cluster.last_event());
+    path.Each(path.LastEventUntil(start - 1) + 1, last,
+              [&](EventId id, Micros at, const EventSummary& event) {
+                  if (event.send_distance == 0 || at < start) return;
+                  const auto fate = event.kind == SummaryKind::kLost ? kLost : kDelivered;
+                  add(id - event.send_distance, at, at > end ? kInFlight : fate);
+              });
+    for (const raft::sim::InFlightMessage* flight : view.cluster.network().InFlight()) {
+        const std::optional<Micros> arrival = flight->arrival_time();
+        add(flight->cause, arrival.value_or(end), arrival ? kInFlight : kHeld);
+    }
+    std::ranges::sort(arrows, {}, &MessageArrow::send_event_id);
+    return arrows;
+}
+
+// Corrects `is_heartbeat`, which the index has only for requests, and also for rejected probes.
+void MatchReplies(std::vector<MessageArrow>& arrows) {
+    for (auto reply = arrows.rbegin(); reply != arrows.rend(); ++reply) {
+        if (reply->type != raft::MessageType::kAppendEntriesReply) continue;
+        const auto request = std::find_if(reply, arrows.rend(), [&](const MessageArrow& one) {
+            return one.from_lane == reply->to_lane && one.to_lane == reply->from_lane &&
+                   one.fate == MessageArrow::Fate::kDelivered && one.ends_at <= reply->sent_at;
+        });
+        // A reply whose request is too old to be known must not count as a step.
+        reply->is_heartbeat = !reply->is_rejection;
+        if (request == arrows.rend()) continue;
+        if (reply->is_rejection) request->is_heartbeat = false;
+        reply->is_heartbeat = request->is_heartbeat;
+    }
+}
+
+// Returns the usual flight time of a message, which is the unit of all distances in time.
+Micros HopOf(const View& view, const std::vector<MessageArrow>& arrows) {
+    std::vector<Micros> flights;
+    for (const MessageArrow& arrow : arrows) {
+        if (arrow.fate == MessageArrow::Fate::kDelivered && arrow.ends_at > arrow.sent_at)
+            flights.push_back(arrow.ends_at - arrow.sent_at);
+    }
+    const raft::sim::Range range = view.cluster.options().latency;
+    const Micros latency = std::max<Micros>((range.low + range.high) / 2, 1);
+    if (flights.empty()) return latency;
+    const auto median = flights.begin() + std::ssize(flights) / 2;
+    std::ranges::nth_element(flights, median);
+    // The option is preferred because it does not change with each message.
+    return *median > 2 * latency || 3 * *median < latency ? *median : latency;
+}
+
+// Chooses the intervals of time that the diagram shows, from the instants that they must contain.
+class IntervalChooser {
+  public:
+    IntervalChooser(const View& view, const std::vector<MessageArrow>& arrows, TimeInterval range,
+                    float width)
+        : view_(view),
+          arrows_(arrows),
+          start_(range.start),
+          end_(range.end),
+          width_(width),
+          hop_(HopOf(view, arrows_)) {
+        AddMarks();
+        AddMessagesOfSteps();
+        if (view.style.time_range) Add(end_);
+    }
+
+    [[nodiscard]] std::vector<TimeInterval> WholeRange() {
+        Add(start_);
+        Add(end_);
+        const std::vector<TimeInterval> busy = BusyIntervals();
+        for (const MessageArrow& arrow : arrows_) Add(arrow);
+        const std::vector<TimeInterval> all = Intervals();
+        return Fits(all, start_, NarrowHop()) ? all : busy;
+    }
+
+    [[nodiscard]] std::vector<TimeInterval> LatestSteps() {
+        const auto latest = std::find_if(arrows_.rbegin(), arrows_.rend(), [](const auto& arrow) {
+            return !raft::IsReply(arrow.type);
+        });
+        start_ = StartOfLatestSteps();
+        std::erase_if(instants_, [&](Micros at) { return at < start_; });
+        // The window also has the latest heartbeats. Room for their replies keeps it steady.
+        if (latest != arrows_.rend() && (!view_.style.time_range || step_starts_.empty())) {
+            Add(*latest);
+            for (int hops = 1; hops <= 3 && !view_.style.time_range; ++hops)
+                instants_.push_back(std::max(latest->sent_at, start_) + hops * hop_);
+        }
+        if (instants_.empty()) Add(end_);
+        return BusyIntervals();
+    }
+
+    // Returns the most pixels per microsecond. A figure fills its width, but the window must not
+    // magnify the first message of a run.
+    [[nodiscard]] double ScaleMax() const {
+        return view_.style.time_range ? 1e6 : 2.0 * UsualHop() / static_cast<double>(hop_);
+    }
+
+  private:
+    // The width of a hop at which labels have room, and the least at which arrows are distinct.
+    [[nodiscard]] float UsualHop() const { return std::max(24 * view_.theme.scale, width_ / 14); }
+    [[nodiscard]] float NarrowHop() const { return 13 * view_.theme.scale; }
+
+    void Add(Micros at) {
+        if (at >= start_ && at <= end_) instants_.push_back(at);
+    }
+    // Only a very slow message is drawn across a break.
+    void Add(const MessageArrow& arrow) {
+        Add(arrow.sent_at);
+        if (arrow.ends_at - arrow.sent_at < 3 * hop_) Add((arrow.sent_at + arrow.ends_at) / 2);
+        Add(std::min(arrow.ends_at, end_));
+    }
+
+    // Adds the changes of roles, the milestones, and the times that the script points at.
+    void AddMarks() {
+        const Lanes lanes(view_.app_state.history, Lanes::Until::kNow);
+        const auto start = static_cast<double>(start_);
+        for (const Slot slot : ShownSlots(view_)) {
+            for (const LaneSpan& span : lanes.Spans(slot, start, static_cast<double>(end_))) {
+                if (span.start_time > start) Add(static_cast<Micros>(span.start_time));
+            }
+        }
+        for (const raft::sim::Milestone& milestone : MilestonesOf(view_).past()) {
+            if (!milestone.is_action()) Add(milestone.at);
+        }
+        if (!view_.style.time_range) return;
+        for (const raft::sim::Footnote& footnote : SettingsOf(view_).footnotes) Add(footnote.at);
+        for (const raft::sim::Annotation* annotation : view_.report->annotations) {
+            if (!annotation->time_range) continue;
+            Add(annotation->time_range->low);
+            Add(annotation->time_range->high);
+        }
+    }
+
+    // Of the heartbeats, only the first that does not get through its link is news.
+    void AddMessagesOfSteps() {
+        using enum MessageArrow::Fate;
+        std::map<std::pair<std::size_t, std::size_t>, bool> is_failing_by_link;
+        Micros busy_until = 0;
+        for (const MessageArrow& arrow : arrows_) {
+            const bool fails = arrow.fate == kLost || arrow.fate == kHeld;
+            const bool was_failing =
+                std::exchange(is_failing_by_link[{arrow.from_lane, arrow.to_lane}], fails);
+            if (arrow.is_heartbeat && (!fails || was_failing)) continue;
+            Add(arrow);
+            step_send_times_.push_back(arrow.sent_at);
+            const bool follows_pause =
+                !raft::IsReply(arrow.type) && arrow.sent_at > busy_until + hop_ / 2;
+            if (step_starts_.empty() || follows_pause)
+                step_starts_.push_back(std::max(arrow.sent_at, start_));
+            busy_until = std::max(busy_until, arrow.fate == kHeld ? arrow.sent_at : arrow.ends_at);
+        }
+    }
+
+    // Joins the instants that are too close for a break between them.
+    [[nodiscard]] std::vector<TimeInterval> Intervals() {
+        std::ranges::sort(instants_);
+        std::vector<TimeInterval> intervals;
+        for (const Micros at : instants_) {
+            if (intervals.empty() || at - intervals.back().end > hop_ * 3 / 2)
+                intervals.push_back({at, at});
+            intervals.back().end = at;
+        }
+        return intervals;
+    }
+
+    // Like `Intervals`, but widened for the heartbeats that reach into them, and for their replies.
+    [[nodiscard]] std::vector<TimeInterval> BusyIntervals() {
+        std::vector<TimeInterval> busy = Intervals();
+        const std::vector<Micros> instants = instants_;
+        for (int pass = 0; pass < 2; ++pass) {
+            for (const MessageArrow& arrow : arrows_) {
+                if (arrow.is_heartbeat && (Contains(busy, arrow.sent_at, hop_ / 4) ||
+                                           Contains(busy, arrow.ends_at, hop_ / 4)))
+                    Add(arrow);
+            }
+            busy = Intervals();
+        }
+        instants_ = instants;
+        return busy;
+    }
+
+    // Returns whether what `intervals` have from `start` on fits if a hop is `hop_width` wide.
+    [[nodiscard]] bool Fits(const std::vector<TimeInterval>& intervals, Micros start,
+                            float hop_width) const {
+        constexpr std::ptrdiff_t kStepMessagesMax = 160;
+        if (step_send_times_.end() - std::ranges::lower_bound(step_send_times_, start) >
+            kStepMessagesMax)
+            return false;
+        const float gap = kAxisBreakWidth * view_.theme.scale;
+        float room = width_ + gap;
+        for (auto one = intervals.rbegin(); one != intervals.rend() && room >= 0; ++one) {
+            if (one->end < start) break;
+            const Micros length = one->end - std::max(one->start, start);
+            room -= gap + hop_width * static_cast<float>(length) / static_cast<float>(hop_);
+        }
+        return room >= 0;
+    }
+
+    // The last step is shown even if it is crowded. Only if it would be illegible, as under load,
+    // does the diagram begin within a step.
+    [[nodiscard]] Micros StartOfLatestSteps() {
+        const std::vector<TimeInterval> intervals = BusyIntervals();
+        const Micros last_step = step_starts_.empty() ? end_ : step_starts_.back();
+        std::vector<Micros> starts = step_starts_;
+        for (const TimeInterval& interval : intervals) {
+            if (interval.start < last_step) starts.push_back(interval.start);
+        }
+        std::ranges::sort(starts);
+        const auto is_too_early = [&](Micros at) { return !Fits(intervals, at, UsualHop()); };
+        const auto first_step = std::ranges::partition_point(starts, is_too_early);
+        if (first_step != starts.end()) return *first_step;
+        if (step_starts_.empty()) return start_;
+        if (Fits(intervals, last_step, NarrowHop())) return last_step;
+        const auto first = std::ranges::partition_point(instants_, is_too_early);
+        return first == instants_.end() ? end_ : *first;
+    }
+
+    const View& view_;
+    const std::vector<MessageArrow>& arrows_;
+    Micros start_;
+    const Micros end_;
+    const float width_;
+    const Micros hop_;
+    std::vector<Micros> instants_{};
+    std::vector<Micros> step_send_times_{};  // Of all messages that `AddMessagesOfSteps` adds.
+    std::vector<Micros> step_starts_{};      // The requests that follow a pause, heartbeats aside.
+};
+
+}  // namespace
+
+DiagramScene DiagramSceneOf(const View& view, float left, float right) {
+    constexpr std::size_t kArrowsMax = 400;  // More would be unreadable.
+    constexpr Micros kLengthWithoutMessages = 300 * raft::sim::kSecond;
+    const raft::sim::History& history = view.app_state.history;
+    const raft::sim::IndexedPath path(history, history.branch());
+    const std::optional<TimeRange>& range = view.style.time_range;
+    const Micros end = range ? range->end : view.cluster.now();
+    // An imported trace may have too few messages to tell its steps by.
+    const bool is_imported = !view.cluster.Knows(Knowledge::kInternals);
+    const bool has_start = range ? range->has_explicit_start || is_imported
+                                 : !view.cluster.Knows(Knowledge::kAllMessages);
+    Micros start = range ? range->start : std::max<Micros>(end - kLengthWithoutMessages, 0);
+    if (const EventId last = path.LastEventUntil(end); !has_start && last > kSearchedEventCount)
+        start = path.Find(last - kSearchedEventCount).at;
+
+    DiagramScene scene{.end_time = std::min(end, view.cluster.now())};
+    // A trace of unknown time scale may last minutes, over which arrows would be vertical lines.
+    if (!has_start || !is_imported || end - start <= 2 * raft::sim::kSecond)
+        scene.arrows = ArrowsWithin(view, path, start, end);
+    if (scene.arrows.empty()) {
+        const Micros length = std::max(end - start, range ? 1 : 10 * raft::sim::kMillisecond);
+        scene.axis = BrokenAxis({{start, start + length}}, left, right, view.theme.scale);
+        return scene;
+    }
+    MatchReplies(scene.arrows);
+    IntervalChooser chooser(view, scene.arrows, {start, end}, right - left);
+    scene.axis = BrokenAxis(has_start ? chooser.WholeRange() : chooser.LatestSteps(), left, right,
+                            view.theme.scale, chooser.ScaleMax());
+    std::erase_if(scene.arrows, [&](const MessageArrow& arrow) {
+        return arrow.ends_at < end && !Contains(scene.axis.intervals(), arrow.sent_at) &&
+               !Contains(scene.axis.intervals(), arrow.ends_at);
+    });
+    if (scene.arrows.size() <= kArrowsMax) return scene;
+    if (view.report != nullptr) {
+        view.report->fit_error =
+            raft::FormatText(_("the diagram would have {n} messages, but the "
+                               "limit is {most}; choose a shorter time range"),
+                             {{"n", scene.arrows.size()}, {"most", kArrowsMax}});
+    }
+    scene.arrows.erase(scene.arrows.begin(), scene.arrows.end() - kArrowsMax);
+    return scene;
+}
+
+}  // namespace render::views

@@ -1,0 +1,40 @@
+// What the sequence diagram shows: which messages, and which intervals of time.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <vector>
+
+#include "render/picture/time_axis.h"
+#include "render/state/view.h"
+
+namespace render::views {
+
+struct MessageArrow {
+    // As of the end of the diagram. A held message has no time of arrival.
+    enum class Fate : std::uint8_t { kDelivered, kLost, kInFlight, kHeld };
+
+    raft::sim::EventId send_event_id = 0;
+    std::size_t from_lane = 0;  // S1 is 0.
+    std::size_t to_lane = 0;
+    raft::sim::Micros sent_at = 0;
+    raft::sim::Micros ends_at = 0;  // When it arrives or is lost; if it is held, the end.
+    raft::MessageType type{};
+    Fate fate = Fate::kDelivered;
+    bool is_heartbeat = false;  // Or the acknowledgement of one. A rejected probe is not.
+    bool is_rejection = false;
+};
+
+struct DiagramScene {
+    BrokenAxis axis{};
+    raft::sim::Micros end_time = 0;      // Nothing later is known, although the axis may go on.
+    std::vector<MessageArrow> arrows{};  // In the order sent.
+};
+
+// Lays out the time from x = `left` to `right`, and cuts out the idle intervals. Unless the style
+// has a start time, it shows as many of the latest steps as fit, where a step is a run of
+// messages without a pause. Heartbeats alone are no activity, except in a given range with room for
+// them. If there are too many messages, keeps the latest and sets the error in `view.report`.
+[[nodiscard]] DiagramScene DiagramSceneOf(const View& view, float left, float right);
+
+}  // namespace render::views
