@@ -449,7 +449,7 @@ TEST_CASE("ring: a joint configuration has two rows of votes") {
 TEST_CASE("ring: state machines and disks are drawn only on request") {
     HeadlessScreen screen;
     Show(screen, "cluster 3\n" + std::string(kLed) + "put x 7 no-session\nrun 100ms\n");
-    CHECK_FALSE(screen.ShowsTextOnStage("x=7"));
+    CHECK_FALSE(screen.ShowsTextOnStage("State machine"));
     screen.Run("Show state machines");
     Show(screen, "");
     CHECK(screen.ShowsTextOnStage("State machine x=7"));
