@@ -63,7 +63,7 @@ void DrawRowHead(const View& view, Canvas& canvas, const LogScene& scene, const 
     const float name_gap = scene.is_paper_style ? 0 : scene.font_size * kNameGap;
     const Rect box{{scene.left, y - half}, {scene.entries_left() - name_gap, y + half}};
     Color icon_color = theme.Term(HueOf(ColorTermOf(view, current_term))).outline;
-    if (!scene.is_paper_style && IsStaleLeader(view, server)) {
+    if (!scene.is_paper_style && (IsStaleLeader(view, server) || IsUnrankedLeader(view, server))) {
         canvas.StrokeRect(box, style.padding * 1.4F, {icon_color, theme.normal_stroke});
     } else if (!scene.is_paper_style && RoleOf(server) == DisplayRole::kLeader) {
         canvas.FillRect(box, style.padding * 1.4F, icon_color);
