@@ -276,7 +276,7 @@ TEST_CASE("learning: a crowded page on a small phone keeps its client and all it
         Student student("lesson-27-driver-retries", kSmallPhone);
         student.ReadUpTo("S1 could not confirm");
         student.Wait(kGlideTenths);
-        CHECK(Student::Sees("C1: increment m 3"));
+        CHECK(Student::Sees("C1: write m+=3"));
     }
     Student student("lesson-21-single-server-changes", kSmallPhone);
     student.ReadUpTo("Only S1 and S4 have");

@@ -318,7 +318,7 @@ TEST_CASE(
     workspace.Apply(ScriptOf("put x 24 to S1").script.lines.back().command);
     for (int i = 0; i < 3; ++i) driver.DrawFrame();
     CHECK(Shows("Whatifaclientsendsx=24toS1?"));
-    CHECK((Shows("putx24") && !Shows("putx23") && Shows("numberinentry")));
+    CHECK((Shows("writex=24") && !Shows("writex=23") && Shows("numberinentry")));
     for (int i = 0; i < 2; ++i) driver.Press(ImGuiKey_PageDown);
     for (int i = 0; i < 3; ++i) driver.DrawFrame();
     CHECK((Shows("entry10matches") && !Shows("numberinentry")));
