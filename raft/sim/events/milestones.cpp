@@ -421,6 +421,7 @@ void MilestoneWriter::AddSetup(const Event& event, const Command& command) {
     using enum OptionName;
     const ActionDescription description = command.Describe();
     const auto* const option = command.As<SetOption>();
+    is_hand_delivered_ |= option != nullptr && option->name == kDelivery && !option->is_on;
     const auto* const hold = command.As<Hold>();
     const auto* const release = command.As<Release>();
     // A script holds all messages only to deliver them by hand.
@@ -431,7 +432,9 @@ void MilestoneWriter::AddSetup(const Event& event, const Command& command) {
          std::ranges::count(std::array{kElectionTimeout, kHeartbeat, kLatency, kFsync},
                             option->name) > 0)) {
         WriteDetail(event, MilestoneKind::kTiming, description.text);
-    } else if (holds_some || description.as_milestone != AsMilestone::kOmitted) {
+    } else if (holds_some) {
+        WriteDetail(event, MilestoneKind::kHold, description.text);
+    } else if (description.as_milestone != AsMilestone::kOmitted) {
         WriteDetail(event, MilestoneKind::kSetting, description.text);
     }
 }

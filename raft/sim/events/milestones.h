@@ -48,10 +48,11 @@ struct NamedEntry {
 
 struct Milestone {
     enum class Kind : std::uint8_t {
-        kAction,        // A command of the user or the script that is none of the next eight.
-        kRequested,     // A client was told to read or write.
-        kSetting,       // As a detail, also a hold on some messages.
+        kAction,     // A command of the user or the script that is none of the next nine.
+        kRequested,  // A client was told to read or write.
+        kSetting,
         kTiming,        // Only a detail: a setting of a timeout or a latency at the start.
+        kHold,          // Only a detail: some messages were held or released.
         kMessageFault,  // Messages were dropped or duplicated by hand.
         kCut,
         kHealed,  // The whole network.
@@ -125,6 +126,8 @@ class MilestoneWriter {
     [[nodiscard]] const std::vector<Milestone>& milestones() const { return milestones_; }
     [[nodiscard]] const std::vector<Milestone>& details() const { return details_; }
     [[nodiscard]] bool has_dropped_milestones() const { return has_dropped_milestones_; }
+    // Whether messages have been delivered by hand. It is known only if details are kept.
+    [[nodiscard]] bool is_hand_delivered() const { return is_hand_delivered_; }
     // Increases whenever `milestones` changes.
     [[nodiscard]] std::uint64_t revision() const { return revision_; }
 
@@ -234,6 +237,7 @@ class MilestoneWriter {
     std::vector<Milestone> milestones_{};
     std::vector<Milestone> details_{};
     bool has_dropped_milestones_ = false;
+    bool is_hand_delivered_ = false;
     std::uint64_t revision_ = 0;
 
     EventId undescribed_command_ = 0;                  // Its effect may reword its milestone.

@@ -75,6 +75,13 @@ Items Collect(const MilestoneWriter& writer, const SummaryOptions& options) {
 
 // ---- Selecting ----
 
+// Whether something did not arrive in time, which held messages may explain.
+bool IsWait(const Item& item) {
+    using enum Milestone::Kind;
+    return item.tone == Tone::kBad && (item.kind == kStuck || item.kind == kWaiting ||
+                                       item.kind == kStall || item.kind == kStaleRead);
+}
+
 class Selection {
   public:
     // REQUIRES: `items` outlives this object.
@@ -187,7 +194,8 @@ class Selection {
             return !is_followed_by(item.kind, false);
         if (item.kind == kCut) return !is_followed_by(kHealed, false);
         if (item.kind == kCrashed) return !is_followed_by(kRestarted, true);
-        return (item.kind == kAction || item.kind == kSetting || item.kind == kTiming) &&
+        return (item.kind == kAction || item.kind == kSetting || item.kind == kTiming ||
+                item.kind == kHold) &&
                Matters(item);
     }
 
@@ -200,6 +208,8 @@ class Selection {
                 return !is_minimal_ && (!item.is_detail || is_troubled_);
             case kTiming:
                 return !is_minimal_ && is_troubled_ && (is_stall_ || !HasFocus());
+            case kHold:
+                return !is_minimal_ && std::ranges::any_of(items_, IsWait);
             case kMessageFault:
                 return !is_minimal_;
             case kCandidacy:
@@ -490,15 +500,22 @@ bool BeginsStep(const Item& item, std::span<const Item> step) {
     return !LeadsIn(previous) && (LeadsIn(item) || item.kind == kElected);
 }
 
-bool IsAboutLogs(const Item& item) {
+SummaryStep::Topic TopicOf(const Item& item) {
     using enum Milestone::Kind;
+    using enum SummaryStep::Topic;
+    if (item.kind == kStaleRead || item.kind == kWaiting ||
+        item.property == Property::kLinearizability)
+        return kClients;
+    if (item.kind == kAnswered && !item.is_detail && item.tone != Tone::kNotable) return kClients;
     if (item.kind == kViolation)
-        return item.property != Property::kElectionSafety &&
-               item.property != Property::kLinearizability;
-    if (item.kind == kRestarted || item.kind == kVoted) return !item.entries.empty();
-    return std::ranges::count(std::array{kAppended, kReplicated, kCommitted, kApplied, kOverwritten,
-                                         kSnapshotInstalled, kConfiguration, kVoteRefused},
-                              item.kind) > 0;
+        return item.property == Property::kElectionSafety ? kServers : kLogs;
+    // These have entries if a restart has lost them, a candidate lacks them, or a request writes.
+    if (item.kind == kRestarted || item.kind == kVoted || item.kind == kRequested)
+        return item.entries.empty() ? kServers : kLogs;
+    if (item.kind == kStuck) return item.tone == Tone::kBad ? kServers : kLogs;
+    constexpr std::array kKinds{kVoteRefused,   kCommitted, kOverwritten, kSnapshotInstalled,
+                                kConfiguration, kAppended,  kReplicated,  kApplied};
+    return std::ranges::count(kKinds, item.kind) > 0 ? kLogs : kServers;
 }
 
 SummaryStep StepOf(std::span<const Item> items, EventId first_event) {
@@ -510,7 +527,7 @@ SummaryStep StepOf(std::span<const Item> items, EventId first_event) {
             importance = Importance(item);
             step.headline = item.headline;
         }
-        step.is_about_logs |= IsAboutLogs(item);
+        step.topic = std::max(step.topic, TopicOf(item));
         for (const NodeId server : item.servers) AddOnce(step.servers, server);
         for (const NamedEntry& entry : item.entries) {
             if (entry.id.index != 0) AddOnce(step.entries, entry);
@@ -533,7 +550,11 @@ SummaryStep StepOf(std::span<const Item> items, EventId first_event) {
 
 std::vector<SummaryStep> Summarize(const MilestoneWriter& writer, const SummaryOptions& options) {
     const Items all = Collect(writer, options);
-    Items items = Merged(Selection(all, options.is_minimal).Selected(), all);
+    // Such a run is a counterexample that has been saved as a script, or is staged like one.
+    const bool is_minimal =
+        options.is_minimal || (writer.is_hand_delivered() &&
+                               std::ranges::count(all, StepKind::kViolation, &Item::kind) > 0);
+    Items items = Merged(Selection(all, is_minimal).Selected(), all);
     DropRepetitions(items);
     std::vector<SummaryStep> steps;
     auto first = items.begin();

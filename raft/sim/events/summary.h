@@ -10,6 +10,13 @@
 namespace raft::sim {
 
 struct SummaryStep {
+    // What a picture of the step must show. Of several, the last applies.
+    enum class Topic : std::uint8_t {
+        kServers,  // Votes, roles and faults.
+        kLogs,
+        kClients,  // A wrong answer, or none.
+    };
+
     // Its events are [`first_event`, `last_event`]. Seeking to the last shows the step best.
     EventId first_event = 0;
     EventId last_event = 0;
@@ -20,8 +27,7 @@ struct SummaryStep {
     LocalizedText headline{};  // The sentence of its main milestone, for a title.
     // Not empty if a changed rule makes the difference here: what correct Raft does instead.
     LocalizedText correct_text{};
-    // The logs show it. Otherwise it is about votes, faults or clients, which the ring shows.
-    bool is_about_logs = false;
+    Topic topic = Topic::kServers;
 };
 
 // Where a changed rule makes the difference.

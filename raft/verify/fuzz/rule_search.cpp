@@ -311,7 +311,7 @@ void RuleSearch::WriteRun() {
         failure = Recover(start, cluster, script).value_or(failure);
         for (TimedCommand& timed_command : script.commands) timed_command.at -= walk_duration;
         script.ends_at -= walk_duration;
-        staged.push_back({LinesOfRelease(start), _("From here on, the cluster ran without faults."),
+        staged.push_back({LinesOfRelease(start), _("From here on, the cluster ran by itself."),
                           /*is_preface_key=*/true, /*is_long=*/true});
         for (const sim::Command& command : ToScriptCommands(script, failure))
             staged.back().lines.push_back(sim::Print(command));

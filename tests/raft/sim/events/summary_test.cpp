@@ -104,6 +104,12 @@ TEST_CASE("summary: a retried write is committed once, and its duplicate is expl
     CHECK(HasSubstring(text, "C1's write x=1 was in the log twice"));
 }
 
+TEST_CASE("summary: a hold is told only if something waits") {
+    const std::string held = kWritten + "hold AppendEntries; put x 2 to S1; ";
+    CHECK(HasSubstring(TextOf(held + "run 1s"), "A hold was placed on every AppendEntries."));
+    CHECK_FALSE(HasSubstring(TextOf(held + "run 5ms; timeout S2; run 30ms"), "hold"));
+}
+
 TEST_CASE("summary: without an outcome, it has the main milestones, and does not repeat itself") {
     CHECK(TextOf("run 100ms").empty());
     CHECK(TextOf(kWritten) ==
