@@ -206,6 +206,8 @@ void AddLayoutFlags(CommandLine& args, RenderOptions& options, RenderFlags& flag
 
 void AddFigureOnlyFlags(CommandLine& args, RenderOptions& options, exports::FigureOptions& figure) {
     args.BeginGroup(kFigureFlagGroup);
+    args.Add("--summary", figure.is_summary,
+             _("Tell the run in a few panels with their sentences"));
     AddViewFlags(args, figure.views, figure.hidden_parts);
     args.Add("--with", MarksSyntax("timers,progress"), figure.added_parts,
              _("Marks to add: timers, progress, clients, values, disks"));
@@ -294,10 +296,14 @@ std::optional<Error> CheckFigureFlags(const CommandLine& args, const RenderOptio
     }
     if (args.HasFlag("--text") && !options.output_path.ends_with(".svg"))
         return Error{_("--text applies only to SVG: -o OUT.svg")};
+    for (const char* const flag : {"--figure", "--at", "--page"}) {
+        if (auto error = args.Conflict("--summary", flag)) return error;
+    }
     // Without --at, --to also selects the time that is drawn.
     const bool has_time_range =
         args.HasFlag("--from") || (args.HasFlag("--to") && args.HasFlag("--at"));
-    if (has_time_range && std::ranges::none_of(options.figure->views, views::HasTimeAxis))
+    if (has_time_range && !options.figure->is_summary &&
+        std::ranges::none_of(options.figure->views, views::HasTimeAxis))
         return Error{_("a time range applies only to the views diagram, clients and events")};
     return args.Conflict("--page", "--to");
 }
@@ -426,7 +432,8 @@ EarlyExit ParseRenderOptions(CommandLine& args, RenderOptions& options) {
     }
     if (auto error = args.Conflict("--page", "--at")) return *error;
     const bool is_video = VideoFormatOf(out).has_value();
-    const bool is_figure = IsVectorFile(out) || args.HasFlag("--figure");
+    const bool is_figure =
+        IsVectorFile(out) || args.HasFlag("--figure") || (args.HasFlag("--summary") && !is_video);
     if (!is_video && !IsVectorFile(out) && !out.ends_with(".png") && out != kStandardOutput) {
         return Error{
             raft::FormatText(_("cannot write {out}; the supported formats are {formats}"),

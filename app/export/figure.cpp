@@ -15,6 +15,7 @@
 #include "app/session/frame.h"
 #include "imgui.h"
 #include "raft/sim/events/summary.h"
+#include "raft/sim/script/history_commands.h"
 #include "raft/sim/script/lesson_commands.h"
 #include "raft/sim/script/script.h"
 #include "raft/verify/experiment/experiment_report.h"
@@ -33,6 +34,7 @@ namespace {
 using render::Clamp;
 using render::Rect;
 using render::Vec2;
+using Topic = raft::sim::SummaryStep::Topic;
 
 // Points per drawing unit, chosen so that the smallest text is 8 points high.
 constexpr double kPointsPerUnit = 0.775;
@@ -64,12 +66,23 @@ struct Shot {
     std::string heading{};  // "(b) S1 crashed."; empty if the figure has only one.
     AnnotationLines annotations{};
     const raft::sim::Cluster* earlier_cluster = nullptr;  // As in `FigurePanel`.
+    std::vector<views::ViewKind> views{};  // See `ChooseContent`, which also sets the next.
+    std::vector<raft::sim::ScreenPart> hidden_parts{};
+    // Of a step of a summary: its topic, and the writes that it names.
+    std::optional<Topic> topic{};
+    std::vector<std::string> writes{};
+    bool hides_messages = false;  // From the ring and, on a slide, with the event in focus.
 };
+
+constexpr std::size_t kTimesMax = 26;
+
+std::string LetterOf(std::size_t panel) {
+    return std::string(1, static_cast<char>('a' + panel));
+}
 
 // Expands "bookmarks" to one entry per bookmark of the script.
 Result<std::vector<session::TimeSpec>> ExpandBookmarks(
     const raft::sim::Script& script, const std::vector<session::TimeSpec>& requested_times) {
-    constexpr std::size_t kTimesMax = 26;
     std::vector<session::TimeSpec> times;
     for (const session::TimeSpec& time : requested_times) {
         if (time != session::TimeSpec{.kind = session::TimeSpec::Kind::kBookmark}) {
@@ -145,10 +158,13 @@ Result<std::vector<Shot>> ShotsOf(session::Run& run, const FigureOptions& option
         if (!time.bookmark_name.empty())
             shot.annotations = AnnotationsBefore(script, time.bookmark_name);
         if (times.value().size() == 1) break;
-        const std::string letter(1, static_cast<char>('a' + shots.size() - 1));
-        const std::string name = time.bookmark_name.empty() || time.offset != 0
-                                     ? TitleOf(shot, previous, language)
-                                     : time.bookmark_name;
+        const std::string letter = LetterOf(shots.size() - 1);
+        // The export dialog names the bookmark of a panel without a title after its time.
+        const bool is_untitled =
+            time.bookmark_name.empty() || time.offset != 0 ||
+            time.bookmark_name == raft::sim::TimeText(shot_run.history().now());
+        const std::string name =
+            is_untitled ? TitleOf(shot, previous, language) : time.bookmark_name;
         shot.heading = "(" + letter + ")" + (name == letter ? "" : " " + name);
     }
     if (shots.empty()) {
@@ -165,6 +181,63 @@ Result<std::vector<Shot>> ShotsOf(session::Run& run, const FigureOptions& option
     // The annotations of the last page may be false at the chosen time.
     for (const auto* line : WithoutPageAnnotations(script, AnnotationsBefore(script, "")))
         shots.back().annotations.push_back(line);
+    return shots;
+}
+
+// Adds a run of the script of `run` to `runs`, and moves it to the end of a summary.
+Result<session::Run*> RunToEnd(const session::Run& run, const FigureOptions& options,
+                               std::size_t run_count, std::deque<session::Run>& runs) {
+    raft::sim::HistoryLimits limits;
+    limits.max_bytes /= run_count;
+    session::Run& copy = runs.emplace_back(run.script(), limits);
+    if (!options.times.empty()) {
+        if (const auto moved = session::GoToTime(copy, options.times.back()); !moved.ok())
+            return Error{moved.error()};
+    } else if (!copy.script().saved_session) {
+        copy.document().FinishScript();
+    }
+    return &copy;
+}
+
+// The same as `ShotsOf` for the steps of the summary.
+Result<std::vector<Shot>> ShotsOfSummary(session::Run& run, const FigureOptions& options,
+                                         raft::Language language, std::deque<session::Run>& runs) {
+    const auto range = session::RangeOf(run.script(), options.range_start, options.range_end);
+    if (!range.ok()) return Error{range.error()};
+    const raft::sim::Micros from = range.value().from.value_or(0);
+    const auto whole = RunToEnd(run, options, 1, runs);
+    if (!whole.ok()) return Error{whole.error()};
+    raft::sim::History& history = whole.value()->history();
+    const raft::sim::EventId after_event =
+        from > 0 ? history.At(history.CursorAt(history.branch(), from - 1)).last_event() : 0;
+    const auto steps = Summarize(history, after_event, history.cluster().last_event());
+    if (steps.empty()) return Error{_("nothing notable happens in this run, so it has no summary")};
+    if (steps.size() > kTimesMax) {
+        return Error{
+            raft::FormatText(_("the summary of this run has {n} steps, and a figure at most "
+                               "{most} panels; choose a part of the run"),
+                             {{"most", kTimesMax}, {"n", steps.size()}})};
+    }
+    std::vector<Shot> shots;
+    const raft::sim::Cluster* earlier_logs = nullptr;
+    for (const raft::sim::SummaryStep& step : steps) {
+        const auto at = RunToEnd(run, options, steps.size(), runs);
+        if (!at.ok()) return Error{at.error()};
+        const raft::sim::GoTo go_to{.kind = raft::sim::GoTo::Kind::kEvent,
+                                    .event = step.last_event};
+        if (const auto status = at.value()->lesson().Do(go_to); !status.ok())
+            return Error{status.error()};
+        Shot& shot = shots.emplace_back(*at.value(), language);
+        if (step.topic == Topic::kLogs)
+            shot.earlier_cluster = std::exchange(earlier_logs, &shot.run->cluster());
+        shot.topic = step.topic;
+        for (const raft::sim::NamedEntry& entry : step.entries) {
+            if (entry.content.command() != nullptr) shot.writes.push_back(entry.Name().english());
+        }
+        shot.heading =
+            "(" + LetterOf(shots.size() - 1) + ") " +
+            raft::sim::Translator(language, false, &shot.settings.server_names).Say(step.text);
+    }
     return shots;
 }
 
@@ -202,8 +275,8 @@ std::string AltTextOfShots(const std::vector<Shot>& shots, bool include_logs,
     };
     for (const Shot& shot : shots) {
         const raft::sim::Cluster& cluster = shot.run->cluster();
-        add(shot.heading.substr(0, shot.heading.find(' ')));
-        add(AltTextOf(cluster, language));
+        add(shot.topic ? shot.heading : shot.heading.substr(0, shot.heading.find(' ')));
+        if (!shot.topic) add(AltTextOf(cluster, language));
         if (include_logs) {
             add(raft::FormatText(
                     _("Terms of the log entries: {logs}."),
@@ -251,11 +324,11 @@ std::vector<views::HitArea> HitAreasOf(const views::FigurePanel& panel) {
     return areas;
 }
 
-// Returns whether the log entries of `panel` are wide enough for a command such as "x=1".
-bool HasRoomForShortCommands(const views::FigurePanel& panel) {
-    constexpr float kEntryWidthMin = 21;
-    return std::ranges::all_of(panel.anchors, [](const views::Anchor& anchor) {
-        return anchor.target.entries.empty() || anchor.box.width() >= kEntryWidthMin;
+constexpr float kEntryWidthMin = 21;  // For a command such as "x=1".
+
+bool HasEntriesOfWidth(const views::FigurePanel& panel, float width) {
+    return std::ranges::all_of(panel.anchors, [&](const views::Anchor& anchor) {
+        return anchor.target.entries.empty() || anchor.box.width() >= width;
     });
 }
 
@@ -290,24 +363,42 @@ class FigureLayout {
         }
         const auto combined = std::make_unique<render::DisplayList>(metrics_);
         Arrange(panels, columns, *combined);
-        const auto draw_below = [&](views::DrawView draw) {
-            views::FigurePanel panel{.log_columns = log_columns_};
-            const Drawing drawing = RunView(shots_.back(), panel, draw, {width_, 28});
-            const Rect bounds = drawing->Bounds();
-            drawing->DrawOn(*combined,
-                            {width_ / 2 - bounds.center().x,
-                             combined->Bounds().max.y + theme_.spacing.tight - bounds.min.y});
-        };
-        if (HasLogs()) draw_below(&views::DrawLogsLegend);
-        // A run with an injected bug must be marked as such. The ring view does that itself.
-        if (!Has(views::ViewById("ring"))) draw_below(&DrawBannerAlone);
+        return Finish(*combined);
+    }
+
+    // Each panel is only as wide as its view needs, so that few rows hold them all.
+    [[nodiscard]] Result<Figure> DrawSummary() {
+        const float logs_width = HasLogs() ? ChooseLogsWidth() : 0;
+        const bool has_clients = std::ranges::count(shots_, Topic::kClients, &Shot::topic) > 0;
+        const float ring_width = std::min(has_clients ? 230.0F : 154.0F, width_);
+        ChooseRingHeight(ring_width);
+        std::vector<Drawing> panels;
+        for (const Shot& shot : shots_) {
+            auto drawn = PanelsOf(shot, shot.topic == Topic::kLogs ? logs_width : ring_width);
+            if (!drawn.ok()) return Error{drawn.error()};
+            panels.push_back(std::move(drawn.value().front()));
+        }
+        constexpr float kTextWidthMin = 120;
+        std::vector<float> widths;
+        for (std::size_t i = 0; i < panels.size(); ++i)
+            widths.push_back(std::max(ExtentOf(panels, 0, i).width(), kTextWidthMin));
+        const auto combined = std::make_unique<render::DisplayList>(metrics_);
+        for (std::size_t first = 0, end = 0; first < panels.size(); first = end) {
+            float spare_width = width_ + kPanelGap;
+            do {
+                spare_width -= widths[end++] + kPanelGap;
+            } while (end < panels.size() && widths[end] + kPanelGap <= spare_width);
+            const float extra =
+                std::clamp(spare_width / static_cast<float>(end - first), 0.0F, 80.0F);
+            for (std::size_t i = first; i < end; ++i) widths[i] += extra;
+            DrawSummaryRow(first, std::span(panels).subspan(first, end - first), widths, *combined);
+        }
         return Finish(*combined);
     }
 
     [[nodiscard]] Result<FigureSteps> DrawSteps(Vec2 logs_size) {
         slide_size_ = {std::min(logs_size.x, width_), logs_size.y + kLegendHeight};
-        views::FigurePanel panel{.omitted_parts = options_.hidden_parts,
-                                 .log_columns = {.slide_size = logs_size}};
+        views::FigurePanel panel{.log_columns = {.slide_size = logs_size}};
         if (HasLogs()) {
             for (const Shot& shot : shots_)
                 RunView(shot, panel, &views::DrawLogs, {width_, kHeightMax});
@@ -334,7 +425,9 @@ class FigureLayout {
         // What the views learn from this state must not change the layout of the next one.
         const auto measured = std::tuple(log_columns_, ui_.view_state, range_);
         if (range_.to) range_.to = std::max(*range_.to, run.history().now());
-        const Shot shot(run, ui_.language);
+        Shot shot(run, ui_.language);
+        shot.views = options_.views;
+        shot.hidden_parts = options_.hidden_parts;
         auto step = StepOf(shot);
         if (step.ok()) step.value().legend = LegendOf(shot);
         std::tie(log_columns_, ui_.view_state, range_) = measured;
@@ -353,8 +446,11 @@ class FigureLayout {
     static void DrawBannerAlone(const views::View& view, const Rect& area) {
         views::DrawBugBanner(view, *view.export_canvas, area);
     }
+    [[nodiscard]] static bool Has(const Shot& shot, views::ViewKind view) {
+        return std::ranges::count(shot.views, view) > 0;
+    }
     [[nodiscard]] bool Has(views::ViewKind view) const {
-        return std::ranges::count(options_.views, view) > 0;
+        return std::ranges::any_of(shots_, [&](const Shot& shot) { return Has(shot, view); });
     }
     [[nodiscard]] bool HasLogs() const { return Has(views::ViewById("logs")); }
     [[nodiscard]] float ColumnWidth(std::size_t columns) const {
@@ -366,7 +462,8 @@ class FigureLayout {
     bool ShowRingAllShots(Vec2 size) {
         bool is_crowded = false;
         for (const Shot& shot : shots_) {
-            views::FigurePanel panel{.omitted_parts = options_.hidden_parts};
+            if (!Has(shot, views::ViewById("ring"))) continue;
+            views::FigurePanel panel;
             RunView(shot, panel, &views::DrawRing, {size.x, size.y - FieldsHeight(shot)});
             is_crowded |= panel.is_crowded;
         }
@@ -381,6 +478,59 @@ class FigureLayout {
         ring_height_ = std::min(70 + 32 * static_cast<float>(server_count), height_max);
         while (ShowRingAllShots({panel_width, ring_height_}) && ring_height_ < height_max)
             ring_height_ = std::min(ring_height_ * 1.12F, height_max);
+    }
+
+    // Returns the least width at which the logs show the writes that the steps name, or else the
+    // whole width. Also sets `log_columns_`.
+    float ChooseLogsWidth() {
+        float entry_width = kEntryWidthMin;
+        for (const Shot& shot : shots_) {
+            for (const std::string& write : shot.writes)
+                entry_width = std::max(
+                    entry_width, metrics_.MeasureText(write, {{}, theme_.font_size.tiny}).x + 4);
+        }
+        for (float width = 110;; width = std::min(width * 1.05F, width_)) {
+            views::FigurePanel panel;
+            for (const Shot& shot : shots_) {
+                if (shot.topic == Topic::kLogs)
+                    RunView(shot, panel, &views::DrawLogs, {width, kHeightMax});
+            }
+            log_columns_ = panel.log_columns;
+            if (width >= width_ ||
+                (panel.fit_error.empty() && HasEntriesOfWidth(panel, entry_width)))
+                return width;
+        }
+    }
+
+    // Returns the bounds of all `panels` that have the view of `panels[i]`, which are placed alike
+    // so that their servers line up. `panels` are those of the shots from `first` on.
+    [[nodiscard]] Rect ExtentOf(std::span<const Drawing> panels, std::size_t first,
+                                std::size_t i) const {
+        Rect extent = panels[i]->Bounds();
+        for (std::size_t other = 0; other < panels.size(); ++other) {
+            if (shots_[first + other].views == shots_[first + i].views)
+                extent = Union(extent, panels[other]->Bounds());
+        }
+        return extent;
+    }
+
+    // Draws `row`, which has the panels of the shots from `first` on, below the rest of `figure`.
+    void DrawSummaryRow(std::size_t first, std::span<const Drawing> row,
+                        std::span<const float> widths, render::DisplayList& figure) {
+        float height = 0;
+        for (std::size_t i = 0; i < row.size(); ++i)
+            height = std::max(height, ExtentOf(row, first, i).height());
+        Vec2 corner{0, first == 0 ? 0 : figure.Bounds().max.y + kRowGap};
+        for (std::size_t i = 0; i < row.size(); ++i) {
+            const float width = widths[first + i];
+            const Rect extent = ExtentOf(row, first, i);
+            const Vec2 margin{std::round((width - extent.width()) / 2),
+                              std::round((height - extent.height()) / 2)};
+            row[i]->DrawOn(figure, corner + margin - extent.min);
+            DrawSentences(figure, shots_[first + i],
+                          corner + Vec2{0, height + theme_.spacing.tight}, width);
+            corner.x += width + kPanelGap;
+        }
     }
 
     // Draws `panels`, which has each view of each shot, in a grid. The views of one time start a
@@ -419,9 +569,12 @@ class FigureLayout {
         }
     }
 
-    // A slide with a title has no room for the fields of the message in focus.
+    // A slide has the fields of the message in focus only in a lesson, or if its script selects
+    // them. With a title it has no room for them.
     [[nodiscard]] bool HasFields(const Shot& shot) const {
-        return !options_.hides_messages && shot.run->narration().slide.title.empty();
+        if (shot.hides_messages || !shot.run->narration().slide.title.empty()) return false;
+        return !drawing_slides_ || shot.settings.has_explicit_fields ||
+               shot.run->lesson().InLesson();
     }
     // Returns the height that the cluster leaves to three lines of them. A figure grows instead.
     [[nodiscard]] float FieldsHeight(const Shot& shot) const {
@@ -445,8 +598,7 @@ class FigureLayout {
     }
 
     Drawing LegendOf(const Shot& shot) {
-        views::FigurePanel panel{.omitted_parts = options_.hidden_parts,
-                                 .log_columns = log_columns_};
+        views::FigurePanel panel{.log_columns = log_columns_};
         return RunView(shot, panel, &views::DrawLogsLegend, {kHeightMax, 28});
     }
 
@@ -462,12 +614,13 @@ class FigureLayout {
             static_cast<std::size_t>(width_ / width_min), 1,
             only_logs ? count : std::min<std::size_t>(count, has_rows_of_three ? 3 : 2));
         for (columns = forced_columns.value_or(columns); HasLogs(); --columns) {
-            views::FigurePanel panel{.omitted_parts = options_.hidden_parts};
+            views::FigurePanel panel;
             // Full rows are worth shortening the longer commands, but not crowding annotations.
             bool may_be_crowded = count % columns == 0;
             for (const Shot& shot : shots_) {
                 RunView(shot, panel, &views::DrawLogs, {ColumnWidth(columns), kHeightMax});
-                may_be_crowded &= HasRoomForShortCommands(panel) && shot.annotations.empty();
+                may_be_crowded &=
+                    HasEntriesOfWidth(panel, kEntryWidthMin) && shot.annotations.empty();
             }
             log_columns_ = panel.log_columns;
             if (columns == 1 || forced_columns ||
@@ -492,15 +645,17 @@ class FigureLayout {
 
     Drawing RunView(const Shot& shot, views::FigurePanel& panel, views::DrawView draw, Vec2 size) {
         if (!follows_motion_) ui_.session_view_state = {};
-        const bool hides_messages = options_.hides_messages && draw == &views::DrawRing;
+        const bool hides_messages = shot.hides_messages && draw == &views::DrawRing;
         panel.settings = hides_messages ? &shot.settings_without_messages : &shot.settings;
         panel.tally_shown_elsewhere = HasLogs() || Has(views::ViewById("members"));
         panel.lists_fields = options_.lists_fields;
         panel.is_slide = panel.names_groups_inside = drawing_slides_;
         // The rules are those of the event in focus.
-        panel.hides_focus = !drawing_slides_ && !options_.shows_focus && draw != &views::DrawRules;
+        panel.hides_focus = (drawing_slides_ ? shot.hides_messages : !options_.shows_focus) &&
+                            draw != &views::DrawRules;
         panel.annotations = AnnotationsIn(shot.annotations);
         panel.earlier_cluster = shot.earlier_cluster;
+        panel.omitted_parts = shot.hidden_parts;
         const views::FigurePanel initial_panel = panel;
         Drawing drawing;
         // The layout settles in the second frame; only the last frame is used.
@@ -545,12 +700,11 @@ class FigureLayout {
                             : use_half_height ? panel_width / 2
                                               : HeightOf(view, shot, panel_width);
              height <= kHeightMax; height *= 1.2F) {
-            panel = {from,
-                     to,
-                     range_.from.has_value(),
-                     options_.hidden_parts,
-                     drawing_slides_ || &shot == &shots_.front(),
-                     log_columns_};
+            panel = {.start_time = from,
+                     .end_time = to,
+                     .has_explicit_start = range_.from.has_value(),
+                     .shows_legend = drawing_slides_ || &shot == &shots_.front(),
+                     .log_columns = log_columns_};
             Drawing drawing =
                 RunView(shot, panel, views::DrawFunctionOf(view), {panel_width, height});
             if (!panel.fit_error.empty()) return Error{panel.fit_error};
@@ -569,7 +723,7 @@ class FigureLayout {
     // Prints the message in focus below the cluster.
     void AddFields(const Shot& shot, render::DisplayList& cluster, float panel_width) {
         if (!HasFields(shot)) return;
-        views::FigurePanel panel{.omitted_parts = options_.hidden_parts};
+        views::FigurePanel panel;
         const Vec2 size{drawing_slides_ ? slide_size_.x : panel_width, kHeightMax};
         RunView(shot, panel, &views::DrawFocusedMessage, size)
             ->DrawOn(cluster, {0, cluster.Bounds().max.y + theme_.spacing.small});
@@ -585,7 +739,7 @@ class FigureLayout {
         std::vector<Drawing> panels;
         hit_areas_.clear();
         AnnotationLines unplaced_annotations = shot.annotations;
-        for (const views::ViewKind view : options_.views) {
+        for (const views::ViewKind view : shot.views) {
             views::FigurePanel panel;
             auto panel_result = PanelOf(shot, view, panel_width, panel);
             if (!panel_result.ok()) return Error{panel_result.error()};
@@ -633,7 +787,33 @@ class FigureLayout {
         return static_cast<float>(lines_max) * style.size + theme_.spacing.hairline;
     }
 
-    [[nodiscard]] Figure Finish(const render::DisplayList& panels) {
+    // The first line starts with the letter of the panel, which is bold.
+    void DrawSentences(render::Canvas& drawing, const Shot& shot, Vec2 corner, float panel_width) {
+        const render::TextStyle style{theme_.text, theme_.font_size.tiny};
+        const render::TextStyle bold{style.color, style.size, render::FontKind::kSemiBold};
+        const std::string_view letter = std::string_view(shot.heading).substr(0, 3);
+        drawing.Text(corner + Vec2{0, style.size / 2}, letter, bold);
+        float indent = metrics_.MeasureText(letter, bold).x;
+        for (std::string_view line : render::WrapLines(render::FontOf(imgui_.fonts(), style.font),
+                                                       style.size, shot.heading, panel_width)) {
+            if (indent > 0) line.remove_prefix(letter.size());
+            drawing.Text(corner + Vec2{std::exchange(indent, 0), style.size / 2}, line, style);
+            corner.y += style.size;
+        }
+    }
+
+    // Adds the legend and the banner below `panels`, and crops them.
+    [[nodiscard]] Figure Finish(render::DisplayList& panels) {
+        const auto draw_below = [&](views::DrawView draw) {
+            views::FigurePanel panel{.log_columns = log_columns_};
+            const Drawing drawing = RunView(shots_.back(), panel, draw, {width_, 28});
+            const Rect bounds = drawing->Bounds();
+            drawing->DrawOn(panels, {width_ / 2 - bounds.center().x,
+                                     panels.Bounds().max.y + theme_.spacing.tight - bounds.min.y});
+        };
+        if (HasLogs()) draw_below(&views::DrawLogsLegend);
+        // A run with an injected bug must be marked as such. The ring view does that itself.
+        if (!Has(views::ViewById("ring"))) draw_below(&DrawBannerAlone);
         const Rect drawn_bounds = panels.Bounds();
         // Centre a drawing that is narrower than the figure.
         const float left = std::round((drawn_bounds.min.x + drawn_bounds.max.x - width_) / 2);
@@ -670,7 +850,8 @@ class FigureLayout {
                     : _("the figure has no room for {n} of its labels; choose a wider figure"),
                 {{"n", omitted_label_count_}}));
         }
-        if (omitted_command_count_ > 0) {
+        // A summary makes room for the commands that it is about.
+        if (omitted_command_count_ > 0 && !options_.is_summary) {
             figure.warnings.push_back(
                 raft::FormatText(_("the logs shorten or omit {n} of their commands; choose a wider "
                                    "figure, or hide the commands"),
@@ -712,17 +893,27 @@ bool ScriptAsksFor(const Shot& shot, raft::sim::ScreenPart part) {
     return parts && std::ranges::count(*parts, part) > 0;
 }
 
-// Hides the marks that nobody has asked for, and switches on those that only `ui` can.
-void ChooseMarks(const std::vector<Shot>& shots, views::UiState& ui, FigureOptions& options) {
+// Hides the marks that nobody has asked for, and switches on those that only `ui` can. Gives each
+// shot its views and marks: those of `options` or, in a summary, those of its topic.
+void ChooseContent(std::vector<Shot>& shots, views::UiState& ui, FigureOptions& options) {
+    using enum raft::sim::ScreenPart;
     for (const views::FigureMark& mark : views::kFigureMarks) {
         const auto asks = [&](const Shot& shot) { return ScriptAsksFor(shot, mark.part); };
         if (!mark.is_default && std::ranges::count(options.added_parts, mark.part) == 0 &&
             std::ranges::none_of(shots, asks))
             options.hidden_parts.push_back(mark.part);
     }
-    ui.show_state_machines =
-        std::ranges::count(options.hidden_parts, raft::sim::ScreenPart::kValues) == 0;
-    ui.show_disks = std::ranges::count(options.hidden_parts, raft::sim::ScreenPart::kDisks) == 0;
+    ui.show_state_machines = std::ranges::count(options.hidden_parts, kValues) == 0;
+    ui.show_disks = std::ranges::count(options.hidden_parts, kDisks) == 0;
+    for (Shot& shot : shots) {
+        shot.views = options.views;
+        shot.hidden_parts = options.hidden_parts;
+        shot.hides_messages = options.hides_messages || options.is_summary;
+        if (shot.topic)
+            shot.views = {shot.topic == Topic::kLogs ? views::ViewById("logs")
+                                                     : views::ViewById("ring")};
+        if (shot.topic == Topic::kClients) std::erase(shot.hidden_parts, kClients);
+    }
 }
 
 std::size_t RoundedHeightMm(const Figure& figure) {
@@ -770,24 +961,29 @@ Result<Figure> DrawFigure(session::Run& run, views::UiState& ui, const FigureOpt
               "fonts-liberation2 and rebuild it, or omit --font")};
     }
     std::deque<session::Run> runs;
-    const auto shots = ShotsOf(run, options, ui.language, runs);
+    auto shots = (options.is_summary ? ShotsOfSummary : ShotsOf)(run, options, ui.language, runs);
     if (!shots.ok()) return Error{shots.error()};
-    const auto range = session::RangeOf(shots.value().front().run->script(), options.range_start,
-                                        options.range_end);
+    // No panel of a summary has a time axis.
+    const auto range = options.is_summary
+                           ? session::ResolvedTimeRange{}
+                           : session::RangeOf(shots.value().front().run->script(),
+                                              options.range_start, options.range_end);
     if (!range.ok()) return Error{range.error()};
     ui.reduced_motion = true;  // Otherwise a commit could be caught mid-animation.
     FigureOptions chosen_options = options;
-    ChooseMarks(shots.value(), ui, chosen_options);
+    ChooseContent(shots.value(), ui, chosen_options);
     const auto draw = [&](std::optional<std::size_t> columns) {
-        return FigureLayout(shots.value(), ui, chosen_options, range.value()).Draw(columns);
+        FigureLayout layout(shots.value(), ui, chosen_options, range.value());
+        return options.is_summary ? layout.DrawSummary() : layout.Draw(columns);
     };
     auto figure = draw(std::nullopt);
     if (!figure.ok() || RoundedHeightMm(figure.value()) <= kPageHeightMm) return figure;
     // Clusters and logs stay legible in narrow panels, with less detail.
     constexpr double kPanelWidthMinMm = 40;
-    const bool may_be_narrow = std::ranges::all_of(options.views, [](views::ViewKind view) {
-        return view == views::ViewById("ring") || view == views::ViewById("logs");
-    });
+    const bool may_be_narrow =
+        !options.is_summary && std::ranges::all_of(options.views, [](views::ViewKind view) {
+            return view == views::ViewById("ring") || view == views::ViewById("logs");
+        });
     const auto columns_max = static_cast<std::size_t>(options.width_mm / kPanelWidthMinMm);
     for (std::size_t columns = 2; may_be_narrow && columns <= columns_max; ++columns) {
         auto narrower = draw(columns);
@@ -823,10 +1019,18 @@ Result<FigureSteps> DrawFigureSteps(const std::vector<FigureStep>& steps, const 
     raft::sim::Micros last_time = 1;
     for (const FigureStep& step : steps) {
         Shot& shot = shots.emplace_back(*step.run, ui.language);
+        shot.views = options.views;
+        shot.hidden_parts = options.hidden_parts;
         for (std::size_t i = step.first_line; i < step.end_line; ++i) {
             const raft::sim::Script::Line& line = step.run->script().script.lines[i];
             if (line.command.Is<raft::sim::Annotation>()) shot.annotations.push_back(&line);
         }
+        const auto points_at_message = [](const raft::sim::Annotation* note) {
+            return note->targets.message_filter || note->arrow_targets.message_filter;
+        };
+        shot.hides_messages =
+            !step.is_about_messages && !shot.settings.has_explicit_fields &&
+            std::ranges::none_of(AnnotationsIn(shot.annotations), points_at_message);
         last_time = std::max(last_time, step.run->history().now());
     }
     // All steps share one time axis, except in the sequence diagram, which follows the step.

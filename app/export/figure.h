@@ -56,6 +56,8 @@ struct FigureStep {
     // The annotations among the script lines with these indexes are drawn.
     std::size_t first_line = 0;
     std::size_t end_line = 0;
+    // Otherwise it shows only the state, without the messages and the event in focus.
+    bool is_about_messages = true;
 };
 
 // The parts of a sequence of figures. They are neither cropped nor arranged, and all logs have the

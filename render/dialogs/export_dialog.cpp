@@ -1,4 +1,4 @@
-// The export dialog: a figure of some moments of the run, a clip of a range of it, or slides.
+// The export dialog: a figure of some moments of the run, its summary, a clip, or slides.
 #include <algorithm>
 #include <array>
 #include <cmath>
@@ -14,7 +14,10 @@
 #include <utility>
 #include <vector>
 
+#include "raft/base/text.h"
+#include "raft/sim/events/summary.h"
 #include "raft/sim/history/history_queries.h"
+#include "raft/sim/script/script.h"
 #include "render/dialogs/dialogs.h"
 #include "render/panels/panels.h"
 #include "render/picture/annotations.h"
@@ -31,7 +34,7 @@ namespace {
 constexpr float kColumnWidth = 88.9F;
 constexpr float kPageWidth = 180;
 
-enum class ExportContent : std::uint8_t { kFigure, kClip, kSlides };
+enum class ExportContent : std::uint8_t { kFigure, kSummary, kClip, kSlides };
 
 struct ExportFormat {
     std::string_view extension{};
@@ -93,6 +96,7 @@ struct ExportRange {
     RunVersion version{};
     std::vector<OfferedMoment> moments{};  // In order. If none is chosen, the current one is used.
     std::size_t current_index = 0;
+    bool has_summary = false;  // The chosen moments are its steps.
     bool scrolls_to_current = true;
     Micros clip_start = 0;
     Micros clip_end = 0;
@@ -184,6 +188,48 @@ void ListMoments(const View& view, ExportRange& range) {
     const auto after = std::ranges::upper_bound(moments, order(current), {}, order);
     range.current_index = static_cast<std::size_t>(after - moments.begin());
     moments.insert(after, current);
+}
+
+// Chooses or drops `moment`, and proposes its title. A title is the name of a bookmark, so a long
+// headline is left to the figure, which tells a panel that is named after its time by itself.
+void Toggle(const View& view, OfferedMoment& moment) {
+    raft::sim::History& history = view.app_state.history;
+    if (!moment.position) {
+        const auto cursor = history.CursorOf(history.branch(), moment.event);
+        if (!cursor) return;
+        moment.position = cursor->position;
+    }
+    moment.is_chosen = !moment.is_chosen;
+    if (moment.title[0] != '\0') return;
+    const bool has_headline = !moment.headline.empty() &&
+                              raft::Utf8Chars(moment.headline).size() <= raft::sim::kNameLengthMax;
+    SetFieldText(moment.title, !moment.bookmark.empty() ? moment.bookmark
+                               : has_headline           ? moment.headline
+                                                        : TimeText(moment.at));
+}
+
+// Chooses the steps of the summary, and only those. Some end with an event that is no milestone.
+void ChooseSummary(const View& view, ExportRange& range) {
+    raft::sim::History& history = view.app_state.history;
+    const raft::sim::EventId last_event = view.app_state.narration.has_unseen_future
+                                              ? view.cluster.last_event()
+                                              : history.branches()[history.branch()].end_event;
+    std::vector<OfferedMoment>& moments = range.moments;
+    for (OfferedMoment& moment : moments) moment.is_chosen = false;
+    for (const raft::sim::SummaryStep& step : Summarize(history, 0, last_event)) {
+        auto moment = std::ranges::lower_bound(moments, step.last_event, {}, &OfferedMoment::event);
+        if (moment == moments.end() || moment->event != step.last_event ||
+            moment->headline.empty()) {
+            if (moment - moments.begin() <= static_cast<std::ptrdiff_t>(range.current_index))
+                range.current_index += 1;
+            moment =
+                moments.insert(moment, {step.last_event, step.at, view.translator.Say(step.text)});
+        }
+        moment->headline = view.translator.Say(step.headline);
+        Toggle(view, *moment);
+    }
+    range.axis_moment = nullptr;
+    range.has_summary = true;
 }
 
 // A clip shows what happens at its first and its last moment.
@@ -302,6 +348,7 @@ class OptionButtons {
 class ExportSheet {
   public:
     explicit ExportSheet(const View& view) : view_(view) {
+        if (is_summary() && !range_.has_summary) ChooseSummary(view, range_);
         std::vector<ViewKind>& views = chosen_views();
         if (!views.empty()) return;
         // The dialog begins with the views on screen.
@@ -353,6 +400,7 @@ class ExportSheet {
     }
 
   private:
+    [[nodiscard]] bool is_summary() const { return content_ == ExportContent::kSummary; }
     [[nodiscard]] bool is_clip() const { return content_ == ExportContent::kClip; }
     [[nodiscard]] bool is_slides() const { return content_ == ExportContent::kSlides; }
 
@@ -407,7 +455,7 @@ class ExportSheet {
     }
     // Returns the moment of a figure that has only one, if it has a time axis; otherwise null.
     [[nodiscard]] const OfferedMoment* MomentWithAxis() const {
-        if (is_clip() || is_slides() || std::ranges::none_of(chosen_views(), HasTimeAxis))
+        if (content_ != ExportContent::kFigure || std::ranges::none_of(chosen_views(), HasTimeAxis))
             return nullptr;
         const std::vector<OfferedMoment*> moments = PanelMoments();
         return moments.size() == 1 && moments[0]->at > 0 ? moments[0] : nullptr;
@@ -448,21 +496,32 @@ class ExportSheet {
         moments.push_back({position, unused_name, bookmark});
     }
 
+    // The options that all figures have.
+    [[nodiscard]] FigureOptions PrintOptions() const {
+        // Rounded, so that the command has exactly this value.
+        return {.width_mm = std::round(static_cast<double>(ui_.figure_width_mm) * 10) / 10,
+                .use_serif_font = ui_.figure_uses_serif && view_.app_state.can_write_pdf};
+    }
+
+    void AddSummaryOptions(ExportRequest& request) const {
+        // The script ends at its last moment, if it has one.
+        if (view_.app_state.narration.has_unseen_future)
+            AddMoment(request.moments, view_.app_state.history.position());
+        request.options.figure.emplace(PrintOptions()).is_summary = true;
+    }
+
     void AddFigureOptions(ExportRequest& request) const {
         for (const OfferedMoment* moment : PanelMoments())
             AddMoment(request.moments, *moment->position, moment->title.data(), moment->bookmark);
         if (HidesServers())
             request.hidden_servers = {range_.hidden_servers.begin(), range_.hidden_servers.end()};
         request.hides_commands = dialog_.hides_commands;
-        FigureOptions& figure = request.options.figure.emplace(FigureOptions{
-            .views = chosen_views(),
-            .times = {{.kind = TimeSpec::Kind::kBookmark}},
-            .shows_focus = dialog_.shows_focus,
-            .hides_messages = !HasMessages() && HasView(ViewById("ring")),
-            .lists_fields = dialog_.lists_fields && HasView(ViewById("diagram")),
-            // Rounded, so that the command has exactly this value.
-            .width_mm = std::round(static_cast<double>(ui_.figure_width_mm) * 10) / 10,
-            .use_serif_font = ui_.figure_uses_serif && view_.app_state.can_write_pdf});
+        FigureOptions& figure = request.options.figure.emplace(PrintOptions());
+        figure.views = chosen_views();
+        figure.times = {{.kind = TimeSpec::Kind::kBookmark}};
+        figure.shows_focus = dialog_.shows_focus;
+        figure.hides_messages = !HasMessages() && HasView(ViewById("ring"));
+        figure.lists_fields = dialog_.lists_fields && HasView(ViewById("diagram"));
         for (const FigureMark& mark : kFigureMarks) {
             if (HasMark(mark) != mark.is_default)
                 (mark.is_default ? figure.hidden_parts : figure.added_parts).push_back(mark.part);
@@ -495,6 +554,8 @@ class ExportSheet {
         if (is_slides()) return request;
         if (is_clip()) {
             AddClipOptions(request.options);
+        } else if (is_summary()) {
+            AddSummaryOptions(request);
         } else {
             AddFigureOptions(request);
         }
@@ -534,20 +595,21 @@ class ExportSheet {
     float DrawOptions() {
         OptionButtons buttons(view_, FromImgui(ImGui::GetCursorScreenPos()),
                               ImGui::GetContentRegionAvail().x);
+        buttons.DrawHeading(_("Content"));
+        buttons.Choice(view_.Say(_("Figure", "an export")), dialog_.content,
+                       ExportContent::kFigure);
+        buttons.Choice(view_.Say(_("Summary", "an export")), dialog_.content,
+                       ExportContent::kSummary);
         if (view_.app_state.can_export_clips) {
-            buttons.DrawHeading(_("Content"));
-            buttons.Choice(view_.Say(_("Figure", "an export")), dialog_.content,
-                           ExportContent::kFigure);
             buttons.Choice(view_.Say(_("Clip")), dialog_.content, ExportContent::kClip);
             buttons.Choice(view_.Say(_("Slides")), dialog_.content, ExportContent::kSlides);
         }
-        if (!is_slides()) {
+        if (is_clip()) {
             ChooseViews(buttons);
-            if (is_clip()) {
-                ChooseClipOptions(buttons);
-            } else {
-                ChooseFigureOptions(buttons);
-            }
+            ChooseClipOptions(buttons);
+        } else if (!is_slides()) {
+            if (!is_summary()) ChooseFigureOptions(buttons);
+            ChooseWidth(buttons);
         }
         buttons.DrawHeading(_("Format"));
         for (const ExportFormat& format : formats()) {
@@ -614,6 +676,7 @@ class ExportSheet {
     }
 
     void ChooseFigureOptions(OptionButtons& buttons) {
+        ChooseViews(buttons);
         if (const std::vector<OfferedMoment*> moments = PanelMoments(); moments.size() > 1) {
             buttons.DrawHeading(_("Panel titles"));
             for (std::size_t i = 0; i < moments.size(); ++i)
@@ -622,6 +685,9 @@ class ExportSheet {
         if (HidesServers()) ChooseServers(buttons);
         if (HasView(ViewById("ring")) || HasView(ViewById("logs")) || HasView(ViewById("diagram")))
             ChooseMarks(buttons);
+    }
+
+    void ChooseWidth(OptionButtons& buttons) {
         buttons.DrawHeading(_("Printed width"));
         buttons.Choice(view_.Say(_("Column")), ui_.figure_width_mm, kColumnWidth);
         buttons.Choice("120 mm", ui_.figure_width_mm, 120.0F);
@@ -651,9 +717,12 @@ class ExportSheet {
     }
 
     float DrawMomentsHint(Vec2 corner, float width) const {
-        return DrawHint(is_clip() ? _("Click a moment to start or end the clip there.")
-                                  : _("Click the moments to show. Each becomes a panel."),
-                        corner, width);
+        return DrawHint(
+            is_clip() ? _("Click a moment to start or end the clip there.")
+            : is_summary()
+                ? _("Click a moment to add or drop it, and go on with a figure of your own.")
+                : _("Click the moments to show. Each becomes a panel."),
+            corner, width);
     }
 
     void Choose(OfferedMoment& moment) {
@@ -663,17 +732,9 @@ class ExportSheet {
             if (!is_start) range_.clip_end = ClipEndFor(view_, moment.at);
             return;
         }
-        raft::sim::History& history = view_.app_state.history;
-        if (!moment.position) {
-            const auto cursor = history.CursorOf(history.branch(), moment.event);
-            if (!cursor) return;
-            moment.position = cursor->position;
-        }
-        moment.is_chosen = !moment.is_chosen;
-        if (moment.title[0] == '\0')
-            SetFieldText(moment.title, !moment.bookmark.empty()  ? moment.bookmark
-                                       : moment.headline.empty() ? TimeText(moment.at)
-                                                                 : moment.headline);
+        Toggle(view_, moment);
+        range_.has_summary = false;
+        dialog_.content = ExportContent::kFigure;
     }
 
     // Draws the list from `top` on, into the current window. It scrolls to the current moment if it

@@ -43,10 +43,11 @@ std::string TimeFlag(const char* flag, const std::optional<TimeSpec>& time) {
 
 std::string FigureFlags(const FigureOptions& figure) {
     const auto part_name = [](raft::sim::ScreenPart part) { return NameOf(part); };
-    std::string text =
-        ListFlag("--figure", figure.views, [](ViewKind view) { return RowOf(view).id; });
-    text += " --at bookmarks" + TimeFlag("--from", figure.range_start) +
-            TimeFlag("--to", figure.range_end);
+    const auto view_id = [](ViewKind view) { return RowOf(view).id; };
+    std::string text = figure.is_summary
+                           ? " --summary"
+                           : ListFlag("--figure", figure.views, view_id) + " --at bookmarks";
+    text += TimeFlag("--from", figure.range_start) + TimeFlag("--to", figure.range_end);
     text += ListFlag("--with", figure.added_parts, part_name);
     text += ListFlag("--without", figure.hidden_parts, part_name);
     if (figure.hides_messages) text += " --no-messages";

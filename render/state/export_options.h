@@ -79,6 +79,9 @@ inline constexpr FigureMark kFigureMarks[] = {
 // What a figure shows, and how large it is.
 struct FigureOptions {
     std::vector<ViewKind> views{ViewKind{0}};  // Default: the cluster.
+    // The panels are the steps of the summary from `range_start` to the one time in `times`, each
+    // with its sentences and in the view that suits it. `views` is ignored.
+    bool is_summary = false;
     // Each view is drawn at each of these times, in order. Empty: at the session's current time.
     std::vector<TimeSpec> times{};
     // The range of views that have a time axis. Default: from the start of the run to the time

@@ -126,8 +126,24 @@ TEST_CASE_FIXTURE(ExportFixture, "export: milestones and bookmarks become panels
     CHECK(Has(command, "--no-messages"));
     CHECK(Has(svg, ">only here<"));
     CHECK(Has(svg, "S1 is also a leader"));
-    CHECK(Has(svg, ">(c) " + raft::sim::TimeText(position.at) + "<"));
+    CHECK(Has(svg, ">(c) S3 crashed.<"));
     CHECK(workspace.run().history().position() == position);
+}
+
+TEST_CASE_FIXTURE(ExportFixture, "export: one click draws the summary, as the command does") {
+    for (const char* const choice : {"SVG", "Summary"}) Click(choice);
+    const std::string svg = SaveAndReproduce("raftarium-split-1.svg");
+    CHECK(Has(command, " --summary "));
+    CHECK(Has(svg, "Bob overwrote x=1"));
+}
+
+TEST_CASE_FIXTURE(ExportFixture, "export: a figure of one's own starts from the summary") {
+    for (const char* const choice : {"SVG", "Summary", "Bookmark:cutoff"}) Click(choice);
+    CHECK(FindFrameText("Paneltitles"));
+    const std::string svg = SaveAndReproduce("raftarium-split-1.svg");
+    CHECK(Has(command, " --at bookmarks "));
+    for (const char* const title : {">(a) S1 was elected", ") cut off<", ") Bob overwrote x=1"})
+        CHECK_MESSAGE(Has(svg, title), std::string(title));
 }
 
 TEST_CASE_FIXTURE(ExportFixture, "export: the command reproduces titles and servers") {

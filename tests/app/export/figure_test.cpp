@@ -291,6 +291,24 @@ TEST_CASE("figure: a panel marks what is new and lost since the last panel in it
         CHECK_FALSE((Has(svg, "new entry") || Has(svg, "struck out")));
 }
 
+TEST_CASE("figure: a summary has a panel for each step, in the view that suits it") {
+    const std::string script =
+        "cluster 3\nset client-sessions off\ntimeout S1\nrun 100ms\nisolate S1\nput x 2 to S1\n"
+        "run 20ms\nbookmark \"later\"\ntimeout S2\nrun 300ms\nheal\nrun 200ms\n";
+    const std::string svg = DrawnAs(script, {.is_summary = true});
+    CHECK(Has(svg, "(e) S2 overwrote x=2 in S1's log."));  // In the alt text.
+    CHECK_FALSE(Has(svg, "(f)"));
+    CHECK(Times(svg, ">No majority<") == 1);  // Only the ring names the sides.
+    CHECK(Times(svg, "#C4262B\">x=2<") == 1);
+    CHECK(BoxOfText(svg, "(a)").min.y == BoxOfText(svg, "(c)").min.y);
+    const std::string start =
+        DrawnAs(script, {.is_summary = true, .times = {At("bookmark:later")}});
+    CHECK((Has(start, "cut off") && !Has(start, "overwrote")));
+    const std::string end = DrawnAs(script, {.is_summary = true, .range_start = At("110ms")});
+    CHECK((!Has(end, "cut off") && Has(end, "overwrote")));
+    CHECK(Has(TriedAs("run 1ms\n", {.is_summary = true}), "nothing notable"));
+}
+
 TEST_CASE("figure: the gallery has the paper's logs, entry by entry") {
     CHECK(Read(OfGallery("figure-7.svg")) == R"(
 1 2 3 4 5 6 7 8 9 10 11 12
