@@ -678,13 +678,34 @@ views::UiState SlideUiState(const DeckPart& part, const DeckOptions& options) {
     return ui;
 }
 
+// A step is about its messages until they have had a result, such as an election or a commit. A
+// lesson or a slide with a title chooses its own marks. `previous` is the step before, or null.
+bool IsAboutMessages(const SlideStep& step, const FigureStep* previous) {
+    using enum raft::sim::Milestone::Kind;
+    const raft::course::Narration page = step.run->narration();
+    if (HasLessonLayout(page.kind) || !page.slide.title.empty() || !page.prompt.empty())
+        return true;
+    raft::sim::BranchMilestones milestones;
+    milestones.Update(step.run->history(), step.run->document().recent_events());
+    if (milestones.past().empty()) return true;
+    const raft::sim::Milestone& latest = milestones.past().back();
+    if (latest.event <= step.previous_event) {
+        return previous == nullptr || previous->is_about_messages ||
+               previous->run->history().now() != step.run->history().now();
+    }
+    return latest.kind == kRequested || latest.kind == kCandidacy || latest.kind == kVoteRefused ||
+           latest.kind == kMessageFault;
+}
+
 // Adds the pictures of the cluster to the slides of `section`, one per step.
 Result<Done> DrawClusterPictures(std::span<const SlideStep> steps, const DeckPart& part,
                                  const DeckOptions& options, SectionLayout layout,
                                  SlideText& slide_text, Section& section) {
     std::vector<FigureStep> wanted;
-    for (const SlideStep& step : steps)
-        wanted.push_back({step.run.get(), step.first_line, step.end_line});
+    for (const SlideStep& step : steps) {
+        wanted.push_back({step.run.get(), step.first_line, step.end_line,
+                          IsAboutMessages(step, wanted.empty() ? nullptr : &wanted.back())});
+    }
     const views::UiState ui = SlideUiState(part, options);
     FigureOptions figure_options = FigureOptionsOf(steps, part, layout.has_slide_title, options);
     if (layout.has_slide_title && figure_options.views.size() == 1) {

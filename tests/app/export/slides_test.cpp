@@ -198,6 +198,17 @@ TEST_CASE("slides: with five servers, terms are 5% of the height and no text is 
     }
 }
 
+TEST_CASE("slides: a step shows messages only until they have had a result, and no fields") {
+    const exports::Deck deck = DeckOf(Builtin("minority-partition"));
+    const auto svg = [&](std::size_t i) { return exports::SvgOf(deck.slides.at(i).figure); };
+    CHECK(Has(svg(1), "prevLogIndex 3"));  // S2 checks the entry that the text is about.
+    for (std::size_t i = 0; i < deck.slides.size(); ++i) {
+        CHECK_FALSE_MESSAGE(Has(svg(i), "leaderCommit"), i);
+        CHECK_FALSE_MESSAGE((i != 1 && Has(svg(i), "prevLogIndex")), i);
+        CHECK_FALSE_MESSAGE(Has(svg(i), "not on disk"), i);
+    }
+}
+
 TEST_CASE("slides: a caption has whole sentences, and the notes have the rest") {
     const std::string first = "S1 is elected, e.g. by all three servers.";
     std::string rest = " Then";
