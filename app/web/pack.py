@@ -153,7 +153,9 @@ def license_comment():
         installed / package / "copyright" for package in (
             "libfmt-dev", "libspdlog-dev", "nlohmann-json3-dev", "libutfcpp-dev",
             "fonts-inter-variable", "fonts-jetbrains-mono", "fonts-noto-cjk")]
-    texts = {path.parent.name: path.read_text("utf-8") for path in paths if path.exists()}
+    # Debian's list of the files that it does not package is no part of a notice.
+    texts = {path.parent.name: re.sub(r"(?m)^Files-Excluded:.*\n( .*\n)*", "", path.read_text("utf-8"))
+             for path in paths if path.exists()}
     readme = (fetched / "qr-code-generator/Readme.markdown").read_text("utf-8")
     texts["qr-code-generator"] = readme[readme.index("\nCopyright"):].lstrip()
     notices = (root / "LICENSE").read_text("utf-8") + "".join(
