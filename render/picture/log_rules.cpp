@@ -457,8 +457,10 @@ std::vector<EarlierLog> EarlierLogsOf(const View& view) {
         return logs;
     const auto& events = view.app_state.recent_events.major_events();
     const Micros horizon = LossHorizon(view);
-    for (std::size_t age = 1; age <= std::min(events.size(), kEventsMax); ++age) {
-        const Event& event = events[events.size() - age];
+    const auto oldest =
+        events.rbegin() + static_cast<std::ptrdiff_t>(std::min(events.size(), kEventsMax));
+    for (auto newer = events.rbegin(); newer != oldest; ++newer) {
+        const Event& event = *newer;
         if (event.at <= horizon) break;
         const auto* const change = raft::sim::NodeEventAs<raft::LogChanged>(event);
         if (change == nullptr || !change->is_truncation() || !cluster.Has(*event.server) ||
