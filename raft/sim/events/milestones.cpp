@@ -1027,10 +1027,15 @@ void MilestoneWriter::AddLostEntries(const Event& event, const LogChanged& body)
         removal.lesson_id = is_figure_8 ? kFigure8Lesson : kCompletenessLesson;
     }
     if (!found.was_committed) return;
+    // The leader may have committed its own entries at these indexes.
+    const MsgId uncommitted = names != EntriesByIndex(first, last)
+                                  ? _("No server had committed {entries}.")
+                              : first == last ? _("No server had committed the removed entry.")
+                                              : _("No server had committed the removed entries.");
     removal.explanation = JoinSentences(
-        removal.explanation,
-        *found.was_committed ? FormatText(_("A server had already committed {entry}."), {entry})
-                             : AboutEntries(event, _("No server had committed {entries}."), names));
+        removal.explanation, *found.was_committed
+                                 ? FormatText(_("A server had already committed {entry}."), {entry})
+                                 : AboutEntries(event, uncommitted, names));
 }
 
 void MilestoneWriter::AddCommit(const Event& event, const CommitAdvanced& body) {

@@ -104,6 +104,14 @@ TEST_CASE("summary: a retried write is committed once, and its duplicate is expl
     CHECK(HasSubstring(text, "C1's write x=1 was in the log twice"));
 }
 
+TEST_CASE("summary: lost entries are not called uncommitted by an index that is committed") {
+    std::string commands = kWritten + "isolate S1; ";
+    for (int i = 2; i <= 6; ++i) commands += "put x " + std::to_string(i) + " to S1; ";
+    CHECK(TextOf(commands + "timeout S2; run 300ms; heal; run 200ms")
+              .ends_with("S2 overwrote entries 3 to 7 in S1's log. No server had committed the "
+                         "removed entries.\n"));
+}
+
 TEST_CASE("summary: a hold is told only if something waits") {
     const std::string held = kWritten + "hold AppendEntries; put x 2 to S1; ";
     CHECK(HasSubstring(TextOf(held + "run 1s"), "A hold was placed on every AppendEntries."));
