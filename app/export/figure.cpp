@@ -51,8 +51,11 @@ using session::WithoutPageAnnotations;
 // One point in time that the figure shows.
 struct Shot {
     // REQUIRES: `at` is positioned at that time.
-    Shot(session::Run& at, raft::Language language)
-        : run(&at), settings(session::FigureSettingsHere(at, language)) {
+    Shot(session::Run& at, const FigureOptions& options, raft::Language language)
+        : run(&at),
+          settings(session::FigureSettingsHere(at, language)),
+          views(options.views),
+          hidden_parts(options.hidden_parts) {
         for (std::size_t type = 0; type < raft::kMessageTypeCount; ++type) {
             settings_without_messages.hidden_messages.push_back(
                 {.type = static_cast<raft::MessageType>(type)});
@@ -66,8 +69,8 @@ struct Shot {
     std::string heading{};  // "(b) S1 crashed."; empty if the figure has only one.
     AnnotationLines annotations{};
     const raft::sim::Cluster* earlier_cluster = nullptr;  // As in `FigurePanel`.
-    std::vector<views::ViewKind> views{};  // See `ChooseContent`, which also sets the next.
-    std::vector<raft::sim::ScreenPart> hidden_parts{};
+    std::vector<views::ViewKind> views;
+    std::vector<raft::sim::ScreenPart> hidden_parts;
     // Of a step of a summary: its topic, and the writes that it names.
     std::optional<Topic> topic{};
     std::vector<std::string> writes{};
@@ -153,7 +156,7 @@ Result<std::vector<Shot>> ShotsOf(session::Run& run, const FigureOptions& option
         const raft::sim::EventId previous =
             shots.empty() ? 0 : shots.back().run->cluster().last_event();
         const raft::sim::Cluster* const earlier_cluster = EarlierClusterOf(shot_run, shots);
-        Shot& shot = shots.emplace_back(shot_run, language);
+        Shot& shot = shots.emplace_back(shot_run, options, language);
         shot.earlier_cluster = earlier_cluster;
         if (!time.bookmark_name.empty())
             shot.annotations = AnnotationsBefore(script, time.bookmark_name);
@@ -168,7 +171,7 @@ Result<std::vector<Shot>> ShotsOf(session::Run& run, const FigureOptions& option
         shot.heading = "(" + letter + ")" + (name == letter ? "" : " " + name);
     }
     if (shots.empty()) {
-        shots.emplace_back(run, language).annotations =
+        shots.emplace_back(run, options, language).annotations =
             run.lesson().narrator().active() ? AnnotationsHere(run) : AnnotationsBefore(script, "");
         return shots;
     }
@@ -227,7 +230,7 @@ Result<std::vector<Shot>> ShotsOfSummary(session::Run& run, const FigureOptions&
                                     .event = step.last_event};
         if (const auto status = at.value()->lesson().Do(go_to); !status.ok())
             return Error{status.error()};
-        Shot& shot = shots.emplace_back(*at.value(), language);
+        Shot& shot = shots.emplace_back(*at.value(), options, language);
         if (step.topic == Topic::kLogs)
             shot.earlier_cluster = std::exchange(earlier_logs, &shot.run->cluster());
         shot.topic = step.topic;
@@ -425,9 +428,7 @@ class FigureLayout {
         // What the views learn from this state must not change the layout of the next one.
         const auto measured = std::tuple(log_columns_, ui_.view_state, range_);
         if (range_.to) range_.to = std::max(*range_.to, run.history().now());
-        Shot shot(run, ui_.language);
-        shot.views = options_.views;
-        shot.hidden_parts = options_.hidden_parts;
+        const Shot shot(run, options_, ui_.language);
         auto step = StepOf(shot);
         if (step.ok()) step.value().legend = LegendOf(shot);
         std::tie(log_columns_, ui_.view_state, range_) = measured;
@@ -906,7 +907,6 @@ void ChooseContent(std::vector<Shot>& shots, views::UiState& ui, FigureOptions& 
     ui.show_state_machines = std::ranges::count(options.hidden_parts, kValues) == 0;
     ui.show_disks = std::ranges::count(options.hidden_parts, kDisks) == 0;
     for (Shot& shot : shots) {
-        shot.views = options.views;
         shot.hidden_parts = options.hidden_parts;
         shot.hides_messages = options.hides_messages || options.is_summary;
         if (shot.topic)
@@ -1018,9 +1018,7 @@ Result<FigureSteps> DrawFigureSteps(const std::vector<FigureStep>& steps, const 
     std::vector<Shot>& shots = state->shots;
     raft::sim::Micros last_time = 1;
     for (const FigureStep& step : steps) {
-        Shot& shot = shots.emplace_back(*step.run, ui.language);
-        shot.views = options.views;
-        shot.hidden_parts = options.hidden_parts;
+        Shot& shot = shots.emplace_back(*step.run, options, ui.language);
         for (std::size_t i = step.first_line; i < step.end_line; ++i) {
             const raft::sim::Script::Line& line = step.run->script().script.lines[i];
             if (line.command.Is<raft::sim::Annotation>()) shot.annotations.push_back(&line);
