@@ -190,8 +190,8 @@ void ListMoments(const View& view, ExportRange& range) {
     moments.insert(after, current);
 }
 
-// Chooses or drops `moment`, and proposes its title. A title is the name of a bookmark, so a long
-// headline is left to the figure, which tells a panel that is named after its time by itself.
+// Chooses or drops `moment`, and proposes its title. A title becomes the name of a bookmark. If the
+// headline is too long for that, the title is the time, which the figure replaces by a headline.
 void Toggle(const View& view, OfferedMoment& moment) {
     raft::sim::History& history = view.app_state.history;
     if (!moment.position) {

@@ -415,7 +415,7 @@ void MilestoneWriter::AddCommand(const Event& event, const CommandEvent& body) {
     }
 }
 
-// These commands are no steps of the run, but may explain why it goes wrong.
+// These commands are not steps of the run, but may explain why it goes wrong.
 void MilestoneWriter::AddSetup(const Event& event, const Command& command) {
     if (!keeps_details_) return;
     using enum OptionName;
@@ -893,7 +893,7 @@ std::vector<NamedEntry> MilestoneWriter::NamedIn(NodeId server, Index first, Ind
 LocalizedText MilestoneWriter::NameOfEntries(NodeId server, Index first, Index last) const {
     const std::vector<NamedEntry> named = NamedIn(server, first, last);
     if (named.empty() || named.size() > kNamedEntriesMax) return EntriesByIndex(first, last);
-    // A few entries without a name only open sessions, or repeat a write.
+    // A few unnamed entries, such as those that open sessions, are not worth mentioning.
     if (last - first < 3 * named.size()) return NamesOf(named);
     return FormatText(_("{entries} (including {names})"),
                       {{"entries", EntriesByIndex(first, last)}, {"names", NamesOf(named)}});
