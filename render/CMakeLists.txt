@@ -72,13 +72,13 @@ raftarium_library(render_views
     dialogs/export_dialog.cpp
     dialogs/help_dialog.cpp
     dialogs/job_dialog.cpp
-    dialogs/model_checker_dialog.cpp
     dialogs/options_dialog.cpp
     dialogs/palette.cpp
     dialogs/settings_dialog.cpp
     dialogs/share_dialogs.cpp
     pages/experiment_charts.cpp
     pages/experiment_page.cpp
+    pages/model_checker_page.cpp
     pages/rules_page.cpp
     pages/state_editor_page.cpp
     pages/what_if_page.cpp

@@ -36,7 +36,7 @@ void Analyses::Advance(views::UiState& ui) {
         if (ui.is_screenshot) return job.Finish();
         job.Step(budget);
     };
-    if (!ui.IsOpen(views::Dialog::kModelChecker)) model_check_.reset();
+    if (ui.page != views::Page::kModelChecker) model_check_.reset();
     if (model_check_) step(*model_check_);
     if (ui.page != views::Page::kStateEditor) reconstruction_.reset();
     if (reconstruction_) step(*reconstruction_);

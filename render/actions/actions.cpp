@@ -393,9 +393,9 @@ std::vector<ActionSpec> ToolActions() {
                    {}, Page::kStateEditor, Action::kStateEditor),
         what_if,
         WithScope(ActionScope::kSandbox,
-                  DialogAction(_("Model checker"),
-                               _("Search all runs within given bounds for a state or a violation."),
-                               {}, Dialog::kModelChecker, Action::kModelChecker)),
+                  PageAction(_("Model checker"),
+                             _("Search all runs within given bounds for a state or a violation."),
+                             {}, Page::kModelChecker, Action::kModelChecker)),
         PageAction(_("Experiments"),
                    _("Measure many runs, for example to reproduce Figure 16 of the paper."), {},
                    Page::kExperiments, Action::kExperiments),
@@ -583,8 +583,9 @@ std::vector<ActionSpec> ProgramActions() {
                MakeAction(_("Sandbox"), _("Experiment freely with a cluster."), {}, GoToSandbox)),
         WithId(Action::kCourse,
                MakeAction(_("Course"), _("Open the start page with all lessons."), {}, GoToCourse)),
-        DialogAction(_("Scenarios"), _("Open a prepared scenario."), {}, Dialog::kScenarios,
-                     Action::kScenarios),
+        WithId(Action::kScenarios,
+               MakeAction(_("Scenarios"), _("Open a prepared scenario."), {},
+                          [](const View& view) { view.ui.Open(Page::kScenarios); })),
         DialogAction(_("Tools"), _("Analyze this run or many runs."), {}, Dialog::kToolsMenu,
                      Action::kTools),
         DialogAction(_("Command palette"),
@@ -697,9 +698,11 @@ void Perform(const View& view, const ActionSpec& spec) {
     const MsgId reason = DisabledReason(view, spec);
     view.ui.toast_text = reason.empty() ? "" : view.Say(reason);
     if (!reason.empty()) return;
-    // These groups act on the cluster or its panels, which the course's pages would hide.
+    // These groups act on the cluster or its panels, which a page would hide. The what-if page
+    // has a cluster of its own.
+    const bool acts_on_page = view.ui.page == Page::kWhatIf && spec.group == ActionGroup::kCluster;
     if (spec.group < ActionGroup::kAppearance && spec.group != ActionGroup::kTools &&
-        IsCoursePage(view.ui.page))
+        view.ui.page != Page::kSession && !acts_on_page)
         view.ui.Open(Page::kSession);
     spec.handler(view);
 }
@@ -800,7 +803,7 @@ bool EscapeReturns(const View& view) {
 void HandleEscape(const View& view) {
     UiState& ui = view.ui;
     if (IsJobActive(view)) return view.PostIntent(CancelJob{});
-    // A text field of a page uses Escape to give up the focus.
+    // A text field has used Escape, or `DrawScreen` has closed its page.
     if ((ImGui::GetIO().WantTextInput && ui.dialogs.empty()) || ui.CloseTop()) return;
     const Narration& narration = view.app_state.narration;
     const bool can_return = view.app_state.origin_kind.has_value();

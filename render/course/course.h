@@ -54,15 +54,16 @@ bool DrawSlideContent(const View& view, const Rect& area);
 void DrawSlideDiagram(const Theme& theme, Canvas& canvas, std::string_view view_id,
                       Language language, const Rect& area);
 
-// ---- The start page ----
+// ---- Pages; `area` is the window below the top bar ----
 
-// Draws the current page if `IsCoursePage` holds for it.
-void DrawStartPage(const View& view, Vec2 screen);
+void DrawStartPage(const View& view, const Rect& area);
 void WriteCoursePanel(const View& view, HtmlWriter& html);
-// Draws the mock exam into the start page's window.
-void DrawMockExamPage(const View& view, Vec2 screen);
+// Clears the start page's search, unless the user has opened a result and can return to it.
+void ForgetStartPageSearch(const View& view);
+void DrawMockExamPage(const View& view, const Rect& area);
 void WriteMockExam(const View& view, HtmlWriter& html);
-void DrawScenarioPicker(const View& view, Vec2 screen);
+void DrawScenariosPage(const View& view, const Rect& area);
+
 void DrawFileBrowser(const View& view, Vec2 screen);
 
 }  // namespace render::views

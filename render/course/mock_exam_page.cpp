@@ -413,13 +413,14 @@ struct MockExamScroll {
 
 }  // namespace
 
-void DrawMockExamPage(const View& view, Vec2 screen) {
+void DrawMockExamPage(const View& view, const Rect& area) {
+    const Vec2 screen = area.max;
     const Theme& theme = view.theme;
     MockExam& exam = view.ui.mock_exam;
     FollowSavedExam(view.ui);
     const float width = std::min(screen.x - 2 * theme.spacing.large, 900 * theme.scale);
     const float left = (screen.x - width) / 2;
-    const Rect header{{left, 0}, {left + width, 52 * theme.scale}};
+    const Rect header{{left, area.min.y}, {left + width, area.min.y + 52 * theme.scale}};
     const Rect footer{{left, screen.y - 54 * theme.scale},
                       {left + width, screen.y - 10 * theme.scale}};
     // The scroll bar is in the margin.

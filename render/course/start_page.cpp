@@ -245,6 +245,7 @@ void DrawOuterGroup(const View& view, RowList& list, const OutlineRow& row, Draw
 void OpenAndClose(const View& view, const OpenScenario& request) {
     view.PostIntent(request);
     // For a run on top, the page stays, so that it is the one to return to.
+    if (view.ui.page == Page::kScenarios) view.ui.CloseTop();
     view.ui.Open(request.is_on_top ? view.ui.page : Page::kSession);
 }
 
@@ -363,7 +364,7 @@ void DrawScenarioRow(const View& view, RowList& list, const Scenario& scenario) 
     }
     // A lesson or a lecture that is begun from the start page is no visit.
     if (DrawTextRow(view, list, row))
-        OpenAndClose(view, {.path = scenario.id, .is_on_top = view.ui.IsOpen(Dialog::kScenarios)});
+        OpenAndClose(view, {.path = scenario.id, .is_on_top = view.ui.page == Page::kScenarios});
 }
 
 // A click opens the result's lesson or scenario, or starts typing its command in the palette.
@@ -386,10 +387,10 @@ void DrawResultRow(const View& view, RowList& list, const SearchResult& result) 
     }
     if (!DrawTextRow(view, list, row)) return;
     if (result.scenario != nullptr)
-        OpenAndClose(view, {.path = result.scenario->id,
-                            .script_line = result.script_line,
-                            .is_on_top = result.kind != Kind::kLesson ||
-                                         view.ui.IsOpen(Dialog::kScenarios)});
+        OpenAndClose(
+            view, {.path = result.scenario->id,
+                   .script_line = result.script_line,
+                   .is_on_top = result.kind != Kind::kLesson || view.ui.page == Page::kScenarios});
     if (result.action != nullptr) Perform(view, *result.action);
     if (result.kind == Kind::kCommand) {
         view.ui.Open(Page::kSession);
@@ -1007,35 +1008,14 @@ void DrawStartBody(const View& view, const Rect& body) {
 
 }  // namespace
 
-void DrawStartPage(const View& view, Vec2 screen) {
-    if (!IsCoursePage(view.ui.page)) {
-        // Whoever returns from a result finds the other results again.
-        if (std::ranges::count(view.ui.origins, Page::kStart, &Origin::page) == 0)
-            view.ViewState<StartPage>().list.ClearText();
-        return;
-    }
-    const Theme& theme = view.theme;
-    ImGui::SetNextWindowPos({0, 0});
-    ImGui::SetNextWindowSize(ToImgui(screen));
-    ImGui::PushStyleVar(ImGuiStyleVar_WindowPadding, {0, 0});
-    ImGui::PushStyleColor(ImGuiCol_WindowBg, ToImguiVec4(theme.panel_fill));
-    // Taking the focus would close the live cluster's menu.
-    if (!ImGui::IsAnyItemActive() && !view.ViewState<StartPage>().demo_ui.menu_popup_opened)
-        ImGui::SetNextWindowFocus();
-    ImGui::Begin("###start-page", nullptr, kBareWindowFlags);
-    ImGui::PopStyleColor();
-    ImGui::PopStyleVar();
-    if (view.ui.page == Page::kMockExam) {
-        DrawMockExamPage(view, screen);
-        DrawPageCloseButton(view);
-    } else if (HtmlLayoutOf(view) == HtmlLayout::kStart) {
-        DrawDemo(view, view.ViewState<StartPage>().demo_ui, {{}, screen});
-    } else if (!view.ViewState<HtmlPage>().hides_start_page) {
-        const float bar_height = TopBarHeight(screen, theme.scale);
-        DrawTopBar(view, {{0, 0}, {screen.x, bar_height}});
-        DrawStartBody(view, {{0, bar_height}, screen});
-    }
-    ImGui::End();
+void ForgetStartPageSearch(const View& view) {
+    if (std::ranges::count(view.ui.origins, Page::kStart, &Origin::page) == 0)
+        view.ViewState<StartPage>().list.ClearText();
+}
+
+void DrawStartPage(const View& view, const Rect& area) {
+    if (HtmlLayoutOf(view) != HtmlLayout::kStart) return DrawStartBody(view, area);
+    DrawDemo(view, view.ViewState<StartPage>().demo_ui, area);
 }
 
 void WriteCoursePanel(const View& view, HtmlWriter& html) {
@@ -1069,14 +1049,12 @@ void DrawFileBrowser(const View& view, Vec2 /*screen*/) {
     EndDialog();
 }
 
-void DrawScenarioPicker(const View& view, Vec2 /*screen*/) {
+void DrawScenariosPage(const View& view, const Rect& area) {
     auto& list = view.ViewState<RowList>();
-    const Theme& theme = view.theme;
-    const Rect content = BeginTitledDialog(view, "###scenario-sheet", view.Say(_("Scenarios")),
-                                           Vec2{960, 640} * theme.scale);
+    BeginPanel("###scenario-list", area.Inset(view.theme.spacing.large), view.theme.panel_fill,
+               true);
     const bool is_appearing = ImGui::IsWindowAppearing();
     if (is_appearing) list = {.expanded_groups = list.expanded_groups};
-    BeginPanel("###scenario-list", content, theme.button_fill, true);
     ImGui::PushStyleVar(ImGuiStyleVar_ItemSpacing, {0, 0});
     // The key that opened the dialog must not also activate a row.
     list.BeginFrame(!is_appearing);
@@ -1095,7 +1073,6 @@ void DrawScenarioPicker(const View& view, Vec2 /*screen*/) {
     }
     ImGui::PopStyleVar();
     EndPanel();
-    EndDialog();
 }
 
 }  // namespace render::views

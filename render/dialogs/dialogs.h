@@ -40,12 +40,8 @@ void DrawQrCodeDialog(const View& view, Vec2 screen);
 void DrawPalette(const View& view, Vec2 screen);
 void DrawOptionsDialog(const View& view, Vec2 screen);
 void DrawSettingsDialog(const View& view, Vec2 screen);
-void DrawModelCheckerDialog(const View& view, Vec2 screen);
 void DrawHelpDialog(const View& view, Vec2 screen);
 void DrawLegendDialog(const View& view, Vec2 screen);
-
-// Draws a progress bar, which is indeterminate if `fraction` is nullopt.
-void DrawProgress(const View& view, const Rect& bar, std::optional<float> fraction);
 
 // Write the contents of a dialog as HTML, starting with its heading.
 void WriteSettings(const View& view, HtmlWriter& html);

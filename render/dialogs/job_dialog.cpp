@@ -1,6 +1,4 @@
 // The job dialog: the progress and the Cancel button of a long simulation.
-#include <cmath>
-#include <optional>
 #include <string>
 
 #include "render/actions/actions.h"
@@ -29,23 +27,6 @@ std::string DetailOfWork(const View& view) {
 }
 
 }  // namespace
-
-void DrawProgress(const View& view, const Rect& bar, std::optional<float> fraction) {
-    ImguiCanvas canvas = WindowCanvas(view);
-    canvas.FillRect(bar, bar.height() / 2, view.theme.track_fill);
-    Rect filled_rect = bar;
-    if (fraction) {
-        filled_rect.max.x = bar.min.x + bar.width() * Clamp(*fraction, 0.0F, 1.0F);
-    } else {
-        const auto phase = static_cast<float>(std::fmod(ImGui::GetTime() * 0.5, 1.0));
-        const float position = view.ui.reduced_motion ? 0.5F : std::abs(2 * phase - 1);
-        const float segment_width = bar.width() * 0.25F;
-        filled_rect.min.x = bar.min.x + position * (bar.width() - segment_width);
-        filled_rect.max.x = filled_rect.min.x + segment_width;
-    }
-    if (filled_rect.width() > bar.height())
-        canvas.FillRect(filled_rect, bar.height() / 2, view.theme.accent);
-}
 
 void WriteJobDialog(const View& view, HtmlWriter& html) {
     view.ui.needs_another_frame = true;

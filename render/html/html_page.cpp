@@ -131,7 +131,7 @@ void WriteDrawnScreen(const View& view, HtmlWriter& html) {
     html.Add("h1", PageTitle(view), {{"tabindex", "-1"}});
     if (!ui.slide && html.Button("home", view.Say(_("Back to the course")))) ui.Open(Page::kStart);
     if (NeedsReturnButton(view) && html.Button("return", view.Say(ReturnLabel(view))))
-        view.PostIntent(Return{});
+        PressReturnButton(view);
     WritePreferenceButtons(view, html);
     const bool is_covered = view.app_state.damaged_file_error != nullptr ||
                             (!ui.dialogs.empty() && !view.ViewState<HtmlPage>().has_dialog);
@@ -241,7 +241,7 @@ void ChooseHtmlLayout(const View& view) {
     auto& page = view.ViewState<HtmlPage>();
     const UiState& ui = view.ui;
     page.layout = HtmlLayout::kDrawn;
-    page.has_dialog = page.hides_start_page = false;
+    page.has_dialog = page.hides_page = false;
     if (!page.is_enabled || !view.shows_controls || view.app_state.damaged_file_error != nullptr)
         return;
     // A recording has only the canvas.
@@ -254,7 +254,7 @@ void ChooseHtmlLayout(const View& view) {
     page.has_dialog = IsHtmlDialog(ui.dialogs.back(), page.layout);
     // A drawn dialog needs the whole window.
     if (page.has_dialog) return;
-    page.hides_start_page = std::exchange(page.layout, HtmlLayout::kDrawn) == HtmlLayout::kStart;
+    page.hides_page = std::exchange(page.layout, HtmlLayout::kDrawn) == HtmlLayout::kStart;
 }
 
 void WriteHtmlPage(const View& view) {

@@ -169,17 +169,18 @@ class ExperimentPage {
           state_(view.ViewState<ExperimentState>()),
           row_height_(28 * view.theme.scale) {}
 
-    void Draw(Vec2 screen) {
+    void Draw(const Rect& area) {
+        const Vec2 screen = area.max;
         Follow();
         plan_ = experiment().plan();
         const float gap = theme_.spacing.large;
         const float side_width = 290 * theme_.scale;
         const bool narrow = screen.x < 2.5F * side_width;
         // A narrow page is a single scrolling column.
-        BeginPanel("###experiment", {{}, {narrow ? screen.x : screen.x - side_width, screen.y}},
+        BeginPanel("###experiment",
+                   {area.min, {narrow ? screen.x : screen.x - side_width, screen.y}},
                    theme_.panel_fill, true);
         BeginColumn();
-        DrawHead();
         DrawTabs();
         const float footer_height = 2 * row_height_ + 2 * gap;
         DrawCharts(NextRow(
@@ -188,10 +189,9 @@ class ExperimentPage {
         DrawButtons();
         if (!narrow) {
             EndColumn();
-            BeginPanel("###experiment-knobs", {{screen.x - side_width, 0}, screen},
+            BeginPanel("###experiment-knobs", {{screen.x - side_width, area.min.y}, screen},
                        theme_.stage_fill, true);
             BeginColumn();
-            NextRow(row_height_ + theme_.spacing.small);  // For the button that closes the page.
         }
         DrawNumbers();
         for (const ParameterSlider& slider : kParameterSliders) {
@@ -257,18 +257,6 @@ class ExperimentPage {
     }
 
     // ---- Sections of the page ----
-
-    void DrawHead() {
-        const Rect head = NextRow(row_height_ * 1.3F);
-        const Vec2 at{left_, head.min.y + row_height_ / 2};
-        ImguiCanvas canvas = WindowCanvas(view_);
-        canvas.Text(at, view_.Say(_("Experiments")),
-                    {theme_.text, theme_.font_size.title, FontKind::kSemiBold});
-        if (width_ < 22 * row_height_) return;
-        canvas.Text({head.max.x - PageCloseButtonRoom(view_), at.y},
-                    view_.Say(_("Each point is one run. Click a point to replay it.")),
-                    {theme_.text_muted, theme_.font_size.small, FontKind::kRegular, Align::kRight});
-    }
 
     void DrawTabs() {
         const verify::ExperimentPlan& shown_plan = experiment().plan();
@@ -435,11 +423,8 @@ class ExperimentPage {
 
 }  // namespace
 
-bool DrawExperimentPage(const View& view, Vec2 screen) {
-    if (view.ui.page != Page::kExperiments || !view.app_state.analyses.experiment) return false;
-    ExperimentPage(view).Draw(screen);
-    DrawToast(view, {{}, screen});
-    return true;
+void DrawExperimentPage(const View& view, const Rect& area) {
+    if (view.app_state.analyses.experiment) ExperimentPage(view).Draw(area);
 }
 
 }  // namespace render::views

@@ -1,22 +1,20 @@
 // The tools that fill the window.
 #pragma once
 
-#include <vector>
-
 #include "render/state/html_writer.h"
 #include "render/state/view.h"
 
 namespace render::views {
 
-// Draws the full-screen what-if page. Returns false, drawing nothing, if it is closed.
-bool DrawWhatIf(const View& view, Vec2 screen);
-// Draws the full-screen experiments page. Returns false, drawing nothing, if it is closed.
-bool DrawExperimentPage(const View& view, Vec2 screen);
-// Draws the full-screen state or disk editor. Returns false, drawing nothing, if it is closed.
-bool DrawStateEditor(const View& view, Vec2 screen);
+// Each is called only while its page is open. `area` is the window below the top bar.
+void DrawRulesPage(const View& view, const Rect& area);
+void DrawStateEditor(const View& view, const Rect& area);  // Also as the editor of the disks.
+void DrawWhatIf(const View& view, const Rect& area);
+void DrawModelCheckerPage(const View& view, const Rect& area);
+void DrawExperimentPage(const View& view, const Rect& area);
+void WriteRulesPage(const View& view, HtmlWriter& html);
 
-// Draws the full-screen page of rules. Returns false, drawing nothing, if it is closed.
-bool DrawRulesPage(const View& view, Vec2 screen);
-void WriteRulesPage(const View& view, HtmlWriter& html);  // Its text form.
+// Opens the export dialog for a table that the state editor has just opened. Call it in each frame.
+void OpenPendingTableExport(const View& view);
 
 }  // namespace render::views

@@ -488,9 +488,9 @@ void WriteRulesPage(const View& view, HtmlWriter& html) {
     }
 }
 
-bool DrawRulesPage(const View& view, Vec2 screen) {
+void DrawRulesPage(const View& view, const Rect& area) {
     const UiState& ui = view.ui;
-    if (ui.page != Page::kRules) return false;
+    const Vec2 screen = area.max;
     const Theme& theme = view.theme;
     const float bar_height = 52 * theme.scale;
     const bool is_stacked = screen.x < 760 * theme.scale && screen.x < screen.y;
@@ -499,17 +499,15 @@ bool DrawRulesPage(const View& view, Vec2 screen) {
             ? Rect{{0, screen.y * (ui.changed_rules.empty() ? 0.84F : 0.55F)}, screen}
             : Rect{
                   {screen.x - std::max(screen.x * 0.34F, std::min(380 * theme.scale, screen.x / 2)),
-                   0},
+                   area.min.y},
                   screen};
     const Vec2 end =
         is_stacked ? Vec2{screen.x, verdict_area.min.y} : Vec2{verdict_area.min.x, screen.y};
-    BeginPanel("###rules-page", {{}, end}, theme.panel_fill);
-    DrawRulesTitle(view, {{}, {end.x - (is_stacked ? PageCloseButtonRoom(view) : 0), bar_height}});
-    DrawAllRules(view, {{0, bar_height}, end});
+    BeginPanel("###rules-page", {area.min, end}, theme.panel_fill);
+    DrawRulesTitle(view, {area.min, {end.x, area.min.y + bar_height}});
+    DrawAllRules(view, {{0, area.min.y + bar_height}, end});
     EndPanel();
     DrawWhatGoesWrong(view, verdict_area, is_stacked ? 0 : bar_height);
-    DrawToast(view, {{}, end});
-    return true;
 }
 
 }  // namespace render::views

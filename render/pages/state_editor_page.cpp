@@ -209,25 +209,21 @@ class StateEditorPage {
         OpenExportDialogForLogs(view_, needs_page_width);
     }
 
-    void Draw(Vec2 screen) {
+    void Draw(const Rect& page) {
         const bool is_opening =
             std::exchange(state_.last_drawn_frame, ImGui::GetFrameCount()) !=
                 ImGui::GetFrameCount() - 1 ||
             (edits_disks_ && table_.rows.size() != view_.cluster.servers().size());
-        is_narrow_ = screen.x < 740 * theme_.scale;
+        is_narrow_ = page.width() < 740 * theme_.scale;
         if (is_opening) Open();
         accepts_keys_ = !is_opening && view_.ui.dialogs.empty();
-        // A text field would take Escape as a request to revert its text.
-        if (accepts_keys_ && ImGui::GetIO().WantTextInput && EscapePressed()) return Close();
         if (accepts_keys_) HandleEditorKeys();
         state_.tab_order.clear();
         Parse();
         FollowReconstruction();
 
-        BeginPanel("###state-editor", {{}, screen}, theme_.panel_fill);
-        Rect area =
-            Rect{{}, screen}.Inset(is_narrow_ ? theme_.spacing.small : theme_.spacing.large);
-        area.min.y = DrawTitle(area);
+        BeginPanel("###state-editor", page, theme_.panel_fill);
+        Rect area = page.Inset(is_narrow_ ? theme_.spacing.small : theme_.spacing.large);
         const float button_rows = is_narrow_ && !edits_disks_ ? (has_key() ? 3 : 2) : 1;
         const float buttons_top = area.max.y + theme_.spacing.small -
                                   button_rows * (control_height_ + theme_.spacing.small);
@@ -241,7 +237,6 @@ class StateEditorPage {
                     {{area.min.x, verdict_top}, {area.max.x, buttons_top - theme_.spacing.small}});
         DrawButtons({{area.min.x, buttons_top}, area.max});
         EndPanel();
-        if (!view_.ui.IsOpen(Dialog::kExport)) DrawToast(view_, body);
         if (draft_.last_parsed_table != table_ || is_searching())
             view_.ui.needs_another_frame = true;
     }
@@ -533,16 +528,6 @@ class StateEditorPage {
     }
 
     // ---- Above the table ----
-
-    // Returns the y below the title.
-    [[nodiscard]] float DrawTitle(const Rect& area) const {
-        ImguiCanvas canvas = WindowCanvas(view_);
-        DrawEllipsized(canvas, {area.min.x, area.min.y + control_height_ / 2},
-                       view_.Say(edits_disks_ ? _("Edit persistent state") : _("State editor")),
-                       {theme_.text, theme_.font_size.title * 1.2F, FontKind::kSemiBold},
-                       area.width() - control_height_);
-        return area.min.y + control_height_;
-    }
 
     // Returns the y below the tools.
     float DrawTools(Rect free_area) {
@@ -1119,14 +1104,15 @@ class StateEditorPage {
 
 }  // namespace
 
-bool DrawStateEditor(const View& view, Vec2 screen) {
-    UiState& ui = view.ui;
+void OpenPendingTableExport(const View& view) {
     if (view.ViewState<EditorState>().is_export_pending) StateEditorPage(view).OpenPendingFigure();
-    if (ui.page == Page::kDiskEditor && ui.edited_disk_slot >= view.cluster.servers().size())
-        ui.Open(Page::kSession);
-    if (ui.page != Page::kStateEditor && ui.page != Page::kDiskEditor) return false;
-    StateEditorPage(view).Draw(screen);
-    return true;
+}
+
+void DrawStateEditor(const View& view, const Rect& area) {
+    if (view.ui.page == Page::kDiskEditor &&
+        view.ui.edited_disk_slot >= view.cluster.servers().size())
+        return view.ui.Open(Page::kSession);
+    StateEditorPage(view).Draw(area);
 }
 
 }  // namespace render::views

@@ -447,9 +447,10 @@ void RedirectToWhatIf(const View& view, const Intent& intent) {
 
 }  // namespace
 
-bool DrawWhatIf(const View& view, Vec2 screen) {
+void DrawWhatIf(const View& view, const Rect& area) {
+    const Vec2 screen = area.max;
     UiState& ui = view.ui;
-    if (ui.page != Page::kWhatIf || view.app_state.what_if == nullptr) return false;
+    if (view.app_state.what_if == nullptr) return;
     WhatIfRun& runs = *view.app_state.what_if;
     auto& page = view.SessionViewState<WhatIfPage>();
     if (page.last_drawn_frame + 1 < ImGui::GetFrameCount())
@@ -464,9 +465,8 @@ bool DrawWhatIf(const View& view, Vec2 screen) {
     const Theme& theme = view.theme;
     const float unit = std::min(theme.scale, screen.y / 400);
     const bool has_bar = runs.other_branch() == nullptr && screen.y >= 450 * theme.scale;
-    const float bar_width = screen.x - PageCloseButtonRoom(view);
-    const Rect action_bar{{0, 0},
-                          {bar_width, has_bar ? ActionBarHeight(second_view, bar_width) : 0}};
+    const Rect action_bar{
+        area.min, {screen.x, area.min.y + (has_bar ? ActionBarHeight(second_view, screen.x) : 0)}};
     const Rect controls_row{{0, screen.y - 50 * unit}, screen};
     const Rect hint_area{{0, controls_row.min.y - (runs.diverged() ? 0 : 22) * unit},
                          {screen.x, controls_row.min.y}};
@@ -483,13 +483,11 @@ bool DrawWhatIf(const View& view, Vec2 screen) {
     if (!runs.diverged())
         SayLarge(view, view.Say(_("Choose a moment, then take an action to see what it changes.")),
                  hint_area, theme.accent);
-    DrawToast(second_view, stage, /*at_top=*/true);
     if (ui.top_dialog() == Dialog::kOptions) DrawOptionsDialog(second_view, screen);
     HandleWhatIfKeys(second_view);
     for (const Intent& intent : intents) RedirectToWhatIf(view, intent);
     ui.hovered_target = {};
     ui.needs_another_frame = ui.needs_another_frame || runs.playing();
-    return true;
 }
 
 }  // namespace render::views

@@ -155,14 +155,15 @@ StatusPill SafetyPill(const View& view) {
 // a failure to save.
 std::vector<StatusPill> StatusPills(const View& view) {
     std::vector<StatusPill> pills;
-    if (view.ui.page != Page::kStart) pills.push_back(SafetyPill(view));
-    if (!view.app_state.script_error.empty() && view.ui.page != Page::kStart) {
+    const bool shows_run = view.ui.page == Page::kSession;
+    if (shows_run) pills.push_back(SafetyPill(view));
+    if (!view.app_state.script_error.empty() && shows_run) {
         pills.push_back({"###stopped", view.Say(_("Script stopped early")),
                          view.Say(_("Script error")),
                          view.translator.Say(view.app_state.script_error)});
     }
     const std::vector<raft::Bug> bugs = view.cluster.options().node.bugs.List();
-    if (!bugs.empty() && view.ui.page != Page::kStart) {
+    if (!bugs.empty() && shows_run) {
         const std::string text = view.translator.Say(
             bugs.size() == 1 ? _("Bug injected: {names}") : _("Bugs injected: {names}"),
             {{"names", raft::sim::BugNames(view.cluster.options(), ", ")}});
@@ -180,7 +181,7 @@ using ActionGroups = std::vector<std::vector<Action>>;
 
 ActionGroups ShareMenuGroups(const View& view) {
     using enum Action;
-    const bool shows_run = !IsCoursePage(view.ui.page);
+    const bool shows_run = view.ui.page == Page::kSession;
     ActionGroups groups;
     if (shows_run) groups = {{kCopyLink}, {kScreenshot, kExport}};
     if (view.ui.recording_state == Recording::kOn) {
@@ -220,11 +221,13 @@ class TopBar {
         const bool shows_share = width >= kShareMinWidth;
         view_.ViewState<TopBarState>().shows_navigation = shows_navigation;
         view_.ViewState<TopBarState>().shows_share = shows_share;
-        const std::string title = view_.ui.page == Page::kStart ? "" : TitleWithSystem(view_);
+        const bool shows_run = view_.ui.page == Page::kSession;
+        const std::string title =
+            shows_run ? TitleWithSystem(view_) : view_.Say(ToolTitle(view_.ui.page));
         canvas_.Line({rect_.min.x, rect_.max.y - 1}, {rect_.max.x, rect_.max.y - 1},
                      {theme_.border, theme_.thin_stroke});
         if (view_.ui.in_present_mode) {
-            DrawPresenterControls(shows_navigation);
+            if (shows_run) DrawPresenterControls(shows_navigation);
         } else {
             DrawHome(width >= kAppNameMinWidth ||
                      (!shows_navigation && view_.ui.page == Page::kStart));
@@ -285,12 +288,7 @@ class TopBar {
     }
 
     void DrawNavigation() {
-        const AppState& app_state = view_.app_state;
-        const Action current =
-            view_.ui.page == Page::kStart || RecordsAnswers(app_state.narration.kind)
-                ? Action::kCourse
-            : app_state.narration.kind == RunKind::kSandbox ? Action::kSandbox
-                                                            : Action::kScenarios;
+        const Action current = CurrentSection(view_);
         const auto section = [&](const char* id, Action action) {
             const MsgId& name = SpecOf(action).title;
             Item(id, action, name, Left(Width(name)), action == current);
@@ -301,7 +299,7 @@ class TopBar {
         const float caret_size = 10 * theme_.scale;
         const Rect tools_rect = Left(Width(_("Tools")) + caret_size);
         view_.ViewState<TopBarState>().tools_x = tools_rect.min.x;
-        Item("###tools", Action::kTools, _("Tools"), tools_rect);
+        Item("###tools", Action::kTools, _("Tools"), tools_rect, current == Action::kTools);
         DrawIcon(canvas_, Icon::kCaretDown, {tools_rect.max.x - caret_size, tools_rect.center().y},
                  caret_size, theme_.text_muted);
     }
@@ -312,7 +310,7 @@ class TopBar {
         const Rect box = Left(std::max(width, rect_.height())).Inset(theme_.spacing.tight);
         if (is_named ? TextButton(view_, "###return", label, box, {.primary = true})
                      : IconButton(view_, "###return", Icon::kUndo, box, {.primary = true}))
-            view_.PostIntent(Return{});
+            PressReturnButton(view_);
         TooltipForLastItem(view_, (label + " (Esc)").c_str());
     }
 
@@ -452,7 +450,7 @@ ActionGroups TopMenuGroups(const View& view) {
     if (view.ui.top_dialog() == Dialog::kToolsMenu)
         return {{kRules, kStateEditor, kWhatIf, kModelChecker, kExperiments}};
     const auto& bar = view.ViewState<TopBarState>();
-    const bool shows_run = !IsCoursePage(view.ui.page);
+    const bool shows_run = view.ui.page == Page::kSession;
     ActionGroups groups;
     if (!bar.shows_navigation)
         groups.push_back({kSandbox, kCourse, kScenarios, kTools, kPresent, kLanguage});
@@ -603,6 +601,39 @@ std::string TitleWithSystem(const View& view) {
     const std::string system = raft::sim::Profiles()[profile_index].Release();
     if (profile_index == 0 || title.find(system) != title.npos) return title;
     return title.empty() ? system : system + " · " + title;
+}
+
+Action CurrentSection(const View& view) {
+    const Page page = view.ui.page;
+    const RunKind kind = view.app_state.narration.kind;
+    if (page == Page::kScenarios) return Action::kScenarios;
+    if (page != Page::kSession) return IsCoursePage(page) ? Action::kCourse : Action::kTools;
+    if (RecordsAnswers(kind)) return Action::kCourse;
+    return kind == RunKind::kSandbox ? Action::kSandbox : Action::kScenarios;
+}
+
+MsgId ToolTitle(Page page) {
+    switch (page) {
+        case Page::kMockExam:
+            return _("Mock exam");
+        case Page::kRules:
+            return _("Rules of Raft");
+        case Page::kModelChecker:
+            return _("Model checker");
+        case Page::kWhatIf:
+            return _("What if…?");
+        case Page::kExperiments:
+            return _("Experiments");
+        case Page::kStateEditor:
+            return _("State editor");
+        case Page::kDiskEditor:
+            return _("Edit persistent state");
+        case Page::kSession:
+        case Page::kStart:
+        case Page::kScenarios:
+            break;
+    }
+    return {};
 }
 
 std::vector<std::string> StatusTexts(const View& view) {

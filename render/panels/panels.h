@@ -4,6 +4,7 @@
 #include <string>
 #include <vector>
 
+#include "render/actions/actions.h"
 #include "render/state/html_writer.h"
 #include "render/state/view.h"
 #include "render/state/view_kinds.h"
@@ -13,8 +14,12 @@ namespace render::views {
 // ---- The top bar and the playback bar ----
 
 // Draws the navigation, the title, the safety badge and the menus' buttons into the current window.
-// The start page draws it too; its height is `TopBarHeight`.
+// Every page has it; its height is `TopBarHeight`.
 void DrawTopBar(const View& view, const Rect& rect);
+// Returns the tab of the top bar to which the screen belongs.
+[[nodiscard]] Action CurrentSection(const View& view);
+// Returns the title of a tool or of the exam; empty for the other pages.
+[[nodiscard]] MsgId ToolTitle(Page page);
 // Shows `AppState::save_error` above any screen that has no top bar. Call it after the screen.
 void DrawSaveFailure(const View& view, Vec2 screen);
 // Return the top bar's title, which is empty in the plain sandbox, and the texts of its badges.

@@ -346,12 +346,8 @@ DialogFunctions FunctionsOf(Dialog dialog) {
             return {DrawHelpDialog};
         case Dialog::kLegend:
             return {DrawLegendDialog};
-        case Dialog::kScenarios:
-            return {DrawScenarioPicker};
         case Dialog::kEvidence:
             return {DrawEvidence};
-        case Dialog::kModelChecker:
-            return {DrawModelCheckerDialog};
         case Dialog::kBranches:
         case Dialog::kRenameBranch:
             return {DrawBranchList};
@@ -392,11 +388,65 @@ void OpenRequestedDialog(const View& view) {
     view.ui.Open(*dialog);
 }
 
-// Lessons and the tools' pages place the toast themselves.
+DrawView PageFunctionOf(Page page) {
+    switch (page) {
+        case Page::kStart:
+            return DrawStartPage;
+        case Page::kMockExam:
+            return DrawMockExamPage;
+        case Page::kRules:
+            return DrawRulesPage;
+        case Page::kScenarios:
+            return DrawScenariosPage;
+        case Page::kModelChecker:
+            return DrawModelCheckerPage;
+        case Page::kWhatIf:
+            return DrawWhatIf;
+        case Page::kExperiments:
+            return DrawExperimentPage;
+        case Page::kStateEditor:
+        case Page::kDiskEditor:
+            return DrawStateEditor;
+        case Page::kSession:
+            break;
+    }
+    RAFT_CHECK(false);
+}
+
+// Draws any page but the run, below the top bar.
+void DrawPage(const View& view, Vec2 size) {
+    UiState& ui = view.ui;
+    if (view.ViewState<HtmlPage>().hides_page) return;
+    // A text field would take Escape as a request to revert its text.
+    if (ui.page != Page::kStart && ui.dialogs.empty() && ImGui::GetIO().WantTextInput &&
+        EscapePressed()) {
+        ui.CloseTop();
+        ui.needs_another_frame = true;
+        return;
+    }
+    const DrawView draw = PageFunctionOf(ui.page);
+    if (HtmlLayoutOf(view) != HtmlLayout::kDrawn) return draw(view, {{}, size});
+    const float bar_height = TopBarHeight(size, view.theme.scale);
+    DrawTopBar(view, {{}, {size.x, bar_height}});
+    draw(view, {{0, bar_height}, size});
+}
+
+void DrawRun(const View& context, const ScreenLayout& layout, Vec2 size) {
+    DrawAnnotated(context, PictureTheme(context), [&](const View& view) {
+        if (view.OnSlide()) return DrawSlidePage(WithoutControlsIfBare(view), size);
+        if (view.InLesson()) return DrawLesson(WithoutControlsIfBare(view), size);
+        if (view.ui.slide) return DrawSlide(WithoutControlsIfBare(view), size);
+        DrawPanels(view, layout);
+    });
+    DrawPageControls(context);
+}
+
+// Lessons place the toast themselves.
 void DrawScreenToast(const View& view, const ScreenLayout& layout, Vec2 screen) {
     const UiState& ui = view.ui;
-    if (IsCoursePage(ui.page)) DrawToast(view, {{}, screen});
-    if (ui.page != Page::kSession || view.InLesson()) return;
+    if (ui.page != Page::kSession)
+        return DrawToast(view, {{0, TopBarHeight(screen, view.theme.scale)}, screen}, true);
+    if (view.InLesson()) return;
     const bool in_dock =
         IsShown(layout.tabbed_panel) && !ui.slide && DockView(ui) != ViewById("ring");
     DrawToast(view, in_dock ? layout.tabbed_panel : layout.main_view, /*at_top=*/!in_dock);
@@ -501,7 +551,8 @@ std::vector<Intent> DrawScreen(const UiContext& ui_context, const AppState& app_
     UpdateTooltipTimer(ui);
     const bool shows_tooltips = ui.tooltip_seconds_left > 0 && !ui.captures_frame;
     // Panels below a dialog show no tooltips.
-    context.shows_tooltips = shows_tooltips && !IsModalOpen(context);
+    context.shows_tooltips = shows_tooltips && ui.dialogs.empty() && !IsJobActive(context) &&
+                             app_state.damaged_file_error == nullptr;
     const Vec2 size = FromImgui(ImGui::GetIO().DisplaySize);
     if (ui.slide && !ui.slide->is_interactive) {
         DrawExportedFrame(context, size);
@@ -517,22 +568,13 @@ std::vector<Intent> DrawScreen(const UiContext& ui_context, const AppState& app_
     BeginInput(ui);
     ChooseHtmlLayout(context);
     BeginScreen(theme, size);
-    const bool page_covers_screen = DrawWhatIf(context, size) ||
-                                    DrawExperimentPage(context, size) ||
-                                    DrawRulesPage(context, size) || DrawStateEditor(context, size);
-    (page_covers_screen ? DrawPageCloseButton : DrawMenu)(context);
-    const Target hovered_before = ui.hovered_target;
-    ui.hovered_target = {};
-    // A page covers the panels. The web app also shows the start page before their code has loaded.
-    if (!IsCoursePage(ui.page) && !page_covers_screen) {
-        DrawAnnotated(context, PictureTheme(context), [&](const View& view) {
-            if (view.OnSlide()) return DrawSlidePage(WithoutControlsIfBare(view), size);
-            if (view.InLesson()) return DrawLesson(WithoutControlsIfBare(view), size);
-            if (ui.slide) return DrawSlide(WithoutControlsIfBare(view), size);
-            DrawPanels(view, layout);
-        });
-        DrawPageControls(context);
-    }
+    OpenPendingTableExport(context);
+    if (ui.page != Page::kStart) ForgetStartPageSearch(context);
+    // The web app shows the start page before the code of the panels has loaded.
+    const bool shows_run = ui.page == Page::kSession;
+    shows_run ? DrawMenu(context) : DrawPage(context, size);
+    const Target hovered_before = std::exchange(ui.hovered_target, {});
+    if (shows_run) DrawRun(context, layout, size);
     HandleKeys(context);
     OpenRequestedDialog(context);
     WriteHtmlPage(context);
@@ -540,7 +582,6 @@ std::vector<Intent> DrawScreen(const UiContext& ui_context, const AppState& app_
 
     DrawHoverTooltip(context, hovered_before);
     context.shows_tooltips = shows_tooltips;
-    DrawStartPage(context, size);
     DrawDialogs(context, size);
     DrawHoveredDefinition(context, size);
     DrawScreenToast(context, layout, size);

@@ -46,7 +46,7 @@ struct HtmlPage {
     bool has_dialog = false;  // The top dialog is HTML, and is not drawn.
     // A drawn dialog has taken the window from the HTML start page. Drawing that page behind the
     // dialog would give it a second look.
-    bool hides_start_page = false;
+    bool hides_page = false;
     std::array<std::string, kPartCount> parts{};
     // Sentences for a screen reader, in order, each ending with a newline. The app removes them.
     std::string announcements{};

@@ -204,7 +204,7 @@ using SessionIntent =
 
 // ---- Intents for the analyses (app/session/analyses.cpp) ----
 
-// Starts `AnalysisJobs::model_check`, which runs until the model checker dialog is closed.
+// Starts `AnalysisJobs::model_check`, which runs until the model checker is closed.
 struct StartModelCheck {
     std::shared_ptr<const raft::verify::ModelCheckQuery> query{};  // Not null.
 
@@ -264,7 +264,7 @@ struct Explain {
     bool operator==(const Explain&) const = default;
 };
 
-// Opens the model checker dialog; `query_text` holds the arguments of `explore`.
+// Opens the model checker; `query_text` holds the arguments of `explore`.
 struct OpenModelChecker {
     std::string query_text{};
 

@@ -138,7 +138,7 @@ struct UiIntentHandler {
         ui.Open(Dialog::kPalette);
     }
     void operator()(const OpenModelChecker& open) const {
-        ui.Open(Dialog::kModelChecker);
+        ui.Open(Page::kModelChecker);
         ui.model_checker_query = open.query_text;
     }
     void operator()(ReconstructCluster /*intent*/) const {

@@ -42,6 +42,8 @@ enum class Page : std::uint8_t {
     kStart,
     kMockExam,
     kRules,
+    kScenarios,
+    kModelChecker,
     kWhatIf,
     kExperiments,
     kStateEditor,
@@ -65,9 +67,7 @@ enum class Dialog : std::uint8_t {
     kSettings,
     kHelp,
     kLegend,
-    kScenarios,
     kEvidence,
-    kModelChecker,
     kBranches,
     kRenameBranch,  // The list of branches, with a text field for the current branch's name.
     kBookmark,

@@ -150,6 +150,23 @@ void DrawDialogButtons(const View& view, Rect& content, const std::vector<Dialog
     content.max.y -= DialogButtonsHeight(theme);
 }
 
+void DrawProgress(const View& view, const Rect& bar, std::optional<float> fraction) {
+    ImguiCanvas canvas = WindowCanvas(view);
+    canvas.FillRect(bar, bar.height() / 2, view.theme.track_fill);
+    Rect filled_rect = bar;
+    if (fraction) {
+        filled_rect.max.x = bar.min.x + bar.width() * Clamp(*fraction, 0.0F, 1.0F);
+    } else {
+        const auto phase = static_cast<float>(std::fmod(ImGui::GetTime() * 0.5, 1.0));
+        const float position = view.ui.reduced_motion ? 0.5F : std::abs(2 * phase - 1);
+        const float segment_width = bar.width() * 0.25F;
+        filled_rect.min.x = bar.min.x + position * (bar.width() - segment_width);
+        filled_rect.max.x = filled_rect.min.x + segment_width;
+    }
+    if (filled_rect.width() > bar.height())
+        canvas.FillRect(filled_rect, bar.height() / 2, view.theme.accent);
+}
+
 Rect AreaBesideCluster(const View& view) {
     const ScreenLayout& layout = view.ui.layout;
     const Vec2 window = WindowSize();
@@ -181,6 +198,10 @@ MsgId ReturnLabel(const View& view) {
         case Page::kStateEditor:
         case Page::kDiskEditor:
             return _("Back to the editor");
+        case Page::kModelChecker:
+            return _("Back to the model checker");
+        case Page::kScenarios:
+            return _("Back to the scenarios");
         case Page::kSession:
             break;
     }
@@ -196,35 +217,16 @@ MsgId ReturnLabel(const View& view) {
 
 bool NeedsReturnButton(const View& view) {
     const AppState& app_state = view.app_state;
-    return view.ui.page == Page::kSession && view.shows_controls && app_state.origin_kind &&
-           !app_state.narration.in_side_run && !app_state.narration.is_scene;
+    const Page page = view.ui.page;
+    if (!view.shows_controls || page == Page::kStart || page == Page::kScenarios) return false;
+    return page != Page::kSession || (app_state.origin_kind && !app_state.narration.in_side_run &&
+                                      !app_state.narration.is_scene);
 }
 
-// A narrow window has room only for a cross.
-static bool NamesPageCloseButton(const View& view) {
-    return WindowSize().x >= 900 * view.theme.scale;
-}
-
-float PageCloseButtonRoom(const View& view) {
-    const Theme& theme = view.theme;
-    return theme.spacing.large +
-           (NamesPageCloseButton(view)
-                ? ButtonLabelWidth(view, view.Say(ReturnLabel(view))) + 2 * theme.spacing.small
-                : kCloseButtonSide * theme.scale);
-}
-
-void DrawPageCloseButton(const View& view) {
-    const Theme& theme = view.theme;
-    const Rect box{{WindowSize().x - PageCloseButtonRoom(view), theme.spacing.medium},
-                   {WindowSize().x - theme.spacing.large,
-                    theme.spacing.medium + kCloseButtonSide * theme.scale}};
-    const std::string label = view.Say(ReturnLabel(view));
-    BeginPanel("###page-corner", box.Inset(-theme.thin_stroke), Color{0, 0, 0, 0});
-    if (NamesPageCloseButton(view) ? TextButton(view, "###close-page", label, box)
-                                   : IconButton(view, "###close-page", Icon::kCross, box))
-        view.ui.CloseTop();
-    TooltipForLastItem(view, (label + " (Esc)").c_str());
-    EndPanel();
+void PressReturnButton(const View& view) {
+    if (view.ui.page == Page::kSession) return view.PostIntent(Return{});
+    view.ui.dialogs.clear();
+    view.ui.CloseTop();
 }
 
 void OpenWhyNot(const View& view, const raft::sim::Goal& goal) {

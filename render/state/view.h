@@ -186,21 +186,20 @@ struct DialogButton {
 void DrawDialogButtons(const View& view, Rect& content, const std::vector<DialogButton>& buttons);
 [[nodiscard]] float DialogButtonsHeight(const Theme& theme);
 
+// Draws a progress bar, which is indeterminate if `fraction` is nullopt.
+void DrawProgress(const View& view, const Rect& bar, std::optional<float> fraction);
+
 // Returns the part of the window in which a menu or a dialog leaves the cluster visible: beside it,
 // or below it on a phone.
 [[nodiscard]] Rect AreaBesideCluster(const View& view);
 
-// Draws the button in the top right corner that leaves a page, as Escape does. Call it after the
-// page, which keeps `PageCloseButtonRoom` pixels free at the right end of its first row.
-void DrawPageCloseButton(const View& view);
-[[nodiscard]] float PageCloseButtonRoom(const View& view);
-
 // Returns the name of the button that leaves the page or the run on screen, such as "Back to the
 // slide".
 [[nodiscard]] MsgId ReturnLabel(const View& view);
-// Returns whether the run on screen was opened from another one, and needs that button. Side runs
-// and scenes have it among the controls of their page.
+// Returns whether a tool or the exam is on screen, or a run that was opened from another one. Side
+// runs and scenes have that button among the controls of their page instead.
 [[nodiscard]] bool NeedsReturnButton(const View& view);
+void PressReturnButton(const View& view);
 
 // Opens the "why not?" card for `goal`. Does nothing in a lesson, where it would give away the
 // answers.

@@ -76,7 +76,8 @@ void AddSheets(std::vector<GalleryPage>& pages) {
     add("authoring", "leader-crash", request(views::Dialog::kAuthoring));
     add("package", "leader-crash", request(views::Dialog::kPackage));
     add("help", "first-election", dialog(views::Dialog::kHelp));
-    add("scenarios", "first-election", dialog(views::Dialog::kScenarios));
+    add("scenarios", "first-election",
+        [](session::Workspace&, UiState& ui) { ui.Open(views::Page::kScenarios); });
     add("branches", "leader-crash", [](session::Workspace& workspace, UiState& ui) {
         Do(workspace, "bookmark \"the crash\"");
         Do(workspace, "goto start");

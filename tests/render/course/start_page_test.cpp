@@ -216,11 +216,11 @@ TEST_CASE("start page: the file browser lists folders first, opens scripts and r
 TEST_CASE("scenario list: scenarios are grouped by topic") {
     StartScreen screen;
     screen.ui.Open(Page::kSession);
-    screen.ui.Open(Dialog::kScenarios);
+    screen.ui.Open(Page::kScenarios);
     screen.Frame();
     screen.ClickRow("A");
     CHECK(screen.ClickRow("crash") == Intents{OpenScenario{.path = "crash", .is_on_top = true}});
-    CHECK_FALSE(screen.ui.IsOpen(Dialog::kScenarios));
+    CHECK_FALSE((screen.ui.page == Page::kScenarios));
 }
 
 }  // namespace render::views::start_page_test

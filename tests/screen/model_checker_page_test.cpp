@@ -10,7 +10,7 @@
 #include "tests/screen/frame_text.h"
 #include "tests/screen/input_driver.h"
 
-namespace app::model_checker_dialog_test {
+namespace app::model_checker_page_test {
 
 namespace {
 
@@ -24,7 +24,7 @@ struct ModelCheckerFixture {
         workspace.Narrate();
     }
     void Settle() {
-        for (int i = 0; i < 4 || (ui.IsOpen(views::Dialog::kModelChecker) &&
+        for (int i = 0; i < 4 || ((ui.page == views::Page::kModelChecker) &&
                                   ui.needs_another_frame && i < 500);
              ++i)
             driver.DrawFrame(0);
@@ -62,7 +62,7 @@ TEST_CASE("model checker: a link leads to the shortest run, and its last page le
 
 TEST_CASE("model checker: a clicked goal is searched from here, and replayed in a branch") {
     ModelCheckerFixture fixture("first-election");
-    fixture.ui.Open(views::Dialog::kModelChecker);
+    fixture.ui.Open(views::Page::kModelChecker);
     fixture.Click("S5iselected");
     fixture.Click("Applyinanewbranch");
     const raft::sim::History& history = fixture.workspace.run().history();
@@ -73,7 +73,7 @@ TEST_CASE("model checker: a clicked goal is searched from here, and replayed in 
 TEST_CASE("model checker: an answer names what the search leaves out") {
     ModelCheckerFixture fixture("first-election");
     fixture.workspace.Apply(std::get<raft::sim::Command>(*raft::sim::ParseLine("at 60s crash S1")));
-    fixture.ui.Open(views::Dialog::kModelChecker);
+    fixture.ui.Open(views::Page::kModelChecker);
     fixture.Click("S5iselected");
     fixture.Click("omitsthecommandsscheduledwith");
 }
@@ -99,4 +99,4 @@ TEST_CASE("model checker: every explore link in a scenario is a valid query at i
     CHECK(links >= 36);
 }
 
-}  // namespace app::model_checker_dialog_test
+}  // namespace app::model_checker_page_test

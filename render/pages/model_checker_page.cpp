@@ -1,4 +1,4 @@
-// The model checker dialog: finds a run that reaches a condition, or reports
+// The model checker: finds a run that reaches a condition, or reports
 // the bounds within which none does.
 #include <algorithm>
 #include <array>
@@ -12,7 +12,7 @@
 #include "raft/sim/script/history_commands.h"
 #include "raft/verify/model_check/model_check_job.h"
 #include "render/actions/actions.h"
-#include "render/dialogs/dialogs.h"
+#include "render/pages/pages.h"
 
 namespace render::views {
 
@@ -175,7 +175,7 @@ class ModelCheckerDialog {
         if (!counterexample.steps.empty() &&
             Button("watch", view_.Say(_("Replay the run")), {.primary = true})) {
             view_.PostIntent(WatchRun{commands(true), !ChecksRule()});
-            view_.ui.Close(Dialog::kModelChecker);
+            view_.ui.CloseTop();
         }
         if (ChecksRule() || view_.InLesson() ||
             !Button("branch", view_.Say(_("Apply in a new branch"))))
@@ -188,7 +188,6 @@ class ModelCheckerDialog {
             branch_name = "found-" + std::to_string(n);
         view_.Do(raft::sim::MakeBranch{branch_name});
         for (const raft::sim::Command& command : commands(false)) view_.Do(command);
-        view_.ui.Close(Dialog::kModelChecker);
     }
 
     void DrawBounds() {
@@ -229,21 +228,12 @@ class ModelCheckerDialog {
 
 }  // namespace
 
-void DrawModelCheckerDialog(const View& view, Vec2 screen) {
-    auto& state = view.SessionViewState<SearchState>();
-    const Theme& theme = view.theme;
-    const float top = Clamp((screen.y - 600 * theme.scale) / 2, 0.0F, screen.y / 5);
-    const Rect body =
-        BeginTitledDialog(view, "###search", view.Say(_("Model checker")),
-                          {640 * theme.scale,
-                           std::max(state.content_height, 100 * theme.scale) + theme.spacing.small},
-                          {.alignment = {0.5F, 0}, .area = Rect{{0, top}, screen}});
-    // The search survives while another dialog covers this one, but not when it is closed.
-    if (ImGui::IsWindowAppearing() && view.app_state.analyses.model_check == nullptr) state = {};
-    BeginPanel("###search-body", body, theme.button_fill, true);
+void DrawModelCheckerPage(const View& view, const Rect& area) {
+    BeginPanel("###search-body", area.Inset(view.theme.spacing.large), view.theme.panel_fill, true);
+    if (ImGui::IsWindowAppearing() && view.app_state.analyses.model_check == nullptr)
+        view.SessionViewState<SearchState>() = {};
     ModelCheckerDialog(view).Draw();
     EndPanel();
-    EndDialog();
 }
 
 }  // namespace render::views
