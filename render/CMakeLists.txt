@@ -2,7 +2,10 @@ add_subdirectory(widgets)
 
 # Everything that the window shows. The folders are layers, listed from the bottom up.
 raftarium_library(render_views
+    state/drawn_form.cpp
     state/export_options.cpp
+    state/form.cpp
+    state/html_form.cpp
     state/html_writer.cpp
     state/intent.cpp
     state/layout.cpp

@@ -139,15 +139,6 @@ void DrawMenuHeading(const View& view, const std::string& text, const Rect& box)
                    box.width() - theme.spacing.small);
 }
 
-void DrawCheckBox(Canvas& canvas, const Theme& theme, Vec2 center, bool checked) {
-    const Rect box = Rect{center, center}.Inset(-8 * theme.scale);
-    if (!checked)
-        return canvas.StrokeRect(box, theme.corner_radius_small,
-                                 {theme.text_muted, theme.thin_stroke});
-    canvas.FillRect(box, theme.corner_radius_small, theme.accent);
-    DrawIcon(canvas, Icon::kCheck, center, 10 * theme.scale, theme.text_on_accent);
-}
-
 // Marks the picked servers in the picture, and returns the one that has just been clicked there.
 std::optional<Slot> PickInPicture(const View& view, const std::vector<NodeId>& picked_servers) {
     // The what-if page has two pictures.
@@ -462,12 +453,6 @@ void DrawMenuSeparator(const View& view, float width) {
     const Rect gap = TakeMenuSpace(width, view.theme.spacing.small);
     WindowCanvas(view).FillRect({{gap.min.x, gap.center().y}, {gap.max.x, gap.center().y + 1}}, 0,
                                 view.theme.border);
-}
-
-void DrawRadioButton(Canvas& canvas, const Theme& theme, Vec2 center, bool chosen) {
-    canvas.Arc(center, 8 * theme.scale, {},
-               {chosen ? theme.accent : theme.text_muted, theme.thin_stroke});
-    if (chosen) canvas.Disc(center, 5 * theme.scale, theme.accent);
 }
 
 bool DrawMenuRow(const View& view, const MenuRow& row, bool is_selected, float width) {

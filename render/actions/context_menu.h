@@ -12,7 +12,6 @@ void DrawMenu(const View& view);
 // These draw at ImGui's cursor, and move it down. A row returns true if it was clicked, even if it
 // is disabled.
 bool DrawMenuRow(const View& view, const MenuRow& row, bool is_selected, float width);
-void DrawRadioButton(Canvas& canvas, const Theme& theme, Vec2 center, bool chosen);
 void DrawMenuSeparator(const View& view, float width);
 // A row that fills the width of a dialog's panel. Tab and Enter operate it too.
 bool DrawDialogRow(const View& view, const MenuRow& row, bool is_selected = false);

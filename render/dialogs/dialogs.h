@@ -43,8 +43,7 @@ void DrawSettingsDialog(const View& view, Vec2 screen);
 void DrawHelpDialog(const View& view, Vec2 screen);
 void DrawLegendDialog(const View& view, Vec2 screen);
 
-// Write the contents of a dialog as HTML, starting with its heading.
-void WriteSettings(const View& view, HtmlWriter& html);
+// Writes the job dialog for screen readers. An HTML dialog would take the focus from the page.
 void WriteJobDialog(const View& view, HtmlWriter& html);
 
 }  // namespace render::views

@@ -26,18 +26,41 @@ struct HtmlPageState {
     std::size_t session_id = 0;
     raft::sim::EventId last_announced_event = 0;
     bool was_task = false;
+    bool has_input = false;  // A control other than the scrubber was operated in this frame.
 };
 
-bool IsTopMenu(Dialog dialog) {
-    return dialog == Dialog::kMainMenu || dialog == Dialog::kToolsMenu ||
-           dialog == Dialog::kShareMenu;
+// Returns whether the dialog is a form, which the web app shows as HTML.
+bool IsHtmlDialog(Dialog dialog, HtmlLayout layout) {
+    switch (dialog) {
+        case Dialog::kMainMenu:
+        case Dialog::kToolsMenu:
+        case Dialog::kShareMenu:
+            return layout == HtmlLayout::kStart || layout == HtmlLayout::kPage;
+        case Dialog::kDefinition:
+            return layout == HtmlLayout::kLesson;
+        case Dialog::kPalette:
+        case Dialog::kSpeedMenu:
+        case Dialog::kLegend:
+        case Dialog::kBranches:
+        case Dialog::kRenameBranch:
+        case Dialog::kQrCode:
+        case Dialog::kAllSlides:
+        case Dialog::kEditSlides:
+            return false;
+        default:
+            return true;
+    }
 }
 
-bool IsHtmlDialog(Dialog dialog, HtmlLayout layout) {
-    return dialog == Dialog::kSettings || dialog == Dialog::kHandIn ||
-           dialog == Dialog::kConfirmation ||
-           (dialog == Dialog::kDefinition && layout == HtmlLayout::kLesson) ||
-           (IsTopMenu(dialog) && layout == HtmlLayout::kStart);
+HtmlLayout LayoutOfPage(const View& view) {
+    const Page page = view.ui.page;
+    if (page == Page::kStart) return HtmlLayout::kStart;
+    if (page == Page::kSession)
+        return view.InLesson() && !view.OnSlide() ? HtmlLayout::kLesson : HtmlLayout::kDrawn;
+    // The other tools have pictures or a table that take the pointer and the keys.
+    const bool has_only_forms = page == Page::kMockExam || page == Page::kRules ||
+                                page == Page::kScenarios || page == Page::kModelChecker;
+    return has_only_forms ? HtmlLayout::kPage : HtmlLayout::kDrawn;
 }
 
 bool IsAdvancing(const View& view) {
@@ -87,28 +110,48 @@ void AnnounceEvents(const View& view) {
     for (std::size_t i = first; i < sentences.size(); ++i) AnnounceIfNew(view, *sentences[i]);
 }
 
-// ---- The start page ----
+// ---- The header ----
 
-void WriteStartHeader(const View& view, HtmlWriter& html) {
-    html.Add("span", "Raftarium", {{"class", "home"}});
-    const auto button = [&](Action action, const MsgId& label, std::string_view css_class) {
-        if (html.Button(label.english(), view.Say(label), {{"class", css_class}}))
-            Perform(view, action);
-    };
-    // On a narrow screen, the menu has these.
-    for (const Action action : {Action::kSandbox, Action::kScenarios})
-        button(action, SpecOf(action).title, "wide");
-    button(Action::kTools, _("Tools"), "wide");
-    button(Action::kMenu, _("Menu"), "");
-}
-
-// The buttons that end every header.
-void WritePreferenceButtons(const View& view, HtmlWriter& html) {
+void WriteLanguageButton(const View& view, HtmlWriter& html) {
     const Language next = raft::sim::NextLanguage(view.ui.language);
     if (html.Button("language", raft::sim::kLanguageName.In(next),
                     {{"lang", raft::Languages()[static_cast<std::size_t>(next)]}}))
         view.ui.language = next;
+}
+
+// For a screen without the menu.
+void WritePreferenceButtons(const View& view, HtmlWriter& html) {
+    WriteLanguageButton(view, html);
     if (html.Button("settings", view.Say(_("Settings")))) view.ui.Open(Dialog::kSettings);
+}
+
+void WriteReturnButton(const View& view, HtmlWriter& html) {
+    if (NeedsReturnButton(view) &&
+        html.Button("return", view.Say(ReturnLabel(view)), {{"class", "primary"}}))
+        PressReturnButton(view);
+}
+
+// Writes what `DrawTopBar` draws.
+void WriteTopBar(const View& view, HtmlWriter& html, const std::string& title) {
+    html.Add("span", "Raftarium", {{"class", "home"}});
+    const auto button = [&](Action action, std::string_view css_class) {
+        const MsgId& label = SpecOf(action).title;
+        if (html.Button(label.english(), view.Say(label),
+                        {{"class", css_class},
+                         {"aria-current", action == CurrentSection(view) ? "page" : ""}}))
+            Perform(view, action);
+    };
+    // On a narrow screen, the menu has these.
+    for (const Action tab : {Action::kSandbox, Action::kCourse, Action::kScenarios, Action::kTools})
+        button(tab, "wide");
+    WriteReturnButton(view, html);
+    // The start page has its heading below.
+    if (view.ui.page != Page::kStart) {
+        html.Add("h1", title,
+                 {{"tabindex", "-1"}, {"class", ToolTitle(view.ui.page).empty() ? "spoken" : ""}});
+    }
+    WriteLanguageButton(view, html);
+    button(Action::kMenu, "");
 }
 
 // ---- Screens that are drawn ----
@@ -118,8 +161,8 @@ std::string PageTitle(const View& view) {
     if (view.ui.page == Page::kStart)
         return app_state.package != nullptr ? view.translator.Say(app_state.package->Title())
                                             : view.Say(_("See how Raft works"));
-    if (view.ui.page == Page::kMockExam) return view.Say(_("Mock exam"));
-    if (view.ui.page != Page::kSession) return view.Say(_("Tools"));
+    if (view.ui.page == Page::kScenarios) return view.Say(_("Scenarios"));
+    if (view.ui.page != Page::kSession) return view.Say(ToolTitle(view.ui.page));
     if (view.InLesson()) return LessonTitle(view);
     const std::string title = TitleWithSystem(view);
     return title.empty() ? view.Say(_("Sandbox")) : title;
@@ -130,12 +173,9 @@ void WriteDrawnScreen(const View& view, HtmlWriter& html) {
     UiState& ui = view.ui;
     html.Add("h1", PageTitle(view), {{"tabindex", "-1"}});
     if (!ui.slide && html.Button("home", view.Say(_("Back to the course")))) ui.Open(Page::kStart);
-    if (NeedsReturnButton(view) && html.Button("return", view.Say(ReturnLabel(view))))
-        PressReturnButton(view);
+    WriteReturnButton(view, html);
     WritePreferenceButtons(view, html);
-    const bool is_covered = view.app_state.damaged_file_error != nullptr ||
-                            (!ui.dialogs.empty() && !view.ViewState<HtmlPage>().has_dialog);
-    if (is_covered || ui.page > Page::kRules) {
+    if (!ui.dialogs.empty() && !view.ViewState<HtmlPage>().has_dialog) {
         AddAnnounced(view, html, "p",
                      view.Say(_("This part of Raftarium has no text form. Escape closes it.")));
     }
@@ -188,37 +228,6 @@ void UpdateTextView(const View& view, HtmlWriter& html, bool has_input) {
     view.ViewState<HtmlPage>().parts[HtmlPage::kTextView] = html.Take();
 }
 
-// ---- Dialogs ----
-
-void WriteHandInDialog(const View& view, HtmlWriter& html) {
-    html.Add("h2", view.Say(_("Hand in")));
-    const auto name =
-        html.Form("name", view.Say(_("Enter your name or student ID")), view.Say(_("Save")));
-    if (!name || raft::Trim(*name).empty()) return;
-    view.PostIntent(HandIn{*name});
-    view.ui.Close(Dialog::kHandIn);
-}
-
-void WriteConfirmation(const View& view, HtmlWriter& html) {
-    const Confirmation& question = view.ui.confirmation;
-    html.Add("h2", view.Say(question.title));
-    for (const raft::LocalizedText& text : question.paragraphs)
-        AddAnnounced(view, html, "p", view.translator.Say(text));
-    if (html.Button("confirm", view.Say(question.button_label))) view.PostIntent(Confirm{});
-}
-
-void WriteTopDialog(const View& view, HtmlWriter& html) {
-    if (!view.ViewState<HtmlPage>().has_dialog || view.ui.dialogs.empty()) return;
-    const Dialog dialog = view.ui.dialogs.back();
-    if (dialog == Dialog::kHandIn) WriteHandInDialog(view, html);
-    if (dialog == Dialog::kDefinition) WriteDefinition(view, html);
-    if (dialog == Dialog::kSettings) WriteSettings(view, html);
-    if (IsTopMenu(dialog)) WriteTopMenu(view, html);
-    if (dialog == Dialog::kConfirmation) WriteConfirmation(view, html);
-    if (html.Button("close", view.Say(dialog == Dialog::kConfirmation ? _("Cancel") : _("Close"))))
-        view.ui.Close(dialog);
-}
-
 void WriteTextViewSwitch(const View& view, HtmlWriter& html) {
     bool& is_shown = view.ViewState<HtmlPageState>().shows_text_view;
     if (html.Button("text-view", view.Say(_("Text view")), {{"aria-pressed", AriaState(is_shown)}}))
@@ -226,7 +235,7 @@ void WriteTextViewSwitch(const View& view, HtmlWriter& html) {
 }
 
 std::string RootClasses(const View& view) {
-    constexpr std::array kLayouts{"drawn", "lesson", "start"};
+    constexpr std::array kLayouts{"drawn", "lesson", "start", "page"};
     constexpr std::array kThemes{" light", " dark", " projector"};
     return std::string(kLayouts.at(static_cast<std::size_t>(HtmlLayoutOf(view)))) +
            kThemes.at(static_cast<std::size_t>(view.ui.theme)) +
@@ -237,34 +246,34 @@ std::string RootClasses(const View& view) {
 
 }  // namespace
 
-void ChooseHtmlLayout(const View& view) {
+void BeginHtmlPage(const View& view) {
     auto& page = view.ViewState<HtmlPage>();
-    const UiState& ui = view.ui;
+    UiState& ui = view.ui;
     page.layout = HtmlLayout::kDrawn;
     page.has_dialog = page.hides_page = false;
-    if (!page.is_enabled || !view.shows_controls || view.app_state.damaged_file_error != nullptr)
-        return;
+    if (!page.is_enabled || !view.shows_controls) return;
+    bool& has_input = view.ViewState<HtmlPageState>().has_input;
+    has_input = !page.input.key.empty() && page.input.key != kScrubberKey;
+    // The answer to the previous input must be announced again if this one gets it too.
+    if (has_input) std::erase(page.texts, std::exchange(ui.toast_text, {}));
+    page.previous_texts = std::exchange(page.texts, {});
+    page.forms.clear();
+    page.parts[HtmlPage::kDialog].clear();
     // A recording has only the canvas.
-    if (!page.keeps_drawn_layout && !ui.slide && ui.recording_state == Recording::kOff) {
-        if (ui.page == Page::kStart) page.layout = HtmlLayout::kStart;
-        if (ui.page == Page::kSession && view.InLesson() && !view.OnSlide())
-            page.layout = HtmlLayout::kLesson;
-    }
+    if (!page.keeps_drawn_layout && !ui.slide && ui.recording_state == Recording::kOff)
+        page.layout = LayoutOfPage(view);
     if (ui.dialogs.empty()) return;
     page.has_dialog = IsHtmlDialog(ui.dialogs.back(), page.layout);
     // A drawn dialog needs the whole window.
     if (page.has_dialog) return;
-    page.hides_page = std::exchange(page.layout, HtmlLayout::kDrawn) == HtmlLayout::kStart;
+    page.hides_page = std::exchange(page.layout, HtmlLayout::kDrawn) != HtmlLayout::kDrawn;
 }
 
 void WriteHtmlPage(const View& view) {
     auto& page = view.ViewState<HtmlPage>();
     if (!page.is_enabled || !view.shows_controls) return;
     auto& state = view.ViewState<HtmlPageState>();
-    const bool has_input = !page.input.key.empty() && page.input.key != kScrubberKey;
-    // The answer to the previous input must be announced again if this one gets it too.
-    if (has_input) std::erase(page.texts, std::exchange(view.ui.toast_text, {}));
-    page.previous_texts = std::exchange(page.texts, {});
+    const bool has_input = state.has_input;
     // While a link is being opened, the title would still be that of the previous script.
     if (view.app_state.job_cluster == nullptr) {
         const std::string title = PageTitle(view);
@@ -276,13 +285,16 @@ void WriteHtmlPage(const View& view) {
     if (has_input) state.seconds_since_events = kEventIntervalSeconds;
 
     HtmlWriter html(page.input);
-    if (page.layout == HtmlLayout::kLesson) WriteLessonTitle(view, html);
-    if (page.layout == HtmlLayout::kStart) WriteStartHeader(view, html);
-    html.Open("div");
-    if (page.layout == HtmlLayout::kLesson) WriteLessonControls(view, html);
-    if (page.layout != HtmlLayout::kStart) WriteTextViewSwitch(view, html);
-    if (page.layout != HtmlLayout::kDrawn) WritePreferenceButtons(view, html);
-    html.Close();
+    if (page.layout == HtmlLayout::kStart || page.layout == HtmlLayout::kPage) {
+        WriteTopBar(view, html, PageTitle(view));
+    } else {
+        if (page.layout == HtmlLayout::kLesson) WriteLessonTitle(view, html);
+        html.Open("div");
+        if (page.layout == HtmlLayout::kLesson) WriteLessonControls(view, html);
+        WriteTextViewSwitch(view, html);
+        if (page.layout == HtmlLayout::kLesson) WritePreferenceButtons(view, html);
+        html.Close();
+    }
     if (const raft::LocalizedText& error = view.app_state.save_error; !error.empty()) {
         AddAnnounced(
             view, html, "p",
@@ -294,21 +306,30 @@ void WriteHtmlPage(const View& view) {
     if (page.layout == HtmlLayout::kLesson) WriteNarration(view, html);
     if (page.layout == HtmlLayout::kStart) WriteCoursePanel(view, html);
     if (page.layout == HtmlLayout::kDrawn) WriteDrawnScreen(view, html);
+    html.Markup(page.forms);
     if (page.layout != HtmlLayout::kDrawn && ImGui::IsMouseClicked(ImGuiMouseButton_Left))
         view.ui.toast_text.clear();
     AddAnnounced(view, html, "p", ToastText(view), "toast");
     page.parts[HtmlPage::kContent] = html.Take();
 
     UpdateTextView(view, html, has_input);
-    WriteTopDialog(view, html);
-    page.parts[HtmlPage::kDialog] = html.Take();
-    page.input.key.clear();
 
     page.parts[HtmlPage::kClasses] = RootClasses(view);
     page.parts[HtmlPage::kTextSize] = std::to_string(view.ui.user_ui_scale);
     page.parts[HtmlPage::kCanvasLabel] =
         view.Say(page.layout == HtmlLayout::kStart ? _("A live cluster of Raft servers")
                                                    : _("The picture. The text view describes it."));
+}
+
+void EndHtmlPage(const View& view) {
+    auto& page = view.ViewState<HtmlPage>();
+    if (!page.is_enabled || !view.shows_controls) return;
+    page.input.key.clear();
+    // The dialog may cover the toast, which often says why its button has failed.
+    HtmlWriter html(page.input);
+    if (!page.parts[HtmlPage::kDialog].empty())
+        html.Add("p", ToastText(view), {{"class", "notice"}});
+    page.parts[HtmlPage::kDialog] += html.Take();
 }
 
 }  // namespace render::views

@@ -9,11 +9,14 @@
 
 namespace render::views {
 
-// Sets `HtmlPage::layout` and `has_dialog`. Call it before anything is drawn.
-void ChooseHtmlLayout(const View& view);
-// Writes all parts, carries out the input, and announces what is new. Does nothing unless the page
-// `is_enabled`. REQUIRES: an ImGui window is open.
+// These do nothing unless the page `is_enabled`, except that the first sets the layout. Call it
+// before anything is drawn.
+void BeginHtmlPage(const View& view);
+// Writes all parts but the dialog, and announces what is new. Call it after the page's forms.
+// REQUIRES: an ImGui window is open.
 void WriteHtmlPage(const View& view);
+// Call it after the dialogs. Discards input that no control has taken.
+void EndHtmlPage(const View& view);
 
 // ---- The pieces of the page; those that share a drawn view's logic are declared beside it ----
 

@@ -15,6 +15,7 @@
 #include "render/panels/why_not_card.h"
 #include "render/picture/cluster_display.h"
 #include "render/picture/picture.h"
+#include "render/state/form.h"
 #include "render/state/html_state.h"
 #include "render/state/view_kinds.h"
 
@@ -452,11 +453,14 @@ ActionGroups TopMenuGroups(const View& view) {
     const auto& bar = view.ViewState<TopBarState>();
     const bool shows_run = view.ui.page == Page::kSession;
     ActionGroups groups;
-    if (!bar.shows_navigation)
+    // An HTML header has no Share, and loses its tabs in a narrow window.
+    const bool is_html = view.ViewState<HtmlPage>().has_dialog;
+    if (is_html || !bar.shows_navigation)
         groups.push_back({kSandbox, kCourse, kScenarios, kTools, kPresent, kLanguage});
     groups.push_back({kOpen});
     if (shows_run) groups.back().push_back(kSave);
-    if (!bar.shows_share && !ShareMenuGroups(view).empty()) groups.back().push_back(kShare);
+    if ((is_html || !bar.shows_share) && !ShareMenuGroups(view).empty())
+        groups.back().push_back(kShare);
     if (shows_run) groups.push_back({kRestart, kAuthor, kAddToLecture});
     if (shows_run && !view.app_state.redo_text.empty()) groups.back().push_back(kRedo);
     groups.push_back({kPalette, kSettings, kLegend, kHelp});
@@ -476,6 +480,33 @@ MenuRow TopMenuRow(const View& view, Action action) {
             .disabled_reason = reason,
             .note = note.empty() ? raft::LocalizedText() : note,
             .shortcut = ShortcutLabel(spec, view.ui)};
+}
+
+// Shows the menu above an HTML page.
+void ShowTopMenuAsForm(const View& view) {
+    const Dialog menu = view.ui.dialogs.back();
+    const bool is_tools = menu == Dialog::kToolsMenu;
+    const FormDialog dialog{
+        .id = "###menu",
+        .title = is_tools                     ? _("Tools")
+                 : menu == Dialog::kShareMenu ? _("Share")
+                                              : _("Menu"),
+        .width = is_tools ? 400.0F : 280.0F,
+        .style = {.alignment = {is_tools ? 0.0F : 1.0F, 0},
+                  .area = Rect{{0, TopBarHeight(WindowSize(), view.theme.scale)}, WindowSize()}}};
+    std::optional<Action> chosen_action;
+    ShowDialog(view, dialog, [&](Form& form) {
+        for (const auto& group : TopMenuGroups(view)) {
+            for (const Action action : group) {
+                const MenuRow row = TopMenuRow(view, action);
+                if (row.disabled_reason.empty() && form.Row({.title = row.label, .text = row.note}))
+                    chosen_action = action;
+            }
+        }
+    });
+    if (!chosen_action) return;
+    view.ui.Close(menu);
+    Perform(view, *chosen_action);
 }
 
 // ---- The playback bar ----
@@ -670,6 +701,7 @@ void DrawSaveFailure(const View& view, Vec2 screen) {
 }
 
 void DrawTopMenu(const View& view, Vec2 screen) {
+    if (view.ViewState<HtmlPage>().has_dialog) return ShowTopMenuAsForm(view);
     UiState& ui = view.ui;
     const Dialog menu = ui.dialogs.back();
     const Theme& theme = view.theme;
@@ -713,26 +745,6 @@ void DrawTopMenu(const View& view, Vec2 screen) {
     EndDialog();
     if (!open || chosen_action) ui.Close(menu);
     if (chosen_action) Perform(view, *chosen_action);
-}
-
-void WriteTopMenu(const View& view, HtmlWriter& html) {
-    const Dialog menu = view.ui.dialogs.back();
-    html.Add("h2", view.Say(menu == Dialog::kToolsMenu ? _("Tools") : _("Menu")));
-    std::optional<Action> chosen_action;
-    for (const auto& group : TopMenuGroups(view)) {
-        for (const Action action : group) {
-            const MenuRow row = TopMenuRow(view, action);
-            if (action == Action::kCourse || !row.disabled_reason.empty()) continue;
-            if (html.OpenControl("button", "menu " + row.label, {{"class", "item"}}))
-                chosen_action = action;
-            html.Text(row.label + " ");
-            html.Add("small", view.translator.Say(row.note), {{"class", "muted"}});
-            html.Close();
-        }
-    }
-    if (!chosen_action) return;
-    view.ui.Close(menu);
-    Perform(view, *chosen_action);
 }
 
 void DrawTransportBar(const View& view, const Rect& rect) {

@@ -8,6 +8,7 @@
 #include "raft/base/text.h"
 #include "raft/course/glossary.h"
 #include "render/picture/shapes.h"
+#include "render/state/form.h"
 #include "render/state/html_state.h"
 
 namespace render::views {
@@ -149,7 +150,26 @@ Rect DrawDefinitionCard(const View& view, Canvas& canvas, const Definition& term
 
 }  // namespace
 
+// Shows the definition above an HTML lesson.
+static void ShowDefinitionAsForm(const View& view) {
+    const GlossaryEntry& entry = *view.ui.definition.entry;
+    const Language language = view.ui.language;
+    ShowDialog(view, {"###definition", TermTitle(entry, language), 440}, [&](Form& form) {
+        form.Paragraph(entry.definition);
+        const Scenario* const lesson = LessonOfTerm(view, entry);
+        if (lesson != nullptr) form.Note(TermLessonText(view, *lesson));
+        form.Note(CitationText(entry.paper_section, language));
+        if (lesson == nullptr || lesson->id == view.app_state.script_path_or_id ||
+            !form.Button(raft::FormatText(_("Open lesson {n}"), {{"n", lesson->lesson_number}}),
+                         {.is_primary = true}))
+            return;
+        view.PostIntent(OpenScenario{.path = lesson->id, .is_on_top = true});
+        view.ui.Close(Dialog::kDefinition);
+    });
+}
+
 void DrawDefinition(const View& view, Vec2 screen_size) {
+    if (view.ViewState<HtmlPage>().has_dialog) return ShowDefinitionAsForm(view);
     const Theme& theme = view.theme;
     const Definition& term = view.ui.definition;
     // The window covers the screen, so that the tap that closes the card does nothing else.
@@ -273,24 +293,6 @@ void WriteWithTerms(const View& view, HtmlWriter& html, std::string_view text,
         written = begin + length;
     }
     html.Text(text.substr(written));
-}
-
-void WriteDefinition(const View& view, HtmlWriter& html) {
-    const GlossaryEntry& entry = *view.ui.definition.entry;
-    const Language language = view.ui.language;
-    html.Add("h2", TermTitle(entry, language));
-    html.Add("p", entry.definition.In(language));
-    const Scenario* const lesson = LessonOfTerm(view, entry);
-    if (lesson != nullptr) html.Add("p", TermLessonText(view, *lesson), {{"class", "muted"}});
-    if (!entry.paper_section.empty())
-        html.Add("p", CitationText(entry.paper_section, language), {{"class", "muted"}});
-    if (lesson != nullptr && lesson->id != view.app_state.script_path_or_id &&
-        html.Button("lesson",
-                    view.translator.Say(_("Open lesson {n}"), {{"n", lesson->lesson_number}}),
-                    {{"class", "primary"}})) {
-        view.PostIntent(OpenScenario{.path = lesson->id, .is_on_top = true});
-        view.ui.Close(Dialog::kDefinition);
-    }
 }
 
 std::string CitationText(std::string_view section, Language language) {

@@ -36,7 +36,5 @@ void DrawHoveredDefinition(const View& view, Vec2 screen);
 // Writes `text`, with a link for each glossary term that is not yet in `linked_terms`.
 void WriteWithTerms(const View& view, HtmlWriter& html, std::string_view text,
                     std::vector<const raft::course::GlossaryEntry*>& linked_terms);
-// Writes the open card, starting with its heading.
-void WriteDefinition(const View& view, HtmlWriter& html);
 
 }  // namespace render::views

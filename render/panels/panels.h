@@ -28,7 +28,6 @@ void DrawSaveFailure(const View& view, Vec2 screen);
 // Draws Back, Play, Step, the time, the speed, Undo, the timeline and Branches.
 void DrawTransportBar(const View& view, const Rect& rect);
 void DrawTopMenu(const View& view, Vec2 screen);  // The main menu or the Tools menu.
-void WriteTopMenu(const View& view, HtmlWriter& html);
 void DrawSpeedMenu(const View& view, Vec2 screen);
 // Draws the "Speed: Auto" drop-down, left-aligned in `rect`. It needs a width of about 100.
 void DrawSpeedControl(const View& view, const Rect& rect);

@@ -456,7 +456,7 @@ void DrawDialogs(const View& view, Vec2 screen) {
     const bool is_asking = view.ui.top_dialog() == Dialog::kConfirmation;
     if (view.app_state.damaged_file_error != nullptr && !is_asking)
         return DrawDamagedFileDialog(view, screen);
-    if (const auto top = view.ui.top_dialog(); top && !view.ViewState<HtmlPage>().has_dialog) {
+    if (const auto top = view.ui.top_dialog(); top) {
         const auto draw = FunctionsOf(*top).draw;
         // The what-if page draws the options itself, for its second run.
         if (top != Dialog::kOptions || view.ui.page != Page::kWhatIf) draw(view, screen);
@@ -478,11 +478,11 @@ void BeginInput(UiState& ui) {
     const ImGuiIO& io = ImGui::GetIO();
     if (ImGui::IsAnyMouseDown()) ui.is_touch_input = io.MouseSource == ImGuiMouseSource_TouchScreen;
     if (ImGui::IsKeyPressed(ImGuiKey_Tab)) ui.is_touch_input = false;
-    // The palette, the context menu and the state editor's table have their own use for Tab.
-    const bool is_in_state_editor =
-        ui.dialogs.empty() && (ui.page == Page::kStateEditor || ui.page == Page::kDiskEditor);
-    ui.keyboard_focus.BeginFrame(ui.top_dialog() != Dialog::kPalette && !ui.menu_popup_opened &&
-                                 !is_in_state_editor);
+    // The palette and the context menu have their own use for Tab, and these pages for the arrows.
+    const bool takes_arrows = ui.page == Page::kMockExam || ui.page == Page::kWhatIf ||
+                              ui.page == Page::kStateEditor || ui.page == Page::kDiskEditor;
+    ui.keyboard_focus.BeginFrame(ui.top_dialog() != Dialog::kPalette && !ui.menu_popup_opened,
+                                 !takes_arrows || !ui.dialogs.empty());
 }
 
 // Counts down until tooltips are hidden. A click shortens the time, a clicker's key ends it, and
@@ -566,7 +566,7 @@ std::vector<Intent> DrawScreen(const UiContext& ui_context, const AppState& app_
     context.style = PictureStyleOf(context);  // It depends on the panels that are shown.
     const ScreenLayout layout = ui.layout;
     BeginInput(ui);
-    ChooseHtmlLayout(context);
+    BeginHtmlPage(context);
     BeginScreen(theme, size);
     OpenPendingTableExport(context);
     if (ui.page != Page::kStart) ForgetStartPageSearch(context);
@@ -583,6 +583,7 @@ std::vector<Intent> DrawScreen(const UiContext& ui_context, const AppState& app_
     DrawHoverTooltip(context, hovered_before);
     context.shows_tooltips = shows_tooltips;
     DrawDialogs(context, size);
+    EndHtmlPage(context);
     DrawHoveredDefinition(context, size);
     DrawScreenToast(context, layout, size);
     DrawSaveFailure(context, size);

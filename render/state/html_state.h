@@ -17,6 +17,7 @@ enum class HtmlLayout : std::uint8_t {
     kDrawn,   // The canvas has the whole screen, as on the desktop.
     kLesson,  // The canvas has only a lesson's picture.
     kStart,   // The canvas has only the start page's live cluster.
+    kPage,    // The canvas is hidden: the page consists of forms.
 };
 
 // The view state through which the app and the views exchange HTML and input.
@@ -44,9 +45,10 @@ struct HtmlPage {
 
     HtmlLayout layout = HtmlLayout::kDrawn;
     bool has_dialog = false;  // The top dialog is HTML, and is not drawn.
-    // A drawn dialog has taken the window from the HTML start page. Drawing that page behind the
-    // dialog would give it a second look.
+    // A drawn dialog has taken the window from an HTML page. Drawing that page behind the dialog
+    // would give it a second look.
     bool hides_page = false;
+    std::string forms{};  // Those of the page, which become a part of `kContent`.
     std::array<std::string, kPartCount> parts{};
     // Sentences for a screen reader, in order, each ending with a newline. The app removes them.
     std::string announcements{};

@@ -31,6 +31,7 @@ class HtmlWriter {
     void Open(const char* tag, Attributes attributes = {});
     void Close();  // Closes the innermost open element.
     void Text(std::string_view text);
+    void Markup(std::string_view html) { html_ += html; }  // It is not escaped.
     // Writes a whole element, or nothing if `text` is empty.
     void Add(const char* tag, std::string_view text, Attributes attributes = {});
     // Opens a list item. Consecutive items share one list.
@@ -53,12 +54,15 @@ class HtmlWriter {
     std::optional<std::string> Range(std::string_view key, std::string_view label,
                                      std::string_view value, std::string_view max);
 
+    // Returns whether the input is for `key`, and takes it if so.
+    bool TakeInput(std::string_view key);
+    [[nodiscard]] const std::string& input_value() const { return input_.value; }
+
     // Returns the HTML, and clears it. REQUIRES: no element is open.
     [[nodiscard]] std::string Take();
 
   private:
     void AddAttributes(Attributes attributes);  // To the tag that was written last.
-    bool TakeInput(std::string_view key);
 
     HtmlInput& input_;
     std::string html_{};

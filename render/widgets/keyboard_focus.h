@@ -31,12 +31,19 @@ class KeyboardFocus {
         ImGuiID root_window_id = 0;  // The top-level window.
         StopKind kind = StopKind::kControl;
         Rect bounds{};
+        bool is_in_form = false;
+        bool is_field = false;
     };
 
     // Handles the keys, and makes this the object that `AddTabStop` uses until `EndFrame`. Unless
-    // `enabled`, the keys are left to a menu or the like, and the focus stays where it is.
-    void BeginFrame(bool enabled);
-    // Outlines the focused stop.
+    // `enabled`, the keys are left to a menu or the like, and the focus stays where it is. With
+    // `uses_arrows`, Up and Down move among the stops of a form.
+    void BeginFrame(bool enabled, bool uses_arrows = true);
+    // The stops between these calls, which may be nested, belong to a form. Space operates them
+    // too.
+    void BeginForm() { form_depth_ += 1; }
+    void EndForm() { form_depth_ -= 1; }
+    // Outlines the focused stop. A text field that has the caret gets the focus.
     void EndFrame(const Theme& theme);
 
     // Returns whether Tab, or Shift+Tab if `backward`, would be used. After the last stop it only
@@ -53,13 +60,15 @@ class KeyboardFocus {
     friend FocusResult AddTabStop(const char* id, const Rect& rect, StopKind kind);
     friend void AddFieldTabStop(const Rect& rect);
 
-    [[nodiscard]] std::vector<ImGuiID> TabOrder() const;
-    [[nodiscard]] ImGuiID Neighbor(bool backward) const;  // 0 beyond either end.
+    [[nodiscard]] std::vector<ImGuiID> TabOrder(bool only_forms = false) const;
+    // Returns 0 beyond either end.
+    [[nodiscard]] ImGuiID Neighbor(bool backward, bool only_forms = false) const;
 
     std::vector<Stop> stops_{};
     ImGuiID focused_id_ = 0;
     std::optional<Rect> focused_bounds_{};
     int text_field_count_ = 0;  // The text fields of this frame so far.
+    int form_depth_ = 0;
     bool enabled_ = false;
     bool is_focus_reachable_ = false;  // `focused_id_` is in the topmost window, and gets the keys.
     bool tab_pressed_ = false;

@@ -262,6 +262,29 @@ void DrawRowHighlight(Canvas& canvas, const Theme& theme, const Rect& row, float
                       {theme.accent, theme.normal_stroke});
 }
 
+void DrawRadioButton(Canvas& canvas, const Theme& theme, Vec2 center, bool chosen) {
+    canvas.Arc(center, 8 * theme.scale, {},
+               {chosen ? theme.accent : theme.text_muted, theme.thin_stroke});
+    if (chosen) canvas.Disc(center, 5 * theme.scale, theme.accent);
+}
+
+void DrawCheckBox(Canvas& canvas, const Theme& theme, Vec2 center, bool checked) {
+    const Rect box = Rect{center, center}.Inset(-8 * theme.scale);
+    if (!checked)
+        return canvas.StrokeRect(box, theme.corner_radius_small,
+                                 {theme.text_muted, theme.thin_stroke});
+    canvas.FillRect(box, theme.corner_radius_small, theme.accent);
+    DrawIcon(canvas, Icon::kCheck, center, 10 * theme.scale, theme.text_on_accent);
+}
+
+void DrawSwitch(Canvas& canvas, const Theme& theme, Vec2 center, bool is_on) {
+    const Vec2 half_size = Vec2{14, 8} * theme.scale;
+    canvas.FillRect({center - half_size, center + half_size}, half_size.y,
+                    is_on ? theme.accent : theme.control_border);
+    canvas.Disc(center + Vec2{is_on ? 6.0F : -6.0F, 0} * theme.scale, 6 * theme.scale,
+                theme.panel_fill);
+}
+
 void TooltipForLastItem(const UiContext& ui_context, const char* text) {
     if (!ui_context.shows_tooltips || !ImGui::IsItemHovered()) return;
     const FontScope font(ui_context, FontKind::kRegular, ui_context.theme.font_size.small);

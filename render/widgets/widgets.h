@@ -87,6 +87,12 @@ void DrawEllipsized(Canvas& canvas, Vec2 at, std::string_view text, const TextSt
 void DrawRowHighlight(Canvas& canvas, const Theme& theme, const Rect& row, float corner_radius,
                       bool is_selected);
 
+// The marks of one of several, many of several, and on or off. A switch is 28 unscaled pixels wide,
+// and the others 16.
+void DrawRadioButton(Canvas& canvas, const Theme& theme, Vec2 center, bool chosen);
+void DrawCheckBox(Canvas& canvas, const Theme& theme, Vec2 center, bool checked);
+void DrawSwitch(Canvas& canvas, const Theme& theme, Vec2 center, bool is_on);
+
 // Shows a one-sentence tooltip while the last ImGui item is hovered.
 void TooltipForLastItem(const UiContext& ui_context, const char* text);
 
