@@ -559,8 +559,16 @@ void AddSizeAndTimerRows(const sim::Cluster& cluster, MenuBuilder& menu) {
         minimums.push_back({.name = kElectionTimeout, .range = {end, std::max(end, current.high)}});
         maximums.push_back({.name = kElectionTimeout, .range = {std::min(end, current.low), end}});
     }
-    menu.AddSlider(_("Minimum timeout"), minimums);
-    menu.AddSlider(_("Maximum timeout"), maximums).note =
+    const auto add_slider = [&](const MsgId& label, const std::vector<sim::SetOption>& steps,
+                                Micros sim::Range::*end) -> MenuRow& {
+        MenuRow& row = menu.AddSlider(label, steps);
+        row.slider_text = sim::PrintDuration(current.*end);
+        for (std::size_t i = 0; i < steps.size(); ++i)
+            row.values[i].label = sim::PrintDuration(steps[i].range.*end);
+        return row;
+    };
+    add_slider(_("Minimum timeout"), minimums, &sim::Range::low);
+    add_slider(_("Maximum timeout"), maximums, &sim::Range::high).note =
         _("The election timeout: how long a follower waits for a leader before it starts an "
           "election. A narrow range causes split votes.");
     const auto intervals = RangeSteps(

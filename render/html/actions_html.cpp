@@ -31,13 +31,6 @@ void WriteMenuRows(const View& view, HtmlWriter& html, const Menu& menu, const s
         const MenuRow& row = menu.rows[i];
         if (menu.picker_server_count > 0 && i == menu.picker_row_index)
             WriteServerPicker(view, html, menu, place);
-        html.Add("p", view.Say(row.heading));
-        if (!row.values.empty()) {
-            html.Add("p", row.slider_text.empty() ? row.label : row.label + ": " + row.slider_text);
-            WriteMenuRows(view, html, {.rows = row.values}, key + " " + row.label, row.label,
-                          place);
-            continue;
-        }
         const bool is_enabled = row.disabled_reason.empty();
         const bool pressed =
             html.Button(key + " " + row.label, row.label,
@@ -88,11 +81,6 @@ void WriteClusterMenus(const View& view, HtmlWriter& html) {
     auto& places = view.SessionViewState<Places>();
     write("partition", view.Say(_("Partition…", "action bar")), places.partition);
     write("members", view.Say(_("Members…", "action bar")), places.members);
-    for (const auto& [page, name] : kOptionsTabs) {
-        MenuPlace place{.page = page};
-        write(std::string("options ") + name.english(),
-              view.translator.Say(_("Options: {tab}"), {{"tab", view.Say(name)}}), place);
-    }
 }
 
 void WritePlaybackButtons(const View& view, HtmlWriter& html) {

@@ -226,9 +226,7 @@ void DrawActionBar(const View& view, const Rect& rect) {
 void WriteActionBar(const View& view, HtmlWriter& html) {
     html.Open("div", {{"class", "menu"}});
     const auto write = [&](const ActionButton& button) {
-        if (button.action == Action::kPartition || button.action == Action::kMembers ||
-            button.action == Action::kOptions)
-            return;
+        if (button.action == Action::kPartition || button.action == Action::kMembers) return;
         const MsgId reason = DisabledReason(view, SpecOf(button.action));
         const std::string target = TargetText(view, button.action, TargetOf(view, button.action));
         if (html.Button(
