@@ -5,6 +5,7 @@ raftarium_library(render_views
     state/drawn_form.cpp
     state/export_options.cpp
     state/form.cpp
+    state/handout.cpp
     state/html_form.cpp
     state/html_writer.cpp
     state/intent.cpp
@@ -73,6 +74,7 @@ raftarium_library(render_views
     dialogs/branches_dialog.cpp
     dialogs/evidence_dialog.cpp
     dialogs/export_dialog.cpp
+    dialogs/handout_dialog.cpp
     dialogs/help_dialog.cpp
     dialogs/job_dialog.cpp
     dialogs/options_dialog.cpp

@@ -6,17 +6,14 @@
 #include <optional>
 #include <random>
 #include <string>
-#include <string_view>
 #include <system_error>
 #include <utility>
 #include <vector>
 
 #include "app/cli/common_flags.h"
 #include "app/cli/subcommands.h"
-#include "app/export/exam_drawing.h"
-#include "app/export/exam_formats.h"
-#include "app/export/exam_source.h"
-#include "app/export/figure_files.h"
+#include "app/export/exam_files.h"
+#include "app/export/handout.h"
 #include "app/export/output_files.h"
 #include "app/export/own_questions.h"
 #include "app/os/files.h"
@@ -31,6 +28,8 @@ namespace {
 using raft::course::ExamPlan;
 using raft::course::ExamTopic;
 using raft::course::kExamTopics;
+using render::views::ExamFormat;
+using render::views::kExamFormats;
 
 std::string ExamTopicTable(Language language) {
     std::vector<std::vector<std::string>> rows;
@@ -73,16 +72,10 @@ Examples:
     .operands_max = Usage::kUnlimited,
     .help_appendix = ExamTopicTable};
 
-enum class ExamFormat : std::uint8_t { kPdf, kLatex, kMarkdown, kMoodle, kQti, kJson };
-
 struct ExamOptions {
     ExamPlan plan{};
-    ExamFormat format = ExamFormat::kJson;
-    std::string output_path{};
-    std::string answer_key_path{};  // Empty unless the format is PDF, LaTeX or Markdown.
+    exports::ExamOutput output{};
     std::vector<std::string> script_paths{};
-    exports::PaperSize paper = exports::kA4Paper;
-    bool uses_qti_2 = false;
     bool overwrite = false;
 };
 
@@ -102,15 +95,6 @@ std::optional<ExamTopic> ParseExamTopic(const std::string& text) {
     return ExamTopic{*topic, *points};
 }
 
-std::string PrintExamTopics(const std::vector<ExamTopic>& topics, const char* separator) {
-    std::string text;
-    for (const ExamTopic& topic : topics) {
-        text.append(text.empty() ? "" : separator).append(RowOf(topic.exercise).id);
-        if (topic.points != 1) text += "=" + std::to_string(topic.points);
-    }
-    return text;
-}
-
 std::optional<std::string> ParseExamTitle(const std::string& text) {
     const auto characters = raft::Utf8Chars(raft::Trim(text));
     // XML does not allow U+FFFE and U+FFFF.
@@ -124,8 +108,10 @@ std::optional<std::string> ParseExamTitle(const std::string& text) {
 
 void AddExamFlags(CommandLine& args, ExamOptions& options) {
     ExamPlan& plan = options.plan;
-    AddOutputFlag(args, options.output_path, _("File to write"));
-    const raft::LocalizedText topics(PrintExamTopics(plan.topics, ", "));
+    AddOutputFlag(args, options.output.exam_path, _("File to write"));
+    std::vector<std::string> topic_ids;
+    for (const raft::course::Exercise topic : kExamTopics) topic_ids.emplace_back(RowOf(topic).id);
+    const raft::LocalizedText topics(raft::Join(topic_ids, ", "));
     args.Add(
         "--topics",
         ValueSyntax<std::vector<ExamTopic>>{
@@ -148,23 +134,16 @@ void AddExamFlags(CommandLine& args, ExamOptions& options) {
                                       "'Final exam'"},
              plan.title, _("Title of the exam"));
     args.Add("--overwrite", options.overwrite, _("Replace an existing exam and its answer key"));
-    args.Add("--qti", ChoiceSyntax<bool>({{"1.2", false}, {"2.1", true}}), options.uses_qti_2,
+    args.Add("--qti", ChoiceSyntax<bool>({{"1.2", false}, {"2.1", true}}),
+             options.output.uses_qti_2,
              _("QTI version: 1.2 for Canvas, 2.1 for TAO (default: 1.2)"));
     args.BeginGroup(_("Options for print"));
-    args.Add("--key", "FILE", options.answer_key_path,
+    args.Add("--key", "FILE", options.output.key_path,
              _("File for the answer key (default: NAME-key, in the format of the exam)"));
     args.Add("--paper",
              ChoiceSyntax<exports::PaperSize>(
                  {{"a4", exports::kA4Paper}, {"letter", exports::kLetterPaper}}),
-             options.paper, _("Paper size (default: a4)"));
-}
-
-// Returns the error for a character of `text` that a PDF cannot show, if there is one.
-std::optional<Error> CheckPdfGlyphs(const std::string& text, Language language,
-                                    const MsgId& message) {
-    const std::string glyph(exports::ExamPainter(language).MissingGlyph(text));
-    if (glyph.empty()) return std::nullopt;
-    return Error{raft::FormatText(message, {{"character", glyph}})};
+             options.output.paper, _("Paper size (default: a4)"));
 }
 
 // Adds the questions of a script to the plan. `points_text` is "2" or "2,1,3".
@@ -180,20 +159,11 @@ std::optional<Error> AddOwnQuestions(const raft::sim::Script& script,
                                         "one for all questions, or one for each of the {n}"),
                                       {{"n", count}})};
     }
-    std::string drawn_text;
     for (std::size_t i = 0; i < count; ++i) {
-        raft::course::Question& question = questions.value()[i];
-        question.points = (*points)[i % points->size()];
-        drawn_text += question.figure.description.In(language);
-        if (options.format == ExamFormat::kPdf) {
-            drawn_text += question.text.In(language) + question.explanation.In(language);
-            for (const auto& choice : question.choices) drawn_text += choice.text.In(language);
-        }
-        options.plan.own_questions.push_back(std::move(question));
+        options.plan.own_questions.push_back(questions.value()[i]);
+        options.plan.own_questions.back().points = (*points)[i % points->size()];
     }
-    return CheckPdfGlyphs(
-        drawn_text, language,
-        _("the fonts of the PDF and the figures have no {character}; replace it"));
+    return exports::CheckQuestionGlyphs(questions.value(), options.output.format, language);
 }
 
 // Reads the operands, each of which is SCRIPT or SCRIPT=POINTS.
@@ -217,7 +187,7 @@ std::optional<Error> ReadExamScripts(const CommandLine& args, ExamOptions& optio
 
 std::optional<Error> CompleteExamPlan(const CommandLine& args, ExamPlan& plan) {
     plan.language = args.language();
-    if (plan.title.empty()) plan.title = _("Raft exam").In(plan.language);
+    if (plan.title.empty()) plan.title = render::views::kDefaultExamTitle.In(plan.language);
     if (!args.HasFlag("--seed")) {
         std::random_device entropy;
         plan.seed = std::uint64_t{entropy()} << 32U | entropy();
@@ -247,100 +217,50 @@ std::optional<Error> CheckExamFile(const ExamOptions& options, const std::string
 // Determines the format and the key's path, reads the scripts, whose checks depend on the format,
 // and checks that the exam and the key can be written.
 std::optional<Error> CompleteExamOutput(const CommandLine& args, ExamOptions& options) {
-    const std::string& out = options.output_path;
+    const std::string& out = options.output.exam_path;
     if (out.empty()) return Error{_("exam needs a file to write: raftarium exam -o exam.pdf")};
-    constexpr std::pair<std::string_view, ExamFormat> kFormats[] = {
-        {".pdf", ExamFormat::kPdf},    {".tex", ExamFormat::kLatex}, {".md", ExamFormat::kMarkdown},
-        {".xml", ExamFormat::kMoodle}, {".zip", ExamFormat::kQti},   {".json", ExamFormat::kJson}};
     const std::string lowercase_path = out == kStandardOutput ? ".json" : raft::ToLower(out);
-    const auto* const match = std::ranges::find_if(
-        kFormats, [&](const auto& format) { return lowercase_path.ends_with(format.first); });
-    if (match == std::end(kFormats)) {
+    const auto* const match = std::ranges::find_if(kExamFormats, [&](const auto& format) {
+        return lowercase_path.ends_with(format.extension);
+    });
+    if (match == std::end(kExamFormats)) {
         return Error{
             raft::FormatText(_("cannot write {out}; the supported formats are {formats}"),
                              {{"out", out}, {"formats", ".pdf, .tex, .md, .xml, .zip, .json"}})};
     }
-    options.format = match->second;
-    if (args.HasFlag("--qti") && options.format != ExamFormat::kQti)
+    options.output.format = match->format;
+    if (args.HasFlag("--qti") && options.output.format != ExamFormat::kQti)
         return Error{_("--qti needs a QTI package as output: -o OUT.zip")};
     const bool has_pages =
-        options.format == ExamFormat::kPdf || options.format == ExamFormat::kLatex;
-    const bool has_key = has_pages || options.format == ExamFormat::kMarkdown;
+        options.output.format == ExamFormat::kPdf || options.output.format == ExamFormat::kLatex;
+    const bool has_key = match->has_key_file;
     if (args.HasFlag("--paper") && !has_pages)
         return Error{_("--paper needs a .pdf or .tex file as output")};
     if (args.HasFlag("--key") && !has_key)
         return Error{_("--key needs a .pdf, .tex or .md file as output")};
-    const std::string extension(match->first);
+    const std::string extension(match->extension);
     if (has_key) {
-        if (!args.HasFlag("--key"))
-            options.answer_key_path =
-                out.substr(0, out.size() - extension.size()) + "-key" + extension;
-        if (!raft::ToLower(options.answer_key_path).ends_with(extension) ||
-            ResolvePath(options.answer_key_path) == ResolvePath(out)) {
+        if (!args.HasFlag("--key")) options.output.key_path = KeyPathOf(out, match->format);
+        if (!raft::ToLower(options.output.key_path).ends_with(extension) ||
+            ResolvePath(options.output.key_path) == ResolvePath(out)) {
             return Error{
                 raft::FormatText(_("--key must name a {extension} file other than the exam"),
                                  {{"extension", extension}})};
         }
     }
-    if (options.format == ExamFormat::kPdf) {
-        if (auto error = CheckPdfGlyphs(
+    if (options.output.format == ExamFormat::kPdf) {
+        if (auto error = exports::CheckPdfGlyphs(
                 options.plan.title, options.plan.language,
                 _("the PDF's fonts have no {character}; choose a --title without it")))
             return error;
     }
     if (auto error = ReadExamScripts(args, options)) return error;
-    for (const std::string& path : {options.answer_key_path, out}) {
+    for (const std::string& path : {options.output.key_path, out}) {
         const auto writable = CheckOutput(path, options.script_paths, "new" + extension);
         if (!writable.ok()) return Error{writable.error()};
     }
-    if (auto error = CheckExamFile(options, options.answer_key_path)) return error;
+    if (auto error = CheckExamFile(options, options.output.key_path)) return error;
     return CheckExamFile(options, out);
-}
-
-// Returns the version, and the command that generates the same questions in that version. It leaves
-// out the lecturer's scripts, which do not affect them.
-std::string ExamCommand(const ExamPlan& plan) {
-    if (plan.generated_count == 0) return "Raftarium " RAFTARIUM_VERSION;
-    const bool all_topics = plan.topics == ExamPlan().topics;
-    return "raftarium exam -o exam.pdf --seed " + std::to_string(plan.seed) + " --count " +
-           std::to_string(plan.generated_count) + " --variants " +
-           std::to_string(plan.variant_count) + " --level " +
-           std::to_string(plan.difficulty_level) +
-           (all_topics ? "" : " --topics " + PrintExamTopics(plan.topics, ",")) +
-           " # version " RAFTARIUM_VERSION;
-}
-
-// Returns the files to write, or none if `progress` cancels.
-std::vector<exports::OutputFile> EncodeExam(const raft::course::Exam& exam,
-                                            const ExamOptions& options,
-                                            const raft::course::ExamProgress& progress) {
-    if (options.format == ExamFormat::kPdf) {
-        exports::ExamPainter painter(exam.plan.language);
-        const std::string command = ExamCommand(exam.plan);
-        return {
-            {options.output_path, exports::EncodePdf(painter.DrawQuestions(exam, options.paper))},
-            {options.answer_key_path,
-             exports::EncodePdf(painter.DrawKey(exam, options.paper, command))}};
-    }
-    if (options.format == ExamFormat::kLatex || options.format == ExamFormat::kMarkdown) {
-        return exports::ExamSourceFiles(
-            exam,
-            {.markup = options.format == ExamFormat::kLatex ? exports::Markup::kLatex
-                                                            : exports::Markup::kMarkdown,
-             .exam_path = options.output_path,
-             .key_path = options.answer_key_path,
-             .paper = options.paper,
-             .command = ExamCommand(exam.plan)},
-            progress);
-    }
-    const auto encode_qti =
-        options.uses_qti_2 ? exports::EncodeQti2Package : exports::EncodeQti1Package;
-    const auto encode = options.format == ExamFormat::kMoodle ? exports::EncodeMoodleXml
-                        : options.format == ExamFormat::kQti  ? encode_qti
-                                                              : exports::EncodeExamJson;
-    auto bytes = encode(exam, progress);
-    if (!bytes) return {};
-    return {{options.output_path, *std::move(bytes)}};
 }
 
 }  // namespace
@@ -356,9 +276,7 @@ Result<int> ExamMain(CommandLine& args) {
     const TerminationSignals signals;
     ProgressLine progress_line;
     MsgId phase = _("Generating question {done} of {all}");
-    std::size_t current_question = 0;
     const auto progress = [&](std::size_t done_count) {
-        current_question = done_count;
         progress_line.Update([&] {
             return raft::FormatText(phase, {{"done", done_count + 1},
                                             {"all", plan.question_count() * plan.variant_count}})
@@ -366,17 +284,15 @@ Result<int> ExamMain(CommandLine& args) {
         });
         return !signals.received();
     };
-    const auto exam = raft::course::MakeExam(plan, progress);
+    const auto exam =
+        exports::GenerateExam(plan, progress,
+                              _("{topic} has too few distinct questions at this level; "
+                                "lower --count, add --topics or raise --level"));
     if (signals.received()) return kExitInterrupted;
-    if (!exam) {
-        const auto topic =
-            plan.topics[current_question % plan.question_count() % plan.topics.size()];
-        return Error{raft::FormatText(_("{topic} has too few distinct questions at this level; "
-                                        "lower --count, add --topics or raise --level"),
-                                      {{"topic", RowOf(topic.exercise).id}})};
-    }
+    if (!exam.ok()) return Error{exam.error()};
     phase = _("Drawing question {done} of {all}");
-    const std::vector<exports::OutputFile> files = EncodeExam(*exam, options, progress);
+    const std::vector<exports::OutputFile> files =
+        EncodeExam(exam.value(), options.output, progress);
     if (signals.received()) return kExitInterrupted;
     progress_line.Clear();
     for (const exports::OutputFile& file : files) {  // Only now are the figures known.
@@ -385,11 +301,13 @@ Result<int> ExamMain(CommandLine& args) {
     const auto written = files.size() == 1 ? WriteFileAtomically(files[0].path, files[0].bytes)
                                            : exports::WriteFilesTogether(files);
     if (!written.ok()) return Error{written.error()};
-    if (options.output_path == kStandardOutput) return 0;
-    Print(raft::FormatText(
-              options.answer_key_path.empty() ? _("Wrote {out} with seed {seed}.\n")
-                                              : _("Wrote {out} and {key} with seed {seed}.\n"),
-              {{"out", options.output_path}, {"key", options.answer_key_path}, {"seed", plan.seed}})
+    if (options.output.exam_path == kStandardOutput) return 0;
+    Print(raft::FormatText(options.output.key_path.empty()
+                               ? _("Wrote {out} with seed {seed}.\n")
+                               : _("Wrote {out} and {key} with seed {seed}.\n"),
+                           {{"out", options.output.exam_path},
+                            {"key", options.output.key_path},
+                            {"seed", plan.seed}})
               .In(plan.language));
     return 0;
 }

@@ -1,9 +1,14 @@
 # Screenshots, figures and videos. The web app needs only the layout of figures and slides, the
-# rasterizer and packages for students.
+# rasterizer, handouts as Markdown and packages for students.
 target_sources(app PRIVATE
+    exam_drawing.cpp
+    exam_source.cpp
     export_setup.cpp
     figure.cpp
+    handout.cpp
     headless_imgui.cpp
+    markdown_text.cpp
+    own_questions.cpp
     package_file.cpp
     slides.cpp
     zip_archive.cpp)
@@ -16,14 +21,12 @@ else()
     target_sources(app PRIVATE
         cairo_canvas.cpp
         event_player.cpp
-        exam_drawing.cpp
+        exam_files.cpp
         exam_formats.cpp
-        exam_source.cpp
         ffmpeg_encoder.cpp
         figure_files.cpp
         offscreen.cpp
         output_files.cpp
-        own_questions.cpp
         slide_files.cpp
         video.cpp
         video_timeline.cpp

@@ -7,8 +7,7 @@
 #include <string_view>
 #include <utility>
 
-#include "app/export/figure_files.h"
-#include "app/export/slide_files.h"
+#include "app/export/markdown_text.h"
 #include "app/os/files.h"
 #include "raft/base/text.h"
 #include "raft/course/practice/script_draft.h"
@@ -55,14 +54,12 @@ std::string EscapeLatex(std::string_view text) {
 // Each pattern is for `FormatLine`.
 struct Templates {
     std::string (*escape)(std::string_view);
-    FigureFormat figure_format;
     std::string_view figure_extension;
     std::string_view document, variant, question, figure, choice, circle, square;
     std::string_view key_variant, answer, exercise;
 };
 
 constexpr Templates kLatex{.escape = EscapeLatex,
-                           .figure_format = FigureFormat::kPdf,
                            .figure_extension = ".pdf",
                            .document = R"(% !TeX program = {engine}
 \documentclass[11pt]{article}
@@ -127,7 +124,6 @@ constexpr Templates kLatex{.escape = EscapeLatex,
 
 constexpr Templates kMarkdown{
     .escape = MarkdownText,
-    .figure_format = FigureFormat::kSvg,
     .figure_extension = ".svg",
     .document = "{body}",
     .variant = R"(
@@ -226,19 +222,15 @@ std::string FigureFolderOf(std::string_view file_name) {
     return folder + "-figures";
 }
 
-}  // namespace
-}  // namespace exam_source
-
-std::vector<OutputFile> ExamSourceFiles(const raft::course::Exam& exam,
-                                        const ExamSourceOptions& options,
-                                        const raft::course::ExamProgress& progress) {
-    using namespace exam_source;
-    const Templates& templates = options.markup == Markup::kLatex ? kLatex : kMarkdown;
+ExamSource SourceOf(const Templates& templates, const Exam& exam, const ExamSourceOptions& options,
+                    const FigureEncoder& encode_figure,
+                    const raft::course::ExamProgress& progress) {
     const raft::Language language = exam.plan.language;
     const std::size_t name_start = options.exam_path.find_last_of(kPathSeparators) + 1;
     const std::string figure_folder = FigureFolderOf(options.exam_path.substr(name_start));
     ExamPainter painter(language);
-    std::vector<OutputFile> files;
+    const std::string folder = options.exam_path.substr(0, name_start);
+    ExamSource source{.figure_folder = folder + figure_folder};
     std::string body;
     std::string key_body;
     std::size_t done_count = 0;
@@ -258,21 +250,28 @@ std::vector<OutputFile> ExamSourceFiles(const raft::course::Exam& exam,
                                      std::string(templates.figure_extension);
             body += QuestionSource(templates, question, index, path, language);
             if (question.figure.rows.empty()) continue;
-            files.push_back(
-                {options.exam_path.substr(0, name_start) + path,
-                 EncodeFigure(painter.DrawTable(question.figure), templates.figure_format)});
+            source.figures.push_back(
+                {folder + path, encode_figure(painter.DrawTable(question.figure))});
         }
         key_body += KeySource(templates, exam, variant, options.command);
     }
-    // The LaTeX and the Markdown version of an exam can share the folder.
-    if (!files.empty()) {
-        files.push_back(ManifestOf(files, options.exam_path.substr(0, name_start) + figure_folder +
-                                              "/.raftarium-" +
-                                              std::string(templates.figure_extension.substr(1))));
-    }
-    files.push_back({options.exam_path, Document(templates, body, options.paper)});
-    files.push_back({options.key_path, Document(templates, key_body, options.paper)});
-    return files;
+    source.documents = {{options.exam_path, Document(templates, body, options.paper)},
+                        {options.key_path, Document(templates, key_body, options.paper)}};
+    return source;
+}
+
+}  // namespace
+}  // namespace exam_source
+
+ExamSource MarkdownSourceOf(const raft::course::Exam& exam, const ExamSourceOptions& options,
+                            const raft::course::ExamProgress& progress) {
+    return exam_source::SourceOf(exam_source::kMarkdown, exam, options, SvgOf, progress);
+}
+
+ExamSource LatexSourceOf(const raft::course::Exam& exam, const ExamSourceOptions& options,
+                         const FigureEncoder& encode_pdf,
+                         const raft::course::ExamProgress& progress) {
+    return exam_source::SourceOf(exam_source::kLatex, exam, options, encode_pdf, progress);
 }
 
 }  // namespace app::exports

@@ -1,7 +1,7 @@
 // Writes an exam as LaTeX or Markdown source, which a lecturer can edit.
 #pragma once
 
-#include <cstdint>
+#include <functional>
 #include <string>
 #include <vector>
 
@@ -11,20 +11,29 @@
 
 namespace app::exports {
 
-enum class Markup : std::uint8_t { kLatex, kMarkdown };
-
 struct ExamSourceOptions {
-    Markup markup = Markup::kLatex;
     std::string exam_path{};
     std::string key_path{};
     PaperSize paper = kA4Paper;  // For LaTeX.
     std::string command{};       // Recreates the exam. Only the key quotes it.
 };
 
-// Returns the exam, its key, and one file per figure in the folder NAME-figures beside the exam:
-// PDF for LaTeX, and SVG for Markdown. Returns no file if `progress` cancels.
-[[nodiscard]] std::vector<OutputFile> ExamSourceFiles(const raft::course::Exam& exam,
-                                                      const ExamSourceOptions& options,
-                                                      const raft::course::ExamProgress& progress);
+struct ExamSource {
+    std::vector<OutputFile> documents{};  // The exam and its key.
+    std::vector<OutputFile> figures{};
+    std::string figure_folder{};  // NAME-figures, beside the exam.
+};
+
+// Returns the contents of a figure's file.
+using FigureEncoder = std::function<std::string(const Figure&)>;
+
+// These return no file if `progress` cancels. The figures are SVG for Markdown, and PDF for LaTeX.
+[[nodiscard]] ExamSource MarkdownSourceOf(const raft::course::Exam& exam,
+                                          const ExamSourceOptions& options,
+                                          const raft::course::ExamProgress& progress);
+[[nodiscard]] ExamSource LatexSourceOf(const raft::course::Exam& exam,
+                                       const ExamSourceOptions& options,
+                                       const FigureEncoder& encode_pdf,
+                                       const raft::course::ExamProgress& progress);
 
 }  // namespace app::exports

@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "app/export/cairo_canvas.h"
+#include "app/export/exam_files.h"
 #include "app/export/export_setup.h"
 #include "app/export/slide_files.h"
 #include "app/export/video.h"
@@ -140,6 +141,7 @@ session::Platform DesktopPlatform() {
     return {.preview_figure = PreviewFigureOrSlides,
             .save_figure = SaveFigureOrSlides,
             .start_clip = StartClip,
+            .save_handout = SaveHandoutFiles,
             .can_write_pdf = true,
             .slide_picture = PresentedPicture,
             .slide_at = PresentedSlide,

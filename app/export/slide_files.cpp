@@ -11,6 +11,7 @@
 #include <utility>
 
 #include "app/export/figure_files.h"
+#include "app/export/markdown_text.h"
 #include "app/export/zip_archive.h"
 #include "app/os/subprocess.h"
 #include "raft/base/text.h"
@@ -28,28 +29,6 @@ using views::kSlideTitleBox;
 using views::SlideBoxes;
 
 // ---- Markdown ----
-
-// Returns `text` on one line, with a backslash before each character in `special`.
-std::string WithBackslashes(std::string_view text, std::string_view special) {
-    std::string escaped;
-    for (const char c : render::PrintableText(text)) {
-        if (special.find(c) != std::string_view::npos) escaped += '\\';
-        escaped += c;
-    }
-    return escaped;
-}
-
-// U+2060, which is invisible and keeps a parser from recognizing a sequence that it interrupts.
-constexpr const char* kWordJoiner = "\xE2\x81\xA0";
-
-// Quarto finds a shortcode such as {{< env HOME >}} even after pandoc has removed the escapes. It
-// also decodes one from the text after a fixed UUID (its readqmd.lua).
-std::string WithoutShortcodes(std::string_view text) {
-    const std::string joiner = kWordJoiner;
-    std::string plain = raft::ReplaceAll(std::string(text), "b58fc729-", "b58fc729" + joiner + "-");
-    if (plain.find("{{") == plain.npos && plain.find("}}") == plain.npos) return plain;
-    return raft::ReplaceAll(raft::ReplaceAll(plain, "{", "{" + joiner), "}", joiner + "}");
-}
 
 // Like `MarkdownText`, for the alternative text of an image. Marp takes some of its words for
 // options, such as "bg" and "w:100".
@@ -530,20 +509,6 @@ Result<std::string> EncodePptx(const Deck& deck, const std::function<bool()>& ca
     }
     return Error{raft::FormatText(_("pandoc could not write the PowerPoint file: {why}"),
                                   {{"why", error_text}})};
-}
-
-std::string MarkdownText(std::string_view text) {
-    constexpr std::string_view kInlineSpecials = "\\`*_{}[]>#|~$^@&";
-    const std::string line = WithoutShortcodes(raft::Trim(render::PrintableText(text)));
-    // Further characters are special in the first word, where they could start a list ("(a)",
-    // "1."), a block (":::") or notes ("Note:").
-    const std::size_t first_word_end = std::min(line.find(' '), line.size());
-    const std::string escaped =
-        WithBackslashes(line.substr(0, first_word_end), std::string(kInlineSpecials) + "().:+-=%") +
-        WithBackslashes(line.substr(first_word_end), kInlineSpecials);
-    // Pandoc would turn the "--" of a flag into a dash. reveal.js puts the Markdown into a script
-    // element, which "\</script " would end.
-    return raft::ReplaceAll(raft::ReplaceAll(escaped, "--", "-\\-"), "<", "&lt;");
 }
 
 std::vector<OutputFile> MarkdownFiles(const Deck& deck, const std::string& folder) {

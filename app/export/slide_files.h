@@ -3,7 +3,6 @@
 
 #include <functional>
 #include <string>
-#include <string_view>
 #include <vector>
 
 #include "app/export/output_files.h"
@@ -19,10 +18,6 @@ namespace app::exports {
 // error. No temporary file remains.
 [[nodiscard]] Result<std::string> EncodePptx(const Deck& deck,
                                              const std::function<bool()>& cancelled);
-
-// Returns `text` on one line, escaped so that CommonMark, Pandoc, Marp, reveal.js and Quarto show
-// it literally.
-[[nodiscard]] std::string MarkdownText(std::string_view text);
 
 // Returns the files for `folder`: slide-NN.svg for each figure, marp.md, quarto.qmd, and reveal.md
 // with the page reveal.html that shows it. The last is their manifest.

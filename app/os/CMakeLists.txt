@@ -3,6 +3,8 @@ raftarium_library(app_os
     files.cpp
     system.cpp)
 target_link_libraries(app_os PUBLIC raft_sim nlohmann_json::nlohmann_json)
+# Defined here, so that a new version does not recompile raft/ and render/.
+target_compile_definitions(app_os PUBLIC RAFTARIUM_VERSION="${PROJECT_VERSION}")
 if(EMSCRIPTEN)
     target_sources(app_os PRIVATE files_posix.cpp)
     return()
@@ -23,5 +25,3 @@ if(APPLE)
     set_source_files_properties(desktop_macos.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
     target_link_libraries(app_os PRIVATE "-framework CoreFoundation")
 endif()
-# Defined here, so that a new version does not recompile raft/ and render/.
-target_compile_definitions(app_os PUBLIC RAFTARIUM_VERSION="${PROJECT_VERSION}")

@@ -485,7 +485,8 @@ void ReportExport(Workspace& workspace, views::UiState& ui, const std::string& p
     workspace.Notify({raft::FormatText(_("Saved as {path}"), {{"path", raft::LocalizedText(path)}}),
                       raft::sim::Tone::kGood});
     // The dialog shows the result, which then needs no toast.
-    if (ui.IsOpen(views::Dialog::kExport)) workspace.run().document().MarkNoticeOutdated();
+    if (ui.IsOpen(views::Dialog::kExport) || ui.IsOpen(views::Dialog::kHandout))
+        workspace.run().document().MarkNoticeOutdated();
 }
 
 void AdvanceClip(Workspace& workspace, views::UiState& ui) {
@@ -636,6 +637,19 @@ struct Dispatcher {
         const auto text = ExportScriptText(workspace.run(), ui, save.request);
         ReportExport(workspace, ui, path,
                      text.ok() ? WriteFileAtomically(path, text.value()) : Error{text.error()});
+    }
+    void Handle(const views::SaveHandout& save) const {
+        if (!platform.save_handout) return;
+        views::Handout handout = save.handout;
+        handout.stem = FullPath(handout.stem, "");
+        ui.last_export_path.clear();
+        const auto path = platform.save_handout(handout, [&](const std::string& file) {
+            return MayWrite(file, save,
+                            _("{path} already exists. Saving replaces it, and any other "
+                              "files of a handout with the same name."));
+        });
+        if (!path.ok()) return ReportExport(workspace, ui, "", Error{path.error()});
+        if (!path.value().empty()) ReportExport(workspace, ui, path.value(), Done{});
     }
     void Handle(const views::SaveQuestion& save) const {
         const std::string path = UnusedPath("what-goes-wrong", "", ".raft");

@@ -124,9 +124,10 @@ def chinese():
     """Returns the Chinese catalog without the messages that only the desktop program uses."""
     patterns = ("raft/**/*", "render/**/*", "app/session/*", "app/web/*",
                 "app/os/files.*", "app/export/figure.*", "app/export/package_file.*",
-                "app/export/slides.*")
+                "app/export/slides.*", "app/export/exam_drawing.*", "app/export/exam_source.*",
+                "app/export/handout.*", "app/export/own_questions.*")
     used = sorted(path for pattern in patterns for path in root.glob(pattern)
-                  if path.suffix in (".h", ".cpp") and not path.match("raft/course/exam[._]*"))
+                  if path.suffix in (".h", ".cpp"))
     run("xgettext", "--language=C++", "--keyword", "--keyword=_:1", "--keyword=_:1,2c",
         "--from-code=UTF-8", "-o", "used.pot", *used)
     catalog = run("msgcomm", root / "assets/translations/zh.po", "used.pot")

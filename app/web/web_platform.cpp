@@ -1,5 +1,5 @@
-// Saves figures and videos in the web build. The browser rasterizes the SVG to produce a PNG, and
-// records the canvas as WebM.
+// Saves figures, handouts and videos in the web build. The browser rasterizes the SVG to produce a
+// PNG, and records the canvas as WebM.
 
 #include "app/web/web_platform.h"
 
@@ -11,6 +11,7 @@
 
 #include "app/export/export_setup.h"
 #include "app/export/figure.h"
+#include "app/export/handout.h"
 #include "app/export/slides.h"
 #include "app/os/files.h"
 #include "app/session/assets.h"
@@ -71,6 +72,17 @@ Result<Done> DownloadFigure(session::Run& run, const views::UiState& window_ui,
     return Done{};
 }
 
+// The browser chooses another name for a download if the file exists.
+Result<std::string> DownloadHandout(const views::Handout& handout,
+                                    const session::MayWritePath& /*may_write*/) {
+    const auto archive = exports::EncodeHandoutZip(handout);
+    if (!archive.ok()) return Error{archive.error()};
+    const std::string path = handout.stem + ".zip";
+    const auto written = WriteFileAtomically(path, archive.value());
+    if (!written.ok()) return Error{written.error()};
+    return views::WithoutFolder(path);
+}
+
 Result<Done> DownloadScreenshot(views::PixelSize /*size*/, const std::string& path) {
     SaveCanvas(path.c_str());
     return Done{};
@@ -95,6 +107,7 @@ void RecordCanvas(const session::Run& run, views::UiState& ui, views::RecordVide
 session::Platform WebPlatform() {
     return {.preview_figure = exports::PreviewFigure,
             .save_figure = DownloadFigure,
+            .save_handout = DownloadHandout,
             .save_screenshot = DownloadScreenshot,
             .slide_picture = exports::PresentedPicture,
             .slide_at = exports::PresentedSlide,

@@ -322,7 +322,11 @@ std::vector<ActionSpec> PackageActions() {
         return view.app_state.package == nullptr ? MsgId()
                                                  : _("Not available in an exported package.");
     };
-    return {spec};
+    ActionSpec handout =
+        DialogAction(_("Save a handout…"), _("Save exam questions and their answer key."), {},
+                     Dialog::kHandout, Action::kHandout);
+    handout.disabled_reason = spec.disabled_reason;
+    return {spec, handout};
 }
 
 std::vector<ActionSpec> ScreenshotActions() {

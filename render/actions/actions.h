@@ -66,6 +66,7 @@ enum class Action : std::uint8_t {
     kCopyLink,
     kQrCode,
     kExportPackage,
+    kHandout,
     kRecord,
     kStopRecording,
     kRules,

@@ -33,6 +33,9 @@ void OpenExportDialogForLogs(const View& view, bool is_page_width);
 // The dialog that exports lessons for students. Opening it adds the open script to its list.
 void OpenPackageDialog(const View& view);
 void DrawPackageDialog(const View& view, Vec2 screen);
+// The dialog that saves exam questions and their key. This opens it with the list of topics.
+void OpenHandoutDialog(const View& view);
+void DrawHandoutDialog(const View& view, Vec2 screen);
 // The dialog that adds the run to a lecture. Opening it pauses playback.
 void OpenAddToLectureDialog(const View& view);
 void DrawAddToLectureDialog(const View& view, Vec2 screen);

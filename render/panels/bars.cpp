@@ -190,7 +190,7 @@ ActionGroups ShareMenuGroups(const View& view) {
     } else if (shows_run) {
         groups.back().push_back(kRecord);
     }
-    if (view.app_state.package == nullptr) groups.push_back({kExportPackage});
+    if (view.app_state.package == nullptr) groups.push_back({kExportPackage, kHandout});
     return groups;
 }
 

@@ -365,6 +365,8 @@ DialogFunctions FunctionsOf(Dialog dialog) {
             return {DrawAuthoringDialog, OpenAuthoringDialog};
         case Dialog::kPackage:
             return {DrawPackageDialog, OpenPackageDialog};
+        case Dialog::kHandout:
+            return {DrawHandoutDialog, OpenHandoutDialog};
         case Dialog::kAddToLecture:
             return {DrawAddToLectureDialog, OpenAddToLectureDialog};
         case Dialog::kQrCode:

@@ -14,19 +14,6 @@ namespace render::views {
 
 namespace {
 
-// Returns the name of a file as one word of a shell command, which cannot be taken for a flag.
-std::string FileArgument(std::string_view path) {
-    std::string name = WithoutFolder(path);
-    if (name.starts_with('-')) name.insert(0, "./");
-    const auto is_plain = [](unsigned char c) {
-        return std::isalnum(c) != 0 || c == '-' || c == '_' || c == '.' || c == '/';
-    };
-    if (std::ranges::all_of(name, is_plain)) return name;
-    std::string quoted = "'";
-    for (const char c : name) quoted += c == '\'' ? std::string("'\\''") : std::string(1, c);
-    return quoted + "'";
-}
-
 // Returns " FLAG A,B", or "" if there are no items.
 template <class Item, class Print>
 std::string ListFlag(const char* flag, const std::vector<Item>& items, Print print) {
@@ -95,6 +82,18 @@ std::optional<VideoFormat> VideoFormatOf(std::string_view path) {
     if (path.ends_with(".mp4")) return VideoFormat::kMp4;
     if (path.ends_with(".webm")) return VideoFormat::kWebm;
     return std::nullopt;
+}
+
+std::string FileArgument(std::string_view path) {
+    std::string name = WithoutFolder(path);
+    if (name.starts_with('-')) name.insert(0, "./");
+    const auto is_plain = [](unsigned char c) {
+        return std::isalnum(c) != 0 || c == '-' || c == '_' || c == '.' || c == '/';
+    };
+    if (std::ranges::all_of(name, is_plain)) return name;
+    std::string quoted = "'";
+    for (const char c : name) quoted += c == '\'' ? std::string("'\\''") : std::string(1, c);
+    return quoted + "'";
 }
 
 std::string RenderCommandOf(const ExportOptions& options, std::string_view script_path) {

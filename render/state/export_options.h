@@ -182,6 +182,9 @@ struct ExportOptions {
 [[nodiscard]] std::string RenderCommandOf(const ExportOptions& options,
                                           std::string_view script_path);
 
+// Returns the name of a file as one word of a shell command, which cannot be taken for a flag.
+[[nodiscard]] std::string FileArgument(std::string_view path);
+
 // Formats a number without trailing zeros: "88.9", "180".
 [[nodiscard]] std::string ShortDecimal(double number);
 // Returns the LaTeX command that includes a figure of `width_mm` millimetres. It fills the line,

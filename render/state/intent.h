@@ -17,6 +17,7 @@
 #include "raft/sim/cluster/goal.h"
 #include "raft/sim/cluster/time.h"
 #include "render/state/export_options.h"
+#include "render/state/handout.h"
 
 namespace raft::verify {
 class ExperimentRunner;
@@ -295,11 +296,18 @@ struct ShowRules {
     bool operator==(const ShowRules&) const = default;
 };
 
+// Opens the dialog that saves questions and their key.
+struct ShowHandout {
+    std::string script_text{};  // Has the questions. If it is empty, the user chooses topics.
+
+    bool operator==(const ShowHandout&) const = default;
+};
+
 struct ToggleTheme {};  // Cycles through light, dark and projector.
 
 using UiIntent = std::variant<Select, AskWhy, ShowWhyNot, ShowBranches, CompareBranches, Explain,
                               OpenModelChecker, ShowExperiment, ShowRules, EditDisk,
-                              ReconstructCluster, ToggleTheme>;
+                              ReconstructCluster, ShowHandout, ToggleTheme>;
 
 // ---- Intents for the app itself: exports and two pages (app/session/frame.cpp) ----
 
@@ -360,6 +368,12 @@ struct SaveExportScript {
     std::string path{};
 
     bool operator==(const SaveExportScript&) const = default;
+};
+// Writes the files of a handout. A notice reports the result.
+struct SaveHandout {
+    Handout handout{};
+
+    bool operator==(const SaveHandout&) const = default;
 };
 // Writes the script of an exam question to a new file. A toast reports the result.
 struct SaveQuestion {
@@ -486,10 +500,11 @@ struct SteerWhatIf {
     bool operator==(const SteerWhatIf&) const = default;
 };
 
-using AppIntent = std::variant<SaveScript, Confirm, HandIn, SaveExport, SaveExportScript,
-                               SaveQuestion, PrintSheet, CancelClip, ShowExportFolder, RecordVideo,
-                               CopyLink, ShowQrCode, ExportPackage, OpenState, EditStep,
-                               EditLecture, AddToLecture, ShareScript, ActOnDemo, SteerWhatIf>;
+using AppIntent =
+    std::variant<SaveScript, Confirm, HandIn, SaveExport, SaveExportScript, SaveHandout,
+                 SaveQuestion, PrintSheet, CancelClip, ShowExportFolder, RecordVideo, CopyLink,
+                 ShowQrCode, ExportPackage, OpenState, EditStep, EditLecture, AddToLecture,
+                 ShareScript, ActOnDemo, SteerWhatIf>;
 
 // ---- Any intent ----
 

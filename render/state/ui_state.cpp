@@ -153,6 +153,10 @@ struct UiIntentHandler {
         ui.changed_rules = show.changed_rules;
         ui.Open(Page::kRules);
     }
+    void operator()(const ShowHandout& show) const {
+        ui.requested_handout_script = show.script_text;
+        ui.Open(Dialog::kHandout);
+    }
     void operator()(const EditDisk& edit) const {
         ui.edited_disk_slot = edit.server_slot;
         ui.Open(Page::kDiskEditor);

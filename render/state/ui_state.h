@@ -77,6 +77,7 @@ enum class Dialog : std::uint8_t {
     kExport,
     kAuthoring,
     kPackage,
+    kHandout,
     kQrCode,
     kAllSlides,
     kEditSlides,  // All slides, with buttons that change them.
@@ -303,6 +304,9 @@ struct UiState {
     bool reconstructs_cluster = false;   // Requests that the state editor do so.
     std::string_view rule_handler_id{};  // Requests that the Rules panel show this handler.
     std::string model_checker_query{};   // The query that the model checker should run next.
+
+    // Requests that the handout dialog start over with this script; see `ShowHandout`.
+    std::optional<std::string> requested_handout_script{};
 
     std::vector<std::string> command_history{};  // Commands run from the palette, oldest first.
 
