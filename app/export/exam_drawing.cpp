@@ -8,7 +8,9 @@
 #include <span>
 #include <utility>
 
+#include "app/export/own_questions.h"
 #include "raft/base/text.h"
+#include "raft/sim/cluster/print.h"
 #include "render/widgets/widgets.h"
 
 namespace app::exports {
@@ -204,6 +206,18 @@ class PageFlow {
         block.canvas().DrawOn(*pages_.back().drawing, {kPageMargin, y_});
         y_ += block.height();
     }
+    // Starts a new page if the blocks that `fill(block, i)` makes for each i below `count`, `space`
+    // apart, fit on one page but not on this one.
+    template <class Fill>
+    void KeepTogether(float space, std::size_t count, const Fill& fill) {
+        Block all(metrics_, fonts_, size_.x - 2 * kPageMargin, language_);
+        for (std::size_t i = 0; i < count; ++i) {
+            all.Skip(space);
+            fill(all, i);
+        }
+        const float bottom = size_.y - kPageMargin;
+        if (y_ + all.height() > bottom && kPageMargin + all.height() <= bottom) NewPage();
+    }
     void NewPage() {
         pages_.push_back({.drawing = std::make_shared<DisplayList>(metrics_),
                           .width_mm = paper_.width,
@@ -310,16 +324,55 @@ void AddNumbered(Block& block, std::size_t number, const Question& question,
                     kIndent);
 }
 
-void AddQuestion(Block& block, std::size_t number, const Question& question, Canvas& metrics) {
-    AddNumbered(block, number, question, question.text.In(block.language()), kBodyStyle);
-    if (!question.figure.rows.empty()) {
-        const auto figure = TableDrawing(metrics, question.figure, block.language());
-        const Vec2 size = figure->Bounds().max;
-        const float scale = std::min(1.0F, (block.width() - kIndent) / size.x);
-        figure->DrawOn(block.canvas(), {kIndent, block.height() + 4}, scale);
-        block.Skip(size.y * scale + 14);
+void AddFigure(Block& block, const ServerTable& table, Canvas& metrics) {
+    if (table.rows.empty()) return;
+    const auto figure = TableDrawing(metrics, table, block.language());
+    const Vec2 size = figure->Bounds().max;
+    const float scale = std::min(1.0F, (block.width() - kIndent) / size.x);
+    figure->DrawOn(block.canvas(), {kIndent, block.height() + 4}, scale);
+    block.Skip(size.y * scale + 14);
+}
+
+void AddGroup(PageFlow& flow, const QuestionGroup& group, Canvas& metrics) {
+    constexpr float kSpace = 26;
+    const auto add_question = [&](Block& block, std::size_t i) {
+        if (i == 0 && !group.introduction.empty()) {
+            block.Paragraph(group.introduction, kBoldStyle);
+            AddFigure(block, group.figure, metrics);
+            block.Skip(kSpace / 2);
+        }
+        const Question& question = group.questions[i];
+        AddNumbered(block, group.first_number + i, question, question.text.In(block.language()),
+                    kBodyStyle);
+        AddFigure(block, question.figure, metrics);
+        AddChoices(block, question);
+    };
+    // The heading must not be alone on its page.
+    if (group.questions.size() > 1 && group.first_number > 1)
+        flow.KeepTogether(kSpace, group.questions.size(), add_question);
+    for (std::size_t i = 0; i < group.questions.size(); ++i)
+        flow.Add(kSpace, [&](Block& block) { add_question(block, i); });
+}
+
+// Moves what the questions of `group` share to its introduction. REQUIRES: it has several.
+void Introduce(QuestionGroup& group, raft::Language language) {
+    raft::LocalizedText introduction = raft::FormatText(
+        group.questions.size() == 2 ? _("Questions {first} and {last} refer to this figure.")
+                                    : _("Questions {first} to {last} refer to this figure."),
+        {{"first", group.first_number}, {"last", group.first_number + group.questions.size() - 1}});
+    const std::string sentence = kWholeClusterSentence.In(language);
+    const bool shares_sentence = std::ranges::all_of(
+        group.questions,
+        [&](const Question& question) { return question.text.In(language).starts_with(sentence); });
+    if (shares_sentence)
+        introduction = raft::sim::JoinSentences(introduction, kWholeClusterSentence);
+    group.introduction = introduction.In(language);
+    for (Question& question : group.questions) {
+        question.figure = {};
+        if (!shares_sentence) continue;
+        const std::string rest = question.text.In(language).substr(sentence.size());
+        question.text = raft::LocalizedText(std::string(raft::Trim(rest)));
     }
-    AddChoices(block, question);
 }
 
 // Returns the letters of the correct choices: "B", or "A C".
@@ -396,11 +449,8 @@ std::vector<Figure> ExamPainter::DrawQuestions(const raft::course::Exam& exam, P
     imgui_.Frame([&] {
         for (std::size_t variant = 0; variant < exam.variants.size(); ++variant) {
             flow.Add(0, [&](Block& block) { AddExamHeading(block, exam, variant); });
-            std::size_t number = 0;
-            for (const Question& question : exam.variants[variant]) {
-                flow.Add(26,
-                         [&](Block& block) { AddQuestion(block, ++number, question, metrics_); });
-            }
+            for (const QuestionGroup& group : GroupByFigure(exam.variants[variant], language_))
+                AddGroup(flow, group, metrics_);
             if (exam.variants.size() > 1 && flow.section_pages() % 2 == 1) {
                 flow.NewPage();
                 flow.Add(0, [&](Block& block) {
@@ -441,6 +491,23 @@ std::vector<Figure> ExamPainter::DrawKey(const raft::course::Exam& exam, PaperSi
         }
     });
     return flow.TakePages();
+}
+
+std::vector<QuestionGroup> GroupByFigure(const std::vector<raft::course::Question>& questions,
+                                         raft::Language language) {
+    std::vector<QuestionGroup> groups;
+    for (std::size_t i = 0; i < questions.size(); ++i) {
+        const raft::course::ServerTable& figure = questions[i].figure;
+        const bool is_same_figure =
+            i > 0 && !figure.rows.empty() &&
+            figure.description.In(language) == groups.back().figure.description.In(language);
+        if (!is_same_figure) groups.push_back({.first_number = i + 1, .figure = figure});
+        groups.back().questions.push_back(questions[i]);
+    }
+    for (QuestionGroup& group : groups) {
+        if (group.questions.size() > 1) exam_layout::Introduce(group, language);
+    }
+    return groups;
 }
 
 raft::LocalizedText PointsText(std::size_t points) {

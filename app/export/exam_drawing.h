@@ -53,6 +53,20 @@ inline constexpr raft::MsgId kMarkingInstructions =
     _("Where the choices have circles, mark exactly one. Where they have squares, "
       "mark all that apply; at least one does.");
 
+// Consecutive questions that have the same figure, which is printed once; or a single question.
+struct QuestionGroup {
+    std::size_t first_number = 1;
+    raft::course::ServerTable figure{};
+    // "Questions 1 to 4 refer to this figure.", which comes before the figure. It is empty for a
+    // single question, whose figure follows its text.
+    std::string introduction{};
+    // Unless it is alone, a question has no figure, and no sentence of the introduction.
+    std::vector<raft::course::Question> questions{};
+};
+// Divides the questions of a variant into groups, in order.
+[[nodiscard]] std::vector<QuestionGroup> GroupByFigure(
+    const std::vector<raft::course::Question>& questions, raft::Language language);
+
 // Returns "2 points".
 [[nodiscard]] raft::LocalizedText PointsText(std::size_t points);
 // Returns "Total: 20 points.", which holds for every variant.

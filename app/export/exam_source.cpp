@@ -55,13 +55,15 @@ std::string EscapeLatex(std::string_view text) {
 struct Templates {
     std::string (*escape)(std::string_view);
     std::string_view figure_extension;
-    std::string_view document, variant, question, figure, choice, circle, square;
+    std::string_view document, variant, between_groups, shared_figure, question, figure, choice,
+        circle, square;
     std::string_view key_variant, answer, exercise;
 };
 
-constexpr Templates kLatex{.escape = EscapeLatex,
-                           .figure_extension = ".pdf",
-                           .document = R"(% !TeX program = {engine}
+constexpr Templates kLatex{
+    .escape = EscapeLatex,
+    .figure_extension = ".pdf",
+    .document = R"(% !TeX program = {engine}
 \documentclass[11pt]{article}
 \usepackage[paperwidth={width}mm, paperheight={height}mm, margin=20mm]{geometry}
 {fonts}
@@ -82,6 +84,9 @@ constexpr Templates kLatex{.escape = EscapeLatex,
 % A figure is shrunk if it is wider than the text.
 \newcommand{\questionfigure}[1]{\par\sbox0{\includegraphics{#1}}%
   \ifdim\wd0>\linewidth\resizebox{\linewidth}{!}{\usebox0}\else\usebox0\fi\par}
+% The text and the figure that several questions share. They stay with the first of them.
+\newenvironment{shared}{\par\bigskip\begin{minipage}{\linewidth}
+  \raggedright\setlength{\parskip}{4pt}\bfseries}{\end{minipage}\par\nopagebreak}
 \newcommand{\choice}[2]{\par\hangindent=3em\makebox[3em][l]{\makebox[1.3em][l]{$#1$}\textbf{#2)}}%
   \ignorespaces}
 
@@ -89,7 +94,7 @@ constexpr Templates kLatex{.escape = EscapeLatex,
 {body}
 \end{document}
 )",
-                           .variant = R"(
+    .variant = R"(
 \variant{{title}}
 \medskip
 {name} \hrulefill\quad {student} \hrulefill
@@ -98,29 +103,32 @@ constexpr Templates kLatex{.escape = EscapeLatex,
 
 {marking} {total}
 )",
-                           .question = R"(
+    // TeX prefers these page breaks to those between questions that share a figure.
+    .between_groups = "\n\\filbreak",
+    .shared_figure = "\n\\begin{shared}\n  {text}\n{figure}\\end{shared}\n",
+    .question = R"(
 \begin{question}{{points}}
   {text}
 {figure}{choices}\end{question}
 )",
-                           .figure = "  \\questionfigure{{path}}\n",
-                           .choice = "  \\choice{{mark}}{{letter}} {text}\n",
-                           .circle = "\\bigcirc",
-                           .square = "\\square",
-                           .key_variant = R"(
+    .figure = "  \\questionfigure{{path}}\n",
+    .choice = "  \\choice{{mark}}{{letter}} {text}\n",
+    .circle = "\\bigcirc",
+    .square = "\\square",
+    .key_variant = R"(
 \variant{{title}}
 \texttt{\small {command}}
 
 {total}
 )",
-                           .answer = R"(
+    .answer = R"(
 \begin{question}{{points}}
   \textbf{{answer}}
 
   {explanation}
 {exercise}\end{question}
 )",
-                           .exercise = "\n  \\texttt{\\small raftarium {id}}\n"};
+    .exercise = "\n  \\texttt{\\small raftarium {id}}\n"};
 
 constexpr Templates kMarkdown{
     .escape = MarkdownText,
@@ -135,6 +143,8 @@ constexpr Templates kMarkdown{
 
 {marking} {total}
 )",
+    .between_groups = "",
+    .shared_figure = "\n**{text}**\n\n{figure}",
     .question = "\n**{number}.** ({points}) {text}\n\n{figure}{choices}",
     // With the trailing entity, Pandoc does not print the alternative text as a caption.
     .figure = "![{description}]({path})&nbsp;\n\n",
@@ -164,9 +174,9 @@ std::string Document(const Templates& templates, const std::string& body, PaperS
     return std::string(raft::Trim(text)) + "\n";
 }
 
-// `figure_path` is relative to the document.
-std::string QuestionSource(const Templates& templates, const Question& question, std::size_t index,
-                           const std::string& figure_path, raft::Language language) {
+// `figure` is the source that includes the figure of the question, if it has one.
+std::string QuestionSource(const Templates& templates, const Question& question, std::size_t number,
+                           const std::string& figure, raft::Language language) {
     const auto escape = [&](const raft::LocalizedText& text) {
         return templates.escape(text.In(language));
     };
@@ -178,14 +188,28 @@ std::string QuestionSource(const Templates& templates, const Question& question,
             templates.choice,
             {{"mark", mark}, {"letter", LetterAt(i)}, {"text", escape(question.choices[i].text)}});
     }
-    const std::string figure =
-        FormatLine(templates.figure,
-                   {{"path", figure_path}, {"description", escape(question.figure.description)}});
-    return FormatLine(templates.question, {{"number", index + 1},
+    return FormatLine(templates.question, {{"number", number},
                                            {"points", escape(PointsText(question.points))},
                                            {"text", escape(question.text)},
                                            {"figure", question.figure.rows.empty() ? "" : figure},
                                            {"choices", choices}});
+}
+
+// `figure_path` is relative to the document.
+std::string GroupSource(const Templates& templates, const QuestionGroup& group,
+                        const std::string& figure_path, raft::Language language) {
+    const std::string description = templates.escape(group.figure.description.In(language));
+    const std::string figure =
+        FormatLine(templates.figure, {{"path", figure_path}, {"description", description}});
+    std::string source(group.first_number > 1 ? templates.between_groups : "");
+    if (!group.introduction.empty()) {
+        source += FormatLine(templates.shared_figure,
+                             {{"text", templates.escape(group.introduction)}, {"figure", figure}});
+    }
+    std::size_t number = group.first_number;
+    for (const Question& question : group.questions)
+        source += QuestionSource(templates, question, number++, figure, language);
+    return source;
 }
 
 std::string KeySource(const Templates& templates, const Exam& exam, std::size_t variant,
@@ -242,16 +266,16 @@ ExamSource SourceOf(const Templates& templates, const Exam& exam, const ExamSour
                             {"instructions", templates.escape(exam.instructions)},
                             {"marking", templates.escape(kMarkingInstructions.In(language))},
                             {"total", templates.escape(TotalPointsText(exam).In(language))}});
-        for (std::size_t index = 0; index < exam.variants[variant].size(); ++index) {
-            if (!progress(done_count++)) return {};
-            const Question& question = exam.variants[variant][index];
+        for (const QuestionGroup& group : GroupByFigure(exam.variants[variant], language)) {
+            if (!progress(done_count)) return {};
+            done_count += group.questions.size();
             const std::string path = figure_folder + "/" + LetterAt(variant) +
-                                     std::to_string(index + 1) +
+                                     std::to_string(group.first_number) +
                                      std::string(templates.figure_extension);
-            body += QuestionSource(templates, question, index, path, language);
-            if (question.figure.rows.empty()) continue;
+            body += GroupSource(templates, group, path, language);
+            if (group.figure.rows.empty()) continue;
             source.figures.push_back(
-                {folder + path, encode_figure(painter.DrawTable(question.figure))});
+                {folder + path, encode_figure(painter.DrawTable(group.figure))});
         }
         key_body += KeySource(templates, exam, variant, options.command);
     }

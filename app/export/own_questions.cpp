@@ -204,7 +204,7 @@ std::vector<Question> QuestionsOfKey(const raft::sim::Cluster& cluster,
         for (Question::Choice& choice : choices) choice.text = OnOneLine(choice.text, translator);
         questions.push_back({.topic = "own",
                              .title = _("Own question"),
-                             .text = JoinSentences(_("The figure shows the whole cluster."), text),
+                             .text = JoinSentences(kWholeClusterSentence, text),
                              .choices = std::move(choices),
                              .allows_multiple_selection = is_multiple,
                              .explanation = OnOneLine(explanation, translator)});

@@ -9,6 +9,9 @@
 
 namespace app::exports {
 
+// The first sentence of each question of a `reconstruct`.
+inline constexpr MsgId kWholeClusterSentence = _("The figure shows the whole cluster.");
+
 // Runs `script` and returns one question for each `ask`, with its texts on one line in `language`.
 // The figure shows the cluster at that line, and is empty if no server has a term or a log yet. The
 // explanation consists of the choices' `says` texts. Each `reconstruct` adds the questions that its

@@ -31,6 +31,26 @@ for answer in 'Yes** Reachable' 'S1; C) S3; D) S4**' 'entry 1 (term 1)** Safe' '
 done
 ! grep -q currentTerm table.md || fail "the figure of a table has values that were not given"
 
+# Print has the table and its first sentence once. A learning platform shows each question alone.
+count() { grep -oF "$1" | wc -l; }
+for format in pdf tex xml; do exam -o "table.$format" table.raft --count 0; done
+pdftotext table.pdf table.txt
+for pair in 'table.txt log index' 'table.tex \questionfigure{table-figures/' 'table.md !['; do
+    file=${pair%% *}
+    for text in "${pair#* }" 'Questions 1 to 4 refer to this figure.' 'shows the whole cluster'; do
+        [ "$(count "$text" <"$file")" -eq 1 ] || fail "$file does not have $text exactly once"
+    done
+done
+for text in 'img src=' 'shows the whole cluster'; do
+    [ "$(count "$text" <table.xml)" -eq 4 ] || fail "a question for Moodle lacks $text"
+done
+# Wherever the questions about the table begin, they are on one page.
+for before in 0 1 2 3 4; do
+    exam -o together.pdf table.raft --count $before --seed 1 --overwrite
+    pdftotext -raw together.pdf - | tr '\n\f' ' \n' | grep 'refer to this figure.*never be committed' >/dev/null ||
+        fail "after $before questions, those about one table are on two pages"
+done
+
 cat >own.raft <<'END'
 ask "Is 50% of $5 & #1 in a_b^c {text} ~ \\emph{x} <b>*bold*</b> [link](x) -- `code` @all | \"a\"?"
 choice "[1 2] & 100%" right says "Because_of *this*\n# and $that$."
