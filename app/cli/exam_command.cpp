@@ -13,7 +13,7 @@
 #include "app/cli/common_flags.h"
 #include "app/cli/subcommands.h"
 #include "app/export/exam_files.h"
-#include "app/export/handout.h"
+#include "app/export/exam_generation.h"
 #include "app/export/output_files.h"
 #include "app/export/own_questions.h"
 #include "app/os/files.h"

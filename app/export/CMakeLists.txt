@@ -2,10 +2,10 @@
 # rasterizer, handouts as Markdown and packages for students.
 target_sources(app PRIVATE
     exam_drawing.cpp
+    exam_generation.cpp
     exam_source.cpp
     export_setup.cpp
     figure.cpp
-    handout.cpp
     headless_imgui.cpp
     markdown_text.cpp
     own_questions.cpp

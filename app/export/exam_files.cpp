@@ -5,9 +5,9 @@
 #include <utility>
 
 #include "app/export/exam_formats.h"
+#include "app/export/exam_generation.h"
 #include "app/export/exam_source.h"
 #include "app/export/figure_files.h"
-#include "app/export/handout.h"
 
 namespace app::exports {
 

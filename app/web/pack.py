@@ -125,7 +125,7 @@ def chinese():
     patterns = ("raft/**/*", "render/**/*", "app/session/*", "app/web/*",
                 "app/os/files.*", "app/export/figure.*", "app/export/package_file.*",
                 "app/export/slides.*", "app/export/exam_drawing.*", "app/export/exam_source.*",
-                "app/export/handout.*", "app/export/own_questions.*")
+                "app/export/exam_generation.*", "app/export/own_questions.*")
     used = sorted(path for pattern in patterns for path in root.glob(pattern)
                   if path.suffix in (".h", ".cpp"))
     run("xgettext", "--language=C++", "--keyword", "--keyword=_:1", "--keyword=_:1,2c",

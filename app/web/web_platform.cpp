@@ -9,9 +9,9 @@
 #include <string>
 #include <utility>
 
+#include "app/export/exam_generation.h"
 #include "app/export/export_setup.h"
 #include "app/export/figure.h"
-#include "app/export/handout.h"
 #include "app/export/slides.h"
 #include "app/os/files.h"
 #include "app/session/assets.h"

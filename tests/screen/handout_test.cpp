@@ -1,5 +1,5 @@
 // Tests the handout dialog with the mouse: the command that it shows must reproduce its files.
-#include "app/export/handout.h"
+#include "app/export/exam_generation.h"
 
 #include <doctest/doctest.h>
 

@@ -1,6 +1,6 @@
 // Generates the exam of a handout, and packs it for a download.
 
-#include "app/export/handout.h"
+#include "app/export/exam_generation.h"
 
 #include <utility>
 
