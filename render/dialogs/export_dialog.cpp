@@ -1,6 +1,5 @@
 // The export dialog: a figure of some moments of the run, its summary, a clip, or slides.
 #include <algorithm>
-#include <array>
 #include <cmath>
 #include <cstddef>
 #include <cstdint>
@@ -24,6 +23,7 @@
 #include "render/picture/diagram_scene.h"
 #include "render/picture/time_axis.h"
 #include "render/state/export_options.h"
+#include "render/state/form.h"
 #include "render/state/view_kinds.h"
 
 namespace render::views {
@@ -33,6 +33,9 @@ namespace {
 // The width of one column and of the page in a two-column paper, in millimeters.
 constexpr float kColumnWidth = 88.9F;
 constexpr float kPageWidth = 180;
+
+// A run can have thousands of moments.
+constexpr std::size_t kListedMomentsMax = 100;
 
 enum class ExportContent : std::uint8_t { kFigure, kSummary, kClip, kSlides };
 
@@ -61,7 +64,7 @@ struct ExportDialog {
     bool has_captions = true;
     std::string slides_extension = ".pdf";
 
-    std::array<char, 400> stem{};  // The path, without the extension.
+    std::string stem{};  // The path, without the extension.
     std::string proposed_stem{};
     // What was saved last. While it is set, the current notice is about it.
     std::optional<ExportRequest> saved_request{};
@@ -77,8 +80,8 @@ struct OfferedMoment {
     std::optional<raft::sim::Position> position{};
     bool is_chosen = false;
     Micros story_start = at;  // For the end of an election: when the first one in a row began.
-    std::array<char, 200> title{};  // Of its panel.
-    std::string headline{};         // The default title of a milestone.
+    std::string title{};      // Of its panel.
+    std::string headline{};   // The default title of a milestone.
 };
 
 // Changes with the cursor, the contents of its branch, and the language.
@@ -97,7 +100,9 @@ struct ExportRange {
     std::vector<OfferedMoment> moments{};  // In order. If none is chosen, the current one is used.
     std::size_t current_index = 0;
     bool has_summary = false;  // The chosen moments are its steps.
-    bool scrolls_to_current = true;
+    std::size_t first_listed_index = 0;
+    std::optional<std::size_t> scroll_index{};  // Of the moment that the list is yet to scroll to.
+    bool is_slider_held = false;
     Micros clip_start = 0;
     Micros clip_end = 0;
     // The time axis of a figure with one panel, and the moment for which it was proposed.
@@ -118,8 +123,7 @@ std::string PanelLetter(std::size_t index) {
 void ProposeExportPath(const View& view) {
     ExportDialog& dialog = view.ViewState<ExportDialog>();
     const std::string path = view.app_state.default_save_path(".svg");
-    dialog.proposed_stem = path.substr(0, path.rfind('.'));
-    SetFieldText(dialog.stem, dialog.proposed_stem);
+    dialog.stem = dialog.proposed_stem = path.substr(0, path.rfind('.'));
 }
 
 // Adds the latest replies that refuse a vote or reject entries, up to event `last`.
@@ -188,6 +192,10 @@ void ListMoments(const View& view, ExportRange& range) {
     const auto after = std::ranges::upper_bound(moments, order(current), {}, order);
     range.current_index = static_cast<std::size_t>(after - moments.begin());
     moments.insert(after, current);
+    range.first_listed_index =
+        range.current_index - std::min(range.current_index, kListedMomentsMax / 2);
+    if (moments.size() <= kListedMomentsMax) range.first_listed_index = 0;
+    range.scroll_index = range.current_index;
 }
 
 // Chooses or drops `moment`, and proposes its title. A title becomes the name of a bookmark. If the
@@ -200,12 +208,12 @@ void Toggle(const View& view, OfferedMoment& moment) {
         moment.position = cursor->position;
     }
     moment.is_chosen = !moment.is_chosen;
-    if (moment.title[0] != '\0') return;
+    if (!moment.title.empty()) return;
     const bool has_headline = !moment.headline.empty() &&
                               raft::Utf8Chars(moment.headline).size() <= raft::sim::kNameLengthMax;
-    SetFieldText(moment.title, !moment.bookmark.empty() ? moment.bookmark
-                               : has_headline           ? moment.headline
-                                                        : TimeText(moment.at));
+    moment.title = !moment.bookmark.empty() ? moment.bookmark
+                   : has_headline           ? moment.headline
+                                            : TimeText(moment.at);
 }
 
 // Chooses the steps of the summary, and only those. Some end with an event that is no milestone.
@@ -287,67 +295,31 @@ bool HasContentFor(const View& view, ViewKind kind) {
     });
 }
 
-// ---- Controls ----
+// ---- The dialog ----
 
-// Lays out groups of option buttons in the current window, which may scroll.
-class OptionButtons {
-  public:
-    OptionButtons(const View& view, Vec2 corner, float width)
-        : view_(view), corner_(corner), width_(width), cursor_(corner) {}
+// Draws a figure in the middle of `area`, at most half as large again as it will be exported.
+void DrawFigurePreview(const Theme& theme, Canvas& canvas, const Rect& area,
+                       const DisplayList& drawing, Color paper) {
+    canvas.FillRect(area, theme.corner_radius, theme.track_fill);
+    const float margin = theme.spacing.small;
+    const Rect bounds = area.Inset(2 * margin);
+    const Rect& figure_area = drawing.area();
+    const float scale = std::min({bounds.width() / figure_area.width(),
+                                  bounds.height() / figure_area.height(), 1.5F * theme.scale});
+    if (scale <= 0) return;
+    const Vec2 half_size = Vec2{figure_area.width(), figure_area.height()} * (scale / 2);
+    const Rect page_rect{bounds.center() - half_size, bounds.center() + half_size};
+    canvas.FillRect(page_rect.Inset(-margin), 0, paper);
+    canvas.PushClip(page_rect);
+    drawing.DrawOn(canvas, page_rect.min - figure_area.min * scale, scale);
+    canvas.PopClip();
+}
 
-    void DrawHeading(const MsgId& text) {
-        if (cursor_ != corner_) cursor_ = {corner_.x, bottom()};
-        WindowCanvas(view_).Text(cursor_ + Vec2{0, theme_.font_size.small / 2}, view_.Say(text),
-                                 {theme_.text_muted, theme_.font_size.small, FontKind::kSemiBold});
-        cursor_.y += theme_.font_size.small + theme_.spacing.tight;
-    }
-    // Draws a button after the previous one, wrapping if needed. Returns true when clicked.
-    bool Button(const char* id, const std::string& text, bool is_selected) {
-        const float width = ButtonLabelWidth(view_, text) + 2 * theme_.spacing.small;
-        if (cursor_.x > corner_.x && cursor_.x + width > corner_.x + width_)
-            cursor_ = {corner_.x, cursor_.y + button_height_ + theme_.spacing.tight};
-        ImGui::PushID(id);
-        const bool clicked =
-            TextButton(view_, "###offer", text, {cursor_, cursor_ + Vec2{width, button_height_}},
-                       {.is_on = is_selected});
-        ImGui::PopID();
-        cursor_.x += width + theme_.spacing.tight;
-        return clicked;
-    }
-    // Draws a button that sets `choice` to `value`.
-    template <class Value>
-    void Choice(const std::string& text, Value& choice, const Value& value) {
-        if (Button(text.c_str(), text, choice == value)) choice = value;
-    }
-    // Draws a text field in a row of its own, after `label`.
-    void Field(const std::string& label, std::span<char> text) {
-        if (cursor_.x > corner_.x)
-            cursor_ = {corner_.x, cursor_.y + button_height_ + theme_.spacing.tight};
-        WindowCanvas(view_).Text(cursor_ + Vec2{0, button_height_ / 2}, label,
-                                 {theme_.text_muted, theme_.font_size.small, FontKind::kSemiBold});
-        const Rect box{cursor_ + Vec2{button_height_, 0}, cursor_ + Vec2{width_, button_height_}};
-        static_cast<void>(TextField(view_, ("###title" + label).c_str(), box, text,
-                                    FontKind::kRegular, ImGuiInputTextFlags_AutoSelectAll));
-        cursor_.x += width_;
-    }
-    // Where the next group would begin.
-    [[nodiscard]] float bottom() const {
-        return cursor_.y + button_height_ + theme_.spacing.medium;
-    }
-
-  private:
-    const View& view_;
-    const Theme& theme_ = view_.theme;
-    const Vec2 corner_;
-    const float width_;
-    const float button_height_ = 26 * theme_.scale;
-    Vec2 cursor_;
-};
-
-// Draws one frame of the dialog.
+// Describes one frame of the dialog.
 class ExportSheet {
   public:
-    explicit ExportSheet(const View& view) : view_(view) {
+    explicit ExportSheet(Form& form) : form_(form) {
+        const View& view = form.view;
         if (is_summary() && !range_.has_summary) ChooseSummary(view, range_);
         std::vector<ViewKind>& views = chosen_views();
         if (!views.empty()) return;
@@ -359,44 +331,41 @@ class ExportSheet {
         if (view.InLesson() && shows_logs) views.push_back(ViewById("logs"));
     }
 
-    void Draw(Rect area) {
-        const float gap = theme_.spacing.medium;
-        const bool is_narrow = area.width() < 760 * theme_.scale;
-        const float row_count = is_slides() ? 2 : 4;
-        const Rect footer{{area.min.x, area.max.y - row_count * row_height_ - gap}, area.max};
-        area.max.y = footer.min.y - gap;
-        if (is_clip()) {
-            DrawRange(area, range_.clip_start, range_.clip_end,
-                      _("{start} to {end}, played in {seconds} s. Drag the handles to change the "
-                        "range."));
-        }
-        Rect options = area;
-        Rect preview = area;
-        if (is_narrow) {
-            preview.max.y = area.min.y + area.height() * 0.4F;
-            options.min.y = preview.max.y + gap;
+    void Describe() {
+        constexpr float kSideWidth = 250;
+        const bool is_wide = form_.room().x >= 3 * kSideWidth * theme_.scale;
+        if (is_wide) {
+            form_.Split(is_slides() ? std::vector<float>{kSideWidth, 0}
+                                    : std::vector<float>{kSideWidth, 0, kSideWidth},
+                        /*scrolls=*/true);
+            AddOptions();
+            form_.NextPart();
+            AddPreview();
+            if (!is_slides()) {
+                form_.NextPart();
+                AddMomentsHint();
+                form_.Split({0}, /*scrolls=*/true);  // The hint stays in sight.
+                AddMoments();
+                form_.EndSplit();
+            }
         } else {
-            const float side_width = std::min(250 * theme_.scale, area.width() / 4);
-            options.max.x = area.min.x + side_width;
-            preview.min.x = options.max.x + gap;
-            if (!is_slides()) preview.max.x = area.max.x - side_width - 2 * gap;
+            // Scrolling to the current moment would hide the options.
+            if (range_.scroll_index == range_.current_index) range_.scroll_index.reset();
+            form_.Split({0, 0}, /*scrolls=*/true);
+            AddPreview();
+            form_.NextPart();
+            AddOptions();
+            if (!is_slides()) {
+                AddMomentsHint();
+                AddMoments();
+            }
+            AddCopyableLines();
         }
-        if (const OfferedMoment* const moment = MomentWithAxis()) DrawAxisRange(*moment, preview);
-        BeginPanel("###export-options", options, theme_.button_fill, true);
-        const float bottom = DrawOptions();
-        if (is_narrow && !is_slides()) DrawMoments(bottom, false);
-        EndPanel();
-        if (!is_narrow && !is_slides()) {
-            const Rect list{{preview.max.x + gap, area.min.y}, area.max};
-            const float top = DrawMomentsHint(list.min, list.width());
-            BeginPanel("###export-moments", {{list.min.x, top}, list.max}, theme_.button_fill,
-                       true);
-            DrawMoments(ImGui::GetCursorScreenPos().y, true);
-            EndPanel();
-        }
-        const ExportRequest request = Request();
-        DrawPreview(request, preview);
-        DrawFooter(request, footer);
+        form_.EndSplit();
+        form_.Footer();
+        if (is_wide) AddCopyableLines();
+        AddStatus();
+        AddSaving();
     }
 
   private:
@@ -427,7 +396,7 @@ class ExportSheet {
         return std::string((found == formats().end() ? formats().front() : *found).extension);
     }
     [[nodiscard]] std::string stem() const {
-        std::string stem = dialog_.stem.data();
+        std::string stem = dialog_.stem;
         if (stem.ends_with(extension())) stem.resize(stem.size() - extension().size());
         return stem;
     }
@@ -512,7 +481,7 @@ class ExportSheet {
 
     void AddFigureOptions(ExportRequest& request) const {
         for (const OfferedMoment* moment : PanelMoments())
-            AddMoment(request.moments, *moment->position, moment->title.data(), moment->bookmark);
+            AddMoment(request.moments, *moment->position, moment->title, moment->bookmark);
         if (HidesServers())
             request.hidden_servers = {range_.hidden_servers.begin(), range_.hidden_servers.end()};
         request.hides_commands = dialog_.hides_commands;
@@ -591,49 +560,50 @@ class ExportSheet {
 
     // ---- The options ----
 
-    // Returns the y below them.
-    float DrawOptions() {
-        OptionButtons buttons(view_, FromImgui(ImGui::GetCursorScreenPos()),
-                              ImGui::GetContentRegionAvail().x);
-        buttons.DrawHeading(_("Content"));
-        buttons.Choice(view_.Say(_("Figure", "an export")), dialog_.content,
-                       ExportContent::kFigure);
-        buttons.Choice(view_.Say(_("Summary", "an export")), dialog_.content,
-                       ExportContent::kSummary);
-        if (view_.app_state.can_export_clips) {
-            buttons.Choice(view_.Say(_("Clip")), dialog_.content, ExportContent::kClip);
-            buttons.Choice(view_.Say(_("Slides")), dialog_.content, ExportContent::kSlides);
-        }
-        if (is_clip()) {
-            ChooseViews(buttons);
-            ChooseClipOptions(buttons);
-        } else if (!is_slides()) {
-            if (!is_summary()) ChooseFigureOptions(buttons);
-            ChooseWidth(buttons);
-        }
-        buttons.DrawHeading(_("Format"));
-        for (const ExportFormat& format : formats()) {
-            if (buttons.Button(format.name, format.name, format.extension == extension()))
-                chosen_extension() = format.extension;
-        }
-        if (!is_clip() && !is_slides() && view_.app_state.can_write_pdf &&
-            buttons.Button("serif", view_.Say(_("Serif font")), ui_.figure_uses_serif))
-            ui_.figure_uses_serif = !ui_.figure_uses_serif;
-        if (is_slides()) {
-            DrawHint(_("Each step or bookmark becomes a slide; the preview shows up to four. PPTX "
-                       "needs pandoc. Markdown is a folder for Marp, reveal.js and Quarto."),
-                     {ImGui::GetWindowPos().x, buttons.bottom()}, ImGui::GetWindowSize().x);
-        }
-        return buttons.bottom();
+    // Adds a check box, and returns whether it was operated.
+    bool CheckBox(const FormText& label, bool is_checked) {
+        return form_.Choice(ChoiceKind::kManyOf, label, is_checked);
     }
 
-    void ChooseViews(OptionButtons& buttons) {
-        buttons.DrawHeading(_("Views"));
+    void AddOptions() {
+        form_.Group(_("Content"));
+        form_.OneOf(_("Figure", "an export"), dialog_.content, ExportContent::kFigure);
+        form_.OneOf(_("Summary", "an export"), dialog_.content, ExportContent::kSummary);
+        if (view_.app_state.can_export_clips) {
+            form_.OneOf(_("Clip"), dialog_.content, ExportContent::kClip);
+            form_.OneOf(_("Slides"), dialog_.content, ExportContent::kSlides);
+        }
+        form_.Group(_("Format"));
+        for (const ExportFormat& format : formats()) {
+            if (form_.Choice(ChoiceKind::kOneOf, format.name, format.extension == extension()))
+                chosen_extension() = format.extension;
+        }
+        if (is_clip()) {
+            ChooseViews();
+            ChooseClipOptions();
+        } else if (!is_slides()) {
+            if (!is_summary()) ChooseFigureOptions();
+            ChooseWidth();
+        }
+        form_.EndGroup();
+        if (is_clip()) {
+            form_.Switch(_("Captions"), dialog_.has_captions);
+        } else if (is_slides()) {
+            form_.Note(
+                _("Each step or bookmark becomes a slide; the preview shows up to four. PPTX "
+                  "needs pandoc. Markdown is a folder for Marp, reveal.js and Quarto."));
+        } else if (view_.app_state.can_write_pdf) {
+            form_.Switch(_("Serif font"), ui_.figure_uses_serif);
+        }
+    }
+
+    void ChooseViews() {
+        form_.Group(_("Views"));
         for (const ViewSpec& spec : kViewSpecs) {
             const auto kind = static_cast<ViewKind>(&spec - kViewSpecs);
             const bool is_chosen = HasView(kind);
             if (!is_chosen && !is_clip() && !HasContentFor(view_, kind)) continue;
-            if (!buttons.Button(spec.id, view_.Say(spec.name), is_chosen)) continue;
+            if (!CheckBox(spec.name, is_chosen)) continue;
             std::vector<ViewKind>& views = chosen_views();
             if (!is_chosen) views.push_back(kind);
             if (is_chosen && views.size() > 1) std::erase(views, kind);
@@ -641,89 +611,70 @@ class ExportSheet {
         }
     }
 
-    void ChooseServers(OptionButtons& buttons) {
-        buttons.DrawHeading(_("Servers"));
+    void ChooseServers() {
+        form_.Group(_("Servers"));
         std::set<raft::NodeId>& hidden = range_.hidden_servers;
         const std::vector<Slot> slots = ShownSlots(view_);
         for (const Slot slot : slots) {
             const raft::NodeId id = NodeAt(slot);
-            if (buttons.Button(raft::PrintServer(id).c_str(), view_.translator.Server(id),
-                               !hidden.contains(id)) &&
-                hidden.erase(id) == 0 && hidden.size() + 1 < slots.size())
-                hidden.insert(id);
+            if (!CheckBox(view_.translator.Server(id), !hidden.contains(id))) continue;
+            if (hidden.erase(id) == 0 && hidden.size() + 1 < slots.size()) hidden.insert(id);
         }
     }
 
-    void ChooseMarks(OptionButtons& buttons) {
-        buttons.DrawHeading(_("Marks"));
+    void ChooseMarks() {
+        form_.Group(_("Marks"));
         for (const FigureMark& mark : kFigureMarks) {
-            if (Applies(mark.part) &&
-                buttons.Button(NameOf(mark.part), view_.Say(mark.name), HasMark(mark)))
+            if (Applies(mark.part) && CheckBox(mark.name, HasMark(mark)))
                 dialog_.marks[mark.part] = !HasMark(mark);
         }
-        if (HasView(ViewById("ring")) &&
-            buttons.Button("messages", view_.Say(_("Messages", "a mark")), HasMessages()))
+        if (HasView(ViewById("ring")) && CheckBox(_("Messages", "a mark"), HasMessages()))
             dialog_.shows_messages = !HasMessages();
         if ((HasView(ViewById("ring")) || HasView(ViewById("logs"))) &&
-            buttons.Button("focus", view_.Say(_("Latest event")), dialog_.shows_focus))
+            CheckBox(_("Latest event"), dialog_.shows_focus))
             dialog_.shows_focus = !dialog_.shows_focus;
         if (HasView(ViewById("diagram")) && !SettingsOf(view_).has_explicit_fields &&
-            buttons.Button("fields", view_.Say(_("RPC fields")), dialog_.lists_fields))
+            CheckBox(_("RPC fields"), dialog_.lists_fields))
             dialog_.lists_fields = !dialog_.lists_fields;
         if (!SettingsOf(view_).hides_commands &&
-            buttons.Button("commands", view_.Say(_("Commands", "a mark")), !dialog_.hides_commands))
+            CheckBox(_("Commands", "a mark"), !dialog_.hides_commands))
             dialog_.hides_commands = !dialog_.hides_commands;
     }
 
-    void ChooseFigureOptions(OptionButtons& buttons) {
-        ChooseViews(buttons);
+    void ChooseFigureOptions() {
+        ChooseViews();
         if (const std::vector<OfferedMoment*> moments = PanelMoments(); moments.size() > 1) {
-            buttons.DrawHeading(_("Panel titles"));
-            for (std::size_t i = 0; i < moments.size(); ++i)
-                buttons.Field(PanelLetter(i), moments[i]->title);
+            form_.Group(_("Panel titles"));
+            for (std::size_t i = 0; i < moments.size(); ++i) {
+                form_.Paragraph(PanelLetter(i), {.ink = Ink::kMuted, .width = 24});
+                form_.Field(PanelLetter(i), moments[i]->title, {.width = -1});
+                form_.NewLine();
+            }
         }
-        if (HidesServers()) ChooseServers(buttons);
+        if (HidesServers()) ChooseServers();
         if (HasView(ViewById("ring")) || HasView(ViewById("logs")) || HasView(ViewById("diagram")))
-            ChooseMarks(buttons);
+            ChooseMarks();
     }
 
-    void ChooseWidth(OptionButtons& buttons) {
-        buttons.DrawHeading(_("Printed width"));
-        buttons.Choice(view_.Say(_("Column")), ui_.figure_width_mm, kColumnWidth);
-        buttons.Choice("120 mm", ui_.figure_width_mm, 120.0F);
-        buttons.Choice(view_.Say(_("Page")), ui_.figure_width_mm, kPageWidth);
+    void ChooseWidth() {
+        form_.Group(_("Printed width"));
+        form_.OneOf(_("Column"), ui_.figure_width_mm, kColumnWidth);
+        form_.OneOf("120 mm", ui_.figure_width_mm, 120.0F);
+        form_.OneOf(_("Page"), ui_.figure_width_mm, kPageWidth);
     }
 
-    void ChooseClipOptions(OptionButtons& buttons) {
-        buttons.DrawHeading(_("Length", "of a clip"));
+    void ChooseClipOptions() {
+        form_.Group(_("Length", "of a clip"));
         for (const int seconds : {5, 10, 15, 20, 30, 60})
-            buttons.Choice(std::to_string(seconds) + " s", dialog_.clip_seconds, seconds);
-        buttons.DrawHeading(_("Picture", "of a clip"));
+            form_.OneOf(std::to_string(seconds) + " s", dialog_.clip_seconds, seconds);
+        form_.Group(_("Picture", "of a clip"));
         for (const PixelSize size : {PixelSize{960, 540}, {1280, 720}, {1920, 1080}}) {
-            buttons.Choice(std::to_string(size.width) + "×" + std::to_string(size.height),
-                           dialog_.clip_size, size);
+            form_.OneOf(std::to_string(size.width) + "×" + std::to_string(size.height),
+                        dialog_.clip_size, size);
         }
-        if (buttons.Button("captions", view_.Say(_("Captions")), dialog_.has_captions))
-            dialog_.has_captions = !dialog_.has_captions;
     }
 
     // ---- Moments and the range ----
-
-    // Returns the y below the text.
-    float DrawHint(const MsgId& text, Vec2 corner, float width) const {
-        TextColumn column{view_, corner, width, theme_.spacing.small};
-        column.AddMutedParagraph(view_.Say(text));
-        return column.cursor.y;
-    }
-
-    float DrawMomentsHint(Vec2 corner, float width) const {
-        return DrawHint(
-            is_clip() ? _("Click a moment to start or end the clip there.")
-            : is_summary()
-                ? _("Click a moment to add or drop it, and go on with a figure of your own.")
-                : _("Click the moments to show. Each becomes a panel."),
-            corner, width);
-    }
 
     void Choose(OfferedMoment& moment) {
         if (is_clip()) {
@@ -737,179 +688,166 @@ class ExportSheet {
         dialog_.content = ExportContent::kFigure;
     }
 
-    // Draws the list from `top` on, into the current window. It scrolls to the current moment if it
-    // `is_alone` there; otherwise it begins with the hint.
-    void DrawMoments(float top, bool is_alone) {
-        const float left = ImGui::GetWindowPos().x;
-        const float width = ImGui::GetContentRegionAvail().x;
-        const float height = 3.9F * theme_.font_size.tiny;
-        if (!is_alone) top = DrawMomentsHint({left, top}, width);
-        if (is_alone && std::exchange(range_.scrolls_to_current, false))
-            ImGui::SetScrollY(static_cast<float>(range_.current_index + 2) * height -
-                              ImGui::GetWindowSize().y);
+    void AddMomentsHint() {
+        form_.Group(_("Moments"));
+        form_.Note(is_clip() ? _("Click a moment to start or end the clip there.")
+                   : is_summary()
+                       ? _("Click a moment to add or drop it, and go on with a figure of your own.")
+                       : _("Click the moments to show. Each becomes a panel."));
+    }
+
+    void AddMoments() {
+        const std::size_t first = range_.first_listed_index;
+        const std::size_t end = std::min(first + kListedMomentsMax, range_.moments.size());
+        const std::optional<std::size_t> scroll_index = std::exchange(range_.scroll_index, {});
+        if (first > 0 && form_.Button(_("Earlier moments"))) {
+            range_.first_listed_index -= std::min(first, kListedMomentsMax / 2);
+            range_.scroll_index = first - 1;
+        }
         const std::vector<OfferedMoment*> panels = PanelMoments();
-        for (OfferedMoment& moment : range_.moments) {
-            const Rect row{{left, top}, {left + width, top + height}};
-            top += height;
-            ImGui::PushID(&moment);
-            if (InvisibleButtonAt("###moment", row.Inset(theme_.spacing.hairline))) Choose(moment);
-            ImGui::PopID();
-            if (!ImGui::IsItemVisible()) continue;
-            TooltipForLastItem(view_, moment.text.c_str());
-            const auto panel = std::ranges::find(panels, &moment);
-            const bool is_used =
-                is_clip() ? moment.at >= range_.clip_start && moment.at <= range_.clip_end
-                          : moment.is_chosen || panel != panels.end();
-            std::string heading = TimeText(moment.at);
-            if (!is_clip() && panels.size() > 1 && panel != panels.end())
-                heading.insert(0,
-                               PanelLetter(static_cast<std::size_t>(panel - panels.begin())) + " ");
-            DrawMomentRow(row.Inset(theme_.spacing.hairline), heading, moment.text, is_used);
+        for (std::size_t i = first; i < end; ++i) {
+            if (i == scroll_index) form_.ScrollHere();
+            if (OfferMoment(i, panels)) Choose(range_.moments[i]);
         }
+        if (end < range_.moments.size() && form_.Button(_("Later moments"))) {
+            range_.first_listed_index += kListedMomentsMax / 2;
+            range_.scroll_index = end;
+        }
+        form_.EndGroup();
     }
 
-    // Draws `heading` above at most two lines of `text`.
-    void DrawMomentRow(const Rect& row, const std::string& heading, std::string_view text,
-                       bool is_used) const {
-        ImguiCanvas canvas = WindowCanvas(view_);
-        // A clip uses many rows, which share a bar instead.
-        const bool is_selected = is_used && !is_clip();
-        if (is_selected || ImGui::IsItemHovered())
-            DrawRowHighlight(canvas, theme_, row, theme_.corner_radius_small, is_selected);
-        if (is_used && is_clip())
-            canvas.FillRect({row.min, {row.min.x + theme_.thick_stroke, row.max.y}}, 0,
-                            theme_.accent);
-        const TextStyle style{is_used || !is_clip() ? theme_.text : theme_.text_muted,
-                              theme_.font_size.tiny};
-        const float width = row.width() - 2 * theme_.spacing.small;
-        const Vec2 middle{row.min.x + theme_.spacing.small, row.center().y};
-        canvas.Text(middle - Vec2{0, style.size}, heading,
-                    {theme_.text_muted, style.size, FontKind::kSemiBold});
-        const auto lines = WrapLines(FontOf(view_.fonts, style.font), style.size, text, width);
-        if (!lines.empty()) canvas.Text(middle, lines[0], style);
-        if (lines.size() < 2) return;
-        text.remove_prefix(static_cast<std::size_t>(lines[1].data() - text.data()));
-        DrawEllipsized(canvas, middle + Vec2{0, style.size}, text, style, width);
+    // Returns whether the user has operated the moment with this index.
+    bool OfferMoment(std::size_t index, const std::vector<OfferedMoment*>& panels) {
+        const OfferedMoment& moment = range_.moments[index];
+        const std::string id = "moment-" + std::to_string(index);
+        std::string label = TimeText(moment.at);
+        if (is_clip()) {
+            const bool is_in_clip = moment.at >= range_.clip_start && moment.at <= range_.clip_end;
+            return form_.Row({.title = label,
+                              .text = moment.text,
+                              .icon = is_in_clip ? std::optional(Icon::kCheck) : std::nullopt,
+                              .is_compact = true,
+                              .id = id});
+        }
+        const auto panel = std::ranges::find(panels, &moment);
+        if (panels.size() > 1 && panel != panels.end())
+            label.insert(0, PanelLetter(static_cast<std::size_t>(panel - panels.begin())) + " ");
+        return form_.Choice(ChoiceKind::kManyOf, label, moment.is_chosen || panel != panels.end(),
+                            {.note = moment.text, .id = id});
     }
 
-    // Draws the timeline at the bottom of `area`, below `text`, and removes both from `area`.
-    void DrawRange(Rect& area, Micros& start, Micros& end, const MsgId& text) const {
-        const float margin = theme_.spacing.small;
-        const Rect strip{{area.min.x + margin, area.max.y - 48 * theme_.scale},
-                         area.max - Vec2{margin, 0}};
-        area.max.y = strip.min.y - row_height_;
-        ImguiCanvas canvas = WindowCanvas(view_);
-        DrawEllipsized(
-            canvas, {area.min.x, area.max.y + row_height_ * 0.6F},
-            view_.translator.Say(text, {{"start", TimeText(start)},
-                                        {"end", TimeText(end)},
-                                        {"seconds", std::to_string(dialog_.clip_seconds)}}),
-            {theme_.text, theme_.font_size.small, FontKind::kSemiBold}, area.width());
-        DrawTimelineRange(view_, strip, start, end);
+    // Lets the user choose a range that ends at `limit` at the latest. `text` describes the range.
+    void AddRange(Micros& start, Micros& end, Micros limit, const MsgId& text) {
+        form_.Note(view_.translator.Say(text, {{"start", TimeText(start)},
+                                               {"end", TimeText(end)},
+                                               {"seconds", std::to_string(dialog_.clip_seconds)}}));
+        if (const std::optional<Rect> area = form_.DrawnArea(48 * theme_.scale)) {
+            const Vec2 margin{theme_.spacing.small, 0};  // For the handles.
+            DrawTimelineRange(view_, {area->min + margin, area->max - margin}, start, end);
+        } else {
+            if (const auto at = TimeSlider(_("Start time"), start, limit))
+                start = std::max<Micros>(std::min(*at, end - raft::sim::kMillisecond), 0);
+            if (const auto at = TimeSlider(_("End time"), end, limit))
+                end = std::max(*at, start + raft::sim::kMillisecond);
+        }
+        end = std::min(end, limit);
     }
 
-    // The same for the time axis of a figure, which cannot show what comes after `moment`.
-    void DrawAxisRange(const OfferedMoment& moment, Rect& area) {
+    // Returns the time, in whole milliseconds, to which the user has moved the slider.
+    std::optional<Micros> TimeSlider(const MsgId& label, Micros at, Micros limit) {
+        using raft::sim::kMillisecond;
+        const auto step_of = [](Micros time) {
+            return static_cast<std::size_t>((time + kMillisecond - 1) / kMillisecond);
+        };
+        const auto move = form_.Slider(label, step_of(at), step_of(limit), TimeText(at));
+        if (!move) return std::nullopt;
+        range_.is_slider_held = !move->is_final;
+        return static_cast<Micros>(move->step) * kMillisecond;
+    }
+
+    // Proposes the time axis of a figure of `moment`, unless it already has one.
+    void ProposeAxis(const OfferedMoment& moment) {
         constexpr Micros kSpan = 60 * raft::sim::kMillisecond;
-        if (std::exchange(range_.axis_moment, &moment) != &moment) {
-            const bool is_current = &moment == &range_.moments[range_.current_index];
-            range_.axis_start = is_current ? DiagramSceneOf(view_, 0, area.width()).axis.start()
-                                           : std::min(moment.story_start, moment.at - kSpan);
-            range_.axis_start = ClipStartFor(std::min(range_.axis_start, moment.at));
-            range_.axis_end = moment.at;
-        }
-        DrawRange(area, range_.axis_start, range_.axis_end,
-                  _("The time axis runs from {start} to {end}. Drag the handles to change it."));
-        range_.axis_end = std::min(range_.axis_end, moment.at);
+        if (std::exchange(range_.axis_moment, &moment) == &moment) return;
+        const bool is_current = &moment == &range_.moments[range_.current_index];
+        const Micros start = is_current ? DiagramSceneOf(view_, 0, form_.room().x).axis.start()
+                                        : std::min(moment.story_start, moment.at - kSpan);
+        range_.axis_start = ClipStartFor(std::min(start, moment.at));
+        range_.axis_end = moment.at;
     }
 
     // ---- The preview ----
 
-    // Draws the figure as it will be exported, so a column figure is narrower than a page figure.
-    void DrawPreview(const ExportRequest& request, Rect area) {
+    void AddPreview() {
+        if (is_clip()) {
+            AddRange(range_.clip_start, range_.clip_end, static_cast<Micros>(EndOfRun(view_)),
+                     _("{start} to {end}, played in {seconds} s. Drag the handles to change the "
+                       "range."));
+        } else if (const OfferedMoment* const moment = MomentWithAxis()) {
+            ProposeAxis(*moment);
+            AddRange(range_.axis_start, range_.axis_end, moment->at,
+                     _("The time axis runs from {start} to {end}. Drag the handles to change it."));
+        }
+        const ExportRequest request = Request();
         // A preview takes too long to follow a drag.
-        if (range_.previewed_request != request && !ImGui::IsMouseDown(ImGuiMouseButton_Left)) {
+        const bool is_dragging = ImGui::IsMouseDown(ImGuiMouseButton_Left) || range_.is_slider_held;
+        if (range_.previewed_request != request && !is_dragging) {
             range_.preview = view_.app_state.render_figure(is_clip() ? EndsOf(request) : request);
             range_.previewed_request = request;
         }
+        const FigurePreview& preview = range_.preview;
         if (is_clip()) {
-            area.min.y = DrawHint(
-                _("The first and the last moment as a figure. The clip has its own layout."),
-                area.min, area.width());
-        } else if (!range_.preview.size.empty()) {
-            TextColumn column{view_, area.min, area.width(), theme_.spacing.tight};
-            column.AddMutedParagraph(view_.translator.Say(range_.preview.size));
-            for (const raft::LocalizedText& warning : range_.preview.warnings) {
-                if (column.cursor.y > area.center().y) break;
-                column.AddParagraph(view_.translator.Say(_("Warning: {text}"),
-                                                         {{"text", view_.translator.Say(warning)}}),
-                                    FontKind::kRegular, theme_.font_size.small, theme_.alarm);
+            form_.Note(
+                _("The first and the last moment as a figure. The clip has its own layout."));
+        } else {
+            form_.Note(view_.translator.Say(preview.size));
+            for (const raft::LocalizedText& warning : preview.warnings) {
+                form_.Paragraph(view_.translator.Say(_("Warning: {text}"),
+                                                     {{"text", view_.translator.Say(warning)}}),
+                                {.ink = Ink::kBad, .is_small = true});
             }
-            area.min.y = column.cursor.y;
         }
-        ImguiCanvas canvas = WindowCanvas(view_);
-        canvas.FillRect(area, theme_.corner_radius, theme_.track_fill);
-        const DisplayList* const drawing = range_.preview.display_list.get();
-        const float margin = theme_.spacing.small;
-        const Rect bounds = area.Inset(2 * margin);
-        if (drawing == nullptr) {
-            return DrawWrappedText(view_, bounds.min, view_.translator.Say(range_.preview.error),
-                                   FontKind::kSemiBold, theme_.font_size.body, theme_.alarm,
-                                   bounds.width());
+        if (preview.display_list == nullptr) {
+            return form_.Paragraph(view_.translator.Say(preview.error),
+                                   {.ink = Ink::kBad, .is_strong = true, .is_announced = true});
         }
-        const Rect& figure_area = drawing->area();
-        const float scale = std::min({bounds.width() / figure_area.width(),
-                                      bounds.height() / figure_area.height(), 1.5F * theme_.scale});
-        if (scale <= 0) return;
-        const Vec2 half_size = Vec2{figure_area.width(), figure_area.height()} * (scale / 2);
-        const Rect page_rect{bounds.center() - half_size, bounds.center() + half_size};
-        canvas.FillRect(page_rect.Inset(-margin), 0, MakeTheme(request.options.theme).panel_fill);
-        canvas.PushClip(page_rect);
-        drawing->DrawOn(canvas, page_rect.min - figure_area.min * scale, scale);
-        canvas.PopClip();
+        const auto draw = [&](Canvas& canvas, const Rect& area) {
+            DrawFigurePreview(theme_, canvas, area, *preview.display_list,
+                              MakeTheme(request.options.theme).panel_fill);
+        };
+        const Vec2 room = form_.room();
+        form_.Picture({.size = {room.x, std::max(room.y, 140 * theme_.scale)},
+                       .description = preview.alt_text,
+                       .draw = draw});
     }
 
     // ---- Saving ----
 
-    void DrawFooter(ExportRequest request, const Rect& area) {
-        // The next file gets a name of its own, unless the user has typed one.
-        if (dialog_.saved_request && dialog_.saved_request != request && !ui_.clip_progress) {
-            dialog_.saved_request.reset();
-            if (dialog_.stem.data() == dialog_.proposed_stem) ProposeExportPath(view_);
-        }
-        const ExportRequest without_path = request;
+    [[nodiscard]] bool has_name() const { return !WithoutFolder(stem()).empty(); }
+
+    [[nodiscard]] ExportRequest RequestWithPath() const {
+        ExportRequest request = Request();
         request.options.output_path = stem() + extension();
-        const bool has_name = !WithoutFolder(stem()).empty();
-        Rect row{area.min, {area.max.x, area.min.y + row_height_}};
-        const auto next_row = [&] {
-            row = {{area.min.x, row.max.y}, {area.max.x, row.max.y + row_height_}};
-        };
-        if (!is_slides()) {
-            const std::string file = WithoutFolder(request.options.output_path);
-            const bool is_latex = extension() == ".pdf";
-            DrawCopyable("include", row,
-                         is_latex                ? "LaTeX"
-                         : extension() == ".mp4" ? "HTML"
-                                                 : "Markdown",
-                         IncludingText(file, request.options));
-            next_row();
-            if (Link("###script", _("Save script"), row) && has_name) {
-                view_.PostIntent(SaveExportScript{request, stem() + ".raft"});
-                dialog_.saved_request = without_path;
-            }
-            TooltipForLastItem(view_, view_.Say(_("Save the script that this command reads.")));
-            DrawCopyable("command", row, view_.Say(_("Command", "of a shell")),
-                         RenderCommandOf(request.options, stem() + ".raft"));
-            next_row();
+        return request;
+    }
+
+    // Adds the line that includes the file in a document, and the command that makes the file.
+    void AddCopyableLines() {
+        if (is_slides()) return;
+        const ExportRequest request = RequestWithPath();
+        form_.Copyable(extension() == ".pdf"   ? "LaTeX"
+                       : extension() == ".mp4" ? "HTML"
+                                               : "Markdown",
+                       IncludingText(WithoutFolder(request.options.output_path), request.options));
+        form_.Copyable(_("Command", "of a shell"),
+                       RenderCommandOf(request.options, stem() + ".raft"));
+        if (form_.Button(_("Save script"),
+                         {.is_link = true,
+                          .is_enabled = has_name(),
+                          .tooltip = _("Save the script that this command reads.")})) {
+            view_.PostIntent(SaveExportScript{request, stem() + ".raft"});
+            dialog_.saved_request = Request();
         }
-        row.max.y += theme_.spacing.medium;
-        if (DrawPathRow({row.min + Vec2{0, theme_.spacing.tight}, row.max},
-                        has_name && !is_empty_clip())) {
-            view_.PostIntent(SaveExport{std::move(request)});
-            dialog_.saved_request = without_path;
-        }
-        next_row();
-        DrawStatus(row);
     }
 
     [[nodiscard]] std::string IncludingText(const std::string& file,
@@ -920,85 +858,59 @@ class ExportSheet {
                                                  : range_.preview.alt_text);
     }
 
-    // Draws a link at the right end of `row`, and removes it from `row`. Returns true when clicked.
-    bool Link(const char* id, const MsgId& label, Rect& row) const {
-        const TextStyle style{theme_.accent, theme_.font_size.small, FontKind::kSemiBold};
-        const float left = row.max.x - WindowCanvas(view_).MeasureText(view_.Say(label), style).x;
-        row.max.x = left - theme_.spacing.medium;
-        return TextLink(view_, id, view_.Say(label), {left, row.center().y}, style).clicked;
-    }
-
-    void DrawCopyable(const char* id, Rect row, const char* label, const std::string& text) const {
-        ImGui::PushID(id);
-        if (Link("###copy", _("Copy"), row)) ImGui::SetClipboardText(text.c_str());
-        ImguiCanvas canvas = WindowCanvas(view_);
-        canvas.Text({row.min.x, row.center().y}, label,
-                    {theme_.text_muted, theme_.font_size.small, FontKind::kSemiBold});
-        row.min.x += 5.5F * theme_.font_size.small;
-        DrawEllipsized(canvas, {row.min.x, row.center().y}, text,
-                       {theme_.text, theme_.font_size.tiny, FontKind::kMono}, row.width());
-        PointerAreaAt("###text", row);
-        TooltipForLastItem(view_, text.c_str());
-        ImGui::PopID();
-    }
-
-    // Draws the path and Save, or a clip's progress and Cancel. Returns whether to save.
-    bool DrawPathRow(Rect row, bool can_save) {
-        const Rect button{{row.max.x - 80 * theme_.scale, row.min.y}, row.max};
-        row.max.x = button.min.x - theme_.spacing.small;
-        ImguiCanvas canvas = WindowCanvas(view_);
+    // Adds the path and Save, or a clip's progress and Cancel.
+    void AddSaving() {
         if (const auto progress = ui_.clip_progress) {
-            const Rect bar = {{row.min.x, row.center().y - 4 * theme_.scale},
-                              {row.max.x, row.center().y + 4 * theme_.scale}};
-            canvas.FillRect(bar, theme_.corner_radius_small, theme_.track_fill);
-            canvas.FillRect({bar.min, {bar.min.x + bar.width() * *progress, bar.max.y}},
-                            theme_.corner_radius_small, theme_.accent);
-            if (TextButton(view_, "###cancel", view_.Say(_("Cancel")), button))
-                view_.PostIntent(CancelClip{});
-            return false;
+            form_.Progress(*progress);
+            return form_.Actions(
+                {{Form::kCancelId, _("Cancel"), [&] { view_.PostIntent(CancelClip{}); }}});
         }
-        const TextStyle style{theme_.text, theme_.font_size.body};
-        row.max.x -= canvas.MeasureText(extension(), style).x + theme_.spacing.tight;
-        canvas.Text({row.max.x + theme_.spacing.tight, row.center().y}, extension(), style);
-        const bool enter_pressed = FocusedTextField(view_, row, dialog_.stem);
-        const bool clicked = TextButton(view_, "###save", view_.Say(_("Save")), button,
-                                        {.primary = can_save, .enabled = can_save});
-        return (enter_pressed || clicked) && can_save;
+        form_.NewLine();
+        form_.Field(_("File"), dialog_.stem, {.width = -130, .takes_focus = form_.is_new()});
+        form_.Paragraph(extension(), {.width = 40});
+        const bool can_save = has_name() && !is_empty_clip();
+        const bool is_pressed =
+            form_.Button(_("Save"), {.is_primary = can_save, .is_enabled = can_save});
+        if ((is_pressed || form_.Entered()) && can_save) {
+            view_.PostIntent(SaveExport{RequestWithPath()});
+            dialog_.saved_request = Request();
+        }
     }
 
-    void DrawStatus(Rect row) const {
-        const Notice& notice = view_.app_state.notice;
-        TextStyle style{theme_.text_muted, theme_.font_size.small, FontKind::kSemiBold};
-        std::string text;
+    void AddStatus() {
         if (const auto progress = ui_.clip_progress) {
-            text =
+            return form_.Note(
                 view_.translator.Say(_("Drawing the clip: {percent}%"),
-                                     {{"percent", std::to_string(std::lround(*progress * 100))}});
-        } else if (is_empty_clip()) {
-            text = view_.Say(_("No time has passed in this run. Play it first."));
-        } else if (dialog_.saved_request) {
-            text = view_.translator.Say(notice.text);
-            if (notice.tone == Tone::kBad) style.color = theme_.alarm;
-            if (notice.tone == Tone::kGood) style.color = theme_.success;
-            const std::string& file = ui_.last_export_path;
-            if (!file.empty() && view_.app_state.can_show_folders &&
-                Link("###folder", _("Open folder"), row))
-                view_.PostIntent(ShowExportFolder{});
-            if (!file.empty() && Link("###copy-path", _("Copy path"), row))
-                ImGui::SetClipboardText(file.c_str());
+                                     {{"percent", std::to_string(std::lround(*progress * 100))}}));
         }
-        ImguiCanvas canvas = WindowCanvas(view_);
-        DrawEllipsized(canvas, {row.min.x, row.center().y}, text, style, row.width());
+        // The next file gets a name of its own, unless the user has typed one.
+        if (dialog_.saved_request && dialog_.saved_request != Request()) {
+            dialog_.saved_request.reset();
+            if (dialog_.stem == dialog_.proposed_stem) ProposeExportPath(view_);
+        }
+        if (is_empty_clip()) return form_.Note(_("No time has passed in this run. Play it first."));
+        if (!dialog_.saved_request) return;
+        const Notice& notice = view_.app_state.notice;
+        const Ink ink = notice.tone == Tone::kBad    ? Ink::kBad
+                        : notice.tone == Tone::kGood ? Ink::kGood
+                                                     : Ink::kMuted;
+        form_.Paragraph(view_.translator.Say(notice.text),
+                        {.ink = ink, .is_strong = true, .is_small = true, .is_announced = true});
+        if (ui_.last_export_path.empty()) return;
+        if (form_.Button(_("Copy path"), {.is_link = true}))
+            ImGui::SetClipboardText(ui_.last_export_path.c_str());
+        if (view_.app_state.can_show_folders && form_.Button(_("Open folder"), {.is_link = true}))
+            view_.PostIntent(ShowExportFolder{});
     }
 
-    const View& view_;
+    Form& form_;
+    const View& view_ = form_.view;
     const Theme& theme_ = view_.theme;
     UiState& ui_ = view_.ui;
     ExportDialog& dialog_ = view_.ViewState<ExportDialog>();
     ExportRange& range_ = CurrentExportRange(view_);
     // A copy, because a new choice changes the layout, and so counts from the next frame on.
     const ExportContent content_ = dialog_.content;
-    const float row_height_ = 24 * theme_.scale;
 };
 
 }  // namespace
@@ -1024,9 +936,8 @@ void OpenExportDialogForLogs(const View& view, bool is_page_width) {
 }
 
 void DrawExportDialog(const View& view, Vec2 /*screen*/) {
-    ExportSheet(view).Draw(BeginTitledDialog(view, "###export-sheet", view.Say(_("Export")),
-                                             Vec2{1168, 680} * view.theme.scale));
-    EndDialog();
+    ShowDialog(view, {.id = "###export-sheet", .title = _("Export"), .width = 1168, .height = 680},
+               [](Form& form) { ExportSheet(form).Describe(); });
 }
 
 }  // namespace render::views

@@ -12,6 +12,7 @@
 #include "app/export/output_files.h"
 #include "app/session/scenarios.h"
 #include "app/session/settings.h"
+#include "render/state/html_state.h"
 #include "tests/app/helpers.h"
 #include "tests/screen/frame_text.h"
 #include "tests/screen/input_driver.h"
@@ -51,6 +52,19 @@ struct ExportFixture {
         REQUIRE_MESSAGE(at.has_value(), text);
         driver.Click(*at + render::Vec2{2, 0});
         Settle();
+    }
+    // Scrolls down the list of moments until the one with `text` is well in sight, and clicks it.
+    void ClickMoment(const std::string& text) {
+        const render::Vec2 list = FindFrameText("Moments").value() + render::Vec2{0, 300};
+        driver.MoveTo(list);
+        driver.Scroll(100);
+        for (int i = 0; i < 15; ++i) {
+            Settle();
+            if (const auto at = FindFrameText(text); at && at->y < list.y) break;
+            driver.Scroll(-1);
+        }
+        Settle();
+        Click(text);
     }
     void Open() {
         Click("Share");
@@ -119,8 +133,9 @@ TEST_CASE_FIXTURE(ExportFixture, "export: the command reproduces each choice for
 
 TEST_CASE_FIXTURE(ExportFixture, "export: milestones and bookmarks become panels, in order") {
     const raft::sim::Position position = workspace.run().history().position();
-    for (const char* const choice : {"SVG", "Themomentonscreen", "Bookmark:cutoff", "waselected"})
-        Click(choice);
+    Click("SVG");
+    for (const char* const moment : {"Themomentonscreen", "Bookmark:cutoff", "Bobwaselected"})
+        ClickMoment(moment);
     const std::string svg = SaveAndReproduce("raftarium-split-1.svg");
     CHECK(Has(svg, ">(a) cut off<"));
     CHECK(Has(command, "--no-messages"));
@@ -138,7 +153,8 @@ TEST_CASE_FIXTURE(ExportFixture, "export: one click draws the summary, as the co
 }
 
 TEST_CASE_FIXTURE(ExportFixture, "export: a figure of one's own starts from the summary") {
-    for (const char* const choice : {"SVG", "Summary", "Bookmark:cutoff"}) Click(choice);
+    for (const char* const choice : {"SVG", "Summary"}) Click(choice);
+    ClickMoment("Bookmark:cutoff");
     CHECK(FindFrameText("Paneltitles"));
     const std::string svg = SaveAndReproduce("raftarium-split-1.svg");
     CHECK(Has(command, " --at bookmarks "));
@@ -147,14 +163,17 @@ TEST_CASE_FIXTURE(ExportFixture, "export: a figure of one's own starts from the 
 }
 
 TEST_CASE_FIXTURE(ExportFixture, "export: the command reproduces titles and servers") {
-    for (const char* const choice : {"SVG", "Bookmark:cutoff", "Themomentonscreen"}) Click(choice);
+    Click("SVG");
+    for (const char* const moment : {"Bookmark:cutoff", "Themomentonscreen"}) ClickMoment(moment);
     CHECK(FindFrameText("mmhigh"));
     driver.Click(FindFrameText("Paneltitles").value() + render::Vec2{60, 24});
     Settle();
+    driver.PressWith(ImGuiKey_LeftCtrl, ImGuiKey_A);
+    Settle();
     ImGui::GetIO().AddInputCharactersUTF8("Before \"it\" heals");
     Settle();
-    // The button of S3, after those of S1 and Bob.
-    driver.Click(FindFrameText("Servers").value() + render::Vec2{92, 24});
+    // The check box of S3, after those of S1 and Bob.
+    driver.Click(FindFrameText("Servers").value() + render::Vec2{124, 24});
     Settle();
     const std::string svg = SaveAndReproduce("raftarium-split-1.svg");
     CHECK(Has(svg, ">(a) Before &quot;it&quot; heals<"));
@@ -169,6 +188,19 @@ TEST_CASE_FIXTURE(ExportFixture, "export: only the marks and views that apply ar
     for (const char* const text : {"Timers", "Internals", "Membership"})
         CHECK_FALSE_MESSAGE(FindFrameText(text), std::string(text));
     CHECK(FindFrameText("Commitmarks"));
+}
+
+TEST_CASE_FIXTURE(ExportFixture, "export: in HTML, two sliders set the time axis") {
+    Click("Diagram");
+    auto& page = ui.view_state.Of<views::HtmlPage>();
+    page.is_enabled = true;
+    Settle();
+    for (const auto& [label, step] : {std::pair("Start time", "10"), std::pair("End time", "30")}) {
+        page.input.key = std::string("export-sheet ") + label;
+        page.input.value = step;
+        Settle();
+    }
+    CHECK(Has(page.parts[views::HtmlPage::kDialog], "--from 10ms --to 30ms"));
 }
 
 TEST_CASE("export: a rejection is a moment, and the dialog warns of what a figure lacks") {
@@ -186,7 +218,8 @@ TEST_CASE("export: a rejection is a moment, and the dialog warns of what a figur
 
 TEST_CASE_FIXTURE(ExportFixture, "export: the command reproduces a clip") {
     ui.theme = render::ThemeKind::kDark;
-    for (const char* const choice : {"Clip", "Captions", "Bookmark:cutoff"}) Click(choice);
+    for (const char* const choice : {"Clip", "Captions"}) Click(choice);
+    ClickMoment("Bookmark:cutoff");
     // The label of the range also ends with a length.
     const render::Vec2 label = FindFrameText("Length").value();
     driver.Click(label + render::Vec2{8, 26});
@@ -207,7 +240,11 @@ TEST_CASE_FIXTURE(ExportFixture, "export: a clip shows its progress, and Cancel 
 }
 
 TEST_CASE_FIXTURE(ExportFixture, "export: choices are remembered, and no file is lost") {
-    for (const char* const choice : {"SVG", "Terms", "Save", "Column", "Save"}) Click(choice);
+    for (const char* const choice : {"SVG", "Terms", "Save"}) Click(choice);
+    driver.MoveTo(FindFrameText("Views").value());
+    driver.Scroll(-100);
+    Settle();
+    for (const char* const choice : {"Column", "Save"}) Click(choice);
     driver.Press(ImGuiKey_Escape);
     Settle();
     Open();

@@ -39,15 +39,15 @@ TEST_CASE("figures: the selection is previewed, then saved") {
     CHECK(screen.Press(ImGuiKey_Enter) == save_of_preview("/tmp/a.pdf"));
 
     const Rect dialog = WindowRect("###export-sheet");
-    const auto click = [&](const char* id) { return ClickItem(screen, dialog, {id, "###offer"}); };
-    for (const char* const id : {"ring", "Column", "PNG"}) click(id);
+    const auto click = [&](const char* id) { return ClickItem(screen, dialog, {id}); };
+    for (const char* const id : {"###Cluster", "###Column", "###PNG"}) click(id);
     CHECK(shown.back().options.figure->views == std::vector{ViewById("logs")});
     CHECK(shown.back().options.figure->width_mm == 88.9);
-    CHECK(ClickItem(screen, dialog, {"###save"}) == save_of_preview("/tmp/a.png"));
-    click("Slides");
-    click("PPTX");
+    CHECK(ClickItem(screen, dialog, {"###Save"}) == save_of_preview("/tmp/a.png"));
+    click("###Slides");
+    click("###PPTX");
     CHECK(shown.back().is_slide_deck);
-    CHECK(ClickItem(screen, dialog, {"###save"}) == save_of_preview("/tmp/a.pptx"));
+    CHECK(ClickItem(screen, dialog, {"###Save"}) == save_of_preview("/tmp/a.pptx"));
     CHECK(screen.ui.IsOpen(Dialog::kExport));
     screen.Press(ImGuiKey_Escape);
     CHECK_FALSE(screen.ui.IsOpen(Dialog::kExport));
@@ -65,21 +65,45 @@ TEST_CASE("figures: an author chooses the servers and the time range") {
     screen.Frame();
     screen.Run("Export a figure, clip or slides");
     const Rect dialog = WindowRect("###export-sheet");
-    const Rect options{dialog.min, dialog.min + Vec2{270, 260}};
-    const auto click = [&](const char* id) { ClickItem(screen, options, {id, "###offer"}); };
+    const Rect options{dialog.min, dialog.min + Vec2{270, 400}};
+    const auto click = [&](const char* id) { ClickItem(screen, options, {id}); };
     // The last server stays.
-    for (const char* const id : {"S1", "S3", "S2"}) click(id);
+    for (const char* const id : {"###S1", "###S3", "###S2"}) click(id);
     CHECK(shown.hidden_servers == std::vector{raft::NodeId{1}, raft::NodeId{3}});
     CHECK_FALSE(shown.options.figure->range_start);
-    click("diagram");
+    click("###Diagram");
     const Micros proposed_start = shown.options.figure->range_start.value().offset;
     CHECK_FALSE(shown.options.figure->range_end);
-    const Vec2 strip = FindItem(screen, {dialog.center(), dialog.max}, {"###range"}).value();
+    const Vec2 strip = FindItem(screen, {dialog.min, dialog.center()}, {"###range"}).value();
     screen.Click({dialog.min.x + 0.3F * dialog.width(), strip.y});
     screen.Click({dialog.min.x + 0.6F * dialog.width(), strip.y});
     screen.Frame();
     CHECK(shown.options.figure->range_start.value().offset != proposed_start);
     CHECK(shown.options.figure->range_end.value().offset < screen.history.now());
+}
+
+TEST_CASE("figures: a long list of moments is shown in parts") {
+    HeadlessScreen screen;
+    screen.app_state.default_save_path = [](const std::string& ending) { return "/a" + ending; };
+    screen.Play("cluster 3\n");
+    for (int i = 1000; i < 1120; ++i) screen.Play("bookmark \"b" + std::to_string(i) + "\"\n");
+    screen.Frame();
+    screen.Run("Export a figure, clip or slides");
+    const Rect dialog = WindowRect("###export-sheet");
+    const Rect list{{dialog.max.x - 270, dialog.min.y}, dialog.max};
+    const auto settle = [&] {
+        for (int i = 0; i < 4; ++i) screen.Frame();
+    };
+    settle();
+    CHECK(screen.ShowsText("The moment on screen"));
+    screen.MoveTo(list.center());
+    ImGui::GetIO().AddMouseWheelEvent(0, 1000);
+    settle();
+    CHECK(screen.ShowsText("b1070"));
+    CHECK_FALSE(screen.ShowsText("b1069"));
+    ClickItem(screen, list, {"###Earlier moments"});
+    settle();
+    CHECK(screen.ShowsText("b1069"));
 }
 
 TEST_CASE("figures: LaTeX gets the document's own line width, unless that would enlarge much") {
@@ -95,8 +119,9 @@ TEST_CASE("figures: the web app offers only the formats that it can write") {
     screen.Run("Export a figure, clip or slides");
     const Intents intents = screen.Press(ImGuiKey_Enter);
     CHECK(intents.at(0).As<SaveExport>()->request.options.output_path == "/a.svg");
-    for (const char* const id : {"PDF", "Clip", "Slides"})
-        CHECK_FALSE(FindItem(screen, WindowRect("###export-sheet"), {id, "###offer"}));
+    CHECK(FindItem(screen, WindowRect("###export-sheet"), {"###Summary"}));
+    for (const char* const id : {"###PDF", "###Clip", "###Slides"})
+        CHECK_FALSE(FindItem(screen, WindowRect("###export-sheet"), {id}));
 }
 
 TEST_CASE("figures: file names are quoted in the command and in Markdown") {
