@@ -2,13 +2,13 @@
 #include <algorithm>
 #include <array>
 #include <optional>
-#include <span>
 #include <string>
 #include <vector>
 
 #include "raft/base/text.h"
 #include "raft/sim/script/history_commands.h"
 #include "render/dialogs/dialogs.h"
+#include "render/state/form.h"
 
 namespace render::views {
 
@@ -23,10 +23,9 @@ constexpr float kIconSize = 13;
 constexpr float kRowHeight = 28;
 
 struct BranchState {
-    std::array<char, 61> name{};    // The branch or bookmark name being typed; NUL-terminated.
-    std::array<char, 400> path{};   // The script path being typed.
-    std::array<char, 400> title{};  // The title of a lecture being typed.
-    std::array<char, 61> student_name{};  // The student's name, remembered for the next lesson.
+    std::array<char, 61> name{};  // The branch name being typed; NUL-terminated.
+    std::string prompt_text{};    // The bookmark name, script path or lecture title being typed.
+    std::string student_name{};   // Remembered for the next lesson.
 };
 
 // ---- The list of branches and bookmarks ----
@@ -293,43 +292,67 @@ void DrawBranchList(const View& view, Vec2 screen) {
 
 // ---- One-line text prompts ----
 
-// Draws a dialog with a text field and a button. Returns the text once it is confirmed.
-static std::optional<std::string> AskForLine(const View& view, const MsgId& title, float width,
-                                             std::span<char> buffer, const MsgId& button_label) {
-    const Theme& theme = view.theme;
-    const Dialog prompt = view.ui.dialogs.back();
-    Rect content =
-        BeginTitledDialog(view, "###line-sheet", view.Say(title),
-                          {width * theme.scale, 30 * theme.scale + DialogButtonsHeight(theme)});
-    bool save_clicked = false;
-    DrawDialogButtons(view, content, {{"###save", button_label, [&] { save_clicked = true; }}});
-    const bool enter_pressed = FocusedTextField(view, content, buffer);
-    EndDialog();
-    std::string text = buffer.data();
-    if ((!enter_pressed && !save_clicked) || raft::Trim(text).empty()) return std::nullopt;
-    view.ui.Close(prompt);
-    return text;
+namespace {
+
+struct Prompt {
+    MsgId title{};
+    MsgId field_label{};
+    MsgId button_label = _("Save");
+    bool is_name = false;  // It is short, and has at most `kNameLengthMax` characters.
+};
+
+// Shows a dialog with a field for `text`. Returns true, and closes it, once the text is confirmed.
+bool AskForLine(const View& view, const Prompt& prompt, std::string& text) {
+    using raft::sim::kNameLengthMax;
+    const Dialog dialog = view.ui.dialogs.back();
+    bool is_confirmed = false;
+    const auto describe = [&](Form& form) {
+        const auto is_too_long = [&] {
+            return prompt.is_name && raft::Utf8Chars(text).size() > kNameLengthMax;
+        };
+        form.Field(prompt.field_label, text,
+                   {.width = -1, .has_error = is_too_long(), .takes_focus = form.is_new()});
+        if (is_too_long()) {
+            form.Paragraph(raft::FormatText(_("A name can have at most {n} characters."),
+                                            {{"n", kNameLengthMax}}),
+                           {.ink = Ink::kBad, .is_small = true, .is_announced = true});
+        }
+        const bool is_valid = !raft::Trim(text).empty() && !is_too_long();
+        form.Actions({{"###save", prompt.button_label, [&] { is_confirmed = true; }, is_valid}});
+        if (form.Entered() && is_valid) is_confirmed = true;
+    };
+    ShowDialog(
+        view,
+        {.id = "###line-sheet", .title = prompt.title, .width = prompt.is_name ? 340.0F : 620.0F},
+        describe);
+    if (is_confirmed) view.ui.Close(dialog);
+    return is_confirmed;
 }
+
+}  // namespace
 
 void DrawPrompt(const View& view, Vec2 /*screen*/) {
     BranchState& state = view.ViewState<BranchState>();
+    std::string& text = state.prompt_text;
     if (view.ui.top_dialog() == Dialog::kBookmark) {
-        const auto text = AskForLine(view, _("Add a bookmark"), 340, state.name, _("Save"));
-        if (text) view.Do(raft::sim::SetBookmark{*text});
+        if (AskForLine(view,
+                       {.title = _("Add a bookmark"), .field_label = _("Name"), .is_name = true},
+                       text))
+            view.Do(raft::sim::SetBookmark{text});
     } else if (view.ui.top_dialog() == Dialog::kSave) {
-        const auto path = AskForLine(view, _("Save as a script"), 620, state.path, _("Save"));
-        if (path) view.PostIntent(SaveScript{*path});
+        if (AskForLine(view, {_("Save as a script"), _("File")}, text))
+            view.PostIntent(SaveScript{text});
     } else if (view.ui.top_dialog() == Dialog::kRenameLecture) {
-        const auto title = AskForLine(view, _("Rename the lecture"), 620, state.title, _("Rename"));
-        if (title) {
+        if (AskForLine(view, {_("Rename the lecture"), _("Title"), _("Rename")}, text)) {
             view.PostIntent(EditLecture{.kind = EditLecture::Kind::kRename,
                                         .slide = view.app_state.narration.page,
-                                        .title = std::string(raft::Trim(*title))});
+                                        .title = std::string(raft::Trim(text))});
         }
     } else {
-        const auto name = AskForLine(view, _("Enter your name or student ID"), 340,
-                                     state.student_name, _("Save"));
-        if (name) view.PostIntent(HandIn{*name});
+        const MsgId request = _("Enter your name or student ID");
+        if (AskForLine(view, {.title = request, .field_label = request, .is_name = true},
+                       state.student_name))
+            view.PostIntent(HandIn{state.student_name});
     }
 }
 
@@ -338,28 +361,22 @@ void DrawPrompt(const View& view, Vec2 /*screen*/) {
 static void DrawModalQuestion(const View& view, const MsgId& title,
                               const std::vector<raft::LocalizedText>& paragraphs,
                               const std::vector<DialogButton>& buttons) {
-    const Theme& theme = view.theme;
-    const float width = DialogContentWidth(view, 490);
-    float height = DialogButtonsHeight(theme);
-    for (const raft::LocalizedText& text : paragraphs) {
-        height +=
-            theme.spacing.medium + WrappedHeight(view, view.translator.Say(text),
-                                                 FontKind::kRegular, theme.font_size.body, width);
-    }
-    Rect content = BeginTitledDialog(view, "###question-sheet", view.Say(title), {width, height},
-                                     {DialogStyle::Kind::kQuestion});
-    TextColumn column{view, content.min, width, theme.spacing.medium};
-    for (const raft::LocalizedText& text : paragraphs)
-        column.AddParagraph(view.translator.Say(text), FontKind::kRegular, theme.font_size.body,
-                            theme.text);
-    DrawDialogButtons(view, content, buttons);
-    EndDialog();
+    const FormDialog dialog{.id = "###question-sheet",
+                            .title = title,
+                            .width = 490,
+                            .style = {DialogStyle::Kind::kQuestion}};
+    ShowDialog(view, dialog, [&](Form& form) {
+        for (const raft::LocalizedText& text : paragraphs)
+            form.Paragraph(view.translator.Say(text), {.is_announced = true});
+        form.Footer();
+        form.Actions(buttons);
+    });
 }
 
 void DrawDamagedFileDialog(const View& view, Vec2 /*screen*/) {
     std::vector paragraphs{*view.app_state.damaged_file_error};
     std::vector<DialogButton> buttons{
-        {"###leave-it", _("Cancel"), [&] { view.PostIntent(ResolveDamagedFile{false}); }}};
+        {Form::kCancelId, _("Cancel"), [&] { view.PostIntent(ResolveDamagedFile{false}); }}};
     if (!view.app_state.readable_part_description->empty()) {
         paragraphs.push_back(*view.app_state.readable_part_description);
         buttons.push_back({"###open-good", _("Open the readable part"),
@@ -381,24 +398,24 @@ void DrawConfirmation(const View& view, Vec2 /*screen*/) {
     // The main button is one that loses nothing.
     std::vector<DialogButton> buttons{
         {"###confirm", question.button_label, confirm},
-        {"###cancel", _("Cancel"), [&] { view.ui.Close(Dialog::kConfirmation); }}};
+        {Form::kCancelId, _("Cancel"), [&] { view.ui.Close(Dialog::kConfirmation); }}};
     if (question.offers_save) buttons.push_back({"###save-first", _("Save"), save});
     DrawModalQuestion(view, question.title, question.paragraphs, buttons);
 }
 
 void OpenBookmarkDialog(const View& view) {
-    SetFieldText(view.ViewState<BranchState>().name, TimeText(view.cluster.now()));
+    view.ViewState<BranchState>().prompt_text = TimeText(view.cluster.now());
     view.ui.Open(Dialog::kBookmark);
 }
 
 void OpenRenameLectureDialog(const View& view) {
-    SetFieldText(view.ViewState<BranchState>().title, view.translator.Say(view.app_state.title));
+    view.ViewState<BranchState>().prompt_text = view.translator.Say(view.app_state.title);
     view.ui.Open(Dialog::kRenameLecture);
 }
 
 void OpenSaveDialog(const View& view) {
     if (view.app_state.has_authored_steps) return OpenAuthoringDialogToSave(view);
-    SetFieldText(view.ViewState<BranchState>().path, view.app_state.default_save_path(".raft"));
+    view.ViewState<BranchState>().prompt_text = view.app_state.default_save_path(".raft");
     view.ui.Open(Dialog::kSave);
 }
 

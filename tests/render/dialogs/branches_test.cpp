@@ -92,6 +92,18 @@ TEST_CASE("branches: the bookmark button asks for a name, and suggests the curre
           Does(raft::sim::SetBookmark{"the \"split\" vote"}));
 }
 
+TEST_CASE("branches: a name that is too long is refused, and not shortened") {
+    HeadlessScreen screen;
+    screen.Frame();
+    ClickWithMouseOnly(screen, {"###add-bookmark"});
+    for (int i = 0; i < 2; ++i) screen.Frame();
+    screen.Type(std::string(61, 'a').c_str());
+    CHECK(screen.Press(ImGuiKey_Enter).empty());
+    CHECK(screen.ShowsText("at most 60 characters"));
+    screen.Type(std::string(60, 'a').c_str());  // Enter has selected the text.
+    CHECK(screen.Press(ImGuiKey_Enter) == Does(raft::sim::SetBookmark{std::string(60, 'a')}));
+}
+
 TEST_CASE("branches: a bookmark needs a name; Escape or a click outside cancels") {
     HeadlessScreen screen;
     screen.Frame();
@@ -225,7 +237,7 @@ TEST_CASE("branches: the dialog for a damaged file is modal") {
     CHECK(screen.ShowsText("no server S9"));
     const Rect dialog = WindowRect("###question-sheet");
     CHECK(ClickItem(screen, dialog, {"###open-good"}) == Intents{ResolveDamagedFile{true}});
-    CHECK(ClickItem(screen, dialog, {"###leave-it"}) == Intents{ResolveDamagedFile{false}});
+    CHECK(ClickItem(screen, dialog, {"###cancel"}) == Intents{ResolveDamagedFile{false}});
     CHECK(screen.Click(screen.Layout().playback_bar.center()).empty());
     CHECK(screen.Press(ImGuiKey_Space).empty());
     CHECK(screen.Press(ImGuiKey_Escape) == Intents{ResolveDamagedFile{false}});
