@@ -1,7 +1,6 @@
 // The list of shortcuts and mouse gestures, and the legend.
 #include <algorithm>
 #include <array>
-#include <functional>
 #include <iterator>
 #include <string>
 #include <vector>
@@ -10,6 +9,7 @@
 #include "render/dialogs/dialogs.h"
 #include "render/picture/cluster_display.h"
 #include "render/picture/symbols.h"
+#include "render/state/form.h"
 
 namespace render::views {
 
@@ -17,9 +17,9 @@ namespace render::views {
 
 namespace {
 
-struct HelpLine {
-    std::string label{};
-    std::string description{};  // Empty for a heading.
+struct HelpSection {
+    MsgId heading{};
+    std::vector<std::vector<TableCell>> rows{};  // A key or a gesture, and what it does.
 };
 
 struct Gesture {
@@ -36,74 +36,40 @@ constexpr auto kGestures = std::to_array<Gesture>({
 });
 
 // Lists the actions that have a shortcut. The palette lists all of them.
-std::vector<HelpLine> HelpLines(const View& view) {
-    std::vector<HelpLine> lines;
-    const auto add = [&](const MsgId& label, const MsgId& description) {
-        lines.push_back({view.Say(label), view.Say(description)});
+std::vector<HelpSection> HelpSections(const View& view) {
+    std::vector<HelpSection> sections;
+    const auto add = [&](const FormText& label, const FormText& description) {
+        sections.back().rows.push_back({{label}, {description}});
     };
     const ActionSpec* previous_spec = nullptr;
     for (const ActionSpec& spec : Actions()) {
         const std::string shortcut = ShortcutLabel(spec, view.ui);
         if (shortcut.empty()) continue;
         if (previous_spec == nullptr || previous_spec->group != spec.group) {
-            add(NameOf(spec.group), {});
+            sections.push_back({NameOf(spec.group)});
             if (spec.group == ActionGroup::kCluster) add(_("1 … 9"), _("Select a server"));
         }
         previous_spec = &spec;
-        lines.push_back({shortcut, view.Say(spec.title)});
+        add(shortcut, spec.title);
         if (spec.id == Action::kAllSlides) add(_("12 Enter"), _("Go to slide 12"));
     }
     add(_("Tab"), _("Next control, server, entry or term"));
     add(_("Enter"), _("Use the outlined item"));
     add(_("Esc"), _("Close, leave or deselect"));
-    add(_("Mouse"), {});
+    sections.push_back({_("Mouse")});
     for (const Gesture& gesture : kGestures) add(gesture.label, gesture.description);
-    return lines;
+    return sections;
 }
 
-void DrawHelpLine(const View& view, Canvas& canvas, const HelpLine& line, Vec2 at, float width) {
-    const Theme& theme = view.theme;
-    if (line.description.empty()) {
-        DrawEllipsized(canvas, at, line.label,
-                       {theme.text, theme.font_size.body, FontKind::kSemiBold}, width);
-        return;
+void DescribeHelp(Form& form) {
+    const std::vector<HelpSection> sections = HelpSections(form.view);
+    form.Split({0, 0});
+    for (std::size_t i = 0; i < sections.size(); ++i) {
+        if (i == sections.size() / 2) form.NextPart();
+        form.Heading(sections[i].heading);
+        form.Table({}, sections[i].rows);
     }
-    const float keys_width = 124 * theme.scale;
-    DrawEllipsized(canvas, at, line.label,
-                   {theme.accent, theme.font_size.small, FontKind::kSemiBold},
-                   keys_width - theme.spacing.tight);
-    DrawEllipsized(canvas, at + Vec2{keys_width, 0}, line.description,
-                   {theme.text, theme.font_size.small}, width - keys_width);
-}
-
-// Draws a dialog with a list of `row_count` that are `pitch` apart, in as many columns as fit.
-// `draw_row` gets the row's number, the middle of its left edge and its width.
-void DrawListDialog(const View& view, const MsgId& title, std::size_t row_count, float pitch,
-                    const std::function<void(Canvas&, std::size_t, Vec2, float)>& draw_row) {
-    constexpr std::size_t kColumnsMax = 2;
-    const Theme& theme = view.theme;
-    const float inner_width = DialogContentWidth(view, kColumnsMax * 400);
-    const float column_width = std::min(400 * theme.scale, inner_width);
-    const std::size_t columns =
-        Clamp<std::size_t>(static_cast<std::size_t>(inner_width / column_width), 1, kColumnsMax);
-    const std::size_t rows_per_column = (row_count + columns - 1) / columns;
-    const float list_height = pitch * static_cast<float>(rows_per_column);
-    const Rect content =
-        BeginTitledDialog(view, "###help-sheet", view.Say(title),
-                          {static_cast<float>(columns) * column_width, list_height + 1});
-    BeginPanel("###help-lines", content, theme.button_fill, true);
-    ImguiCanvas canvas = WindowCanvas(view);
-    const Vec2 list_corner = FromImgui(ImGui::GetCursorScreenPos());
-    for (std::size_t i = 0; i < row_count; ++i) {
-        const std::size_t column_index = i / rows_per_column;
-        const Vec2 at =
-            list_corner + Vec2{static_cast<float>(column_index) * column_width,
-                               (static_cast<float>(i % rows_per_column) + 0.5F) * pitch};
-        draw_row(canvas, i, at, column_width - theme.spacing.small);
-    }
-    ImGui::Dummy({1, list_height});
-    EndPanel();
-    EndDialog();
+    form.EndSplit();
 }
 
 // ---- The legend ----
@@ -252,19 +218,28 @@ void DrawLegendRow(const View& view, Canvas& canvas, const LegendRow& row, Vec2 
 }  // namespace
 
 void DrawHelpDialog(const View& view, Vec2 /*screen*/) {
-    const std::vector<HelpLine> lines = HelpLines(view);
-    DrawListDialog(view, _("Keyboard and mouse"), lines.size(), 24 * view.theme.scale,
-                   [&](Canvas& canvas, std::size_t row, Vec2 at, float width) {
-                       DrawHelpLine(view, canvas, lines[row], at, width);
-                   });
+    ShowDialog(view, {.id = "###help-sheet", .title = _("Keyboard and mouse"), .width = 800},
+               DescribeHelp);
 }
 
 void DrawLegendDialog(const View& view, Vec2 /*screen*/) {
     const std::vector<LegendRow> rows = LegendRows(view);
-    DrawListDialog(view, _("Legend"), rows.size(), 38 * view.theme.scale,
-                   [&](Canvas& canvas, std::size_t row, Vec2 at, float width) {
-                       DrawLegendRow(view, canvas, rows[row], at, width);
-                   });
+    const Theme& theme = view.theme;
+    const float pitch = 42 * theme.scale;
+    const float height = pitch * static_cast<float>(rows.size());
+    const Rect content = BeginTitledDialog(
+        view, "###legend-sheet", view.Say(_("Legend")), {440 * theme.scale, height + 1},
+        {.kind = DialogStyle::Kind::kPanel, .alignment = {1, 0}, .area = AreaBesideCluster(view)});
+    BeginPanel("###legend-rows", content, theme.button_fill, true);
+    ImguiCanvas canvas = WindowCanvas(view);
+    Vec2 at = FromImgui(ImGui::GetCursorScreenPos()) + Vec2{0, pitch / 2};
+    for (const LegendRow& row : rows) {
+        DrawLegendRow(view, canvas, row, at, ImGui::GetContentRegionAvail().x);
+        at.y += pitch;
+    }
+    ImGui::Dummy({1, height});
+    EndPanel();
+    EndDialog();
 }
 
 }  // namespace render::views
