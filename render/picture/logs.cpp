@@ -210,6 +210,43 @@ void DrawScene(const View& view, const Rect& area) {
     PaintLogFooter(view, canvas, *scene, window.DrawTools(canvas));
 }
 
+void DrawStillLogs(const View& view, Canvas& canvas, const Rect& area) {
+    LogColumns columns;
+    MeasureLogs(view, columns);
+    LogMotion still;
+    if (const auto conflict = ConflictIn(view, columns.first_index, columns.last_index))
+        still.scrolled_first_index = conflict->index - 1;
+    std::optional<LogScene> scene = LogSceneOf(view, canvas, area, still);
+    if (!scene) return;
+    scene->comparison.reset();  // The text is not about the event in focus.
+    PaintLogHeader(view, canvas, *scene);
+    PaintLogRows(view, canvas, *scene);
+    PaintLogFooter(view, canvas, *scene, area.max.x);
+}
+
+// Returns the terms of each server's latest entries, for a screen reader.
+std::string DescribeLogs(const View& view) {
+    constexpr Index kEntriesMax = 10;
+    std::string text = view.Say(_("The logs."));
+    for (const Slot slot : ShownSlots(view)) {
+        const raft::Log& log = view.cluster.servers()[slot].node().log();
+        const Index last = log.last_index();
+        const Index first = std::max(log.first_index(), last - std::min(last, kEntriesMax) + 1);
+        std::string terms;
+        for (Index index = first; index <= last; ++index) {
+            if (index > first) terms += ", ";
+            terms += raft::sim::IsHole(log.At(index)) ? "?" : std::to_string(log.At(index).term);
+        }
+        const MsgId sentence = terms.empty() ? _("{server} has no entries.")
+                                             : _("{server}, terms from index {index} on: {terms}.");
+        text +=
+            " " + view.translator.Say(sentence, {{"server", view.translator.Server(NodeAt(slot))},
+                                                 {"index", std::to_string(first)},
+                                                 {"terms", terms}});
+    }
+    return text;
+}
+
 }  // namespace
 
 void DrawLogs(const View& view, const Rect& area) {
@@ -243,6 +280,22 @@ void DrawLogsInText(TextColumn& column) {
     PaintLogRows(view, canvas, scene);
     PaintLogFooter(view, canvas, scene, area.max.x);
     column.cursor.y = area.max.y + column.paragraph_gap;
+}
+
+void AddLogsPicture(Form& form, const View& view) {
+    View still = view;
+    still.style = {.parts = view.style.parts,
+                   .settings = view.style.settings,
+                   .shows_majorities = false,
+                   .shows_selection = false,
+                   .log_font_size = view.theme.font_size.tiny};
+    still.report = nullptr;
+    const auto row_count = static_cast<float>(ShownSlots(still).size());
+    form.NewLine();
+    form.Picture(
+        {.size = {form.room().x, (44 * row_count + 48) * view.theme.scale},
+         .description = DescribeLogs(still),
+         .draw = [&](Canvas& canvas, const Rect& area) { DrawStillLogs(still, canvas, area); }});
 }
 
 void DrawLogsLegend(const View& view, const Rect& area) {

@@ -3,6 +3,7 @@
 
 #include <vector>
 
+#include "render/state/form.h"
 #include "render/state/view.h"
 
 namespace render::views {
@@ -12,6 +13,9 @@ void DrawLogs(const View& view, const Rect& area);
 // Draws the logs as a still between paragraphs, and moves the cursor of `column` below them. If
 // they do not fit, it shows the entries around a safety violation, or else the newest ones.
 void DrawLogsInText(TextColumn& column);
+// Adds the logs of `view`'s cluster to `form`, as a still that is as wide as a line. If they do not
+// fit, it shows the entries around a safety violation, or else the newest ones.
+void AddLogsPicture(Form& form, const View& view);
 // The key to the marks in `PictureStyle::shared_log_columns`, which must be set.
 void DrawLogsLegend(const View& view, const Rect& area);
 void DrawInternals(const View& view, const Rect& area);  // How one server processes an input.

@@ -46,10 +46,10 @@ TEST_CASE("evidence: a violation shows its events, the conflicting logs and the 
     REQUIRE_FALSE(screen.history.cluster().violations().empty());
     CHECK(screen.ShowsText("Violated"));
     CHECK(screen.ShowsText("Bug vote-without-log-check is injected"));
-    CHECK(ClickItem(screen, kScreen, {"###fix"}) ==
+    CHECK(ClickItem(screen, kScreen, {"###Fix the bug"}) ==
           std::vector<Intent>{
               raft::sim::Command(raft::sim::SetBug{raft::Bug::kVoteWithoutLogCheck, false})});
-    const auto intents = ClickItem(screen, kScreen, {"case0", "###why"});
+    const auto intents = ClickItem(screen, kScreen, {"###Why?"});
     REQUIRE(intents.size() == 1);
     CHECK(intents[0].Is<AskWhy>());
     CHECK(screen.ui.dialogs.empty());
@@ -79,7 +79,7 @@ TEST_CASE("evidence: a stale read stays on the badge, which leads to it") {
     screen.Frame();
     CHECK(screen.ui.evidence_property == raft::Property::kLinearizability);
     CHECK(screen.ShowsText("not linearizable, as mode local permits"));
-    CHECK(FindItem(screen, kScreen, {"stale", "###why"}));
+    CHECK(FindItem(screen, kScreen, {"###Why?"}));
 }
 
 TEST_CASE("evidence: the badge reports an increment that was executed twice") {
