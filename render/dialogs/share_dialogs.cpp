@@ -1,16 +1,14 @@
 // The dialogs that pass material on to a class: the export for students, a lecture's new
 // example, and the QR code.
 #include <algorithm>
-#include <array>
 #include <cmath>
 #include <string>
 #include <vector>
 
 #include "raft/base/text.h"
-#include "render/actions/context_menu.h"
-#include "render/actions/menu_content.h"
 #include "render/course/page_content.h"
 #include "render/dialogs/dialogs.h"
+#include "render/state/form.h"
 
 namespace render::views {
 
@@ -25,48 +23,18 @@ struct PackageDialog {
     };
     std::vector<Candidate> candidates{};      // The scripts that were open, then all lessons.
     std::vector<std::string> selected_ids{};  // In the order of selection.
-    std::array<char, 100> title{};
+    std::string title{};
     raft::LocalizedText problem{};  // Why nothing can be saved; empty if it can.
 };
 
 struct AddToLectureDialog {
     std::vector<raft::LocalizedText> lecture_titles{};
     std::size_t lecture_index = 0;
-    std::array<char, 200> slide_title{};
+    std::string slide_title{};
 };
 
-// Draws a text field at the bottom of `content`, and takes its height from that.
-void DrawLastField(const View& view, Rect& content, const char* id, const MsgId& hint,
-                   std::span<char> text) {
-    const Theme& theme = view.theme;
-    const Rect field{{content.min.x, content.max.y - 32 * theme.scale}, content.max};
-    const FontScope font(view, FontKind::kRegular, theme.font_size.body);
-    PositionNextField(field, theme.font_size.body, theme.spacing.small);
-    ImGui::InputTextWithHint(id, view.Say(hint), text.data(), text.size());
-    ImGui::PopStyleVar();
-    content.max.y = field.min.y - theme.spacing.small;
-}
-
-void DrawPackageCandidates(const View& view, PackageDialog& dialog, const Rect& area) {
-    BeginPanel("###package-list", area, view.theme.button_fill, true);
-    ImGui::PushStyleVar(ImGuiStyleVar_ItemSpacing, {0, 0});
-    std::vector<std::string>& ids = dialog.selected_ids;
-    for (const auto& [script, title, lesson_number] : dialog.candidates) {
-        const auto selected = std::ranges::find(ids, script.id);
-        const MenuRow row{
-            .label = NumberedTitle(lesson_number, title.In(view.ui.language)),
-            .checked = selected != ids.end(),
-            .shortcut = selected != ids.end() ? std::to_string(selected - ids.begin() + 1) : ""};
-        ImGui::PushID(script.id.c_str());
-        if (DrawDialogRow(view, row) && std::erase(ids, script.id) == 0) ids.push_back(script.id);
-        ImGui::PopID();
-    }
-    ImGui::PopStyleVar();
-    EndPanel();
-}
-
 void PostPackage(const View& view, const PackageDialog& dialog, bool is_scorm) {
-    Package package{.title = std::string(raft::Trim(dialog.title.data())), .is_scorm = is_scorm};
+    Package package{.title = std::string(raft::Trim(dialog.title)), .is_scorm = is_scorm};
     for (const std::string& id : dialog.selected_ids) {
         for (const PackageDialog::Candidate& candidate : dialog.candidates) {
             if (candidate.script.id == id) package.scripts.push_back(candidate.script);
@@ -74,6 +42,56 @@ void PostPackage(const View& view, const PackageDialog& dialog, bool is_scorm) {
     }
     view.PostIntent(ExportPackage{std::move(package)});
     view.ui.Close(Dialog::kPackage);
+}
+
+void DescribePackageDialog(Form& form) {
+    const View& view = form.view;
+    PackageDialog& dialog = view.ViewState<PackageDialog>();
+    if (!dialog.problem.empty()) {
+        form.Paragraph(view.translator.Say(_("Nothing can be exported yet: {reason}"),
+                                           {{"reason", dialog.problem.In(view.ui.language)}}),
+                       {.ink = Ink::kBad, .is_strong = true, .is_small = true});
+    }
+    form.Note(
+        _("Select lessons in the order in which students should take them. To add your "
+          "own, open it first. An HTML file opens anywhere, even offline. A SCORM "
+          "package reports one score to a learning platform."));
+    std::vector<std::string>& ids = dialog.selected_ids;
+    for (const auto& [script, title, lesson_number] : dialog.candidates) {
+        std::string label = NumberedTitle(lesson_number, title.In(view.ui.language));
+        const auto selected = std::ranges::find(ids, script.id);
+        if (selected != ids.end()) label += " (" + std::to_string(selected - ids.begin() + 1) + ")";
+        if (!form.Choice(ChoiceKind::kManyOf, label, selected != ids.end(),
+                         {.has_own_line = true, .id = script.id}))
+            continue;
+        if (std::erase(ids, script.id) == 0) ids.push_back(script.id);
+    }
+    form.Footer();
+    form.Field(_("Title (optional)"), dialog.title);
+    const bool enabled = !ids.empty() && dialog.problem.empty();
+    form.Actions({{"###package-scorm", _("Save SCORM package"),
+                   [&] { PostPackage(view, dialog, true); }, enabled},
+                  {"###package-html", _("Save HTML file"),
+                   [&] { PostPackage(view, dialog, false); }, enabled}});
+}
+
+void DescribeAddToLectureDialog(Form& form) {
+    auto& dialog = form.view.ViewState<AddToLectureDialog>();
+    form.Note(
+        _("This run becomes the last example of the lecture, with one slide for each of "
+          "its actions or captions. To add it to another lecture of yours, open that first."));
+    for (std::size_t i = 0; i < dialog.lecture_titles.size(); ++i) {
+        if (form.Choice(ChoiceKind::kOneOf, dialog.lecture_titles[i], i == dialog.lecture_index,
+                        {.has_own_line = true}))
+            dialog.lecture_index = i;
+    }
+    form.Footer();
+    form.Field(_("Slide title (optional)"), dialog.slide_title);
+    const auto add = [&] {
+        form.view.PostIntent(
+            AddToLecture{dialog.lecture_index, std::string(raft::Trim(dialog.slide_title))});
+    };
+    form.Actions({{"###add", _("Add to the lecture"), add}});
 }
 
 }  // namespace
@@ -103,31 +121,8 @@ void OpenPackageDialog(const View& view) {
 }
 
 void DrawPackageDialog(const View& view, Vec2 /*screen*/) {
-    const Theme& theme = view.theme;
-    PackageDialog& dialog = view.ViewState<PackageDialog>();
-    Rect content = BeginTitledDialog(view, "###package-sheet", view.Say(_("Export for students")),
-                                     Vec2{528, 580} * theme.scale);
-    TextColumn column{view, content.min, content.width(), theme.spacing.small};
-    if (!dialog.problem.empty()) {
-        column.AddParagraph(view.translator.Say(_("Nothing can be exported yet: {reason}"),
-                                                {{"reason", dialog.problem.In(view.ui.language)}}),
-                            FontKind::kSemiBold, theme.font_size.small, theme.alarm);
-    }
-    column.AddMutedParagraph(
-        view.Say(_("Select lessons in the order in which students should take them. To add your "
-                   "own, open it first. An HTML file opens anywhere, even offline. A SCORM "
-                   "package reports one score to a learning platform.")));
-    Rect footer = content;
-    content.max.y -= DialogButtonsHeight(theme);
-    DrawLastField(view, content, "###package-title", _("Title (optional)"), dialog.title);
-    DrawPackageCandidates(view, dialog, {column.cursor, content.max});
-    const bool enabled = !dialog.selected_ids.empty() && dialog.problem.empty();
-    DrawDialogButtons(view, footer,
-                      {{"###package-scorm", _("Save SCORM package"),
-                        [&] { PostPackage(view, dialog, true); }, enabled},
-                       {"###package-html", _("Save HTML file"),
-                        [&] { PostPackage(view, dialog, false); }, enabled}});
-    EndDialog();
+    ShowDialog(view, {.id = "###package-sheet", .title = _("Export for students"), .height = 580},
+               DescribePackageDialog);
 }
 
 void OpenAddToLectureDialog(const View& view) {
@@ -137,33 +132,8 @@ void OpenAddToLectureDialog(const View& view) {
 }
 
 void DrawAddToLectureDialog(const View& view, Vec2 /*screen*/) {
-    const Theme& theme = view.theme;
-    auto& dialog = view.ViewState<AddToLectureDialog>();
-    Rect content = BeginTitledDialog(view, "###add-to-lecture", view.Say(_("Add to a lecture")),
-                                     Vec2{528, 280} * theme.scale);
-    TextColumn column{view, content.min, content.width(), theme.spacing.small};
-    column.AddMutedParagraph(view.Say(
-        _("This run becomes the last example of the lecture, with one slide for each of "
-          "its actions or captions. To add it to another lecture of yours, open that first.")));
-    const auto add = [&] {
-        view.PostIntent(
-            AddToLecture{dialog.lecture_index, std::string(raft::Trim(dialog.slide_title.data()))});
-    };
-    DrawDialogButtons(view, content, {{"###add", _("Add to the lecture"), add}});
-    DrawLastField(view, content, "###slide-title", _("Slide title (optional)"), dialog.slide_title);
-    BeginPanel("###lectures", {column.cursor, content.max}, theme.button_fill, true);
-    ImGui::PushStyleVar(ImGuiStyleVar_ItemSpacing, {0, 0});
-    for (std::size_t i = 0; i < dialog.lecture_titles.size(); ++i) {
-        const MenuRow row{.label = dialog.lecture_titles[i].In(view.ui.language),
-                          .checked = i == dialog.lecture_index,
-                          .is_radio_button = true};
-        ImGui::PushID(static_cast<int>(i));  // Two lectures can have the same title.
-        if (DrawDialogRow(view, row)) dialog.lecture_index = i;
-        ImGui::PopID();
-    }
-    ImGui::PopStyleVar();
-    EndPanel();
-    EndDialog();
+    ShowDialog(view, {.id = "###add-to-lecture", .title = _("Add to a lecture")},
+               DescribeAddToLectureDialog);
 }
 
 void DrawQrCodeDialog(const View& view, Vec2 screen) {

@@ -174,11 +174,14 @@ TEST_CASE("gallery: no text is clipped or overlaps, in any page, theme, language
     }
 }
 
-TEST_CASE("gallery: the dialog of the safety properties fits a phone") {
+TEST_CASE("gallery: the dialogs fit a phone") {
     const exports::PixelSize phone{390, 844};
     exports::OffscreenRenderer screen(phone);
-    for (const raft::Language language : {raft::Language::kEnglish, kChinese})
-        DrawAll(screen, {phone, render::ThemeKind::kLight, language}, "evidence");
+    for (const raft::Language language : {raft::Language::kEnglish, kChinese}) {
+        for (const char* const name : {"add-to-lecture", "authoring", "bookmark", "evidence",
+                                       "figure", "help", "legend", "package"})
+            DrawAll(screen, {phone, render::ThemeKind::kLight, language}, name);
+    }
 }
 
 TEST_CASE("gallery: the state editor fits a phone and a projector") {

@@ -1286,8 +1286,11 @@ testAll('the menu exports the same SCORM package as the command line', async () 
   await visit(kElectionLesson, {size: [700, 560]});
   const saved = await catchDownload();
   await palette('export for students');
-  await click('mouse', [300, 150]);
-  await click('mouse', [390, 518]);
+  await waitInPage('the first lesson', () => {
+    document.querySelector('dialog[open] input[type=checkbox]').click();
+    return true;
+  });
+  await click('mouse', 'Save SCORM package');
   const path = await saved();
   execFileSync(native, ['export', '1', '-o', `${scratch}/1.zip`]);
   assert.ok(pageInZip(path).equals(pageInZip(`${scratch}/1.zip`)));
