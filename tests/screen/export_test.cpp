@@ -240,7 +240,8 @@ TEST_CASE_FIXTURE(ExportFixture, "export: a clip shows its progress, and Cancel 
 }
 
 TEST_CASE_FIXTURE(ExportFixture, "export: choices are remembered, and no file is lost") {
-    for (const char* const choice : {"SVG", "Terms", "Save"}) Click(choice);
+    // The view comes first, because the Markdown line for an SVG file also has the word "Terms".
+    for (const char* const choice : {"Terms", "SVG", "Save"}) Click(choice);
     driver.MoveTo(FindFrameText("Views").value());
     driver.Scroll(-100);
     Settle();
