@@ -57,11 +57,9 @@ void DrawSlideDiagram(const Theme& theme, Canvas& canvas, std::string_view view_
 // ---- Pages; `area` is the window below the top bar ----
 
 void DrawStartPage(const View& view, const Rect& area);
-void WriteCoursePanel(const View& view, HtmlWriter& html);
 // Clears the start page's search, unless the user has opened a result and can return to it.
 void ForgetStartPageSearch(const View& view);
 void DrawMockExamPage(const View& view, const Rect& area);
-void WriteMockExam(const View& view, HtmlWriter& html);
 void DrawScenariosPage(const View& view, const Rect& area);
 
 void DrawFileBrowser(const View& view, Vec2 screen);

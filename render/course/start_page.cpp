@@ -1,12 +1,10 @@
-// The start page, with a live cluster and the ways into the program, and the dialogs that list
-// scenarios and files.
+// The start page, with a live cluster and the ways into the program, the page of scenarios, and the
+// dialog that lists files.
 #include <algorithm>
-#include <array>
 #include <cmath>
 #include <filesystem>
 #include <map>
 #include <memory>
-#include <set>
 #include <string>
 #include <string_view>
 #include <system_error>
@@ -28,6 +26,7 @@
 #include "render/panels/panels.h"
 #include "render/picture/picture.h"
 #include "render/picture/ring_scene.h"
+#include "render/state/form.h"
 #include "render/state/html_state.h"
 #include "render/state/layout.h"
 #include "render/widgets/display_list.h"
@@ -35,210 +34,6 @@
 namespace render::views {
 
 namespace {
-
-// ---- Lists that are navigated by pointer, or by the arrow keys and Enter ----
-
-// The state of a list between frames. Rows are numbered in the order in which they are drawn.
-struct RowList {
-    std::size_t selected_row = 0;  // The row that Enter activates.
-    std::size_t row_count = 0;     // Counted while drawing.
-    bool keyboard_used = false;    // The keyboard has been used, so `selected_row` is outlined.
-    // `selected_row` has just changed and must be scrolled into view.
-    bool selection_moved = false;
-    bool enter_pressed = false;
-    std::array<char, 512> field_text{};       // The search terms or a file path; NUL-terminated.
-    std::set<std::string> expanded_groups{};  // Ids of the expanded groups.
-    // If set, the rows are written there instead of being drawn.
-    HtmlWriter* html = nullptr;
-    int depth = 0;                  // The number of groups around the current row.
-    std::string group_to_reveal{};  // The group that was expanded in the previous frame.
-
-    void ClearText() {
-        if (field_text[0] == '\0') return;
-        field_text[0] = '\0';
-        selected_row = 0;
-        keyboard_used = false;
-    }
-    void BeginFrame(bool has_keyboard_focus) {
-        if (row_count > 0) selected_row = std::min(selected_row, row_count - 1);
-        selection_moved = has_keyboard_focus && NavigateRows(selected_row, row_count, false);
-        enter_pressed = has_keyboard_focus && ImGui::IsKeyPressed(ImGuiKey_Enter, false);
-        keyboard_used = keyboard_used || selection_moved;
-        row_count = 0;
-    }
-};
-
-// Reserves `height` across the current panel and returns its bounds.
-Rect ReserveRow(float height) {
-    const Vec2 corner = FromImgui(ImGui::GetCursorScreenPos());
-    const Vec2 size{std::max(ImGui::GetContentRegionAvail().x, 1.0F), std::max(height, 1.0F)};
-    ImGui::Dummy(ToImgui(size));
-    return {corner, corner + size};
-}
-
-// Makes `rect` the next row of `list`. Returns true if it was clicked or entered.
-bool RowButton(const View& view, RowList& list, const std::string& id, const Rect& rect,
-               bool primary = false) {
-    const Theme& theme = view.theme;
-    const ImVec2 cursor = ImGui::GetCursorScreenPos();
-    ImGui::PushID(id.c_str());
-    const bool clicked = InvisibleButtonAt("###item", rect);
-    ImGui::PopID();
-    const bool hovered = ImGui::IsItemHovered();
-    if (clicked) list.selected_row = list.row_count;
-    const bool is_selected = list.row_count++ == list.selected_row;
-    if (is_selected && list.selection_moved) ImGui::SetScrollHereY(0.5F);
-    ImGui::SetCursorScreenPos(cursor);
-    ImGui::Dummy({0, 0});
-    ImguiCanvas canvas = WindowCanvas(view);
-    if (primary || hovered)
-        canvas.FillRect(rect, theme.corner_radius, primary ? theme.accent : theme.hover_fill);
-    if ((is_selected && list.keyboard_used) || (primary && hovered))
-        canvas.StrokeRect(rect.Inset(theme.normal_stroke), theme.corner_radius,
-                          {theme.text, theme.normal_stroke});
-    return clicked || (is_selected && list.enter_pressed);
-}
-
-// Text that is larger than a dialog's title is the page's heading.
-void DrawParagraph(const View& view, const RowList& list, std::string_view text,
-                   const TextStyle& style, float space_below) {
-    if (list.html != nullptr) {
-        const bool is_heading = style.size > view.theme.font_size.title;
-        return list.html->Add(is_heading ? "h1" : "p", text,
-                              {{"tabindex", is_heading ? "-1" : ""},
-                               {"class", style.color == view.theme.text ? "" : "muted"}});
-    }
-    const float width = std::max(ImGui::GetContentRegionAvail().x, style.size);
-    const Rect rect =
-        ReserveRow(WrappedHeight(view, text, style.font, style.size, width) + space_below);
-    DrawWrappedText(view, rect.min, text, style.font, style.size, style.color, width);
-}
-
-// Draws the list's text field, which is a row too: it takes the focus when the arrow keys reach it.
-// Returns true if the text was edited.
-bool DrawListField(const View& view, RowList& list, const MsgId& hint) {
-    if (list.html != nullptr) {
-        const auto text = list.html->SearchField("search", view.Say(hint), list.field_text.data());
-        if (text)
-            list.field_text.at(text->copy(list.field_text.data(), list.field_text.size() - 1)) = 0;
-        return text.has_value();
-    }
-    const Theme& theme = view.theme;
-    Rect rect = ReserveRow(36 * theme.scale + theme.spacing.small);
-    const ImVec2 cursor = ImGui::GetCursorScreenPos();
-    rect.max.y -= theme.spacing.small;
-    if (list.field_text[0] != '\0') {
-        const Rect button{{rect.max.x - rect.height(), rect.min.y}, rect.max};
-        rect.max.x = button.min.x - theme.spacing.tight;
-        if (IconButton(view, "###start-clear", Icon::kCross, button)) list.ClearText();
-        TooltipForLastItem(view, view.Say(_("Clear (Esc)")));
-    }
-    const FontScope font(view, FontKind::kRegular, theme.font_size.body);
-    PositionNextField(rect, theme.font_size.body, theme.spacing.medium);
-    if (list.row_count++ == list.selected_row && list.selection_moved)
-        ImGui::SetKeyboardFocusHere();
-    const bool edited =
-        ImGui::InputTextWithHint("###start-field", view.Say(hint), list.field_text.data(),
-                                 list.field_text.size(), ImGuiInputTextFlags_EscapeClearsAll);
-    ImGui::PopStyleVar();
-    ImGui::SetCursorScreenPos(cursor);
-    ImGui::Dummy({0, 0});
-    return edited;
-}
-
-// How well a lesson, an exercise or a group of them has gone.
-enum class Standing : std::uint8_t { kOpen, kGood, kWeak };
-
-Color ColorOfStanding(const Theme& theme, Standing standing) {
-    return standing == Standing::kOpen   ? theme.accent
-           : standing == Standing::kGood ? theme.success
-                                         : theme.alarm;
-}
-
-const char* ClassOfStanding(Standing standing) {
-    return standing == Standing::kOpen ? "accent" : standing == Standing::kGood ? "good" : "bad";
-}
-
-// A one-line row of the outline.
-struct OutlineRow {
-    std::string id{};
-    std::string title{};
-    std::string section{};  // Omitted if it does not fit.
-    std::string detail{};   // At the right end.
-    Standing standing = Standing::kOpen;
-};
-
-// A row with a caret is the heading of a group.
-bool WriteOutlineRow(RowList& list, const OutlineRow& row, Icon icon) {
-    HtmlWriter& html = *list.html;
-    const bool is_group = icon == Icon::kCaretDown || icon == Icon::kCaretRight;
-    html.Open(!is_group ? "div" : list.depth == 0 ? "h2" : list.depth == 1 ? "h3" : "h4");
-    const bool pressed = html.OpenControl(
-        "button", "row " + row.id,
-        {{"class", "row"}, {"aria-expanded", is_group ? AriaState(icon == Icon::kCaretDown) : ""}});
-    html.Add("b", row.title + " ");
-    if (!row.section.empty()) html.Add("small", row.section + " ", {{"class", "muted"}});
-    html.Add("small", row.detail, {{"class", ClassOfStanding(row.standing)}});
-    html.Close();
-    html.Close();
-    return pressed;
-}
-
-bool DrawOutlineRow(const View& view, RowList& list, const OutlineRow& row, Icon icon) {
-    if (list.html != nullptr) return WriteOutlineRow(list, row, icon);
-    const Theme& theme = view.theme;
-    const Rect rect = ReserveRow(36 * theme.scale);
-    const bool activated = RowButton(view, list, row.id, rect);
-    ImguiCanvas canvas = WindowCanvas(view);
-    canvas.Line(rect.min, {rect.max.x, rect.min.y}, {theme.border, theme.thin_stroke});
-    const float y = rect.center().y;
-    const float left = rect.min.x + 26 * theme.scale;
-    DrawIcon(canvas, icon, {rect.min.x + 12 * theme.scale, y}, 12 * theme.scale, theme.text_muted);
-    const TextStyle title_style{theme.text, theme.font_size.large, FontKind::kSemiBold};
-    const TextStyle detail_style{ColorOfStanding(theme, row.standing), theme.font_size.small,
-                                 FontKind::kRegular, Align::kRight};
-    const float right = rect.max.x - theme.spacing.small;
-    const float title_end =
-        left + canvas.MeasureText(row.title, title_style).x + theme.spacing.small;
-    const float detail_width = canvas.MeasureText(row.detail, detail_style).x;
-    const bool has_detail = title_end + detail_width <= right;
-    if (has_detail) canvas.Text({right, y}, row.detail, detail_style);
-    const TextStyle section_style{theme.text_muted, theme.font_size.small, FontKind::kRegular,
-                                  Align::kRight};
-    const float section_end =
-        right - std::max(detail_width + theme.spacing.medium, 104 * theme.scale);
-    if (title_end + canvas.MeasureText(row.section, section_style).x <= section_end)
-        canvas.Text({section_end, y}, row.section, section_style);
-    DrawEllipsized(canvas, {left, y}, row.title, title_style, right - left);
-    return activated;
-}
-
-// Draws the heading of a collapsible group. Returns whether the group is expanded.
-bool DrawGroup(const View& view, RowList& list, const OutlineRow& row) {
-    const bool expanded = list.expanded_groups.contains(row.id);
-    if (DrawOutlineRow(view, list, row, expanded ? Icon::kCaretDown : Icon::kCaretRight)) {
-        if (list.expanded_groups.erase(row.id) == 0)
-            list.group_to_reveal = *list.expanded_groups.insert(row.id).first;
-    } else if (list.group_to_reveal == row.id) {
-        list.group_to_reveal.clear();
-        const float middle = ImGui::GetWindowPos().y + ImGui::GetWindowHeight() / 2;
-        if (ImGui::GetCursorScreenPos().y > middle) ImGui::SetScrollHereY(0.4F);
-    }
-    return expanded;
-}
-
-// Draws a collapsible group whose rows, drawn by `draw_rows`, may be groups themselves.
-template <class DrawRows>
-void DrawOuterGroup(const View& view, RowList& list, const OutlineRow& row, DrawRows draw_rows) {
-    if (!DrawGroup(view, list, row)) return;
-    ImGui::Indent(16 * view.theme.scale);
-    if (list.html != nullptr) list.html->Open("div", {{"class", "group"}});
-    list.depth += 1;
-    draw_rows();
-    list.depth -= 1;
-    if (list.html != nullptr) list.html->Close();
-    ImGui::Unindent(16 * view.theme.scale);
-}
 
 // ---- Lessons, scenarios and exercises ----
 
@@ -261,12 +56,12 @@ raft::course::Tally TallyOfScenario(const View& view, const std::string& id) {
 }
 
 // Returns `row`, which then says how many of the lessons or exercises `ids` are weak, if any is.
-OutlineRow WithWeakCount(const View& view, OutlineRow row, const std::vector<std::string>& ids) {
+FormRow WithWeakCount(const View& view, FormRow row, const std::vector<std::string>& ids) {
     const auto count = std::ranges::count_if(
         ids, [&](const std::string& id) { return TallyOfScenario(view, id).is_weak(); });
     if (count == 0) return row;
-    row.detail = view.translator.Say(_("{n} to review"), {{"n", std::to_string(count)}});
-    row.standing = Standing::kWeak;
+    row.tag = raft::FormatText(_("{n} to review"), {{"n", count}});
+    row.ink = Ink::kBad;
     return row;
 }
 
@@ -278,114 +73,38 @@ std::vector<std::string> ExerciseIds() {
     return ids;
 }
 
-// A row with a wrapped title and text.
-struct TextRow {
-    std::string id{};
-    std::string title{};
-    std::string text{};
-    std::string tag{};        // Beside the title.
-    std::string link_text{};  // Below the text: what a click opens, if the title does not say.
-    bool is_done = false;
-    bool is_open = false;                 // It is the open script.
-    Standing standing = Standing::kOpen;  // Colors the tag. A weak row gets no check mark.
-};
-
-bool WriteTextRow(const View& view, RowList& list, const TextRow& row) {
-    HtmlWriter& html = *list.html;
-    list.row_count += 1;
-    html.OpenItem();
-    const bool pressed = html.Button("open " + row.id, row.title,
-                                     {{"class", row.standing == Standing::kWeak ? "weak"
-                                                : row.is_done                   ? "done"
-                                                                                : ""},
-                                      {"aria-current", row.is_open ? "true" : ""}});
-    if (row.is_done) html.Add("span", view.Say(_("done", "a lesson")), {{"class", "spoken"}});
-    html.Add("small", row.tag, {{"class", ClassOfStanding(row.standing)}});
-    html.Add("p", row.text, {{"class", row.link_text.empty() ? "muted" : ""}});
-    html.Add("p", row.link_text, {{"class", "accent"}});
-    html.CloseItem();
-    return pressed;
+FormRow TitleRowOf(const View& view, const Scenario& scenario) {
+    const bool is_done = IsDone(view, scenario);
+    return {.title = NumberedTitle(scenario.lesson_number, scenario.title.In(view.ui.language)),
+            .icon = is_done ? std::optional(Icon::kCheck) : std::nullopt,
+            .id = scenario.id};
 }
 
-// Returns true if the row was clicked or entered.
-bool DrawTextRow(const View& view, RowList& list, const TextRow& row) {
-    if (list.html != nullptr) return WriteTextRow(view, list, row);
-    const Theme& theme = view.theme;
-    const float pad = theme.spacing.small;
-    const float indent = 26 * theme.scale;
-    const float width = std::max(ImGui::GetContentRegionAvail().x - indent - pad, indent);
-    const TextStyle tag_style{ColorOfStanding(theme, row.standing), theme.font_size.small,
-                              FontKind::kSemiBold, Align::kRight};
-    ImguiCanvas canvas = WindowCanvas(view);
-    const float title_width = width - canvas.MeasureText(row.tag, tag_style).x - pad;
-    const float title_height =
-        WrappedHeight(view, row.title, FontKind::kSemiBold, theme.font_size.body, title_width) +
-        theme.spacing.hairline;
-    const auto height_of = [&](const std::string& text) {
-        return text.empty()
-                   ? 0
-                   : WrappedHeight(view, text, FontKind::kRegular, theme.font_size.small, width);
-    };
-    const float link_top = title_height + height_of(row.text);
-    const Rect rect = ReserveRow(link_top + height_of(row.link_text) + 2 * pad);
-    const bool activated = RowButton(view, list, row.id, rect);
-    if (!ImGui::IsRectVisible(ToImgui(rect.min), ToImgui(rect.max))) return activated;
-    const Vec2 at = rect.min + Vec2{indent, pad};
-    const float y = at.y + theme.font_size.body / 2;
-    if (const bool is_weak = row.standing == Standing::kWeak; is_weak || row.is_done)
-        DrawIcon(canvas, is_weak ? Icon::kWarning : Icon::kCheck, {at.x - 14 * theme.scale, y},
-                 12 * theme.scale, is_weak ? theme.alarm : theme.success);
-    canvas.Text({rect.max.x - pad, y}, row.tag, tag_style);
-    DrawWrappedText(view, at, row.title, FontKind::kSemiBold, theme.font_size.body,
-                    row.is_open ? theme.accent : theme.text, title_width);
-    DrawWrappedText(view, at + Vec2{0, title_height}, row.text, FontKind::kRegular,
-                    theme.font_size.small, row.link_text.empty() ? theme.text_muted : theme.text,
-                    width);
-    DrawWrappedText(view, at + Vec2{0, link_top}, row.link_text, FontKind::kRegular,
-                    theme.font_size.small, theme.accent, width);
-    return activated;
-}
-
-// Draws a title with its summary. A click opens the scenario.
-void DrawScenarioRow(const View& view, RowList& list, const Scenario& scenario) {
-    TextRow row{.id = scenario.id,
-                .title = NumberedTitle(scenario.lesson_number, scenario.title.In(view.ui.language)),
-                .text = scenario.summary.In(view.ui.language),
-                .tag = scenario.is_core ? view.Say(_("Core")) : "",
-                .is_done = IsDone(view, scenario),
-                .is_open = scenario.id == view.app_state.script_path_or_id};
+// Adds a title with its summary. A click opens the scenario.
+void DescribeScenario(Form& form, const Scenario& scenario) {
+    const View& view = form.view;
+    FormRow row = TitleRowOf(view, scenario);
+    row.text = scenario.summary;
+    row.is_current = scenario.id == view.app_state.script_path_or_id;
+    if (scenario.is_core) row.tag = _("Core");
     if (const raft::course::Tally tally = TallyOfScenario(view, scenario.id);
         tally.attempt_count > 0) {
-        row.tag = view.translator.Say(_("{right} of {all} right at first"),
-                                      {{"right", std::to_string(tally.right_count)},
-                                       {"all", std::to_string(tally.attempt_count)}});
-        if (tally.right_count == tally.attempt_count) row.standing = Standing::kGood;
-        if (tally.is_weak()) row.standing = Standing::kWeak;
+        row.tag = raft::FormatText(_("{right} of {all} right at first"),
+                                   {{"right", tally.right_count}, {"all", tally.attempt_count}});
+        if (tally.right_count == tally.attempt_count) row.ink = Ink::kGood;
+        if (tally.is_weak()) {
+            row.ink = Ink::kBad;
+            row.icon = Icon::kWarning;
+        }
     }
     // A lesson or a lecture that is begun from the start page is no visit.
-    if (DrawTextRow(view, list, row))
+    if (form.Row(row))
         OpenAndClose(view, {.path = scenario.id, .is_on_top = view.ui.page == Page::kScenarios});
 }
 
-// A click opens the result's lesson or scenario, or starts typing its command in the palette.
-void DrawResultRow(const View& view, RowList& list, const SearchResult& result) {
+// Opens the result's lesson or scenario, or starts typing its command in the palette.
+void OpenResult(const View& view, const SearchResult& result) {
     using Kind = SearchResult::Kind;
-    const Language language = view.ui.language;
-    TextRow row{.id = std::to_string(list.row_count),
-                .title = result.title.In(language),
-                .text = result.text.In(language),
-                .tag = view.Say(LabelOf(result.kind))};
-    if (const Scenario* const scenario = result.scenario) {
-        const std::string title =
-            NumberedTitle(scenario->lesson_number, scenario->title.In(language));
-        if (!result.is_script()) {
-            row.link_text = view.translator.Say(_("See: {title}"), {{"title", title}});
-        } else {
-            row.title = title;
-            row.is_done = IsDone(view, *scenario);
-        }
-    }
-    if (!DrawTextRow(view, list, row)) return;
     if (result.scenario != nullptr)
         OpenAndClose(
             view, {.path = result.scenario->id,
@@ -394,37 +113,54 @@ void DrawResultRow(const View& view, RowList& list, const SearchResult& result) 
     if (result.action != nullptr) Perform(view, *result.action);
     if (result.kind == Kind::kCommand) {
         view.ui.Open(Page::kSession);
-        view.PostIntent(Explain{"help " + row.title});
+        view.PostIntent(Explain{"help " + result.title.In(view.ui.language)});
     }
 }
 
-// Draws the search field and its results. Returns false if there are no search terms. With
-// `prefers_scenarios`, a scenario whose title they are comes before a lesson on its subject.
-bool DrawSearch(const View& view, RowList& list, bool prefers_scenarios = false) {
-    if (DrawListField(view, list, _("Search: lease, Figure 8, or a whole question"))) {
-        list.selected_row = list.row_count;  // Enter opens the best match.
-        list.keyboard_used = true;
+void DescribeResult(Form& form, const SearchResult& result) {
+    FormRow row{.title = result.title};
+    if (result.scenario != nullptr) {
+        const FormRow scenario_row = TitleRowOf(form.view, *result.scenario);
+        if (result.is_script()) {
+            row = scenario_row;
+        } else {
+            row.link = raft::FormatText(_("See: {title}"), {{"title", scenario_row.title}});
+        }
     }
-    if (raft::Trim(list.field_text.data()).empty()) return false;
-    const std::size_t rows_above = list.row_count;
-    std::vector<SearchResult> results = SearchResults(view, list.field_text.data());
-    std::stable_partition(results.begin(), results.end(), [&](const SearchResult& result) {
-        return prefers_scenarios && result.kind == SearchResult::Kind::kScenario &&
-               raft::EqualsIgnoreCase(result.title.In(view.ui.language),
-                                      raft::Trim(list.field_text.data()));
+    row.text = result.text;
+    row.tag = LabelOf(result.kind);
+    if (form.Row(row)) OpenResult(form.view, result);
+}
+
+// Adds the search field and its results. Returns false if there are no search terms.
+bool DescribeSearch(Form& form, std::string& query) {
+    const View& view = form.view;
+    const bool lists_scenarios = view.ui.page == Page::kScenarios;
+    form.NewLine();
+    // Among the scenarios, typing searches at once, but an on-screen keyboard would cover them.
+    form.Field(_("Search"), query,
+               {.width = query.empty() ? -1.0F : -64.0F,
+                .hint = _("Search: lease, Figure 8, or a whole question"),
+                .is_search = true,
+                .takes_focus = lists_scenarios && form.is_new() && !view.ui.is_touch_input});
+    if (!query.empty() && form.Button(_("Clear", "a table"), {.is_link = true})) query.clear();
+    if (raft::Trim(query).empty()) return false;
+    std::vector<SearchResult> results = SearchResults(view, query);
+    // Any other action needs the cluster, which this page covers.
+    std::erase_if(results, [](const SearchResult& result) {
+        return result.action != nullptr && result.action->id != Action::kRules;
     });
-    for (const SearchResult& result : results) {
-        // Any other action needs the cluster, which this page covers.
-        if (result.action == nullptr || result.action->id == Action::kRules)
-            DrawResultRow(view, list, result);
-    }
-    if (list.html != nullptr) {
-        AnnounceIfNew(view, view.translator.Count(list.row_count - rows_above, _("{n} result"),
-                                                  _("{n} results")));
-    }
-    if (list.row_count == rows_above)
-        DrawParagraph(view, list, view.Say(_("No results.")),
-                      {view.theme.text_muted, view.theme.font_size.body}, 0);
+    // There, a scenario whose title is the query comes before a lesson on its subject.
+    std::stable_partition(results.begin(), results.end(), [&](const SearchResult& result) {
+        return lists_scenarios && result.kind == SearchResult::Kind::kScenario &&
+               raft::EqualsIgnoreCase(result.title.In(view.ui.language), raft::Trim(query));
+    });
+    form.Paragraph(results.empty()
+                       ? view.Say(_("No results."))
+                       : view.translator.Count(results.size(), _("{n} result"), _("{n} results")),
+                   {.ink = Ink::kMuted, .is_small = true, .is_announced = true});
+    for (const SearchResult& result : results) DescribeResult(form, result);
+    if (!results.empty() && form.Entered()) OpenResult(view, results.front());
     return true;
 }
 
@@ -479,61 +215,53 @@ std::shared_ptr<const DisplayList> PictureOf(const View& view, const Scenario& s
     return picture;
 }
 
-// Draws a grid of cards, each with a picture and a title.
-void DrawFeaturedScenarios(const View& view, RowList& list) {
+// Adds a grid of cards, each with a picture and a title.
+void DescribeFeaturedScenarios(Form& form) {
     struct Pictures {
         std::map<std::tuple<std::string, ThemeKind, Language>, std::shared_ptr<const DisplayList>>
             all{};
     };
+    const View& view = form.view;
     const Theme& theme = view.theme;
-    const float width = ImGui::GetContentRegionAvail().x;
-    const std::size_t columns = width > 700 * theme.scale ? 4 : width > 480 * theme.scale ? 3 : 2;
-    const float pitch = width / static_cast<float>(columns);
-    const float scale = (pitch - 2 * theme.spacing.tight) / kFeaturedPictureSize.x;
-    const float title_height = 2 * theme.font_size.small + theme.spacing.small;
-    Rect row;
-    std::size_t count = 0;
-    for (const auto& [id, text] : kFeaturedScenarios) {
-        const auto scenario = std::ranges::find(view.app_state.scenarios, id, &Scenario::id);
+    const float width = form.room().x;
+    const float columns = width > 700 * theme.scale ? 4 : width > 480 * theme.scale ? 3 : 2;
+    const float scale =
+        ((width + theme.spacing.small) / columns - theme.spacing.small) / kFeaturedPictureSize.x;
+    for (const FeaturedScenario& featured : kFeaturedScenarios) {
+        const auto scenario =
+            std::ranges::find(view.app_state.scenarios, featured.id, &Scenario::id);
         if (scenario == view.app_state.scenarios.end()) continue;
-        if (count % columns == 0)
-            row = ReserveRow(kFeaturedPictureSize.y * scale + title_height + theme.spacing.tight);
-        const float left = row.min.x + pitch * static_cast<float>(count++ % columns);
-        const Rect card{{left, row.min.y}, {left + pitch, row.max.y}};
-        if (RowButton(view, list, std::string("featured ") + id, card))
-            OpenAndClose(view, {.path = id, .is_on_top = true});
-        if (!ImGui::IsRectVisible(ToImgui(card.min), ToImgui(card.max))) continue;
-        auto& picture = view.ViewState<Pictures>().all[{id, view.ui.theme, view.ui.language}];
-        if (picture == nullptr) picture = PictureOf(view, *scenario, text);
-        const Vec2 corner = card.Inset(theme.spacing.tight).min;
-        const Rect box{corner, corner + kFeaturedPictureSize * scale};
-        ImguiCanvas canvas = WindowCanvas(view);
-        canvas.FillRect(box, theme.corner_radius, theme.stage_fill);
-        picture->DrawOn(canvas, corner, scale);
-        DrawWrappedText(view, {corner.x, box.max.y + theme.spacing.tight},
-                        scenario->title.In(view.ui.language), FontKind::kSemiBold,
-                        theme.font_size.small, theme.text, box.width());
+        const auto draw = [&](Canvas& canvas, const Rect& box) {
+            auto& picture =
+                view.ViewState<Pictures>().all[{featured.id, view.ui.theme, view.ui.language}];
+            if (picture == nullptr) picture = PictureOf(view, *scenario, featured.pictured_text);
+            canvas.FillRect(box, theme.corner_radius, theme.stage_fill);
+            picture->DrawOn(canvas, box.min, scale);
+        };
+        if (form.Picture({kFeaturedPictureSize * scale, scenario->title, draw, true}))
+            OpenAndClose(view, {.path = featured.id, .is_on_top = true});
     }
 }
 
 // ---- Questions, lessons and exercises ----
 
-void DrawFaq(const View& view, RowList& list) {
+void DescribeFaq(Form& form) {
     for (const raft::course::FaqSection& section : raft::course::Faq()) {
-        const OutlineRow heading{"faq " + section.title.english(),
-                                 section.title.In(view.ui.language), "",
-                                 std::to_string(section.entries.size())};
-        if (!DrawGroup(view, list, heading)) continue;
+        if (!form.BeginFold({.title = section.title,
+                             .tag = std::to_string(section.entries.size()),
+                             .id = "faq " + section.title.english()}))
+            continue;
         for (const raft::course::FaqEntry& entry : section.entries)
-            DrawResultRow(view, list, ResultFor(entry, view.app_state.scenarios));
+            DescribeResult(form, ResultFor(entry, form.view.app_state.scenarios));
+        form.EndFold();
     }
 }
 
-// Draws a group of the lessons that `is_in_group` accepts, with their numbers or the student's
-// progress. `row.detail`, if set, replaces the numbers. Draws nothing if there are no such
-// lessons.
-template <class Predicate>
-void DrawLessonGroup(const View& view, RowList& list, OutlineRow row, Predicate is_in_group) {
+// Adds a fold with the lessons that `is_in_group` accepts, unless there is none. Its tag has
+// `section` and the student's progress, or else the tag of `row`, or else the lessons' numbers.
+void DescribeLessonGroup(Form& form, FormRow row, const std::string& section,
+                         const std::function<bool(const Scenario&)>& is_in_group) {
+    const View& view = form.view;
     std::vector<const Scenario*> lessons;
     std::vector<std::string> ids;
     std::size_t done_count = 0;
@@ -544,38 +272,37 @@ void DrawLessonGroup(const View& view, RowList& list, OutlineRow row, Predicate 
         done_count += IsDone(view, scenario) ? 1 : 0;
     }
     if (lessons.empty()) return;
-    if (done_count == lessons.size()) row.standing = Standing::kGood;
-    if (done_count > 0 || row.detail.empty()) {
-        const MsgId detail = done_count > 0        ? _("{done} of {all} done")
-                             : lessons.size() == 1 ? _("lesson {first}")
-                                                   : _("lessons {first}–{last}");
-        row.detail = view.translator.Say(detail, {{"done", std::to_string(done_count)},
-                                                  {"all", std::to_string(lessons.size())},
-                                                  {"first", lessons.front()->lesson_number},
-                                                  {"last", lessons.back()->lesson_number}});
+    if (done_count == lessons.size()) row.ink = Ink::kGood;
+    if (done_count > 0 || row.tag.empty()) {
+        const MsgId tag = done_count > 0        ? _("{done} of {all} done")
+                          : lessons.size() == 1 ? _("lesson {first}")
+                                                : _("lessons {first}–{last}");
+        row.tag = raft::FormatText(tag, {{"done", done_count},
+                                         {"all", lessons.size()},
+                                         {"first", lessons.front()->lesson_number},
+                                         {"last", lessons.back()->lesson_number}});
     }
-    if (!DrawGroup(view, list, WithWeakCount(view, row, ids))) return;
-    // A core lesson is in two groups, and the second of two items with one id gets no clicks.
-    ImGui::PushID(row.id.c_str());
+    row = WithWeakCount(view, row, ids);
+    if (!section.empty() && form.room().x > 420 * view.theme.scale)
+        row.tag = section + " · " + row.tag.In(view.ui.language);
+    if (!form.BeginFold(row)) return;
     for (const Scenario& scenario : view.app_state.scenarios) {
-        if (is_in_group(scenario)) DrawScenarioRow(view, list, scenario);
+        if (is_in_group(scenario)) DescribeScenario(form, scenario);
     }
-    ImGui::PopID();
+    form.EndFold();
 }
 
-void DrawExercises(const View& view, RowList& list) {
+void DescribeExercises(Form& form) {
     const std::vector<std::string> ids = ExerciseIds();
-    if (!DrawGroup(view, list, WithWeakCount(view, {"exercises", view.Say(_("Exercises"))}, ids)))
-        return;
-    DrawScenarioRow(view, list,
-                    {.id = std::string(kPracticePrefix),
-                     .title = _("Mixed practice"),
-                     .summary = _("Generated questions, chosen by your earlier answers.")});
+    if (!form.BeginFold(WithWeakCount(form.view, {_("Exercises")}, ids))) return;
+    DescribeScenario(form, {.id = std::string(kPracticePrefix),
+                            .title = _("Mixed practice"),
+                            .summary = _("Generated questions, chosen by your earlier answers.")});
     for (std::size_t i = 0; i < ids.size(); ++i) {
-        DrawScenarioRow(
-            view, list,
-            {.id = ids[i], .title = RowOf(static_cast<raft::course::Exercise>(i)).title});
+        DescribeScenario(
+            form, {.id = ids[i], .title = RowOf(static_cast<raft::course::Exercise>(i)).title});
     }
+    form.EndFold();
 }
 
 // ---- Files ----
@@ -625,43 +352,34 @@ Folder ReadFolder(const std::string& name) {
     return folder;
 }
 
-struct StartPage {
-    RowList list{};
-    UiState demo_ui{};  // Keeps the live cluster's hover and selection apart from the session's.
-};
-
 struct FileBrowser {
-    RowList list{};
+    std::string typed_path{};
     std::string folder_path{};  // Empty for the working directory.
     Folder folder{};
     int frames_since_folder_opened = 0;
 };
 
-void DrawFileRows(const View& view, FileBrowser& browser) {
-    const Theme& theme = view.theme;
-    RowList& list = browser.list;
+void DescribeFiles(Form& form) {
+    const View& view = form.view;
+    auto& browser = view.ViewState<FileBrowser>();
+    if (form.is_new()) browser = {.folder_path = browser.folder_path};
     // Reread periodically, since files may change while the list is shown.
     constexpr int kRefreshFrames = 60;
     if (browser.frames_since_folder_opened++ % kRefreshFrames == 0)
         browser.folder = ReadFolder(browser.folder_path);
-    // With a path in the field, Enter opens that path rather than the current row.
-    if (list.field_text[0] != '\0' && std::exchange(list.enter_pressed, false))
-        OpenAndClose(view, {list.field_text.data()});
-    DrawListField(view, list, _("Path to a .raft file or a JSON trace"));
-    DrawParagraph(view, list, browser.folder.path,
-                  {theme.text_muted, theme.font_size.small, FontKind::kMono}, theme.spacing.small);
-    if (!browser.folder.error.empty())
-        DrawParagraph(view, list, browser.folder.error.In(view.ui.language),
-                      {theme.alarm, theme.font_size.small}, 0);
+    form.Field({}, browser.typed_path,
+               {.hint = _("Path to a .raft file or a JSON trace"), .id = "path"});
+    form.Paragraph(browser.folder.path, {.ink = Ink::kMuted, .is_small = true, .is_code = true});
+    form.Paragraph(browser.folder.error, {.ink = Ink::kBad, .is_small = true});
     for (const FileRow& file : browser.folder.files) {
-        const std::string name = file.name == ".." ? view.Say(_("Parent folder")) : file.name;
-        if (!DrawOutlineRow(view, list, {file.path, name},
-                            file.is_folder ? Icon::kCaretRight : Icon::kLog))
+        if (!form.Row({.title = file.name == ".." ? view.Say(_("Parent folder")) : file.name,
+                       .icon = file.is_folder ? Icon::kCaretRight : Icon::kLog}))
             continue;
         if (!file.is_folder) return OpenAndClose(view, {file.path});
         browser.folder_path = file.path;
         browser.frames_since_folder_opened = 0;
     }
+    if (!browser.typed_path.empty() && form.Entered()) OpenAndClose(view, {browser.typed_path});
 }
 
 // ---- The introduction and the course outline ----
@@ -694,236 +412,176 @@ CourseStep NextCourseStep(const View& view) {
     return {is_first ? _("Start the course") : _("Continue the course"), &*next, {next->id}};
 }
 
-bool DrawLargeButton(const View& view, RowList& list, const char* id, const MsgId& label,
-                     const Rect& rect, bool primary) {
-    if (list.html != nullptr)
-        return list.html->Button(id, view.Say(label), {{"class", primary ? "primary" : "large"}});
-    const Theme& theme = view.theme;
-    const bool activated = RowButton(view, list, id, rect, primary);
-    ImguiCanvas canvas = WindowCanvas(view);
-    if (!primary)
-        canvas.StrokeRect(rect.Inset(theme.thin_stroke), theme.corner_radius,
-                          {theme.border, theme.normal_stroke});
-    TextStyle style{primary ? theme.text_on_accent : theme.text, theme.font_size.title,
-                    FontKind::kSemiBold, Align::kCenter};
-    const float available_width = rect.width() - 2 * theme.spacing.small;
-    style.size *= Clamp(available_width / canvas.MeasureText(view.Say(label), style).x, 0.5F, 1.0F);
-    canvas.Text(rect.center(), view.Say(label), style);
-    return activated;
+struct StartPage {
+    std::string query{};
+    bool lists_lectures = false;
+    UiState demo_ui{};  // Keeps the live cluster's hover and selection apart from the session's.
+};
+
+void TakeCourseStep(const View& view) {
+    const OpenScenario request = NextCourseStep(view).request;
+    // Reopening the lesson that is already open would discard its answers.
+    if (view.app_state.script_path_or_id != request.path ||
+        request.resume_page > view.app_state.narration.page)
+        view.PostIntent(request);
+    view.ui.Open(Page::kSession);
 }
 
-void DrawOwnLectures(const View& view, RowList& list) {
-    for (const OwnLecture& lecture : view.app_state.own_lectures()) {
-        const TextRow row{.id = "own-" + std::to_string(lecture.run_id),
-                          .title = view.translator.Say(lecture.title),
-                          .text = lecture.file_name.empty() ? view.Say(_("Not saved as a file"))
-                                                            : lecture.file_name,
-                          .tag = view.Say(_("Yours", "a lecture")),
-                          .is_open = lecture.run_id == view.ui.run_id};
-        if (!DrawTextRow(view, list, row)) continue;
+// Adds the scenarios of `topic`, after the user's own lectures if it is that of the lectures.
+void DescribeTopic(Form& form, const Topic& topic) {
+    const View& view = form.view;
+    for (const OwnLecture& lecture :
+         topic.code_letter == 'L' ? view.app_state.own_lectures() : std::vector<OwnLecture>()) {
+        if (!form.Row({.title = view.translator.Say(lecture.title),
+                       .text = lecture.file_name.empty() ? view.Say(_("Not saved as a file"))
+                                                         : lecture.file_name,
+                       .tag = _("Yours", "a lecture"),
+                       .is_current = lecture.run_id == view.ui.run_id}))
+            continue;
         view.PostIntent(ReopenRun{lecture.run_id});
         view.ui.Open(Page::kSession);
         view.ui.in_present_mode = true;
     }
+    for (const std::size_t i : topic.scenario_indexes)
+        DescribeScenario(form, view.app_state.scenarios[i]);
 }
 
-// Draws the button that lists the lectures in `button`, and that list if it is expanded.
-void DrawLectures(const View& view, RowList& list, const Rect& button) {
-    const std::string id = "lectures";
-    bool expanded = false;
-    if (list.html != nullptr) {
-        expanded = list.html->Disclosure(id, view.Say(_("Lectures")));
-    } else {
-        if (DrawLargeButton(view, list, id.c_str(), _("Lectures"), button, false) &&
-            list.expanded_groups.erase(id) == 0)
-            list.expanded_groups.insert(id);
-        expanded = list.expanded_groups.contains(id);
-        ImguiCanvas canvas = WindowCanvas(view);
-        DrawIcon(canvas, expanded ? Icon::kCaretDown : Icon::kCaretRight,
-                 {button.max.x - view.theme.spacing.large, button.center().y},
-                 12 * view.theme.scale, view.theme.text_muted);
-    }
-    const auto& topics = view.app_state.topics;
-    const auto lectures = std::ranges::find(topics, 'L', &Topic::code_letter);
-    if (!expanded || lectures == topics.end()) return;
-    ReserveRow(view.theme.spacing.small);
-    DrawOwnLectures(view, list);
-    for (const std::size_t i : lectures->scenario_indexes)
-        DrawScenarioRow(view, list, view.app_state.scenarios[i]);
-}
-
-void DrawIntroduction(const View& view, RowList& list) {
-    const Theme& theme = view.theme;
+void DescribeIntroduction(Form& form) {
+    const View& view = form.view;
     const AppState& app_state = view.app_state;
-    DrawParagraph(view, list, view.Say(_("See how Raft works")),
-                  {theme.text, theme.font_size.title * 1.9F, FontKind::kSemiBold},
-                  theme.spacing.tight);
-    DrawParagraph(view, list, view.Say(_("Watch a cluster elect a leader. Then try to break it.")),
-                  {theme.text_muted, theme.font_size.large}, theme.spacing.medium);
+    form.Heading(_("See how Raft works"), HeadingLevel::kTitle);
+    form.Paragraph(_("Watch a cluster elect a leader. Then try to break it."), {Ink::kMuted});
     const CourseStep step = NextCourseStep(view);
-    // A presentation remote has no other key than Page Down.
-    const bool remote_pressed = ImGui::IsKeyPressed(ImGuiKey_PageDown, false) &&
-                                view.ui.dialogs.empty() && !ImGui::GetIO().WantTextInput;
-    const bool is_open = app_state.script_path_or_id == step.request.path;
-    if (DrawLargeButton(view, list, "course", step.label, ReserveRow(52 * theme.scale), true) ||
-        remote_pressed) {
-        // Reopening the lesson that is already open would discard its answers.
-        if (!is_open || step.request.resume_page > app_state.narration.page)
-            view.PostIntent(step.request);
-        view.ui.Open(Page::kSession);
-    }
-    ReserveRow(theme.spacing.small);
+    if (form.Button(step.label, {.is_primary = true, .share = 1, .id = "course"}))
+        TakeCourseStep(view);
     if (step.lesson != nullptr &&
         (step.lesson->lesson_number != "0" || step.request.resume_page > 1)) {
-        const std::string title =
-            NumberedTitle(step.lesson->lesson_number, step.lesson->title.In(view.ui.language));
-        DrawParagraph(view, list, view.translator.Say(_("Up next: {lesson}"), {{"lesson", title}}),
-                      {theme.text_muted, theme.font_size.small}, theme.spacing.small);
+        form.Note(raft::FormatText(_("Up next: {lesson}"),
+                                   {{"lesson", TitleRowOf(view, *step.lesson).title}}));
     }
-    const Rect row = ReserveRow(46 * theme.scale);
-    const Vec2 size{(row.width() - theme.spacing.small) / 2, row.height()};
-    if (DrawLargeButton(view, list, "sandbox", _("Open the sandbox"), {row.min, row.min + size},
-                        false))
-        Perform(view, Action::kSandbox);
-    DrawLectures(view, list, {row.max - size, row.max});
-    ReserveRow(theme.spacing.large);
+    if (form.Button(_("Open the sandbox"), {.share = 0.5F})) Perform(view, Action::kSandbox);
+    bool& lists_lectures = view.ViewState<StartPage>().lists_lectures;
+    if (form.Button(_("Lectures"), {.is_on = lists_lectures, .share = 0.5F}))
+        lists_lectures = !lists_lectures;
+    const auto lectures = std::ranges::find(app_state.topics, 'L', &Topic::code_letter);
+    if (lists_lectures && lectures != app_state.topics.end()) DescribeTopic(form, *lectures);
+    form.DrawnArea(view.theme.spacing.medium);
     const bool has_work =
         app_state.is_restored_session || app_state.is_modified || app_state.narration.page > 1;
-    if (has_work && !is_open) {
-        const std::string title = view.translator.Say(
-            _("Resume: {title}"), {{"title", app_state.title.In(view.ui.language)}});
-        if (DrawOutlineRow(view, list, {"resume", title}, Icon::kPlay)) {
-            view.ui.Open(Page::kSession);
-            if (app_state.is_own_lecture) view.ui.in_present_mode = true;
-        }
+    if (has_work && app_state.script_path_or_id != step.request.path &&
+        form.Row({.title = raft::FormatText(_("Resume: {title}"), {{"title", app_state.title}}),
+                  .icon = Icon::kPlay,
+                  .id = "resume"})) {
+        view.ui.Open(Page::kSession);
+        if (app_state.is_own_lecture) view.ui.in_present_mode = true;
     }
-    ReserveRow(theme.spacing.tight);
 }
 
-void DrawLessons(const View& view, RowList& list) {
-    DrawLessonGroup(view, list,
-                    {"core", view.Say(_("Core path")), "§5", view.Say(_("about 1 hour"))},
-                    [](const Scenario& scenario) { return scenario.is_core; });
+void DescribeLessons(Form& form) {
+    std::vector<std::string> ids;
+    for (const Scenario& scenario : form.view.app_state.scenarios) {
+        if (scenario.InCourse()) ids.push_back(scenario.id);
+    }
+    if (!form.BeginFold(WithWeakCount(form.view, {_("All lessons")}, ids))) return;
+    DescribeLessonGroup(form, {.title = _("Core path"), .tag = _("about 1 hour")}, "§5",
+                        &Scenario::is_core);
     for (const raft::course::LessonTopic& topic : raft::course::LessonTopics()) {
-        DrawLessonGroup(view, list,
-                        {std::string(topic.id), view.Say(topic.title), topic.paper_section},
-                        [&](const Scenario& scenario) { return scenario.topic_id == topic.id; });
+        DescribeLessonGroup(form, {.title = topic.title, .id = std::string(topic.id)},
+                            topic.paper_section,
+                            [&](const Scenario& lesson) { return lesson.topic_id == topic.id; });
     }
+    form.EndFold();
 }
 
-void DrawPractice(const View& view, RowList& list) {
-    DrawExercises(view, list);
+void DescribePractice(Form& form) {
+    const View& view = form.view;
+    if (!form.BeginFold(WithWeakCount(view, {_("Practice")}, ExerciseIds()))) return;
+    DescribeExercises(form);
     const auto& exam = view.ui.progress.exam;
-    const std::string score =
-        view.translator.Say(exam.score                ? _("{right} of {all} right")
-                            : exam.selections.empty() ? _("{all} questions")
-                                                      : _("in progress"),
-                            {{"right", std::to_string(exam.score.value_or(0))},
-                             {"all", std::to_string(raft::course::kExamTopics.size())}});
-    if (DrawOutlineRow(view, list, {"mock-exam", view.Say(_("Mock exam")), "", score}, Icon::kPlay))
+    const raft::LocalizedText score = raft::FormatText(
+        exam.score                ? _("{right} of {all} right")
+        : exam.selections.empty() ? _("{all} questions")
+                                  : _("in progress"),
+        {{"right", exam.score.value_or(0)}, {"all", raft::course::kExamTopics.size()}});
+    if (form.Row({.title = _("Mock exam"), .tag = score, .icon = Icon::kPlay}))
         view.ui.Open(Page::kMockExam);
     for (const Scenario& scenario : view.app_state.scenarios) {
-        if (scenario.id == raft::course::kFinalLessonId) DrawScenarioRow(view, list, scenario);
+        if (scenario.id == raft::course::kFinalLessonId) DescribeScenario(form, scenario);
     }
+    form.EndFold();
 }
 
-void DrawMore(const View& view, StartPage& page) {
-    RowList& list = page.list;
-    DrawOuterGroup(view, list, {"faq", view.Say(_("Frequently asked questions"))},
-                   [&] { DrawFaq(view, list); });
-    if (DrawOutlineRow(
-            view, list,
-            {"editor", view.Say(_("State editor")), "", view.Say(_("type your own logs"))},
-            Icon::kPencil))
+void DescribeHelpAndTools(Form& form) {
+    const View& view = form.view;
+    if (!form.BeginFold({_("Help and tools")})) return;
+    if (form.BeginFold({_("Frequently asked questions")})) {
+        DescribeFaq(form);
+        form.EndFold();
+    }
+    if (form.Row(
+            {.title = _("State editor"), .tag = _("type your own logs"), .icon = Icon::kPencil}))
         Perform(view, Action::kStateEditor);
-    if (DrawOutlineRow(view, list, {"file", view.Say(_("Open file…"))}, Icon::kLog))
-        Perform(view, Action::kOpen);
+    if (form.Row({.title = _("Save a handout…"), .icon = Icon::kDisk}))
+        Perform(view, Action::kHandout);
+    if (form.Row({.title = _("Open file…"), .icon = Icon::kLog})) Perform(view, Action::kOpen);
     if (view.app_state.open_documentation &&
-        DrawOutlineRow(view, list, {"docs", view.Say(_("Documentation"))}, Icon::kInfo))
+        form.Row({.title = _("Documentation"), .icon = Icon::kInfo}))
         view.app_state.open_documentation();
-}
-
-// Draws everything but the three main choices, folded so that it does not compete with them.
-void DrawOutline(const View& view, StartPage& page) {
-    RowList& list = page.list;
-    std::vector<std::string> lesson_ids;
-    for (const Scenario& scenario : view.app_state.scenarios) {
-        if (scenario.InCourse()) lesson_ids.push_back(scenario.id);
-    }
-    DrawOuterGroup(view, list,
-                   WithWeakCount(view, {"lessons", view.Say(_("All lessons"))}, lesson_ids),
-                   [&] { DrawLessons(view, list); });
-    DrawOuterGroup(view, list,
-                   WithWeakCount(view, {"practice", view.Say(_("Practice"))}, ExerciseIds()),
-                   [&] { DrawPractice(view, list); });
-    DrawOuterGroup(view, list, {"more", view.Say(_("Help and tools"))},
-                   [&] { DrawMore(view, page); });
+    form.EndFold();
 }
 
 // ---- The contents of an exported package, in place of the course ----
 
-void DrawPackageRow(const View& view, RowList& list, const PackageSummary::Row& part) {
-    const MsgId progress =
-        part.is_complete() ? _("{right} of {all} right") : _("{attempted} of {all} answered");
-    const TextRow row{
-        .id = part.id,
-        .title = NumberedTitle(part.lesson_number, part.title.In(view.ui.language)),
-        .tag = part.item_count == 0
-                   ? ""
-                   : view.translator.Say(progress,
-                                         {{"right", std::to_string(part.right_count)},
-                                          {"attempted", std::to_string(part.attempted_count)},
-                                          {"all", std::to_string(part.item_count)}}),
-        .is_done = part.item_count > 0 && part.is_complete()};
-    if (DrawTextRow(view, list, row)) OpenAndClose(view, {part.id});
+void DescribePackagePart(Form& form, const PackageSummary::Row& part) {
+    FormRow row{.title = NumberedTitle(part.lesson_number, part.title.In(form.view.ui.language)),
+                .id = part.id};
+    if (part.item_count > 0) {
+        row.tag = raft::FormatText(
+            part.is_complete() ? _("{right} of {all} right") : _("{attempted} of {all} answered"),
+            {{"right", part.right_count},
+             {"attempted", part.attempted_count},
+             {"all", part.item_count}});
+        if (part.is_complete()) row.icon = Icon::kCheck;
+    }
+    if (form.Row(row)) OpenAndClose(form.view, {part.id});
 }
 
-void DrawPackage(const View& view, RowList& list, const PackageSummary& package) {
-    const Theme& theme = view.theme;
-    DrawParagraph(view, list, package.Title().In(view.ui.language),
-                  {theme.text, theme.font_size.title * 1.5F, FontKind::kSemiBold},
-                  theme.spacing.small);
+void DescribePackage(Form& form, const PackageSummary& package) {
+    form.Heading(package.Title(), HeadingLevel::kTitle);
     if (package.score_percent) {
-        const std::string percent = std::to_string(std::lround(*package.score_percent));
-        DrawParagraph(view, list, view.translator.Say(_("Your score: {n}%"), {{"n", percent}}),
-                      {theme.text, theme.font_size.large}, theme.spacing.tight);
-        const MsgId rules =
+        form.Paragraph(
+            raft::FormatText(_("Your score: {n}%"), {{"n", std::lround(*package.score_percent)}}));
+        form.Note(
             package.reports_score
                 ? _("Only your first answer to each question counts, even if you start over. The "
                     "score goes to your teacher as evidence of practice.")
                 : _("Only your first answer to each question counts, even if you start over. At "
-                    "the end of a lesson, Hand in saves a file for your teacher.");
-        DrawParagraph(view, list, view.Say(rules), {theme.text_muted, theme.font_size.small},
-                      theme.spacing.medium);
+                    "the end of a lesson, Hand in saves a file for your teacher."));
     }
     const auto next = std::ranges::find(package.rows, false, &PackageSummary::Row::is_complete);
-    if (next != package.rows.end()) {
-        const bool has_begun = std::ranges::any_of(
-            package.rows, [](const auto& row) { return row.attempted_count > 0; });
-        if (DrawLargeButton(view, list, "course",
-                            has_begun ? _("Continue the course") : _("Start the course"),
-                            ReserveRow(46 * theme.scale), true))
-            OpenAndClose(view, {has_begun ? next->id : package.rows.front().id});
-        ReserveRow(theme.spacing.medium);
-    }
-    for (const PackageSummary::Row& part : package.rows) DrawPackageRow(view, list, part);
+    const bool has_begun =
+        std::ranges::any_of(package.rows, [](const auto& row) { return row.attempted_count > 0; });
+    if (next != package.rows.end() &&
+        (form.Button(has_begun ? _("Continue the course") : _("Start the course"),
+                     {.is_primary = true, .share = 1, .id = "course"}) ||
+         form.Entered()))
+        OpenAndClose(form.view, {has_begun ? next->id : package.rows.front().id});
+    for (const PackageSummary::Row& part : package.rows) DescribePackagePart(form, part);
 }
 
-void DrawCoursePanel(const View& view, StartPage& page, const Rect& area) {
-    BeginPanel("###start-list", area, view.theme.panel_fill, true);
-    ImGui::PushStyleVar(ImGuiStyleVar_ItemSpacing, {0, 0});
-    page.list.BeginFrame(view.ui.dialogs.empty() && !page.demo_ui.menu_popup_opened);
-    if (view.app_state.package != nullptr) {
-        DrawPackage(view, page.list, *view.app_state.package);
-    } else {
-        // A fixed margin, so that nothing moves when a group is expanded.
-        ReserveRow(
-            Clamp((area.height() - 440 * view.theme.scale) * 0.3F, 0.0F, 120 * view.theme.scale));
-        DrawIntroduction(view, page.list);
-        if (!DrawSearch(view, page.list)) DrawOutline(view, page);
-    }
-    ImGui::PopStyleVar();
-    EndPanel();
+void DescribeStartPage(Form& form) {
+    const View& view = form.view;
+    if (view.app_state.package != nullptr) return DescribePackage(form, *view.app_state.package);
+    // A fixed margin, so that nothing moves when a fold opens.
+    const float scale = view.theme.scale;
+    form.DrawnArea(Clamp((form.room().y - 440 * scale) * 0.3F, 0.0F, 120 * scale));
+    DescribeIntroduction(form);
+    if (DescribeSearch(form, view.ViewState<StartPage>().query)) return;
+    // Everything else is folded, so that it does not compete with the three main choices.
+    DescribeLessons(form);
+    DescribePractice(form);
+    DescribeHelpAndTools(form);
+    if (form.Entered() && !ImGui::GetIO().WantTextInput) TakeCourseStep(view);
 }
 
 // ---- The live cluster ----
@@ -984,95 +642,58 @@ void DrawDemo(const View& view, UiState& ui, const Rect& area) {
     if (demo->playing) view.ui.needs_another_frame = true;
 }
 
-void DrawStartBody(const View& view, const Rect& body) {
-    const Theme& theme = view.theme;
-    StartPage& page = view.ViewState<StartPage>();
-    Rect demo_area = body;
-    Rect list_area = body;
-    const bool stacked = body.width() < body.height() || IsPhoneWidth(body.width(), theme.scale);
-    if (stacked) {
-        // Search results need the space that an on-screen keyboard leaves.
-        const bool demo_fits = body.height() > 560 * theme.scale && page.list.field_text[0] == '\0';
-        demo_area.max.y = list_area.min.y = body.min.y + (demo_fits ? body.height() * 0.47F : 0);
-    } else {
-        const float width = Clamp(580 * theme.scale, body.width() * 0.4F, body.width() * 0.55F);
-        demo_area.max.x = list_area.min.x = body.max.x - width;
-    }
-    if (demo_area.height() > 0) DrawDemo(view, page.demo_ui, demo_area);
-    const float margin =
-        list_area.width() > 520 * theme.scale ? 36 * theme.scale : theme.spacing.large;
-    list_area.min = list_area.min + Vec2{margin, theme.spacing.large};
-    list_area.max.x -= margin;
-    if (list_area.width() > 0 && list_area.height() > 0) DrawCoursePanel(view, page, list_area);
-}
-
 }  // namespace
 
 void ForgetStartPageSearch(const View& view) {
     if (std::ranges::count(view.ui.origins, Page::kStart, &Origin::page) == 0)
-        view.ViewState<StartPage>().list.ClearText();
+        view.ViewState<StartPage>().query.clear();
 }
 
 void DrawStartPage(const View& view, const Rect& area) {
-    if (HtmlLayoutOf(view) != HtmlLayout::kStart) return DrawStartBody(view, area);
-    DrawDemo(view, view.ViewState<StartPage>().demo_ui, area);
-}
-
-void WriteCoursePanel(const View& view, HtmlWriter& html) {
+    const Theme& theme = view.theme;
     StartPage& page = view.ViewState<StartPage>();
-    page.list.html = &html;
-    page.list.row_count = 0;
-    html.Open("div", {{"class", "course"}});
-    if (view.app_state.package != nullptr) {
-        DrawPackage(view, page.list, *view.app_state.package);
+    Rect demo_area = area;
+    Rect list_area = area;
+    if (HtmlLayoutOf(view) == HtmlLayout::kStart) {
+        // The canvas has only the cluster.
+    } else if (area.width() < area.height() || IsPhoneWidth(area.width(), theme.scale)) {
+        // Search results need the space that an on-screen keyboard leaves.
+        const bool demo_fits = area.height() > 560 * theme.scale && page.query.empty();
+        demo_area.max.y = list_area.min.y = area.min.y + (demo_fits ? area.height() * 0.47F : 0);
     } else {
-        DrawIntroduction(view, page.list);
-        if (!DrawSearch(view, page.list)) DrawOutline(view, page);
+        const float width = Clamp(580 * theme.scale, area.width() * 0.4F, area.width() * 0.55F);
+        demo_area.max.x = list_area.min.x = area.max.x - width;
     }
-    html.Close();
-    page.list.html = nullptr;
+    if (demo_area.height() > 0) DrawDemo(view, page.demo_ui, demo_area);
+    ShowForm(view, {"course", list_area, 510}, DescribeStartPage);
+    // A presentation remote has no other key than Page Down.
+    if (ImGui::IsKeyPressed(ImGuiKey_PageDown, false) && view.app_state.package == nullptr &&
+        view.ui.dialogs.empty() && !ImGui::GetIO().WantTextInput)
+        TakeCourseStep(view);
 }
 
 void DrawFileBrowser(const View& view, Vec2 /*screen*/) {
-    auto& browser = view.ViewState<FileBrowser>();
-    const Theme& theme = view.theme;
-    const Rect content =
-        BeginTitledDialog(view, "###open", view.Say(_("Open file")), Vec2{528, 460} * theme.scale);
-    const bool is_appearing = ImGui::IsWindowAppearing();
-    if (is_appearing) browser = {.folder_path = browser.folder_path};
-    BeginPanel("###files", content, theme.button_fill, true);
-    ImGui::PushStyleVar(ImGuiStyleVar_ItemSpacing, {0, 0});
-    browser.list.BeginFrame(!is_appearing);
-    DrawFileRows(view, browser);
-    ImGui::PopStyleVar();
-    EndPanel();
-    EndDialog();
+    ShowDialog(view, {"###open", _("Open file"), 528, 460}, DescribeFiles);
 }
 
 void DrawScenariosPage(const View& view, const Rect& area) {
-    auto& list = view.ViewState<RowList>();
-    BeginPanel("###scenario-list", area.Inset(view.theme.spacing.large), view.theme.panel_fill,
-               true);
-    const bool is_appearing = ImGui::IsWindowAppearing();
-    if (is_appearing) list = {.expanded_groups = list.expanded_groups};
-    ImGui::PushStyleVar(ImGuiStyleVar_ItemSpacing, {0, 0});
-    // The key that opened the dialog must not also activate a row.
-    list.BeginFrame(!is_appearing);
-    // Typing searches at once, but an on-screen keyboard would cover the pictures.
-    if (is_appearing && !view.ui.is_touch_input) list.selection_moved = true;
-    if (!DrawSearch(view, list, /*prefers_scenarios=*/true)) {
-        DrawFeaturedScenarios(view, list);
+    struct Search {
+        std::string query{};
+    };
+    ShowForm(view, {"scenarios", area, 960}, [&](Form& form) {
+        std::string& query = view.ViewState<Search>().query;
+        if (form.is_new()) query.clear();
+        if (DescribeSearch(form, query)) return;
+        DescribeFeaturedScenarios(form);
         for (const Topic& topic : view.app_state.topics) {
-            const OutlineRow row{std::string(1, topic.code_letter), view.Say(topic.title), "",
-                                 std::to_string(topic.scenario_indexes.size())};
-            if (!DrawGroup(view, list, row)) continue;
-            if (topic.code_letter == 'L') DrawOwnLectures(view, list);
-            for (const std::size_t i : topic.scenario_indexes)
-                DrawScenarioRow(view, list, view.app_state.scenarios[i]);
+            if (!form.BeginFold({.title = topic.title,
+                                 .tag = std::to_string(topic.scenario_indexes.size()),
+                                 .id = std::string(1, topic.code_letter)}))
+                continue;
+            DescribeTopic(form, topic);
+            form.EndFold();
         }
-    }
-    ImGui::PopStyleVar();
-    EndPanel();
+    });
 }
 
 }  // namespace render::views

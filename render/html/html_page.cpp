@@ -6,7 +6,6 @@
 
 #include "raft/base/text.h"
 #include "render/actions/actions.h"
-#include "render/course/course.h"
 #include "render/course/page_content.h"
 #include "render/course/scrubber.h"
 #include "render/dialogs/dialogs.h"
@@ -179,8 +178,6 @@ void WriteDrawnScreen(const View& view, HtmlWriter& html) {
         AddAnnounced(view, html, "p",
                      view.Say(_("This part of Raftarium has no text form. Escape closes it.")));
     }
-    if (ui.page == Page::kMockExam) return WriteMockExam(view, html);
-    if (ui.page == Page::kRules) return WriteRulesPage(view, html);
     if (ui.page != Page::kSession) return;
     if (IsJobActive(view)) return WriteJobDialog(view, html);
     const Narration& narration = view.app_state.narration;
@@ -304,9 +301,9 @@ void WriteHtmlPage(const View& view) {
     page.parts[HtmlPage::kHeader] = html.Take();
 
     if (page.layout == HtmlLayout::kLesson) WriteNarration(view, html);
-    if (page.layout == HtmlLayout::kStart) WriteCoursePanel(view, html);
     if (page.layout == HtmlLayout::kDrawn) WriteDrawnScreen(view, html);
     html.Markup(page.forms);
+    if (view.ui.page == Page::kRules) WriteRuleSheet(view, html);
     if (page.layout != HtmlLayout::kDrawn && ImGui::IsMouseClicked(ImGuiMouseButton_Left))
         view.ui.toast_text.clear();
     AddAnnounced(view, html, "p", ToastText(view), "toast");

@@ -12,7 +12,10 @@ void DrawStateEditor(const View& view, const Rect& area);  // Also as the editor
 void DrawWhatIf(const View& view, const Rect& area);
 void DrawModelCheckerPage(const View& view, const Rect& area);
 void DrawExperimentPage(const View& view, const Rect& area);
-void WriteRulesPage(const View& view, HtmlWriter& html);
+
+// Writes one printed page: Figure 2, and any other handler with a changed rule. The style is
+// inline, because the desktop program saves it as a file.
+void WriteRuleSheet(const View& view, HtmlWriter& html);
 
 // Opens the export dialog for a table that the state editor has just opened. Call it in each frame.
 void OpenPendingTableExport(const View& view);

@@ -268,12 +268,12 @@ class DrawnForm final : public Form {
         const float y = corner.y + size * kFormLinePitch / 2;
         std::optional<Icon> icon = row.icon;
         if (row.is_expanded) icon = *row.is_expanded ? Icon::kCaretDown : Icon::kCaretRight;
-        const bool is_verdict =
-            icon == Icon::kCheck || icon == Icon::kCross || icon == Icon::kWarning;
-        if (icon) {
-            DrawIcon(canvas, *icon, {box.min.x + indent / 2, y}, size * 0.75F,
-                     is_verdict || row.is_compact ? ColorOf(row.ink) : theme_.text_muted);
-        }
+        const Ink icon_ink = icon == Icon::kCheck                             ? Ink::kGood
+                             : icon == Icon::kCross || icon == Icon::kWarning ? Ink::kBad
+                             : row.is_compact                                 ? Ink::kAccent
+                                                                              : Ink::kMuted;
+        if (icon)
+            DrawIcon(canvas, *icon, {box.min.x + indent / 2, y}, size * 0.75F, ColorOf(icon_ink));
         DrawTag(tag, row.ink, box.max.x - theme_.spacing.tight, y);
         DrawLines(title, corner, row.is_replaced);
         DrawLines(text, corner + Vec2{0, title.height});
@@ -388,8 +388,8 @@ class DrawnForm final : public Form {
         area.max = {std::max(area.max.x, area.min.x + 1), std::max(area.max.y, area.min.y + 1)};
         BeginPanel(id.c_str(), area, fill_, /*scrolls=*/true);
         view.ui.keyboard_focus.BeginForm();
-        const float top = ImGui::GetCursorScreenPos().y + theme_.spacing.tight;
-        flow_ = {left, right, top, top + area.height() - theme_.spacing.tight, {left, top}, top};
+        const float top = ImGui::GetCursorScreenPos().y + theme_.spacing.small;
+        flow_ = {left, right, top, top + area.height() - theme_.spacing.small, {left, top}, top};
         // The keyboard focus has taken these keys if there is a control to go to.
         const int direction = int{ImGui::IsKeyPressed(ImGuiKey_DownArrow)} -
                               int{ImGui::IsKeyPressed(ImGuiKey_UpArrow)};
@@ -401,7 +401,7 @@ class DrawnForm final : public Form {
     // Returns the height of the region's content.
     float EndRegion() {
         NewLine();
-        const float height = std::ceil(flow_.cursor.y - flow_.top + theme_.spacing.tight - 0.01F);
+        const float height = std::ceil(flow_.cursor.y - flow_.top + theme_.spacing.small - 0.01F);
         ImGui::SetCursorPos({0, height - 1});
         ImGui::Dummy({0, 0});
         view.ui.keyboard_focus.EndForm();
@@ -648,8 +648,8 @@ void DrawPageForm(const View& view, const PageForm& page, bool is_new,
     if (page.width_max > 0) half_width = std::min(half_width, page.width_max * theme.scale / 2);
     const float center = page.area.center().x;
     ImGui::PushID(page.id);
-    DrawnForm(view, page.id, is_new, {page.area.min + Vec2{0, theme.spacing.tight}, page.area.max},
-              center - half_width, center + half_width, theme.panel_fill)
+    DrawnForm(view, page.id, is_new, page.area, center - half_width, center + half_width,
+              theme.panel_fill)
         .Draw(describe);
     ImGui::PopID();
 }

@@ -100,7 +100,9 @@ class HtmlForm final : public Form {
         if (picture.is_button) {
             pressed = html_.OpenControl("button", Key(picture.description), {{"class", "card"}});
         } else {
-            html_.Open("figure", {{"role", "img"}, {"aria-label", description}});
+            html_.Open("figure", {{"role", "img"},
+                                  {"aria-label", description},
+                                  {"aria-hidden", description.empty() ? "true" : ""}});
         }
         if (is_visible_ && picture.size.x >= 1 && picture.size.y >= 1) WriteSvg(picture);
         if (picture.is_button || !is_visible_) html_.Add("span", description);
