@@ -7,8 +7,6 @@
 #include <utility>
 #include <vector>
 
-#include "imgui_internal.h"
-#include "imgui_stdlib.h"
 #include "raft/base/text.h"
 #include "raft/sim/cluster/print.h"
 #include "raft/sim/script/fault_commands.h"
@@ -18,10 +16,10 @@
 #include "raft/verify/reconstruct/reconstruction.h"
 #include "render/dialogs/dialogs.h"
 #include "render/pages/pages.h"
-#include "render/panels/panels.h"
 #include "render/picture/cluster_display.h"
 #include "render/picture/log_row.h"
 #include "render/picture/shapes.h"
+#include "render/state/form.h"
 #include "render/state/view_kinds.h"
 #include "render/widgets/icons.h"
 
@@ -31,47 +29,32 @@ namespace {
 
 namespace sim = raft::sim;
 using raft::verify::EntryFate;
+using raft::verify::KeySection;
 using raft::verify::Reconstruction;
 using sim::TableColumn;
 using RuleField = sim::BrokenRule::Place::Field;
 
-// Everything that can have the keyboard focus. The first five are the `TableColumn`s.
-enum class EditorItem : std::uint8_t {
-    kName,
-    kLog,
-    kTerm,
-    kVote,
-    kCommit,
-    kRole,
-    kRemove,
-    kFirstIndex,
-    kLoad,
-    kClear,
-    kUndo,
-    kOptimize,
-    kAddServer,
-    kPlayRun,
-    kAnswerKey,
-    kCopyKey,
-    kCopyQuestion,
-    kRun,
-    kFigure,
-    kLink,
-    kClose
-};
-constexpr std::size_t kItemsPerRow = 7;
-constexpr std::array<MsgId, kItemsPerRow - 1> kColumnTitles{
-    _("Server"), _("Log"), _("Term"), _("Vote"), _("Commit", "a column with commitIndex"),
-    _("Role")};
+constexpr std::array<MsgId, sim::kTableColumnCount> kColumnTitles{
+    _("Server"), _("Log"), _("Term"), _("Vote"), _("Commit", "a column with commitIndex")};
 
-struct EditorFocus {
-    EditorItem item = EditorItem::kLog;
-    std::size_t row = 0;  // For `kPlayRun`, which run it plays. Otherwise 0 outside the table.
+const MsgId& ColumnTitle(TableColumn column) {
+    return kColumnTitles.at(static_cast<std::size_t>(column));
+}
 
-    [[nodiscard]] bool is_cell() const { return item <= EditorItem::kCommit; }
-    [[nodiscard]] bool is_field() const { return is_cell() || item == EditorItem::kFirstIndex; }
-    bool operator==(const EditorFocus&) const = default;
+struct EditorCell {
+    std::size_t row = 0;
+    TableColumn column = TableColumn::kLog;
+
+    bool operator==(const EditorCell&) const = default;
 };
+
+// The leader of term 2 has not yet replaced an entry that S3 has from term 1.
+sim::StateTable ExampleTable() {
+    sim::StateTable table{.rows = {}};
+    for (const char* const log : {"1 1 2 2", "1 1 2", "1 1 1"})
+        table.rows.emplace_back()[TableColumn::kLog] = log;
+    return table;
+}
 
 // A table, and what follows from it.
 struct EditorDraft {
@@ -84,7 +67,7 @@ struct EditorDraft {
 };
 
 struct EditorState {
-    EditorDraft cluster_draft{};  // Kept while the page is closed.
+    EditorDraft cluster_draft{.table = ExampleTable()};  // Kept while the page is closed.
     EditorDraft disk_draft{};
     sim::StateTable on_disk_table{};  // What the disks hold.
     // The commands that turn that into `disk_draft.table`.
@@ -95,13 +78,12 @@ struct EditorState {
     std::optional<sim::StateTable> reconstructed_table{};  // Of `AnalysisJobs::reconstruction`.
     bool is_optimized = false;                             // See `sim::ScriptOfTable`.
 
-    float body_height = 0;  // Of the table and all above it, in the last frame.
-    EditorFocus focus{};
-    bool is_focus_pending = false;         // `focus` has yet to take the keyboard.
-    std::vector<EditorFocus> tab_order{};  // The items of the last frame, in the order of Tab.
-    int field_id_generation = 0;     // Changes the fields' ids, so that they reload their text.
-    int last_drawn_frame = -2;       // The number of the last frame that showed the page.
-    bool is_export_pending = false;  // Open the export dialog, now that the state is open.
+    std::optional<EditorCell> focus{};  // The cell that has the caret, or is about to get it.
+    bool is_focus_pending = false;      // `focus` has yet to take the keyboard.
+    bool scrolls_to_key = false;        // Once the search is done.
+    int field_id_generation = 0;        // Changes the fields' ids, so that they reload their text.
+    int last_drawn_frame = -2;          // The number of the last frame that showed the page.
+    bool is_export_pending = false;     // Open the export dialog, now that the state is open.
 };
 
 MsgId RoleTitle(raft::Role role) {
@@ -176,15 +158,10 @@ void PlanDiskEdits(const View& view, EditorState& state) {
 
 // ---- The page ----
 
-// One paragraph of the verdict below the table.
-struct VerdictLine {
-    std::string text{};
-    FontKind font = FontKind::kRegular;
-    Color color{};
-    const raft::verify::Story* run = nullptr;  // What `EditorItem::kPlayRun` plays.
-    std::optional<EditorItem> button{};        // Below the text.
-    bool begins_column = false;                // If the page is wide enough for two.
-};
+raft::LocalizedText Labeled(const FormText& topic, const raft::LocalizedText& text) {
+    return raft::FormatText(_("{topic}: {text}"),
+                            {{"topic", raft::LocalizedText(topic)}, {"text", text}});
+}
 
 class StateEditorPage {
   public:
@@ -214,29 +191,18 @@ class StateEditorPage {
             std::exchange(state_.last_drawn_frame, ImGui::GetFrameCount()) !=
                 ImGui::GetFrameCount() - 1 ||
             (edits_disks_ && table_.rows.size() != view_.cluster.servers().size());
-        is_narrow_ = page.width() < 740 * theme_.scale;
+        is_narrow_ = page.width() < 800 * theme_.scale;
         if (is_opening) Open();
-        accepts_keys_ = !is_opening && view_.ui.dialogs.empty();
-        if (accepts_keys_) HandleEditorKeys();
-        state_.tab_order.clear();
+        if (!is_opening && view_.ui.dialogs.empty()) HandleEditorKeys();
         Parse();
         FollowReconstruction();
-
-        BeginPanel("###state-editor", page, theme_.panel_fill);
-        Rect area = page.Inset(is_narrow_ ? theme_.spacing.small : theme_.spacing.large);
-        const float button_rows = is_narrow_ && !edits_disks_ ? (has_key() ? 3 : 2) : 1;
-        const float buttons_top = area.max.y + theme_.spacing.small -
-                                  button_rows * (control_height_ + theme_.spacing.small);
-        const std::vector<VerdictLine> verdict = WithPasteReport(Verdict());
-        const float verdict_top = buttons_top - theme_.spacing.small -
-                                  VerdictHeight(verdict, {area.min, {area.max.x, buttons_top}});
-        const Rect body{area.min,
-                        {area.max.x, std::max(verdict_top - theme_.spacing.small, area.min.y + 1)}};
-        DrawBody(body);
-        DrawVerdict(verdict,
-                    {{area.min.x, verdict_top}, {area.max.x, buttons_top - theme_.spacing.small}});
-        DrawButtons({{area.min.x, buttons_top}, area.max});
-        EndPanel();
+        if (!state_.is_focus_pending) state_.focus.reset();  // The field that has it sets it again.
+        focus_request_ =
+            std::exchange(state_.is_focus_pending, false) ? state_.focus : std::nullopt;
+        ShowForm(view_, {"state-editor", page}, [&](Form& form) { Describe(form); });
+        if (new_row_ != sim::TableRow()) table_.rows.push_back(new_row_);
+        if (pending_table_) Replace(*pending_table_);
+        if (adds_third_server_) AddThirdServer();
         if (draft_.last_parsed_table != table_ || is_searching())
             view_.ui.needs_another_frame = true;
     }
@@ -247,12 +213,18 @@ class StateEditorPage {
     void Open() {
         if (edits_disks_) {
             draft_ = {.table = state_.on_disk_table = TableOfDisks(view_)};
-        } else if (view_.cluster.is_draw_only() && table_ == sim::StateTable()) {
+        } else if (view_.cluster.is_draw_only() &&
+                   (table_ == sim::StateTable() || table_ == ExampleTable())) {
             table_ = sim::TableOf(view_.cluster, DisplayNames(view_)).value_or(table_);
         }
-        state_.field_id_generation = ImGui::GetFrameCount();
-        state_.focus = {EditorItem::kLog, edits_disks_ ? view_.ui.edited_disk_slot : 0};
+        ReloadFields({.row = edits_disks_ ? view_.ui.edited_disk_slot : 0});
+    }
+
+    void ReloadFields(EditorCell focus) {
+        state_.field_id_generation += 1;
+        state_.focus = focus;
         state_.is_focus_pending = !is_narrow_;  // An on-screen keyboard would cover the page.
+        view_.ui.needs_another_frame = true;
     }
 
     void Close() const { view_.ui.CloseTop(); }
@@ -268,9 +240,9 @@ class StateEditorPage {
     void Replace(sim::StateTable table) {
         if (table != table_) draft_.undo_table = std::exchange(table_, std::move(table));
         draft_.paste_report.reset();
-        state_.field_id_generation = ImGui::GetFrameCount();
-        state_.focus.row = std::min(state_.focus.row, table_.rows.size() - 1);
-        state_.is_focus_pending = !is_narrow_;
+        EditorCell focus = state_.focus.value_or(EditorCell());
+        focus.row = std::min(focus.row, table_.rows.size() - 1);
+        ReloadFields(focus);
     }
 
     void LoadCluster() {
@@ -329,24 +301,25 @@ class StateEditorPage {
         }
         if (!table_.first_index.empty())
             text.append(view_.Say(_("First index"))).append(": " + table_.first_index + "\n");
-        for (const VerdictLine& line : KeyLines()) {
-            text += (line.color == theme_.accent ? "\n" : "") + line.text + "\n";
-            if (line.run == nullptr) continue;
-            for (const raft::LocalizedText& step : line.run->steps)
-                text += "  - " + WithTableNames(step) + "\n";
+        const std::vector<KeySection> sections = reconstruction_->Sections();
+        for (std::size_t i = 0; i < sections.size(); ++i) {
+            text += "\n" + NumberedQuestion(sections, i) + "\n";
+            for (const KeySection::Paragraph& paragraph : sections[i].paragraphs) {
+                text += WithTableNames(paragraph.text) + "\n";
+                if (paragraph.story == nullptr) continue;
+                for (const raft::LocalizedText& step : paragraph.story->steps)
+                    text += "  - " + WithTableNames(step) + "\n";
+            }
         }
-        Copy(text, _("The table and its key were copied as text."));
-    }
-
-    void Copy(const std::string& text, const MsgId& toast) const {
         ImGui::SetClipboardText(text.c_str());
-        view_.ui.toast_text = view_.Say(toast);
+        view_.ui.toast_text = view_.Say(_("The table and its key were copied as text."));
     }
 
     void StartSearch() {
         Parse();
         if (!ready()) return;
         state_.reconstructed_table = table_;
+        state_.scrolls_to_key = true;
         const auto origin = state_.loaded_table == table_ ? state_.loaded_origin
                                                           : raft::verify::TableOrigin::kEntered;
         view_.PostIntent(StartReconstruction{parsed().entered, parsed().names, origin});
@@ -415,177 +388,67 @@ class StateEditorPage {
         view_.PostIntent(OpenState{.script_text = story.script(), .is_story = true});
     }
 
+    void ExportFigure() {
+        view_.PostIntent(OpenState{TableScript()});
+        state_.is_export_pending = view_.ui.needs_another_frame = true;
+    }
+
+    void CopyTableLink() const {
+        PutOnStage(view_.ui, parsed().broken_rules.empty() ? ViewById("ring") : ViewById("logs"));
+        view_.PostIntent(OpenState{TableScript()});
+        view_.PostIntent(CopyLink{});
+        view_.PostIntent(Return{});
+    }
+
     // ---- The keyboard ----
 
-    void MoveFocus(EditorFocus focus) {
-        if (std::ranges::count(state_.tab_order, focus) == 0) return;
-        state_.focus = focus;
+    [[nodiscard]] bool can_add_row() const {
+        return !edits_disks_ && table_.rows.size() < sim::kTableRowsMax;
+    }
+
+    [[nodiscard]] bool IsField(EditorCell cell) const {
+        const bool is_log = cell.column == TableColumn::kLog;
+        const bool is_name = cell.column == TableColumn::kName;
+        if (cell.row == table_.rows.size()) return can_add_row() && (is_name || is_log);
+        if (cell.row > table_.rows.size()) return false;
+        if (!edits_disks_) return true;
+        return !is_name && !(is_log && IsTooLongToEdit(view_.cluster.servers()[cell.row]));
+    }
+
+    void MoveFocusToRow(std::size_t row) {
+        if (!IsField({row, state_.focus->column})) return;
+        state_.focus->row = row;
         state_.is_focus_pending = true;
     }
 
     void HandleEditorKeys() {
         const ImGuiIO& io = ImGui::GetIO();
-        const EditorFocus focus = state_.focus;
-        const std::vector<EditorFocus>& tab_order = state_.tab_order;
-        if (ImGui::IsKeyPressed(ImGuiKey_Tab) && !tab_order.empty()) {
-            const auto focus_index =
-                static_cast<std::size_t>(std::ranges::find(tab_order, focus) - tab_order.begin());
-            MoveFocus(tab_order[(focus_index + (io.KeyShift ? tab_order.size() - 1 : 1)) %
-                                tab_order.size()]);
-        }
-        if (EnterPressed() && (io.KeyCtrl || (edits_disks_ && focus.is_field()))) {
-            accepts_keys_ = false;
-            return Run();
-        }
-        const bool enter_in_field = EnterPressed() && focus.is_field();
-        if (enter_in_field)
-            state_.is_focus_pending = true;  // The field would otherwise lose the keyboard.
-        if (enter_in_field || ImGui::IsKeyPressed(ImGuiKey_DownArrow)) {
-            MoveFocus(focus.item == EditorItem::kFirstIndex
-                          ? EditorFocus()
-                          : EditorFocus{focus.item, focus.row + 1});
-        }
-        if (ImGui::IsKeyPressed(ImGuiKey_UpArrow)) MoveFocus({focus.item, focus.row - 1});
+        if (EnterPressed() && (io.KeyCtrl || (edits_disks_ && state_.focus))) return Run();
+        if (state_.focus && (EnterPressed() || ImGui::IsKeyPressed(ImGuiKey_DownArrow)))
+            MoveFocusToRow(state_.focus->row + 1);
+        if (state_.focus && state_.focus->row > 0 && ImGui::IsKeyPressed(ImGuiKey_UpArrow))
+            MoveFocusToRow(state_.focus->row - 1);
         const bool paste_pressed = (io.KeyCtrl && ImGui::IsKeyPressed(ImGuiKey_V, false)) ||
                                    (io.KeyShift && ImGui::IsKeyPressed(ImGuiKey_Insert, false));
-        const char* const clipboard_text =
-            paste_pressed && !edits_disks_ ? ImGui::GetClipboardText() : nullptr;
-        if (clipboard_text == nullptr) return;
+        if (paste_pressed && !edits_disks_) Paste();
+    }
+
+    // The text of a single cell is left to its field.
+    void Paste() {
+        const char* const text = ImGui::GetClipboardText();
+        if (text == nullptr) return;
         sim::StateTable pasted_table = table_;
-        const auto column =
-            focus.is_cell() ? static_cast<TableColumn>(focus.item) : TableColumn::kLog;
-        auto report = sim::PasteIntoTable(pasted_table, focus.row, column, clipboard_text);
+        const EditorCell cell = state_.focus.value_or(EditorCell());
+        auto report = sim::PasteIntoTable(pasted_table, cell.row, cell.column, text);
         if (!report) return;
         Replace(std::move(pasted_table));
         draft_.paste_report = std::move(report);
     }
 
-    // ---- Fields and buttons ----
-
-    // Adds `item` to the order of Tab. Returns whether it must take the keyboard now.
-    bool TakesFocus(EditorFocus item) {
-        state_.tab_order.push_back(item);
-        ImGui::PushID(static_cast<int>(item.row * 32) + static_cast<int>(item.item));
-        return state_.focus == item && std::exchange(state_.is_focus_pending, false);
-    }
-
-    void Outline(const Rect& rect, Color color) const {
-        WindowCanvas(view_).StrokeRect(rect, theme_.corner_radius, {color, 2 * theme_.scale});
-    }
-
-    // Draws a text field. `hint` is shown while it is blank.
-    void Field(EditorFocus item, const Rect& rect, std::string& text, const std::string& hint,
-               bool has_error) {
-        const FontScope font(view_, FontKind::kRegular, theme_.font_size.body);
-        const bool takes_focus = TakesFocus(item);
-        ImGui::PushID(state_.field_id_generation);
-        PositionNextField(rect, theme_.font_size.body, 6 * theme_.scale);
-        ImGui::PushStyleColor(ImGuiCol_FrameBg,
-                              ToImguiVec4(has_error ? theme_.alarm_soft : theme_.card_fill));
-        ImGui::PushStyleColor(ImGuiCol_TextDisabled,
-                              ToImguiVec4(theme_.text_muted.WithAlpha(0.75F)));
-        ImguiCanvas canvas = WindowCanvas(view_);
-        const std::string fitted_hint =
-            Ellipsize(canvas, hint, {{}, theme_.font_size.body}, rect.width() - 8 * theme_.scale);
-        if (takes_focus) ImGui::SetKeyboardFocusHere();
-        ImGui::InputTextWithHint("###cell", fitted_hint.c_str(), &text);
-        if (ImGui::IsItemClicked()) state_.focus = item;
-        if (has_error || ImGui::IsItemActive())
-            Outline(rect, has_error ? theme_.alarm : theme_.accent);
-        ImGui::PopStyleColor(2);
-        ImGui::PopStyleVar();
-        ImGui::PopID();
-        ImGui::PopID();
-    }
-
-    // Draws a button, with a cross if `text` is empty. Returns whether it was pressed.
-    bool Button(EditorFocus item, const Rect& rect, std::string_view text, ButtonStyle style) {
-        const bool takes_focus = TakesFocus(item);
-        if (takes_focus) ImGui::ClearActiveID();
-        const bool clicked = text.empty()
-                                 ? IconButton(view_, "###button", Icon::kCross, rect, style)
-                                 : TextButton(view_, "###button", text, rect, style);
-        ImGui::PopID();
-        if (takes_focus && !ImGui::IsItemVisible()) ImGui::SetScrollHereY();
-        if (state_.focus != item || !accepts_keys_) return clicked;
-        // A browser would otherwise keep Ctrl+V and Ctrl+Enter to itself.
-        ImGui::GetCurrentContext()->PlatformImeData.WantTextInput = true;
-        Outline(rect, theme_.text);
-        const bool pressed = EnterPressed() || ImGui::IsKeyPressed(ImGuiKey_Space, false);
-        if (pressed && !takes_focus && style.enabled) accepts_keys_ = false;
-        return clicked || !accepts_keys_;
-    }
-
-    // Draws a button at the left end of `free_area`, and removes it from `free_area`.
-    bool NextButton(EditorItem item, Rect& free_area, const MsgId& label, ButtonStyle style,
-                    std::size_t row = 0) {
-        const float width =
-            ButtonLabelWidth(view_, view_.Say(label)) +
-            2 * (is_narrow_ || style.borderless ? theme_.spacing.small : theme_.spacing.large);
-        const Rect rect{free_area.min, {free_area.min.x + width, free_area.max.y}};
-        free_area.min.x = rect.max.x + (style.borderless ? 0 : theme_.spacing.small);
-        return Button({item, row}, rect, view_.Say(label), style);
-    }
-
-    // ---- Above the table ----
-
-    // Returns the y below the tools.
-    float DrawTools(Rect free_area) {
-        const float left = free_area.min.x;
-        const bool needs_two_rows = free_area.width() < 340 * theme_.scale;
-        ImguiCanvas canvas = WindowCanvas(view_);
-        const TextStyle style{theme_.text, theme_.font_size.small, FontKind::kSemiBold};
-        const char* const label = view_.Say(_("First index"));
-        canvas.Text({free_area.min.x, free_area.center().y}, label, style);
-        free_area.min.x += canvas.MeasureText(label, style).x + theme_.spacing.small;
-        const Rect field{free_area.min, {free_area.min.x + 56 * theme_.scale, free_area.max.y}};
-        const bool has_error = std::ranges::any_of(
-            parsed().errors, [](const sim::TableError& error) { return !error.row; });
-        Field({EditorItem::kFirstIndex}, field, table_.first_index, "1", has_error);
-        free_area.min.x = field.max.x + theme_.spacing.small;
-        if (needs_two_rows)
-            free_area = {{left, free_area.max.y}, free_area.max + Vec2{0, control_height_}};
-        if (NextButton(EditorItem::kLoad, free_area, _("Load cluster"), {.borderless = true}))
-            LoadCluster();
-        TooltipForLastItem(view_, view_.Say(_("Fill the table with the open cluster's state.")));
-        if (NextButton(EditorItem::kClear, free_area, _("Clear", "a table"),
-                       {.borderless = true, .enabled = table_ != sim::StateTable()}))
-            pending_table_.emplace();
-        if (NextButton(EditorItem::kUndo, free_area, _("Undo"),
-                       {.borderless = true, .enabled = draft_.undo_table.has_value()}))
-            pending_table_ = draft_.undo_table;
-        TooltipForLastItem(view_, view_.Say(_("Undo the last paste, removal, load or clearing.")));
-        if (!is_narrow_) DrawOptimizeButton(free_area);
-        return free_area.max.y;
-    }
-
-    // ---- The table ----
-
-    // Sets the rectangles of a row's items and of its picture, relative to the row's top.
-    void LayOutRow(float left, float right) {
-        const float gap = theme_.spacing.tight;
-        std::array<float, kItemsPerRow> widths{84, 0, 52, 68, 60, 88, 26};
-        if (is_narrow_) widths = {68, 0, 52, 56, 72, 92, 26};
-        if (edits_disks_) widths[4] = widths[5] = widths[6] = 0;
-        float fixed_width = 0;
-        for (float& width : widths)
-            fixed_width += width = width == 0 ? 0 : width * theme_.scale + gap;
-        const float stretch = is_narrow_ ? (right - left) / fixed_width : 1;
-        widths[1] = is_narrow_ ? 0 : (right - left - fixed_width) * 0.46F;
-        float x = left;
-        for (std::size_t i = 0; i < kItemsPerRow; ++i) {
-            item_rects_.at(i) = {{x, 0}, {x + widths.at(i) * stretch - gap, control_height_}};
-            x += widths.at(i) * stretch;
-        }
-        log_preview_rect_ = {{x + theme_.spacing.small, 0}, {right, control_height_}};
-        if (!is_narrow_) return;
-        item_rects_[1] = {{left, control_height_ + gap}, {right - gap, 2 * control_height_ + gap}};
-        log_preview_rect_ = {{left, 2 * (control_height_ + gap)},
-                             {right, 3 * control_height_ + 2 * gap}};
-    }
+    // ---- The pictures of the logs ----
 
     // Chooses the indexes that the pictures show: all, or else the last ones or the first marked.
-    void LayOutEntries() {
+    void LayOutEntries(float width) {
         raft::Index first = parsed().servers.front().first_index;
         raft::Index last = 0;
         for (const sim::GivenServer& given : parsed().servers) {
@@ -593,12 +456,10 @@ class StateEditorPage {
             last = std::max({last, given.last_index(), given.commit});
         }
         const raft::Index count = last + 1 - std::min(first, last + 1);
-        const float columns_that_fit =
-            std::max(log_preview_rect_.width() / (18 * theme_.scale), 1.0F);
+        const float columns_that_fit = std::max(width / (18 * theme_.scale), 1.0F);
         shown_entry_count_ = std::min(count, static_cast<raft::Index>(columns_that_fit));
-        entry_width_ = std::min(
-            log_preview_rect_.width() / std::max(static_cast<float>(shown_entry_count_), 1.0F),
-            (parsed().has_only_terms ? 34 : 52) * theme_.scale);
+        entry_width_ = std::min(width / std::max(static_cast<float>(shown_entry_count_), 1.0F),
+                                (parsed().has_only_terms ? 34 : 52) * theme_.scale);
         first_shown_index_ = first + count - shown_entry_count_;
         for (const sim::TableError& error : parsed().errors) {
             if (error.entry_position)
@@ -613,9 +474,8 @@ class StateEditorPage {
         }
     }
 
-    [[nodiscard]] float EntryX(raft::Index index) const {
-        return log_preview_rect_.min.x +
-               static_cast<float>(index - first_shown_index_) * entry_width_;
+    [[nodiscard]] float EntryX(const Rect& area, raft::Index index) const {
+        return area.min.x + static_cast<float>(index - first_shown_index_) * entry_width_;
     }
 
     [[nodiscard]] bool BreaksRule(std::size_t row, RuleField field, raft::Index index = 0) const {
@@ -625,17 +485,7 @@ class StateEditorPage {
         });
     }
 
-    [[nodiscard]] bool IsMarked(std::size_t row, TableColumn column) const {
-        return (column == TableColumn::kTerm && BreaksRule(row, RuleField::kTerm)) ||
-               (column == TableColumn::kVote && BreaksRule(row, RuleField::kVote)) ||
-               (column == TableColumn::kCommit && BreaksRule(row, RuleField::kCommit)) ||
-               std::ranges::any_of(parsed().errors, [&](const sim::TableError& error) {
-                   return error.row == row && error.column == column;
-               });
-    }
-
-    void DrawIndexRow(float y) const {
-        ImguiCanvas canvas = WindowCanvas(view_);
+    void DrawIndexRow(Canvas& canvas, const Rect& area) const {
         const TextStyle style{theme_.text_muted, theme_.font_size.tiny, FontKind::kRegular,
                               Align::kCenter};
         const float label_width =
@@ -644,10 +494,10 @@ class StateEditorPage {
             static_cast<raft::Index>((label_width + theme_.spacing.hairline) / entry_width_) + 1;
         for (raft::Index index = first_shown_index_;
              index < first_shown_index_ + shown_entry_count_; index += stride) {
-            canvas.Text({std::max(EntryX(index) + entry_width_ / 2,
-                                  log_preview_rect_.min.x + label_width / 2),
-                         y},
-                        std::to_string(index), style);
+            canvas.Text(
+                {std::max(EntryX(area, index) + entry_width_ / 2, area.min.x + label_width / 2),
+                 area.center().y},
+                std::to_string(index), style);
         }
     }
 
@@ -672,13 +522,12 @@ class StateEditorPage {
     }
 
     // Draws the log of `row` as the editor has understood it.
-    void DrawPicture(std::size_t row, float top) const {
-        ImguiCanvas canvas = WindowCanvas(view_);
+    void DrawParsedLog(Canvas& canvas, std::size_t row, const Rect& area) const {
         const sim::GivenServer& given = parsed().servers[row];
         for (raft::Index index = first_shown_index_;
              index < first_shown_index_ + shown_entry_count_; ++index) {
-            const Rect box{{EntryX(index) + theme_.normal_stroke, top},
-                           {EntryX(index + 1) - theme_.normal_stroke, top + control_height_}};
+            const Rect box{{EntryX(area, index) + theme_.normal_stroke, area.min.y},
+                           {EntryX(area, index + 1) - theme_.normal_stroke, area.max.y}};
             const bool has_parse_error =
                 std::ranges::any_of(parsed().errors, [&](const sim::TableError& error) {
                     return error.row == row && error.entry_position == index - given.first_index;
@@ -697,9 +546,36 @@ class StateEditorPage {
                 canvas.StrokeRect(box, theme_.corner_radius_small,
                                   {theme_.alarm, theme_.thick_stroke});
             if (index != given.commit) continue;
-            canvas.FillRect({{box.max.x, top}, {box.max.x + 2 * theme_.normal_stroke, box.max.y}},
-                            0, theme_.text);
+            canvas.FillRect(
+                {{box.max.x, box.min.y}, {box.max.x + 2 * theme_.normal_stroke, box.max.y}}, 0,
+                theme_.text);
         }
+    }
+
+    void AddIndexPicture(Form& form) const {
+        form.Picture(
+            {.size = {picture_width_, theme_.font_size.small * 1.5F},
+             .draw = [&](Canvas& canvas, const Rect& area) { DrawIndexRow(canvas, area); }});
+    }
+
+    void AddLogPicture(Form& form, std::size_t row) const {
+        form.Picture({.size = {picture_width_, 28 * theme_.scale},
+                      .draw = [this, row](Canvas& canvas, const Rect& area) {
+                          DrawParsedLog(canvas, row, area);
+                      }});
+    }
+
+    // ---- The table ----
+
+    [[nodiscard]] bool IsMarked(std::size_t row, TableColumn column) const {
+        // A role is a button, so the server's name is marked in its place.
+        return (column == TableColumn::kName && BreaksRule(row, RuleField::kRole)) ||
+               (column == TableColumn::kTerm && BreaksRule(row, RuleField::kTerm)) ||
+               (column == TableColumn::kVote && BreaksRule(row, RuleField::kVote)) ||
+               (column == TableColumn::kCommit && BreaksRule(row, RuleField::kCommit)) ||
+               std::ranges::any_of(parsed().errors, [&](const sim::TableError& error) {
+                   return error.row == row && error.column == column;
+               });
     }
 
     // Returns what a blank cell stands for.
@@ -724,171 +600,178 @@ class StateEditorPage {
         return std::to_string(given.commit);
     }
 
-    [[nodiscard]] Rect ItemRect(EditorItem item, float top) const {
-        const Rect& rect = item_rects_.at(static_cast<std::size_t>(item));
-        return {rect.min + Vec2{0, top}, rect.max + Vec2{0, top}};
+    // In unscaled pixels.
+    [[nodiscard]] float WidthOf(TableColumn column) const {
+        if (column == TableColumn::kLog) return log_width_;
+        if (column == TableColumn::kName) return is_narrow_ ? 56 : 84;
+        return column == TableColumn::kTerm ? 48 : is_narrow_ ? 56 : 64;
     }
 
-    void DrawCell(std::size_t row, TableColumn column, sim::TableRow& cells, float top) {
-        const auto item = static_cast<EditorItem>(column);
-        const Rect rect = ItemRect(item, top);
-        const bool too_long = edits_disks_ && column == TableColumn::kLog &&
-                              IsTooLongToEdit(view_.cluster.servers()[row]);
-        if (!too_long && !(edits_disks_ && column == TableColumn::kName))
-            return Field({item, row}, rect, cells[column], Hint(row, column),
-                         IsMarked(row, column));
-        ImguiCanvas canvas = WindowCanvas(view_);
-        DrawEllipsized(canvas, {rect.min.x, rect.center().y},
-                       too_long ? view_.Say(_("Too long to edit here")) : cells[column],
-                       {theme_.text, theme_.font_size.body, FontKind::kSemiBold}, rect.width());
+    // The columns after the log.
+    [[nodiscard]] std::vector<TableColumn> short_columns() const {
+        if (edits_disks_) return {TableColumn::kTerm, TableColumn::kVote};
+        return {TableColumn::kTerm, TableColumn::kVote, TableColumn::kCommit};
     }
 
-    void DrawRow(std::size_t row, float top) {
-        sim::TableRow& cells = table_.rows[row];
-        for (const TableColumn column :
-             {TableColumn::kName, TableColumn::kLog, TableColumn::kTerm, TableColumn::kVote})
-            DrawCell(row, column, cells, top);
-        DrawPicture(row, top + log_preview_rect_.min.y);
-        if (edits_disks_) return;
-        DrawCell(row, TableColumn::kCommit, cells, top);
+    // The logs and their pictures share what the other columns and the buttons leave of a line.
+    void ChooseWidths(const Form& form) {
+        const float line_width = form.room().x / theme_.scale;
+        const float shared_width = line_width - (edits_disks_ ? 220 : 456);
+        log_width_ = is_narrow_ ? line_width - (edits_disks_ ? 0 : 96) : shared_width * 0.46F;
+        picture_width_ = (is_narrow_ ? line_width : shared_width - log_width_) * theme_.scale;
+        LayOutEntries(picture_width_);
+    }
+
+    void AddHeadings(Form& form) const {
+        const ParagraphStyle style{.ink = Ink::kMuted, .is_strong = true, .is_small = true};
+        const auto add = [&](TableColumn column) {
+            ParagraphStyle column_style = style;
+            column_style.width = WidthOf(column);
+            form.Paragraph(ColumnTitle(column), column_style);
+        };
+        add(TableColumn::kName);
+        if (!is_narrow_) {
+            add(TableColumn::kLog);
+            AddIndexPicture(form);
+        }
+        for (const TableColumn column : short_columns()) add(column);
+        form.NewLine();
+    }
+
+    void AddCell(Form& form, EditorCell cell) {
+        const bool is_new_row = cell.row == table_.rows.size();
+        std::string& text = (is_new_row ? new_row_ : table_.rows[cell.row])[cell.column];
+        const float width = WidthOf(cell.column);
+        if (!IsField(cell)) {
+            const bool is_log = cell.column == TableColumn::kLog;
+            return form.Paragraph(is_log ? FormText(_("Too long to edit here")) : text,
+                                  {.is_strong = true, .width = width});
+        }
+        const FormText server = is_new_row ? FormText(_("New server")) : parsed().names[cell.row];
+        const FieldStyle style{
+            .width = width,
+            .hint = Hint(cell.row, cell.column),
+            .has_error = IsMarked(cell.row, cell.column),
+            .takes_focus = focus_request_ == cell,
+            .id = FieldId(ColumnTitle(cell.column).english() + (" " + std::to_string(cell.row)))};
+        const bool has_focus =
+            form.Field(Labeled(server, ColumnTitle(cell.column)), text, style).has_focus;
+        if (has_focus && !focus_request_) state_.focus = cell;
+    }
+
+    [[nodiscard]] std::string FieldId(const std::string& name) const {
+        return name + "/" + std::to_string(state_.field_id_generation);
+    }
+
+    void AddRoleButton(Form& form, std::size_t row) {
         using raft::Role;
-        const bool is_follower = cells.role == Role::kFollower;
-        const bool is_leader = cells.role == Role::kLeader;
-        const Rect role_rect = ItemRect(EditorItem::kRole, top);
-        if (Button({EditorItem::kRole, row}, role_rect, view_.Say(RoleTitle(cells.role)),
-                   {.is_on = !is_follower}))
-            cells.role = is_follower ? Role::kLeader
-                         : is_leader ? Role::kCandidate
-                                     : Role::kFollower;
-        TooltipForLastItem(view_, view_.Say(_("Switch between follower, leader and candidate.")));
-        if (BreaksRule(row, RuleField::kRole)) Outline(role_rect, theme_.alarm);
-        if (Button({EditorItem::kRemove, row}, ItemRect(EditorItem::kRemove, top), "",
-                   {.borderless = true, .enabled = table_.rows.size() > 1})) {
-            pending_table_ = table_;
-            pending_table_->rows.erase(pending_table_->rows.begin() +
-                                       static_cast<std::ptrdiff_t>(row));
+        if (edits_disks_) return;
+        Role& role = table_.rows[row].role;
+        const FormButtonStyle style{.is_on = role != Role::kFollower,
+                                    .tooltip = _("Switch between follower, leader and candidate."),
+                                    .id = "role " + std::to_string(row)};
+        if (form.Button(RoleTitle(role), style)) {
+            role = role == Role::kFollower ? Role::kLeader
+                   : role == Role::kLeader ? Role::kCandidate
+                                           : Role::kFollower;
         }
-        TooltipForLastItem(view_, view_.Say(_("Remove this server")));
     }
 
-    // Draws the headings and rows from `y` down. Returns the y below them.
-    float DrawTable(float y) {
-        ImguiCanvas canvas = WindowCanvas(view_);
-        const float heading_height = theme_.font_size.small * 1.5F;
-        for (std::size_t i = 0; i < kColumnTitles.size(); ++i) {
-            if (item_rects_.at(i).width() <= 0 || item_rects_.at(i).min.y > 0) continue;
-            DrawEllipsized(
-                canvas, {item_rects_.at(i).min.x + theme_.spacing.hairline, y + heading_height / 2},
-                view_.Say(kColumnTitles.at(i)),
-                {theme_.text_muted, theme_.font_size.small, FontKind::kSemiBold},
-                item_rects_.at(i).width() + theme_.spacing.hairline);
-        }
-        if (!is_narrow_) DrawIndexRow(y + heading_height / 2);
-        y += heading_height;
-        const std::size_t row_count = table_.rows.size();
-        for (std::size_t row = 0; row < row_count; ++row) {
-            DrawRow(row, y);
-            const bool shows_log_preview = !is_narrow_ || !parsed().servers[row].log.empty();
-            y += (shows_log_preview ? log_preview_rect_ : item_rects_[1]).max.y +
-                 theme_.spacing.tight;
-            if (is_narrow_ && shows_log_preview) DrawIndexRow(y + theme_.spacing.tight);
-            if (is_narrow_) y += shows_log_preview ? theme_.spacing.huge : theme_.spacing.medium;
-        }
-        if (edits_disks_ || row_count == sim::kTableRowsMax) return y;
-        sim::TableRow new_row;
-        DrawCell(row_count, TableColumn::kName, new_row, y);
-        DrawCell(row_count, TableColumn::kLog, new_row, y);
-        if (new_row != sim::TableRow()) table_.rows.push_back(std::move(new_row));
-        return y + item_rects_[1].max.y;
+    void AddRemoveButton(Form& form, std::size_t row) {
+        if (edits_disks_) return;
+        if (!form.Button(_("Remove"), {.is_link = true, .is_enabled = table_.rows.size() > 1}))
+            return;
+        pending_table_ = table_;
+        pending_table_->rows.erase(pending_table_->rows.begin() + static_cast<std::ptrdiff_t>(row));
     }
 
-    void DrawBody(const Rect& area) {
-        BeginPanel("###state-table", area, theme_.panel_fill, true);
-        const Vec2 corner =
-            FromImgui(ImGui::GetCursorScreenPos()) + Vec2{theme_.spacing.hairline, 0};
-        const float right = area.max.x - ImGui::GetStyle().ScrollbarSize - theme_.spacing.hairline;
-        TextColumn column{view_, corner, right - corner.x, theme_.spacing.small};
-        if (edits_disks_) {
-            column.AddMutedParagraph(view_.Say(
-                _("A log is a list of entries such as 1:x=1 2, and begins after the snapshot. "
-                  "A changed server is paused, and loses its role, its commitIndex and "
-                  "anything not yet written or sent.")));
-        } else if (!has_key()) {  // The key needs the room.
-            column.AddMutedParagraph(view_.Say(
-                _("Type each log as its terms, such as 1 1 2, or with commands: 1:add 2:mov. "
-                  "Write _ for a hole. Enter goes to the next row. You can also paste a whole "
-                  "table. Gray values are filled in for you.")));
-            column.AddMutedParagraph(view_.Say(
-                _("To ask a question about this state, run or show it, then choose \"Add a "
-                  "caption, note or question\" in the menu.")));
+    void AddWideRow(Form& form, std::size_t row) {
+        AddCell(form, {row, TableColumn::kName});
+        AddCell(form, {row, TableColumn::kLog});
+        AddLogPicture(form, row);
+        for (const TableColumn column : short_columns()) AddCell(form, {row, column});
+        AddRoleButton(form, row);
+        AddRemoveButton(form, row);
+    }
+
+    void AddNarrowRow(Form& form, std::size_t row) {
+        AddCell(form, {row, TableColumn::kName});
+        for (const TableColumn column : short_columns()) AddCell(form, {row, column});
+        AddRoleButton(form, row);
+        form.NewLine();
+        AddCell(form, {row, TableColumn::kLog});
+        AddRemoveButton(form, row);
+        if (parsed().servers[row].log.empty()) return;
+        AddIndexPicture(form);
+        AddLogPicture(form, row);
+    }
+
+    void AddTable(Form& form) {
+        ChooseWidths(form);
+        AddHeadings(form);
+        for (std::size_t row = 0; row < table_.rows.size(); ++row) {
+            is_narrow_ ? AddNarrowRow(form, row) : AddWideRow(form, row);
+            form.NewLine();
         }
-        float y = column.cursor.y;
-        if (!edits_disks_)
-            y = DrawTools({column.cursor, {right, y + control_height_}}) + theme_.spacing.small;
-        LayOutRow(corner.x, right);
-        LayOutEntries();
-        y = DrawTable(y);
-        state_.body_height = y - corner.y + theme_.spacing.medium;
-        ImGui::SetCursorScreenPos({corner.x, y});
-        ImGui::Dummy({1, theme_.spacing.tight});
-        EndPanel();
-        if (pending_table_) Replace(std::move(*pending_table_));
+        if (edits_disks_) return;
+        if (can_add_row()) {
+            AddCell(form, {table_.rows.size(), TableColumn::kName});
+            AddCell(form, {table_.rows.size(), TableColumn::kLog});
+        }
+        if (form.Button(_("Clear", "a table"),
+                        {.is_link = true, .is_enabled = table_ != sim::StateTable()}))
+            pending_table_.emplace();
+        if (form.Button(_("Undo"),
+                        {.is_link = true,
+                         .is_enabled = draft_.undo_table.has_value(),
+                         .tooltip = _("Undo the last paste, removal, load or clearing.")}))
+            pending_table_ = draft_.undo_table;
     }
 
     // ---- Below the table ----
 
-    [[nodiscard]] std::vector<VerdictLine> Verdict() const {
-        std::vector<VerdictLine> lines;
-        const raft::Language language = view_.ui.language;
-        const auto add = [&](const raft::LocalizedText& topic, const raft::LocalizedText& text) {
-            const auto line =
-                raft::FormatText(_("{topic}: {text}"), {{"topic", topic}, {"text", text}});
-            lines.push_back({line.In(language), FontKind::kRegular, theme_.text});
-        };
-        const auto add_heading = [&](const MsgId& text, Color color) {
-            lines.push_back({view_.Say(text), FontKind::kSemiBold, color});
-        };
-        if (!parsed().errors.empty()) add_heading(_("Correct the marked cells."), theme_.alarm);
+    void AddPasteReport(Form& form) const {
+        if (!draft_.paste_report) return;
+        const sim::PasteReport& report = *draft_.paste_report;
+        form.Paragraph(report.summary,
+                       {.ink = report.is_pasted ? Ink::kMuted : Ink::kBad, .is_announced = true});
+        for (const raft::LocalizedText& warning : report.warnings) form.Paragraph(warning);
+    }
+
+    void AddErrors(Form& form) const {
         constexpr std::size_t kErrorsShown = 8;
-        for (const sim::TableError& error : parsed().errors) {
-            if (lines.size() > kErrorsShown) break;
-            add(error.row ? raft::LocalizedText(parsed().names[*error.row]) : _("First index"),
-                error.message);
+        form.Paragraph(_("Correct the marked cells."),
+                       {.ink = Ink::kBad, .is_strong = true, .is_announced = true});
+        for (std::size_t i = 0; i < std::min(parsed().errors.size(), kErrorsShown); ++i) {
+            const sim::TableError& error = parsed().errors[i];
+            form.Paragraph(
+                Labeled(error.row ? FormText(parsed().names[*error.row]) : _("First index"),
+                        error.message));
         }
-        if (!lines.empty()) return lines;
+    }
+
+    void AddVerdict(Form& form) {
+        if (!parsed().errors.empty()) return AddErrors(form);
         if (edits_disks_) {
-            const std::string edits = raft::Join(state_.edit_commands, "; ", sim::Print);
-            if (edits.empty()) return {{view_.Say(_("No changes yet.")), {}, theme_.text_muted}};
-            return {{edits, FontKind::kMono, theme_.text}};
+            if (state_.edit_commands.empty()) return form.Note(_("No changes yet."));
+            return form.Paragraph(raft::Join(state_.edit_commands, "; ", sim::Print),
+                                  {.is_code = true});
         }
-        if (reconstruction_ != nullptr) {
-            lines = KeyLines();
-            if (reconstruction_->entries().fates.empty()) return lines;
-            lines.push_back(
-                {view_.Say(_(
-                     "In the table, a check mark means safe, a circle open, and a cross doomed.")),
-                 {},
-                 theme_.text_muted});
-            return lines;
+        if (reconstruction_ != nullptr) return AddKey(form);
+        if (marked_rules().empty()) {
+            form.Paragraph(_("This state breaks none of the rules that the editor checks."),
+                           {.is_strong = true, .is_announced = true});
+            return form.Note(
+                _("Choose Answer key to find out whether these logs can occur, who can be "
+                  "elected, and which entries are safe."));
         }
-        const bool is_impossible = !marked_rules().empty();
-        add_heading(is_impossible
-                        ? _("This state is impossible in a cluster of only these servers. It can "
-                            "be drawn, but not run.")
-                        : _("This state breaks none of the rules that the editor checks."),
-                    is_impossible ? theme_.alarm : theme_.text);
+        form.Paragraph(_("This state is impossible in a cluster of only these servers. It can be "
+                         "drawn, but not run."),
+                       {.ink = Ink::kBad, .is_strong = true, .is_announced = true});
         for (const sim::BrokenRule& rule : marked_rules())
-            add(rule.rule_name, raft::LocalizedText(WithTableNames(rule.explanation)));
-        lines.push_back(
-            {view_.Say(
-                 is_impossible
-                     ? _("Choose Answer key to find out whether more servers make it possible.")
-                     : _("Choose Answer key to find out whether these logs can occur, who can be "
-                         "elected, "
-                         "and which entries are safe.")),
-             {},
-             theme_.text_muted});
-        return lines;
+            form.Paragraph(
+                Labeled(rule.rule_name, raft::LocalizedText(WithTableNames(rule.explanation))));
+        form.Note(_("Choose Answer key to find out whether more servers make it possible."));
     }
 
     [[nodiscard]] std::string WithTableNames(const raft::LocalizedText& text) const {
@@ -896,189 +779,132 @@ class StateEditorPage {
             .Relabel(text.In(view_.ui.language));
     }
 
-    // Returns the numbered questions, each followed by its answer.
-    [[nodiscard]] std::vector<VerdictLine> KeyLines() const {
-        std::vector<VerdictLine> lines;
-        const std::vector<raft::verify::KeySection> sections = reconstruction_->Sections();
+    [[nodiscard]] std::string NumberedQuestion(const std::vector<KeySection>& sections,
+                                               std::size_t i) const {
+        return std::to_string(i + 1) + ". " + view_.Say(sections[i].question);
+    }
+
+    // The first paragraph of the key, which says whether the state can occur.
+    void AddKeySummary(Form& form, const std::string& text) {
+        const bool lacks_server =
+            table_.rows.size() == 2 && !reconstruction_->added_servers().empty();
+        form.Paragraph(text,
+                       {.ink = lacks_server || marked_rules().empty() ? Ink::kText : Ink::kBad,
+                        .is_strong = true,
+                        .is_announced = has_key()});
+        if (lacks_server && form.Button(_("Add the third server"))) adds_third_server_ = true;
+    }
+
+    void AddKey(Form& form) {
+        const bool is_out_of_sight = form.room().y < 100 * theme_.scale;
+        if (has_key() && std::exchange(state_.scrolls_to_key, false) && is_out_of_sight)
+            form.ScrollHere();
+        const bool has_fates = !reconstruction_->entries().fates.empty();
+        const std::vector<KeySection> sections = reconstruction_->Sections();
+        form.Split({0, 0});
         for (std::size_t i = 0; i < sections.size(); ++i) {
-            lines.push_back(
-                {.text = std::to_string(i + 1) + ". " + view_.Say(sections[i].question),
-                 .font = FontKind::kSemiBold,
-                 .color = theme_.accent,
-                 .begins_column = i == (reconstruction_->entries().fates.empty() ? 1 : 2)});
-            for (const raft::verify::KeySection::Paragraph& paragraph : sections[i].paragraphs) {
-                lines.push_back({WithTableNames(paragraph.text), FontKind::kRegular,
-                                 paragraph.is_assumption ? theme_.text_muted : theme_.text,
-                                 paragraph.story});
-                // The history has its button below the key.
-                if (i > 0 && paragraph.story != nullptr) lines.back().button = EditorItem::kPlayRun;
+            if (i == (has_fates ? 2 : 1)) form.NextPart();
+            form.Heading(NumberedQuestion(sections, i));
+            for (const KeySection::Paragraph& paragraph : sections[i].paragraphs) {
+                const std::string text = WithTableNames(paragraph.text);
+                if (&paragraph == sections.front().paragraphs.data()) {
+                    AddKeySummary(form, text);
+                } else if (paragraph.is_assumption) {
+                    form.Note(text);
+                } else {
+                    form.Paragraph(text);
+                }
+                // The history has its button in the footer.
+                if (i > 0 && paragraph.story != nullptr && form.Button(_("Play this run")))
+                    Play(*paragraph.story);
             }
         }
-        VerdictLine& summary = lines[1];
-        summary.font = FontKind::kSemiBold;
-        if (table_.rows.size() == 2 && !reconstruction_->added_servers().empty()) {
-            summary.button = EditorItem::kAddServer;
-        } else if (!marked_rules().empty()) {
-            summary.color = theme_.alarm;
-        }
-        return lines;
+        if (has_fates)
+            form.Note(
+                _("In the table, a check mark means safe, a circle open, and a cross doomed."));
+        form.EndSplit();
     }
 
-    // Warnings come first, because the verdict is only about what was pasted.
-    [[nodiscard]] std::vector<VerdictLine> WithPasteReport(std::vector<VerdictLine> verdict) const {
-        if (!draft_.paste_report) return verdict;
-        const sim::PasteReport& report = *draft_.paste_report;
-        const std::string summary = report.summary.In(view_.ui.language);
-        if (report.warnings.empty()) {
-            verdict.push_back({summary, FontKind::kRegular, theme_.text_muted});
-            return verdict;
-        }
-        std::vector<VerdictLine> lines{{summary, FontKind::kSemiBold, theme_.alarm}};
-        for (const raft::LocalizedText& warning : report.warnings)
-            lines.push_back({warning.In(view_.ui.language), FontKind::kRegular, theme_.text});
-        lines.insert(lines.end(), verdict.begin(), verdict.end());
-        return lines;
+    void AddMoreOptions(Form& form) {
+        FormRow fold{.title = _("More options")};
+        if (!table_.first_index.empty())
+            fold.tag = Labeled(_("First index"), raft::LocalizedText(table_.first_index));
+        if (!form.BeginFold(fold)) return;
+        const bool has_error = std::ranges::any_of(
+            parsed().errors, [](const sim::TableError& error) { return !error.row; });
+        form.Field(_("First index"), table_.first_index,
+                   {.hint = "1", .has_error = has_error, .id = FieldId("First index")});
+        form.Switch(
+            _("Optimizations"), state_.is_optimized,
+            {.note = _("Run with no-op entries and fast backoff. If off, the servers follow "
+                       "Figure 2 of the paper.")});
+        if (form.Button(_("Load cluster"),
+                        {.tooltip = _("Fill the table with the open cluster's state.")}))
+            LoadCluster();
+        form.Note(
+            _("To ask a question about this state, run or show it, then choose \"Add a "
+              "caption, note or question\" in the menu."));
+        form.EndFold();
     }
 
-    // Returns the rectangle of each line, relative to the corner of the verdict's `area`.
-    [[nodiscard]] std::vector<Rect> LayOutVerdict(const std::vector<VerdictLine>& lines,
-                                                  const Rect& area) const {
-        const float margin = theme_.spacing.medium;
-        const bool has_two_columns = area.width() > 1000 * theme_.scale &&
-                                     std::ranges::any_of(lines, &VerdictLine::begins_column);
-        const float width = (area.width() - margin) / (has_two_columns ? 2 : 1) - margin -
-                            ImGui::GetStyle().ScrollbarSize;
-        const float top = theme_.spacing.small + theme_.spacing.hairline;
-        std::vector<Rect> rects;
-        Vec2 corner{margin, top};
-        for (const VerdictLine& line : lines) {
-            if (line.color == theme_.accent && !rects.empty()) corner.y += theme_.spacing.small;
-            if (has_two_columns && line.begins_column) corner = {area.width() / 2, top};
-            const float height = WrappedHeight(view_, line.text, line.font, TextSize(line), width) +
-                                 (line.button ? control_height_ : 0);
-            rects.push_back({corner, corner + Vec2{width, height}});
-            corner.y += height + theme_.spacing.tight;
-        }
-        return rects;
-    }
-
-    [[nodiscard]] float TextSize(const VerdictLine& line) const {
-        if (line.color == theme_.text_muted) return theme_.font_size.small;
-        return has_key() && !is_narrow_ ? theme_.font_size.large : theme_.font_size.body;
-    }
-
-    [[nodiscard]] float BottomOf(const std::vector<Rect>& rects) const {
-        const auto bottom = [](const Rect& rect) { return rect.max.y; };
-        return bottom(std::ranges::max(rects, {}, bottom)) + theme_.spacing.small;
-    }
-
-    // A long verdict takes the part of `area` that the table leaves, or else scrolls. A key
-    // directly follows the table, even if it is short.
-    [[nodiscard]] float VerdictHeight(const std::vector<VerdictLine>& lines,
-                                      const Rect& area) const {
-        const float share = reconstruction_ != nullptr ? 0.45F : 0.3F;
-        const float room = area.height() - state_.body_height - 2 * theme_.spacing.small;
-        const float height = std::max({area.height() * share, room, 1.0F});
-        return has_key() ? height : std::min(height, BottomOf(LayOutVerdict(lines, area)));
-    }
-
-    void DrawVerdict(const std::vector<VerdictLine>& lines, const Rect& area) {
-        const bool is_error = lines.front().color == theme_.alarm;
-        BeginPanel("###state-verdict", area, is_error ? theme_.alarm_soft : theme_.stage_fill,
-                   true);
-        const Vec2 corner = FromImgui(ImGui::GetCursorScreenPos());
-        const std::vector<Rect> rects = LayOutVerdict(lines, area);
-        for (std::size_t i = 0, run_count = 0; i < lines.size(); ++i) {
-            const VerdictLine& line = lines[i];
-            const Rect rect{corner + rects[i].min, corner + rects[i].max};
-            DrawWrappedText(view_, rect.min, line.text, line.font, TextSize(line), line.color,
-                            rect.width());
-            if (!line.button) continue;
-            Rect free_area{{rect.min.x, rect.max.y - control_height_ + theme_.spacing.tight},
-                           rect.max};
-            if (line.button == EditorItem::kAddServer) {
-                if (NextButton(*line.button, free_area, _("Add the third server"), {}))
-                    AddThirdServer();
-            } else if (NextButton(*line.button, free_area, _("Play this run"), {}, run_count++)) {
-                Play(*line.run);
-            }
-        }
-        ImGui::SetCursorScreenPos(
-            ToImgui(corner + Vec2{0, BottomOf(rects) - theme_.spacing.tight}));
-        ImGui::Dummy({0, 0});
-        EndPanel();
-    }
-
-    void DrawAnswerKeyButton(Rect& free_area) {
+    void AddAnswerKeyButton(Form& form) {
         const bool has_story = HasAnswer(Reconstruction::Answer::kReachable);
         const MsgId label = has_story        ? _("Play the history")
                             : is_searching() ? _("Cancel")
                                              : _("Answer key");
-        const bool pressed = NextButton(EditorItem::kAnswerKey, free_area, label,
-                                        {.primary = has_story, .enabled = ready()});
-        TooltipForLastItem(view_,
-                           view_.Say(has_story ? _("Find out how this state could have arisen.")
-                                               : _("Tells whether these logs can occur, who can be "
-                                                   "elected, and which entries are safe.")));
-        if (!pressed) return;
+        const MsgId tooltip = has_story ? _("Find out how this state could have arisen.")
+                                        : _("Tells whether these logs can occur, who can be "
+                                            "elected, and which entries are safe.");
+        if (!form.Button(label, {.is_primary = has_story,
+                                 .is_enabled = ready(),
+                                 .tooltip = tooltip,
+                                 .id = "Answer key"}))
+            return;
         if (is_searching()) return view_.PostIntent(CancelReconstruction{});
         if (!has_story) return StartSearch();
         Play(reconstruction_->history());
     }
 
-    void DrawCopyButtons(Rect& free_area) {
-        if (NextButton(EditorItem::kCopyKey, free_area, _("Copy the key"), {})) CopyKey();
-        if (!NextButton(EditorItem::kCopyQuestion, free_area, _("Copy for an exam"), {})) return;
-        Copy(sim::QuestionScriptOfTable(parsed()),
-             _("A script was copied. Save it as table.raft, and run: raftarium exam table.raft "
-               "--count 0 -o exam.pdf"));
-    }
-
-    void DrawOptimizeButton(Rect& free_area) {
-        if (NextButton(EditorItem::kOptimize, free_area,
-                       state_.is_optimized ? _("Optimizations: on") : _("Optimizations: off"),
-                       {.is_on = state_.is_optimized, .borderless = true}))
-            state_.is_optimized = !state_.is_optimized;
-        TooltipForLastItem(view_,
-                           view_.Say(_("Run with no-op entries and fast backoff. If off, the "
-                                       "servers follow Figure 2 of the paper.")));
-    }
-
-    void DrawButtons(const Rect& area) {
-        Rect free_area{area.min, {area.max.x, area.min.y + control_height_}};
-        if (!edits_disks_) DrawAnswerKeyButton(free_area);
-        const auto begin_row_if_narrow = [&] {
-            const float top = free_area.max.y + theme_.spacing.small;
-            if (is_narrow_) free_area = {{area.min.x, top}, {area.max.x, top + control_height_}};
-        };
-        if (!edits_disks_ && is_narrow_) DrawOptimizeButton(free_area);
-        if (!edits_disks_) begin_row_if_narrow();
-        if (has_key()) {
-            DrawCopyButtons(free_area);
-            begin_row_if_narrow();
-        }
-        const ButtonStyle style{.enabled = ready()};
-        const MsgId run_label = edits_disks_                    ? _("Apply")
-                                : parsed().broken_rules.empty() ? _("Run", "a state")
-                                                                : _("Show", "a drawing");
-        if (NextButton(EditorItem::kRun, free_area, run_label,
-                       {.primary = ready() && !HasAnswer(Reconstruction::Answer::kReachable),
-                        .enabled = ready()}))
+    void AddRunButton(Form& form, const MsgId& label) {
+        const bool is_primary = ready() && !HasAnswer(Reconstruction::Answer::kReachable);
+        if (form.Button(label, {.is_primary = is_primary,
+                                .is_enabled = ready(),
+                                .tooltip = _("Shortcut: Ctrl+Enter"),
+                                .id = "Run"}))
             Run();
-        TooltipForLastItem(view_, "Ctrl Enter");
-        if (!edits_disks_ &&
-            NextButton(EditorItem::kFigure, free_area, _("Export a figure"), style)) {
-            view_.PostIntent(OpenState{TableScript()});
-            state_.is_export_pending = view_.ui.needs_another_frame = true;
-        }
-        if (!edits_disks_ && NextButton(EditorItem::kLink, free_area, _("Copy link"), style)) {
-            PutOnStage(view_.ui,
-                       parsed().broken_rules.empty() ? ViewById("ring") : ViewById("logs"));
-            view_.PostIntent(OpenState{TableScript()});
-            view_.PostIntent(CopyLink{});
-            view_.PostIntent(Return{});
-        }
-        if (edits_disks_ && NextButton(EditorItem::kClose, free_area, _("Cancel"), {})) Close();
+    }
+
+    void DescribeDiskEditor(Form& form) {
+        form.Note(
+            _("A log is a list of entries such as 1:x=1 2, and begins after the snapshot. "
+              "A changed server is paused, and loses its role, its commitIndex and "
+              "anything not yet written or sent."));
+        AddTable(form);
+        AddVerdict(form);
+        form.Footer();
+        AddRunButton(form, _("Apply"));
+        if (form.Button(_("Cancel"))) Close();
+    }
+
+    void Describe(Form& form) {
+        if (edits_disks_) return DescribeDiskEditor(form);
+        form.Note(
+            _("Type each log as its terms, such as 1 1 2, or with commands: 1:add 2:mov. "
+              "Write _ for a hole. Enter goes to the next row. You can also paste a whole "
+              "table. Gray values are filled in for you."));
+        AddTable(form);
+        AddPasteReport(form);
+        AddVerdict(form);
+        AddMoreOptions(form);
+        form.Footer();
+        AddAnswerKeyButton(form);
+        AddRunButton(form,
+                     parsed().broken_rules.empty() ? _("Run", "a state") : _("Show", "a drawing"));
+        if (has_key() && form.Button(_("Copy the key"))) CopyKey();
+        if (form.Button(_("Save a handout…"), {.is_enabled = ready()}))
+            view_.PostIntent(ShowHandout{sim::QuestionScriptOfTable(parsed())});
+        if (form.Button(_("Export a figure"), {.is_enabled = ready()})) ExportFigure();
+        if (form.Button(_("Copy link"), {.is_enabled = ready()})) CopyTableLink();
     }
 
     [[nodiscard]] const sim::ParsedTable& parsed() const { return draft_.parsed; }
@@ -1089,14 +915,17 @@ class StateEditorPage {
     const bool edits_disks_;  // The table edits the current cluster's disks.
     EditorDraft& draft_;
     sim::StateTable& table_;
-    const float control_height_ = 32 * theme_.scale;  // The height of a field or button.
-    bool is_narrow_ = false;     // A row takes three lines: fields, log and picture.
-    bool accepts_keys_ = false;  // Cleared once a key has pressed a button.
+    bool is_narrow_ = false;  // A row takes three lines: fields, log and picture.
     const Reconstruction* reconstruction_ = nullptr;  // Null unless it is of the present table.
-    std::optional<sim::StateTable> pending_table_{};  // Takes effect once the table is drawn.
+    std::optional<EditorCell> focus_request_{};       // It takes the keyboard in this frame.
 
-    std::array<Rect, kItemsPerRow> item_rects_{};
-    Rect log_preview_rect_{};
+    // These change the number of rows, and so take effect after the form has been described.
+    sim::TableRow new_row_{};
+    std::optional<sim::StateTable> pending_table_{};
+    bool adds_third_server_ = false;
+
+    float log_width_ = 0;  // In unscaled pixels.
+    float picture_width_ = 0;
     raft::Index first_shown_index_ = 1;
     raft::Index shown_entry_count_ = 0;
     float entry_width_ = 1;

@@ -72,6 +72,18 @@ struct EditorFixture {
 
 }  // namespace
 
+TEST_CASE("state editor: it opens with a reachable example, which Clear removes") {
+    EditorFixture fixture;
+    fixture.Open();
+    fixture.Click("AnswerkeyRun");
+    CHECK(FindFrameText("Reachable"));
+    CHECK(FindFrameText("S1(term2,index4)canwin"));
+    CHECK_FALSE(FindFrameText("emptylog"));
+    fixture.Click("Clear");
+    CHECK(FindFrameText("emptylog"));
+    CHECK_FALSE(FindFrameText("1122"));
+}
+
 TEST_CASE("state editor: rows are typed one after another, and run by keyboard") {
     EditorFixture fixture;
     fixture.Open();
@@ -88,10 +100,12 @@ TEST_CASE("state editor: rows are typed one after another, and run by keyboard")
 TEST_CASE("state editor: Tab reaches names and roles, and a link keeps them") {
     EditorFixture fixture;
     fixture.Open();
+    fixture.Click("Clear");
     fixture.PressWith(ImGuiKey_LeftShift, ImGuiKey_Tab);
     fixture.Type("P1");
+    fixture.Press(ImGuiKey_DownArrow, 2);
+    fixture.Press(ImGuiKey_UpArrow);
     fixture.Press(ImGuiKey_Tab, 5);
-    fixture.Press(ImGuiKey_DownArrow);
     fixture.Press(ImGuiKey_Space, 2);
     fixture.Click("Copylink");
     CHECK(fixture.ui.page == views::Page::kStateEditor);
@@ -225,13 +239,26 @@ TEST_CASE("state editor: the answer key lists the winners, can be copied, and pl
     const std::string copied = ImGui::GetClipboardText();
     CHECK(copied.starts_with("P1: [1 2]\nP2: [1]\nP3: [1]\n\n1. Can this state occur?\nReachable"));
     CHECK(copied.find("P1 wins term 2") != std::string::npos);
-    fixture.Click("Copyforanexam");
-    CHECK(std::string(ImGui::GetClipboardText())
-              .ends_with("given S3 log [1:noop] draw-only\nreconstruct\n"));
     fixture.Click("Playthisrun");
     CHECK(fixture.ui.page == views::Page::kSession);
     fixture.workspace.run().document().FinishScript();
     CHECK(fixture.workspace.run().cluster().servers()[0].node().log().last().term == 3);
+}
+
+TEST_CASE("state editor: a handout asks about the table as it was typed") {
+    EditorFixture fixture;
+    fixture.Open();
+    fixture.Paste("P1 1 2\nP2 1\nP3 1\n");
+    fixture.driver.Click(FindFrameText("Saveahandout").value());
+    // The dialog takes the script in its first frame.
+    for (int i = 0; i < 4 && !fixture.ui.IsOpen(views::Dialog::kHandout); ++i)
+        fixture.driver.DrawFrame(0);
+    CHECK(fixture.ui.requested_handout_script.value_or("").ends_with(
+        "given S3 log [1:noop] draw-only\nreconstruct\n"));
+    fixture.Settle();
+    CHECK(fixture.ui.IsOpen(views::Dialog::kHandout));
+    fixture.Press(ImGuiKey_Escape);
+    CHECK(fixture.ui.page == views::Page::kStateEditor);
 }
 
 TEST_CASE("state editor: two rows that need a third server get it with one click") {
@@ -259,6 +286,7 @@ TEST_CASE("state editor: a table runs as Figure 2 unless optimized, and Home ret
         EditorFixture fixture;
         fixture.Open();
         fixture.Paste("index 10 11 12 13\nleader 3 3 5 6\n(a) 3\n(b) 3 3 4\n");
+        fixture.Click("Moreoptions");
         if (optimized) fixture.Click("Optimizations");
         fixture.Click("Run");
         const raft::NodeOptions options = fixture.workspace.run().cluster().options().node;
@@ -278,15 +306,19 @@ TEST_CASE("state editor: a table runs as Figure 2 unless optimized, and Home ret
 TEST_CASE("state editor: a blank log is not called empty if the table begins after index 1") {
     EditorFixture fixture;
     fixture.Open();
+    fixture.Click("Clear");
     fixture.Type("1 1");
     CHECK(FindFrameText("emptylog"));
+    fixture.Click("Moreoptions");
     const auto label = FindFrameText("Firstindex");
     REQUIRE(label.has_value());
-    fixture.driver.Click(*label + render::Vec2{105, 0});  // The field beside the label.
+    fixture.driver.Click(*label + render::Vec2{250, 0});  // The field beside the label.
     fixture.Settle();
     fixture.Type("10");
     CHECK(FindFrameText("endsatindex9"));
     CHECK_FALSE(FindFrameText("emptylog"));
+    fixture.Click("Moreoptions");
+    CHECK(FindFrameText("Firstindex:10"));
 }
 
 TEST_CASE("state editor: it edits only what was changed on the disks, or says why it cannot") {

@@ -452,6 +452,7 @@ class TablePaste {
             Warn(_("Entries were converted, as in “{text}”. Check that the terms are right."),
                  conversion_);
         if (is_whole_table && !has_names && heading_.empty()) WarnOfUnlabeledNumbers(table);
+        report_.is_pasted = true;
         report_.summary = FormatText(
             is_whole_table
                 ? _("The pasted text replaced the table (rows: {n}; columns: {columns}).")

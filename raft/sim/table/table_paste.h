@@ -16,6 +16,7 @@ struct PasteReport {
     LocalizedText summary{};  // The number of rows and the columns, or that nothing was pasted.
     // Each names a line, column or cell that was left out, or that can be read in two ways.
     std::vector<LocalizedText> warnings{};
+    bool is_pasted = false;  // False if the text could not be read as a table.
 };
 
 // Pastes `text` at a cell. If it is only the text of one cell, returns nullopt and changes nothing.

@@ -45,6 +45,17 @@ const StateTable kEarlier{"10", {{{"A", "1 2", "5"}, Role::kLeader}, {{"B", "1"}
 
 }  // namespace
 
+TEST_CASE("paste: a table is pasted in spite of a warning, but not if its servers are columns") {
+    StateTable table;
+    const PasteReport warned =
+        PasteIntoTable(table, 0, TableColumn::kLog, "Figure 7\nP1 1 1 4\nP2 1\n").value();
+    CHECK(warned.warnings.size() == 1);
+    CHECK(warned.is_pasted);
+    CHECK_FALSE(PasteIntoTable(table, 0, TableColumn::kLog, "Index\tS1\tS2\n1\t7\t7\n2\t8\t9\n")
+                    .value()
+                    .is_pasted);
+}
+
 TEST_CASE("paste: the usual ways to write logs give the same table") {
     for (const char* const text : {
              "S1 1 1 2\nS2 1 _ 2",
