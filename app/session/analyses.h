@@ -15,7 +15,7 @@ namespace app::session {
 
 namespace views = render::views;
 
-// Owns the jobs behind the model checker dialog, the state editor, the page of rules and the
+// Owns the jobs behind the model checker, the state editor, the page of rules and the
 // experiments page. They work on copies of the cluster, and run only while their view is open.
 class Analyses {
   public:

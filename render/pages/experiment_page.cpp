@@ -7,6 +7,7 @@
 #include <cmath>
 #include <cstdlib>
 #include <memory>
+#include <optional>
 #include <string>
 #include <utility>
 #include <vector>
@@ -17,7 +18,7 @@
 #include "raft/verify/experiment/experiment_report.h"
 #include "render/pages/experiment_charts.h"
 #include "render/pages/pages.h"
-#include "render/panels/panels.h"
+#include "render/state/form.h"
 
 namespace render::views {
 
@@ -27,7 +28,7 @@ namespace verify = raft::verify;
 namespace sim = raft::sim;
 using verify::Metric;
 
-// The initial experiment of each tab, in the order of `Metric`.
+// The initial experiment of each metric, in the order of `Metric`.
 constexpr const char* kFirstExperiments[] = {
     "failover",
     "split-votes election-timeout 150ms..165ms,150ms..200ms,150ms..300ms",
@@ -66,13 +67,13 @@ constexpr ParameterSlider kParameterSliders[] = {
      MetricBit(Metric::kReadLatency)},
     {"election-timeout", _("Election timeout"),
      "12ms 25ms 50ms 75ms 100ms 150ms 200ms 300ms 500ms 1s 2s 5s 10s", ParameterSlider::Part::kLow},
-    {"election-timeout", _("Random spread"), "0% 1% 2% 3% 5% 10% 20% 33% 50% 75% 100% 150% 200%",
+    {"election-timeout", _("Timeout spread"), "0% 1% 2% 3% 5% 10% 20% 33% 50% 75% 100% 150% 200%",
      ParameterSlider::Part::kSpread},
     {"heartbeat", _("Heartbeat interval"), "5ms 10ms 25ms 50ms 75ms 100ms 250ms 500ms 1s"},
     {"latency", _("One-way latency"),
      "100us 200us 500us 1ms 2ms 3ms 5ms 10ms 15ms 20ms 30ms 50ms 100ms",
      ParameterSlider::Part::kLow},
-    {"latency", _("Random spread"), "0% 10% 25% 50% 100% 200% 400% 900% 1900%",
+    {"latency", _("Latency spread"), "0% 10% 25% 50% 100% 200% 400% 900% 1900%",
      ParameterSlider::Part::kSpread},
     {"loss", _("Message loss"), "0% 0.1% 1% 2% 5% 10% 20% 30% 40%"},
     {"servers", _("Servers"), "1 2 3 4 5 6 7 8 9"},
@@ -92,6 +93,13 @@ constexpr ParameterSlider kParameterSliders[] = {
     {"every", _("Stall or pause every"), "1s 10s 60s 600s 3600s"},
     {"crashes", _("Crashes per month"), "0 1 2 10 30", {}, MetricBit(Metric::kAdvice)},
 };
+
+// The other sliders are folded, unless their parameter is set.
+bool IsMainSlider(const ParameterSlider& slider) {
+    const std::string_view name = slider.parameter_name;
+    return name == "election-timeout" || name == "loss" || name == "servers" ||
+           (name == "latency" && slider.part == ParameterSlider::Part::kLow);
+}
 
 std::vector<std::string> SliderSteps(const ParameterSlider& slider) {
     const std::vector<std::string_view> tokens = raft::SplitWords(slider.steps);
@@ -151,6 +159,25 @@ std::string ParameterValueAt(const ParameterSlider& slider, const std::string& s
     return sim::PrintRange({number, low > 0 ? number * high / low : number + high});
 }
 
+// Returns all names, or about five evenly spaced numbers.
+std::vector<std::string> VariedSteps(const ParameterSlider& slider) {
+    const std::vector<std::string> steps = SliderSteps(slider);
+    const std::size_t stride =
+        sim::BeginsWithDigit(steps.front()) ? std::max<std::size_t>(steps.size() / 4, 1) : 1;
+    std::vector<std::string> varied_steps;
+    for (std::size_t i = 0; i < steps.size(); i += stride) varied_steps.push_back(steps[i]);
+    return varied_steps;
+}
+
+// Returns whether the values of `varied` differ in what `slider` sets.
+bool Varies(const verify::ExperimentParam* varied, const ParameterSlider& slider) {
+    if (varied == nullptr || varied->name != slider.parameter_name) return false;
+    if (slider.part == ParameterSlider::Part::kWholeValue) return true;
+    const bool has_one_low =
+        MagnitudeOf(varied->values.front()) == MagnitudeOf(varied->values.back());
+    return has_one_low == (slider.part == ParameterSlider::Part::kSpread);
+}
+
 // ---- The page ----
 
 struct ExperimentState {
@@ -164,41 +191,12 @@ struct ExperimentState {
 class ExperimentPage {
   public:
     explicit ExperimentPage(const View& view)
-        : view_(view),
-          theme_(view.theme),
-          state_(view.ViewState<ExperimentState>()),
-          row_height_(28 * view.theme.scale) {}
+        : view_(view), theme_(view.theme), state_(view.ViewState<ExperimentState>()) {}
 
     void Draw(const Rect& area) {
-        const Vec2 screen = area.max;
         Follow();
         plan_ = experiment().plan();
-        const float gap = theme_.spacing.large;
-        const float side_width = 290 * theme_.scale;
-        const bool narrow = screen.x < 2.5F * side_width;
-        // A narrow page is a single scrolling column.
-        BeginPanel("###experiment",
-                   {area.min, {narrow ? screen.x : screen.x - side_width, screen.y}},
-                   theme_.panel_fill, true);
-        BeginColumn();
-        DrawTabs();
-        const float footer_height = 2 * row_height_ + 2 * gap;
-        DrawCharts(NextRow(
-            std::max(ExperimentChartsHeight(view_, experiment(), view_.ui.language, width_),
-                     narrow ? 0 : screen.y - (cursor_.y + ImGui::GetScrollY()) - footer_height)));
-        DrawButtons();
-        if (!narrow) {
-            EndColumn();
-            BeginPanel("###experiment-knobs", {{screen.x - side_width, area.min.y}, screen},
-                       theme_.stage_fill, true);
-            BeginColumn();
-        }
-        DrawNumbers();
-        for (const ParameterSlider& slider : kParameterSliders) {
-            if ((slider.metric_mask & MetricBit(experiment().plan().metric)) != 0)
-                DrawSlider(slider);
-        }
-        EndColumn();
+        ShowForm(view_, {"experiments", area}, [&](Form& form) { Describe(form); });
         const bool changed = plan_ != experiment().plan();
         if (changed) view_.ui.experiment_arguments = plan_.Text();
         if (changed || !experiment().done()) view_.ui.needs_another_frame = true;
@@ -206,6 +204,10 @@ class ExperimentPage {
 
   private:
     [[nodiscard]] const verify::ExperimentRunner& experiment() const { return *state_.experiment; }
+
+    [[nodiscard]] const verify::ExperimentConfig& shown_config() const {
+        return experiment().plan().configs.front();
+    }
 
     // Resets the page for a new experiment, and saves a requested file once all runs are done.
     void Follow() {
@@ -225,50 +227,54 @@ class ExperimentPage {
         state_.shows_save_notice = view_.ui.needs_another_frame = true;
     }
 
-    // ---- Column layout ----
-
-    void BeginColumn() {
-        cursor_ = FromImgui(ImGui::GetCursorScreenPos()) +
-                  Vec2{theme_.spacing.large, theme_.spacing.small};
-        left_ = cursor_.x;
-        width_ = std::max(ImGui::GetContentRegionAvail().x - 2 * theme_.spacing.large, row_height_);
+    void Describe(Form& form) {
+        AddMetrics(form);
+        const bool is_stacked = form.is_narrow();
+        form.Split({0, 290}, /*scrolls=*/!is_stacked);
+        AddCharts(form, is_stacked);
+        form.NextPart();
+        AddSliders(form);
+        AddVariedParameter(form);
+        // The number of statistics changes, so sliders below them would move under the pointer.
+        AddStatistics(form);
+        form.EndSplit();
+        form.Footer();
+        AddButtons(form);
     }
 
-    void EndColumn() {
-        ImGui::SetCursorScreenPos(ToImgui(NextRow(0).min));
-        ImGui::Dummy({1, theme_.spacing.tight});
-        EndPanel();
-    }
-
-    Rect NextRow(float height) {
-        if (cursor_.x > left_) cursor_ = {left_, cursor_.y + row_height_ + theme_.spacing.tight};
-        cursor_.y += height;
-        return {{left_, cursor_.y - height}, {left_ + width_, cursor_.y}};
-    }
-
-    // Draws a button after the previous one, wrapping if needed. Returns true when clicked.
-    bool NextButton(const MsgId& label, ButtonStyle style = {}) {
-        const char* const text = view_.Say(label);
-        const float width = ButtonLabelWidth(view_, text) + theme_.spacing.large;
-        if (cursor_.x + width > left_ + width_) NextRow(0);
-        const Rect box{cursor_, cursor_ + Vec2{width, row_height_}};
-        cursor_.x += width + theme_.spacing.tight;
-        return TextButton(view_, (std::string("###") + label.english()).c_str(), text, box, style);
-    }
-
-    // ---- Sections of the page ----
-
-    void DrawTabs() {
+    void AddMetrics(Form& form) {
         const verify::ExperimentPlan& shown_plan = experiment().plan();
-        if (NextButton(_("Figure 16"), {.is_on = shown_plan.show_paper_curves}))
+        form.Group(_("Experiment"));
+        if (form.Choice(ChoiceKind::kOneOf, _("Figure 16"), shown_plan.show_paper_curves))
             plan_ = verify::ParseValidPlan("figure-16");
         for (std::size_t i = 0; i < std::size(kFirstExperiments); ++i) {
             const auto metric = static_cast<Metric>(i);
-            if (NextButton(RowOf(metric).name,
-                           {.is_on = !shown_plan.show_paper_curves && shown_plan.metric == metric}))
+            const bool is_shown = !shown_plan.show_paper_curves && shown_plan.metric == metric;
+            if (form.Choice(ChoiceKind::kOneOf, RowOf(metric).name, is_shown))
                 plan_ = verify::ParseValidPlan(kFirstExperiments[i]);
         }
-        NextRow(theme_.spacing.small);
+    }
+
+    // ---- The results ----
+
+    // The charts fill their part, unless the sliders are below them.
+    void AddCharts(Form& form, bool is_stacked) {
+        const float switches_height = 64 * theme_.scale;
+        const float height =
+            std::max(ExperimentChartsHeight(view_, experiment(), view_.ui.language, form.room().x),
+                     is_stacked ? 0 : form.room().y - switches_height);
+        if (const std::optional<Rect> area = form.DrawnArea(height)) {
+            DrawCharts(*area);
+            form.Note(_("Each point is one run. Click a point to replay it."));
+        } else {
+            for (const raft::LocalizedText& advice : AdviceOf(experiment())) form.Paragraph(advice);
+            for (const raft::LocalizedText& caveat : CaveatsOf(experiment())) form.Note(caveat);
+        }
+        const bool is_advice = plan_.metric == Metric::kAdvice;
+        if (!is_advice) form.Switch(_("Medians"), plan_.plot_medians);
+        if ((is_advice || RowOf(plan_.metric).is_time) &&
+            form.Choice(ChoiceKind::kOnOff, _("Log scale"), !plan_.use_linear_axes))
+            plan_.use_linear_axes = !plan_.use_linear_axes;
     }
 
     void DrawCharts(const Rect& area) {
@@ -282,7 +288,7 @@ class ExperimentPage {
         const auto& [position, series, run] = *std::ranges::min_element(
             plotted_runs, {},
             [&](const PlottedRun& plotted_run) { return Distance(plotted_run.position, pointer); });
-        if (Distance(position, pointer) > row_height_) return;
+        if (Distance(position, pointer) > 28 * theme_.scale) return;
         state_.selected_series = static_cast<std::size_t>(series - experiment().series().data());
         canvas.Arc(position, theme_.spacing.small, {}, {theme_.text, theme_.normal_stroke});
         ImGui::SetMouseCursor(ImGuiMouseCursor_Hand);
@@ -295,107 +301,92 @@ class ExperimentPage {
                                       .is_on_top = true});
     }
 
-    void DrawButtons() {
-        NextRow(theme_.spacing.small);
-        std::vector<verify::ExperimentConfig>& configs = plan_.configs;
-        if (NextButton(_("Pin these settings"), {.enabled = configs.size() < verify::kConfigsMax}))
-            configs.push_back(configs.front());
-        if (NextButton(_("Unpin"), {.enabled = configs.size() > 1})) configs.pop_back();
-        const bool is_advice = plan_.metric == Metric::kAdvice;
-        if (!is_advice && NextButton(_("Medians"), {.is_on = plan_.plot_medians}))
-            plan_.plot_medians = !plan_.plot_medians;
-        if ((is_advice || RowOf(plan_.metric).is_time) &&
-            NextButton(_("Log scale"), {.is_on = !plan_.use_linear_axes}))
-            plan_.use_linear_axes = !plan_.use_linear_axes;
-        if (NextButton(_("More runs"), {.enabled = plan_.run_count < sim::kCountMax}))
-            plan_.run_count = std::min(4 * plan_.run_count, sim::kCountMax);
-        if (NextButton(_("Save SVG"), {.is_on = state_.pending_save_extension == ".svg"}))
-            state_.pending_save_extension = ".svg";
-        if (view_.app_state.can_write_pdf &&
-            NextButton(_("Save PDF"), {.is_on = state_.pending_save_extension == ".pdf"}))
-            state_.pending_save_extension = ".pdf";
-        if (NextButton(_("Save CSV"), {.is_on = state_.pending_save_extension == ".csv"}))
-            state_.pending_save_extension = ".csv";
-        if (NextButton(_("Copy link"))) view_.PostIntent(CopyLink{});
-
-        ImguiCanvas canvas = WindowCanvas(view_);
-        const Vec2 at{left_, NextRow(row_height_).center().y};
-        if (state_.shows_save_notice)
-            return DrawEllipsized(canvas, at, view_.app_state.notice.text.In(view_.ui.language),
-                                  {theme_.text, theme_.font_size.small}, width_);
-        const TextStyle style{theme_.accent, theme_.font_size.small, FontKind::kMono};
-        if (TextLink(view_, "###experiment-line",
-                     Ellipsize(canvas, experiment().command_line(), style, width_), at, style)
-                .clicked)
+    void AddStatistics(Form& form) const {
+        const verify::Series& series = experiment().series()[state_.selected_series];
+        const FormText title =
+            series.varied_param.empty()
+                ? FormText(GroupLabel(experiment(), series.config_index))
+                : series.varied_param + " " + verify::ShortValue(series.varied_value);
+        form.Heading(title.empty() ? RowOf(experiment().plan().metric).name : title);
+        std::vector<std::vector<TableCell>> rows;
+        for (const auto& [name, text] : StatisticsOf(experiment(), series))
+            rows.push_back({{name}, {text}});
+        form.Table({}, rows);
+        if (!experiment().done()) form.Progress(experiment().progress());
+        form.Paragraph(experiment().command_line(), {.is_small = true, .is_code = true});
+        if (form.Button(_("Edit the command"), {.is_link = true}))
             view_.PostIntent(Explain{experiment().command_line()});
     }
 
-    // Draws a row with a name on the left and a value on the right.
-    void DrawPair(const MsgId& name, const std::string& value) {
-        ImguiCanvas canvas = WindowCanvas(view_);
-        const float y = NextRow(row_height_ * 0.7F).center().y;
-        const TextStyle style{theme_.text, theme_.font_size.small, FontKind::kSemiBold,
-                              Align::kRight};
-        canvas.Text({left_ + width_, y}, value, style);
-        DrawEllipsized(canvas, {left_, y}, view_.Say(name), {theme_.text_muted, style.size},
-                       width_ - canvas.MeasureText(value, style).x - theme_.spacing.tight);
+    // ---- The controls ----
+
+    void AddButtons(Form& form) {
+        std::vector<verify::ExperimentConfig>& configs = plan_.configs;
+        if (form.Button(_("Pin these settings"),
+                        {.is_enabled = configs.size() < verify::kConfigsMax}))
+            configs.push_back(configs.front());
+        if (form.Button(_("Unpin"), {.is_enabled = configs.size() > 1})) configs.pop_back();
+        if (form.Button(_("More runs"), {.is_enabled = plan_.run_count < sim::kCountMax}))
+            plan_.run_count = std::min(4 * plan_.run_count, sim::kCountMax);
+        const auto add_save_button = [&](const MsgId& label, const char* extension) {
+            FormButtonStyle style;
+            if (state_.pending_save_extension == extension) style.is_on = true;
+            if (form.Button(label, style)) state_.pending_save_extension = extension;
+        };
+        add_save_button(_("Save SVG"), ".svg");
+        if (view_.app_state.can_write_pdf) add_save_button(_("Save PDF"), ".pdf");
+        add_save_button(_("Save CSV"), ".csv");
+        if (form.Button(_("Copy link"))) view_.PostIntent(CopyLink{});
+        if (state_.shows_save_notice)
+            form.Paragraph(view_.app_state.notice.text, {.is_small = true, .is_announced = true});
     }
 
-    void DrawNumbers() {
-        const verify::Series& series = experiment().series()[state_.selected_series];
-        ImguiCanvas canvas = WindowCanvas(view_);
-        std::string title =
-            series.varied_param.empty()
-                ? GroupLabel(experiment(), series.config_index).In(view_.ui.language)
-                : series.varied_param + " " + verify::ShortValue(series.varied_value);
-        if (title.empty()) title = view_.Say(RowOf(experiment().plan().metric).name);
-        DrawEllipsized(canvas, {left_, NextRow(row_height_).center().y}, title,
-                       {theme_.text, theme_.font_size.body, FontKind::kSemiBold}, width_);
-        // Use a fixed height, or the sliders below would move under the pointer.
-        const float statistics_bottom =
-            cursor_.y + row_height_ * 0.7F * (experiment().plan().show_paper_curves ? 7 : 6);
-        for (const auto& [name, text] : StatisticsOf(experiment(), series)) DrawPair(name, text);
-        cursor_.y = statistics_bottom;
-        const float y = NextRow(theme_.spacing.medium).center().y;
-        canvas.Line({left_, y}, {left_ + width_, y}, {theme_.border, theme_.thin_stroke});
-        if (experiment().done()) return;
-        canvas.Line({left_, y}, {left_ + width_ * experiment().progress().value_or(0), y},
-                    {theme_.accent, theme_.thick_stroke});
+    [[nodiscard]] bool Applies(const ParameterSlider& slider) const {
+        return (slider.metric_mask & MetricBit(experiment().plan().metric)) != 0;
     }
 
-    void DrawSlider(const ParameterSlider& slider) {
-        const verify::ExperimentConfig& shown_config = experiment().plan().configs.front();
-        const std::vector<std::string> steps = SliderSteps(slider);
-        const std::string value = SliderValue(slider, shown_config, state_.setup);
-        const bool is_varied = shown_config.varied_param() != nullptr &&
-                               shown_config.varied_param()->name == slider.parameter_name;
-        DrawPair(slider.label, is_varied            ? view_.Say(_("varied"))
-                               : value == "default" ? "–"
-                                                    : verify::ShortValue(value));
-        const Rect row = NextRow(row_height_ * 0.6F);
-        const float slider_right = row.max.x - 2 * row_height_;
-        const std::string id = std::string("###") + slider.parameter_name +
-                               (slider.part == ParameterSlider::Part::kSpread ? "-spread" : "");
-        const std::size_t step = NearestStep(steps, value);
-        const auto last_step = static_cast<float>(steps.size() - 1);
-        if (const auto fraction = Slider(view_, id.c_str(), {row.min, {slider_right, row.max.y}},
-                                         static_cast<float>(step) / std::max(last_step, 1.0F),
-                                         1 / std::max(last_step, 1.0F))) {
-            const auto new_step = static_cast<std::size_t>(std::lround(*fraction * last_step));
-            if (new_step != step || is_varied) SetParameter(slider, {steps[new_step]});
+    void AddSliders(Form& form) {
+        for (const ParameterSlider& slider : kParameterSliders) {
+            if (IsMainSlider(slider)) AddSlider(form, slider);
         }
-        if (!TextLink(view_, (id + "-vary").c_str(), view_.Say(is_varied ? _("Single") : _("Vary")),
-                      {slider_right + theme_.spacing.small, row.center().y},
-                      {theme_.accent, theme_.font_size.tiny})
-                 .clicked)
-            return;
-        // Vary over all names, or over about five evenly spaced numbers.
-        const std::size_t stride =
-            sim::BeginsWithDigit(steps.front()) ? std::max<std::size_t>(steps.size() / 4, 1) : 1;
-        std::vector<std::string> varied_steps;
-        for (std::size_t i = 0; i < steps.size() && !is_varied; i += stride)
-            varied_steps.push_back(steps[i]);
-        SetParameter(slider, varied_steps);
+        const bool shows_all = form.BeginFold({.title = _("All parameters")});
+        for (const ParameterSlider& slider : kParameterSliders) {
+            const bool is_set = shown_config().Find(slider.parameter_name) != nullptr;
+            if (!IsMainSlider(slider) && Applies(slider) && (shows_all || is_set))
+                AddSlider(form, slider);
+        }
+        if (shows_all) form.EndFold();
+    }
+
+    void AddSlider(Form& form, const ParameterSlider& slider) {
+        const std::vector<std::string> steps = SliderSteps(slider);
+        const std::string value = SliderValue(slider, shown_config(), state_.setup);
+        const verify::ExperimentParam* const varied = shown_config().varied_param();
+        const bool is_varied = varied != nullptr && varied->name == slider.parameter_name;
+        const FormText text = is_varied            ? FormText(_("varied"))
+                              : value == "default" ? "–"
+                                                   : verify::ShortValue(value);
+        const std::size_t step = NearestStep(steps, value);
+        const std::optional<SliderMove> move =
+            form.Slider(slider.label, step, steps.size() - 1, text);
+        if (move && (move->step != step || is_varied)) SetParameter(slider, {steps[move->step]});
+    }
+
+    void AddVariedParameter(Form& form) {
+        if (!form.BeginFold({.title = _("Vary a parameter")})) return;
+        const verify::ExperimentParam* const varied = shown_config().varied_param();
+        const auto choose = [&](const MsgId& label, bool is_chosen) {
+            // Without an id of its own, it would be confused with the slider.
+            const ChoiceLook look{.has_own_line = true,
+                                  .id = std::string("vary ") + label.english()};
+            return form.Choice(ChoiceKind::kOneOf, label, is_chosen, look) && !is_chosen;
+        };
+        if (choose(_("No parameter"), varied == nullptr)) plan_.configs.front().Set({varied->name});
+        for (const ParameterSlider& slider : kParameterSliders) {
+            if (Applies(slider) && choose(slider.label, Varies(varied, slider)))
+                SetParameter(slider, VariedSteps(slider));
+        }
+        form.EndFold();
     }
 
     // Sets the slider's parameter to `steps`. No steps restores its default.
@@ -414,11 +405,7 @@ class ExperimentPage {
     const View& view_;
     const Theme& theme_;
     ExperimentState& state_;
-    const float row_height_;
     verify::ExperimentPlan plan_{};  // The plan as modified by this frame's controls.
-    Vec2 cursor_{};
-    float left_ = 0;
-    float width_ = 0;
 };
 
 }  // namespace

@@ -4,6 +4,7 @@
 // It covers the screen and shows copies, so the session is not affected. When the page closes, the
 // session keeps the second run as a branch.
 #include <algorithm>
+#include <cmath>
 #include <initializer_list>
 #include <optional>
 #include <string>
@@ -24,6 +25,7 @@
 #include "render/picture/log_row.h"
 #include "render/picture/log_rules.h"
 #include "render/picture/picture.h"
+#include "render/state/form.h"
 
 namespace render::views {
 
@@ -199,6 +201,11 @@ void DrawOneRun(const View& view, const char* id, const std::string& title, Colo
 
 // ---- Both runs and the controls ----
 
+std::string FirstTitle(const View& view, WhatIfRun& runs) {
+    if (runs.other_branch() != nullptr) return CurrentBranchName(runs.original_history());
+    return view.Say(_("Original run"));
+}
+
 std::string SecondTitle(const View& view, const WhatIfRun& runs) {
     if (runs.other_branch() != nullptr) return CurrentBranchName(*runs.other_branch());
     return view.translator.Say(raft::course::WhatIfTitle(runs.actions()));
@@ -229,9 +236,7 @@ void DrawBothRuns(const View& view, const Narration& narration, WhatIfRun& runs,
     const bool compares_branches = runs.other_branch() != nullptr;
     const Micros since = runs.diverged() ? runs.fork_time() : view.cluster.now();
     DrawOneRun(view_of(runs.original_history().cluster(), !runs.diverged()), "###original",
-               compares_branches ? CurrentBranchName(runs.original_history())
-                                 : view.Say(_("Original run")),
-               view.theme.text_muted, since, first_area);
+               FirstTitle(view, runs), view.theme.text_muted, since, first_area);
     DrawOneRun(view_of(view.cluster, !compares_branches), "###what-if", SecondTitle(view, runs),
                view.theme.accent, since, second_area);
 }
@@ -374,44 +379,31 @@ std::string WhatIfCaption(const View& view, WhatIfRun& runs, WhatIfPage& page) {
     return {};
 }
 
-// Draws the clock, and a slider for choosing times between the arrow keys' stops.
-void DrawForkChooser(const View& view, WhatIfRun& runs, const Rect& bounds) {
-    const Theme& theme = view.theme;
+// Adds the clock, with a slider for choosing times between the arrow keys' stops.
+void AddForkChooser(Form& form, WhatIfRun& runs) {
+    constexpr std::size_t kLastStep = 1000;
     const Micros now = runs.alternative_cluster().now();
-    const float clock_width = 90 * theme.scale;
-    ImguiCanvas canvas = WindowCanvas(view);
-    DrawEllipsized(canvas, {bounds.min.x, bounds.center().y}, TimeText(now),
-                   {theme.text, theme.font_size.large, FontKind::kSemiBold}, bounds.width());
     const Micros start = runs.original_history().StartOf(runs.source_cursor().branch).at;
-    const auto total_duration = static_cast<float>(runs.source_cursor().position.at - start);
-    if (runs.diverged() || total_duration <= 0 || bounds.width() < 1.5F * clock_width) return;
-    const auto fraction =
-        Slider(view, "###what-if-when", {bounds.min + Vec2{clock_width, 0}, bounds.max},
-               static_cast<float>(now - start) / total_duration);
-    if (!fraction) return;
-    view.PostIntent(SteerWhatIf{.kind = SteerWhatIf::Kind::kSeek,
-                                .at_us = start + static_cast<Micros>(*fraction * total_duration)});
+    const Micros duration = runs.source_cursor().position.at - start;
+    if (runs.diverged() || duration <= 0)
+        return form.Paragraph(TimeText(now), {.is_strong = true, .width = 120});
+    const double step_duration = static_cast<double>(duration) / kLastStep;
+    const auto step =
+        static_cast<std::size_t>(std::lround(static_cast<double>(now - start) / step_duration));
+    const std::optional<SliderMove> move = form.Slider(_("Time"), step, kLastStep, TimeText(now));
+    if (!move || move->step == step) return;
+    form.view.PostIntent(SteerWhatIf{
+        .kind = SteerWhatIf::Kind::kSeek,
+        .at_us = start + std::llround(static_cast<double>(move->step) * step_duration)});
 }
 
-// Draws the buttons and handles their keys, including those of a presentation remote.
-void DrawWhatIfControls(const View& view, WhatIfRun& runs, const WhatIfPage& page,
-                        const Rect& row) {
-    const float gap = view.theme.spacing.small;
-    const Vec2 size{std::min(150 * view.theme.scale, row.width() / 3.6F), row.height()};
-    const auto button = [&](const char* id, const MsgId& label, float x,
-                            std::initializer_list<ImGuiKey> keys) {
-        const Vec2 at{x, row.min.y};
-        const auto pressed = [](ImGuiKey key) { return ImGui::IsKeyPressed(key, false); };
-        return TextButton(view, id, view.Say(label), {at, at + size}) ||
-               (!view.ui.menu_popup_opened && view.ui.dialogs.empty() &&
-                std::ranges::any_of(keys, pressed));
-    };
-    const auto steer = [&](SteerWhatIf::Kind kind) {
-        SteerWhatIf request{kind};
-        for (const raft::sim::Event& stop : page.stop_events)
-            request.stop_event_ids.push_back(stop.id);
-        view.PostIntent(std::move(request));
-    };
+void Steer(const View& view, const WhatIfPage& page, SteerWhatIf::Kind kind) {
+    SteerWhatIf request{kind};
+    for (const raft::sim::Event& stop : page.stop_events) request.stop_event_ids.push_back(stop.id);
+    view.PostIntent(std::move(request));
+}
+
+void AddWhatIfControls(Form& form, WhatIfRun& runs, const WhatIfPage& page) {
     const bool compares_branches = runs.other_branch() != nullptr;
     const MsgId back_label = compares_branches      ? _("← Replay")
                              : runs.can_step_back() ? _("← Back")
@@ -421,16 +413,41 @@ void DrawWhatIfControls(const View& view, WhatIfRun& runs, const WhatIfPage& pag
                                 : runs.playing() && !runs.stepping()   ? _("Pause", "what if")
                                 : compares_branches || runs.finished() ? _("Continue →")
                                                                        : _("Next event →");
-    if (button("###what-if-back", back_label, row.min.x,
-               {ImGuiKey_LeftArrow, ImGuiKey_PageUp, ImGuiKey_UpArrow}))
-        steer(SteerWhatIf::Kind::kBack);
-    if (button("###what-if-on", forward_label, row.min.x + size.x + gap,
-               {ImGuiKey_RightArrow, ImGuiKey_PageDown, ImGuiKey_DownArrow}))
-        steer(SteerWhatIf::Kind::kForward);
-    if (!view.ui.menu_popup_opened && view.ui.dialogs.empty() &&
-        ImGui::IsKeyPressed(ImGuiKey_Space, false))
-        steer(SteerWhatIf::Kind::kPlayOrPause);
-    DrawForkChooser(view, runs, {row.min + Vec2{2 * (size.x + gap), 0}, row.max});
+    form.Split({320, 0});
+    if (form.Button(back_label, {.share = 0.5F, .id = "what-if-back"}))
+        Steer(form.view, page, SteerWhatIf::Kind::kBack);
+    if (form.Button(forward_label, {.share = 0.5F, .id = "what-if-on"}))
+        Steer(form.view, page, SteerWhatIf::Kind::kForward);
+    form.NextPart();
+    AddForkChooser(form, runs);
+    form.EndSplit();
+}
+
+// Adds the texts that the picture has, for a screen reader. `view` holds the second run.
+void AddWhatIfTexts(Form& form, const View& view, WhatIfRun& runs, const std::string& caption) {
+    const Micros since = runs.diverged() ? runs.fork_time() : view.cluster.now();
+    const View first_view{view,           runs.original_history().cluster(),
+                          view.app_state, view.translator,
+                          view.ui,        view.intents};
+    const ParagraphStyle style{.is_announced = !runs.playing()};
+    form.Heading(FirstTitle(view, runs));
+    form.Paragraph(OutcomeOf(first_view, since), style);
+    form.Heading(SecondTitle(view, runs));
+    form.Paragraph(OutcomeOf(view, since), style);
+    form.Paragraph(caption, style);
+}
+
+// Handles the keys of the buttons, including those of a presentation remote.
+void HandleSteeringKeys(const View& view, const WhatIfPage& page) {
+    if (view.ui.menu_popup_opened || !view.ui.dialogs.empty()) return;
+    const auto steer_on = [&](std::initializer_list<ImGuiKey> keys, SteerWhatIf::Kind kind) {
+        if (std::ranges::any_of(keys, [](ImGuiKey key) { return ImGui::IsKeyPressed(key, false); }))
+            Steer(view, page, kind);
+    };
+    steer_on({ImGuiKey_LeftArrow, ImGuiKey_PageUp, ImGuiKey_UpArrow}, SteerWhatIf::Kind::kBack);
+    steer_on({ImGuiKey_RightArrow, ImGuiKey_PageDown, ImGuiKey_DownArrow},
+             SteerWhatIf::Kind::kForward);
+    steer_on({ImGuiKey_Space}, SteerWhatIf::Kind::kPlayOrPause);
 }
 
 // Redirects commands to the second run, so that they never reach the session.
@@ -467,16 +484,23 @@ void DrawWhatIf(const View& view, const Rect& area) {
     const bool has_bar = runs.other_branch() == nullptr && screen.y >= 450 * theme.scale;
     const Rect action_bar{
         area.min, {screen.x, area.min.y + (has_bar ? ActionBarHeight(second_view, screen.x) : 0)}};
-    const Rect controls_row{{0, screen.y - 50 * unit}, screen};
+    // In a narrow form, the slider is below the buttons.
+    const bool is_narrow = screen.x < (Form::kSplitWidthMin + 48) * theme.scale;
+    const Rect controls_row{{0, screen.y - (is_narrow ? 108.0F : 62.0F) * theme.scale}, screen};
     const Rect hint_area{{0, controls_row.min.y - (runs.diverged() ? 0 : 22) * unit},
                          {screen.x, controls_row.min.y}};
     const Rect stage{{0, action_bar.max.y}, {screen.x, controls_row.min.y - 72 * unit}};
-    DrawWhatIfControls(view, runs, page, controls_row.Inset(8 * unit));
+    const std::string caption = WhatIfCaption(second_view, runs, page);
+    ShowForm(view, {"what-if", controls_row}, [&](Form& form) {
+        const bool is_html = !form.DrawnArea(0);
+        if (is_html) AddWhatIfTexts(form, second_view, runs, caption);
+        AddWhatIfControls(form, runs, page);
+    });
+    HandleSteeringKeys(view, page);
     DrawMenu(second_view);
     if (action_bar.height() > 0) DrawActionBar(second_view, action_bar);
     DrawBothRuns(second_view, view.app_state.narration, runs, stage);
-    SayLarge(view, WhatIfCaption(second_view, runs, page),
-             {{0, stage.max.y}, {screen.x, hint_area.min.y}},
+    SayLarge(view, caption, {{0, stage.max.y}, {screen.x, hint_area.min.y}},
              runs.awaits_prediction() ? theme.accent
              : runs.playing()         ? theme.text_muted
                                       : theme.text);

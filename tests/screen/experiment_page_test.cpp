@@ -88,11 +88,15 @@ TEST_CASE("experiment page: a slider does not change a pinned series, and a link
     ExperimentFixture fixture;
     fixture.Open("failover runs 20");
     fixture.Click(ExperimentFixture::PlaceOf("Pinthese"));
-    fixture.Click({1107, ExperimentFixture::PlaceOf("Messageloss").y + 18});
+    fixture.Click({1115, ExperimentFixture::PlaceOf("Messageloss").y + 18});
     CHECK(fixture.ui.experiment_arguments == "failover loss 5% vs loss default runs 20");
-    fixture.Click({1230, ExperimentFixture::PlaceOf("Crashedfollowers").y + 18});
+    CHECK_FALSE(FindFrameText("Crashedfollowers"));
+    fixture.Click(ExperimentFixture::PlaceOf("Varyaparameter"));
+    fixture.Click(ExperimentFixture::PlaceOf("Crashedfollowers"));
     CHECK(fixture.ui.experiment_arguments.starts_with("failover down 0,1,2,3,4 loss 5% vs"));
-    fixture.Click({1010, ExperimentFixture::PlaceOf("Servers").y + 18});
+    fixture.Click(ExperimentFixture::PlaceOf("Varyaparameter"));
+    CHECK(FindFrameText("Crashedfollowersvaried"));  // Although its fold is closed.
+    fixture.Click(ExperimentFixture::PlaceOf("Servers") + render::Vec2{4, 18});
     CHECK(fixture.ui.toast_text.starts_with("at least one server must be up"));
     views::UiState other;
     session::ApplyLinkAppearance(

@@ -76,6 +76,7 @@ void AddSheets(std::vector<GalleryPage>& pages) {
     add("authoring", "leader-crash", request(views::Dialog::kAuthoring));
     add("package", "leader-crash", request(views::Dialog::kPackage));
     add("help", "first-election", dialog(views::Dialog::kHelp));
+    add("legend", "leader-crash", dialog(views::Dialog::kLegend));
     add("scenarios", "first-election",
         [](session::Workspace&, UiState& ui) { ui.Open(views::Page::kScenarios); });
     add("branches", "leader-crash", [](session::Workspace& workspace, UiState& ui) {
@@ -107,6 +108,14 @@ void AddSheets(std::vector<GalleryPage>& pages) {
         Do(workspace, "pause S2");
         ui.selected_target = {TargetKind::kServer, 1, 0};
         ApplyToUiState(ui, views::EditDisk{1});
+    });
+    add("experiments", "first-election", [](session::Workspace&, UiState& ui) {
+        ApplyToUiState(ui, views::ShowExperiment{"failover loss 0%,20% prevote on runs 20"});
+    });
+    add("model-checker", "first-election", [](session::Workspace& workspace, UiState& ui) {
+        for (const char* line : {"cluster 3", "timeout S1", "run 200ms", "put x 1", "run 200ms"})
+            Do(workspace, line);
+        ui.Open(views::Page::kModelChecker);
     });
     add("editor", "first-election",
         [](session::Workspace&, UiState& ui) { ui.Open(views::Page::kStateEditor); });

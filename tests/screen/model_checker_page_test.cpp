@@ -1,4 +1,4 @@
-// Tests the model checker dialog end to end: opening it from a lesson link, entering and leaving
+// Tests the model checker page end to end: opening it from a lesson link, entering and leaving
 // the run that it finds, and using a branch.
 #include <doctest/doctest.h>
 
@@ -68,6 +68,21 @@ TEST_CASE("model checker: a clicked goal is searched from here, and replayed in 
     const raft::sim::History& history = fixture.workspace.run().history();
     CHECK(history.cluster().leader() == raft::NodeId{5});
     CHECK(history.Find("found") == history.branch());
+}
+
+TEST_CASE("model checker: it opens with an answered example, and a bound changes the answer") {
+    ModelCheckerFixture fixture("first-election");
+    fixture.ui.Open(views::Page::kModelChecker);
+    fixture.Settle();
+    CHECK(FindFrameText("Replaytherun"));
+    fixture.Click("Changebounds");
+    const auto label = FindFrameText("newterms");
+    REQUIRE(label.has_value());
+    fixture.driver.Click(*label + render::Vec2{4, 18});  // The left end of its slider.
+    fixture.Settle();
+    CHECK(FindFrameText("newterms0"));
+    CHECK(FindFrameText("ResultNo"));
+    CHECK_FALSE(FindFrameText("Replaytherun"));
 }
 
 TEST_CASE("model checker: an answer names what the search leaves out") {
