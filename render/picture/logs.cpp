@@ -256,32 +256,6 @@ void DrawLogs(const View& view, const Rect& area) {
     EndPanel();
 }
 
-void DrawLogsInText(TextColumn& column) {
-    View view = column.view;
-    const Theme& theme = view.theme;
-    view.style = {.parts = view.style.parts,
-                  .settings = view.style.settings,
-                  .shows_majorities = false,
-                  .shows_selection = false,
-                  .log_font_size = theme.font_size.tiny};
-    view.report = nullptr;
-    const auto row_count = static_cast<float>(ShownSlots(view).size());
-    const Rect area{column.cursor,
-                    column.cursor + Vec2{column.width, (44 * row_count + 48) * theme.scale}};
-    LogColumns columns;
-    MeasureLogs(view, columns);
-    LogMotion still;
-    if (const auto conflict = ConflictIn(view, columns.first_index, columns.last_index))
-        still.scrolled_first_index = conflict->index - 1;
-    ImguiCanvas canvas = WindowCanvas(view);
-    LogScene scene = *LogSceneOf(view, canvas, area, still);
-    scene.comparison.reset();  // The text is not about the event in focus.
-    PaintLogHeader(view, canvas, scene);
-    PaintLogRows(view, canvas, scene);
-    PaintLogFooter(view, canvas, scene, area.max.x);
-    column.cursor.y = area.max.y + column.paragraph_gap;
-}
-
 void AddLogsPicture(Form& form, const View& view) {
     View still = view;
     still.style = {.parts = view.style.parts,

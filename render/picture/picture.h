@@ -10,9 +10,6 @@ namespace render::views {
 
 void DrawRing(const View& view, const Rect& area);
 void DrawLogs(const View& view, const Rect& area);
-// Draws the logs as a still between paragraphs, and moves the cursor of `column` below them. If
-// they do not fit, it shows the entries around a safety violation, or else the newest ones.
-void DrawLogsInText(TextColumn& column);
 // Adds the logs of `view`'s cluster to `form`, as a still that is as wide as a line. If they do not
 // fit, it shows the entries around a safety violation, or else the newest ones.
 void AddLogsPicture(Form& form, const View& view);

@@ -390,29 +390,14 @@ bool EnterPressed() {
            ImGui::IsKeyPressed(ImGuiKey_KeypadEnter, false);
 }
 
-namespace {
-
-bool WalkList(std::size_t& position, std::size_t count, ImGuiKey previous_key, ImGuiKey next_key,
-              bool wraps) {
-    const std::size_t old_position = position;
-    if (count == 0) return false;
-    if (ImGui::IsKeyPressed(next_key)) {
-        position = position + 1 < count ? position + 1 : wraps ? 0 : count - 1;
-    }
-    if (ImGui::IsKeyPressed(previous_key)) {
-        position = position > 0 && position <= count ? position - 1 : wraps ? count - 1 : 0;
-    }
-    return position != old_position;
-}
-
-}  // namespace
-
 bool NavigateRows(std::size_t& row, std::size_t rows, bool wraps) {
-    return WalkList(row, rows, ImGuiKey_UpArrow, ImGuiKey_DownArrow, wraps);
-}
-
-bool NavigateColumns(std::size_t& column, std::size_t columns) {
-    return WalkList(column, columns, ImGuiKey_LeftArrow, ImGuiKey_RightArrow, true);
+    const std::size_t old_row = row;
+    if (rows == 0) return false;
+    if (ImGui::IsKeyPressed(ImGuiKey_DownArrow))
+        row = row + 1 < rows ? row + 1 : wraps ? 0 : rows - 1;
+    if (ImGui::IsKeyPressed(ImGuiKey_UpArrow))
+        row = row > 0 && row <= rows ? row - 1 : wraps ? rows - 1 : 0;
+    return row != old_row;
 }
 
 // ---- Dialogs ----

@@ -146,8 +146,6 @@ inline constexpr std::size_t kNoRow = static_cast<std::size_t>(-1);
 // Moves `row` within [0, `rows`) on the up and down keys, wrapping at the ends if `wraps` is set.
 // Returns whether it changed.
 bool NavigateRows(std::size_t& row, std::size_t rows, bool wraps = true);
-// Like `NavigateRows` for the left and right keys; always wraps.
-bool NavigateColumns(std::size_t& column, std::size_t columns);
 
 // ---- Dialogs ----
 
