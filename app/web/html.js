@@ -9,10 +9,13 @@ const hasLayout = name => root.classList.contains(name);
 
 // ---- Updating the document ----
 
+const kFormField = '.form :is([type=text], [type=search])';
+const kFormChoice = '.form :is([type=radio], [type=checkbox])';
 let heldSlider = null;
 
 // Identifies an element among its siblings, or is undefined if only its position does.
-const keyOf = element => element.dataset.key ?? (element.matches('div') ? element.className : undefined);
+const keyOf = element =>
+    element.dataset.key ?? element.dataset.id ?? (element.matches('div') ? element.className : undefined);
 
 // Makes `element` like `model`. Whatever is unchanged is left alone, and so keeps the focus, the
 // selection, the place of a screen reader and the browser's translation.
@@ -26,8 +29,9 @@ function patch(element, model) {
   for (const {name, value} of model.attributes) {
     if (element.getAttribute(name) !== value) element.setAttribute(name, value);
   }
-  // A slider that has been moved ignores its attribute. One that is held is ahead of the program.
+  // A control that has been used ignores its attribute. One that is in use is ahead of the program.
   if (element.type === 'range' && element !== heldSlider) element.value = model.value;
+  if (element.matches(kFormField) && element !== document.activeElement) element.value = model.value;
   if (model.children.length === model.childNodes.length) return patchChildren(element, model);
   if (element.innerHTML !== model.innerHTML) element.replaceChildren(...model.childNodes);
 }
@@ -61,13 +65,29 @@ function setClasses(classes) {
 }
 
 function setDialog(html) {
+  const oldId = dialog.querySelector('.form')?.dataset.id;
   setHtml(dialog.firstElementChild, html);
-  dialog.querySelector('h2')?.setAttribute('id', 'dialog-title');
-  if (dialog.open === Boolean(html)) return;
-  html ? dialog.showModal() : dialog.close();
+  const form = dialog.querySelector('.form');
+  dialog.style.cssText = form?.dataset.style ?? '';
+  if (form?.dataset.id === oldId && dialog.open === Boolean(form)) return;
+  if (dialog.open) dialog.close();
   // The page behind a modal dialog is not announced.
-  (html ? dialog : document.body).append(said);
-  if (html && !dialog.querySelector('input')) dialog.focus();
+  (form ? dialog : document.body).append(said);
+  if (!form) return;
+  form.matches('.panel') ? dialog.show() : dialog.showModal();
+  dialog.focus();
+}
+
+// Does what the forms have asked for in this frame, and takes back a choice that was refused.
+function followForms() {
+  for (const choice of document.querySelectorAll(kFormChoice)) choice.checked = choice.defaultChecked;
+  for (const table of document.querySelectorAll('.form .table'))
+    table.tabIndex = table.scrollWidth > table.clientWidth ? 0 : -1;
+  document.querySelector('.form .here')?.scrollIntoView({block: 'center'});
+  const field = (dialog.open ? dialog : content).querySelector('[autofocus]');
+  if (!field || (embedded && !document.hasFocus())) return;
+  field.focus();
+  field.select();
 }
 
 // One for each `HtmlPage::Part`.
@@ -83,7 +103,7 @@ const kPartSetters = [
 ];
 
 // Moves the focus to where reading or typing continues.
-function focusPage(selector = '.narration h2, h1') {
+function focusPage(selector = '.narration h2, .page .form h2, h1') {
   const start = hasLayout('drawn') && !hasLayout('shows-text') ?
       canvas : content.querySelector(selector) ?? header.querySelector('h1');
   start?.focus({preventScroll: true});
@@ -125,6 +145,11 @@ addEventListener('resize', fitNarration);
 const pageText = () => content.querySelector('.texts p')?.source;
 
 function updateHtml(module) {
+  updateParts(module);
+  followForms();
+}
+
+function updateParts(module) {
   const focused = document.activeElement;
   const places = placesOf(focused);
   const [layout, title, text] = [root.classList[0], document.title, pageText()];
@@ -140,7 +165,8 @@ function updateHtml(module) {
   const isNewScreen = layout !== root.classList[0] || title !== document.title;
   if (isNewScreen) scrollTo(0, 0);
   // An embedded page must neither take the focus nor scroll its host.
-  if (dialog.open || (embedded && !document.hasFocus())) return;
+  if (embedded && !document.hasFocus()) return;
+  if (dialog.open) return void (document.activeElement === document.body && dialog.focus());
   if (isNewScreen && hasLayout('drawn') && layout !== 'drawn') {
     canvas.focus({preventScroll: true});
   } else if (isNewScreen && !hasLayout('drawn')) {
@@ -189,7 +215,7 @@ document.addEventListener('click', event => {
   const {key} = control.dataset;
   operate(key);
   // A group that opens near the end of the screen would show none of its rows.
-  if (control.matches('.course [aria-expanded=false]') && control.getBoundingClientRect().top > innerHeight / 2) {
+  if (control.matches('.row:not(.compact) [aria-expanded=false]') && control.getBoundingClientRect().top > innerHeight / 2) {
     draw();
     control.scrollIntoView({block: 'center'});
   }
@@ -205,10 +231,29 @@ document.addEventListener('submit', event => {
   field.select();
 });
 document.addEventListener('input', ({target}) => {
-  if (target.dataset.key) operate(target.dataset.key, target.value);
+  if (!target.dataset.key) return;
+  operate(target.dataset.key, target.value + (target === heldSlider && target.closest('.form') ? ' held' : ''));
+  // The frame that takes the input still shows the old choice.
+  if (target.matches(kFormChoice)) for (const keepsHtml of [true, false]) draw({keepsHtml});
 });
 document.addEventListener('pointerdown', ({target}) => { heldSlider = target.type === 'range' ? target : null; });
-for (const type of ['pointerup', 'pointercancel']) document.addEventListener(type, () => { heldSlider = null; });
+for (const type of ['pointerup', 'pointercancel']) {
+  document.addEventListener(type, () => {
+    if (heldSlider?.closest('.form')) operate(heldSlider.dataset.key, heldSlider.value);
+    heldSlider = null;
+  });
+}
+document.addEventListener('keydown', event => {
+  const {key, target} = event;
+  const form = target === dialog ? dialog.querySelector('.form') : target.closest?.('.form');
+  if (!form || event.isComposing) return;
+  if (key === 'Enter' && (target === dialog || target.matches(kFormField))) {
+    event.preventDefault();
+    operate(`${form.dataset.id} entered`);
+  }
+  // Only a modal dialog has the event "cancel".
+  if (key === 'Escape' && form.matches('.panel')) operate('close');
+});
 // The program chooses the scrubber's steps, so that they stop at its marks.
 document.addEventListener('keydown', event => {
   if (!event.target.matches('.scrubber input') || !/^Arrow/.test(event.key) || event.altKey) return;
@@ -242,14 +287,18 @@ const isTab = ({key, code}) => key === 'Tab' || code === 'Tab';
 // Whether a key that was pressed on HTML is left to the browser, and not passed to the program.
 function isForHtml(event) {
   const {target, key, ctrlKey, metaKey} = event;
-  if (isTab(event) || dialog.open || target.matches('input:not([type=range])')) return true;
+  if (isTab(event) || dialog.open) return true;
+  // Escape first clears a search, and then closes the page.
+  if (hasLayout('page') && key === 'Escape') return target.type === 'search' && target.value !== '';
+  if (target.matches('input:not([type=range], [type=radio], [type=checkbox])')) return true;
   if (target.matches('input') && /^(Arrow.*|Home|End)$/.test(key)) return true;
+  if (target.matches(kFormChoice) && key === ' ') return true;
   if (ctrlKey || metaKey) return /^[-=+0]$/.test(key);  // The browser's own zoom.
   if (/^(Enter| )$/.test(key) && target.closest('button')) return true;
   if (key === 'Enter' && target.closest('a')) return true;
   if (/^Arrow/.test(key) && target.scrollWidth > target.clientWidth && target.matches('.table')) return true;
   if (hasLayout('start') && key === 'Enter') content.querySelector('.primary')?.click();
   if (hasLayout('start')) return /^(Enter| |Arrow.*|Home|End|PageUp)$/.test(key);
-  const scrolls = hasLayout('shows-text') || root.scrollHeight > root.clientHeight + 1;
+  const scrolls = hasLayout('shows-text') || hasLayout('page') || root.scrollHeight > root.clientHeight + 1;
   return scrolls && /^(ArrowUp|ArrowDown|Home|End)$/.test(key);
 }

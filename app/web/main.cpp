@@ -516,6 +516,10 @@ EMSCRIPTEN_KEEPALIVE bool is_shortcut(const char* key, const char* code, int mod
         (web_app->ui.page != Page::kSession ||
          web_app->workspace.saved_run().script().kind != raft::course::RunKind::kLecture))
         return false;
+    // The state editor takes a pasted table and Ctrl+Enter even outside its fields.
+    if ((web_app->ui.page == Page::kStateEditor || web_app->ui.page == Page::kDiskEditor) &&
+        (imgui_key == ImGuiKey_V || imgui_key == ImGuiKey_Enter))
+        return true;
     for (const render::views::ActionSpec& action : render::views::Actions()) {
         for (const render::views::KeyChord& chord : action.chords) {
             if (chord.character == 0 && chord.keys == (imgui_key | ModifiersOf(modifier_mask)))
@@ -533,8 +537,7 @@ EMSCRIPTEN_KEEPALIVE bool takes_tab(int backward) {
 // Whether Shift+Tab should leave the canvas, since nothing in it has the keyboard.
 EMSCRIPTEN_KEEPALIVE bool lacks_focus() {
     const render::views::UiState& ui = web_app->ui;
-    return ui.keyboard_focus.current() == 0 && ui.dialogs.empty() && !ui.menu_popup_opened &&
-           (ui.page == Page::kSession || IsCoursePage(ui.page));
+    return ui.keyboard_focus.current() == 0 && ui.dialogs.empty() && !ui.menu_popup_opened;
 }
 
 // Returns the text cursor's x (`component` = 0), y (1) or height (2).
