@@ -15,7 +15,7 @@ endif()
 add_executable(program main.cpp)
 target_link_libraries(program PRIVATE app_web)
 set_target_properties(program PROPERTIES OUTPUT_NAME raftarium)
-target_link_options(program PRIVATE -sMIN_WEBGL_VERSION=2 -sMAX_WEBGL_VERSION=2
+target_link_options(program PRIVATE -Oz -sMIN_WEBGL_VERSION=2 -sMAX_WEBGL_VERSION=2
     -sALLOW_MEMORY_GROWTH=1 -sSTACK_SIZE=1MB -sENVIRONMENT=web -sMODULARIZE=1
     -sEXPORT_NAME=Raftarium -sINVOKE_RUN=0 -sEXPORTED_RUNTIME_METHODS=FS,ccall,ENV,callMain,UTF8ToString
     -sGL_SUPPORT_AUTOMATIC_ENABLE_EXTENSIONS=0
