@@ -734,7 +734,7 @@ class StateEditorPage {
         if (!draft_.paste_report) return;
         const sim::PasteReport& report = *draft_.paste_report;
         form.Paragraph(report.summary,
-                       {.ink = report.is_pasted ? Ink::kMuted : Ink::kBad, .is_announced = true});
+                       {.ink = report.has_failed ? Ink::kBad : Ink::kMuted, .is_announced = true});
         for (const raft::LocalizedText& warning : report.warnings) form.Paragraph(warning);
     }
 

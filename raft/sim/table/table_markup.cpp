@@ -10,12 +10,17 @@
 #include "raft/base/text.h"
 #include "raft/sim/script/token_reader.h"
 #include "raft/sim/table/state_table.h"
+#include "raft/sim/table/table_comments.h"
 
 namespace raft::sim {
 
 namespace {
 
 constexpr std::string_view kAsciiLetters = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ";
+
+std::string_view WithoutComment(std::string_view line) {
+    return line.substr(0, FindComment(line));
+}
 
 // ---- LaTeX ----
 
@@ -58,13 +63,33 @@ std::string TakeLatexCommand(std::string_view name, std::string_view& text) {
     return "\\" + std::string(name) + " ";
 }
 
+// Removes and returns the rest of the first line, if that is a comment in a style other than
+// LaTeX's. `row` stands for what precedes it on its line.
+std::string_view TakeForeignComment(std::string_view& text, std::string_view row) {
+    const std::string_view rest = Trim(text.substr(0, text.find('\n')));
+    // "(a)" may be the name of the next row.
+    const bool is_in_parentheses =
+        rest.starts_with('(') && rest.ends_with(')') && rest.size() > 3 && !HasSubstring(rest, "&");
+    if (rest.empty() || rest.starts_with('%') || (FindComment(rest, row) > 0 && !is_in_parentheses))
+        return {};
+    return Trim(TakeUpTo(text, '\n'));
+}
+
 // Converts the rows of a tabular or array environment to lines with tabs.
 std::string LatexAsTabs(std::string_view text) {
     const bool has_row_ends = HasSubstring(text, "\\\\");
     std::string converted;
     std::size_t spanned_columns = 1;  // By the current cell.
     int brace_depth = 0;
+    bool is_between_rows = true;
     while (!text.empty()) {
+        // A comment on a line of its own would otherwise begin the next row.
+        if (is_between_rows && text.front() != ' ' && text.front() != '\n') {
+            const std::string_view comment = TakeForeignComment(text, "");
+            is_between_rows = !comment.empty();
+            if (is_between_rows) converted.append(comment).append("\n");
+            continue;
+        }
         const char c = text.front();
         text.remove_prefix(1);
         const bool follows_letter =
@@ -84,8 +109,13 @@ std::string LatexAsTabs(std::string_view text) {
         } else if (text.starts_with('\\')) {
             text.remove_prefix(1);
             TakeLatexArgument(text, '[', ']');
-            converted += brace_depth > 0 ? ' ' : '\n';
-            if (brace_depth <= 0) spanned_columns = 1;
+            if (brace_depth > 0) {
+                converted += ' ';
+                continue;
+            }
+            is_between_rows = true;
+            converted.append(" ").append(TakeForeignComment(text, "1 ")).append("\n");
+            spanned_columns = 1;
         } else if (const auto name = text.substr(0, text.find_first_not_of(kAsciiLetters));
                    !name.empty()) {
             text.remove_prefix(name.size());
@@ -143,6 +173,11 @@ void RemoveMargins(std::vector<std::string_view>& lines) {
         const auto has_sign = [&](std::string_view line) { return Trim(line).starts_with(sign); };
         if (2 * std::ranges::count_if(lines, has_sign) <= std::ssize(lines) || lines.size() < 2)
             continue;
+        // Beside a row without the sign, the lines with it are comments.
+        const auto is_plain_row = [&](std::string_view line) {
+            return !has_sign(line) && HasNumberWord(WithoutComment(line));
+        };
+        if ((sign == "//" || sign == "# ") && std::ranges::any_of(lines, is_plain_row)) continue;
         for (std::string_view& line : lines) {
             if (has_sign(line)) line = Trim(Trim(line).substr(sign.size()), "/! \t");
         }
@@ -183,12 +218,14 @@ std::string WithoutCellMarkup(std::string_view cell, char delimiter) {
     return std::string(Trim(text));
 }
 
-// Only a tab also separates cells within quotes, brackets and braces.
+// Only a tab also separates cells within quotes, brackets, braces and parentheses.
 std::vector<std::string> SplitCells(std::string_view line, char delimiter) {
     if (delimiter == '|' && Trim(line).starts_with('|')) line = Trim(line).substr(1);
     std::vector<std::string> cells(1);
     char closing = 0;
-    for (const char c : line) {
+    const std::size_t last_parenthesis = line.rfind(')');
+    for (std::size_t at = 0; at < line.size(); ++at) {
+        const char c = line[at];
         if (c == delimiter && (closing == 0 || c == '\t')) {
             cells.emplace_back();
             continue;
@@ -198,6 +235,8 @@ std::vector<std::string> SplitCells(std::string_view line, char delimiter) {
             if (c == closing) closing = 0;
         } else if (c == '"' || c == '[' || c == '{') {
             closing = c == '"' ? '"' : c == '[' ? ']' : '}';
+        } else if (c == '(' && last_parenthesis != line.npos && at < last_parenthesis) {
+            closing = ')';
         }
     }
     for (std::string& cell : cells) cell = WithoutCellMarkup(cell, delimiter);
@@ -210,9 +249,13 @@ char FindDelimiter(const std::vector<std::string_view>& lines) {
     for (const char delimiter : {'\t', '|', ';', ','}) {
         std::size_t line_count = 0;  // Those that have the delimiter.
         bool splits_logs = false;    // As the commas of "S1: 1, 1, 2" do.
-        for (const std::string_view line : lines) {
-            if (delimiter == '|' && Trim(line).starts_with('|')) return delimiter;
-            const std::vector<std::string> cells = SplitCells(Trim(line), delimiter);
+        std::size_t row_count = 0;
+        for (const std::string_view whole_line : lines) {
+            const std::string_view line = Trim(WithoutComment(whole_line));
+            if (line.empty()) continue;
+            row_count += 1;
+            if (delimiter == '|' && line.starts_with('|')) return delimiter;
+            const std::vector<std::string> cells = SplitCells(line, delimiter);
             if (cells.size() < 2) continue;
             if (delimiter == '\t' || delimiter == '|') return delimiter;
             line_count += 1;
@@ -220,23 +263,60 @@ char FindDelimiter(const std::vector<std::string_view>& lines) {
             splits_logs = splits_logs || (words.size() > 1 && BeginsWithDigit(words.back())) ||
                           WithAsciiSeparators(cells[0]).find_first_of(":=") != std::string::npos;
         }
-        if (2 * line_count > lines.size() && !splits_logs && lines.size() > 1) return delimiter;
+        if (2 * line_count > row_count && !splits_logs && row_count > 1) return delimiter;
     }
     return '\n';
 }
 
+// A comment ends at a tab or a bar that separates cells, and otherwise with its line or its quotes.
+PastedLine SplitLine(std::string_view line, char delimiter) {
+    const std::string_view row = WithoutComment(line);
+    const bool has_firm_cells = (delimiter == '\t' || delimiter == '|') && !Trim(row).empty();
+    PastedLine pasted{.text = Join(SplitWords(row), " "),
+                      .cells = SplitCells(has_firm_cells ? line : row, delimiter)};
+    std::string earlier_cells;
+    for (std::size_t i = 0; i < pasted.cells.size(); ++i) {
+        std::string& cell = pasted.cells[i];
+        const std::size_t at = FindComment(cell, earlier_cells);
+        if (at == 0 && cell.starts_with('#') && !Trim(earlier_cells).empty())
+            pasted.number_sign_column = i;
+        pasted.AddComment(cell.substr(at));
+        cell = std::string(Trim(cell.substr(0, at)));
+        // The first few cells tell a heading from a row. The limit keeps a large paste quick.
+        if (earlier_cells.size() < 100) earlier_cells += cell + "\t";
+    }
+    if (!has_firm_cells) {
+        if (row.ends_with(delimiter) && line.substr(row.size()).starts_with('#'))
+            pasted.number_sign_column = pasted.cells.size();
+        pasted.AddComment(Trim(line.substr(row.size())));
+    }
+    while (!pasted.cells.empty() && pasted.cells.back().empty()) pasted.cells.pop_back();
+    return pasted;
+}
+
+// Whether `text` is LaTeX, judging by what is not a comment.
+bool IsLatexTable(std::string_view text) {
+    const std::string rows = Join(SplitAt(text, '\n'), "\n", [](std::string_view line) {
+        return std::string(WithoutComment(line));
+    });
+    if (!HasSubstring(rows, "\\begin{") && !HasSubstring(rows, " & ") &&
+        !(HasSubstring(rows, "&") && HasSubstring(text, "\\\\")))
+        return false;
+    // An ampersand may also be part of a caption above a table of another kind.
+    const bool has_other_delimiter = rows.find_first_of("\t|") != std::string::npos;
+    const bool has_several_rows = std::ranges::count(rows, '&') > 1;
+    return HasSubstring(text, "\\") || (has_several_rows && !has_other_delimiter);
+}
+
 }  // namespace
+
+void PastedLine::AddComment(std::string_view more) {
+    if (!more.empty()) comment.append(comment.empty() ? "" : " ").append(more);
+}
 
 PastedGrid SplitPastedText(std::string_view text) {
     std::string plain = WithoutHtml(WithPlainCharacters(text));
-    if (HasSubstring(plain, "\\begin{") || HasSubstring(plain, " & ") ||
-        (HasSubstring(plain, "&") && HasSubstring(plain, "\\\\"))) {
-        // An ampersand may also be part of a caption above a table of another kind.
-        const bool has_other_delimiter = plain.find_first_of("\t|") != std::string::npos;
-        const bool has_several_rows = std::ranges::count(plain, '&') > 1;
-        if (HasSubstring(plain, "\\") || (has_several_rows && !has_other_delimiter))
-            plain = LatexAsTabs(plain);
-    }
+    if (IsLatexTable(plain)) plain = LatexAsTabs(plain);
     JoinQuotedLines(plain);
     std::vector<std::string_view> lines = SplitAt(plain, '\n');
     for (std::string_view& line : lines) {
@@ -252,16 +332,21 @@ PastedGrid SplitPastedText(std::string_view text) {
     PastedGrid grid{.is_delimited = delimiter != '\n'};
     std::ptrdiff_t blank_columns = PTRDIFF_MAX;
     for (const std::string_view line : lines) {
-        PastedLine pasted{.cells = SplitCells(line, delimiter)};
-        if (pasted.cells.empty()) continue;
-        pasted.text = Join(SplitWords(line), " ");
+        PastedLine pasted = SplitLine(line, delimiter);
+        if (pasted.cells.empty()) {
+            if (!pasted.comment.empty()) grid.comment_lines.push_back(pasted.comment);
+            continue;
+        }
         const auto first = std::ranges::find_if_not(
             pasted.cells, [](const std::string& cell) { return cell.empty(); });
         blank_columns = std::min(blank_columns, first - pasted.cells.begin());
         grid.lines.push_back(std::move(pasted));
     }
-    for (PastedLine& line : grid.lines)
+    for (PastedLine& line : grid.lines) {
         line.cells.erase(line.cells.begin(), line.cells.begin() + blank_columns);
+        if (line.number_sign_column)
+            *line.number_sign_column -= static_cast<std::size_t>(blank_columns);
+    }
     return grid;
 }
 

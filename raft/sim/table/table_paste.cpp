@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <array>
 #include <cstdint>
+#include <functional>
 #include <set>
 #include <span>
 #include <string>
@@ -195,35 +196,73 @@ bool StatesValues(std::span<const std::string> words) {
     return true;
 }
 
+bool IsDash(std::string_view word) {
+    return word == "--" || (MeansHole(word) && word != "_");
+}
+
 // Moves the cells from `first` up to `last` to the comment of `line`.
 void MoveToComment(PastedLine& line, PastedCells::iterator first, PastedCells::iterator last) {
-    for (auto cell = first; cell != last; ++cell)
-        line.comment += (line.comment.empty() ? "" : " ") + *cell;
+    line.comment = std::string(Trim(Join(PastedCells(first, last), " ") + " " + line.comment));
     line.cells.erase(first, last);
 }
 
-// Takes out what follows an arrow or a comment sign, and parentheses that do not state values.
-void TakeComments(PastedLine& line, bool is_delimited) {
+// Takes out the parentheses that do not state values. REQUIRES: the cells are words.
+void TakeCommentsFromWords(PastedLine& line) {
     PastedCells& cells = line.cells;
-    // The other cells of a delimited line have columns.
-    for (std::size_t i = std::max<std::size_t>(is_delimited ? cells.size() - 1 : 1, 1);
-         i < cells.size();) {
+    for (std::size_t i = 1; i < cells.size();) {
         const auto cell = cells.begin() + static_cast<std::ptrdiff_t>(i);
-        const auto begins = [&](auto... signs) { return (cell->starts_with(signs) || ...); };
-        if (begins("<-", "<=", "←", "//", "# ") || *cell == "#")
-            return MoveToComment(line, cell, cells.end());
         auto end = std::find_if(
-            cell, begins("(") ? cells.end() : cell,
+            cell, cell->starts_with('(') ? cells.end() : cell,
             [](const std::string& word) { return word.find(')') != std::string::npos; });
         if (end != cells.end()) ++end;
         const bool is_name = i == 1 && IsTypicalServerName(cells[0] + " " + *cell);
-        if (!begins("(") || is_name || StatesValues({cell, end})) {
+        if (!cell->starts_with('(') || is_name || StatesValues({cell, end})) {
             ++i;
             continue;
         }
         if (std::prev(end)->ends_with(':')) cells[i - 1] += ':';
         MoveToComment(line, cell, end);
     }
+}
+
+// Whether the parentheses `group`, which follow `front` in a cell, are a comment.
+bool IsCommentInCell(std::string_view front, std::string_view group) {
+    const PastedCells words = SplitEntries(front);
+    if (RoleOfWord(group) && (words.empty() || !LooksLikeEntry(words[0]))) return false;
+    if (IsTypicalServerName(std::string(front).append(group))) return false;
+    if (words.empty()) return true;
+    const bool is_command = LooksLikeEntry(words[0]) && !LooksLikeEntry(words.back());
+    return front.ends_with(' ') && !is_command && !IsHeadingWord(front) && !front.starts_with('(');
+}
+
+// Takes out parentheses, and words after a dash. REQUIRES: the line is delimited.
+void TakeCommentsFromCells(PastedLine& line) {
+    for (std::string& cell : line.cells) {
+        const bool is_last = &cell == &line.cells.back();
+        // Parentheses at the start of another cell hold a name or an entry.
+        std::size_t open = cell.find('(', is_last && line.cells.size() > 1 ? 0 : 1);
+        for (; open < cell.find('"'); open = cell.find('(', open)) {
+            const std::size_t end = std::min(cell.find(')', open), cell.size() - 1) + 1;
+            const std::string group = cell.substr(open, end - open);
+            if (IsCommentInCell(std::string_view(cell).substr(0, open), group)) {
+                line.AddComment(group);
+                cell.erase(open, group.size());
+            } else {
+                open = end;
+            }
+        }
+        const PastedCells words = SplitEntries(cell);
+        const auto dash = std::ranges::adjacent_find(words, [](const auto& word, const auto& next) {
+            return IsDash(word) && !LooksLikeEntry(InTableNotation(next));
+        });
+        // In "2 x - y", the dash is part of the command.
+        if (dash != words.end() && (dash - words.begin() < 2 || LooksLikeEntry(*std::prev(dash)))) {
+            line.AddComment(Join(PastedCells(dash + 1, words.end()), " "));
+            cell = Join(PastedCells(words.begin(), dash), " ");
+        }
+        cell = std::string(Trim(cell));
+    }
+    while (!line.cells.empty() && line.cells.back().empty()) line.cells.pop_back();
 }
 
 // ---- Lines that have only spaces between their cells ----
@@ -235,9 +274,15 @@ std::string WithIndexLabelFirst(std::string_view line) {
     if (label_at == 0 || label_at == line.size()) return std::string(line);
     const std::size_t numbers_at = line.find_last_not_of("0123456789 ,", label_at - 1) + 1;
     const std::string_view numbers = line.substr(numbers_at, label_at - numbers_at);
-    if (numbers_at > 0 && (SplitEntries(numbers).size() < 2 || line[numbers_at - 1] == ':'))
+    // Such a label may also be a comment after a log.
+    std::vector<std::optional<Index>> indexes;
+    for (const std::string& word : SplitEntries(numbers))
+        indexes.push_back(ParseExactNumber<Index>(word));
+    if (indexes.size() < 2 ||
+        std::ranges::adjacent_find(indexes, std::greater_equal()) != indexes.end() ||
+        (numbers_at > 0 && (line[numbers_at - 1] == ':' || BeginsWithDigit(numbers))))
         return std::string(line);
-    std::string_view label = line.substr(label_at);
+    std::string_view label = Trim(line.substr(label_at));
     if (label.starts_with("←")) label.remove_prefix(std::string_view("←").size());
     label = Trim(label, "<-=#/( ");
     if (IsOneOfWords(label, kIndexHeadings) || IsOneOfWords(label, kIndexLabels))
@@ -333,14 +378,18 @@ PastedCells FieldsOfWords(PastedLine& line) {
         const PastedField label = i == 0 ? PastedField::kUnknown : FieldOfHeading(word);
         const bool is_labeled_value =
             label > PastedField::kLog && label != PastedField::kUnknown && i + 1 < words.size();
+        // A dash before words is no hole.
+        if (current == PastedField::kLog && IsDash(word) && i + 1 < words.size() &&
+            !LooksLikeEntry(words[i + 1]) && !RoleOfWord(words[i + 1]) &&
+            FieldOfHeading(words[i + 1]) != PastedField::kLog) {
+            MoveToComment(line, words.begin() + static_cast<std::ptrdiff_t>(i + 1), words.end());
+            break;
+        }
         const bool is_comment =
             is_labeled_value ? !fields[static_cast<std::size_t>(label)].empty()
                              : current == PastedField::kLog && label != PastedField::kLog &&
                                    !RoleOfWord(word) && !BeginsWithDigit(word) && !MeansHole(word);
         if (is_comment) {
-            // A dash before it is no hole.
-            std::string& log = fields[static_cast<std::size_t>(PastedField::kLog)];
-            if (log.ends_with(" -")) log.resize(log.size() - 2);
             MoveToComment(line, words.begin() + static_cast<std::ptrdiff_t>(i), words.end());
             break;
         }
@@ -364,6 +413,22 @@ PastedCells FieldsOfWords(PastedLine& line) {
     return fields;
 }
 
+// Takes out the words after the values of a row whose columns are `order`.
+void TakeWordsAfterValues(PastedLine& line, const std::vector<PastedField>& order) {
+    const auto has = [&](PastedField field) { return std::ranges::count(order, field) > 0; };
+    // The name and the vote may be any word.
+    int free_words = (has(PastedField::kName) ? 1 : 0) + (has(PastedField::kVote) ? 1 : 0);
+    PastedCells& words = line.cells;
+    for (auto word = words.begin(); word != words.end(); ++word) {
+        if (LooksLikeEntry(*word) || (has(PastedField::kRole) && RoleOfWord(*word))) continue;
+        if (--free_words >= 0 || std::none_of(words.begin(), word, LooksLikeEntry)) continue;
+        const bool follows_dash = IsDash(*std::prev(word));
+        MoveToComment(line, word, words.end());
+        if (follows_dash) words.pop_back();
+        return;
+    }
+}
+
 // Gives one word to each of `order`, and those that remain to the log, wherever that is. The result
 // is indexed by `PastedField`.
 PastedCells FieldsInOrder(const PastedCells& words, const std::vector<PastedField>& order) {
@@ -384,6 +449,40 @@ PastedCells FieldsInOrder(const PastedCells& words, const std::vector<PastedFiel
     return fields;
 }
 
+// ---- The report ----
+
+// Returns `text`, shortened for quoting.
+std::string ExcerptOf(std::string_view text) {
+    constexpr std::size_t kQuotedBytesMax = 48;
+    const std::string excerpt(TruncateUtf8(text, kQuotedBytesMax));
+    return excerpt.size() < text.size() ? excerpt + "…" : excerpt;
+}
+
+LocalizedText WithListItem(const LocalizedText& list, const LocalizedText& item) {
+    return list.empty() ? item : FormatText(_("{list}, {more}"), {{"list", list}, {"more", item}});
+}
+
+// A warning, and the texts to which it applies.
+struct PasteWarning {
+    MsgId sentence{};  // About one {text}.
+    PastedCells texts{};
+};
+
+LocalizedText SentencesOf(const PasteWarning& warning) {
+    constexpr std::size_t kNamedMax = 4;
+    const PastedCells& texts = warning.texts;
+    const LocalizedText first = FormatText(warning.sentence, {{"text", ExcerptOf(texts[0])}});
+    if (texts.size() == 1) return first;
+    const std::size_t named_count = std::min(texts.size(), kNamedMax);
+    LocalizedText list;
+    for (std::size_t i = 1; i < named_count; ++i)
+        list = WithListItem(list, FormatText(_("“{text}”"), {{"text", ExcerptOf(texts[i])}}));
+    return JoinSentences(
+        first, FormatText(texts.size() > named_count ? _("The same applies to {list} and {n} more.")
+                                                     : _("The same applies to {list}."),
+                          {{"list", list}, {"n", texts.size() - named_count}}));
+}
+
 // ---- The table ----
 
 class TablePaste {
@@ -392,9 +491,8 @@ class TablePaste {
         : grid_(SplitPastedText(text)), focus_(static_cast<PastedField>(column)) {
         if (!grid_.is_delimited) SplitIntoWords();
         for (PastedLine& line : grid_.lines) {
-            if (line.cells.empty()) continue;
-            TakeComments(line, grid_.is_delimited);
-            ConvertEntries(line.cells);
+            (grid_.is_delimited ? TakeCommentsFromCells : TakeCommentsFromWords)(line);
+            if (!line.cells.empty()) ConvertEntries(line.cells);
         }
         std::erase_if(grid_.lines, [](const PastedLine& line) { return line.cells.empty(); });
     }
@@ -403,6 +501,9 @@ class TablePaste {
         if (grid_.lines.size() != 1) return grid_.lines.empty();
         const PastedCells& cells = grid_.lines[0].cells;
         if (grid_.is_delimited) return false;
+        // The caller would paste the comment too.
+        const bool has_comment = !grid_.lines[0].comment.empty() || !grid_.comment_lines.empty();
+        if (has_comment && (focus_ == PastedField::kLog || cells.size() == 1)) return false;
         return focus_ > PastedField::kLog || cells.size() < 3 || LooksLikeEntry(cells[0]);
     }
 
@@ -425,10 +526,10 @@ class TablePaste {
             }
         }
         pasted_fields_.erase(PastedField::kUnknown);
-        if (pasted_fields_.empty() || !ReadIndexes()) {
-            report_.summary = _("Nothing was pasted. The table needs one row for each server.");
-            return report_;
-        }
+        if (pasted_fields_.empty())
+            Fail(_("Nothing was pasted, because the text does not have one row for each server."));
+        ReadIndexes();
+        if (!failure_.empty()) return {.summary = failure_, .has_failed = true};
         const bool has_names = pasted_fields_.contains(PastedField::kName);
         const bool has_servers =
             pasted_fields_.contains(PastedField::kLog) || (has_names && pasted_fields_.size() > 1);
@@ -452,26 +553,33 @@ class TablePaste {
             Warn(_("Entries were converted, as in “{text}”. Check that the terms are right."),
                  conversion_);
         if (is_whole_table && !has_names && heading_.empty()) WarnOfUnlabeledNumbers(table);
-        report_.is_pasted = true;
-        report_.summary = FormatText(
+        PasteReport report;
+        report.summary = FormatText(
             is_whole_table
                 ? _("The pasted text replaced the table (rows: {n}; columns: {columns}).")
                 : _("The pasted text changed a part of the table (rows: {n}; columns: "
                     "{columns})."),
             {{"n", grid_.lines.size()}, {"columns", PastedTitles()}});
-        return report_;
+        for (const PasteWarning& warning : warnings_)
+            report.warnings.push_back(SentencesOf(warning));
+        return report;
     }
 
   private:
     void Warn(const MsgId& sentence, std::string_view text = {}) {
-        constexpr std::size_t kWarningsMax = 20;
-        constexpr std::size_t kQuotedBytesMax = 48;
-        std::string quoted(TruncateUtf8(text, kQuotedBytesMax));
-        if (quoted.size() < text.size()) quoted += "…";
-        std::vector<LocalizedText>& warnings = report_.warnings;
-        if (warnings.size() == kWarningsMax) warnings.emplace_back(_("There are more problems."));
-        if (warnings.size() < kWarningsMax)
-            warnings.push_back(FormatText(sentence, {{"text", quoted}}));
+        const auto same = std::ranges::find_if(warnings_, [&](const PasteWarning& warning) {
+            return std::string_view(warning.sentence.english()) == sentence.english();
+        });
+        if (same == warnings_.end()) {
+            warnings_.push_back({sentence, {std::string(text)}});
+        } else if (same->texts.back() != text) {
+            same->texts.emplace_back(text);
+        }
+    }
+
+    // Only the first reason is reported.
+    void Fail(const MsgId& sentence, std::string_view text = {}) {
+        if (failure_.empty()) failure_ = FormatText(sentence, {{"text", ExcerptOf(text)}});
     }
 
     // Also gives each server of a line such as "S1: 1 2  S2: 1" a line of its own.
@@ -479,16 +587,24 @@ class TablePaste {
         for (const PastedLine& line : std::exchange(grid_.lines, {})) {
             if (HasUnevenGap(line.cells.front()))
                 Warn(_("“{text}” was read as one log, despite its wide gap."), line.text);
+            // In "10 11 12 <- index", the comment is the label of the indexes.
+            const std::string whole_line(Trim(line.cells.front() + " " + line.comment));
+            const std::string heading = WithIndexLabelFirst(whole_line);
+            const bool is_heading = heading != whole_line &&
+                                    !IsOneOfWords(SplitWords(whole_line).front(), kIndexHeadings);
             std::string next_name;
+            bool is_in_parentheses = false;
             grid_.lines.push_back({line.text});
-            for (std::string& word :
-                 SplitPlainLine(WithIndexLabelFirst(Trim(line.cells.front())))) {
-                if (!next_name.empty() && word == next_name + ":")
+            for (std::string& word : SplitPlainLine(is_heading ? heading : line.cells.front())) {
+                is_in_parentheses =
+                    (is_in_parentheses || word.starts_with('(')) && !HasSubstring(word, ")");
+                if (!next_name.empty() && word == next_name + ":" && !is_in_parentheses)
                     grid_.lines.push_back({line.text});
                 if (grid_.lines.back().cells.empty())
                     next_name = NextInSeries(std::string(Trim(word, ":")));
                 grid_.lines.back().cells.push_back(std::move(word));
             }
+            if (!is_heading) grid_.lines.back().comment = line.comment;
         }
     }
 
@@ -562,14 +678,13 @@ class TablePaste {
 
     // One warning for all, which leaves room for the answer below.
     void WarnOfComments() {
-        PastedCells comments;
+        PastedCells comments = grid_.comment_lines;
         for (const PastedLine& line : grid_.lines) {
             if (!line.comment.empty()) comments.push_back(line.comment);
         }
         if (comments.empty()) return;
-        Warn(comments.size() == 1
-                 ? _("The comment “{text}” was left out.")
-                 : _("The comments after the rows were left out, such as “{text}”."),
+        Warn(comments.size() == 1 ? _("The comment “{text}” was left out.")
+                                  : _("The comments were left out, such as “{text}”."),
              comments.front());
     }
 
@@ -599,12 +714,8 @@ class TablePaste {
             _("Server"), _("Log"), _("Term"), _("Vote"), _("Commit", "a column with commitIndex"),
             _("Role")};
         LocalizedText list;
-        for (const PastedField field : pasted_fields_) {
-            const LocalizedText title = kTitles.at(static_cast<std::size_t>(field));
-            list = list.empty()
-                       ? title
-                       : FormatText(_("{list}, {more}"), {{"list", list}, {"more", title}});
-        }
+        for (const PastedField field : pasted_fields_)
+            list = WithListItem(list, kTitles.at(static_cast<std::size_t>(field)));
         return list;
     }
 
@@ -676,6 +787,16 @@ class TablePaste {
         cells.insert(cells.begin(), label);
     }
 
+    void TakeCommentOfHeading(const PastedLine& line) {
+        const std::optional<std::size_t> column = line.number_sign_column;
+        if (column && FindCell(*column, [](const std::string&) { return true; }) != nullptr) {
+            heading_.resize(std::max(heading_.size(), *column + 1));
+            heading_[*column] = line.comment;
+        } else if (!line.comment.empty()) {
+            grid_.comment_lines.push_back(line.comment);
+        }
+    }
+
     void TakeHeading() {
         std::vector<PastedLine>& lines = grid_.lines;
         const auto is_unnamed = [](const PastedLine& line) {
@@ -698,6 +819,7 @@ class TablePaste {
                  (cells[0].empty() || std::none_of(line + 1, lines.end(), is_unnamed)))) {
                 for (auto caption = lines.begin(); caption != line; ++caption) LeaveOut(*caption);
                 heading_ = cells;
+                TakeCommentOfHeading(*line);
                 lines.erase(lines.begin(), line + 1);
                 return TakeSecondHeading();
             }
@@ -722,20 +844,20 @@ class TablePaste {
         grid_.lines.erase(grid_.lines.begin());
     }
 
-    // Sets `first_index_`. Returns false if the indexes do not count up by one.
-    bool ReadIndexes() {
+    // Sets `first_index_`. Fails if the indexes do not count up by one.
+    void ReadIndexes() {
         std::optional<Index> next;
         for (const std::string& cell : heading_) {
             const auto index = IndexOfHeading(cell);
             if (!index) continue;
             if (next && index != next) {
-                Warn(_("The heading has the index “{text}” out of sequence."), cell);
-                return false;
+                return Fail(_("Nothing was pasted, because the heading has the index “{text}” out "
+                              "of sequence."),
+                            cell);
             }
             if (!next && *index != 1) first_index_ = std::to_string(*index);
             next = *index + 1;
         }
-        return true;
     }
 
     // ---- Rows ----
@@ -765,8 +887,8 @@ class TablePaste {
             const PastedField field =
                 IndexOfHeading(word) ? PastedField::kLog : FieldOfHeading(word);
             if (field == PastedField::kUnknown) {
-                Warn(_("The heading “{text}” is not known, and its column cannot be told from the "
-                       "log. Separate the columns with tabs or bars."),
+                Fail(_("Nothing was pasted, because the heading “{text}” is not known; separate "
+                       "the columns with tabs or bars."),
                      word);
                 return grid_.lines.clear();
             }
@@ -783,8 +905,10 @@ class TablePaste {
         if (fields.size() > 1 && std::ranges::count(fields, PastedField::kName) == 0 &&
             FindCell(0, IsTypicalServerName) != nullptr)
             fields.insert(fields.begin(), PastedField::kName);
-        for (PastedLine& line : grid_.lines)
+        for (PastedLine& line : grid_.lines) {
+            if (!has_only_logs) TakeWordsAfterValues(line, fields);
             line.cells = has_only_logs ? FieldsOfWords(line) : FieldsInOrder(line.cells, fields);
+        }
     }
 
     // Removes captions, notes, rows of other things, and a second table.
@@ -965,7 +1089,8 @@ class TablePaste {
     std::set<PastedField> pasted_fields_{};  // Those that some line has a value for.
     std::string first_index_{};              // As in `StateTable`.
     std::string conversion_{};               // An example of a converted entry, if there is any.
-    PasteReport report_{};
+    std::vector<PasteWarning> warnings_{};
+    LocalizedText failure_{};  // Why nothing is pasted, or empty.
 };
 
 }  // namespace
@@ -974,7 +1099,9 @@ std::optional<PasteReport> PasteIntoTable(StateTable& table, std::size_t row, Ta
                                           std::string_view text) {
     constexpr std::size_t kPastedBytesMax = 200'000;  // Enough for a full table.
     if (text.size() > kPastedBytesMax)
-        return PasteReport{_("Nothing was pasted, because the text is too long for a table.")};
+        return PasteReport{
+            .summary = _("Nothing was pasted, because the text is too long for a table."),
+            .has_failed = true};
     TablePaste paste(text, column);
     if (paste.IsOneCell()) return std::nullopt;
     return paste.PasteInto(table, row);

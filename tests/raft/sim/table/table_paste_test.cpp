@@ -4,10 +4,12 @@
 
 #include <doctest/doctest.h>
 
+#include <algorithm>
 #include <random>
 #include <string>
 #include <vector>
 
+#include "raft/base/text.h"
 #include "tests/seeds.h"
 
 namespace raft::sim::table_paste_test {
@@ -26,7 +28,8 @@ std::string TextOf(const StateTable& table) {
     return text;
 }
 
-// Pastes `text`, and checks the table and that there is one warning for each of `named`.
+// Pastes `text`, and checks the table and that there is one warning for each of `named`. It has all
+// the parts that line breaks separate there.
 void CheckPaste(const std::string& text, const std::string& wanted,
                 const std::vector<std::string>& named = {}, StateTable table = {},
                 TableColumn column = TableColumn::kLog, std::size_t row = 0) {
@@ -38,7 +41,14 @@ void CheckPaste(const std::string& text, const std::string& wanted,
     for (const LocalizedText& warning : report->warnings) warnings += warning.english() + "\n";
     CAPTURE(warnings);
     CHECK(report->warnings.size() == named.size());
-    for (const std::string& part : named) CHECK(warnings.find(part) != std::string::npos);
+    CHECK_FALSE(report->has_failed);
+    for (const std::string& parts : named) {
+        CHECK(std::ranges::any_of(report->warnings, [&](const LocalizedText& warning) {
+            return std::ranges::all_of(SplitAt(parts, '\n'), [&](std::string_view part) {
+                return HasSubstring(warning.english(), part);
+            });
+        }));
+    }
 }
 
 const StateTable kEarlier{"10", {{{"A", "1 2", "5"}, Role::kLeader}, {{"B", "1"}}, {{"C", "1"}}}};
@@ -50,10 +60,10 @@ TEST_CASE("paste: a table is pasted in spite of a warning, but not if its server
     const PasteReport warned =
         PasteIntoTable(table, 0, TableColumn::kLog, "Figure 7\nP1 1 1 4\nP2 1\n").value();
     CHECK(warned.warnings.size() == 1);
-    CHECK(warned.is_pasted);
-    CHECK_FALSE(PasteIntoTable(table, 0, TableColumn::kLog, "Index\tS1\tS2\n1\t7\t7\n2\t8\t9\n")
-                    .value()
-                    .is_pasted);
+    CHECK_FALSE(warned.has_failed);
+    CHECK(PasteIntoTable(table, 0, TableColumn::kLog, "Index\tS1\tS2\n1\t7\t7\n2\t8\t9\n")
+              .value()
+              .has_failed);
 }
 
 TEST_CASE("paste: the usual ways to write logs give the same table") {
@@ -145,8 +155,8 @@ TEST_CASE("paste: a line, column or role that is not understood is named") {
     CheckPaste("Server|Log|Role\nS1|1 2|Crashed\nS2|1|follower", wanted, {"“Crashed”"});
     CheckPaste("Server|Log\nS1|1 2\nS2|1\n\nServer|Log\nS3|1", wanted, {"second table"});
     CheckPaste("||1|2|\n|S1|1|2|\n|S2|1|\n||1|2|\n|S3|1|", wanted, {"second table"});
-    CheckPaste("S1 1 1 | 2\nS2 t=3 | 1", "S1 1 1|2; S2 t=3|1", {"“S1 1 1”", "“S2 t=3”"});
-    CheckPaste("S1\n1\n2\nS2\n3", "S1; S2; ; ; ", {"“1”", "“2”", "“3”"});
+    CheckPaste("S1 1 1 | 2\nS2 t=3 | 1", "S1 1 1|2; S2 t=3|1", {"“S1 1 1”\n“S2 t=3”"});
+    CheckPaste("S1\n1\n2\nS2\n3", "S1; S2; ; ; ", {"“1”\n“2”\n“3”"});
     CheckPaste("1 2 3\n1 2", "|1 2 3; |1 2", {"“1 2 3” was read as a log"});
     CheckPaste("1\t1\t1\n2\t1", "|1 1 1; |2 1", {"first column"});
     std::string rows;
@@ -159,10 +169,10 @@ TEST_CASE("paste: a line, column or role that is not understood is named") {
 TEST_CASE("paste: the headings and side labels of lecture notes and slides") {
     for (const std::string label : {"<- log entry #", "← index", "(log index)"})
         CheckPaste("    10 11 12  " + label + "\nS1:  3\nS2:  3  3  4", "10; S1|3; S2|3 3 4");
-    CheckPaste("leader for term 7 1 1 4\npossible\nfollowers\n(a) 1 1\nMissing\n(b) 1\nExtraneous",
-               "leader|1 1 4|7|||L; (a)|1 1; (b)|1",
-               {"“possible” was left out", "“followers” was left out", "“Missing” was left out",
-                "“Extraneous” was left out"});
+    CheckPaste(
+        "leader for term 7 1 1 4\npossible\nfollowers\n(a) 1 1\nMissing\n(b) 1\nExtraneous",
+        "leader|1 1 4|7|||L; (a)|1 1; (b)|1",
+        {"“possible” was left out\nThe same applies to “followers”, “Missing”, “Extraneous”."});
     CheckPaste("Alice 1 1\nMissing\nBob 1", "Alice|1 1; Missing; Bob|1",
                {"“Missing” was read as a server"});
 }
@@ -185,7 +195,7 @@ TEST_CASE("paste: a comment is left out and named, and changes no value") {
     CheckPaste(
         "Term: 1 2 each term has at most one leader\nS1: 1 1 2\nS2: 1\n  ^ last term differs\n  "
         "leader",
-        wanted, {"“Term: 1 2", "“^ last", "“leader”"});
+        wanted, {"“Term: 1 2\n“^ last\n“leader”"});
     CheckPaste("S1: 1 1      1 1 2\nS2: 1", "S1|1 1 1 1 2; S2|1", {"wide gap"});
     CheckPaste("Node (a) 1 1 2\nNode (b) 1", "Node (a)|1 1 2; Node (b)|1");
 }
@@ -222,17 +232,119 @@ TEST_CASE("paste: what surrounds a table in notes and source files is not a part
     CheckPaste("S1 | 1-1 1-2 2-3\nS2 | 1-1", wanted, {"were converted"});
     CheckPaste("S1: [1:p] [2:q] [3:r]\nS2: [1:p]", "S1|1:p 2:q 3:r; S2|1:p", {"equals its index"});
     CheckPaste("Node A: [T1] [T2]\nNode B: [T1]", "Node A|1 2; Node B|1", {"were converted"});
-    CheckPaste("S1 log: 1 1 2\n  prevLogTerm=2\nS2 log: 1\n  ↑", wanted, {"“prevLog", "“↑”"});
+    CheckPaste("S1 log: 1 1 2\n  prevLogTerm=2\nS2 log: 1\n  ↑", wanted, {"“prevLog\n“↑”"});
     CheckPaste("Leader日志: 1 1 2\nS2: 1", "Leader日志|1 1 2||||L; S2|1");
 }
 
-TEST_CASE("paste: a table that cannot be read changes nothing") {
-    const std::string before = TextOf(kEarlier);
-    CheckPaste("Index\tS1\tS2\n1\t1\t1\n2\t1\t2", before, {"“Index”", "“S1”", "“S2”"}, kEarlier);
-    CheckPaste("\tS1\tS2\nterm\t3\t3\nlog\t1 2\t1", before, {"term 3 3", "log 1 2 1"}, kEarlier);
-    CheckPaste("Server\t1\t2\t4\nS1\t1\t1\t2", before, {"“4”"}, kEarlier);
-    CheckPaste("Server Log lastApplied\nS1 1 1 2", before, {"“lastApplied”"}, kEarlier);
-    CheckPaste("index 1 2\nterm 1 1\n", before, {"term 1 1"}, kEarlier);
+TEST_CASE("paste: a table that cannot be read changes nothing, and gets one sentence") {
+    const std::pair<std::string, const char*> cases[] = {
+        {"Index\tS1\tS2\n1\t1\t1\n2\t1\t2", "one row for each server"},
+        {"\tS1\tS2\nterm\t3\t3\nlog\t1 2\t1", "one row for each server"},
+        {"index 1 2\nterm 1 1\n", "one row for each server"},
+        {"Server\t1\t2\t4\nS1\t1\t1\t2", "“4”"},
+        {"Server Log lastApplied\nS1 1 1 2", "“lastApplied”"},
+        {std::string(300'000, '1'), "too long"}};
+    for (const auto& [text, reason] : cases) {
+        StateTable table = kEarlier;
+        const PasteReport report = PasteIntoTable(table, 0, TableColumn::kLog, text).value();
+        const std::string summary = report.summary.english();
+        CHECK_MESSAGE(HasSubstring(summary, reason), summary);
+        CHECK(summary.find('.') == summary.size() - 1);
+        CHECK(report.has_failed);
+        CHECK(report.warnings.empty());
+        CHECK(table == kEarlier);
+    }
+}
+
+TEST_CASE("paste: similar warnings become one") {
+    std::string text = "S1: 1 2\nS2: 1";
+    for (int i = 1; i <= 20; ++i) text += "\nFigure " + std::to_string(i);
+    CheckPaste(text, "S1|1 2; S2|1",
+               {"“Figure 1” was left out\nto “Figure 2”, “Figure 3”, “Figure 4” and 16 more."});
+}
+
+TEST_CASE("paste: no comment changes a table, in any form, style or position") {
+    // In these, "@" marks the places for a comment. At the start of a line, it gets its own line.
+    constexpr const char* kForms[] = {
+        "@S1: 1 1 2@\n@S2: 1 1@\nS3: 1@\n@",
+        "S1 1 1 2@\n@S2 1 1@\nS3 1@",
+        "S1: [1, 1, 2]@\n@S2: [1, 1]@\nS3: [1]@",
+        "S1 (leader): term 3, log 1 1 2@\n@S2: log 1, vote S1@\nS3: 1 leader@",
+        "1 1 2@\n@1 1@\n1@",
+        "index 5 6 7@\n@S1 1 1 2@\nS2 1 1@",
+        "Server Log Commit@\nS1 1 1 2 2@\n@S2 1 1 0@",
+        "Server Term Log Vote Role\nS1 3 1 1 2 S1 leader@\nS2 3 1 1 S1 follower@",
+        "// S1: 1 1 2@\n// S2: 1 1@",
+        "- S1: 1 1 2@\n- S2: 1 1@",
+        "@S1,1,1,2@\n@S2,1,1@\nS3,1,1,@\n@",
+        "S1;1;1;2@\n@S2;1;1@\nS3;1;1;@",
+        "Server,Log,Commit@\nS1,\"1,1,2@\",2@\n@S2,\"1,1\",0@",
+        "@S1@\t1@\t1\t2@\n@S2\t1\t1@\nS3\t1\t@\n@",
+        "Server\tLog\tTerm\tVote\tRole@\nS1@\t1 1 2@\t3@\tS1@\tleader@\n@S2\t1\t3\tS1\tfollower\t@",
+        "@| | 1 | 2 | 3 |@\n|-|-|-|-|\n| S1@ | 1 | 1@ | 2@ |@\n@| S2 | 1 | 1 |@ |\n@",
+        "S1 | 1 | 1 | 2@\n@S2 | 1@ | 1@",
+        "│ S1 │ 1 │ 1 │ 2@ │@\n│ S2 │ 1 │ 1 │   │@",
+        "@S1 & 1 & 1@ & 2@ \\\\@\n@S2 & 1 & 1@ \\\\@\n@"};
+    constexpr const char* kStyles[] = {"// @",  "//@", "# @",     "#@",         "<- @",
+                                       "<-- @", "← @", "/* @ */", "<!-- @ -->", "(see @)"};
+    constexpr const char* kTexts[] = {"slow",      "commit 3",    "leader", "3 behind", "T2",
+                                      "term=9, 2", "S4: 1; 2; 3", "entry",  "落后 2"};
+    std::size_t turn = 0;
+    for (const std::string form : kForms) {
+        StateTable wanted;
+        REQUIRE_FALSE(PasteIntoTable(wanted, 0, TableColumn::kLog, ReplaceAll(form, "@", ""))
+                          .value()
+                          .has_failed);
+        REQUIRE_MESSAGE(ParseTable(wanted).errors.empty(), form);
+        for (std::size_t at = 0; (at = form.find('@', at)) != std::string::npos; ++at) {
+            const bool has_own_line = at == 0 || form[at - 1] == '\n';
+            const std::string before = form.substr(0, at);
+            const bool follows_title = before.ends_with(",Commit") || before.ends_with("\tRole");
+            for (const std::string style : kStyles) {
+                // Parentheses are part of a column's title, as in "Term (last)".
+                if (follows_title && style.starts_with('(')) continue;
+                // The texts take turns, which keeps the test quick.
+                const char* const words = kTexts[turn++ % std::size(kTexts)];
+                const std::string comment = ReplaceAll(style, "@", words);
+                const std::string text = ReplaceAll(
+                    before + (has_own_line ? comment + "\n" : " " + comment) + form.substr(at), "@",
+                    "");
+                CAPTURE(text);
+                StateTable table;
+                const auto report = PasteIntoTable(table, 0, TableColumn::kLog, text);
+                CHECK(TextOf(table) == TextOf(wanted));
+                CHECK_FALSE(report.value().warnings.empty());
+            }
+        }
+    }
+}
+
+TEST_CASE("paste: other ways to write a comment") {
+    for (const std::string comment :
+         {"-- commit 3", "- commit 3", "— commit 3", "-> commit 3", "% commit 3"}) {
+        for (const std::string separator : {" ", ",", "\t", "|"}) {
+            CheckPaste(ReplaceAll("S1@1@2 " + comment + "\nS2@1", "@", separator), "S1|1 2; S2|1",
+                       {"commit 3”"});
+        }
+    }
+    CheckPaste("S1: 1 2#commit 3\nS2: 1//slow", "S1|1 2; S2|1", {"“#commit 3”"});
+    CheckPaste("S1: 1 2\t// slow\nS2: 1 // a | b & c & d", "S1|1 2; S2|1", {"“// slow”"});
+    CheckPaste("// S3: 1\n// S4: 1\n// S5: 1\nS1: 1 2\nS2: 1", "S1|1 2; S2|1", {"“// S3: 1”"});
+    CheckPaste("Server Log Commit\nS1 1 2 2 lost in 3\nS2 1 0", "S1|1 2|||2; S2|1|||0",
+               {"Only spaces", "“lost in 3”"});
+    CheckPaste("3 3 // slow", "10; A|3 3|5|||L; B|1; C|1", {"“// slow”"}, kEarlier);
+}
+
+TEST_CASE("paste: the sign of a comment can be part of a heading, a name or a command") {
+    CheckPaste("Server,#5,#6\nS1,1,2\nS2,1", "5; S1|1 2; S2|1");
+    CheckPaste("#\tLog\tTerm\nS1\t1 2\t3\nS2\t1", "S1|1 2|3; S2|1");
+    CheckPaste("Server #\tLog\nNode #1\t1 2\nNode #2\t1", "Node #1|1 2; Node #2|1");
+    for (const char* const text : {"Server,1,2,# of entries\nS1,1,2,2\nS2,1,,1",
+                                   "Server|1|2|# of entries\nS1|1|2|2\nS2|1||1"})
+        CheckPaste(text, "S1|1 2; S2|1", {"column “# of entries”"});
+    CheckPaste("Server|Log|Term (last)\nS1|1 2|2", "S1|1 2", {"column “Term (last)”"});
+    CheckPaste("S1\t1 x ← 3\t2 y<-1\nS2\t1 set (x)", "S1|1:\"x ← 3\" 2:y<-1; S2|1:\"set (x)\"");
+    CheckPaste("S1: 1:\"a // b\" 2:op#3 2:x←3\nS2: 1", "S1|1:\"a // b\" 2:op#3 2:x←3; S2|1");
 }
 
 TEST_CASE("paste: a second table keeps nothing of the first, and a part changes only its cells") {
@@ -257,7 +369,7 @@ TEST_CASE("paste: any text leaves a table that can be parsed") {
         "1",  "2",  "S1",     "Log",  "Server", "term",   "index", "\"", "leader",  "\\\\",
         "{",  "}",  "[",      ":",    "=",      "-",      "(",     "\\", "\\begin", "\\multicolumn",
         "$",  "%",  "Figure", "\xE4", "*",      "commit", "]",     ")",  "<-",      "T2",
-        "."};
+        ".",  "#",  "//",     "←"};
     std::mt19937_64 random(1);
     for (std::uint64_t round = 0; round < Scaled(5000); ++round) {
         std::string text;
