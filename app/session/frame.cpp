@@ -651,16 +651,6 @@ struct Dispatcher {
         if (!path.ok()) return ReportExport(workspace, ui, "", Error{path.error()});
         if (!path.value().empty()) ReportExport(workspace, ui, path.value(), Done{});
     }
-    void Handle(const views::SaveQuestion& save) const {
-        const std::string path = UnusedPath("what-goes-wrong", "", ".raft");
-        const Result<Done> written = WriteFileAtomically(path, save.script_text);
-        const raft::LocalizedText message =
-            raft::FormatText(_("Saved as {path}. To print it with its key: raftarium exam -o "
-                               "quiz.pdf --count 0 {name}"),
-                             {{"path", raft::LocalizedText(path)},
-                              {"name", std::filesystem::path(path).filename().string()}});
-        ui.toast_text = (written.ok() ? message : written.error()).In(ui.language);
-    }
     void Handle(const views::PrintSheet& sheet) const {
         if (platform.print) return platform.print();
         const std::string path = UnusedPath("rules", ExportFolder(), ".html");

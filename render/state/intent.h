@@ -375,12 +375,6 @@ struct SaveHandout {
 
     bool operator==(const SaveHandout&) const = default;
 };
-// Writes the script of an exam question to a new file. A toast reports the result.
-struct SaveQuestion {
-    std::string script_text{};
-
-    bool operator==(const SaveQuestion&) const = default;
-};
 // Prints the page of rules. Where the app cannot print, it saves `html` as a file.
 struct PrintSheet {
     std::string html{};
@@ -500,11 +494,10 @@ struct SteerWhatIf {
     bool operator==(const SteerWhatIf&) const = default;
 };
 
-using AppIntent =
-    std::variant<SaveScript, Confirm, HandIn, SaveExport, SaveExportScript, SaveHandout,
-                 SaveQuestion, PrintSheet, CancelClip, ShowExportFolder, RecordVideo, CopyLink,
-                 ShowQrCode, ExportPackage, OpenState, EditStep, EditLecture, AddToLecture,
-                 ShareScript, ActOnDemo, SteerWhatIf>;
+using AppIntent = std::variant<SaveScript, Confirm, HandIn, SaveExport, SaveExportScript,
+                               SaveHandout, PrintSheet, CancelClip, ShowExportFolder, RecordVideo,
+                               CopyLink, ShowQrCode, ExportPackage, OpenState, EditStep,
+                               EditLecture, AddToLecture, ShareScript, ActOnDemo, SteerWhatIf>;
 
 // ---- Any intent ----
 

@@ -75,6 +75,7 @@ void AddSheets(std::vector<GalleryPage>& pages) {
     add("add-to-lecture", "leader-crash", request(views::Dialog::kAddToLecture));
     add("authoring", "leader-crash", request(views::Dialog::kAuthoring));
     add("package", "leader-crash", request(views::Dialog::kPackage));
+    add("handout", "first-election", dialog(views::Dialog::kHandout));
     add("help", "first-election", dialog(views::Dialog::kHelp));
     add("legend", "leader-crash", dialog(views::Dialog::kLegend));
     add("scenarios", "first-election",
