@@ -147,6 +147,15 @@ def without_offsets(catalog):
     return bytes(catalog)
 
 
+def shipped_notices(text):
+    """Returns Debian's copyright file without what concerns files that are not in the program."""
+    paragraphs = re.sub(r"(?m)^Files-Excluded:.*\n( .*\n)*", "", text).split("\n\n")
+    paragraphs = [one for one in paragraphs if not re.match(r"Files: (debian|doc|support|tests|tools)/", one)]
+    used = "\n".join(one for one in paragraphs if one.startswith("Files:"))
+    return "\n\n".join(one for one in paragraphs
+                       if not (name := re.match(r"License: (.*)", one)) or name[1] in used)
+
+
 def license_comment():
     """Returns an HTML comment with the licenses, because an exported page is passed on by itself."""
     fetched, installed = root / "build/third_party", pathlib.Path("/usr/share/doc")
@@ -154,9 +163,7 @@ def license_comment():
         installed / package / "copyright" for package in (
             "libfmt-dev", "libspdlog-dev", "nlohmann-json3-dev", "libutfcpp-dev",
             "fonts-inter-variable", "fonts-jetbrains-mono", "fonts-noto-cjk")]
-    # Debian's list of the files that it does not package is no part of a notice.
-    texts = {path.parent.name: re.sub(r"(?m)^Files-Excluded:.*\n( .*\n)*", "", path.read_text("utf-8"))
-             for path in paths if path.exists()}
+    texts = {path.parent.name: shipped_notices(path.read_text("utf-8")) for path in paths if path.exists()}
     readme = (fetched / "qr-code-generator/Readme.markdown").read_text("utf-8")
     texts["qr-code-generator"] = readme[readme.index("\nCopyright"):].lstrip()
     notices = (root / "LICENSE").read_text("utf-8") + "".join(
