@@ -968,10 +968,7 @@ void HandleKeys(const View& view) {
         if (EscapePressed()) view.PostIntent(ResolveDamagedFile{false});
         return;
     }
-    // The start page's cluster has a menu of its own.
-    const bool is_in_demo_menu = view.ui.page == Page::kStart && view.ui.dialogs.empty() &&
-                                 ImGui::IsPopupOpen(nullptr, ImGuiPopupFlags_AnyPopup);
-    if (view.ui.menu_popup_opened || is_in_demo_menu) return;
+    if (view.ui.menu_popup_opened) return;
     if (!IsModalOpen(view) && (HandleSlideKeys(view) || HandleNarrationKeys(view))) return;
     HandleActions(view);
     if (EscapePressed()) return HandleEscape(view);

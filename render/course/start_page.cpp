@@ -144,6 +144,7 @@ bool DescribeSearch(Form& form, std::string& query) {
                 .is_search = true,
                 .takes_focus = lists_scenarios && form.is_new() && !view.ui.is_touch_input});
     if (!query.empty() && form.Button(_("Clear", "a table"), {.is_link = true})) query.clear();
+    form.NewLine();
     if (raft::Trim(query).empty()) return false;
     std::vector<SearchResult> results = SearchResults(view, query);
     // Any other action needs the cluster, which this page covers.
@@ -664,8 +665,9 @@ void DrawStartPage(const View& view, const Rect& area) {
         const float width = Clamp(580 * theme.scale, area.width() * 0.4F, area.width() * 0.55F);
         demo_area.max.x = list_area.min.x = area.max.x - width;
     }
-    if (demo_area.height() > 0) DrawDemo(view, page.demo_ui, demo_area);
+    // The form comes first, so that it does not take the Enter that closes the cluster's menu.
     ShowForm(view, {"course", list_area, 510}, DescribeStartPage);
+    if (demo_area.height() > 0) DrawDemo(view, page.demo_ui, demo_area);
     // A presentation remote has no other key than Page Down.
     if (ImGui::IsKeyPressed(ImGuiKey_PageDown, false) && view.app_state.package == nullptr &&
         view.ui.dialogs.empty() && !ImGui::GetIO().WantTextInput)

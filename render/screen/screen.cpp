@@ -572,12 +572,15 @@ std::vector<Intent> DrawScreen(const UiContext& ui_context, const AppState& app_
     BeginScreen(theme, size);
     OpenPendingTableExport(context);
     if (ui.page != Page::kStart) ForgetStartPageSearch(context);
+    // The start page's cluster has a menu of its own, which takes the keys even as it closes.
+    const bool is_in_demo_menu = ui.page == Page::kStart && ui.dialogs.empty() &&
+                                 ImGui::IsPopupOpen(nullptr, ImGuiPopupFlags_AnyPopup);
     // The web app shows the start page before the code of the panels has loaded.
     const bool shows_run = ui.page == Page::kSession;
     shows_run ? DrawMenu(context) : DrawPage(context, size);
     const Target hovered_before = std::exchange(ui.hovered_target, {});
     if (shows_run) DrawRun(context, layout, size);
-    HandleKeys(context);
+    if (!is_in_demo_menu) HandleKeys(context);
     OpenRequestedDialog(context);
     WriteHtmlPage(context);
     ImGui::End();
