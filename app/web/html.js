@@ -81,8 +81,11 @@ function setDialog(html) {
 // Does what the forms have asked for in this frame, and takes back a choice that was refused.
 function followForms() {
   for (const choice of document.querySelectorAll(kFormChoice)) choice.checked = choice.defaultChecked;
-  for (const table of document.querySelectorAll('.form .table'))
-    table.tabIndex = table.scrollWidth > table.clientWidth ? 0 : -1;
+  // What has no control of its own is scrolled with the keyboard.
+  for (const box of document.querySelectorAll('.form :is(.table, .lines):not(:has(button, input))')) {
+    const scrolls = box.scrollWidth > box.clientWidth || box.scrollHeight > box.clientHeight + 1;
+    scrolls ? box.tabIndex = 0 : box.removeAttribute('tabindex');
+  }
   document.querySelector('.form .here')?.scrollIntoView({block: 'center'});
   const field = (dialog.open ? dialog : content).querySelector('[autofocus]');
   if (!field || (embedded && !document.hasFocus())) return;
