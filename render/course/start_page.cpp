@@ -453,7 +453,7 @@ void DescribeIntroduction(Form& form) {
     form.Heading(_("See how Raft works"), HeadingLevel::kTitle);
     form.Paragraph(_("Watch a cluster elect a leader. Then try to break it."), {Ink::kMuted});
     const CourseStep step = NextCourseStep(view);
-    if (form.Button(step.label, {.is_primary = true, .share = 1, .id = "course"}))
+    if (form.Button(step.label, {.is_primary = true, .share = 1, .id = "lesson"}))
         TakeCourseStep(view);
     if (step.lesson != nullptr &&
         (step.lesson->lesson_number != "0" || step.request.resume_page > 1)) {
@@ -564,7 +564,7 @@ void DescribePackage(Form& form, const PackageSummary& package) {
         std::ranges::any_of(package.rows, [](const auto& row) { return row.attempted_count > 0; });
     if (next != package.rows.end() &&
         (form.Button(has_begun ? _("Continue the course") : _("Start the course"),
-                     {.is_primary = true, .share = 1, .id = "course"}) ||
+                     {.is_primary = true, .share = 1, .id = "lesson"}) ||
          form.Entered()))
         OpenAndClose(form.view, {has_begun ? next->id : package.rows.front().id});
     for (const PackageSummary::Row& part : package.rows) DescribePackagePart(form, part);

@@ -68,7 +68,10 @@ struct Reader {
         const std::size_t name_at = std::min(html.find(">" + name), html.find("label=\"" + name));
         REQUIRE_MESSAGE(name_at != std::string::npos, name << " is not in " << html);
         const std::size_t key_at = html.rfind("data-key=\"", name_at) + 10;
-        page().input.key = html.substr(key_at, html.find('"', key_at) - key_at);
+        Operate(html.substr(key_at, html.find('"', key_at) - key_at), value);
+    }
+    void Operate(const std::string& key, const std::string& value = "") {
+        page().input.key = key;
         page().input.value = value;
         Settle();
     }
@@ -106,7 +109,7 @@ TEST_CASE("HTML: the start page keeps its look under a menu, and its search lead
     for (const char* const menu : {"Tools", "Menu"}) {
         reader.Press(menu);
         CHECK(reader.page().layout == views::HtmlLayout::kStart);
-        CHECK(Has(reader.page().parts[HtmlPage::kDialog], "<h2>" + std::string(menu)));
+        CHECK(Has(reader.page().parts[HtmlPage::kDialog], "dialog-title\">" + std::string(menu)));
         reader.Press("Close");
     }
     reader.Press("Search", "cheat sheet");
@@ -289,8 +292,13 @@ TEST_CASE("HTML: the sandbox has buttons for its bar, and announces events and e
 
 TEST_CASE("HTML: the sandbox has the options and the membership changes") {
     Reader reader = Sandbox("cluster 3\n");
-    reader.Press("Options: Cluster");
-    reader.Press("Maximum timeout: 150ms..2s");
+    reader.Press("Options");
+    reader.Operate("options-sheet Maximum timeout", "10 held");
+    CHECK(Has(reader.page().parts[HtmlPage::kDialog], "aria-valuetext=\"2s\""));
+    CHECK(reader.workspace.saved_run().cluster().options().node.election_timeout_max ==
+          300 * raft::kMillisecond);
+    reader.Operate("options-sheet Maximum timeout", "10");
+    reader.Press("Close");
     CHECK(reader.workspace.saved_run().cluster().options().node.election_timeout_max ==
           2 * raft::kSecond);
     reader.Press("Members…");
@@ -338,9 +346,40 @@ TEST_CASE("HTML: a task announces the events that complete it, but not those bef
 TEST_CASE("HTML: the settings can switch off single-key shortcuts") {
     Reader reader("lesson-01-leader-election");
     reader.Press("Settings");
-    CHECK(Has(reader.page().parts[HtmlPage::kDialog], "<legend>Single-key shortcuts</legend>"));
-    reader.Press("Off");
+    for (const char* const part : {"type=\"radio\"", "role=\"switch\""})
+        CHECK(Has(reader.page().parts[HtmlPage::kDialog], part));
+    reader.Press("Single-key shortcuts");
     CHECK_FALSE(reader.ui.uses_single_key_shortcuts);
+}
+
+TEST_CASE("HTML: an exam has a table, and its score lists the topics to review") {
+    Reader reader("first-election");
+    reader.ui.Open(views::Page::kMockExam);
+    reader.Settle();
+    CHECK(reader.page().layout == views::HtmlLayout::kPage);
+    bool has_moments = false;
+    for (std::size_t i = 0; i < reader.ui.mock_exam.questions.size(); ++i) {
+        has_moments = has_moments || Has(reader.content(), "at moment 1</th>");
+        reader.Operate("exam ###next");
+    }
+    CHECK(has_moments);
+    CHECK(Has(reader.content(), "Topics to review"));
+}
+
+TEST_CASE("HTML: every page has a title, a way back or a tab, and controls of its own") {
+    using enum views::Page;
+    for (const views::Page page :
+         {kMockExam, kRules, kScenarios, kModelChecker, kWhatIf, kExperiments, kStateEditor}) {
+        CAPTURE(static_cast<int>(page));
+        Reader reader = Sandbox("cluster 3\nrun 10ms\n");
+        reader.ui.Open(page);
+        reader.Settle();
+        const std::string html = reader.page().parts[HtmlPage::kHeader] + reader.content();
+        CHECK(Has(html, "<h1"));
+        CHECK(Has(html.substr(html.find("class=\"form ")), "<button"));
+        reader.Press(page == kScenarios ? "Sandbox" : "Back to the s");
+        CHECK(reader.ui.page == kSession);
+    }
 }
 
 }  // namespace app::html_page_test

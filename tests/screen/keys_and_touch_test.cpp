@@ -74,13 +74,10 @@ struct Student {
     }
 
     // Returns the control or object with this id, in any window. `scope` is a pushed id, or "".
-    std::optional<render::KeyboardFocus::Stop> Find(const std::string& id,
-                                                    const std::string& scope = "") const {
+    std::optional<render::KeyboardFocus::Stop> Find(const std::string& id) const {
         for (const ImGuiWindow* window : ImGui::GetCurrentContext()->Windows) {
-            const ImGuiID seed =
-                scope.empty() ? window->ID : ImHashStr(scope.c_str(), 0, window->ID);
             for (const auto& stop : ui.keyboard_focus.stops()) {
-                if (stop.id == ImHashStr(id.c_str(), 0, seed)) return stop;
+                if (stop.id == ImHashStr(id.c_str(), 0, window->ID)) return stop;
             }
         }
         return std::nullopt;
@@ -106,9 +103,9 @@ struct Student {
         }
     }
     // Taps it, or reaches it with Tab and presses Enter.
-    void Use(const std::string& id, const std::string& scope = "") {
-        const auto stop = Find(id, scope);
-        REQUIRE_MESSAGE(stop.has_value(), id, " ", scope);
+    void Use(const std::string& id) {
+        const auto stop = Find(id);
+        REQUIRE_MESSAGE(stop.has_value(), id);
         if (device == Device::kTouch) return Tap(stop->bounds.center());
         TabTo(stop->id);
         Press(ImGuiKey_Enter);
@@ -306,12 +303,12 @@ TEST_CASE("keyboard and touch: from the start page to a lesson, and back from th
         Student student(device, "lesson-04-log-replication");
         student.Use("###home");
         REQUIRE(student.ui.page == views::Page::kStart);
-        student.Use("###item", "course");
+        student.Use("###lesson");
         CHECK(student.ui.page == views::Page::kSession);
         CHECK(student.now().page == 1);
         student.ui.Open(views::Page::kMockExam);
         student.Look();
-        student.Use("###close-page");
+        student.Use("###return");
         CHECK_FALSE(student.ui.page == views::Page::kMockExam);
     }
 }

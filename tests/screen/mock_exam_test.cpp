@@ -7,6 +7,7 @@
 
 #include "app/session/scenarios.h"
 #include "render/actions/narration_actions.h"
+#include "tests/screen/frame_text.h"
 #include "tests/screen/input_driver.h"
 
 namespace app::mock_exam_test {
@@ -54,10 +55,9 @@ TEST_CASE("mock exam: it is scored after the last question, and leads to the wea
     CHECK(ui.progress.TallyOf("practice:" + topic).is_weak());
     CHECK(ui.progress.attempts.size() == 11);
 
-    // The mistake is listed first: its row, and then its lesson.
-    press(ImGuiKey_Tab);
-    press(ImGuiKey_Tab);
-    press(ImGuiKey_Enter);
+    driver.DrawFrame();
+    driver.Click(FindFrameText("Openlesson").value());
+    for (int i = 0; i < 2; ++i) driver.DrawFrame();
     CHECK(workspace.run().script().lesson_number ==
           RowOf(*raft::course::FindExercise(topic)).lesson_number);
     CHECK(ui.page == views::Page::kSession);

@@ -287,6 +287,25 @@ testAll("the sandbox's text view appears with the focus, acts, and announces err
   await waitForAnnouncement('crsh');
 });
 
+testAll('forms: Tab reaches every control, and each has a name', async () => {
+  await visit(kMoment, {size: null, still: true});
+  for (const words of ['settings', 'export a figure', 'save a handout', 'model checker']) {
+    await palette(words);
+    await waitInPage(words, () => dialog.open || hasLayout('page'));
+    const faults = await run(() => [...(dialog.open ? dialog : content).querySelectorAll('button, input')]
+        .filter(one => one.tabIndex < 0 || !(one.ariaLabel ?? (one.labels[0] ?? one).textContent))
+        .map(one => one.outerHTML));
+    assert.deepEqual(faults, []);
+    await press('Escape');
+    await waitInPage('the sandbox', () => !dialog.open && hasLayout('drawn'));
+  }
+  await palette('settings');
+  await press('Tab', 'Tab', 'Tab', 'Tab', 'ArrowRight');
+  await waitInPage('the dark theme', () => root.classList.contains('dark'));
+  await press('ArrowLeft', 'Escape');
+  await waitInPage('the light theme', () => root.classList.contains('light') && !dialog.open);
+});
+
 if (name === 'chromium') {
   testAll('on a phone, the picture has one size, and all answers are on the screen', async () => {
     // Returns the pages on which an answer or the main button is cut off, and the picture's heights.
@@ -588,7 +607,7 @@ testAll('Back returns to the slide, and a changed rule and its run survive a rel
   await run(() => history.back());
   await waitForText('Play this run');
   await waitForAddress('^#open=rules&change=always-truncate$');
-  await operate('Close');
+  await operate('Back to the');
   await waitForText('See how Raft works');
 });
 
@@ -703,16 +722,16 @@ if (name === 'chromium') {
 
   testAll('an exam continues after a reload, and counts toward its topics', async () => {
     await visit('#open=exam', {size: null, still: true});
-    const sheet = () => run(() => [...content.querySelectorAll('h2, [aria-pressed=true]')].map(one => one.textContent));
-    const operate = key => run(one => { operate(one); draw(); draw(); }, key);
-    for (const key of ['choice 0', 'next', 'choice 1']) await operate(key);
+    const sheet = () => run(() => [...content.querySelectorAll('h2, label:has(:checked)')].map(one => one.textContent));
+    const operate = key => run(one => { operate(`exam ${one}`); draw(); draw(); }, key);
+    for (const key of ['choice 0', '###next', 'choice 1']) await operate(key);
     const before = await sheet();
     assert.equal(before.length, 2);
     await reload();
     await waitForText('Question 3 of');
-    await operate('back');
+    await operate('###back');
     assert.deepEqual(await sheet(), before);
-    for (let i = 1; i < 11; ++i) await operate(i < 10 ? 'next' : 'submit');
+    for (let i = 1; i < 11; ++i) await operate('###next');
     await waitForText('Your score');
     await run(() => { location.hash = ''; });
     for (const group of ['Practice', 'Exercises']) await click('mouse', group);

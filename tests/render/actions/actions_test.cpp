@@ -303,17 +303,16 @@ TEST_CASE("settings: they are chosen by arrows and Enter, and by the pointer") {
     ActionFixture fixture;
     fixture.ui.Open(Dialog::kSettings);
     fixture.Frame();
-    fixture.Press(ImGuiKey_RightArrow);
+    fixture.Frame();
+    for (int i = 0; i < 2; ++i) fixture.Press(ImGuiKey_DownArrow);
     fixture.Press(ImGuiKey_Enter);
     CHECK(fixture.ui.language == kChinese);
-    fixture.Press(ImGuiKey_DownArrow);
-    fixture.Press(ImGuiKey_DownArrow);
-    fixture.Press(ImGuiKey_Enter);
+    for (int i = 0; i < 4; ++i) fixture.Press(ImGuiKey_DownArrow);
+    fixture.Press(ImGuiKey_Space);
     CHECK(fixture.ui.theme == ThemeKind::kDark);
-    // The third row's last choice.
     const Rect dialog = WindowRect("###settings");
     CHECK(dialog.max.y <= 720);
-    ClickItem(fixture, dialog, {"setting 34", "###choice"});
+    ClickItem(fixture, dialog, {"###Projector"});
     CHECK(fixture.ui.theme == ThemeKind::kProjector);
 }
 

@@ -55,6 +55,7 @@ struct Sandbox : HeadlessScreen {
     std::string Key(ImGuiKey key) { return Run(Press(key)); }
     std::string Button(const char* id) { return Run(ClickItem(*this, Layout().action_bar, {id})); }
     std::string Row(const char* label) { return Run(ClickItem(*this, kWholeScreen, {label})); }
+    std::string Option(const std::string& label) { return Row(("###" + label).c_str()); }
     // Clicks a row of the Members menu.
     std::string Member(const std::string& label) {
         Button("###members");
@@ -63,8 +64,8 @@ struct Sandbox : HeadlessScreen {
     }
     void OpenOptions(const char* tab) {
         Button("###options");
-        Frame();
-        Row(tab);
+        for (int i = 0; i < 2; ++i) Frame();
+        Option(tab);
     }
     const raft::sim::Request& Request(std::size_t index) {
         return history.cluster().requests().at(index);
@@ -100,7 +101,7 @@ TEST_CASE("sandbox: a write goes to the newest leader, and waits at an isolated 
     box.Play("run 1s\n");
     CHECK(box.Request(2).waiting());
     box.OpenOptions("Clients");
-    CHECK(box.Row("Read mode: leader's local state") == "set default-read leader");
+    CHECK(box.Option("Read mode: leader's local state") == "set default-read leader");
     box.Press(ImGuiKey_Escape);
     CHECK(box.Key(ImGuiKey_R) == "get x from S1 as C3");
     box.Play("run 100ms\n");
@@ -210,7 +211,7 @@ TEST_CASE("partition menu: Enter isolates the selected server, and a drag cuts a
 TEST_CASE("menu: read modes are radio buttons, and choosing leases makes them work") {
     Sandbox box;
     box.OpenOptions("Clients");
-    CHECK(box.Row("Read mode: lease") == "set checkquorum onset default-read lease");
+    CHECK(box.Option("Read mode: lease") == "set checkquorum onset default-read lease");
     box.Draw([&](const View& view) {
         const auto rows = MenuOf(view, kCluster, {.page = MenuPage::kClientOptions}).rows;
         CHECK(std::ranges::count_if(rows, &MenuRow::is_radio_button) == 4);
@@ -402,7 +403,7 @@ TEST_CASE("menu: a disabled row shows its reason and stays open") {
 TEST_CASE("options: a network slider posts one command when it is released") {
     Sandbox box;
     box.OpenOptions("Cluster");
-    const Vec2 knob = FindItem(box, kWholeScreen, {"Message loss"}).value();
+    const Vec2 knob = FindItem(box, kWholeScreen, {"###Message loss"}).value();
     CHECK(box.Run(box.Drag(knob, knob + Vec2{400, 0})) == "set loss 75%");
 }
 
@@ -425,9 +426,10 @@ TEST_CASE("options: the mouse sets the timers, the size and a bug, on a desktop 
                 box.MoveTo(sheet.center());
                 ImGui::GetIO().AddMouseWheelEvent(0, wheel);
                 for (int i = 0; i < 2; ++i) box.Frame();
-                if (const auto at = FindItem(box, sheet, {item})) return *at;
+                if (const auto at = FindItem(box, sheet, {(std::string("###") + item).c_str()}))
+                    return *at;
             }
-            return FindItem(box, sheet, {item}).value();
+            return FindItem(box, sheet, {(std::string("###") + item).c_str()}).value();
         };
         const auto drag = [&](const char* slider, float distance) {
             const Vec2 knob = scroll_to(slider);
@@ -439,7 +441,7 @@ TEST_CASE("options: the mouse sets the timers, the size and a bug, on a desktop 
         CHECK(drag("Minimum timeout", 400) == "set election-timeout 2s");
         CHECK(drag("Maximum timeout", -400) == "set election-timeout 25ms");
         CHECK(drag("Heartbeat interval", -400) == "set heartbeat 10ms");
-        CHECK(box.Run(box.Click(scroll_to("###value-7"))) == "cluster 7 simple");
+        CHECK(box.Run(box.Click(scroll_to("7"))) == "cluster 7 simple");
         CHECK(box.ui.IsOpen(Dialog::kOptions));
     }
 }
@@ -456,7 +458,7 @@ TEST_CASE("options: Tab and the arrow keys reach a slider and move it by one ste
     Sandbox box;
     box.HeadlessScreen::Run("Options…");
     const ImGuiID slider = [&] {
-        box.MoveTo(FindItem(box, kWholeScreen, {"Maximum timeout"}).value());
+        box.MoveTo(FindItem(box, kWholeScreen, {"###Maximum timeout"}).value());
         return ImGui::GetCurrentContext()->HoveredId;
     }();
     for (int i = 0; box.ui.keyboard_focus.current() != slider; ++i) {

@@ -42,8 +42,8 @@ struct StartScreen : HeadlessScreen {
         Frame();
     }
     Intents Click(std::initializer_list<const char*> id) { return ClickItem(*this, kScreen, id); }
-    Intents ClickRow(const char* id) {
-        Intents intents = Click({id, "###item"});
+    Intents ClickRow(const std::string& id) {
+        Intents intents = Click({("###" + id).c_str()});
         Frame();
         return intents;
     }
@@ -64,6 +64,7 @@ TEST_CASE("start page: Enter starts or continues the course, without reopening a
     start.app_state.script_path_or_id = "second";
     start.app_state.narration.page = 4;
     start.ui.Open(Page::kStart);
+    start.Frame();
     CHECK(start.Press(ImGuiKey_Enter).empty());
     CHECK(start.ui.page == Page::kSession);
 }
@@ -74,18 +75,18 @@ TEST_CASE("start page: it offers the course, the sandbox and the lectures, and f
         CHECK(start.ShowsText(text));
     for (const char* text : {"Core path", "Mock exam", "State editor", "Raft, part 1"})
         CHECK_FALSE(start.ShowsText(text));
-    start.ClickRow("lectures");
+    start.ClickRow("Lectures");
     CHECK(start.ClickRow("lecture-1") == Intents{OpenScenario{"lecture-1"}});
 }
 
 TEST_CASE("start page: the documentation is offered only where it is published") {
     StartScreen start;
-    start.ClickRow("more");
+    start.ClickRow("Help and tools");
     CHECK_FALSE(start.ShowsText("Documentation"));
     bool opened = false;
     start.app_state.open_documentation = [&] { opened = true; };
     start.Frame();
-    start.ClickRow("docs");
+    start.ClickRow("Documentation");
     CHECK(opened);
 }
 
@@ -104,15 +105,15 @@ TEST_CASE("start page: a topic expands to its numbered lessons, by click or by k
     StartScreen start;
     CHECK_FALSE(start.ShowsText("A split vote"));
     start.ui.progress.completed_ids = {"first"};
-    // Past the other two buttons and the search field, and then past the core path.
-    for (const int row_count : {4, 2}) {
+    // Past the three buttons and the search field, and then past the core path.
+    for (const int row_count : {5, 2}) {
         for (int i = 0; i < row_count; ++i) start.Press(ImGuiKey_DownArrow);
         CHECK(start.Press(ImGuiKey_Enter).empty());
         start.Frame();
     }
     CHECK(start.ShowsText("1 of 2 done"));
     CHECK(start.ShowsText("Core 1. A first election"));
-    CHECK(start.Click({"election", "second", "###item"}) == Intents{OpenScenario{"second"}});
+    CHECK(start.ClickRow("second") == Intents{OpenScenario{"second"}});
     CHECK(start.ui.page == Page::kSession);
 }
 
@@ -126,7 +127,7 @@ TEST_CASE(
     }
     start.Frame();
     CHECK(start.ShowsText("1 to review"));
-    start.ClickRow("lessons");
+    start.ClickRow("All lessons");
     start.ClickRow("election");
     CHECK_FALSE(start.ShowsText("2 of 2 done"));
     CHECK(start.ShowsText("0 of 3 right at first"));
@@ -135,15 +136,15 @@ TEST_CASE(
 
 TEST_CASE("start page: a core lesson opens from its topic while the core path is expanded too") {
     StartScreen start;
-    start.ClickRow("lessons");
+    start.ClickRow("All lessons");
     start.ClickRow("election");
-    start.ClickRow("core");
-    CHECK(start.Click({"election", "first", "###item"}) == Intents{OpenScenario{"first"}});
+    start.ClickRow("Core path");
+    CHECK(start.ClickRow("first 2") == Intents{OpenScenario{"first"}});
 }
 
 TEST_CASE("start page: the search finds the text of a lesson, and Enter opens it") {
     StartScreen start;
-    start.Click({"###start-field"});
+    start.Click({"###Search"});
     start.Type("randomized ALARMS break");
     CHECK(start.ShowsText("A split vote"));
     CHECK_FALSE(start.ShowsText("All lessons"));
@@ -157,10 +158,10 @@ TEST_CASE("start page: the search finds the text of a lesson, and Enter opens it
 TEST_CASE("start page: a button and Escape clear the search") {
     StartScreen start;
     for (const bool by_key : {false, true}) {
-        start.Click({"###start-field"});
+        start.Click({"###Search"});
         start.Type("xyzzy");
         CHECK(start.ShowsText("No results."));
-        static_cast<void>(by_key ? start.Press(ImGuiKey_Escape) : start.Click({"###start-clear"}));
+        static_cast<void>(by_key ? start.Press(ImGuiKey_Escape) : start.Click({"###Clear"}));
         start.Frame();
         CHECK(start.ShowsText("All lessons"));
     }
@@ -168,8 +169,8 @@ TEST_CASE("start page: a button and Escape clear the search") {
 
 TEST_CASE("start page: the frequently asked questions can be read by topic") {
     StartScreen start;
-    start.ClickRow("more");
-    start.ClickRow("faq");
+    start.ClickRow("Help and tools");
+    start.ClickRow("Frequently asked questions");
     start.Frame();
     start.ClickRow("faq Raft and other algorithms");
     CHECK(start.ShowsText("Raft is a consensus algorithm"));
@@ -195,16 +196,15 @@ TEST_CASE("start page: the file browser lists folders first, opens scripts and r
     const auto before = std::filesystem::current_path();
     std::filesystem::current_path(folder);
     StartScreen start;
-    start.ClickRow("more");
-    start.ClickRow("file");
+    start.ClickRow("Help and tools");
+    start.ClickRow("Open file…");
     start.Frame();
     CHECK(start.ShowsText("Parent folder b-folder a.raft c.raft"));
     CHECK_FALSE(start.ShowsText("notes"));
-    CHECK(start.Click({(folder / "b-folder").string().c_str(), "###item"}).empty());
+    CHECK(start.ClickRow("b-folder").empty());
     CHECK_FALSE(start.ShowsText("c.raft"));
-    CHECK(start.Click({folder.string().c_str(), "###item"}).empty());
-    CHECK(start.Click({(folder / "c.raft").string().c_str(), "###item"}) ==
-          Intents{OpenScenario{(folder / "c.raft").string()}});
+    CHECK(start.ClickRow("Parent folder").empty());
+    CHECK(start.ClickRow("c.raft") == Intents{OpenScenario{(folder / "c.raft").string()}});
     std::filesystem::current_path(before);
     std::filesystem::remove_all(folder);
     // The folder is reread periodically.
@@ -220,7 +220,7 @@ TEST_CASE("scenario list: scenarios are grouped by topic") {
     screen.Frame();
     screen.ClickRow("A");
     CHECK(screen.ClickRow("crash") == Intents{OpenScenario{.path = "crash", .is_on_top = true}});
-    CHECK_FALSE((screen.ui.page == Page::kScenarios));
+    CHECK(screen.ui.page == Page::kSession);
 }
 
 }  // namespace render::views::start_page_test

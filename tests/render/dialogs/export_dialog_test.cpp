@@ -119,9 +119,8 @@ TEST_CASE("figures: the web app offers only the formats that it can write") {
     screen.Run("Export a figure, clip or slides");
     const Intents intents = screen.Press(ImGuiKey_Enter);
     CHECK(intents.at(0).As<SaveExport>()->request.options.output_path == "/a.svg");
-    CHECK(FindItem(screen, WindowRect("###export-sheet"), {"###Summary"}));
-    for (const char* const id : {"###PDF", "###Clip", "###Slides"})
-        CHECK_FALSE(FindItem(screen, WindowRect("###export-sheet"), {id}));
+    CHECK(screen.ShowsText("Summary"));
+    for (const char* const label : {"PDF", "Clip", "Slides"}) CHECK_FALSE(screen.ShowsText(label));
 }
 
 TEST_CASE("figures: file names are quoted in the command and in Markdown") {

@@ -117,7 +117,7 @@ TEST_CASE("bars: the top bar leads to the course, the sandbox, the scenarios and
     CHECK(screen.ui.evidence_property == raft::Property::kElectionSafety);
     screen.Press(ImGuiKey_Escape);
     ClickItem(screen, bar, {"###scenarios"});
-    CHECK((screen.ui.page == Page::kScenarios));
+    CHECK(screen.ui.page == Page::kScenarios);
     screen.Press(ImGuiKey_Escape);
     ClickItem(screen, bar, {"###course"});
     CHECK(screen.ui.page == Page::kStart);
@@ -134,7 +134,7 @@ TEST_CASE("bars: the tools are in the Tools menu, which a phone reaches through 
             ClickInMenu(screen, "###actions", "Tools");
         }
         ClickInMenu(screen, "###tools-menu", "Model checker");
-        CHECK((screen.ui.page == Page::kModelChecker));
+        CHECK(screen.ui.page == Page::kModelChecker);
         CHECK_FALSE(screen.ui.IsOpen(Dialog::kToolsMenu));
     }
 }
