@@ -71,7 +71,7 @@ TEST_CASE("what if: waits for a prediction, and steps to each main event and bac
     CHECK(screen.app_state.what_if->original_history().now() == candidacy);
     for (int i = 0; i < 9 && !runs.finished(); ++i) press(ImGuiKey_PageDown);
     CHECK(screen.ShowsText("Result: only in the what-if run"));
-    CHECK(FindItem(screen, {{0, 0}, {1280, 720}}, {"###close-page"}));
+    CHECK(FindItem(screen, {{0, 0}, {1280, 720}}, {"###return"}));
 }
 
 TEST_CASE("what if: reports the writes that only one run has committed") {
