@@ -113,7 +113,7 @@ struct FormRow {
     FormText link{};  // Below the text: what the row opens, if its title does not say.
     FormText tag{};   // At the right end.
     std::optional<Icon> icon{};
-    Ink ink = Ink::kAccent;    // Of the tag, and of an icon that is a check, a cross or a warning.
+    Ink ink = Ink::kAccent;    // Of the tag.
     bool is_current = false;   // It stands for what is open.
     bool is_compact = false;   // For a long list of sentences.
     bool is_replaced = false;  // The title is struck out, and `text` takes its place.

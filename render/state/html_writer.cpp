@@ -101,15 +101,6 @@ std::optional<std::string> HtmlWriter::Form(std::string_view key, std::string_vi
     return submitted ? std::optional(input_.value) : std::nullopt;
 }
 
-std::optional<std::string> HtmlWriter::SearchField(std::string_view key, std::string_view label,
-                                                   std::string_view text) {
-    const bool edited = OpenControl(
-        "input", key,
-        {{"type", "search"}, {"aria-label", label}, {"placeholder", label}, {"value", text}});
-    Close();
-    return edited ? std::optional(input_.value) : std::nullopt;
-}
-
 std::optional<std::string> HtmlWriter::Range(std::string_view key, std::string_view label,
                                              std::string_view value, std::string_view max) {
     const bool operated = OpenControl(

@@ -47,9 +47,6 @@ class HtmlWriter {
     // Writes a form with a text field and a button. Returns the text when it is submitted.
     std::optional<std::string> Form(std::string_view key, std::string_view label,
                                     std::string_view button_label);
-    // Writes a search field that starts with `text`. Returns the text whenever it is edited.
-    std::optional<std::string> SearchField(std::string_view key, std::string_view label,
-                                           std::string_view text);
     // Writes a slider for the integers from 0 to `max`. Returns its value whenever it is operated.
     std::optional<std::string> Range(std::string_view key, std::string_view label,
                                      std::string_view value, std::string_view max);
