@@ -471,7 +471,7 @@ struct PasteWarning {
 LocalizedText SentencesOf(const PasteWarning& warning) {
     constexpr std::size_t kNamedMax = 4;
     const PastedCells& texts = warning.texts;
-    const LocalizedText first = FormatText(warning.sentence, {{"text", ExcerptOf(texts[0])}});
+    LocalizedText first = FormatText(warning.sentence, {{"text", ExcerptOf(texts[0])}});
     if (texts.size() == 1) return first;
     const std::size_t named_count = std::min(texts.size(), kNamedMax);
     LocalizedText list;
