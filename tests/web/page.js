@@ -587,7 +587,8 @@ testAll('Back closes a dialog, then goes back page by page to the start page, th
 testAll('Back returns to the slide, and a changed rule and its run survive a reload', async () => {
   const waitForAddress = pattern => waitInPage(pattern, one => location.hash.match(one), pattern);
   const operate = label => waitInPage(`the button "${label}"`, text => {
-    const button = [...document.querySelectorAll('button')].find(one => one.textContent.startsWith(text));
+    const button = [...document.querySelectorAll('button:not([aria-disabled])')]
+        .find(one => one.textContent.startsWith(text));
     button?.click();
     return Boolean(button);
   }, label);
@@ -1306,7 +1307,7 @@ testAll('the menu exports the same SCORM package as the command line', async () 
   const saved = await catchDownload();
   await palette('export for students');
   await waitInPage('the first lesson', () => {
-    document.querySelector('dialog[open] input[type=checkbox]').click();
+    [...dialog.querySelectorAll('label')].find(one => one.textContent.startsWith('1. ')).click();
     return true;
   });
   await click('mouse', 'Save SCORM package');
