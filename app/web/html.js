@@ -75,7 +75,9 @@ function setDialog(html) {
   (form ? dialog : document.body).append(said);
   if (!form) return;
   form.matches('.panel') ? dialog.show() : dialog.showModal();
-  dialog.focus();
+  // The frame in which a prompt asks for the focus may never be shown.
+  const first = form.querySelector('input');
+  (first?.type === 'text' ? first : dialog).focus();
 }
 
 // Does what the forms have asked for in this frame, and takes back a choice that was refused.
