@@ -96,11 +96,19 @@ def our_script(*names):
     return re.sub(rb"(?m)^ *(//.*)?", b"", b"".join((sources / f"{name}.js").read_bytes() for name in names))
 
 
+def style_sheet(name):
+    """Returns this CSS file without its comments and spaces."""
+    style = re.sub(rb"(?s)/\*.*?\*/", b"", (sources / name).read_bytes())
+    return re.sub(rb"\s*([{};,])\s*|(:) ", rb"\1\2", style).strip()
+
+
 def script():
     """Returns the program's JavaScript."""
     table = json.dumps([[name, address] for name, address, _ in texts])
     return b"\n".join((b"'use strict';", (build / "raftarium.js").read_bytes(),
                        b"const kLateTexts = %s;" % table.encode(),
+                       b"document.head.appendChild(document.createElement('style')).textContent = %s;"
+                       % json.dumps(style_sheet("late.css").decode()).encode(),
                        our_script("storage", "package", "projector", "html", "page")))
 
 
@@ -186,10 +194,8 @@ def base116(data):
 
 def index_page():
     """Returns index.html with the style sheet inside, which saves a round trip."""
-    style = re.sub(rb"(?s)/\*.*?\*/", b"", (sources / "page.css").read_bytes())
-    style = re.sub(rb"\s*([{};,])\s*|(:) ", rb"\1\2", style).strip()
     return (sources / "index.html").read_bytes().replace(
-        b'<link rel="stylesheet" href="page.css">', b"<style>%s</style>" % style)
+        b'<link rel="stylesheet" href="page.css">', b"<style>%s</style>" % style_sheet("page.css"))
 
 
 def standalone(files, whole_program):
