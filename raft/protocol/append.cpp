@@ -44,16 +44,17 @@ void Node::HandleAppendEntries(const Message& message, const AppendEntries& requ
         return ReplyTrue(message, request, commit_index_);
     }
 
-    if (HasBugs() && AppendWithBugs(message, request)) return;
-
     // 2. Reject unless the entry at prevLogIndex exists and has term prevLogTerm (§5.3).
-    if (!log_.Matches(request.prev_log)) return RejectMismatch(message, request);
+    const bool matches = log_.Matches(request.prev_log);
+    if (!matches && !HasBug(Bug::kNoConsistencyCheck)) return RejectMismatch(message, request);
 
     // 3. Truncate the log at the first entry whose term differs from the request's (§5.3).
     //    Without a conflict nothing is deleted: this may be a delayed, shorter request.
     const std::optional<Index> conflict_index = FindConflict(request);
-    Emit(trace::Append(*this, message, request, AppendVerdict::kAccepted, conflict_index));
-    if (conflict_index.has_value()) DeleteEntriesFrom(*conflict_index);
+    Emit(trace::Append(*this, message, request,
+                       matches ? AppendVerdict::kAccepted : AppendVerdict::kUnchecked,
+                       conflict_index));
+    if (conflict_index.has_value()) RemoveConflict(request, *conflict_index);
 
     // 4. Add the request's remaining entries to the end of the log.
     AppendNewEntries(request);
@@ -61,10 +62,14 @@ void Node::HandleAppendEntries(const Message& message, const AppendEntries& requ
     // 5. Advance commitIndex to leaderCommit, but not past the last entry of this request.
     //    Entries beyond that index may still differ from the leader's.
     const Index last_new_index = request.prev_log.index + request.entries.size();
-    const Index new_commit_index = std::min(request.leader_commit, last_new_index);
+    if (HasBug(Bug::kIgnoreLeaderCommit)) return ReplyTrue(message, request, last_new_index);
+    if (HasBug(Bug::kCommitOwnLog)) CommitBeyond(last_new_index, request.leader_commit);
+    Index new_commit_index = std::min(request.leader_commit, last_new_index);
+    if (HasBug(Bug::kNoConsistencyCheck))
+        new_commit_index = std::min(new_commit_index, log_.last_index());
     if (new_commit_index > commit_index_)
         AdvanceCommit(new_commit_index, CommitReason::kLeaderCommit);
-    EmitIfCommitUnmatched(message, request);
+    if (matches) EmitIfCommitUnmatched(message, request);
 
     ReplyTrue(message, request, last_new_index);
 }
@@ -88,6 +93,7 @@ std::optional<AppendVerdict> Node::JudgeInvalidAppend(const Message& message,
 // Returns the first index at which the log and `request` both have an entry, with different terms.
 std::optional<Index> Node::FindConflict(const AppendEntries& request) const {
     Index index = request.prev_log.index;
+    if (HasBug(Bug::kAlwaysTruncate) && index < log_.last_index()) return index + 1;
     for (const Entry& entry : request.entries) {
         index += 1;
         if (index > log_.last_index()) break;
@@ -96,26 +102,34 @@ std::optional<Index> Node::FindConflict(const AppendEntries& request) const {
     return std::nullopt;
 }
 
-void Node::DeleteEntriesFrom(Index first_index) {
+// Deletes the conflicting entry and all that follow it.
+void Node::RemoveConflict(const AppendEntries& request, Index conflict_index) {
+    if (HasBug(Bug::kKeepAfterConflict) && OverwriteInPlace(request, conflict_index)) return;
     const Index last_index = log_.last_index();
-    TruncateLog(first_index - 1);
-    Emit(trace::LogDeletion(*this, first_index, last_index));
+    TruncateLog(conflict_index - 1);
+    Emit(trace::LogDeletion(*this, conflict_index, last_index));
 }
 
 // Appends the entries of `request` that lie beyond the end of the log.
 void Node::AppendNewEntries(const AppendEntries& request) {
-    const std::size_t existing_count = log_.last_index() - request.prev_log.index;
+    // Without the consistency check, the log may end before prevLogIndex.
+    const bool appends_all =
+        HasBug(Bug::kAppendAll) ||
+        (HasBug(Bug::kNoConsistencyCheck) && log_.last_index() < request.prev_log.index);
+    const std::size_t existing_count = appends_all ? 0 : log_.last_index() - request.prev_log.index;
     if (existing_count >= request.entries.size()) return;
     const Index first_new_index = log_.last_index() + 1;
     for (std::size_t i = existing_count; i < request.entries.size(); ++i)
         AppendToLog(request.entries[i]);
-    cached_slice_index_ =
-        request.prev_log.index + 1;  // The next write can share the request's entries.
+    // The next write can share the request's entries.
+    cached_slice_index_ = first_new_index - existing_count;
     cached_slice_ = request.entries;
     Emit(trace::LogChange(log_, LogReason::kReplicated, first_new_index, log_.last_index()));
 }
 
 void Node::RejectMismatch(const Message& message, const AppendEntries& request) {
+    if (HasBug(Bug::kHeartbeatWithoutCheck) && request.entries.empty())
+        return AcknowledgeUnchecked(message, request);
     const bool too_short = request.prev_log.index > log_.last_index();
     ReplyFalse(message, request, too_short ? AppendVerdict::kTooShort : AppendVerdict::kConflict);
 }

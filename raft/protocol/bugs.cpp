@@ -132,14 +132,9 @@ void Node::AcceptStaleReply(const Message& message) {
     Dispatch(message);
 }
 
-void Node::RecognizeLeaderWithBugs(NodeId leader) {
-    const bool stays = HasBug(Bug::kCandidateStays) && role() == Role::kCandidate;
-    if (!stays) BecomeFollower(RoleReason::kLeaderOfThisTerm);
-    SetLeader(leader);
-    leader_heard_at_ = clock_;
-    if (!HasBug(Bug::kIgnoreHeartbeats)) ResetElectionTimer(TimerReason::kLeaderHeard);
-    if (HasBug(Bug::kHeartbeatClearsVote) && std::exchange(voted_for_, std::nullopt))
-        hard_state_unsaved_ = true;
+// The server can then vote a second time in this term.
+void Node::ClearVote() {
+    if (std::exchange(voted_for_, std::nullopt)) hard_state_unsaved_ = true;
 }
 
 bool Node::BugStopsElectionTimer() const {
@@ -193,83 +188,26 @@ void ChangeVoteInputs(const BugSet& bugs, Ballot& ballot, Candidacy& candidacy) 
     if (bugs.Has(kVoteWithoutLogCheck)) own_last = {};
 }
 
-void Node::AnswerVoteWithBugs(NodeId candidate, bool granted) {
-    using enum Bug;
-    if (granted && voted_for_ != candidate && !HasBug(kUnrecordedVote)) {
-        voted_for_ = candidate;
-        hard_state_unsaved_ = true;
-    }
-    if (granted ? !HasBug(kVoteKeepsTimer) : HasBug(kRefusalRestartsTimer))
-        ResetElectionTimer(granted ? TimerReason::kVoteGranted : TimerReason::kVoteRejected);
-    if (!granted && HasBug(kSilentRejection)) return;
-    const RequestVoteReply reply{.vote_granted = granted,
-                                 .has_empty_log = HasVariant(options_.ignore_empty_votes) &&
-                                                  granted && log_.last_index() == 0};
-    if (HasBug(kVoteBeforeDisk)) return Send(candidate, reply);
-    SendAfterPersist(candidate, reply);
-}
-
 // ---- The AppendEntries receiver ----
 
-bool Node::AppendWithBugs(const Message& message, const AppendEntries& request) {
-    using enum Bug;
-    const Index last_new_index = request.prev_log.index + request.entries.size();
-    // 2. The leader counts a log that skips the check as a replica.
-    const bool matches = log_.Matches(request.prev_log);
-    if (!matches && !HasBug(kNoConsistencyCheck)) {
-        if (!HasBug(kHeartbeatWithoutCheck) || !request.entries.empty()) return false;
-        Emit(trace::Append(*this, message, request, AppendVerdict::kUnchecked));
-        ReplyTrue(message, request, last_new_index);
-        return true;
-    }
-    if (matches && !HasBug(kAlwaysTruncate, kKeepAfterConflict, kAppendAll, kCommitOwnLog,
-                           kIgnoreLeaderCommit))
-        return false;
-
-    // 3. If the log ends before prevLogIndex, the entries go to its end, and so to wrong indexes.
-    AppendEntries placed = request;
-    placed.prev_log.index = std::min(request.prev_log.index, log_.last_index());
-    std::optional<Index> conflict_index = FindConflict(placed);
-    // A delayed request then deletes entries that were already acknowledged.
-    if (HasBug(kAlwaysTruncate) && placed.prev_log.index < log_.last_index())
-        conflict_index = placed.prev_log.index + 1;
-    Emit(trace::Append(*this, message, request,
-                       matches ? AppendVerdict::kAccepted : AppendVerdict::kUnchecked,
-                       conflict_index));
-    if (conflict_index.has_value() && HasBug(kKeepAfterConflict)) {
-        OverwriteInPlace(placed, *conflict_index);
-    } else if (conflict_index.has_value()) {
-        DeleteEntriesFrom(*conflict_index);
-    }
-
-    // 4.
-    const Index last_placed_index = placed.prev_log.index + placed.entries.size();
-    if (HasBug(kAppendAll)) placed.prev_log.index = log_.last_index();
-    AppendNewEntries(placed);
-
-    // 5.
-    if (!HasBug(kIgnoreLeaderCommit)) {
-        if (HasBug(kCommitOwnLog)) CommitBeyond(last_placed_index, request.leader_commit);
-        const Index new_commit_index = std::min(request.leader_commit, last_placed_index);
-        if (new_commit_index > commit_index_)
-            AdvanceCommit(new_commit_index, CommitReason::kLeaderCommit);
-        if (matches) EmitIfCommitUnmatched(message, request);
-    }
-    ReplyTrue(message, request, last_new_index);
-    return true;
+// heartbeat-without-check: the leader then counts this log as a replica.
+void Node::AcknowledgeUnchecked(const Message& message, const AppendEntries& heartbeat) {
+    Emit(trace::Append(*this, message, heartbeat, AppendVerdict::kUnchecked));
+    ReplyTrue(message, heartbeat, heartbeat.prev_log.index);
 }
 
 // keep-after-conflict: steps 3 and 4 overwrite the conflicting entries but keep those that follow
 // the request's last entry, which violates Log Matching.
-void Node::OverwriteInPlace(const AppendEntries& request, Index conflict_index) {
+bool Node::OverwriteInPlace(const AppendEntries& request, Index conflict_index) {
     const Index last_new_index = request.prev_log.index + request.entries.size();
-    if (last_new_index >= log_.last_index()) return DeleteEntriesFrom(conflict_index);
+    if (last_new_index >= log_.last_index()) return false;
     const Entries tail = log_.Slice(last_new_index + 1, log_.last_index() - last_new_index);
     TruncateLog(conflict_index - 1);
     Emit(trace::LogDeletion(*this, conflict_index, last_new_index));
     AppendNewEntries(request);
     for (const Entry& entry : tail) AppendToLog(entry);
     Emit(trace::LogChange(log_, LogReason::kKept, last_new_index + 1, log_.last_index()));
+    return true;
 }
 
 // commit-own-log: step 5 limits leaderCommit by the end of this log instead of by `last_new_index`.
@@ -289,6 +227,19 @@ void Node::ChangeInitialProgress() {
             progress.next_index = 1;
         }
     }
+}
+
+bool Node::OverruleCommit(const CommitJudgement& judgement) {
+    if (HasBug(Bug::kCountOldTerms) && judgement.verdict == CommitVerdict::kOlderTerm) {
+        AdvanceCommit(judgement.index, CommitReason::kAnyTerm);
+        return true;
+    }
+    const Index next = commit_index_ + 1;
+    if (!HasBug(Bug::kStopAtOldTerm) || judgement.verdict != CommitVerdict::kAdvanced ||
+        log_.TermAt(next) == current_term_)
+        return false;
+    EmitIfCommitHeldBack({CommitVerdict::kOlderTerm, next, *log_.TermAt(next)}, judgement.index);
+    return true;
 }
 
 // read-own-state: the leader serves a read without checking that it has not been deposed.

@@ -9,45 +9,29 @@ namespace raft {
 // Figure 2, Leaders, last rule: set commitIndex = N if a majority has matchIndex >= N,
 // N > commitIndex, and log[N].term == currentTerm.
 void Node::MaybeCommit() {
-    if (HasBug(Bug::kLeaveAtOnce) && !IsVoter(id_)) return StepDown(RoleReason::kLeftEarly);
-
     // The leader's own matchIndex is what it has on disk (dissertation §10.2.1).
-    Index replicated_index = MajorityValue(&Progress::match_index, saved_index_);
-    if (options_.bugs.ChangesCommitQuorum()) replicated_index = IndexOnChangedQuorum();
-    // Not in Figure 2: follower leases can hold a commit back. Without them, n == replicated.
-    Leader& leader = leader_state();
-    const Index n =
-        leader.lease_barrier.LimitCommit(replicated_index, commit_index_, leader.progress, clock_);
+    Index n = MajorityValue(&Progress::match_index, saved_index_);
+    if (options_.bugs.ChangesCommitQuorum()) n = IndexOnChangedQuorum();
 
     const CommitJudgement judgement =
-        JudgeCommit(log_, current_term_, commit_index_, n, options_.bugs);
-    if (judgement.verdict != CommitVerdict::kAdvanced) {
-        EmitIfCommitHeldBack(judgement, replicated_index);
-        return;
-    }
-    if (HasBug(Bug::kCountOldTerms) && judgement.entry_term != current_term_) {
-        return AdvanceCommit(n, CommitReason::kAnyTerm);
-    }
-    AdvanceCommit(n, CommitReason::kMajority);
+        JudgeCommit(log_, current_term_, commit_index_, LimitByLeases(n));
+    if (HasBugs() && OverruleCommit(judgement)) return;
+    if (judgement.verdict != CommitVerdict::kAdvanced) return EmitIfCommitHeldBack(judgement, n);
+    AdvanceCommit(judgement.index, CommitReason::kMajority);
 
     // Not in Figure 2: reads and membership changes that were waiting for this commit continue.
     StartDeferredReads();
     AfterConfigurationCommit();
 }
 
-CommitJudgement JudgeCommit(const Log& log, Term current_term, Index commit_index, Index n,
-                            const BugSet& bugs) {
+CommitJudgement JudgeCommit(const Log& log, Term current_term, Index commit_index, Index n) {
     RAFT_CHECK(n <= log.last_index());
     if (n <= commit_index) return {CommitVerdict::kNothing, n, 0};
 
     // An entry from an earlier term can be on a majority and still be overwritten (Figure 8). It is
     // committed only indirectly, by a later entry from the current term.
     const Term term = *log.TermAt(n);
-    if (term != current_term && !bugs.Has(Bug::kCountOldTerms)) {
-        return {CommitVerdict::kOlderTerm, n, term};
-    }
-    if (bugs.Has(Bug::kStopAtOldTerm) && log.TermAt(commit_index + 1) != current_term)
-        return {CommitVerdict::kOlderTerm, commit_index + 1, *log.TermAt(commit_index + 1)};
+    if (term != current_term) return {CommitVerdict::kOlderTerm, n, term};
     return {CommitVerdict::kAdvanced, n, term};
 }
 

@@ -4,7 +4,6 @@
 
 #include <cstdint>
 
-#include "raft/protocol/bugs.h"
 #include "raft/protocol/log.h"
 #include "raft/protocol/types.h"
 
@@ -25,6 +24,6 @@ struct CommitJudgement {
 // Decides whether the leader may commit up to `n`, an index that is durable on a majority.
 // REQUIRES: n <= log.last_index().
 [[nodiscard]] CommitJudgement JudgeCommit(const Log& log, Term current_term, Index commit_index,
-                                          Index n, const BugSet& bugs = {});
+                                          Index n);
 
 }  // namespace raft

@@ -270,11 +270,12 @@ void Node::StepDown(RoleReason reason) {
 // Figure 2, Followers and Candidates: an RPC from the current leader converts a candidate to a
 // follower and resets the election timer (§5.2).
 void Node::RecognizeLeader(NodeId leader) {
-    if (HasBugs()) return RecognizeLeaderWithBugs(leader);
-    BecomeFollower(RoleReason::kLeaderOfThisTerm);
+    const bool stays_candidate = HasBug(Bug::kCandidateStays) && role() == Role::kCandidate;
+    if (!stays_candidate) BecomeFollower(RoleReason::kLeaderOfThisTerm);
     SetLeader(leader);
     leader_heard_at_ = clock_;
-    ResetElectionTimer(TimerReason::kLeaderHeard);
+    if (!HasBug(Bug::kIgnoreHeartbeats)) ResetElectionTimer(TimerReason::kLeaderHeard);
+    if (HasBug(Bug::kHeartbeatClearsVote)) ClearVote();
 }
 
 void Node::SetLeader(std::optional<NodeId> leader) {
@@ -402,6 +403,7 @@ void Node::Saved(std::uint64_t write_number) {
     if (HasBug(Bug::kNoSelfVote)) self_vote_term = 0;
     if (self_vote_term == current_term_ && candidate_votes() != nullptr) CountVote(id_, true);
     if (leading() == nullptr) return;
+    if (HasBug(Bug::kLeaveAtOnce) && !IsVoter(id_)) return StepDown(RoleReason::kLeftEarly);
     if (HasVariant(options_.leader_disk_mode == LeaderDisk::kFirst)) {
         for (Progress& progress : leader_state().progress) SendPending(progress);
     }

@@ -379,7 +379,7 @@ class Node {
     [[nodiscard]] std::optional<AppendVerdict> JudgeInvalidAppend(
         const Message& message, const AppendEntries& request) const;
     [[nodiscard]] std::optional<Index> FindConflict(const AppendEntries& request) const;
-    void DeleteEntriesFrom(Index first_index);
+    void RemoveConflict(const AppendEntries& request, Index conflict_index);
     void AppendNewEntries(const AppendEntries& request);
     void ReplyFalse(const Message& message, const AppendEntries& request, AppendVerdict verdict);
     void RejectMismatch(const Message& message, const AppendEntries& request);
@@ -453,6 +453,7 @@ class Node {
     void StartDeferredReads();  // Those that waited for the first commit of this term.
     // At most 0 if expired; nullopt if leases are disabled or a transfer rules them out.
     [[nodiscard]] std::optional<Micros> LeaderLeaseLeft() const;
+    [[nodiscard]] Index LimitByLeases(Index replicated_index);  // May set a timer to try again.
     void MaybeGrantLease(Progress& progress, AppendEntries& request);
 
     // variants.cpp: the variants that need more than their HasVariant line.
@@ -467,7 +468,7 @@ class Node {
 
     // bugs.cpp: the injectable bugs that need more than their HasBug line.
     void AcceptStaleReply(const Message& message);
-    void RecognizeLeaderWithBugs(NodeId leader);
+    void ClearVote();
     void WriteVoteFirst(Ready& ready);
     void ChangeWrite(Ready& ready);
     [[nodiscard]] bool BugStopsElectionTimer() const;
@@ -475,13 +476,14 @@ class Node {
     void WithdrawSpareVoteRequests();
     [[nodiscard]] bool HasChangedQuorum(const VoteReplies& votes) const;
     bool CheckQuorumOfFollowers();  // Like CheckQuorum, but does not count the leader.
-    void AnswerVoteWithBugs(NodeId candidate, bool granted);
-    // Returns false, and does nothing, unless a bug changes steps 2 to 5 of AppendEntries.
-    bool AppendWithBugs(const Message& message, const AppendEntries& request);
-    void OverwriteInPlace(const AppendEntries& request, Index conflict_index);
+    void AcknowledgeUnchecked(const Message& message, const AppendEntries& heartbeat);
+    // Returns false, and does nothing, unless entries follow the last one of `request`.
+    bool OverwriteInPlace(const AppendEntries& request, Index conflict_index);
     void CommitBeyond(Index last_new_index, Index leader_commit);
     void ChangeInitialProgress();
     [[nodiscard]] Index IndexOnChangedQuorum() const;
+    // Returns false, and does nothing, unless a bug decides otherwise than `judgement`.
+    bool OverruleCommit(const CommitJudgement& judgement);
     void ReadWithoutConfirming(std::uint64_t read_id, NodeId from);
 
     // trace.cpp: events that explain why commitIndex did not advance.

@@ -118,6 +118,14 @@ std::optional<Micros> Node::LeaderLeaseLeft() const {
     return lease_start + LeaderLease::Length(options_) - clock_;
 }
 
+// Returns how far the leader may commit now, if a majority has stored `replicated_index`. Without
+// follower leases, that is the same index.
+Index Node::LimitByLeases(Index replicated_index) {
+    Leader& leader = leader_state();
+    return leader.lease_barrier.LimitCommit(replicated_index, commit_index_, leader.progress,
+                                            clock_);
+}
+
 // Adds a follower lease to the heartbeat `request` if the follower qualifies and is due for one.
 void Node::MaybeGrantLease(Progress& progress, AppendEntries& request) {
     const Leader& leader = leader_state();

@@ -38,18 +38,21 @@ void Node::HandleRequestVote(const Message& message, const RequestVote& request)
     Emit(trace::Vote(*this, message, request, verdict));
 
     const bool granted = verdict == VoteVerdict::kGranted;
-    if (HasBugs()) return AnswerVoteWithBugs(message.from, granted);
-    if (granted && voted_for_ != message.from) {
+    if (granted && voted_for_ != message.from && !HasBug(Bug::kUnrecordedVote)) {
         voted_for_ = message.from;
         hard_state_unsaved_ = true;
     }
     // Only granting a vote resets the timer: a server that rejects may be the one that can win.
-    if (granted) ResetElectionTimer(TimerReason::kVoteGranted);
+    if (granted && !HasBug(Bug::kVoteKeepsTimer)) ResetElectionTimer(TimerReason::kVoteGranted);
+    if (HasBug(Bug::kRefusalRestartsTimer) && !granted)
+        ResetElectionTimer(TimerReason::kVoteRejected);
+    if (HasBug(Bug::kSilentRejection) && !granted) return;
 
     RequestVoteReply reply{.vote_granted = granted};
     if (HasVariant(options_.ignore_empty_votes)) {
         reply.has_empty_log = granted && log_.last_index() == 0;
     }
+    if (HasBug(Bug::kVoteBeforeDisk)) return Send(message.from, reply);
     SendAfterPersist(message.from, reply);
 }
 

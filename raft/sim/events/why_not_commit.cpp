@@ -151,9 +151,12 @@ void ExplainReplicaCount(Analysis& why, NodeId leader, Index index) {
         RequireQuorumContact(why, leader, kNeedsCopies);
         return ExplainTakeover(why, leader);
     }
-    const bool is_older_term = JudgeCommit(log, node.current_term(), node.commit_index(), index,
-                                           why.options.BugsOn(node.id()))
-                                   .verdict == CommitVerdict::kOlderTerm;
+    const BugSet& bugs = node.options().bugs;
+    const Index counted_index = bugs.Has(Bug::kStopAtOldTerm) ? node.commit_index() + 1 : index;
+    const bool is_older_term =
+        !bugs.Has(Bug::kCountOldTerms) &&
+        JudgeCommit(log, node.current_term(), node.commit_index(), counted_index).verdict ==
+            CommitVerdict::kOlderTerm;
     const bool has_own_term_entry = log.last().term == node.current_term();
     if (is_older_term && has_own_term_entry) index = log.FirstIndexOfTermAt(log.last_index());
     const auto has_entry = [&](NodeId id) {
