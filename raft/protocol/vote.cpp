@@ -68,7 +68,9 @@ VoteVerdict JudgePreVote(const Ballot& ballot, const Candidacy& candidacy,
 // Returns why `request` must be disregarded, with no reply and no change of term, or nullopt.
 std::optional<VoteVerdict> Node::JudgeDisruption(const Message& message,
                                                  const RequestVote& request) const {
-    if (!options_.check_quorum || message.term < current_term_) return std::nullopt;
+    if (!options_.check_quorum) return std::nullopt;
+    // The vote rule rejects such a request, and the reply tells its sender the newer term.
+    if (message.term < current_term_ && !HasBug(Bug::kVoteInOldTerm)) return std::nullopt;
     if (request.is_transfer) return std::nullopt;  // The leader itself asked for this election.
     return StickinessAgainst(message.from);
 }

@@ -74,6 +74,17 @@ TEST_CASE("vote-without-log-check: a log that is behind gets a vote, of either k
     }
 }
 
+TEST_CASE("vote-in-old-term: the vote is granted, but not while a lease may depend on the voter") {
+    for (const bool hears_leader : kBoth) {
+        NodeOptions options = With(Bug::kVoteInOldTerm, true);
+        options.check_quorum = true;
+        Server server({.options = options, .log = {1}, .term = 2});
+        if (hears_leader) server.Step(Append({S2, S1, 2}, {.prev = {1, 1}}));
+        server.Step(VoteRequest({S3, S1, 1}, {1, 1}));
+        CHECK(server.node.voted_for().has_value() == !hears_leader);
+    }
+}
+
 TEST_CASE("forget-vote: a restart forgets the vote, and nothing else does") {
     for (const bool buggy : kBoth) {
         Server server({.options = With(Bug::kForgetVote, buggy), .log = {1}, .term = 1});
