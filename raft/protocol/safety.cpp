@@ -361,7 +361,8 @@ void SafetyMonitor::CheckInstalled(const EventContext& context, Index index) {
 }
 
 void SafetyMonitor::CheckUncommittedApply(NodeId server, Index index, const Entry& entry,
-                                          std::uint64_t event_id) {
+                                          std::uint64_t event_id, std::optional<Index> log_index) {
+    const Index own_index = log_index.value_or(index);
     const auto conflicts_with = [&](const Entry& other) {
         return other.term != entry.term || !SameContent(other, entry);
     };
@@ -371,7 +372,7 @@ void SafetyMonitor::CheckUncommittedApply(NodeId server, Index index, const Entr
         Report(Property::kStateMachineSafety, server,
                FormatText(_("{server} applied {entry} where {first} committed {other}"),
                           {{"server", PrintServer(server)},
-                           {"entry", Contrast(index, entry, committed_log_.At(index))},
+                           {"entry", Contrast(own_index, entry, committed_log_.At(index))},
                            {"first", PrintServer(FirstToCommit(index))},
                            {"other", Contrast(index, committed_log_.At(index), entry)}}),
                EventOfCommit(index));
@@ -383,9 +384,9 @@ void SafetyMonitor::CheckUncommittedApply(NodeId server, Index index, const Entr
         Report(Property::kStateMachineSafety, server,
                FormatText(_("{server} applied {entry} where {early} applied {other}"),
                           {{"server", PrintServer(server)},
-                           {"entry", Contrast(index, entry, early_apply.entry)},
+                           {"entry", Contrast(own_index, entry, early_apply.entry)},
                            {"early", PrintServer(early_apply.server)},
-                           {"other", Contrast(index, early_apply.entry, entry)}}),
+                           {"other", Contrast(early_apply.log_index, early_apply.entry, entry)}}),
                early_apply.event_id);
     }
     if (early_applies_.size() >= kEarlyAppliesMax) {
@@ -396,7 +397,7 @@ void SafetyMonitor::CheckUncommittedApply(NodeId server, Index index, const Entr
         }
         early_applies_.erase(early_applies_.begin(), early_applies_.begin() + kEarlyAppliesMax / 2);
     }
-    early_applies_.push_back({server, index, entry, event_id});
+    early_applies_.push_back({server, index, entry, event_id, own_index});
 }
 
 void SafetyMonitor::ReportNotLinearizable(NodeId server, LocalizedText detail,

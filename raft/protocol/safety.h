@@ -6,6 +6,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <span>
 #include <utility>
 #include <vector>
@@ -63,9 +64,10 @@ class SafetyMonitor {
     void Check(NodeId server, const NodeEvent& event, std::uint64_t event_id,
                std::span<const Node* const> nodes);
     // Checks State Machine Safety when `server` applies an entry that is not known to be committed
-    // at `index`. This happens only with the bugs apply-when-appended and apply-out-of-order.
+    // at `index`. This happens only with the bugs apply-when-appended and apply-out-of-order. With
+    // the latter, the entry has another index in the log, which is `log_index`.
     void CheckUncommittedApply(NodeId server, Index index, const Entry& entry,
-                               std::uint64_t event_id);
+                               std::uint64_t event_id, std::optional<Index> log_index = {});
     // Records a client response that no linearization explains, as found by the caller.
     void ReportNotLinearizable(NodeId server, LocalizedText detail,
                                std::uint64_t conflicting_event);
@@ -151,6 +153,7 @@ class SafetyMonitor {
         Index index = 0;
         Entry entry{};
         std::uint64_t event_id = 0;
+        Index log_index = 0;  // See `CheckUncommittedApply`.
     };
 
     std::vector<Election> elections_{};  // Sorted by term.

@@ -488,7 +488,7 @@ void Servers::ApplyOne(Simulation& sim, Server& server, Index index) {
     server.cause_events.last_apply = id;
     if (index > server.node_.commit_index() || position != index) {
         const std::size_t old_violation_count = sim.safety_monitor.violations().size();
-        sim.safety_monitor.CheckUncommittedApply(server.id(), position, entry, id);
+        sim.safety_monitor.CheckUncommittedApply(server.id(), position, entry, id, index);
         sim.EmitViolations(old_violation_count, id);
     }
     sim.clients.RecordApplied(sim, server.id(), index, entry, result.verdict, id);
