@@ -148,6 +148,8 @@ Diagnosis StallDetector::WhyElectionsFail(const Simulation& sim) const {
     const Diagnosis fault = WhyNoLeader(sim);
     if (fault.cause != StallCause::kNotKnown) return fault;
     if (HasDisruptiveTimeout(sim)) return {StallCause::kShortTimeout};
+    // With a changed quorum, even a candidate without a rival may lose.
+    if (sim.options.node.bugs.ChangesElectionQuorum()) return {};
     return split_votes_ > 1 ? Diagnosis{StallCause::kSplitVotes, split_votes_} : Diagnosis{};
 }
 

@@ -863,6 +863,8 @@ bool MilestoneWriter::AddSecondVote(const Event& event, Vote vote) {
 
 void MilestoneWriter::AddSplitVotes(const Event& event) {
     for (const SplitVote& split : split_votes_.Add(event)) {
+        // Then a majority is not what the candidates lack.
+        if (event.bugs.ChangesElectionQuorum()) continue;
         Write(event, MilestoneKind::kSplitVote, Tone::kNotable,
               FormatText(_("Term {term} had a split vote: {candidates} divided the votes, and none "
                            "had a majority."),
