@@ -301,10 +301,7 @@ void AddBreakFlag(CommandLine& args, raft::BugSet& bugs) {
     const std::vector<const char*> names = raft::sim::AllBugNames();
     const std::string list = raft::Join(names, ", ");
     const auto store = [&bugs, names](const std::string& word) {
-        if (const auto bug = raft::sim::BugNamed(word)) {
-            bugs.Set(*bug, true);
-            return raft::LocalizedText();
-        }
+        if (const auto bug = raft::sim::BugNamed(word)) return raft::sim::AddBug(bugs, *bug);
         return raft::FormatText(
             _("unknown bug \"{word}\" for --break{hint} (--help lists the bugs)"),
             {{"word", word},

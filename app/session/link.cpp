@@ -158,8 +158,7 @@ constexpr std::array<LinkParameter, 15> kLinkParameters{
       [](const std::string& value, Link& link) {
           for (const std::string_view name : raft::SplitAt(value, ',')) {
               const auto bug = raft::sim::BugNamed(name);
-              if (!bug) return false;
-              link.changed_rules.Set(*bug, true);
+              if (!bug || !raft::sim::AddBug(link.changed_rules, *bug).empty()) return false;
           }
           return true;
       }},

@@ -58,6 +58,13 @@ LocalizedText SightingsSentence(const MsgId& sentence, const std::vector<std::st
     return FormatText(sentence, {{"releases", LocalizedText(Join(releases, ", "))}});
 }
 
+bool AreAlternatives(Bug one, Bug other) {
+    const std::vector<BugEdit>& edits = SpecOf(one).rule_edits;
+    return one != other &&
+           std::ranges::find_first_of(edits, SpecOf(other).rule_edits, {}, &BugEdit::rule_id,
+                                      &BugEdit::rule_id) != edits.end();
+}
+
 }  // namespace
 
 std::span<const BugSpec> BugSpecs() {
@@ -109,6 +116,21 @@ LocalizedText DescribeSightings(Bug bug) {
 
 LocalizedText DescribeBug(Bug bug) {
     return JoinSentences(SpecOf(bug).description, DescribeSightings(bug));
+}
+
+LocalizedText AddBug(BugSet& bugs, Bug bug) {
+    for (const Bug other : bugs.List()) {
+        if (!AreAlternatives(bug, other)) continue;
+        return FormatText(_("{name} and {other} change the same rule, and cannot be combined"),
+                          {{"name", BugName(bug)}, {"other", BugName(other)}});
+    }
+    bugs.Set(bug, true);
+    return {};
+}
+
+void ChooseBug(BugSet& bugs, Bug bug) {
+    for (const Bug other : bugs.List()) bugs.Set(other, !AreAlternatives(bug, other));
+    bugs.Set(bug, true);
 }
 
 std::optional<Bug> BugNamed(std::string_view word) {

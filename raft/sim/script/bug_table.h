@@ -81,6 +81,13 @@ struct BugSpec {
 [[nodiscard]] std::string BugNames(const ClusterOptions& options, std::string_view separator,
                                    std::size_t max_count = kBugCount);
 
+// Two bugs that alter the same rule are alternatives, and cannot be combined.
+//
+// Adds `bug` to `bugs`. If they have an alternative to it, only returns an error message.
+[[nodiscard]] LocalizedText AddBug(BugSet& bugs, Bug bug);
+// Adds `bug` to `bugs`, in place of any alternatives to it.
+void ChooseBug(BugSet& bugs, Bug bug);
+
 // Looks up a bug by name, ignoring case. Returns nullopt if there is none.
 [[nodiscard]] std::optional<Bug> BugNamed(std::string_view word);
 

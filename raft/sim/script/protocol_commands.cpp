@@ -440,7 +440,11 @@ Status SetBug::Do(Simulation& sim) const {
             enabled ? _("bug {name} is already injected") : _("bug {name} is not injected");
         return Refused(FormatText(error_text, {{"name", BugName(bug)}}));
     }
-    bugs.Set(bug, enabled);
+    if (!enabled) {
+        bugs.Set(bug, false);
+    } else if (const LocalizedText error = AddBug(bugs, bug); !error.empty()) {
+        return Refused(error);
+    }
     sim.options.server_by_bug.at(static_cast<std::size_t>(bug)) =
         static_cast<std::uint8_t>(enabled ? Number(server.value_or(NodeId{})) : 0);
     sim.servers.SetNodeOptions(sim);

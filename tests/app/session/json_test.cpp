@@ -185,7 +185,7 @@ TEST_CASE("json: a read has its mode and key") {
 TEST_CASE("json: injected bugs are listed until they are removed") {
     CHECK(ToJsonLine(After({"break forget-vote", "break count-old-terms", "state"}).at("bugs")) ==
           R"(["count-old-terms","forget-vote"])");
-    CHECK(ToJsonLine(After({"break forget-vote", "break forget-term", "fix forget-term", "state"})
+    CHECK(ToJsonLine(After({"break forget-vote", "break vote-once", "fix vote-once", "state"})
                          .at("bugs")) == R"(["forget-vote"])");
 }
 

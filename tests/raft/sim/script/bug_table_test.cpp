@@ -43,6 +43,16 @@ TEST_CASE("bug table: help keeps what was measured apart from what was read in t
     CHECK(DescribeSightings(Bug::kVoteForAll).empty());
 }
 
+TEST_CASE("bug table: two alternatives to one rule are never combined") {
+    Cluster cluster;
+    Do(cluster, {"cluster 5", "break commit-quorum-2", "break election-quorum-4"});
+    CHECK_FALSE(Try(cluster, "break commit-quorum-4").ok());
+    BugSet bugs = cluster.options().node.bugs;
+    CHECK(bugs.List() == std::vector{Bug::kElectionQuorum4, Bug::kCommitQuorum2});
+    ChooseBug(bugs, Bug::kCommitQuorum4);
+    CHECK(bugs.List() == std::vector{Bug::kElectionQuorum4, Bug::kCommitQuorum4});
+}
+
 TEST_CASE("bug table: a bug can be injected into one server only") {
     Cluster cluster;
     Do(cluster,
