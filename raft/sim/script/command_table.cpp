@@ -307,12 +307,10 @@ Bug ReadBug(TokenReader& reader) {
 
     const std::size_t at = reader.Offset();
     const std::string word(reader.PeekWord());
-    const FormatArg names = {"names", JoinWithOr(all_names)};
-    if (word.empty()) {
-        reader.FailExpected(FormatText(_("a bug: {names}"), {names}));
-    }
     const std::optional<Bug> bug = BugNamed(word);
     if (!bug) {
+        const FormatArg names = {"names", JoinWithOr(all_names)};
+        if (word.empty()) reader.FailExpected(FormatText(_("a bug: {names}"), {names}));
         const std::optional<std::string> nearest = ClosestMatch(all_names, word);
         const LocalizedText all_bugs_hint = FormatText(_("; the bugs are {names}"), {names});
         reader.Fail(at, FormatText(_("unknown bug {word}{hint}"),
