@@ -127,7 +127,7 @@ Json FailureJson(const FuzzCommandOptions& options, const raft::verify::RuleSear
     for (const raft::LocalizedText& line : NumberedLines(run.counterexample.outline))
         comments.push_back(line.In(options.language));
     std::vector<std::string> lines = run.counterexample.Lines(/*with_narration=*/false);
-    lines.resize(lines.size() - run.counterexample.restore_lines.size());  // End at the failure.
+    lines.resize(lines.size() - run.counterexample.restore_commands.size());  // End at the failure.
     Json failure = FailureJson(options, search.options().seed, run.failure, comments, lines);
     failure["steps"] = run.step_count;
     return failure;

@@ -22,18 +22,18 @@ constexpr int kTurnsMax = 8;
 constexpr int kWalksPerRecovery = 8;
 constexpr int kFindingsMax = 6;  // More are shrunk only if they have fewer servers.
 
-// Returns the lines after which a walk's cluster runs by itself, without the old messages.
-ScriptLines LinesOfRelease(const PreparedCluster& start) {
-    ScriptLines lines = start.restore_lines;
+// Returns the commands after which a walk's cluster runs by itself, without the old messages.
+Commands CommandsOfRelease(const PreparedCluster& start) {
     static_assert(kRecoveryLatencyMax >= 10 * kMillisecond);
-    lines.insert(lines.begin(), {"drop all", "set latency 5ms..10ms"});
-    return lines;
+    Commands commands = CommandsOf({"drop all", "set latency 5ms..10ms"});
+    commands.insert(commands.end(), start.restore_commands.begin(), start.restore_commands.end());
+    return commands;
 }
 
 // Lets the cluster of a walk run by itself, and returns what fails. Records that in `script`.
 std::optional<FuzzFailure> Recover(const PreparedCluster& start, sim::Cluster& cluster,
                                    FuzzScript& script) {
-    RAFT_CHECK(ExecuteLines(cluster, LinesOfRelease(start)).ok());
+    RAFT_CHECK(Execute(cluster, CommandsOfRelease(start)).ok());
     return CheckRecovery(cluster, script);
 }
 
@@ -302,27 +302,27 @@ void RuleSearch::WriteRun() {
     for (const WalkStep& step : best_->steps) walk.Take(step);
     std::vector<StagedStep> staged = walk.Stage(start.cluster);
     sim::Cluster cluster = start.cluster;
-    for (const StagedStep& step : staged) RAFT_CHECK(ExecuteLines(cluster, step.lines).ok());
+    for (const StagedStep& step : staged) RAFT_CHECK(Execute(cluster, step.commands).ok());
     FuzzFailure failure = best_->failure;
-    ScriptLines expect_lines;
+    Commands expect_commands;
     if (best_->recovers) {
         const Micros walk_duration = cluster.now();
         FuzzScript script;
         failure = Recover(start, cluster, script).value_or(failure);
         for (TimedCommand& timed_command : script.commands) timed_command.at -= walk_duration;
         script.ends_at -= walk_duration;
-        staged.push_back({LinesOfRelease(start), _("From here on, the cluster ran by itself."),
+        staged.push_back({CommandsOfRelease(start), _("From here on, the cluster ran by itself."),
                           /*is_preface_key=*/true, /*is_long=*/true});
         for (const sim::Command& command : ToScriptCommands(script, failure))
-            staged.back().lines.push_back(sim::Print(command));
+            staged.back().commands.push_back(command);
         // The `expect` of the failure is no part of what the two clusters are compared on.
-        expect_lines = {staged.back().lines.back()};
-        start.restore_lines.clear();
-        staged.back().lines.pop_back();
+        expect_commands = {staged.back().commands.back()};
+        start.restore_commands.clear();
+        staged.back().commands.pop_back();
     }
     start.cluster.SetRecording(true);
     Counterexample counterexample = CounterexampleOf(start, staged);
-    if (best_->recovers) counterexample.expect_lines = expect_lines;
+    if (best_->recovers) counterexample.expect_commands = expect_commands;
     if (!best_->is_unsafe()) counterexample.violation_descriptions = {failure.stall_text};
     const auto fault_count = std::ranges::count_if(
         best_->steps, [](const WalkStep& step) { return step.fault != WalkStep::Fault::kNone; });

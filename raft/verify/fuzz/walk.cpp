@@ -57,14 +57,15 @@ LocalizedText PrefaceOfStep(const WalkStep& step) {
 }  // namespace
 
 PreparedCluster WalkSetup::Prepare() const {
-    const ScriptLines lines = SetUpLines({server_count, settings}, bugs);
+    const Commands setup = CommandsOf(SetUpLines({server_count, settings}, bugs));
     sim::Cluster cluster;
-    RAFT_CHECK(ExecuteLines(cluster, lines).ok());
+    RAFT_CHECK(Execute(cluster, setup).ok());
     const Bounds bounds{.max_clock_jumps = cluster.options().node.check_quorum ? 1U : 0U};
     auto prepared = std::get<PreparedCluster>(PrepareForSearch(cluster, bounds));
-    prepared.prepare_lines.insert(prepared.prepare_lines.begin(), lines.begin(), lines.end());
+    prepared.prepare_commands.insert(prepared.prepare_commands.begin(), setup.begin(), setup.end());
     if (cluster.options().request_mode == sim::DriveMode::kManual)
-        prepared.restore_lines.emplace_back("set requests auto");
+        prepared.restore_commands.emplace_back(
+            sim::SetOption{.name = sim::OptionName::kRequests, .is_on = true});
     prepared.cluster.SetRecording(false);
     return prepared;
 }
@@ -259,7 +260,7 @@ std::vector<StagedStep> Walk::Stage(sim::Cluster start) const {
                           .is_preface_key = steps_[i].kind == StepKind::kWait});
         const auto add = [&](const sim::Command& command) {
             RAFT_CHECK(start.Do(command).ok());
-            staged.back().lines.push_back(sim::Print(command));
+            staged.back().commands.push_back(command);
         };
         for (const sim::InFlightMessage* const in_flight : start.network().InFlight()) {
             if (std::ranges::count(delivered_ids, in_flight->id) == 0)

@@ -8,7 +8,10 @@
 #include "raft/sim/cluster/print.h"
 #include "raft/sim/events/describe.h"
 #include "raft/sim/script/bug_table.h"
-#include "raft/sim/script/script.h"
+#include "raft/sim/script/expect_commands.h"
+#include "raft/sim/script/history_commands.h"
+#include "raft/sim/script/lesson_commands.h"
+#include "raft/sim/script/protocol_commands.h"
 #include "raft/sim/script/time_commands.h"
 
 namespace raft::verify {
@@ -138,18 +141,24 @@ Difference DifferenceOf(const sim::Cluster& buggy, const sim::Cluster& correct,
     return {&*ours, &*theirs};
 }
 
+sim::Command ExpectViolation(const char* property_name) {
+    sim::Fact fact;
+    fact.kind = sim::Fact::Kind::kViolation;
+    fact.property_name = property_name;
+    return sim::ExpectCondition{{{fact}}};
+}
+
 // Replays a trace, and then again on copies of the cluster in which one changed rule is restored.
 class SideBySide {
   public:
     explicit SideBySide(const PreparedCluster& prepared) : states_{prepared.cluster} {
         counterexample_.bugs = prepared.cluster.options().node.bugs;
-        counterexample_.setup_lines = prepared.prepare_lines;
-        counterexample_.restore_lines = prepared.restore_lines;
+        counterexample_.setup_commands = prepared.prepare_commands;
+        counterexample_.restore_commands = prepared.restore_commands;
         // A reader assumes three, and cannot count a majority otherwise.
         if (const std::size_t count = prepared.cluster.servers().size(); count != 3)
             AddNote(FormatText(_("The cluster had {n} servers."), {{"n", count}}));
-        for (const std::string& line : prepared.prepare_lines) {
-            const auto command = std::get<sim::Command>(*sim::ParseLine(line));
+        for (const sim::Command& command : prepared.prepare_commands) {
             if (command.type().is_setting &&
                 command.Describe().as_milestone != sim::AsMilestone::kOmitted)
                 AddNote(command.Describe().text);
@@ -158,7 +167,7 @@ class SideBySide {
 
     void Follow(const Witness& witness) {
         for (std::size_t i = 0; i < witness.step_lines.size(); ++i) {
-            Add({witness.step_lines[i], PrefaceOf(witness.moves[i], states_.back()),
+            Add({CommandsOf(witness.step_lines[i]), PrefaceOf(witness.moves[i], states_.back()),
                  /*is_preface_key=*/witness.moves[i].kind == Move::Kind::kWait},
                 1);
         }
@@ -167,8 +176,8 @@ class SideBySide {
     void Add(const StagedStep& staged, int min_rank) {
         if (staged.is_preface_key) AddNote(staged.preface);
         sim::Cluster cluster = states_.back().SaveState();
-        (void)ExecuteLines(cluster, staged.lines);
-        Counterexample::Step step{.script_lines = staged.lines,
+        (void)Execute(cluster, staged.commands);
+        Counterexample::Step step{.commands = staged.commands,
                                   .started_at = states_.back().now(),
                                   .last_event = cluster.last_event()};
         if (!staged.preface.empty()) step.descriptions.push_back(staged.preface);
@@ -192,8 +201,9 @@ class SideBySide {
             counterexample_.violates_safety = true;
             counterexample_.violation_descriptions.push_back(
                 sim::DescribeViolation(violation.property, violation.detail));
-            counterexample_.expect_lines.push_back("expect violation " +
-                                                   sim::Quote(raft::NameOf(violation.property)));
+            Commands& expects = counterexample_.expect_commands;
+            const sim::Command expect = ExpectViolation(raft::NameOf(violation.property));
+            if (std::ranges::count(expects, expect) == 0) expects.push_back(expect);
         }
         for (const Bug bug : counterexample_.bugs.List()) Mark(bug);
         counterexample_.outline = Outline();
@@ -225,7 +235,7 @@ class SideBySide {
     // Returns the cluster before step `i`, with the rule of `bug` restored.
     [[nodiscard]] sim::Cluster Restored(Bug bug, std::size_t i) {
         sim::Cluster cluster = states_[i].SaveState();
-        (void)ExecuteLines(cluster, {std::string("fix ") + sim::BugName(bug)});
+        (void)cluster.Do(sim::SetBug{bug, false});
         return cluster;
     }
 
@@ -244,7 +254,7 @@ class SideBySide {
             sim::Cluster cluster = Restored(bug, first);
             cluster.SetRecording(false);
             std::size_t i = first;
-            while (i < steps.size() && ExecuteLines(cluster, steps[i].script_lines).ok()) ++i;
+            while (i < steps.size() && Execute(cluster, steps[i].commands).ok()) ++i;
             if (HasFailed(cluster)) continue;
             needs_change_ |= i == steps.size();
             return first;
@@ -275,7 +285,7 @@ class SideBySide {
         Counterexample::Step& step = counterexample_.steps[i];
         const sim::Cluster& buggy = states_[i + 1];
         correct.ClearEvents();
-        const sim::Status status = ExecuteLines(correct, step.script_lines);
+        const sim::Status status = Execute(correct, step.commands);
         const Difference found = DifferenceOf(buggy, correct, include_disks);
         LocalizedText buggy_text;
         LocalizedText correct_text;
@@ -319,32 +329,28 @@ class SideBySide {
     Counterexample counterexample_{};
 };
 
-std::string SayLine(const LocalizedText& text) {
-    return "say " + sim::PrintPhrase(InEveryLanguage(text));
-}
-
 }  // namespace
 
-ScriptLines Counterexample::Lines(bool with_narration, std::string_view preceding_script) const {
-    ScriptLines lines = setup_lines;
+Commands Counterexample::AllCommands(bool with_narration, std::string_view preceding_script) const {
+    Commands commands = setup_commands;
     const auto say = [&](const LocalizedText& text) {
-        if (with_narration && !text.empty()) lines.push_back(SayLine(text));
+        if (with_narration && !text.empty()) commands.emplace_back(sim::Say{InEveryLanguage(text)});
     };
     int bookmark_count = 0;
     const auto unused_name = [&] {
         for (;;) {
             bookmark_count += 1;
-            std::string name =
-                sim::Quote(bookmark_count == 1 ? "broken rule"
-                                               : "broken rule " + std::to_string(bookmark_count));
-            if (!HasSubstring(preceding_script, name)) return name;
+            std::string name = bookmark_count == 1
+                                   ? "broken rule"
+                                   : "broken rule " + std::to_string(bookmark_count);
+            if (!HasSubstring(preceding_script, sim::Quote(name))) return name;
         }
     };
     const bool tells_outline = !violation_descriptions.empty();
     auto told = outline.begin();
     const auto tell_next = [&] {
         if (with_narration && !told->correct_text.empty())
-            lines.push_back("bookmark " + unused_name());
+            commands.emplace_back(sim::SetBookmark{unused_name()});
         if (tells_outline) say(told->text);
         say(told++->correct_text);
     };
@@ -353,28 +359,33 @@ ScriptLines Counterexample::Lines(bool with_narration, std::string_view precedin
             return told != outline.end() && told->last_event <= step.last_event;
         };
         sim::Micros now = step.started_at;
-        for (const std::string& line : step.script_lines) {
-            const auto command = std::get<sim::Command>(*sim::ParseLine(line));
+        for (const sim::Command& command : step.commands) {
             const auto* const run = with_narration ? command.As<sim::RunFor>() : nullptr;
             if (run == nullptr) {
-                lines.push_back(line);
+                commands.push_back(command);
                 continue;
             }
             // A stall takes seconds, so the run stops wherever the outline has something to say.
             const sim::Micros end = now + run->duration;
             for (; is_due() && told->at < end; tell_next()) {
                 if (told->at > now)
-                    lines.push_back(
-                        sim::Print(sim::RunFor{told->at - std::exchange(now, told->at)}));
+                    commands.emplace_back(sim::RunFor{told->at - std::exchange(now, told->at)});
             }
-            lines.push_back(sim::Print(sim::RunFor{end - std::exchange(now, end)}));
+            commands.emplace_back(sim::RunFor{end - std::exchange(now, end)});
         }
         if (!tells_outline) say(step.main_description);
         while (is_due()) tell_next();
     }
-    lines.insert(lines.end(), expect_lines.begin(), expect_lines.end());
+    commands.insert(commands.end(), expect_commands.begin(), expect_commands.end());
     if (tells_outline && !violates_safety) say(violation_descriptions.front());
-    lines.insert(lines.end(), restore_lines.begin(), restore_lines.end());
+    commands.insert(commands.end(), restore_commands.begin(), restore_commands.end());
+    return commands;
+}
+
+ScriptLines Counterexample::Lines(bool with_narration, std::string_view preceding_script) const {
+    ScriptLines lines;
+    for (const sim::Command& command : AllCommands(with_narration, preceding_script))
+        lines.push_back(sim::Print(command));
     return lines;
 }
 
@@ -426,8 +437,8 @@ Counterexample CounterexampleOf(const PreparedCluster& prepared, const Lasso& la
     constexpr int kMajorEventRank = 4;
     SideBySide replay(prepared);
     replay.Follow(lasso.stem);
-    ScriptLines fair_schedule = lasso.fair_schedule;
-    fair_schedule.push_back("run " + sim::PrintDuration(lasso.lead_in_duration));
+    Commands fair_schedule = CommandsOf(lasso.fair_schedule);
+    fair_schedule.emplace_back(sim::RunFor{lasso.lead_in_duration});
     replay.Add(
         {fair_schedule,
          _("The messages in flight are lost. From now on, there are no faults and no message "
@@ -435,13 +446,13 @@ Counterexample CounterexampleOf(const PreparedCluster& prepared, const Lasso& la
          /*is_preface_key=*/true},
         kMajorEventRank);
     const FormatArg period("period", sim::PrintDuration(lasso.period));
-    replay.Add({{"run " + sim::PrintDuration(lasso.period)},
+    replay.Add({{sim::RunFor{lasso.period}},
                 FormatText(_("One iteration of the cycle takes {period}."), {period})},
                lasso.terms_per_period > 0 ? kMajorEventRank : 3);
     Counterexample counterexample = replay.Finish();
-    counterexample.restore_lines.clear();
-    counterexample.expect_lines = {"run " + sim::PrintDuration(LivenessTimeout(prepared.cluster)),
-                                   "expect violation " + sim::Quote(sim::kLivenessName)};
+    counterexample.restore_commands.clear();
+    counterexample.expect_commands = {sim::RunFor{LivenessTimeout(prepared.cluster)},
+                                      ExpectViolation(sim::kLivenessName)};
     counterexample.violation_descriptions = {FormatText(
         lasso.terms_per_period > 0
             ? _("This cycle repeats every {period} with ever higher terms, so no leader lasts.")

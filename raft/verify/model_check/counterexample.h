@@ -15,7 +15,7 @@ namespace raft::verify {
 
 struct Counterexample {
     struct Step {
-        ScriptLines script_lines{};
+        Commands commands{};
         std::vector<LocalizedText> descriptions{};  // All relevant events of the step.
         LocalizedText main_description{};           // The most important of them.
         sim::Micros started_at = 0;
@@ -30,20 +30,23 @@ struct Counterexample {
         }
     };
     BugSet bugs{};
-    ScriptLines setup_lines{};
+    Commands setup_commands{};
     std::vector<Step> steps{};
     // The short form of the run, with a mark for each changed rule that it needs. It ends with the
     // violation if `violates_safety`.
     std::vector<sim::SummaryStep> outline{};
     bool violates_safety = false;
     std::vector<LocalizedText> violation_descriptions{};  // Descriptions of the violations, if any.
-    ScriptLines expect_lines{};   // Script lines that assert the violations.
-    ScriptLines restore_lines{};  // Script lines that resume automatic operation.
+    Commands expect_commands{};                           // These assert the violations.
+    Commands restore_commands{};                          // These resume automatic operation.
 
-    // Returns the trace as script lines. `with_narration` adds `say` lines in all languages: the
+    // Returns all commands of the trace. `with_narration` adds `say` commands in all languages: the
     // outline of a failure, or a sentence per step of a trace that only reaches a goal. It also
     // adds a bookmark at each mark. The bookmarks' names differ from each other and from those in
-    // `preceding_script`, the text of the script that the lines will follow.
+    // `preceding_script`, the text of the script that the commands will follow.
+    [[nodiscard]] Commands AllCommands(bool with_narration,
+                                       std::string_view preceding_script = {}) const;
+    // The same as script lines.
     [[nodiscard]] ScriptLines Lines(bool with_narration,
                                     std::string_view preceding_script = {}) const;
     // Returns the text of a whole script: `preceding_script`, which is empty or ends in a newline,
@@ -53,9 +56,9 @@ struct Counterexample {
     [[nodiscard]] std::string Text(Language language) const;
 };
 
-// One step of a trace, as a script.
+// One step of a trace.
 struct StagedStep {
-    ScriptLines lines{};
+    Commands commands{};
     LocalizedText preface{};      // Describes the part that no event reports; may be empty.
     bool is_preface_key = false;  // It belongs to `Counterexample::outline`.
     bool is_long = false;         // It has too many events to describe them.

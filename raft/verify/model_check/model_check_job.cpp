@@ -106,8 +106,8 @@ void ModelCheckJob::Conclude(Answer answer, LocalizedText headline) {
 }
 
 void ModelCheckJob::Found(Counterexample example, const LocalizedText& headline) {
-    example.setup_lines.insert(example.setup_lines.begin(), query_.setup_lines.begin(),
-                               query_.setup_lines.end());
+    const Commands setup = CommandsOf(query_.setup_lines);
+    example.setup_commands.insert(example.setup_commands.begin(), setup.begin(), setup.end());
     counterexample_ = std::move(example);
     Conclude(Answer::kYes, headline);
 }

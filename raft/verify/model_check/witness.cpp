@@ -147,6 +147,18 @@ std::optional<Witness> Tidied(const sim::Cluster& start, Witness witness,
 
 }  // namespace
 
+Commands CommandsOf(const ScriptLines& lines) {
+    Commands commands;
+    for (const std::string& line : lines)
+        commands.push_back(std::get<sim::Command>(sim::ParseLine(line).value()));
+    return commands;
+}
+
+sim::Status Execute(sim::Cluster& cluster, const Commands& commands) {
+    for (const sim::Command& command : commands) RAFT_RETURN_IF_ERROR(cluster.Do(command));
+    return sim::Status::Ok();
+}
+
 sim::Status ExecuteLines(sim::Cluster& cluster, const ScriptLines& lines) {
     for (const std::string& line : lines) {
         const std::optional<sim::ParseResult> parsed = sim::ParseLine(line);
@@ -167,10 +179,11 @@ std::variant<PreparedCluster, LocalizedText> PrepareForSearch(const sim::Cluster
     const auto prepare = [&](bool needed, const std::string& line,
                              const std::string& restore_line = "") {
         if (!needed || !status.ok()) return;
-        status = ExecuteLines(prepared.cluster, {line});
-        prepared.prepare_lines.push_back(line);
-        if (!restore_line.empty())
-            prepared.restore_lines.insert(prepared.restore_lines.begin(), restore_line);
+        prepared.prepare_commands.push_back(CommandsOf({line}).front());
+        status = prepared.cluster.Do(prepared.prepare_commands.back());
+        if (restore_line.empty()) return;
+        prepared.restore_commands.insert(prepared.restore_commands.begin(),
+                                         CommandsOf({restore_line}).front());
     };
     const sim::ClusterOptions& options = cluster.options();
     // First, so that no client reacts to what the following lines let the servers finish.

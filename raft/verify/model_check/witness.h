@@ -13,15 +13,20 @@
 namespace raft::verify {
 
 using ScriptLines = std::vector<std::string>;
+using Commands = std::vector<sim::Command>;
 
+// REQUIRES: each of `lines` is a valid command.
+[[nodiscard]] Commands CommandsOf(const ScriptLines& lines);
+// Executes `commands`, and stops with an error at the first one that is rejected.
+sim::Status Execute(sim::Cluster& cluster, const Commands& commands);
 // Executes `lines`, and stops with an error at the first one that is rejected or does not parse.
 sim::Status ExecuteLines(sim::Cluster& cluster, const ScriptLines& lines);
 
 // A cluster prepared for model checking: all links are healed, and nothing happens automatically.
 struct PreparedCluster {
     sim::Cluster cluster;
-    ScriptLines prepare_lines{};  // The script lines that prepared it.
-    ScriptLines restore_lines{};  // The script lines that resume automatic operation.
+    Commands prepare_commands{};  // Those that prepared it.
+    Commands restore_commands{};  // Those that resume automatic operation.
 };
 // Prepares a copy of `cluster` for a search, or returns why no search can start from it.
 [[nodiscard]] std::variant<PreparedCluster, LocalizedText> PrepareForSearch(

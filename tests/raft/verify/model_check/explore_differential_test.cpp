@@ -319,7 +319,7 @@ struct Tally {
 
 // Runs the script of `found` after that of `start`, as `raftarium run` does.
 void CheckScriptOf(verify::Counterexample found, const Run& start, const std::string& goal) {
-    found.expect_lines.push_back("expect " + goal);
+    found.expect_commands.push_back(verify::CommandsOf({"expect " + goal}).front());
     const auto script = ParseScript(found.ScriptText(start.script, true));
     REQUIRE(std::holds_alternative<Script>(script));
     const auto problem = CheckScript(std::get<Script>(script));
@@ -345,11 +345,11 @@ bool Compare(const Run& first, const Cluster& later, const std::string& goal, Ta
     }
     if (check_job.answer() == Answer::kYes) {
         Cluster replay = start;
-        CHECK(verify::ExecuteLines(replay, check_job.counterexample().value().setup_lines).ok());
+        CHECK(verify::Execute(replay, check_job.counterexample().value().setup_commands).ok());
         for (const auto& step : check_job.counterexample()->steps)
-            CHECK(verify::ExecuteLines(replay, step.script_lines).ok());
+            CHECK(verify::Execute(replay, step.commands).ok());
         CHECK(target.HoldsIn(replay));
-        CHECK(verify::ExecuteLines(replay, check_job.counterexample()->restore_lines).ok());
+        CHECK(verify::Execute(replay, check_job.counterexample()->restore_commands).ok());
         CheckScriptOf(*check_job.counterexample(), first, goal);
         tally.found += 1;
         for (const auto& step : ExtensionStepsOf(later)) tally.found_with[step.first] += 1;

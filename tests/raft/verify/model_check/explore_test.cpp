@@ -399,7 +399,7 @@ TEST_CASE("explore: snapshots and transfers happen within their bounds, and thei
         REQUIRE_MESSAGE(check_job.counterexample(), check_job.Headline().english());
         CHECK(std::ranges::count(check_job.counterexample()->Lines(false), one.line) == 1);
         verify::Counterexample found = *check_job.counterexample();
-        found.expect_lines.push_back("expect " + one.goal);
+        found.expect_commands.push_back(verify::CommandsOf({"expect " + one.goal}).front());
         CheckScriptsOf(found, TextOf(one.lines));
         query.bounds.*one.needed -= 1;
         CHECK(Asked(query).answer() == Answer::kNo);
