@@ -132,6 +132,7 @@ void Node::RejectMismatch(const Message& message, const AppendEntries& request) 
         return AcknowledgeUnchecked(message, request);
     const bool too_short = request.prev_log.index > log_.last_index();
     ReplyFalse(message, request, too_short ? AppendVerdict::kTooShort : AppendVerdict::kConflict);
+    if (HasBug(Bug::kClearLogOnMismatch)) DropUncommittedEntries();
 }
 
 void Node::ReplyFalse(const Message& message, const AppendEntries& request, AppendVerdict verdict) {

@@ -46,9 +46,10 @@ std::optional<std::uint32_t> BugSet::FixedServerCount() const {
 // In a joint configuration, this and the next function need a quorum of both sets.
 bool Node::HasChangedQuorum(const VoteReplies& votes) const {
     const auto has_quorum_of = [&](const std::vector<NodeId>& voters) {
-        const auto response_of = [&](NodeId id) { return votes.ResponseOf(id); };
-        return voters.empty() || VotesOf(voters, response_of).granted_count >=
-                                     options_.bugs.ElectionQuorum(voters.size());
+        const auto count = std::ranges::count_if(votes.granted_by,
+                                                 [&](NodeId id) { return Contains(voters, id); });
+        return voters.empty() ||
+               static_cast<std::size_t>(count) >= options_.bugs.ElectionQuorum(voters.size());
     };
     return has_quorum_of(configuration().voters) && has_quorum_of(configuration().outgoing_voters);
 }
@@ -208,6 +209,23 @@ bool Node::OverwriteInPlace(const AppendEntries& request, Index conflict_index) 
     for (const Entry& entry : tail) AppendToLog(entry);
     Emit(trace::LogChange(log_, LogReason::kKept, last_new_index + 1, log_.last_index()));
     return true;
+}
+
+// clear-log-on-mismatch: a leader may have committed these entries without this server knowing.
+void Node::DropUncommittedEntries() {
+    const Index last_index = log_.last_index();
+    if (last_index == commit_index_) return;
+    TruncateLog(commit_index_);
+    Emit(trace::LogChange(log_, LogReason::kDropped, commit_index_ + 1, last_index));
+}
+
+// snapshot-without-config: the membership changes that the snapshot replaces are lost.
+std::shared_ptr<const Snapshot> Node::WithOwnConfiguration(Snapshot snapshot) const {
+    const IndexedConfiguration& own =
+        configurations_.AsOf(std::min(commit_index_, snapshot.last_included.index));
+    snapshot.configuration = own.configuration;
+    snapshot.configuration_index = own.index;
+    return std::make_shared<const Snapshot>(std::move(snapshot));
 }
 
 // commit-own-log: step 5 limits leaderCommit by the end of this log instead of by `last_new_index`.

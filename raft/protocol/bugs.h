@@ -94,6 +94,10 @@ enum class Bug : std::uint8_t {
     kLastVoterKeepsTerm,     // The only voter leads without a new term.
     kRemovedNeverCampaigns,  // Stops campaigning once its removal is appended.
     kFilterBeforeLog,        // Only the leader filters duplicates, before appending.
+    kCountDuplicateVotes,    // Counts a duplicated vote again.
+    kStepDownClearsVote,     // A leader that loses its quorum clears votedFor.
+    kClearLogOnMismatch,     // A failed consistency check deletes the log.
+    kSnapshotWithoutConfig,  // A follower ignores a snapshot's configuration.
     kEnd,                    // Not a bug.
 };
 
@@ -116,7 +120,7 @@ class BugSet {
     [[nodiscard]] bool ChangesElectionQuorum() const {
         using enum Bug;
         return Has(kHalfOfVotesWins, kElectAlone, kElectionQuorum2, kElectionQuorum4,
-                   kElectUnanimously, kNoSelfVote);
+                   kElectUnanimously, kNoSelfVote, kCountDuplicateVotes);
     }
     [[nodiscard]] bool ChangesCommitQuorum() const {
         using enum Bug;

@@ -56,7 +56,7 @@ void Node::HandleInstallSnapshot(const Message& message, const InstallSnapshot& 
 
     // 8. Load the snapshot's configuration and reset the state machine. Unlike Figure 13 this also
     //    follows step 6, because the entries discarded there have not all been applied.
-    SetSnapshot(snapshot);
+    SetSnapshot(HasBug(Bug::kSnapshotWithoutConfig) ? WithOwnConfiguration(*snapshot) : snapshot);
     ResetStateMachine();
     Acknowledge(message.from, InstallSnapshotReply{.success = true,
                                                    .last_included_index = last_included.index,

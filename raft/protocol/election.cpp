@@ -53,7 +53,11 @@ void Node::CountVote(NodeId voter, bool granted) {
         Emit(trace::VoteCount(*this, voter, granted, CountVerdict::kNotCandidate));
         return;
     }
-    const CountVerdict verdict = RecordVote(state->votes, voter, granted);
+    CountVerdict verdict = RecordVote(state->votes, voter, granted);
+    if (HasBug(Bug::kCountDuplicateVotes) && verdict == CountVerdict::kRepeated && granted) {
+        state->votes.granted_by.push_back(voter);
+        verdict = CountVerdict::kCounted;
+    }
     Emit(trace::VoteCount(*this, voter, granted, verdict));
     bool has_won = state->votes.TallyIn(configuration()) == Tally::kWon;
     if (options_.bugs.ChangesElectionQuorum()) has_won = HasChangedQuorum(state->votes);

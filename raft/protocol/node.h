@@ -479,6 +479,8 @@ class Node {
     void AcknowledgeUnchecked(const Message& message, const AppendEntries& heartbeat);
     // Returns false, and does nothing, unless entries follow the last one of `request`.
     bool OverwriteInPlace(const AppendEntries& request, Index conflict_index);
+    void DropUncommittedEntries();
+    [[nodiscard]] std::shared_ptr<const Snapshot> WithOwnConfiguration(Snapshot snapshot) const;
     void CommitBeyond(Index last_new_index, Index leader_commit);
     void ChangeInitialProgress();
     [[nodiscard]] Index IndexOnChangedQuorum() const;

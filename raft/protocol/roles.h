@@ -11,7 +11,8 @@ namespace raft {
 
 struct Follower {};
 
-// The replies received in one election or pre-vote, in order of arrival. No voter appears twice.
+// The replies received in one election or pre-vote, in order of arrival. No voter appears twice,
+// except with the bug count-duplicate-votes.
 struct VoteReplies {
     std::vector<NodeId> granted_by{};
     std::vector<NodeId> rejected_by{};
@@ -22,7 +23,6 @@ struct VoteReplies {
         for (const NodeId id : granted_by) answer = id == voter ? VoteResponse::kYes : answer;
         return answer;
     }
-    // REQUIRES: ResponseOf(voter) == VoteResponse::kNone.
     void Add(NodeId voter, bool vote_granted) {
         EnsureCapacity(vote_granted ? granted_by : rejected_by).push_back(voter);
     }

@@ -36,6 +36,7 @@ bool Node::CheckQuorum() {
     if (deadline <= clock_) {
         const bool has_quorum_timeout = HasVariant(options_.quorum_timeout != 0);
         StepDown(has_quorum_timeout ? RoleReason::kQuorumTimeout : RoleReason::kNoQuorum);
+        if (HasBug(Bug::kStepDownClearsVote)) ClearVote();
         return false;
     }
     if (HasBug(Bug::kCheckQuorumWithoutSelf) && !CheckQuorumOfFollowers()) return false;
