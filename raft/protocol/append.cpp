@@ -46,7 +46,7 @@ void Node::HandleAppendEntries(const Message& message, const AppendEntries& requ
 
     // 2. Reject unless the entry at prevLogIndex exists and has term prevLogTerm (§5.3).
     const bool matches = log_.Matches(request.prev_log);
-    if (!matches && !HasBug(Bug::kNoConsistencyCheck)) return RejectMismatch(message, request);
+    if (!matches && !SkipsConsistencyCheck(request)) return RejectMismatch(message, request);
 
     // 3. Truncate the log at the first entry whose term differs from the request's (§5.3).
     //    Without a conflict nothing is deleted: this may be a delayed, shorter request.
@@ -65,7 +65,7 @@ void Node::HandleAppendEntries(const Message& message, const AppendEntries& requ
     if (HasBug(Bug::kIgnoreLeaderCommit)) return ReplyTrue(message, request, last_new_index);
     if (HasBug(Bug::kCommitOwnLog)) CommitBeyond(last_new_index, request.leader_commit);
     Index new_commit_index = std::min(request.leader_commit, last_new_index);
-    if (HasBug(Bug::kNoConsistencyCheck))
+    if (SkipsConsistencyCheck(request))
         new_commit_index = std::min(new_commit_index, log_.last_index());
     if (new_commit_index > commit_index_)
         AdvanceCommit(new_commit_index, CommitReason::kLeaderCommit);
@@ -81,8 +81,7 @@ std::optional<AppendVerdict> Node::JudgeInvalidAppend(const Message& message,
     // Under the bug forget-term, terms along a log do decrease.
     const bool in_order = TermsInOrder(message, request) || HasBug(Bug::kForgetTerm);
     if (!in_order) return AppendVerdict::kInvalidRequest;
-    if (HasBug(Bug::kHeartbeatWithoutCheck) && request.entries.empty()) return std::nullopt;
-    if (HasBug(Bug::kNoConsistencyCheck)) return std::nullopt;
+    if (SkipsConsistencyCheck(request)) return std::nullopt;
     // A rejection would make the sender back off and overwrite a committed entry.
     const bool conflicts_with_committed =
         request.prev_log.index == commit_index_ && !log_.Matches(request.prev_log);
@@ -113,9 +112,7 @@ void Node::RemoveConflict(const AppendEntries& request, Index conflict_index) {
 // Appends the entries of `request` that lie beyond the end of the log.
 void Node::AppendNewEntries(const AppendEntries& request) {
     // Without the consistency check, the log may end before prevLogIndex.
-    const bool appends_all =
-        HasBug(Bug::kAppendAll) ||
-        (HasBug(Bug::kNoConsistencyCheck) && log_.last_index() < request.prev_log.index);
+    const bool appends_all = HasBug(Bug::kAppendAll) || log_.last_index() < request.prev_log.index;
     const std::size_t existing_count = appends_all ? 0 : log_.last_index() - request.prev_log.index;
     if (existing_count >= request.entries.size()) return;
     const Index first_new_index = log_.last_index() + 1;
@@ -128,8 +125,6 @@ void Node::AppendNewEntries(const AppendEntries& request) {
 }
 
 void Node::RejectMismatch(const Message& message, const AppendEntries& request) {
-    if (HasBug(Bug::kHeartbeatWithoutCheck) && request.entries.empty())
-        return AcknowledgeUnchecked(message, request);
     const bool too_short = request.prev_log.index > log_.last_index();
     ReplyFalse(message, request, too_short ? AppendVerdict::kTooShort : AppendVerdict::kConflict);
     if (HasBug(Bug::kClearLogOnMismatch)) DropUncommittedEntries();

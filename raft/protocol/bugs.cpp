@@ -191,10 +191,10 @@ void ChangeVoteInputs(const BugSet& bugs, Ballot& ballot, Candidacy& candidacy) 
 
 // ---- The AppendEntries receiver ----
 
-// heartbeat-without-check: the leader then counts this log as a replica.
-void Node::AcknowledgeUnchecked(const Message& message, const AppendEntries& heartbeat) {
-    Emit(trace::Append(*this, message, heartbeat, AppendVerdict::kUnchecked));
-    ReplyTrue(message, heartbeat, heartbeat.prev_log.index);
+// The leader then counts this log as a replica, and step 5 commits whatever it holds.
+bool Node::SkipsConsistencyCheck(const AppendEntries& request) const {
+    return HasBug(Bug::kNoConsistencyCheck) ||
+           (HasBug(Bug::kHeartbeatWithoutCheck) && request.entries.empty());
 }
 
 // keep-after-conflict: steps 3 and 4 overwrite the conflicting entries but keep those that follow

@@ -476,7 +476,7 @@ class Node {
     void WithdrawSpareVoteRequests();
     [[nodiscard]] bool HasChangedQuorum(const VoteReplies& votes) const;
     bool CheckQuorumOfFollowers();  // Like CheckQuorum, but does not count the leader.
-    void AcknowledgeUnchecked(const Message& message, const AppendEntries& heartbeat);
+    [[nodiscard]] bool SkipsConsistencyCheck(const AppendEntries& request) const;
     // Returns false, and does nothing, unless entries follow the last one of `request`.
     bool OverwriteInPlace(const AppendEntries& request, Index conflict_index);
     void DropUncommittedEntries();

@@ -498,9 +498,8 @@ void RuleTracer::operator()(const AppendJudged& event) {
     if (!Check(Rule::kAppendTerm, verdict, TermValues(event.term, event.current_term))) return;
     if (!Check(Rule::kConsistencyCheck, verdict, ConsistencyValues(event))) return;
     Highlight(Rule::kConsistencyCheck);
-    const bool continues_unchecked =
-        verdict == AppendVerdict::kUnchecked && event_.bugs.Has(Bug::kNoConsistencyCheck);
-    if (verdict == AppendVerdict::kAccepted || continues_unchecked) AcceptEntries(event);
+    if (verdict == AppendVerdict::kAccepted || verdict == AppendVerdict::kUnchecked)
+        AcceptEntries(event);
 }
 
 // Steps 3 to 5. The first of them that changed something decides.

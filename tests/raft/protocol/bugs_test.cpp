@@ -257,8 +257,8 @@ TEST_CASE(
             const auto reply = BodiesOf<AppendEntriesReply>(server.out).at(0);
             CHECK(reply.success == buggy);
             CHECK(reply.match_index == (buggy ? 3 : 0));
-            CHECK(server.node.commit_index() == 0);
-            server.Step(Append({S2, S1, 2}, {.prev = {2, 3}, .entries = {2}}));
+            CHECK(server.node.commit_index() == (buggy ? log.size() : 0));
+            server.Step(Append({S2, S1, 2}, {.prev = {2, 4}, .entries = {2}}));
             CHECK_FALSE(BodiesOf<AppendEntriesReply>(server.out).at(0).success);
         }
     }

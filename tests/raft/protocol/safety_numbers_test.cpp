@@ -148,6 +148,16 @@ TEST_CASE("early apply: an entry that differs from the committed one is a violat
           "S2 applied k2=2 (entry 2, term 2) where S1 committed k2=1 (entry 2, term 1)");
 }
 
+TEST_CASE("early apply: an entry that is applied out of order keeps its own index") {
+    MonitorFixture servers({{.log = {1, 1}, .term = 1}, {.log = {1, 1}, .term = 1}});
+    servers.Commits(S1, 0, 2, 11);
+
+    servers.monitor.CheckUncommittedApply(S2, 1, EntryAt({1, 2}), 12, 2);
+
+    CHECK(servers.violations().at(0).detail.english() ==
+          "S2 applied entry 2 (term 1, k2=1) where S1 committed entry 1 (term 1, k1=1)");
+}
+
 TEST_CASE("early apply: a later commit of a different entry is a violation") {
     MonitorFixture servers({{.log = {1}, .term = 1}});
     servers.monitor.CheckUncommittedApply(S2, 1, EntryAt({2, 1}), 13);

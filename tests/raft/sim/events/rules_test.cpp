@@ -156,7 +156,7 @@ Steps ExpectedSteps(const Handled& in, const AppendEntries& request) {
     Expect(steps, kConsistencyCheck, committed || skipped || own == prev.term, values);
     AppendEntries placed = request;
     placed.prev_log.index = std::min(prev.index, in.before.log().last_index());
-    if (!committed && (own == prev.term || unchecked)) ExpectLogChanges(steps, in, placed);
+    if (!committed && (own == prev.term || skipped)) ExpectLogChanges(steps, in, placed);
     return steps;
 }
 
