@@ -106,6 +106,9 @@ class Node {
     void OnPeerDisconnected(NodeId server);
     // Starts a heartbeat round now. Does nothing unless this server is the leader.
     void Heartbeat();
+    // Likewise, sends each follower an AppendEntries without the entries that it lacks. Figure 2
+    // allows that, but `Heartbeat` repeats a request that had no reply.
+    void SendEmptyHeartbeats();
     // Reports that all writes up to Ready::write_number `write_number` are durable.
     void Saved(std::uint64_t write_number);
     // Only for the bug continue-after-failed-write; a correct server stops instead. Forgets the

@@ -36,6 +36,11 @@ void Node::Heartbeat() {
     for (Progress& progress : leader.progress) SendHeartbeat(progress);
 }
 
+void Node::SendEmptyHeartbeats() {
+    if (leading() == nullptr) return;
+    for (Progress& follower : leader_state().progress) SendAppendEntries(follower, /*count=*/0);
+}
+
 // A heartbeat also repeats whatever may have been lost on the way to this follower.
 void Node::SendHeartbeat(Progress& progress) {
     if (progress.state == ProgressState::kSnapshot) return HeartbeatDuringSnapshot(progress);

@@ -207,7 +207,7 @@ struct InputHead {
         kWritten,           // Writes up to `argument` are durable.
         kWriteFailed,       // The pending writes have failed.
         kCampaign,          // Manual: start an election now.
-        kHeartbeat,         // Manual: send a round of heartbeats now.
+        kHeartbeat,         // Manual: send heartbeats now; empty ones if `argument` is 1.
         kTransfer,          // Transfer leadership to server `argument`.
         kChange,            // Manual: the membership change `Input::change`.
         kPeerDisconnected,  // The process of server `argument` exited and closed its connection.

@@ -280,7 +280,7 @@ ProposeResult Servers::DispatchToNode(Simulation& sim, Server& server, const Inp
             node.Campaign(RoleReason::kManualCampaign);
             break;
         case Input::Kind::kHeartbeat:
-            node.Heartbeat();
+            argument == 0 ? node.Heartbeat() : node.SendEmptyHeartbeats();
             break;
         case Input::Kind::kTransfer:
             node.TransferLeadership(NodeId{static_cast<std::uint32_t>(argument)});

@@ -60,12 +60,17 @@ Status FireTimeout::Do(Simulation& sim) const {
 
 // ---- heartbeat ----
 
+static Arguments HeartbeatArguments(SendHeartbeats& command) {
+    return {Required(command.server, kServerArg), OptionalFlag("empty", command.is_empty)};
+}
+
 constexpr CommandSpec kHeartbeatCommand{
     .keyword = "heartbeat",
     .category = CommandCategory::kProtocol,
     .summary = _("Makes a leader send heartbeats now."),
     .example = "heartbeat S1",
-    .forms = {Form<ServerArgument<SendHeartbeats>>()},
+    .details = _("With empty, they carry no entries, even for a follower that lacks some."),
+    .forms = {Form<HeartbeatArguments>()},
 };
 
 Status SendHeartbeats::Do(Simulation& sim) const {
@@ -74,7 +79,7 @@ Status SendHeartbeats::Do(Simulation& sim) const {
     if (target.node().role() != Role::kLeader) {
         return Refused(About(server, _("{server} is not the leader and cannot send heartbeats")));
     }
-    sim.servers.Enqueue(sim, target, Input::Kind::kHeartbeat, sim.command_event);
+    sim.servers.Enqueue(sim, target, Input::Kind::kHeartbeat, sim.command_event, is_empty ? 1 : 0);
     return Status::Ok();
 }
 

@@ -22,6 +22,7 @@ struct FireTimeout {
 // `heartbeat S1`: makes a leader send heartbeats now. Fails if the server is not a leader.
 struct SendHeartbeats {
     NodeId server{};
+    bool is_empty = false;  // They do not repeat entries.
 
     static constexpr CommandKind kKind = CommandKind::kAction;
     Status Do(Simulation& sim) const;
