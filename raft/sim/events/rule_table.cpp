@@ -435,6 +435,43 @@ constexpr RuleHandler kRuleHandlers[] = {
      true},
 };
 
+constexpr RuleField kStateFields[] = {
+    {"currentTerm", _("the highest term seen; initially 0")},
+    {"votedFor", _("who has this server's vote in currentTerm, or null")},
+    {"log[]", _("entries from index 1, each with a command and a term")},
+    {"commitIndex", _("the last entry known to be committed; initially 0")},
+    {"lastApplied", _("the last entry applied; initially 0")},
+    {"nextIndex[]", _("on a leader, the next entry to send to each server")},
+    {"matchIndex[]", _("on a leader, the last entry known to be on each server")},
+};
+
+constexpr RuleField kRequestVoteFields[] = {
+    {"term, candidateId", _("the candidate's term and id")},
+    {"lastLogIndex, lastLogTerm", _("its last entry")},
+    {"→ term, voteGranted", _("the voter's term, and its decision")},
+};
+
+constexpr RuleField kAppendEntriesFields[] = {
+    {"term, leaderId", _("the leader's term and id")},
+    {"prevLogIndex, prevLogTerm", _("the entry just before the new ones")},
+    {"entries[]", _("the new entries; none in a heartbeat")},
+    {"leaderCommit", _("the leader's commitIndex")},
+    {"→ term, success", _("the follower's term, and whether steps 1 and 2 passed")},
+};
+
+constexpr RuleField kProgressFormulas[] = {
+    {"matchIndex", _("on success, max(matchIndex, prevLogIndex + number of entries) of the request "
+                     "that was answered")},
+    {"nextIndex", _("on success, matchIndex + 1")},
+};
+
+std::span<const RuleField> FieldsOf(const RuleHandler& handler) {
+    if (handler.first_rule == Rule::kPersist) return kStateFields;
+    if (handler.first_rule == Rule::kVoteTerm) return kRequestVoteFields;
+    if (handler.first_rule == Rule::kAppendTerm) return kAppendEntriesFields;
+    return {};
+}
+
 }  // namespace
 
 std::span<const RuleHandler> RuleHandlers() {
@@ -459,6 +496,26 @@ std::vector<RuleSpec> RulesOf(const RuleHandler& handler, bool pipelining) {
         if (replaced != rules.end()) *replaced = replacement;
     }
     return rules;
+}
+
+std::vector<RuleBox> RuleBoxes() {
+    std::vector<RuleBox> boxes;
+    RuleBox rest{"not-in-figure-2", _("Not in Figure 2"), {}, kProgressFormulas};
+    for (const RuleHandler& handler : kRuleHandlers) {
+        const bool has_state = handler.first_rule == Rule::kPersist;
+        RuleBox box{handler.id, has_state ? _("State", "rules") : handler.name, handler.citation,
+                    FieldsOf(handler)};
+        for (const RuleSpec& rule : RulesOf(handler, /*pipelining=*/false)) {
+            const bool is_missing =
+                handler.citation.figure_number == 2 && rule.citation.figure_number != 2;
+            (is_missing ? rest : box).rules.push_back(rule);
+        }
+        boxes.insert(has_state ? boxes.begin() : boxes.end(), std::move(box));
+    }
+    const auto others = std::ranges::stable_partition(
+        boxes, [](const RuleBox& box) { return box.citation.figure_number == 2; });
+    boxes.insert(others.begin(), std::move(rest));
+    return boxes;
 }
 
 std::span<const RuleEdit> RuleEdits() {

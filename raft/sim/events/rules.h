@@ -49,6 +49,22 @@ struct RuleHandler {
     bool is_extension = false;
 };
 
+// A variable, or an argument or result of an RPC.
+struct RuleField {
+    const char* name = "";
+    MsgId text{};
+};
+
+// One box of the page of rules. Unlike a handler, a box of Figure 2 has nothing that the figure
+// lacks.
+struct RuleBox {
+    const char* id = "";
+    MsgId name{};
+    RuleSource citation{};  // Empty if its rules have different sources.
+    std::span<const RuleField> fields{};
+    std::vector<RuleSpec> rules{};
+};
+
 // How an injected bug alters a rule. A bug may alter several.
 struct RuleEdit {
     Bug bug{};
@@ -62,6 +78,9 @@ struct RuleEdit {
 [[nodiscard]] const RuleHandler& HandlerOf(Rule rule);
 // With `pipelining`, its rules for nextIndex take the place of those in Figure 2.
 [[nodiscard]] std::vector<RuleSpec> RulesOf(const RuleHandler& handler, bool pipelining);
+// Returns the boxes of Figure 2, then one with what an implementation needs besides, and then those
+// of the other sections. Each rule is in one of them.
+[[nodiscard]] std::vector<RuleBox> RuleBoxes();
 [[nodiscard]] std::span<const RuleEdit> RuleEdits();
 // Formats `source`: "Figure 2, §5.3" or "Dissertation §9.6". Empty if it has no parts.
 [[nodiscard]] std::string Cite(const RuleSource& source, Language language);

@@ -716,6 +716,17 @@ TEST_CASE("rules: in random runs, the highlighted steps and their values agree w
     }
 }
 
+TEST_CASE("rules: each rule is in one box, and a box of Figure 2 has only rules of that figure") {
+    std::multiset<Rule> rules;
+    for (const RuleBox& box : RuleBoxes()) {
+        for (const RuleSpec& rule : box.rules) {
+            rules.insert(rule.rule);
+            CHECK((rule.citation.figure_number == 2) == (box.citation.figure_number == 2));
+        }
+    }
+    for (std::size_t i = 0; i < kRuleCount; ++i) CHECK(rules.count(static_cast<Rule>(i)) == 1);
+}
+
 TEST_CASE("rules: a past event shows the bugs of its own time") {
     const Cluster cluster =
         Play("cluster 3\nbreak vote-for-all\nrun until leader\nfix vote-for-all\n");
