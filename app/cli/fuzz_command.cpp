@@ -16,6 +16,7 @@
 #include "app/os/files.h"
 #include "app/os/json_line.h"
 #include "app/os/terminal.h"
+#include "raft/base/text.h"
 #include "raft/sim/cluster/print.h"
 #include "raft/sim/events/translator.h"
 #include "raft/sim/script/bug_table.h"
@@ -38,9 +39,10 @@ three simulated seconds faults are injected; the safety properties must hold, an
 clients must be linearizable. In a recovery phase without faults, a leader must then be elected,
 commit an entry and serve reads. In a third of the runs, it must do so while a minority stays down.
 
-With --break, each seed is instead one search for what goes wrong, as on the page "Change a rule":
-many short runs of two to five servers. Its verdict is Unsafe, Can stall or No problem found. With
---like, --set or another cluster size, the bugs are injected into the runs described first.
+With --break, each seed is instead one search for what goes wrong, as on the page "Change a rule".
+Its verdict is Unsafe, Can stall or No problem found, for Raft as in Figure 2. If extensions make it
+worse, a second verdict follows, and decides the script and the exit status. With --like, --set or a
+cluster size outside two to five, the bugs are injected into the runs described first.
 
 {options}
 
@@ -119,11 +121,21 @@ Json FailureJson(const FuzzCommandOptions& options, std::uint64_t seed,
     return FailureJson(options, seed, shrunk.failure, {shrunk.failure.name + ": " + detail}, lines);
 }
 
+// Returns a line for each verdict, for the reason, and for what was searched in vain.
+std::vector<std::string> VerdictLines(const raft::verify::RuleSearch& search, Language language) {
+    std::vector<std::string> lines;
+    for (const raft::verify::RuleAnswer& answer : search.Answers())
+        lines.push_back(answer.Text().In(language));
+    for (const raft::LocalizedText& text : {search.Reason(), search.Coverage()}) {
+        if (!text.empty()) lines.push_back(text.In(language));
+    }
+    return lines;
+}
+
 // REQUIRES: `search` has a run.
 Json FailureJson(const FuzzCommandOptions& options, const raft::verify::RuleSearch& search) {
     const raft::verify::FailingRun& run = *search.run();
-    std::vector<std::string> comments{search.Headline().In(options.language),
-                                      search.Explanation().In(options.language)};
+    std::vector<std::string> comments = VerdictLines(search, options.language);
     for (const raft::LocalizedText& line : NumberedLines(run.counterexample.outline))
         comments.push_back(line.In(options.language));
     std::vector<std::string> lines = run.counterexample.Lines(/*with_narration=*/false);
@@ -164,7 +176,7 @@ class FuzzCampaign {
         std::uint64_t event_count = 0;
         Json failure{};  // Set once a failed run is finished.
         std::vector<raft::LocalizedText> incomplete_checks{};
-        raft::LocalizedText verdict{};  // Of a search that has found nothing.
+        std::string verdict{};  // Of a search that has found nothing.
     };
 
     // Runs on each worker thread.
@@ -189,7 +201,8 @@ class FuzzCampaign {
     // The same, if each seed is a search. A search that is cut short still reports what it has.
     void SearchRules() {
         while (const auto seed = StartRun()) {
-            raft::verify::RuleSearch search({options_.bugs, *seed, options_.server_count});
+            raft::verify::RuleSearch search(
+                raft::verify::RuleSearchOptions{{options_.bugs, *seed, options_.server_count}});
             search.Step({.should_yield = [&] {
                 const double limit = static_cast<double>(options_.time_limit.value_or(INT64_MAX));
                 return runner_.interrupted() || runner_.elapsed_seconds() * raft::kSecond > limit;
@@ -199,9 +212,7 @@ class FuzzCampaign {
             UncountedRun run{.run_count = search.walk_count(), .event_count = search.step_count()};
             if (should_report) run.failure = FailureJson(options_, search);
             if (search.run() == nullptr)
-                run.verdict = raft::sim::JoinSentences(
-                    raft::FormatText(_("{what}."), {{"what", search.Headline()}}),
-                    search.Explanation());
+                run.verdict = raft::Join(VerdictLines(search, options_.language), "\n");
             FinishRun(*seed, std::move(run));
         }
     }
@@ -244,7 +255,7 @@ class FuzzCampaign {
             if (first->second.failed) ReportFailure(first->second.failure);
             if (!first->second.verdict.empty() && !options_.json_output) {
                 progress_.Clear();
-                options_.Report(first->second.verdict.In(options_.language) + "\n");
+                options_.Report(first->second.verdict + "\n");
             }
         }
         if (HasEnoughFailures()) runner_.Stop();

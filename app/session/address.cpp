@@ -91,7 +91,7 @@ void RestoreAnswers(LoadedScript& script, const Workspace& workspace,
 }
 
 // Opens the page of rules, with the link's script on top of it if there is one. The address holds
-// the run itself, because searching for it again can take 20 seconds.
+// the run itself, because searching for it again can take seconds.
 Result<Done> OpenCounterexample(Workspace& workspace, views::UiState& ui, const Link& link) {
     const auto script = ScriptOf({.embedded_script = link.embedded_script});
     if (!script.ok()) return Error{script.error()};

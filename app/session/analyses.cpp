@@ -45,7 +45,7 @@ void Analyses::Advance(views::UiState& ui) {
     if (ui.page == views::Page::kRules && !ui.changed_rules.empty()) {
         if (!rule_search_) {
             rule_search_ = std::make_unique<raft::verify::RuleSearch>(
-                raft::verify::RuleSearchOptions{.bugs = ui.changed_rules});
+                raft::verify::RuleSearchOptions{{.bugs = ui.changed_rules}});
         }
         // Nothing on the page moves, so it needs few frames.
         step(*rule_search_, {.should_yield = FrameDeadline(40)});

@@ -10,6 +10,7 @@ raftarium_library(raft_verify
     fuzz/replay.cpp
     fuzz/rule_search.cpp
     fuzz/shrinker.cpp
+    fuzz/walk_search.cpp
     model_check/bounds.cpp
     model_check/counterexample.cpp
     model_check/model_check_job.cpp

@@ -4,6 +4,7 @@
 #include <array>
 #include <functional>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -11,7 +12,6 @@
 #include "raft/sim/events/rules.h"
 #include "raft/sim/script/bug_table.h"
 #include "raft/sim/script/protocol_commands.h"
-#include "raft/sim/script/script.h"
 #include "raft/verify/fuzz/rule_search.h"
 #include "render/course/large_text.h"
 #include "render/pages/pages.h"
@@ -22,13 +22,17 @@ namespace render::views {
 
 namespace {
 
+using raft::sim::RuleBox;
 using raft::sim::RuleEdit;
-using raft::sim::RuleHandler;
 using raft::sim::RuleSpec;
 using raft::verify::RuleVerdict;
 
 struct RulesPageState {
     std::optional<raft::sim::Rule> open_rule{};  // The rule whose alternatives are listed.
+    bool is_large = false;                       // The answer fills the page.
+    bool votes_first = false;    // It is hidden until the reader has chosen a verdict.
+    raft::BugSet voted_rules{};  // The changes for which that has happened,
+    std::size_t vote = 0;        // and the choice.
 };
 
 // ---- The rules ----
@@ -50,7 +54,8 @@ void DescribeAlternatives(Form& form, const std::vector<const RuleEdit*>& edits)
     raft::BugSet& bugs = form.view.ui.changed_rules;
     const auto describe = [&](const RuleEdit* edit, const std::string& text, bool is_chosen) {
         if (!form.Choice(ChoiceKind::kOneOf, text, is_chosen, {.has_own_line = true})) return;
-        for (const RuleEdit* const other : edits) bugs.Set(other->bug, other == edit);
+        for (const RuleEdit* const other : edits) bugs.Set(other->bug, false);
+        if (edit != nullptr) raft::sim::ChooseBug(bugs, edit->bug);
     };
     form.Indent(1);
     describe(
@@ -61,7 +66,20 @@ void DescribeAlternatives(Form& form, const std::vector<const RuleEdit*>& edits)
     form.Indent(-1);
 }
 
-void DescribeRule(Form& form, const RuleSpec& rule) {
+// Returns the source of `rule`, without what the heading of its box says.
+std::string SourceOf(const View& view, const RuleSpec& rule, const RuleBox& box) {
+    raft::sim::RuleSource source = rule.citation;
+    if (source.figure_number == box.citation.figure_number) source.figure_number = 0;
+    return Cite(source, view.ui.language);
+}
+
+std::string TextOfField(const View& view, const raft::sim::RuleField& field) {
+    return raft::FormatText(_("{name}: {meaning}", "a field of an RPC"),
+                            {{"name", std::string_view(field.name)}, {"meaning", field.text}})
+        .In(view.ui.language);
+}
+
+void DescribeRule(Form& form, const RuleSpec& rule, const RuleBox& box) {
     const View& view = form.view;
     std::optional<raft::sim::Rule>& open_rule = view.ViewState<RulesPageState>().open_rule;
     const std::vector<const RuleEdit*> edits = AlternativesTo(rule.rule);
@@ -69,6 +87,8 @@ void DescribeRule(Form& form, const RuleSpec& rule) {
     const std::string number =
         *rule.step_number == '\0' ? "" : rule.step_number + std::string(". ");
     FormRow row{.title = number + view.Say(rule.text),
+                .tag = SourceOf(view, rule, box),
+                .ink = Ink::kMuted,
                 .is_compact = true,
                 .is_button = !edits.empty(),
                 .is_expanded = edits.empty() ? std::nullopt : std::optional(is_open),
@@ -83,24 +103,37 @@ void DescribeRule(Form& form, const RuleSpec& rule) {
     if (is_open) DescribeAlternatives(form, edits);
 }
 
-// Adds the handlers of Figure 2, or the others, in two columns.
-void DescribeHandlers(Form& form, bool is_figure_2) {
-    // A handler's column depends on the numbers of rules, so that no click moves it to another.
-    std::array<std::vector<const RuleHandler*>, 2> columns;
+// Whether `box` is about elections and log replication.
+bool IsBasic(const RuleBox& box) {
+    return box.citation.figure_number == 2 || !box.fields.empty();
+}
+
+// Adds the basic boxes, or the others, in two columns.
+void DescribeBoxes(Form& form, bool is_basic) {
+    static const std::vector<RuleBox> kBoxes = raft::sim::RuleBoxes();
+    // A box's column depends on its number of lines, so that no click moves it to another.
+    std::array<std::vector<const RuleBox*>, 2> columns;
     std::array<std::size_t, 2> line_counts{};
-    for (const RuleHandler& handler : raft::sim::RuleHandlers()) {
-        if ((handler.citation.figure_number == 2) != is_figure_2) continue;
+    for (const RuleBox& box : kBoxes) {
+        if (IsBasic(box) != is_basic) continue;
         const std::size_t column = !form.is_narrow() && line_counts[1] < line_counts[0] ? 1 : 0;
-        line_counts.at(column) += 2 + RulesOf(handler, /*pipelining=*/false).size();
-        columns.at(column).push_back(&handler);
+        line_counts.at(column) += 2 + (box.fields.empty() ? 0 : 1) + box.rules.size();
+        columns.at(column).push_back(&box);
     }
     form.Split({0, 0});
-    for (const std::vector<const RuleHandler*>& column : columns) {
+    for (const std::vector<const RuleBox*>& column : columns) {
         if (&column != columns.data()) form.NextPart();
-        for (const RuleHandler* const handler : column) {
-            form.Heading(handler->name, HeadingLevel::kMinor,
-                         Cite(handler->citation, form.view.ui.language));
-            for (const RuleSpec& rule : RulesOf(*handler, false)) DescribeRule(form, rule);
+        for (const RuleBox* const box : column) {
+            form.Heading(box->name, HeadingLevel::kMinor,
+                         Cite(box->citation, form.view.ui.language));
+            if (!box->fields.empty() && form.BeginFold({.title = _("Variables and fields"),
+                                                        .is_compact = true,
+                                                        .id = std::string("fields-") + box->id})) {
+                for (const raft::sim::RuleField& field : box->fields)
+                    form.Paragraph(TextOfField(form.view, field), {.is_small = true});
+                form.EndFold();
+            }
+            for (const RuleSpec& rule : box->rules) DescribeRule(form, rule, *box);
         }
     }
     form.EndSplit();
@@ -116,9 +149,9 @@ void PrintRules(const View& view) {
 void DescribeRules(Form& form) {
     form.Heading(_("Leader election and log replication"), HeadingLevel::kMajor,
                  _("Click a rule to change it."));
-    DescribeHandlers(form, /*is_figure_2=*/true);
+    DescribeBoxes(form, /*is_basic=*/true);
     form.Heading(_("Snapshots, clients, membership and extensions"), HeadingLevel::kMajor);
-    DescribeHandlers(form, /*is_figure_2=*/false);
+    DescribeBoxes(form, /*is_basic=*/false);
 }
 
 // ---- What goes wrong ----
@@ -133,48 +166,92 @@ const raft::verify::RuleSearch* CurrentSearch(const View& view) {
     return search != nullptr && search->options().bugs == view.ui.changed_rules ? search : nullptr;
 }
 
-void DescribeFailingRun(Form& form, const raft::verify::FailingRun& run) {
+bool IsVerdictHidden(const View& view) {
+    const auto& state = view.ViewState<RulesPageState>();
+    return state.votes_first && state.voted_rules != view.ui.changed_rules;
+}
+
+// Adds the logs of `cluster`, each with its server's role and term.
+void DescribeLogsOf(Form& form, const raft::sim::Cluster& cluster) {
     const View& view = form.view;
-    // The logs at the end of the run, each with its server's role and term.
     RecentEvents no_events;
     const AppState app_state{.history = view.app_state.history, .recent_events = no_events};
-    AddLogsPicture(form,
-                   {view, run.final_cluster, app_state, view.translator, view.ui, view.intents});
-    int number = 0;
-    for (const raft::sim::SummaryStep& step : run.counterexample.outline) {
-        const bool diverges = !step.correct_text.empty();
-        form.Paragraph(std::to_string(++number) + ". " + view.translator.Say(step.text),
+    AddLogsPicture(form, {view, cluster, app_state, view.translator, view.ui, view.intents});
+}
+
+// With `has_panels`, each step has its picture, and they are side by side.
+void DescribeFailingRun(Form& form, const raft::verify::FailingRun& run, bool has_panels) {
+    constexpr std::size_t kPanelsPerRowMax = 4;
+    const std::vector<raft::sim::SummaryStep>& outline = run.counterexample.outline;
+    const std::size_t row_count = (outline.size() + kPanelsPerRowMax - 1) / kPanelsPerRowMax;
+    const std::size_t per_row = row_count == 0 ? 1 : (outline.size() + row_count - 1) / row_count;
+    if (!has_panels) DescribeLogsOf(form, run.final_cluster);
+    for (std::size_t i = 0; i < outline.size(); ++i) {
+        if (has_panels) {
+            i % per_row == 0 ? form.Split(std::vector<float>(per_row)) : form.NextPart();
+            DescribeLogsOf(form, run.outline_clusters[i]);
+        }
+        const bool diverges = !outline[i].correct_text.empty();
+        form.Paragraph(std::to_string(i + 1) + ". " + form.view.translator.Say(outline[i].text),
                        {.ink = diverges ? Ink::kBad : Ink::kText, .is_strong = diverges});
-        form.Paragraph(view.translator.Say(step.correct_text),
-                       {.ink = Ink::kGood, .is_strong = true});
+        form.Paragraph(outline[i].correct_text, {.ink = Ink::kGood, .is_strong = true});
+        if (has_panels && ((i + 1) % per_row == 0 || i + 1 == outline.size())) form.EndSplit();
+    }
+}
+
+void DescribeVote(Form& form) {
+    auto& state = form.view.ViewState<RulesPageState>();
+    form.Paragraph(raft::verify::DescribeAssumptions(form.view.ui.changed_rules));
+    form.Paragraph(_("What is the worst that can happen?"), {.is_strong = true});
+    for (std::size_t i = 0; i < raft::verify::kVerdictChoices.size(); ++i) {
+        if (!form.Choice(ChoiceKind::kOneOf, raft::verify::kVerdictChoices[i], false,
+                         {.is_answer = true}))
+            continue;
+        state.voted_rules = form.view.ui.changed_rules;
+        state.vote = i;
+    }
+}
+
+void DescribeLessonLinks(Form& form) {
+    const std::span<const Scenario> scenarios = form.view.app_state.scenarios;
+    std::set<std::string> numbers;
+    for (const raft::Bug bug : form.view.ui.changed_rules.List())
+        numbers.insert(raft::sim::NotesOf(bug).lesson_number);
+    for (const Scenario& lesson : scenarios) {
+        if (numbers.contains(lesson.lesson_number) &&
+            form.Button(raft::FormatText(_("Lesson {n}: {title}"),
+                                         {{"n", lesson.lesson_number}, {"title", lesson.title}}),
+                        {.is_link = true}))
+            form.view.PostIntent(OpenScenario{.path = lesson.id, .is_on_top = true});
     }
 }
 
 void DescribeFindings(Form& form, const raft::verify::RuleSearch* search) {
     const View& view = form.view;
+    const auto& state = view.ViewState<RulesPageState>();
     const std::vector<raft::Bug> bugs = view.ui.changed_rules.List();
-    form.Heading(_("What goes wrong?"), HeadingLevel::kMajor);
+    if (!state.is_large) form.Heading(_("What goes wrong?"), HeadingLevel::kMajor);
     if (bugs.empty())
         return form.Paragraph(kNothingChanged, {.ink = Ink::kMuted, .is_announced = true});
-    for (const raft::Bug bug : bugs)
-        form.Paragraph(view.translator.Say(raft::sim::DescribeBug(bug)), {.is_small = true});
-    if (search == nullptr || (search->run() == nullptr && !search->done())) return;
-    const Ink ink = search->verdict() == RuleVerdict::kUnsafe     ? Ink::kBad
-                    : search->verdict() == RuleVerdict::kCanStall ? Ink::kAccent
-                                                                  : Ink::kGood;
-    form.Paragraph(view.translator.Say(search->Headline()),
-                   {.ink = ink, .is_strong = true, .is_announced = search->done()});
-    form.Paragraph(view.translator.Say(search->Explanation()), {.is_announced = search->done()});
-    if (search->run() != nullptr) return DescribeFailingRun(form, *search->run());
-    if (bugs.size() == 1)
-        form.Note(view.translator.Say(raft::sim::SpecOf(bugs[0]).safety_argument));
-}
-
-void PlayFailingRun(const View& view, const raft::verify::FailingRun& run) {
-    WatchRun watch{.from_current_state = false};
-    for (const std::string& line : run.counterexample.Lines(/*with_narration=*/true))
-        watch.commands.push_back(std::get<raft::sim::Command>(*raft::sim::ParseLine(line)));
-    view.PostIntent(std::move(watch));
+    for (const raft::Bug bug : bugs) form.Paragraph(raft::sim::SpecOf(bug).description);
+    if (IsVerdictHidden(view)) return DescribeVote(form);
+    if (state.votes_first)
+        form.Note(raft::FormatText(_("Your answer: {answer}"),
+                                   {{"answer", raft::verify::kVerdictChoices[state.vote]}}));
+    if (search == nullptr || search->Answers().empty()) return;
+    for (const raft::verify::RuleAnswer& answer : search->Answers()) {
+        const Ink ink = answer.verdict == RuleVerdict::kUnsafe     ? Ink::kBad
+                        : answer.verdict == RuleVerdict::kCanStall ? Ink::kAccent
+                                                                   : Ink::kGood;
+        form.Paragraph(answer.headline,
+                       {.ink = ink, .is_strong = true, .is_announced = search->done()});
+        form.Note(answer.scope);
+    }
+    form.Paragraph(search->Reason(), {.is_announced = search->done()});
+    DescribeLessonLinks(form);
+    if (search->run() != nullptr) DescribeFailingRun(form, *search->run(), state.is_large);
+    if (search->done()) form.Note(search->Coverage());
+    for (const raft::Bug bug : bugs) form.Note(raft::sim::DescribeSightings(bug));
 }
 
 // Changes the rules of the run on screen if it can, and otherwise starts a new one.
@@ -185,9 +262,12 @@ void UseRulesInSandbox(const View& view) {
     const std::size_t needed_size = bugs.FixedServerCount().value_or(size);
     if (view.app_state.narration.state == Narration::State::kInactive && size == needed_size) {
         view.ui.Open(Page::kSession);
-        for (const raft::sim::BugSpec& spec : raft::sim::BugSpecs()) {
-            if (bugs.Has(spec.bug) != old_bugs.Has(spec.bug))
-                view.Do(raft::sim::SetBug{spec.bug, bugs.Has(spec.bug)});
+        // The old ones go first, since a new one may be an alternative to them.
+        for (const raft::Bug bug : old_bugs.List()) {
+            if (!bugs.Has(bug)) view.Do(raft::sim::SetBug{bug, false});
+        }
+        for (const raft::Bug bug : bugs.List()) {
+            if (!old_bugs.Has(bug)) view.Do(raft::sim::SetBug{bug, true});
         }
         return;
     }
@@ -198,23 +278,30 @@ void UseRulesInSandbox(const View& view) {
 
 void DescribeVerdictButtons(Form& form, const raft::verify::RuleSearch* search) {
     const View& view = form.view;
-    const bool has_run = search != nullptr && search->run() != nullptr;
+    auto& state = view.ViewState<RulesPageState>();
+    const bool has_run = search != nullptr && search->run() != nullptr && !IsVerdictHidden(view);
     const bool is_done = search != nullptr && search->done();
-    if (search != nullptr && !is_done) {
-        view.ui.needs_another_frame = true;
+    if (search != nullptr && !is_done) view.ui.needs_another_frame = true;
+    // A long search would give the verdict away.
+    if (search != nullptr && !is_done && !IsVerdictHidden(view)) {
         form.Note(raft::FormatText(_("Searching: {n} runs so far"),
                                    {{"n", GroupDigits(search->walk_count())}}));
         form.Progress(search->progress());
     }
     if (!view.ui.changed_rules.empty()) {
         if (form.Button(_("Play this run"), {.is_primary = true, .is_enabled = has_run}))
-            PlayFailingRun(view, *search->run());
+            view.PostIntent(
+                WatchRun{search->run()->counterexample.AllCommands(/*with_narration=*/true),
+                         /*from_current_state=*/false});
+        if (form.Button(state.is_large ? _("Back to the rules") : _("Show large"), {.id = "large"}))
+            state.is_large = !state.is_large;
         if (form.Button(_("Use in sandbox"))) UseRulesInSandbox(view);
         if (form.Button(_("Save a handout…"), {.is_enabled = is_done}))
             view.PostIntent(ShowHandout{raft::course::QuestionScriptOf(*search)});
         if (form.Button(_("Restore Raft"))) view.ui.changed_rules = {};
     }
     if (form.Button(_("Print"))) PrintRules(view);
+    form.Switch(_("Vote before the verdict is shown"), state.votes_first);
 }
 
 }  // namespace
@@ -223,26 +310,27 @@ void WriteRuleSheet(const View& view, HtmlWriter& html) {
     const auto is_chosen = [&](const RuleEdit* edit) {
         return view.ui.changed_rules.Has(edit->bug);
     };
-    html.Open("div", {{"class", "sheet"}, {"style", "font:9pt/1.25 sans-serif;color:#000"}});
+    html.Open("div", {{"class", "sheet"}, {"style", "font:8.5pt/1.2 sans-serif;color:#000"}});
     html.Add("h2", view.Say(_("Rules of Raft")), {{"style", "font-size:14pt;margin:0 0 6pt"}});
     html.Open("div", {{"style", "columns:2"}});
-    for (const RuleHandler& handler : raft::sim::RuleHandlers()) {
-        const auto is_changed_here = [&](const RuleEdit& edit) {
-            return is_chosen(&edit) && &HandlerOf(edit.rule) == &handler;
+    for (const RuleBox& box : raft::sim::RuleBoxes()) {
+        const auto is_changed = [&](const RuleSpec& rule) {
+            return std::ranges::any_of(AlternativesTo(rule.rule), is_chosen);
         };
-        if (handler.citation.figure_number != 2 &&
-            std::ranges::none_of(raft::sim::RuleEdits(), is_changed_here))
-            continue;
+        if (!IsBasic(box) && std::ranges::none_of(box.rules, is_changed)) continue;
         html.Open("div",
                   {{"style", "break-inside:avoid;border:.5pt solid;padding:4pt;margin:0 0 5pt"}});
-        html.Add("b", view.Say(handler.name));
-        html.Add("small", " " + Cite(handler.citation, view.ui.language));
-        for (const RuleSpec& rule : RulesOf(handler, /*pipelining=*/false)) {
+        html.Add("b", view.Say(box.name));
+        html.Add("small", " " + Cite(box.citation, view.ui.language));
+        for (const raft::sim::RuleField& field : box.fields)
+            html.Add("div", TextOfField(view, field), {{"style", "font-size:7.5pt"}});
+        for (const RuleSpec& rule : box.rules) {
             std::vector<const RuleEdit*> edits = AlternativesTo(rule.rule);
             std::erase_if(edits, std::not_fn(is_chosen));
             html.Open("p", {{"style", "margin:2pt 0 0"}});
             html.Text(rule.step_number + std::string(" "));
             html.Add(edits.empty() ? "span" : "del", view.Say(rule.text));
+            html.Add("small", " " + SourceOf(view, rule, box));
             for (const RuleEdit* const edit : edits)
                 html.Add("ins", " " + view.translator.Say(edit->replacement_text));
             html.Close();
@@ -264,15 +352,23 @@ void DrawRulesPage(const View& view, const Rect& area) {
             std::max(area.width() * 0.38F, std::min(380 * view.theme.scale, area.width() / 2));
         rules_area.max.x = verdict_area.min.x = area.max.x - width;
     }
-    ShowForm(view, {"rules", rules_area}, DescribeRules);
+    bool& is_large = view.ViewState<RulesPageState>().is_large;
+    is_large = is_large && !view.ui.changed_rules.empty();
+    if (!is_large) ShowForm(view, {"rules", rules_area}, DescribeRules);
     Theme verdict_theme = view.theme;
     verdict_theme.panel_fill = verdict_theme.stage_fill;
-    ShowForm(WithTheme(view, verdict_theme), {"verdict", verdict_area}, [](Form& form) {
-        const raft::verify::RuleSearch* const search = CurrentSearch(form.view);
-        DescribeFindings(form, search);
-        form.Footer();
-        DescribeVerdictButtons(form, search);
-    });
+    if (is_large) {
+        verdict_theme.font_size.tiny = view.theme.font_size.body;
+        verdict_theme.font_size.small = view.theme.font_size.body;
+        verdict_theme.font_size.body = view.theme.font_size.large;
+    }
+    ShowForm(WithTheme(view, verdict_theme),
+             {is_large ? "answer" : "verdict", is_large ? area : verdict_area}, [](Form& form) {
+                 const raft::verify::RuleSearch* const search = CurrentSearch(form.view);
+                 DescribeFindings(form, search);
+                 form.Footer();
+                 DescribeVerdictButtons(form, search);
+             });
 }
 
 }  // namespace render::views

@@ -54,8 +54,10 @@ TEST_CASE("rules page: a changed rule gets a verdict, whose run plays and leads 
     RulesFixture fixture;
     CHECK(FindFrameText("TheseareRaft'sownrules"));
     fixture.LetLongerLogWin();
-    CHECK(FindFrameText("Unsafe:LeaderCompleteness"));
+    CHECK(FindFrameText("Unsafe:differentcommands"));
+    fixture.Click("Showlarge");
     CHECK(FindFrameText("IncorrectRaft:"));
+    fixture.Click("Backtotherules");
 
     fixture.Click("Playthisrun");
     session::Run& scene = fixture.workspace.run();
@@ -68,7 +70,7 @@ TEST_CASE("rules page: a changed rule gets a verdict, whose run plays and leads 
     CHECK_FALSE(scene.cluster().violations().empty());
     fixture.driver.Press(ImGuiKey_Escape);
     fixture.Settle();
-    CHECK(FindFrameText("Unsafe:LeaderCompleteness"));
+    CHECK(FindFrameText("Unsafe:differentcommands"));
     CHECK(fixture.workspace.saved_run().cluster().options().node.bugs.empty());
 
     // The alternatives to one rule exclude each other.
@@ -76,6 +78,22 @@ TEST_CASE("rules page: a changed rule gets a verdict, whose run plays and leads 
     CHECK(fixture.ui.changed_rules.List() == std::vector{Bug::kVoteWithoutLogCheck});
     fixture.Click("RestoreRaft");
     CHECK(FindFrameText("TheseareRaft'sownrules"));
+}
+
+TEST_CASE("rules page: a class votes first, and then gets the reason and a picture of each step") {
+    RulesFixture fixture;
+    fixture.Click("Votebefore");
+    fixture.ui.changed_rules.Set(Bug::kCountOldTerms, true);
+    fixture.Settle();
+    fixture.Click("Showlarge");
+    CHECK_FALSE(FindFrameText("Unsafe"));
+    fixture.Click("Itstayssafe");
+    for (const char* text :
+         {"Youranswer:Itstayssafe", "Unsafe:", "Voterscomparelastterms", "Lesson10", "1.S"})
+        CHECK_MESSAGE(FindFrameText(text), std::string(text));
+    CHECK_FALSE(FindFrameText("Followerrules"));
+    fixture.Click("Backtotherules");
+    CHECK(FindFrameText("Followerrules"));
 }
 
 TEST_CASE("rules page: the rules go to the sandbox, with five servers if a quorum needs them") {
@@ -112,7 +130,7 @@ TEST_CASE("rules page: the lesson your-raft ends on it, with the rules of the st
 
 TEST_CASE("rules page: the saved question is one that exam accepts, with the run as its key") {
     for (const Bug bug : {Bug::kCountOldTerms, Bug::kCommitUnanimously, Bug::kSendOneEntry}) {
-        raft::verify::RuleSearchOptions options{.stops_at_stall = true};
+        raft::verify::RuleSearchOptions options{{.stops_at_stall = true}, /*extended_steps_max=*/0};
         options.bugs.Set(bug, true);
         if (bug == Bug::kSendOneEntry) options.steps_max = 1000;
         raft::verify::RuleSearch search(options);

@@ -114,9 +114,20 @@ class Selection {
     }
 
   private:
-    // The outcome is the first violation, stale read, lost entry or stall, in this order.
+    // The outcome is the first violation, stale read, lost entry or stall, in this order. But a
+    // shrunk run goes on after a violation only to show what that does to state machines or
+    // clients.
     void FindOutcome() {
         using enum Milestone::Kind;
+        for (const Item& item : items_) {
+            if (item.kind != kViolation) continue;
+            if (first_violation_ == nullptr) first_violation_ = &item;
+            if (is_minimal_ &&
+                (item.property == Property::kStateMachineSafety ||
+                 item.property == Property::kLinearizability) &&
+                (outcome_ == nullptr || item.at > outcome_->at))
+                outcome_ = &item;
+        }
         for (const StepKind kind : {kViolation, kStaleRead, kOverwritten, kStall}) {
             // On the way to a shrunk run's stall, a lost entry is only a step.
             if (is_minimal_ && kind == kOverwritten) continue;
@@ -233,7 +244,8 @@ class Selection {
                 if (item.is_detail) return concerns_client_ && HasRelevantEntry(item);
                 return concerns_client_ || !HasFocus();
             case kViolation:
-                return &item == outcome_;
+                return &item == outcome_ ||
+                       (&item == first_violation_ && item.property != outcome_->property);
             case kStall:
                 return !is_violation_;
             case kOverwritten:
@@ -244,7 +256,7 @@ class Selection {
             case kReplicated:
             case kCommitted:
             case kStuck:
-                return HasRelevantEntry(item);
+                return HasRelevantEntry(item) && !(is_minimal_ && is_stall_ && IsRetry(item));
             default:
                 return !item.is_detail;
         }
@@ -252,6 +264,16 @@ class Selection {
 
     // Whether the outcome singles out some entries or a term, so that routine steps are omitted.
     [[nodiscard]] bool HasFocus() const { return is_violation_ || !subject_.empty(); }
+
+    // Whether an earlier step has told the same about the same write. A client that gets no reply
+    // sends its write again and again.
+    [[nodiscard]] bool IsRetry(const Item& item) const {
+        return !item.entries.empty() && std::any_of(items_.data(), &item, [&](const Item& earlier) {
+            return earlier.kind == item.kind && earlier.servers == item.servers &&
+                   !earlier.entries.empty() &&
+                   earlier.entries.back().content == item.entries.back().content;
+        });
+    }
 
     // Whether a leader steps down because of `candidacy`, before that has a winner.
     [[nodiscard]] bool Deposes(const Item& candidacy) const {
@@ -285,6 +307,7 @@ class Selection {
     const Items& items_;
     const bool is_minimal_;
     const Item* outcome_ = nullptr;
+    const Item* first_violation_ = nullptr;
     std::vector<NamedEntry> subject_{};  // The entries that the outcome is about.
     bool is_violation_ = false;
     bool is_stall_ = false;

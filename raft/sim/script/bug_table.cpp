@@ -35,13 +35,13 @@ BugSpec ReadBugSpec(Bug bug, const DataValue& data) {
         .description = data.At("description").Text(),
         .correct_rule_text = data.At("rule").Text(),
         .violates_liveness = data.Find("liveness") != nullptr && data.At("liveness").Bool(),
-        .safety_argument = ReadBugText(data.Find("harmless")),
+        .is_harmless = data.Find("harmless") != nullptr && data.At("harmless").Bool(),
         .affected_event_kinds = data.StringsAt("acts_in"),
         .caption = ReadBugText(data.Find("caption")),
         .measured_releases = data.StringsAt("measured_in"),
         .source_inspected_releases = data.StringsAt("read_in_source")};
     if (const DataValue* const model = data.Find("search")) spec.model_check_case = *model;
-    if (!spec.violates_liveness && spec.safety_argument.empty())
+    if (data.Find("violates") != nullptr || (!spec.violates_liveness && !spec.is_harmless))
         spec.violated_properties = ReadBugViolations(data.At("violates"));
     for (const DataValue& edit : data.At("edits").Items()) {
         edit.CheckKeys({"rule", "replacement"});
@@ -84,6 +84,15 @@ const BugSpec& SpecOf(Bug bug) {
     return BugSpecs()[static_cast<std::size_t>(bug)];
 }
 
+BugNotes NotesOf(Bug bug) {
+    static const DataValue kFile = ReadDataFile("rule_changes.json");
+    const DataValue& data = kFile.At(BugName(bug));
+    data.CheckKeys({"lesson", "reason", "known_runs"});
+    const DataValue* const runs = data.Find("known_runs");
+    return {data.At("reason").Text(), data.At("lesson").String(),
+            runs != nullptr ? runs->Items() : std::span<const DataValue>()};
+}
+
 std::vector<const char*> AllBugNames() {
     std::vector<const char*> names;
     for (const BugSpec& spec : BugSpecs()) names.push_back(spec.name.c_str());
@@ -110,8 +119,9 @@ std::string BugNames(const ClusterOptions& options, std::string_view separator,
 LocalizedText DescribeSightings(Bug bug) {
     const BugSpec& spec = SpecOf(bug);
     return JoinSentences(
-        SightingsSentence(_("Measured in {releases}."), spec.measured_releases),
-        SightingsSentence(_("Read in the source of {releases}."), spec.source_inspected_releases));
+        SightingsSentence(_("This bug was observed in {releases}."), spec.measured_releases),
+        SightingsSentence(_("This bug was found in the source code of {releases}."),
+                          spec.source_inspected_releases));
 }
 
 LocalizedText DescribeBug(Bug bug) {

@@ -36,11 +36,12 @@ struct BugSpec {
     std::string name{};                 // In scripts, flags and the UI: "forget-vote".
     LocalizedText description{};        // One sentence on the mistake.
     LocalizedText correct_rule_text{};  // One sentence on what a correct server does.
-    bool violates_liveness = false;     // Whether the bug violates liveness rather than safety.
+    // What the bug can violate, if need be with extensions of Raft.
+    bool violates_liveness = false;
     BugViolations
         violated_properties{};  // In the file, a list such as ["election-safety", "logs"].
-    // For a change that violates neither: why it does no harm. Otherwise empty.
-    LocalizedText safety_argument{};
+    // Its reason argues that it violates nothing unless Raft has further extensions.
+    bool is_harmless = false;
     // At least one. The page of rules offers the bug as an alternative to the first.
     std::vector<BugEdit> rule_edits{};
     // The events in which the bug can make a server deviate from Raft, as "KIND" or "KIND/VERDICT"
@@ -63,8 +64,18 @@ struct BugSpec {
 // Returns all bugs, in the order of the enumerators.
 [[nodiscard]] std::span<const BugSpec> BugSpecs();
 
-// Returns "Measured in A 1.0, B 2.0.", "Read in the source of C 3.0." or both; empty if no real
-// system is known to have `bug`.
+// What a teacher would add to the verdict on a bug. assets/data/rule_changes.json has one member
+// for each. It is a file of its own because the web app's start page has to load bugs.json.
+struct BugNotes {
+    LocalizedText reason{};       // One or two sentences on why it does harm, or none.
+    std::string lesson_number{};  // The lesson that teaches its rule.
+    // Runs that the random search misses, or that teach more; see `verify::ReadKnownWalk`.
+    std::span<const DataValue> known_runs{};
+};
+[[nodiscard]] BugNotes NotesOf(Bug bug);
+
+// Returns sentences on the real systems in which `bug` was observed, or read in the source; empty
+// if there are none.
 [[nodiscard]] LocalizedText DescribeSightings(Bug bug);
 // Returns the description of `bug`, followed by that of its sightings.
 [[nodiscard]] LocalizedText DescribeBug(Bug bug);

@@ -84,8 +84,8 @@ constexpr VerdictSpec<LogReason> kLogReasons[] = {
         "truncates its log from that index."), "§5.3", "§3.5"}},
     {LogReason::kDropped, "dropped", kBad, kNormal, {Rule::kDeleteConflict, kPassed},
      _("{server} deleted {indices} from its log without checking for a conflict."),
-     {_("A bug is injected. A correct follower truncates its log only at a conflict; otherwise it "
-        "can delete entries that it has already acknowledged."),
+     {_("Bug always-truncate or clear-log-on-mismatch is injected. A correct follower truncates "
+        "its log only at a conflict; otherwise it can delete entries that it has acknowledged."),
       "§5.3", "§3.5"}},
     {LogReason::kKept, "kept", kBad, kNormal, {Rule::kDeleteConflict, kPassed},
      _("{server} kept {indices} after overwriting an earlier, conflicting entry."),

@@ -52,6 +52,8 @@ struct FuzzScript {
     // Start of the recovery phase; nullopt if only safety is checked.
     std::optional<Micros> recovery_start{};
     Micros ends_at = 0;
+    // Whether the recovery phase has decided if the cluster makes progress.
+    bool has_checked_liveness = false;
 };
 
 // A safety violation or liveness failure that a run found.
@@ -66,7 +68,7 @@ struct FuzzFailure {
     sim::Condition demonstrating_condition{};
     std::optional<Property> violated_property{};  // Set for `kSafety`.
     bool lacks_leader = false;                    // For `kLiveness`: no leader lasts.
-    MsgId stall_text{};  // For `kLiveness`: what went wrong, as a sentence.
+    MsgId stall_text{};                           // For `kLiveness`: what stops, as a clause.
 };
 
 // The outcome of one run, with counts of events and delivered messages and the highest term and
@@ -109,7 +111,9 @@ constexpr sim::Range kShortTimeouts{50 * kMillisecond, 100 * kMillisecond};
 // safety violation that it finds. Adds the phase's times and client requests to `script`. Checks
 // nothing if a fault is still active, other than servers that are down. It restarts those at the
 // end, or as soon as a majority needs them, and ends the check if they all refuse to start.
-[[nodiscard]] std::optional<FuzzFailure> CheckRecovery(sim::Cluster& cluster, FuzzScript& script);
+// `checks_reads` also requires ReadIndex reads to be served.
+[[nodiscard]] std::optional<FuzzFailure> CheckRecovery(sim::Cluster& cluster, FuzzScript& script,
+                                                       bool checks_reads = true);
 
 // Replays `script` on a new cluster and returns its failure, if any. Modifies `script`: commands
 // that are now rejected or would excuse a stale lease read are removed, a violation in the fault

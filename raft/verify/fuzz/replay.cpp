@@ -117,8 +117,11 @@ void AwaitDelayedMessages(sim::Cluster& cluster) {
 // mistaken for a stall. A new leader starts from the first step.
 class Recovery {
   public:
-    Recovery(sim::Cluster& cluster, FuzzScript& script)
-        : cluster_(cluster), script_(script), initial_term_(cluster.highest_term()) {
+    Recovery(sim::Cluster& cluster, FuzzScript& script, bool checks_reads)
+        : cluster_(cluster),
+          script_(script),
+          checks_reads_(checks_reads),
+          initial_term_(cluster.highest_term()) {
         for (const sim::Server& server : cluster.servers()) {
             if (!server.up()) down_.push_back(server.id());
         }
@@ -127,6 +130,7 @@ class Recovery {
 
     std::optional<FuzzFailure> Run() {
         const NodeOptions& options = cluster_.options().node;
+        script_.has_checked_liveness = true;
         while (step_ != Step::kDone) {
             cluster_.RunUntil(cluster_.now() + options.heartbeat_interval / 2);
             if (!cluster_.violations().empty()) return SafetyFailureOf(cluster_);
@@ -142,7 +146,8 @@ class Recovery {
                 cluster_.now() - progressed_at_ > kTimeoutsPerStepMax * options.MaxTimeToElection();
             if (timed_out && !MayBeBlockedByLearner()) return Stall();
             if (timed_out) RestartServers();
-            if (leader_count_ > kLeadersMax) return IsDisrupted() ? std::nullopt : Instability();
+            if (leader_count_ > kLeadersMax && !IsDisrupted()) return Instability();
+            if (leader_count_ > kLeadersMax) GiveUp();
         }
         return std::nullopt;
     }
@@ -178,6 +183,11 @@ class Recovery {
         });
     }
 
+    void GiveUp() {
+        script_.has_checked_liveness = false;
+        Begin(Step::kDone);
+    }
+
     void RestartServers() {
         const std::vector<NodeId> were_down = std::exchange(down_, {});
         for (const NodeId id : were_down) {
@@ -187,7 +197,7 @@ class Recovery {
             if (!cluster_.server(id).up()) down_.push_back(id);
         }
         // Servers that refuse to start need an operator, so nothing more is promised.
-        if (down_ == were_down) return Begin(Step::kDone);
+        if (down_ == were_down) return GiveUp();
         Begin(step_ == Step::kDone ? Step::kReplicate : Step::kElect);
     }
 
@@ -262,7 +272,7 @@ class Recovery {
             Write();
         } else if (step == Step::kReplicate) {
             goal_index_ = leader().commit_index();
-        } else if (step == Step::kRead) {
+        } else if (step == Step::kRead && checks_reads_) {
             for (const NodeId id : leader().configuration().Members()) {
                 if (!Contains(down_, id))
                     Do(sim::GetValue{kProbeKey, id, kProbeClient, ReadMode::kReadIndex, true});
@@ -337,7 +347,7 @@ class Recovery {
     }
 
     [[nodiscard]] std::optional<FuzzFailure> Instability() const {
-        return Failure("Leaders Change", _("The leader keeps changing."),
+        return Failure("Leaders Change", _("no leader lasts"),
                        "the leader has changed " + std::to_string(kLeadersMax) + " times",
                        {FactOf(sim::Fact::Kind::kTerm, {}, term_)});
     }
@@ -348,7 +358,7 @@ class Recovery {
         const Micros elapsed = cluster_.now() - step_started_at_;
         const std::string within_text = " within " + sim::PrintDuration(elapsed);
         if (leader_ == NodeId{}) {
-            FuzzFailure failure = Failure("No Leader", _("The cluster stays without a leader."),
+            FuzzFailure failure = Failure("No Leader", _("no leader is elected"),
                                           "no leader lasts" + within_text, {Not(FactOf(kLeader))});
             failure.lacks_leader = true;
             return failure;
@@ -357,8 +367,7 @@ class Recovery {
         const std::string leader_text =
             PrintServer(leader_) + ", the leader of term " + std::to_string(term_) + ",";
         if (step_ == Step::kChange) {
-            return Failure("Unfinished Change",
-                           _("The leader does not finish its membership change."),
+            return Failure("Unfinished Change", _("a membership change never ends"),
                            leader_text + " does not finish its membership change" + within_text,
                            {is_leader_fact});
         }
@@ -368,24 +377,26 @@ class Recovery {
             if (read.waiting())
                 evidence.push_back(FactOf(kWaiting, {}, static_cast<std::uint64_t>(elapsed)));
             return Failure(
-                "No Read", _("A read is not served."),
+                "No Read", _("a read is never served"),
                 PrintServer(read.last_contacted_server) + " does not serve a read" + within_text,
                 evidence);
         }
         const std::string index_text = " index " + std::to_string(goal_index_) + within_text;
         if (step_ != Step::kReplicate && leader().commit_index() < goal_index_) {
-            return Failure("No Commit", _("The leader does not commit its entries."),
-                           leader_text + " does not commit" + index_text,
-                           {is_leader_fact, Not(FactOf(kServerCommit, leader_, goal_index_))});
+            return Failure(
+                "No Commit", _("the leader cannot commit"),
+                leader_text + " does not commit" + index_text,
+                {is_leader_fact, Not(FactOf(kServerCommit, leader_, leader().commit_index() + 1))});
         }
         const NodeId lagging_server = step_ == Step::kReplicate ? LaggingMember() : leader_;
-        return Failure("Not Caught Up", _("A running member does not apply the committed entries."),
+        return Failure("Not Caught Up", _("a follower never applies the committed entries"),
                        PrintServer(lagging_server) + " does not apply" + index_text,
                        {is_leader_fact, Not(FactOf(kServerApplied, lagging_server, goal_index_))});
     }
 
     sim::Cluster& cluster_;
     FuzzScript& script_;
+    const bool checks_reads_;
     Term initial_term_;                // The highest term when the recovery began.
     std::vector<NodeId> down_{};       // The servers that have been down since then, sorted.
     std::vector<NodeId> shut_down_{};  // The removed servers that were stopped.
@@ -462,12 +473,14 @@ std::optional<FuzzFailure> SafetyFailureOf(const sim::Cluster& cluster) {
                        violation.detail.english(), sim::Condition{{evidence}}, violation.property};
 }
 
-std::optional<FuzzFailure> CheckRecovery(sim::Cluster& cluster, FuzzScript& script) {
+std::optional<FuzzFailure> CheckRecovery(sim::Cluster& cluster, FuzzScript& script,
+                                         bool checks_reads) {
     std::optional<FuzzFailure> failure;
+    script.has_checked_liveness = false;
     script.recovery_start = cluster.now();
     if (IsFaultFree(cluster)) {
         AwaitDelayedMessages(cluster);
-        failure = Recovery(cluster, script).Run();
+        failure = Recovery(cluster, script, checks_reads).Run();
     }
     script.ends_at = cluster.now();
     return failure;

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <array>
 
+#include "raft/base/text.h"
 #include "raft/sim/script/client_commands.h"
 #include "raft/sim/script/fault_commands.h"
 #include "raft/sim/script/manual_commands.h"
@@ -22,8 +23,48 @@ using StepFault = WalkStep::Fault;
 
 constexpr ClientId kSessionClient{1};
 
+constexpr FeatureSpec kFeatureSpecs[] = {
+    {Feature::kMembershipChanges, "membership", _("membership changes", "an extension"), "", "",
+     40},
+    {Feature::kLeases, "leases", _("leases", "an extension"), "set checkquorum on", "", 20},
+    {Feature::kReads, "reads", _("ReadIndex reads", "an extension"), "", "", 20},
+    {Feature::kCheckQuorum, "check-quorum", _("CheckQuorum", "an extension"), "set checkquorum on",
+     "", 5},
+    {Feature::kSnapshots, "snapshots", _("snapshots", "an extension"), "", "", 20},
+    {Feature::kSessions, "sessions", _("client sessions", "an extension"), "set requests manual",
+     "", 8},
+    {Feature::kDiskFaults, "disk-faults", _("disk faults", "an extension"), "", "", 5},
+    {Feature::kFastClocks, "fast-clocks", _("unequal clock rates"), "", "", 50},
+    {Feature::kPreVote, "pre-vote", _("pre-vote", "an extension"), "set prevote log-only", "", 6},
+    {Feature::kPipelining, "pipelining", _("pipelining", "an extension"), "", "set inflight 1", 75},
+    {Feature::kFastBackoff, "fast-backoff", _("fast backoff", "an extension"), "",
+     "set backoff naive", 85},
+    {Feature::kNoop, "no-op", _("a new leader's no-op"), "", "set noop off", 67},
+    {Feature::kCrashes, "crashes", {}, "", "", 35},
+    {Feature::kPartialRequests, "partial-requests", {}, "set max-entries 1", "", 40},
+    {Feature::kSingleServerChanges, "single-server", {}, "set membership single", "", 67},
+    {Feature::kSnapshotChunks, "chunks", {}, "set chunk 2", "", 33},
+};
+
+// Returns the commands that turn on what `features` has, or that turn off what it lacks.
+Commands SettingsOf(const Features& features, bool is_on) {
+    ScriptLines lines;
+    for (const FeatureSpec& spec : kFeatureSpecs) {
+        const char* const line = is_on ? spec.line_if_on : spec.line_if_off;
+        if (features.Has(spec.feature) == is_on && *line != '\0' &&
+            std::ranges::count(lines, line) == 0)
+            lines.emplace_back(line);
+    }
+    return CommandsOf(lines);
+}
+
 bool InMask(std::uint32_t mask, NodeId id) {
     return (mask >> (Number(id) - 1) & 1U) != 0;
+}
+
+// Whether a lease may rely on this server's election timer, which then must not be fired early.
+bool BacksLease(const Node& node) {
+    return node.options().HasLeases() && node.LeaderStickiness().has_value();
 }
 
 // Calls `visit` for each message in flight, in no particular order.
@@ -47,19 +88,72 @@ sim::MessageSelector ReadableSelector(const sim::Network& network, sim::MessageI
 }
 
 // Describes the part of a step that no event reports; empty if there is none.
-LocalizedText PrefaceOfStep(const WalkStep& step) {
-    if (step.kind == StepKind::kHeartbeat)
+LocalizedText PrefaceOfStep(const WalkStep& step, const Features& features) {
+    if (step.kind == StepKind::kHeartbeat || step.kind == StepKind::kEmptyHeartbeat)
         return sim::About(step.server, _("{server} sent a round of heartbeats."));
     if (step.kind != StepKind::kWait) return {};
+    if (!features.Has(Feature::kLeases)) return _("An election timeout passed.");
     return _("An election timeout passed. Some clocks ran slow, within the drift bound.");
 }
 
 }  // namespace
 
+std::span<const FeatureSpec> FeatureSpecs() {
+    return kFeatureSpecs;
+}
+
+std::vector<LocalizedText> Features::ExtensionsBeyond(const Features& other) const {
+    std::vector<LocalizedText> names;
+    for (const FeatureSpec& spec : kFeatureSpecs) {
+        if (Has(spec.feature) && !other.Has(spec.feature) && !spec.name.empty())
+            names.emplace_back(spec.name);
+    }
+    return names;
+}
+
+std::vector<WalkStep> ReadKnownWalk(const DataValue& run, WalkSetup& setup) {
+    using enum WalkStep::Kind;
+    run.CheckKeys({"servers", "features", "steps"});
+    setup.server_count = static_cast<std::uint32_t>(run.At("servers").Integer());
+    const std::vector<std::string> feature_ids = run.StringsAt("features");
+    for (const FeatureSpec& spec : kFeatureSpecs)
+        setup.features.Set(spec.feature, std::ranges::count(feature_ids, spec.id) > 0);
+    std::vector<WalkStep> steps;
+    for (const DataValue& line : run.At("steps").Items()) {
+        const std::vector<std::string_view> words = SplitWords(line.String());
+        const auto server_at = [&](std::size_t i) {
+            return NodeId{static_cast<std::uint32_t>(words.at(i).back() - '0')};
+        };
+        constexpr std::array kKinds{std::pair{"timeout", kTimeout}, std::pair{"put", kPut},
+                                    std::pair{"read", kRead},       std::pair{"restart", kRestart},
+                                    std::pair{"stop", kStop},       std::pair{"change", kChange},
+                                    std::pair{"wait", kWait}};
+        WalkStep& step = steps.emplace_back(WalkStep{.server = server_at(1)});
+        for (const auto& [name, kind] : kKinds) step.kind = words[0] == name ? kind : step.kind;
+        if (step.kind != kDeliver) {
+            for (std::size_t i = step.kind == kWait ? 1 : 2; i < words.size(); ++i)
+                step.server_mask |= 1U << (Number(server_at(i)) - 1);
+            continue;
+        }
+        step.sender = std::exchange(step.server, server_at(2));
+        for (; words[0] != NameOf(step.type);
+             step.type = static_cast<MessageType>(static_cast<int>(step.type) + 1)) {
+            if (step.type == MessageType::kAppendEntriesReply) line.Fail("unknown step");
+        }
+    }
+    return steps;
+}
+
+Commands WalkSetup::CreationCommands() const {
+    Commands commands = CommandsOf(SetUpLines({server_count}, bugs));
+    for (const sim::Command& setting : SettingsOf(features, false)) commands.push_back(setting);
+    return commands;
+}
+
 PreparedCluster WalkSetup::Prepare() const {
-    const Commands setup = CommandsOf(SetUpLines({server_count, settings}, bugs));
+    const Commands setup = SettingsOf(features, true);
     sim::Cluster cluster;
-    RAFT_CHECK(Execute(cluster, setup).ok());
+    RAFT_CHECK(Execute(cluster, CreationCommands()).ok() && Execute(cluster, setup).ok());
     const Bounds bounds{.max_clock_jumps = cluster.options().node.check_quorum ? 1U : 0U};
     auto prepared = std::get<PreparedCluster>(PrepareForSearch(cluster, bounds));
     prepared.prepare_commands.insert(prepared.prepare_commands.begin(), setup.begin(), setup.end());
@@ -83,7 +177,8 @@ WalkStep Walk::DeliveryOf(const sim::InFlightMessage& message) const {
     return {.server = message.message.to,
             .sender = message.message.from,
             .type = TypeOf(message.message),
-            .sent_by = step_by_message_[message.id]};
+            .sent_by = step_by_message_[message.id],
+            .message_id = message.id};
 }
 
 const sim::InFlightMessage* Walk::MessageOf(const WalkStep& step) const {
@@ -107,20 +202,22 @@ bool Walk::IsPossible(const WalkStep& step) const {
     const Node& node = server.node();
     if (!server.up()) return false;
     const bool leads = node.leading() != nullptr;
-    const bool has_sessions = cluster_.options().request_mode == sim::DriveMode::kManual;
+    const bool has_sessions = features_.Has(Feature::kSessions);
     const sim::Clients& clients = cluster_.simulation().clients;
     switch (step.kind) {
         case StepKind::kDeliver:
-            return MessageOf(step) != nullptr;
+            return step.message_id != 0;
         case StepKind::kTimeout:
-            // A lease relies on timers that do not expire early.
             return node.election_timer_runs() &&
-                   (!node.options().HasLeases() || !node.LeaderStickiness());
+                   (!BacksLease(node) ||
+                    node.election_elapsed() >= node.options().election_timeout_min);
         case StepKind::kHeartbeat:
+        case StepKind::kEmptyHeartbeat:
             return leads && node.options().heartbeat_interval < node.options().election_timeout_min;
         case StepKind::kPut:
-        case StepKind::kRead:
             return leads;
+        case StepKind::kRead:
+            return leads && (features_.Has(Feature::kReads) || features_.Has(Feature::kLeases));
         case StepKind::kIncrement:
             return leads && has_sessions;
         case StepKind::kRetry:
@@ -129,17 +226,20 @@ bool Walk::IsPossible(const WalkStep& step) const {
         case StepKind::kLateRetry:
             return !clients.held_requests().empty();
         case StepKind::kChange: {
+            if (!features_.Has(Feature::kMembershipChanges)) return false;
             const auto change = leads ? ChangeTo(node, step.server_mask) : std::nullopt;
             return change && node.JudgeChange(*change) == ChangeVerdict::kAccepted;
         }
         case StepKind::kSnapshot:
-            return node.CanCompact(std::min(node.last_applied(), node.commit_index()));
+            return features_.Has(Feature::kSnapshots) &&
+                   node.CanCompact(std::min(node.last_applied(), node.commit_index()));
         case StepKind::kDamage:
-            return !server.disk().durable().log.empty();
+            return features_.Has(Feature::kDiskFaults) && !server.disk().durable().log.empty();
+        case StepKind::kFastClock:
+            return features_.Has(Feature::kFastClocks);
         case StepKind::kWait:
         case StepKind::kRestart:
         case StepKind::kStop:
-        case StepKind::kFastClock:
             break;
     }
     return true;
@@ -154,8 +254,11 @@ void Walk::Request(const WalkStep& step) {
                               client,
                               /*no_session=*/true});
     } else if (step.kind == StepKind::kRead) {
-        Do(sim::GetValue{"x", step.server, client, ReadModeUnder(cluster_.options().node)});
+        Do(sim::GetValue{
+            "x", step.server, client,
+            features_.Has(Feature::kLeases) ? ReadMode::kLease : ReadMode::kReadIndex});
     } else if (step.kind == StepKind::kIncrement) {
+        increment_count_ += 1;
         Do(sim::ClientCommand{
             {Operation::Kind::kIncrement, "x", "", 1}, step.server, kSessionClient});
     } else if (!Do(sim::Retry{kSessionClient, step.server})) {
@@ -169,11 +272,23 @@ void Walk::Request(const WalkStep& step) {
 void Walk::Wait(std::uint32_t fast_mask) {
     for (const sim::Server& server : cluster_.servers()) {
         if (!server.up()) continue;
-        const Micros jump = ClockJumpOf(cluster_.options().node, InMask(fast_mask, server.id()));
+        const bool is_fast = !features_.Has(Feature::kLeases) || InMask(fast_mask, server.id());
+        const Micros jump = ClockJumpOf(cluster_.options().node, is_fast);
         if (jump != cluster_.options().tick_duration)
             Do(sim::SetOption{.name = sim::OptionName::kTick, .range = {jump, jump}});
         Do(sim::TickServer{server.id()});
     }
+}
+
+// Where a lease is at stake, the timer expires by itself, so that it would not with Raft's rules.
+void Walk::TimeOut(NodeId server) {
+    const Node& node = cluster_.server(server).node();
+    if (!BacksLease(node)) return void(Do(sim::FireTimeout{server}));
+    const Micros fixed_timeout = node.election_timeout();
+    Do(sim::SetFixedTimeout{server, node.options().election_timeout_min});
+    Do(sim::SetOption{.name = sim::OptionName::kTick, .range = {kMillisecond, kMillisecond}});
+    Do(sim::TickServer{server});
+    Do(sim::SetFixedTimeout{server, fixed_timeout});
 }
 
 void Walk::Restart(NodeId server) {
@@ -185,14 +300,15 @@ void Walk::Input(const WalkStep& step) {
     const NodeId server = step.server;
     switch (step.kind) {
         case StepKind::kDeliver: {
-            const sim::MessageSelector message{MessageOf(step)->id};
+            const sim::MessageSelector message{step.message_id};
             if (step.fault == StepFault::kDuplicate) Do(sim::Duplicate{message});
             return void(Do(sim::Deliver{message}));
         }
         case StepKind::kTimeout:
-            return void(Do(sim::FireTimeout{server}));
+            return TimeOut(server);
         case StepKind::kHeartbeat:
-            return void(Do(sim::SendHeartbeats{server}));
+        case StepKind::kEmptyHeartbeat:
+            return void(Do(sim::SendHeartbeats{server, step.kind == StepKind::kEmptyHeartbeat}));
         case StepKind::kPut:
         case StepKind::kIncrement:
         case StepKind::kRetry:
@@ -220,8 +336,14 @@ void Walk::Input(const WalkStep& step) {
 }
 
 bool Walk::Take(WalkStep step) {
-    if (!cluster_.violations().empty() || !IsPossible(step)) return false;
-    if (step.id == 0) step.id = steps_.empty() ? 1 : steps_.back().id + 1;
+    if (step.kind == StepKind::kDeliver && step.message_id == 0) {
+        const sim::InFlightMessage* const message = MessageOf(step);
+        if (message != nullptr) step.message_id = message->id;
+    }
+    if (has_ended() || !IsPossible(step)) return false;
+    if (step.fault == StepFault::kFailedWrite && !features_.Has(Feature::kDiskFaults)) return false;
+    if (step.id == 0) step.id = last_step_id_ + 1;
+    last_step_id_ = std::max(last_step_id_, step.id);
     if (keeps_commands_) commands_.emplace_back();
     const NodeId server = step.server;
     const bool crashes =
@@ -242,8 +364,53 @@ bool Walk::Take(WalkStep step) {
         Do(sim::SetOption{.name = sim::OptionName::kPersist, .is_on = true});
     }
     step_by_message_.resize(cluster_.network().last_id() + 1, step.id);
-    EnsureCapacity(steps_, 64).push_back(step);
+    if (step.kind == StepKind::kDeliver)
+        step.sent_by = step_by_message_[std::exchange(step.message_id, 0)];
+    EnsureCapacity(steps_, 128).push_back(step);
+    if (end_ == End::kAtHarm) harm_ = FindHarm();
     return true;
+}
+
+std::optional<Harm> Walk::FindHarm() {
+    bool commands_differ = false;
+    bool is_write_lost = false;
+    for (const sim::Server& server : cluster_.servers()) {
+        const Log& log = server.node().log();
+        const StateMachine& machine = server.state_machine();
+        for (Index index = log.first_index();
+             index <= std::min(machine.last_applied(), log.last_index()); ++index) {
+            const Entry& entry = log.At(index);
+            const Entry& first = applied_entries_.try_emplace(index, entry).first->second;
+            commands_differ |= entry.command() != nullptr && first.command() != nullptr &&
+                               entry.command()->operation != first.command()->operation;
+            is_write_lost |=
+                std::ranges::any_of(cluster_.requests(), [&](const sim::Request& request) {
+                    const LogCommand* const write = std::get_if<LogCommand>(request.payload.get());
+                    return write != nullptr && request.status == sim::RequestStatus::kDone &&
+                           request.entry_id.index == index &&
+                           (entry.command() == nullptr || entry.command()->client != write->client);
+                });
+        }
+        // Equal logs can still be applied in different orders.
+        if (machine.values().empty() || increment_count_ > 0 ||
+            machine.last_applied() <= log.base().index ||
+            machine.last_applied() > log.last_index() ||
+            log.At(machine.last_applied()).command() == nullptr)
+            continue;
+        const std::string& value = machine.values().begin()->second;
+        commands_differ |=
+            values_.try_emplace(machine.last_applied(), value).first->second != value;
+    }
+    if (cluster_.violations().empty()) return std::nullopt;
+    if (commands_differ) return Harm::kDifferentCommands;
+    if (is_write_lost) return Harm::kLostWrite;
+    for (const sim::Request& request : cluster_.requests()) {
+        if (!request.violates_linearizability) continue;
+        if (request.is_stale) return Harm::kStaleRead;
+        if (put_count_ == 0 && sim::NumberIn(request.result_value) > increment_count_)
+            return Harm::kExecutedTwice;
+    }
+    return std::nullopt;
 }
 
 std::vector<StagedStep> Walk::Stage(sim::Cluster start) const {
@@ -256,7 +423,7 @@ std::vector<StagedStep> Walk::Stage(sim::Cluster start) const {
     }
     std::vector<StagedStep> staged;
     for (std::size_t i = 0; i < steps_.size(); ++i) {
-        staged.push_back({.preface = PrefaceOfStep(steps_[i]),
+        staged.push_back({.preface = PrefaceOfStep(steps_[i], features_),
                           .is_preface_key = steps_[i].kind == StepKind::kWait});
         const auto add = [&](const sim::Command& command) {
             RAFT_CHECK(start.Do(command).ok());
@@ -279,23 +446,6 @@ std::vector<StagedStep> Walk::Stage(sim::Cluster start) const {
 
 // ---- Choosing steps ----
 
-std::vector<std::string> RandomSettings(const WalkFeatures& features, Rng& rng) {
-    std::vector<std::string> settings;
-    const auto add_if = [&](bool condition, const char* setting) {
-        if (condition) settings.emplace_back(setting);
-    };
-    add_if(rng.OneIn(3), "noop off");
-    add_if(rng.OneIn(2), "max-entries 1");
-    add_if(rng.OneIn(4), "inflight 1");
-    add_if(rng.OneIn(8), "backoff naive");
-    add_if(rng.OneIn(16), "prevote log-only");
-    add_if(features.has_snapshots && rng.OneIn(3), "chunk 2");
-    add_if(features.has_membership_changes && !rng.OneIn(3), "membership single");
-    add_if(features.has_sessions, "requests manual");
-    add_if(features.has_leases, "checkquorum on");
-    return settings;
-}
-
 namespace {
 
 // Uniformly random steps hardly ever elect a leader. So the servers take turns: one gets itself
@@ -304,8 +454,8 @@ namespace {
 // draws its own probabilities (swarm testing).
 class RandomWalker {
   public:
-    RandomWalker(Walk& walk, const WalkFeatures& features, Rng& rng)
-        : walk_(walk), cluster_(walk.cluster()), features_(features), rng_(rng) {
+    RandomWalker(Walk& walk, Rng& rng)
+        : walk_(walk), cluster_(walk.cluster()), features_(walk.features()), rng_(rng) {
         for (const sim::Server& server : cluster_.servers()) peers_.push_back(server.id());
     }
 
@@ -315,7 +465,7 @@ class RandomWalker {
         if (actor_ == previous_actor) actor_ = AnyServer();
         first_new_message_ = cluster_.network().last_id() + 1;
         // A lease is most at risk if its holder's clock is the only slow one.
-        if (!Leads() && features_.has_leases) {
+        if (!Leads() && cluster_.options().node.check_quorum && !rng_.OneIn(4)) {
             const bool spares_holder = previous_actor != NodeId{} && rng_.OneIn(2);
             walk_.Take(
                 {.kind = StepKind::kWait,
@@ -323,7 +473,12 @@ class RandomWalker {
         }
         if (!Leads() && !Campaign()) return;
         for (int round = 0; round < kRoundsMax && Leads(); ++round) {
-            if (round > 0 || rng_.Percent(request_percent_)) SendRequest();
+            if (round > 0 || rng_.Percent(request_percent_)) {
+                // The heartbeat of a new leader without a no-op seldom matters.
+                if (round == 0 && !features_.Has(Feature::kNoop) && !rng_.OneIn(4))
+                    first_new_message_ = cluster_.network().last_id() + 1;
+                SendRequest();
+            }
             if (rng_.Percent(stop_percent_)) return;
             rng_.Shuffle(peers_);
             const std::size_t peer_count = rng_.OneIn(2) ? 1 : 1 + rng_.Below(peers_.size() - 1);
@@ -332,7 +487,11 @@ class RandomWalker {
                 if (peer == actor_ || count++ >= peer_count) continue;
                 const std::size_t limit =
                     rng_.OneIn(2) ? kDeliveriesMax : rng_.Pick(std::array{1U, 1U, 1U, 2U, 3U, 4U});
-                for (std::size_t n = 0; n < limit && DeliverNext(peer);) ++n;
+                // Without pipelining, only a heartbeat repeats a request that had no reply.
+                if (!DeliverNext(peer) &&
+                    !(Take({StepKind::kHeartbeat, actor_}) && DeliverNext(peer)))
+                    continue;
+                for (std::size_t n = 1; n < limit && DeliverNext(peer);) ++n;
             }
             if (!held_ids_.empty() && rng_.OneIn(2)) DeliverHeld();
             if (rng_.Percent(stop_percent_ + 10)) return;
@@ -354,7 +513,7 @@ class RandomWalker {
     int RateIf(bool has_feature) { return has_feature ? rng_.Pick(std::array{3, 10, 25}) : 0; }
     std::optional<MessageType> AnyTypeOrNone() {
         using enum MessageType;
-        if (features_.has_snapshots && rng_.OneIn(2)) return kInstallSnapshot;
+        if (features_.Has(Feature::kSnapshots) && rng_.OneIn(2)) return kInstallSnapshot;
         if (rng_.OneIn(2)) return std::nullopt;
         return rng_.Pick(std::array{kRequestVote, kRequestVoteReply, kAppendEntries, kAppendEntries,
                                     kAppendEntriesReply});
@@ -362,10 +521,12 @@ class RandomWalker {
 
     // Takes `step`, possibly with a fault, and then possibly disturbs its server.
     bool Take(WalkStep step) {
-        if (step.kind == StepKind::kDeliver && step.type == duplicated_type_ && rng_.OneIn(3)) {
+        if (step.kind == StepKind::kDeliver && (step.type == duplicated_type_ || duplicates_all_) &&
+            rng_.OneIn(3)) {
             step.fault = StepFault::kDuplicate;
-            held_ids_.push_back(cluster_.network().last_id() + 1);
-        } else if (rng_.Percent(interrupt_percent_)) {
+            if (!duplicates_all_) held_ids_.push_back(cluster_.network().last_id() + 1);
+        } else if (rng_.Percent(interrupt_percent_ * (step.kind == StepKind::kTimeout ? 2 : 1))) {
+            has_crashed_ = true;
             step.fault = rng_.OneIn(2) ? StepFault::kCrashBeforeWrite : StepFault::kCrashAfterWrite;
         } else if (rng_.Percent(disk_fault_percent_)) {
             step.fault = StepFault::kFailedWrite;
@@ -376,7 +537,8 @@ class RandomWalker {
         // A server that has lost data may never run again, so this happens only once.
         if (!has_damage_ && rng_.Percent(disk_fault_percent_))
             has_damage_ = walk_.Take({StepKind::kDamage, step.server});
-        if (features_.has_sessions && rng_.OneIn(8)) walk_.Take({StepKind::kLateRetry, actor_});
+        if (features_.Has(Feature::kSessions) && rng_.OneIn(8))
+            walk_.Take({StepKind::kLateRetry, actor_});
         if (rng_.Percent(late_percent_)) DeliverAny();
         return true;
     }
@@ -422,10 +584,15 @@ class RandomWalker {
             first_new_message_ = 0;  // It goes on with its old campaign.
         } else {
             // It usually times out until its term is new, and otherwise contests a term.
-            const Term term = cluster_.highest_term() + (rng_.Percent(contest_percent_) ? 0 : 1);
+            // That matters most after a crash, which may have cost a server its term or its vote.
+            const bool contests =
+                rng_.Percent(std::exchange(has_crashed_, false) ? 50 : contest_percent_);
+            const Term term = cluster_.highest_term() + (contests ? 0 : 1);
             for (Term n = 0; n == 0 || (n < term && NodeOf(actor_).current_term() < term); ++n) {
                 first_new_message_ = cluster_.network().last_id() + 1;
-                if (!Take({StepKind::kTimeout, actor_})) return false;
+                // A follower after its timeout has crashed, which ends its turn.
+                if (!Take({StepKind::kTimeout, actor_}) || NodeOf(actor_).role() == Role::kFollower)
+                    return false;
             }
         }
         rng_.Shuffle(peers_);
@@ -438,7 +605,7 @@ class RandomWalker {
     }
 
     void SendRequest() {
-        if (features_.has_membership_changes && !rng_.OneIn(4)) {
+        if (features_.Has(Feature::kMembershipChanges) && !rng_.OneIn(4)) {
             std::uint32_t voter_mask = 0;
             for (const NodeId id : NodeOf(actor_).configuration().voters)
                 voter_mask |= 1U << (Number(id) - 1);
@@ -448,10 +615,11 @@ class RandomWalker {
         }
         WalkStep step{StepKind::kPut, actor_};
         if (rng_.OneIn(4) || cluster_.requests().size() >= kRequestsMax) {
-            step.kind = StepKind::kHeartbeat;
-        } else if ((features_.has_reads || features_.has_leases) && rng_.OneIn(2)) {
+            step.kind = rng_.OneIn(2) ? StepKind::kHeartbeat : StepKind::kEmptyHeartbeat;
+        } else if ((features_.Has(Feature::kReads) || features_.Has(Feature::kLeases)) &&
+                   rng_.OneIn(2)) {
             step.kind = StepKind::kRead;
-        } else if (features_.has_sessions) {
+        } else if (features_.Has(Feature::kSessions)) {
             step.kind = rng_.OneIn(2) ? StepKind::kIncrement : StepKind::kRetry;
             if (step.kind == StepKind::kRetry && rng_.OneIn(2)) step.fault = StepFault::kDelay;
         }
@@ -460,20 +628,22 @@ class RandomWalker {
 
     Walk& walk_;
     const sim::Cluster& cluster_;
-    const WalkFeatures& features_;
+    const Features& features_;
     Rng& rng_;
     // Percentages of steps.
-    const int restart_percent_ = RateIf(features_.has_crashes && !rng_.OneIn(3));
-    const int interrupt_percent_ = RateIf(features_.has_crashes && rng_.OneIn(2));
-    const int disk_fault_percent_ = RateIf(features_.has_disk_faults);
-    const int snapshot_percent_ = 2 * RateIf(features_.has_snapshots);
+    const int restart_percent_ = RateIf(features_.Has(Feature::kCrashes) && !rng_.OneIn(3));
+    const int interrupt_percent_ = RateIf(features_.Has(Feature::kCrashes) && rng_.OneIn(2));
+    const int disk_fault_percent_ = RateIf(features_.Has(Feature::kDiskFaults));
+    const int snapshot_percent_ = 2 * RateIf(features_.Has(Feature::kSnapshots));
     const int late_percent_ = RateIf(rng_.OneIn(2));
     // Many messages of these types are duplicated, or held back.
     const std::optional<MessageType> duplicated_type_ = AnyTypeOrNone();
     const std::optional<MessageType> held_type_ = AnyTypeOrNone();
+    const bool duplicates_all_ = rng_.OneIn(6);  // These copies arrive at once.
     // Percentages of turns or rounds.
     const int contest_percent_ = 2 * RateIf(rng_.OneIn(2));
-    const int request_percent_ = rng_.Pick(std::array{25, 50, 100});
+    const int request_percent_ = features_.Has(Feature::kNoop) ? rng_.Pick(std::array{25, 50, 100})
+                                                               : rng_.Pick(std::array{60, 80, 100});
     const int stop_percent_ = rng_.Pick(std::array{10, 30, 50});
 
     std::vector<NodeId> peers_{};             // All servers, in an order that changes.
@@ -481,14 +651,14 @@ class RandomWalker {
     NodeId actor_{};
     sim::MessageId first_new_message_ = 0;  // Of the current turn.
     bool has_damage_ = false;
+    bool has_crashed_ = false;  // In the middle of a step, since the last campaign began.
 };
 
 }  // namespace
 
-void WalkAtRandom(Walk& walk, const WalkFeatures& features, int turn_count, Rng& rng) {
-    RandomWalker walker(walk, features, rng);
-    for (int turn = 0; turn < turn_count && walk.cluster().violations().empty(); ++turn)
-        walker.TakeTurn();
+void WalkAtRandom(Walk& walk, int turn_count, Rng& rng) {
+    RandomWalker walker(walk, rng);
+    for (int turn = 0; turn < turn_count && !walk.has_ended(); ++turn) walker.TakeTurn();
 }
 
 }  // namespace raft::verify

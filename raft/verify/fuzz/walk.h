@@ -5,24 +5,89 @@
 // a walk can be removed alone, and a shrunk walk is as short as a run that one would draw by hand.
 #pragma once
 
+#include <bitset>
 #include <cstdint>
+#include <initializer_list>
+#include <map>
+#include <optional>
+#include <span>
 #include <string>
 #include <vector>
 
+#include "raft/base/data_file.h"
 #include "raft/base/random.h"
 #include "raft/sim/cluster/cluster.h"
 #include "raft/verify/model_check/counterexample.h"
 
 namespace raft::verify {
 
+// What a walk may use besides the rules of Figure 2 and lost, late and duplicated messages.
+enum class Feature : std::uint8_t {
+    // The extensions, and the faults that Figure 2 does not assume.
+    kMembershipChanges,
+    kLeases,  // With CheckQuorum, and with clocks that drift within the bound.
+    kReads,   // By ReadIndex.
+    kCheckQuorum,
+    kSnapshots,
+    kSessions,
+    kDiskFaults,
+    kFastClocks,
+    kPreVote,
+    kPipelining,
+    kFastBackoff,
+    kNoop,
+    // These only vary a run.
+    kCrashes,
+    kPartialRequests,  // An AppendEntries has at most one entry.
+    kSingleServerChanges,
+    kSnapshotChunks,
+};
+
+struct FeatureSpec {
+    Feature feature{};
+    const char* id = "";          // In assets/data/rule_changes.json.
+    MsgId name{};                 // Empty unless it is an extension.
+    const char* line_if_on = "";  // The script lines that select it, or its absence; may be empty.
+    const char* line_if_off = "";
+    int percent = 0;  // How often a search with all extensions uses it.
+};
+// Returns one row for each feature, in their order.
+[[nodiscard]] std::span<const FeatureSpec> FeatureSpecs();
+
+class Features {
+  public:
+    Features(std::initializer_list<Feature> features = {}) {
+        for (const Feature feature : features) Set(feature, true);
+    }
+    [[nodiscard]] bool Has(Feature feature) const {
+        return bits_[static_cast<std::size_t>(feature)];
+    }
+    void Set(Feature feature, bool is_on) { bits_[static_cast<std::size_t>(feature)] = is_on; }
+    // Returns the names of the extensions that this set has and `other` lacks.
+    [[nodiscard]] std::vector<LocalizedText> ExtensionsBeyond(const Features& other) const;
+
+  private:
+    std::bitset<static_cast<std::size_t>(Feature::kSnapshotChunks) + 1> bits_{};
+};
+
 // The cluster with which a walk starts.
 struct WalkSetup {
     std::uint32_t server_count = 3;
-    BugSet bugs{};
-    std::vector<std::string> settings{};  // Arguments of `set` commands.
+    BugSet bugs{};  // Without two alternatives to one rule.
+    Features features{};
 
-    // Returns the cluster, which records no events, with the lines that create it.
+    // Returns the commands that create the cluster, inject the bugs, and turn off what it lacks.
+    [[nodiscard]] Commands CreationCommands() const;
+    // Returns the cluster, which records no events. Its commands follow those above.
     [[nodiscard]] PreparedCluster Prepare() const;
+};
+
+// What a violation of safety does to the application.
+enum class Harm : std::uint8_t {
+    kDifferentCommands,  // They are applied at one index.
+    kLostWrite,          // It had been acknowledged.
+    kExecutedTwice,
+    kStaleRead,
 };
 
 struct WalkStep {
@@ -30,6 +95,7 @@ struct WalkStep {
         kDeliver,
         kTimeout,
         kHeartbeat,
+        kEmptyHeartbeat,
         kPut,
         kIncrement,  // In the session of one client.
         kRetry,      // Of that client's last increment.
@@ -62,24 +128,43 @@ struct WalkStep {
     MessageType type{};
     std::uint32_t sent_by = 0;
     std::uint32_t id = 0;  // Unique in its walk, and not 0.
+    // Saves the search for that message, in the walk whose `DeliveryOf` has set it.
+    sim::MessageId message_id = 0;
 };
+
+// Reads a run of `BugNotes::known_runs`, which has "servers", "features" and "steps". A step is
+// "timeout S1", "put S1", "read S1", "restart S1", "stop S1", "change S1" followed by the new
+// voters, "wait" followed by the fast clocks, or a message such as "RequestVote S1 S2", which
+// delivers the newest of its kind.
+[[nodiscard]] std::vector<WalkStep> ReadKnownWalk(const DataValue& run, WalkSetup& setup);
 
 // Executes steps on a cluster, and keeps those that took place.
 class Walk {
   public:
-    // `start` is that of `WalkSetup::Prepare`. Only `Stage` needs `keeps_commands`.
-    explicit Walk(sim::Cluster start, bool keeps_commands = false)
-        : cluster_(std::move(start)), keeps_commands_(keeps_commands) {}
+    enum class End : std::uint8_t { kAtViolation, kAtHarm };
 
-    // Returns false, and does nothing, if the step is not possible or safety is already violated.
+    // `start` is that of `WalkSetup::Prepare`. Only `Stage` needs `keeps_commands`.
+    Walk(sim::Cluster start, const Features& features, End end, bool keeps_commands = false)
+        : cluster_(std::move(start)),
+          features_(features),
+          end_(end),
+          keeps_commands_(keeps_commands) {}
+
+    // Returns false, and does nothing, if the step is not possible or the walk has ended.
     bool Take(WalkStep step);
+    [[nodiscard]] bool has_ended() const {
+        return end_ == End::kAtHarm ? harm_.has_value() : !cluster_.violations().empty();
+    }
+    // Only a walk that ends at harm looks for it.
+    [[nodiscard]] std::optional<Harm> harm() const { return harm_; }
+    [[nodiscard]] const Features& features() const { return features_; }
     // Returns the step that delivers `message`, which is in flight.
     [[nodiscard]] WalkStep DeliveryOf(const sim::InFlightMessage& message) const;
 
     [[nodiscard]] sim::Cluster& cluster() { return cluster_; }
     [[nodiscard]] const std::vector<WalkStep>& steps() const { return steps_; }
 
-    // Returns the steps as script lines that follow those of `start`. For the sake of playback,
+    // Returns the steps as commands that follow those of `start`. For the sake of playback,
     // they drop the messages that are never delivered, and let 10 ms pass before each step.
     [[nodiscard]] std::vector<StagedStep> Stage(sim::Cluster start) const;
 
@@ -91,32 +176,28 @@ class Walk {
     void Input(const WalkStep& step);  // What the step does without its fault.
     void Request(const WalkStep& step);
     void Wait(std::uint32_t fast_mask);
+    void TimeOut(NodeId server);
     void Restart(NodeId server);
+    [[nodiscard]] std::optional<Harm> FindHarm();
 
     sim::Cluster cluster_;
+    Features features_;
+    End end_;
     bool keeps_commands_;
     std::vector<WalkStep> steps_{};
     std::vector<std::vector<sim::Command>> commands_{};  // Of each step.
     std::vector<std::uint32_t> step_by_message_{};  // The id of the step that sent each message.
+    std::uint32_t last_step_id_ = 0;
     std::uint32_t put_count_ = 0;
+    std::uint32_t increment_count_ = 0;
+    // For `FindHarm`, by index: the first entry that was applied, and the first value after it.
+    std::map<Index, Entry> applied_entries_{};
+    std::map<Index, std::string> values_{};
+    std::optional<Harm> harm_{};
 };
 
-// The parts of Raft beyond elections and replication that a walk uses.
-struct WalkFeatures {
-    bool has_crashes = false;
-    bool has_disk_faults = false;
-    bool has_snapshots = false;
-    bool has_membership_changes = false;
-    bool has_sessions = false;
-    bool has_reads = false;
-    bool has_leases = false;  // With CheckQuorum.
-};
-
-// Returns random settings that suit `features`.
-[[nodiscard]] std::vector<std::string> RandomSettings(const WalkFeatures& features, Rng& rng);
-
-// Extends `walk` at random, until it has given `turn_count` turns to servers or violates safety. It
-// does not depend on the injected bugs, except through what the servers do.
-void WalkAtRandom(Walk& walk, const WalkFeatures& features, int turn_count, Rng& rng);
+// Extends `walk` at random, until it has given `turn_count` turns to servers or has ended. It does
+// not depend on the injected bugs, except through what the servers do.
+void WalkAtRandom(Walk& walk, int turn_count, Rng& rng);
 
 }  // namespace raft::verify

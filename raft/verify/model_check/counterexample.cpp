@@ -312,6 +312,10 @@ class SideBySide {
         const sim::Event* const event = found.buggy ? found.buggy : found.correct;
         sim::RuleMark mark{bug, states_[i].last_event() + 1, states_[i + 1].last_event(),
                            event ? event->at : states_[i + 1].now()};
+        // A long step has many inputs.
+        const std::vector<sim::Event>& events = states_[i + 1].events();
+        const auto first = std::ranges::lower_bound(events, mark.at, {}, &sim::Event::at);
+        if (is_long_[i] && first != events.end()) mark.first_event = first->id;
         if (!found.buggy) return mark;
         if (!std::holds_alternative<sim::PersistEvent>(found.buggy->body))
             mark.event = found.buggy->id;

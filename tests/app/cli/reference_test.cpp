@@ -134,10 +134,10 @@ std::string Bugs() {
         const raft::DataValue* const shortest =
             spec.model_check_case ? spec.model_check_case->Find("shortest") : nullptr;
         const std::string steps = shortest != nullptr      ? std::to_string(shortest->Integer())
+                                  : spec.is_harmless       ? "(harmless in Figure 2)"
                                   : spec.violates_liveness ? "(violates liveness)"
-                                  : !spec.safety_argument.empty() ? "(harmless)"
-                                  : spec.model_check_case         ? "(beyond the model)"
-                                                                  : "(violates safety)";
+                                  : spec.model_check_case  ? "(beyond the model)"
+                                                           : "(violates safety)";
         text += Row({Code(spec.name), raft::sim::DescribeBug(spec.bug).english(),
                      spec.correct_rule_text.english(), steps});
     }

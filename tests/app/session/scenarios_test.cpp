@@ -133,6 +133,15 @@ TEST_CASE("scenarios: they cover the topic table, with exactly one per injectabl
     }
 }
 
+TEST_CASE("scenarios: each changed rule refers to a lesson") {
+    for (const raft::sim::BugSpec& spec : raft::sim::BugSpecs()) {
+        CHECK_MESSAGE(
+            std::ranges::count(session::Scenarios(), raft::sim::NotesOf(spec.bug).lesson_number,
+                               &raft::course::Scenario::lesson_number) == 1,
+            spec.name);
+    }
+}
+
 TEST_CASE("scenarios: lessons cover every demonstrated topic and every misconception") {
     constexpr int kBeliefs = 25;
     std::set<std::string> taught;

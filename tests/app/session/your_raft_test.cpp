@@ -69,7 +69,9 @@ TEST_CASE("your raft: Raft's own answers change no rule, and every other answer 
             CAPTURE(choice.text.english());
             CHECK(AnswerRecord(choice.injected_bug).run().narration().chosen_bugs.value().List() ==
                   std::vector{*choice.injected_bug});
-            CHECK(raft::sim::SpecOf(*choice.injected_bug).safety_argument.empty());
+            // The page then has something to show, if need be as its second verdict.
+            const raft::sim::BugSpec& spec = raft::sim::SpecOf(*choice.injected_bug);
+            CHECK((!spec.is_harmless || spec.violates_liveness));
         }
     }
 }

@@ -37,9 +37,10 @@ TEST_CASE("bug table: bugs.json names the enumerators of bugs.h, in their order"
 }
 
 TEST_CASE("bug table: help keeps what was measured apart from what was read in the source") {
-    CHECK(Help("forget-term")->find("Measured in PySyncObj 0.3.15.") != std::string::npos);
+    CHECK(Help("forget-term")->find("was observed in PySyncObj 0.3.15.") != std::string::npos);
     CHECK(DescribeSightings(Bug::kCountOldAnswers).english() ==
-          "Measured in raft.js 2020-09. Read in the source of PySyncObj 0.3.15.");
+          "This bug was observed in raft.js 2020-09. This bug was found in the source code of "
+          "PySyncObj 0.3.15.");
     CHECK(DescribeSightings(Bug::kVoteForAll).empty());
 }
 

@@ -161,6 +161,7 @@ TEST_CASE("fuzzer: narrow election timeouts are a fault, so a shrunk script must
             REQUIRE(cluster.Do(line.command).ok());
         FuzzScript script;
         CHECK_FALSE(CheckRecovery(cluster, script).has_value());
+        CHECK(script.has_checked_liveness == (script.ends_at > 0));
         return script.ends_at > 0;
     };
     CHECK(checks_recovery("150ms..300ms"));

@@ -6,6 +6,7 @@
 #include <doctest/doctest.h>
 
 #include <algorithm>
+#include <map>
 #include <string>
 #include <vector>
 
@@ -24,8 +25,8 @@ BugSet SetOf(std::initializer_list<Bug> list) {
     return bugs;
 }
 
-RuleSearch Searched(const RuleSearchOptions& options) {
-    RuleSearch search(options);
+RuleSearch Searched(const WalkSearchOptions& options, std::uint64_t extended_steps_max = 0) {
+    RuleSearch search({options, extended_steps_max});
     search.Finish();
     return search;
 }
@@ -72,11 +73,16 @@ void CheckRun(const FailingRun& run) {
 }
 
 // A search that finds no violation uses its whole budget, which only a complete run can afford.
-std::uint64_t BudgetFor(RuleVerdict verdict) {
-    const std::uint64_t whole = RuleSearchOptions().steps_max;
-    if (verdict == RuleVerdict::kUnsafe || Scaled(1000) >= 1000) return whole;
-    return verdict == RuleVerdict::kCanStall ? whole : Scaled(whole / 10);
+std::uint64_t BudgetFor(RuleVerdict verdict, std::uint64_t whole = RuleSearchOptions().steps_max) {
+    return verdict != RuleVerdict::kNoProblemFound || Scaled(1000) >= 1000 ? whole : Scaled(whole);
 }
+
+// The changes that only extensions make worse, with the beginning of their second verdict.
+const std::map<Bug, std::string> kSecondVerdicts{
+    {Bug::kIgnoreHeartbeats, "Unsafe with leases"},
+    {Bug::kRefusalRestartsTimer, "Can stall with unequal clock rates"},
+    {Bug::kSilentRejection, "Can stall with membership changes"},
+    {Bug::kCandidateStays, "Unsafe with membership changes"}};
 
 }  // namespace
 
@@ -105,7 +111,7 @@ TEST_CASE("rule search: an outline tells what the failure depends on, in a few s
 TEST_CASE("rule search: the mark is at the step that makes the difference") {
     const RuleSearch search = Searched({.bugs = SetOf({Bug::kElectionQuorum2})});
     const std::vector<sim::SummaryStep>& outline = search.run()->counterexample.outline;
-    REQUIRE(outline.size() == 3);
+    REQUIRE(outline.size() >= 3);
     CHECK(outline[0].correct_text.empty());
     CHECK(HasSubstring(outline[1].text.english(), "was elected leader of term 1"));
     CHECK_FALSE(outline[1].correct_text.empty());
@@ -115,37 +121,97 @@ TEST_CASE("rule search: the mark is at the step that makes the difference") {
     CheckRun(*pair.run());
 }
 
-TEST_CASE("rule search: each single change has the verdict that bugs.json states, and a run") {
+TEST_CASE(
+    "rule search: each single change has the verdict for which its reason argues, and a run") {
+    // Their violations cannot reach a state machine, or were not found to.
+    const BugSet without_harm = SetOf({Bug::kStepDownClearsVote});
+    const std::map<Bug, std::uint32_t> server_counts{{Bug::kHalfOfVotesWins, 4},
+                                                     {Bug::kCountDuplicateVotes, 4},
+                                                     {Bug::kChangeBeforeCommit, 4},
+                                                     {Bug::kRemovedNeverCampaigns, 2}};
     for (const sim::BugSpec& spec : sim::BugSpecs()) {
         CAPTURE(spec.name);
-        const RuleVerdict verdict = !spec.safety_argument.empty() ? RuleVerdict::kNoProblemFound
-                                    : spec.violates_liveness      ? RuleVerdict::kCanStall
-                                                                  : RuleVerdict::kUnsafe;
-        // A quick run takes a sample.
-        if (Scaled(1000) < 1000 && static_cast<int>(spec.bug) % 4 != 0) continue;
+        const RuleVerdict verdict = VerdictOfReason(spec.bug);
+        // A quick run takes a sample, and searches no further than a stall.
+        const bool is_quick = Scaled(1000) < 1000;
+        if (is_quick && static_cast<int>(spec.bug) % 4 != 0) continue;
+        const BugSet bugs = SetOf({spec.bug});
         const RuleSearch search =
-            Searched({.bugs = SetOf({spec.bug}),
+            Searched({.bugs = bugs,
                       .steps_max = BudgetFor(verdict),
-                      .stops_at_stall = verdict == RuleVerdict::kCanStall && Scaled(1000) < 1000});
-        CHECK(search.verdict() == verdict);
-        if (search.run() != nullptr) CheckRun(*search.run());
-        const std::string text = search.Explanation().english();
-        CHECK((text.find("not a proof") != std::string::npos) == (search.run() == nullptr));
+                      .stops_at_stall = verdict == RuleVerdict::kCanStall && is_quick},
+                     is_quick ? 0 : RuleSearchOptions().extended_steps_max);
+        const std::vector<RuleAnswer> answers = search.Answers();
+        CHECK(answers.front().verdict == verdict);
+        CHECK(answers.size() == (!is_quick && kSecondVerdicts.contains(spec.bug) ? 2 : 1));
+        CHECK(search.Reason().english() == sim::NotesOf(spec.bug).reason.english());
+        CHECK(HasSubstring(search.Coverage().english(), "not a proof") ==
+              (verdict != RuleVerdict::kUnsafe));
+        const FailingRun* const run = answers.front().run;
+        if (run == nullptr) continue;
+        CheckRun(*run);
+        CHECK(run->features.ExtensionsBeyond(FeaturesOfRules(bugs)).empty());
+        CHECK(run->harm.has_value() ==
+              (verdict == RuleVerdict::kUnsafe && !without_harm.Has(spec.bug)));
+        CHECK(run->final_cluster.servers().size() ==
+              bugs.FixedServerCount().value_or(
+                  server_counts.contains(spec.bug) ? server_counts.at(spec.bug) : 3));
     }
 }
 
-TEST_CASE("rule search: it finds nothing in Raft itself") {
-    const RuleSearch search = Searched({.steps_max = BudgetFor(RuleVerdict::kNoProblemFound)});
-    CHECK(search.verdict() == RuleVerdict::kNoProblemFound);
+TEST_CASE("rule search: a second verdict names the extensions that its run needs") {
+    for (const auto& [bug, headline] : kSecondVerdicts) {
+        CAPTURE(headline);
+        const RuleSearch search = Searched({.bugs = SetOf({bug}),
+                                            .steps_max = 30'000,
+                                            .stops_at_stall = bug != Bug::kIgnoreHeartbeats},
+                                           RuleSearchOptions().extended_steps_max);
+        const std::vector<RuleAnswer> answers = search.Answers();
+        REQUIRE(answers.size() == 2);
+        CHECK(answers[0].scope.english().starts_with("Raft as in Figure 2"));
+        CHECK(answers[1].headline.english().starts_with(headline + ":"));
+        CHECK(search.run() == answers[1].run);
+        CheckRun(*search.run());
+    }
+}
+
+TEST_CASE("rule search: a known run counts only if it fails, and is tried on combinations") {
+    const auto verdict_with = [](Bug other) {
+        return Searched({.bugs = SetOf({Bug::kCandidateStays, other}), .steps_max = 1}, 1)
+            .verdict();
+    };
+    CHECK(verdict_with(Bug::kElectUnanimously) == RuleVerdict::kUnsafe);
+    CHECK(verdict_with(Bug::kFirstServerCampaigns) != RuleVerdict::kUnsafe);
+}
+
+TEST_CASE("rule search: its assumptions omit a rule that is changed") {
+    const auto assumes = [](Bug bug, const char* text) {
+        return HasSubstring(DescribeAssumptions(SetOf({bug})).english(), text);
+    };
+    for (const auto& [bug, text] : {std::pair{Bug::kEqualTimeouts, "random timeouts"},
+                                    {Bug::kCountOldAnswers, "earlier terms"},
+                                    {Bug::kSwitchAtOnce, "fixed membership"},
+                                    {Bug::kReadOwnState, "no no-op"}}) {
+        CHECK_FALSE(assumes(bug, text));
+        CHECK(assumes(Bug::kVoteForAll, text));
+    }
+}
+
+TEST_CASE("rule search: it finds nothing in Raft itself, and says what it has not tried") {
+    constexpr RuleVerdict kNothing = RuleVerdict::kNoProblemFound;
+    CHECK(Searched({.steps_max = BudgetFor(kNothing)},
+                   BudgetFor(kNothing, RuleSearchOptions().extended_steps_max))
+              .verdict() == kNothing);
+    CHECK(HasSubstring(Searched({.steps_max = 1}).Coverage().english(), "not been tried"));
 }
 
 TEST_CASE("rule search: quorums are safe exactly if any two that elect or commit must overlap") {
     using enum Bug;
-    const RuleSearch flexible = Searched({.bugs = SetOf({kElectionQuorum4, kCommitQuorum2}),
-                                          .steps_max = Scaled(RuleSearchOptions().steps_max)});
+    const RuleSearch flexible = Searched(
+        {.bugs = SetOf({kElectionQuorum4, kCommitQuorum2}),
+         .steps_max = std::max<std::uint64_t>(Scaled(RuleSearchOptions().steps_max), 30'000)});
     CHECK(flexible.verdict() == RuleVerdict::kCanStall);
-    CHECK(flexible.Explanation().english().find("No safety violation was found") !=
-          std::string::npos);
+    CHECK(HasSubstring(flexible.Reason().english(), "4 + 2 > 5"));
     for (const BugSet& bugs :
          {SetOf({kCommitQuorum2}), SetOf({kElectionQuorum2, kCommitQuorum4})}) {
         const RuleSearch search = Searched({.bugs = bugs});
@@ -178,9 +244,10 @@ TEST_CASE("rule search: random pairs and triples of changes abort nothing") {
     for (std::uint64_t seed = 1; seed <= Scaled(200); ++seed) {
         BugSet bugs;
         for (std::size_t n = 2 + rng.Below(2); n > 0; --n)
-            bugs.Set(static_cast<Bug>(rng.Below(kBugCount)), true);
+            sim::ChooseBug(bugs, static_cast<Bug>(rng.Below(kBugCount)));
         CAPTURE(sim::BugNames(bugs.List(), " "));
-        const RuleSearch search = Searched({.bugs = bugs, .seed = seed, .steps_max = 20'000});
+        const RuleSearch search =
+            Searched({.bugs = bugs, .seed = seed, .steps_max = 10'000}, 10'000);
         if (search.run() != nullptr) CheckRun(*search.run());
         for (std::uint64_t i = 0; i < 10; ++i) (void)RunFuzzer(seed * 10 + i, {.bugs = bugs});
     }

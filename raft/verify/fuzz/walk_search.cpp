@@ -1,0 +1,478 @@
+// Chooses walks, judges and shrinks them, and continues a violation to its harm.
+#include "raft/verify/fuzz/walk_search.h"
+
+#include <algorithm>
+#include <array>
+#include <tuple>
+
+#include "raft/base/minimize.h"
+#include "raft/sim/cluster/property_verdict.h"
+#include "raft/sim/events/rules.h"
+#include "raft/sim/script/bug_table.h"
+#include "raft/sim/script/lesson_commands.h"
+
+namespace raft::verify {
+
+namespace {
+
+constexpr int kWalksPerSetup = 24;
+constexpr int kTurnsMax = 8;
+// More are shrunk only if they have a better number of servers. Each replay of a stall is long.
+constexpr int kViolationsShrunkMax = 6;
+constexpr int kStallsShrunkMax = 2;
+constexpr std::uint32_t kInsertedStepIds = 1'000'000;  // Above the ids of a walk's own steps.
+
+// Lower is better. With two servers a majority is everybody, which hides what a quorum is for.
+std::uint32_t CostOfSize(std::uint32_t server_count) {
+    return server_count >= 3 ? server_count - 3 : 3;
+}
+
+// Returns the commands after which a walk's cluster runs by itself, without the old messages.
+Commands CommandsOfRelease(const PreparedCluster& start) {
+    static_assert(kRecoveryLatencyMax >= 10 * kMillisecond);
+    Commands commands = CommandsOf({"drop all", "set latency 5ms..10ms"});
+    commands.insert(commands.end(), start.restore_commands.begin(), start.restore_commands.end());
+    return commands;
+}
+
+// Lets the cluster of a walk run by itself, and returns what fails. Records that in `script`.
+std::optional<FuzzFailure> Recover(const PreparedCluster& start, const Features& features,
+                                   sim::Cluster& cluster, FuzzScript& script) {
+    RAFT_CHECK(Execute(cluster, CommandsOfRelease(start)).ok());
+    return CheckRecovery(cluster, script,
+                         features.Has(Feature::kReads) || features.Has(Feature::kLeases));
+}
+
+// Takes `steps` in `walk`, and returns what fails in them or, if it `recovers`, afterwards.
+std::optional<FuzzFailure> FailureOfSteps(const PreparedCluster& start, Walk& walk,
+                                          const std::vector<WalkStep>& steps, bool recovers) {
+    for (const WalkStep& step : steps) walk.Take(step);
+    if (!recovers || !walk.cluster().violations().empty()) return SafetyFailureOf(walk.cluster());
+    FuzzScript script;
+    return Recover(start, walk.features(), walk.cluster(), script);
+}
+
+// Returns whether Raft itself is seen to make progress after the same steps.
+bool RaftRecovers(WalkSetup setup, const std::vector<WalkStep>& steps) {
+    setup.bugs = {};
+    const PreparedCluster start = setup.Prepare();
+    Walk walk(start.cluster, setup.features, Walk::End::kAtViolation);
+    for (const WalkStep& step : steps) walk.Take(step);
+    FuzzScript script;
+    return !Recover(start, setup.features, walk.cluster(), script) && script.has_checked_liveness;
+}
+
+// Returns `steps` without those of `removed`, and with the later servers renumbered.
+std::vector<WalkStep> WithoutServer(std::vector<WalkStep> steps, NodeId removed) {
+    std::erase_if(steps, [&](const WalkStep& step) {
+        return step.server == removed || step.sender == removed;
+    });
+    const std::uint32_t lower_bits = (1U << (Number(removed) - 1)) - 1;
+    for (WalkStep& step : steps) {
+        for (NodeId* const id : {&step.server, &step.sender}) {
+            if (*id > removed) *id = NodeId{Number(*id) - 1};
+        }
+        step.server_mask = (step.server_mask & lower_bits) | (step.server_mask >> 1U & ~lower_bits);
+    }
+    return steps;
+}
+
+// Returns `steps` with a write wherever a leader may be elected, which takes the place of its
+// no-op.
+std::vector<WalkStep> WithWritesForNoops(const std::vector<WalkStep>& steps) {
+    std::vector<WalkStep> result;
+    for (const WalkStep& step : steps) {
+        result.push_back(step);
+        if (step.kind != WalkStep::Kind::kDeliver || step.type != MessageType::kRequestVoteReply)
+            continue;
+        // The steps that delivered the no-op then deliver the write.
+        result.back().id += kInsertedStepIds;
+        result.push_back({.kind = WalkStep::Kind::kPut, .server = step.server, .id = step.id});
+    }
+    return result;
+}
+
+// The narration stops the run wherever a step of the outline ends.
+std::vector<sim::Cluster> ClustersOfOutline(const Counterexample& run) {
+    std::vector<sim::Cluster> clusters;
+    sim::Cluster cluster;
+    cluster.SetRecording(false);
+    for (const sim::Command& command : run.AllCommands(/*with_narration=*/true)) {
+        if (clusters.size() == run.outline.size()) break;
+        const auto* const say = command.As<sim::Say>();
+        if (say == nullptr) {
+            (void)cluster.Do(command);  // A cluster refuses the bookmarks.
+        } else if (say->text.english() == run.outline[clusters.size()].text.english()) {
+            clusters.push_back(cluster.SaveState());
+        }
+    }
+    clusters.resize(run.outline.size(), cluster);
+    return clusters;
+}
+
+}  // namespace
+
+Features FeaturesOfRules(const BugSet& bugs) {
+    using enum Feature;
+    using sim::Rule;
+    Features features;
+    for (const Bug bug : bugs.List()) {
+        const Rule rule = std::ranges::find(sim::RuleEdits(), bug, &sim::RuleEdit::bug)->rule;
+        const std::string_view handler = HandlerOf(rule).id;
+        const auto add_if = [&](Feature feature, bool belongs) {
+            if (belongs) features.Set(feature, true);
+        };
+        add_if(kMembershipChanges, handler == "membership" || rule == Rule::kLoadSnapshot);
+        add_if(kLeases, handler == "lease");
+        add_if(kReads, handler == "read-index");
+        add_if(kCheckQuorum, rule == Rule::kCheckQuorum);
+        add_if(kPreVote, handler == "pre-vote" && rule != Rule::kCheckQuorum);
+        add_if(kSnapshots, handler == "install-snapshot" || rule == Rule::kCompact ||
+                               rule == Rule::kSendSnapshot);
+        add_if(kSessions, handler == "client-sessions");
+        add_if(kDiskFaults, rule == Rule::kStopOnFailedWrite || rule == Rule::kCheckDisk);
+        add_if(kCrashes, handler == "persistent-state");
+        // These three wait for an entry of the leader's own term.
+        add_if(kNoop, rule == Rule::kNoop || features.Has(kMembershipChanges) ||
+                          features.Has(kLeases) || features.Has(kReads));
+    }
+    return features;
+}
+
+// ---- Shrinking ----
+
+// Removes steps, faults, servers and features for as long as the same failure or harm remains.
+class WalkSearch::FindingShrinker {
+  public:
+    FindingShrinker(const WalkSearch& search, Finding& finding)
+        : search_(search), best_(finding), start_(finding.setup.Prepare()) {}
+
+    void Run() {
+        Minimizer<WalkStep> removals(best_.steps, [&](const std::vector<WalkStep>& steps) {
+            return Try(best_.setup, start_, steps);
+        });
+        do {
+            removals.RemoveChunks(best_.steps.size() / 2);
+        } while (RemoveFault() || SimplifySetup() || removals.RemoveChunks(1) ||
+                 (!best_.recovers && removals.RemovePairs()));
+    }
+
+    // This comes last, so that the run still fails with all the changes.
+    void RemoveBugs() {
+        for (const Bug bug : best_.setup.bugs.List()) {
+            WalkSetup setup = best_.setup;
+            setup.bugs.Set(bug, false);
+            if (!setup.bugs.empty()) TrySetup(setup, best_.steps);
+        }
+    }
+
+  private:
+    bool Try(const WalkSetup& setup, const PreparedCluster& start,
+             const std::vector<WalkStep>& steps) {
+        Walk walk(start.cluster, setup.features,
+                  best_.harm ? Walk::End::kAtHarm : Walk::End::kAtViolation);
+        std::optional<FuzzFailure> failure = FailureOfSteps(start, walk, steps, best_.recovers);
+        if (!failure ||
+            (best_.harm ? walk.harm() != best_.harm : failure->name != best_.failure.name))
+            return false;
+        if (!best_.is_unsafe() && !RaftRecovers(setup, walk.steps())) return false;
+        best_.steps = walk.steps();
+        best_.failure = *std::move(failure);
+        return true;
+    }
+
+    bool TrySetup(const WalkSetup& setup, const std::vector<WalkStep>& steps) {
+        PreparedCluster start = setup.Prepare();
+        if (!Try(setup, start, steps)) return false;
+        best_.setup = setup;
+        start_ = std::move(start);
+        return true;
+    }
+
+    // Also tries a crash for a failed write, and a crash after the step for one during it.
+    bool RemoveFault() {
+        for (std::size_t i = 0; i < best_.steps.size(); ++i) {
+            std::vector<WalkStep> steps = best_.steps;
+            const WalkStep::Fault fault = std::exchange(steps[i].fault, WalkStep::Fault::kNone);
+            if (fault == WalkStep::Fault::kNone) continue;
+            if (Try(best_.setup, start_, steps)) return true;
+            std::vector<WalkStep> with_crash = steps;
+            with_crash[i].fault = WalkStep::Fault::kCrashBeforeWrite;
+            if (fault == WalkStep::Fault::kFailedWrite && Try(best_.setup, start_, with_crash))
+                return true;
+            steps.insert(
+                steps.begin() + static_cast<std::ptrdiff_t>(i) + 1,
+                {.kind = WalkStep::Kind::kRestart, .server = steps[i].server, .id = steps[i].id});
+            if (Try(best_.setup, start_, steps)) return true;
+        }
+        return false;
+    }
+
+    bool SimplifySetup() {
+        const WalkSetup old = best_.setup;
+        const bool may_remove_server = !search_.options_.server_count && old.server_count > 3;
+        for (std::uint32_t n = old.server_count; n > 0 && may_remove_server; --n) {
+            if (TrySetup({old.server_count - 1, old.bugs, old.features},
+                         WithoutServer(best_.steps, NodeId{n})))
+                return true;
+        }
+        bool is_simpler = false;
+        for (const FeatureSpec& spec : FeatureSpecs()) {
+            // Without one of its own features, the run would be about another Raft.
+            if (!old.features.Has(spec.feature) || search_.own_features_.Has(spec.feature))
+                continue;
+            WalkSetup setup = best_.setup;
+            setup.features.Set(spec.feature, false);
+            if (TrySetup(setup, best_.steps) || (spec.feature == Feature::kNoop &&
+                                                 TrySetup(setup, WithWritesForNoops(best_.steps))))
+                is_simpler = true;
+        }
+        return is_simpler;
+    }
+
+    const WalkSearch& search_;
+    Finding& best_;
+    PreparedCluster start_;  // Of `best_`.
+};
+
+// ---- Searching ----
+
+WalkSearch::WalkSearch(const WalkSearchOptions& options, Scope scope)
+    : options_(options),
+      scope_(scope),
+      rng_(options.seed),
+      own_features_(FeaturesOfRules(options.bugs)),
+      last_step_(options.steps_max) {
+    if (!options_.server_count) options_.server_count = options.bugs.FixedServerCount();
+}
+
+Features WalkSearch::RandomFeatures() {
+    using enum Feature;
+    Features features;
+    for (const FeatureSpec& spec : FeatureSpecs()) {
+        const bool is_allowed = spec.name.empty() || scope_ != Scope::kOwnSections;
+        features.Set(spec.feature, rng_.Percent(own_features_.Has(spec.feature) ? 90
+                                                : is_allowed                    ? spec.percent
+                                                                                : 0));
+    }
+    // These are part of the protocol, and not something that a run may do.
+    for (const Feature feature : {kNoop, kCheckQuorum, kLeases}) {
+        if (own_features_.Has(feature)) features.Set(feature, true);
+    }
+    // Such a quorum is meant for one number of voters.
+    if (options_.bugs.FixedServerCount() && !own_features_.Has(kMembershipChanges))
+        features.Set(kMembershipChanges, false);
+    if (!features.Has(kMembershipChanges)) features.Set(kSingleServerChanges, false);
+    if (!features.Has(kSnapshots)) features.Set(kSnapshotChunks, false);
+    return features;
+}
+
+std::uint32_t WalkSearch::RandomServerCount(const Features& features) {
+    if (options_.server_count) return *options_.server_count;
+    if (step_count_ < refine_until_) {
+        const std::uint32_t best_count = best_->setup.server_count;
+        return best_count == 3 || !rng_.OneIn(3) ? 3 : 4;
+    }
+    // Servers that leave make a cluster smaller.
+    return features.Has(Feature::kMembershipChanges)
+               ? rng_.Pick(std::array{2U, 2U, 3U, 3U, 4U, 4U, 4U, 4U, 4U, 5U})
+               : rng_.Pick(std::array{2U, 3U, 3U, 3U, 3U, 3U, 3U, 3U, 4U, 5U});
+}
+
+void WalkSearch::RunSlice() {
+    if (step_count_ == 0 && options_.tries_known_runs) TryKnownRuns();
+    if (!done()) TakeWalks();
+    const bool is_refined = best_ && step_count_ >= refine_until_;
+    if (is_refined && options_.stops_at_stall) last_step_ = step_count_;
+    if (best_ && !run_ && (is_refined || done())) WriteRun();
+}
+
+void WalkSearch::TryKnownRuns() {
+    for (const Bug bug : options_.bugs.List()) {
+        for (const DataValue& run : sim::NotesOf(bug).known_runs) {
+            WalkSetup setup{.bugs = options_.bugs};
+            const std::vector<WalkStep> steps = ReadKnownWalk(run, setup);
+            if (own_features_.Has(Feature::kNoop)) setup.features.Set(Feature::kNoop, true);
+            const bool is_own = setup.features.ExtensionsBeyond(own_features_).empty();
+            if (is_own != (scope_ == Scope::kOwnSections) ||
+                setup.server_count != options_.server_count.value_or(setup.server_count))
+                continue;
+            const PreparedCluster start = setup.Prepare();
+            Walk walk(start.cluster, setup.features, Walk::End::kAtViolation);
+            std::optional<FuzzFailure> failure = FailureOfSteps(start, walk, steps, false);
+            const bool recovers = !failure && scope_ != Scope::kAllExtensionsSafety;
+            if (recovers) failure = FailureOfSteps(start, walk, {}, true);
+            if (failure) Consider({setup, walk.steps(), recovers, *std::move(failure)});
+            // The run was chosen for what it teaches, so a shorter one is no better.
+            if (!best_ || !best_->is_unsafe() || best_->recovers) continue;
+            refine_until_ = last_step_ = step_count_;
+            return;
+        }
+    }
+}
+
+void WalkSearch::TakeWalks() {
+    // The features of one failing walk are the most likely to yield a better one.
+    const bool refines = step_count_ < refine_until_;
+    Features features = RandomFeatures();
+    if (refines && rng_.OneIn(2)) {
+        const bool has_crashes = features.Has(Feature::kCrashes);
+        features = best_->setup.features;
+        features.Set(Feature::kCrashes, has_crashes);
+    }
+    const WalkSetup setup{RandomServerCount(features), options_.bugs, features};
+    const PreparedCluster start = setup.Prepare();
+    const bool seeks_stalls =
+        scope_ != Scope::kAllExtensionsSafety && (!best_ || (!best_->is_unsafe() && refines));
+    // A recovery takes as long as several walks, so only some have it. It is cheap on two servers.
+    const int walks_per_recovery = setup.server_count == 2 ? 2 : 8;
+    for (int i = 0; i < kWalksPerSetup; ++i) {
+        const bool recovers = seeks_stalls && (i + 1) % walks_per_recovery == 0;
+        Walk walk(start.cluster, features, Walk::End::kAtViolation);
+        WalkAtRandom(walk, recovers ? rng_.Pick(std::array{0, 1, 1, 2, 2, 2, 3, 3}) : kTurnsMax,
+                     rng_);
+        const auto any_server = [&] {
+            return NodeId{1 + static_cast<std::uint32_t>(rng_.Below(setup.server_count))};
+        };
+        for (std::size_t n = recovers ? rng_.Below(setup.server_count / 2 + 2) : 0; n > 0; --n)
+            walk.Take({features.Has(Feature::kFastClocks) && rng_.OneIn(2)
+                           ? WalkStep::Kind::kFastClock
+                           : WalkStep::Kind::kStop,
+                       any_server()});
+        std::optional<FuzzFailure> failure = SafetyFailureOf(walk.cluster());
+        const bool fails_in_walk = failure.has_value();
+        const std::uint64_t delivered_count = walk.cluster().delivered_count();
+        if (FuzzScript script; recovers && !failure) {
+            failure = Recover(start, features, walk.cluster(), script);
+            recovery_count_ += script.has_checked_liveness ? 1 : 0;
+        }
+        step_count_ +=
+            1 + walk.steps().size() + (walk.cluster().delivered_count() - delivered_count);
+        walk_count_ += 1;
+        if (!sim::IncompleteChecks(walk.cluster()).empty()) unchecked_walk_count_ += 1;
+        if (!failure) continue;
+        return Consider({setup, walk.steps(), !fails_in_walk, *std::move(failure)});
+    }
+}
+
+void WalkSearch::Cancel() {
+    last_step_ = step_count_;
+    if (best_ && !run_) WriteRun();
+}
+
+void WalkSearch::Consider(Finding finding) {
+    const auto kind_of = [&](const Finding& each) {
+        return std::tuple{!each.is_unsafe(), each.is_unsafe() && each.recovers,
+                          each.setup.features.ExtensionsBeyond(own_features_).size(),
+                          CostOfSize(each.setup.server_count)};
+    };
+    const bool is_first = !best_ || (finding.is_unsafe() && !best_->is_unsafe());
+    if (!is_first &&
+        finding_count_ >= (best_->is_unsafe() ? kViolationsShrunkMax : kStallsShrunkMax) &&
+        CostOfSize(finding.setup.server_count) >= CostOfSize(best_->setup.server_count) &&
+        (!best_->is_unsafe() || !best_->recovers || finding.recovers))
+        return;
+    if (!finding.is_unsafe() && !RaftRecovers(finding.setup, finding.steps)) return;
+    FindingShrinker(*this, finding).Run();
+    finding_count_ = is_first ? 1 : finding_count_ + 1;
+    if (best_ && std::pair(kind_of(finding), finding.steps.size()) >=
+                     std::pair(kind_of(*best_), best_->steps.size()))
+        return;
+    if (is_first || kind_of(finding) != kind_of(*best_)) {
+        // A long run is worth more effort, and so is one that three servers or a plain walk may do.
+        const std::uint64_t length = finding.steps.size();
+        const bool may_be_plainer = (finding.is_unsafe() && finding.recovers) ||
+                                    (!options_.server_count && finding.setup.server_count != 3);
+        refine_until_ =
+            step_count_ +
+            (may_be_plainer ? 200'000 : std::max<std::uint64_t>(15'000, 100 * length * length));
+        if (finding.is_unsafe()) last_step_ = std::min(refine_until_, options_.steps_max);
+    }
+    best_ = std::move(finding);
+    run_.reset();
+}
+
+// Each attempt repeats the walk, or its first part, with more writes, and then goes on at random.
+void WalkSearch::ContinueToHarm() {
+    constexpr std::size_t kStepsMax = 150'000;
+    constexpr int kShrunkMax = 5;
+    const Finding violation = *best_;
+    const PreparedCluster start = violation.setup.Prepare();
+    const auto cost_of = [](const Finding& each) {
+        return std::tuple{!each.harm.has_value(), each.harm, each.steps.size()};
+    };
+    std::size_t step_count = 0;
+    for (int shrunk_count = 0; shrunk_count < kShrunkMax && step_count < kStepsMax;) {
+        const bool is_first = step_count == 0;
+        Walk walk(start.cluster, violation.setup.features, Walk::End::kAtHarm);
+        const std::size_t size = violation.steps.size();
+        const int write_percent = is_first ? 0 : rng_.Pick(std::array{0, 10, 40});
+        std::uint32_t write_id = 2 * kInsertedStepIds;
+        for (const WalkStep& step :
+             std::span(violation.steps)
+                 .first(is_first || !rng_.OneIn(3) ? size : rng_.Below(size + 1))) {
+            walk.Take(step);
+            if (step.server != NodeId{} && rng_.Percent(write_percent))
+                walk.Take({.kind = WalkStep::Kind::kPut, .server = step.server, .id = ++write_id});
+        }
+        if (!is_first) WalkAtRandom(walk, kTurnsMax / 2, rng_);
+        step_count += 1 + walk.steps().size();
+        if (!walk.harm()) continue;
+        Finding finding{violation.setup, walk.steps(), false, *SafetyFailureOf(walk.cluster()),
+                        walk.harm()};
+        if (!is_first) FindingShrinker(*this, finding).Run();
+        if (cost_of(finding) < cost_of(*best_)) best_ = std::move(finding);
+        shrunk_count = is_first ? kShrunkMax : shrunk_count + 1;
+    }
+}
+
+void WalkSearch::WriteRun() {
+    if (best_->is_unsafe()) ContinueToHarm();
+    FindingShrinker(*this, *best_).RemoveBugs();
+    const Features& features = best_->setup.features;
+    PreparedCluster start = best_->setup.Prepare();
+    Walk walk(start.cluster, features, best_->harm ? Walk::End::kAtHarm : Walk::End::kAtViolation,
+              /*keeps_commands=*/true);
+    for (const WalkStep& step : best_->steps) walk.Take(step);
+    std::vector<StagedStep> staged = walk.Stage(start.cluster);
+    sim::Cluster cluster = start.cluster;
+    for (const StagedStep& step : staged) RAFT_CHECK(Execute(cluster, step.commands).ok());
+    FuzzFailure failure = best_->failure;
+    Commands expect_commands;
+    if (best_->recovers) {
+        const Micros walk_duration = cluster.now();
+        FuzzScript script;
+        failure = Recover(start, features, cluster, script).value_or(failure);
+        for (TimedCommand& timed_command : script.commands) timed_command.at -= walk_duration;
+        script.ends_at -= walk_duration;
+        staged.push_back({CommandsOfRelease(start), _("From here on, the cluster ran by itself."),
+                          /*is_preface_key=*/true, /*is_long=*/true});
+        for (const sim::Command& command : ToScriptCommands(script, failure))
+            staged.back().commands.push_back(command);
+        // The `expect` of the failure is no part of what the two clusters are compared on.
+        expect_commands = {staged.back().commands.back()};
+        start.restore_commands.clear();
+        staged.back().commands.pop_back();
+    }
+    start.cluster.SetRecording(true);
+    Counterexample counterexample = CounterexampleOf(start, staged);
+    if (best_->recovers) counterexample.expect_commands = expect_commands;
+    const Commands creation = best_->setup.CreationCommands();
+    counterexample.setup_commands.insert(counterexample.setup_commands.begin(), creation.begin(),
+                                         creation.end());
+    if (!best_->is_unsafe()) {
+        counterexample.violation_descriptions = {
+            FormatText(_("The cluster stalls: {what}."), {{"what", failure.stall_text}})};
+    }
+    const auto fault_count = std::ranges::count_if(
+        best_->steps, [](const WalkStep& step) { return step.fault != WalkStep::Fault::kNone; });
+    run_ = {std::move(failure),
+            best_->harm,
+            std::move(counterexample),
+            std::move(cluster),
+            best_->steps.size() + static_cast<std::size_t>(fault_count),
+            features};
+    run_->outline_clusters = ClustersOfOutline(run_->counterexample);
+}
+
+}  // namespace raft::verify
