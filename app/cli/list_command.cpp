@@ -15,6 +15,7 @@
 #include "raft/base/text.h"
 #include "raft/course/practice.h"
 #include "raft/sim/events/translator.h"
+#include "raft/sim/script/bug_table.h"
 #include "render/course/search.h"
 
 namespace app::cli {
@@ -99,6 +100,8 @@ const char* JsonNameOf(render::views::SearchResult::Kind kind) {
             return "scenario";
         case kGlossary:
             return "glossary";
+        case kRuleChange:
+            return "rule-change";
         case kCommand:
             return "command";
         case kAction:
@@ -133,6 +136,10 @@ Result<int> ListSearchResults(const CommandLine& args, bool as_json,
             row["open"] = open_argument;
             text += "    raftarium " +
                     (result.script_line > 0 ? "'" + open_argument + "'" : open_argument) + "\n";
+        }
+        for (const raft::Bug bug : result.changed_rules.List()) {
+            row["id"] = raft::sim::BugName(bug);
+            text += std::string("    raftarium fuzz --break ") + raft::sim::BugName(bug) + "\n";
         }
         json_results.push_back(std::move(row));
     }

@@ -2,6 +2,7 @@
 #include "render/course/search.h"
 
 #include <algorithm>
+#include <functional>
 #include <optional>
 #include <set>
 #include <utility>
@@ -150,6 +151,49 @@ void ThinOutQuestions(RankedResults& ranked_results) {
     SortByScore(ranked_results);
 }
 
+raft::course::SearchIndex IndexOfRuleChanges() {
+    std::vector<SearchDocument> documents;
+    for (const raft::sim::BugSpec& bug : raft::sim::BugSpecs()) {
+        documents.push_back({.title = InAllLanguages(bug.description),
+                             .keywords = bug.name,
+                             .text = InAllLanguages(bug.rule_edits.front().replacement_text) +
+                                     InAllLanguages(raft::sim::NotesOf(bug.bug).reason)});
+    }
+    return raft::course::SearchIndex(documents);
+}
+
+bool AsksWhatIf(std::string_view query) {
+    const std::string phrases = InAllLanguages(
+        _("what if,happens if,goes wrong,why must,why does raft need", "search terms"));
+    for (const std::string_view line : raft::SplitAt(phrases, '\n')) {
+        for (const std::string_view phrase : raft::SplitAt(line, ',')) {
+            if (!phrase.empty() && raft::HasSubstring(raft::ToLower(query), phrase)) return true;
+        }
+    }
+    return false;
+}
+
+// Inserts the best few of `hits`, which are bugs. They come after the best answer, because most
+// "what if" questions are about a fault and not about a rule. Their text does not tell the verdict.
+void InsertRuleChanges(std::vector<raft::course::SearchHit> hits,
+                       std::vector<SearchResult>& results) {
+    constexpr std::size_t kCountMax = 3;
+    constexpr float kShareOfBestScoreMin = 0.7F;
+    std::ranges::stable_sort(hits, std::greater(), &raft::course::SearchHit::score);
+    for (std::size_t i = 0; i < std::min(hits.size(), kCountMax) &&
+                            hits[i].score >= kShareOfBestScoreMin * hits[0].score;
+         ++i) {
+        const raft::sim::BugSpec& bug = raft::sim::BugSpecs()[hits[i].document_index];
+        SearchResult result{ResultKind::kRuleChange, bug.description,
+                            _("Find out what goes wrong with this change.")};
+        result.changed_rules.Set(bug.bug, true);
+        const std::size_t position = i + (hits[0].matches_all_words ? 1 : 3);
+        results.insert(
+            results.begin() + static_cast<std::ptrdiff_t>(std::min(position, results.size())),
+            result);
+    }
+}
+
 struct SearchCache {
     std::optional<CourseSearch> search{};
     // A message in all languages, as it was when `search` was built.
@@ -170,6 +214,8 @@ MsgId LabelOf(SearchResult::Kind kind) {
             return _("scenario");
         case ResultKind::kGlossary:
             return _("glossary");
+        case ResultKind::kRuleChange:
+            return _("changed rule");
         case ResultKind::kCommand:
             return _("command");
         case ResultKind::kAction:
@@ -207,6 +253,7 @@ CourseSearch::CourseSearch(std::span<const Scenario> scenarios) {
     }
     AddCommandsAndActions(documents);
     index_ = raft::course::SearchIndex(documents);
+    rule_change_index_ = IndexOfRuleChanges();
 }
 
 void CourseSearch::AddScenario(const Scenario& scenario, std::vector<SearchDocument>& documents) {
@@ -312,6 +359,7 @@ std::vector<SearchResult> CourseSearch::Find(std::string_view query) const {
         if (std::ranges::none_of(results, same_script)) results.push_back(*result);
     }
     if (!is_question) PutLessonOnSubjectFirst(trimmed_query, results);
+    if (AsksWhatIf(query)) InsertRuleChanges(rule_change_index_.Find(query), results);
     return results;
 }
 

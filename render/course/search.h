@@ -1,5 +1,6 @@
 // The search of the start page, the command palette and `raftarium list`. It covers the frequently
-// asked questions, every page of the lessons and scenarios, the glossary, commands and actions.
+// asked questions, every page of the lessons and scenarios, the glossary, commands and actions,
+// and for a "what if" question also the changes of Raft's rules.
 #pragma once
 
 #include <cstdint>
@@ -11,6 +12,7 @@
 #include "raft/course/faq.h"
 #include "raft/course/scenario.h"
 #include "raft/course/search_index.h"
+#include "raft/protocol/bugs.h"
 
 namespace render::views {
 
@@ -18,7 +20,15 @@ struct ActionSpec;
 struct View;
 
 struct SearchResult {
-    enum class Kind : std::uint8_t { kQuestion, kLesson, kScenario, kGlossary, kCommand, kAction };
+    enum class Kind : std::uint8_t {
+        kQuestion,
+        kLesson,
+        kScenario,
+        kGlossary,
+        kRuleChange,
+        kCommand,
+        kAction
+    };
 
     Kind kind = Kind::kQuestion;
     raft::LocalizedText title{};  // For a command, its first words: "crash" or "set heartbeat".
@@ -28,6 +38,7 @@ struct SearchResult {
     // The line of its script (from 1) whose page matches, or 0 if the scenario matches as a whole.
     int script_line = 0;
     const ActionSpec* action = nullptr;  // Only for `kAction`.
+    raft::BugSet changed_rules{};        // For `kRuleChange`: opens the page of rules with these.
 
     [[nodiscard]] bool is_script() const {
         return kind == Kind::kLesson || kind == Kind::kScenario;
@@ -62,6 +73,7 @@ class CourseSearch {
 
     std::vector<Item> items_{};  // One for each document of `index_`.
     raft::course::SearchIndex index_{};
+    raft::course::SearchIndex rule_change_index_{};  // One document for each bug.
 };
 
 // Returns the results of `query` in `AppState::scenarios`, valid until the next call. The first

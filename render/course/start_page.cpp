@@ -111,6 +111,7 @@ void OpenResult(const View& view, const SearchResult& result) {
                    .script_line = result.script_line,
                    .is_on_top = result.kind != Kind::kLesson || view.ui.page == Page::kScenarios});
     if (result.action != nullptr) Perform(view, *result.action);
+    if (result.kind == Kind::kRuleChange) view.PostIntent(ShowRules{result.changed_rules});
     if (result.kind == Kind::kCommand) {
         view.ui.Open(Page::kSession);
         view.PostIntent(Explain{"help " + result.title.In(view.ui.language)});

@@ -225,6 +225,7 @@ class PaletteRows {
         if (result.scenario != nullptr)
             row.intent = OpenScenario{
                 .path = result.scenario->id, .script_line = result.script_line, .is_on_top = true};
+        if (result.kind == Kind::kRuleChange) row.intent = ShowRules{result.changed_rules};
         if (result.kind == Kind::kLesson)
             row.title = NumberedTitle(result.scenario->lesson_number, row.title);
         if (result.kind == Kind::kGlossary) row.completion = row.title;

@@ -178,6 +178,17 @@ TEST_CASE("search: an id or a whole title comes first, and a question finds no c
         CHECK(result.kind < Kind::kCommand);
 }
 
+TEST_CASE("search: a question \"what if\" finds the changed rule, and no other query does") {
+    const auto finds = [](const char* query, raft::Bug bug) {
+        return std::ranges::any_of(
+            Find(query), [&](const SearchResult& result) { return result.changed_rules.Has(bug); });
+    };
+    CHECK(finds("What if the leader waits for all servers?", raft::Bug::kCommitUnanimously));
+    CHECK(finds("what happens if a heartbeat clears votedFor", raft::Bug::kHeartbeatClearsVote));
+    CHECK(finds("如果候选人不计自己的一票", raft::Bug::kNoSelfVote));
+    CHECK_FALSE(finds("a heartbeat clears votedFor", raft::Bug::kHeartbeatClearsVote));
+}
+
 TEST_CASE("search: nonsense and invalid UTF-8 find nothing") {
     for (const char* query : {"", " ", "?", "_", "the xyzzy", "\xFF\xE4\xB8", "-"})
         CHECK(Find(query).empty());
