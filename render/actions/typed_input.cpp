@@ -9,6 +9,7 @@
 #include "raft/sim/script/token_reader.h"
 #include "raft/sim/script/why_not_command.h"
 #include "raft/verify/experiment/experiment_plan.h"
+#include "raft/verify/model_check/model_check_job.h"
 #include "render/actions/actions.h"
 
 namespace render::views {
@@ -31,7 +32,12 @@ namespace {
 // Parses the arguments of the query `word`. The result is valid only if `reader` has not failed.
 Intent ReadQuestion(const View& view, sim::TokenReader& reader, std::string_view word) {
     sim::History& history = view.app_state.history;
-    if (word == "explore") return OpenModelChecker{std::string(reader.TakeRest())};
+    if (word == "explore") {
+        const std::string query(reader.TakeRest());
+        if (const std::optional<raft::Bug> bug = verify::BugOfQuery(query))
+            return ShowRules::With(*bug);
+        return OpenModelChecker{query};
+    }
     if (word == "why" && reader.TakeWord("not")) {
         if (view.InLesson())
             reader.Fail(0, _("why not is unavailable during a lesson; use it in the sandbox"));

@@ -7,8 +7,6 @@
 #include <utility>
 #include <vector>
 
-#include "raft/base/text.h"
-#include "raft/sim/script/bug_table.h"
 #include "raft/sim/script/history_commands.h"
 #include "raft/verify/model_check/model_check_job.h"
 #include "render/pages/pages.h"
@@ -41,32 +39,24 @@ class ModelCheckerPage {
             Ask(std::exchange(view_.ui.model_checker_query, {}));
         } else if (state_.query == nullptr || (form_.is_new() && job == nullptr)) {
             Ask(kExampleQuestion);
-        } else if (!ChecksRule() && state_.last_event_at_query != view_.cluster.last_event()) {
+        } else if (state_.last_event_at_query != view_.cluster.last_event()) {
             Ask(state_.question, true);
         }
         form_.Split({0, 400});
-        if (ChecksRule()) {
-            AddRule(*raft::sim::BugNamed(raft::SplitWords(state_.question)[1]));
-        } else {
-            AddQuestion();
-        }
+        AddQuestion();
         if (job != nullptr) AddAnswer(*job);
         form_.NextPart();
-        if (!ChecksRule()) {
-            form_.Heading(_("Current logs"));
-            AddLogsPicture(form_, view_);
-        }
+        form_.Heading(_("Current logs"));
+        AddLogsPicture(form_, view_);
         AddBounds();
         form_.EndSplit();
-        if (!ChecksRule() && form_.Entered()) Ask(state_.field_text);
+        if (form_.Entered()) Ask(state_.field_text);
     }
 
   private:
-    [[nodiscard]] bool ChecksRule() const {
-        return state_.query != nullptr && !state_.query->setup_lines.empty();
-    }
-
     void Ask(std::string text, bool keep_bounds = false) {
+        if (const std::optional<raft::Bug> bug = raft::verify::BugOfQuery(text))
+            return view_.PostIntent(ShowRules::With(*bug));
         raft::verify::ModelCheckQuery query = raft::verify::QueryOfText(text, view_.cluster);
         if (keep_bounds) query.bounds = state_.bounds;
         state_.bounds = query.bounds;
@@ -81,15 +71,6 @@ class ModelCheckerPage {
 
     void AddQuery(const std::string& text, const FormText& label) {
         if (form_.Choice(ChoiceKind::kOneOf, label, text == state_.question)) Ask(text);
-    }
-
-    void AddRule(raft::Bug bug) {
-        form_.Paragraph(raft::sim::SpecOf(bug).correct_rule_text);
-        const std::string name = raft::sim::BugName(bug);
-        AddQuery("break " + name, _("Check without this rule"));
-        // Not offered for liveness rules, where finding no cycle would prove little.
-        if (!raft::sim::SpecOf(bug).violates_liveness)
-            AddQuery("fix " + name, _("Check with this rule"));
     }
 
     void AddQuestion() {
@@ -137,19 +118,13 @@ class ModelCheckerPage {
     }
 
     void AddCounterexampleButtons(const raft::verify::Counterexample& counterexample) {
-        const auto commands = [&](bool with_narration) {
-            std::vector<raft::sim::Command> parsed_commands;
-            for (const std::string& line : counterexample.Lines(with_narration))
-                parsed_commands.push_back(
-                    std::get<raft::sim::Command>(*raft::sim::ParseLine(line)));
-            return parsed_commands;
-        };
         if (!counterexample.steps.empty() &&
             form_.Button(_("Replay the run"), {.is_primary = true})) {
-            view_.PostIntent(WatchRun{commands(true), !ChecksRule()});
+            view_.PostIntent(WatchRun{counterexample.AllCommands(/*with_narration=*/true),
+                                      /*from_current_state=*/true});
             view_.ui.CloseTop();
         }
-        if (ChecksRule() || view_.InLesson() || !form_.Button(_("Apply in a new branch"))) return;
+        if (view_.InLesson() || !form_.Button(_("Apply in a new branch"))) return;
         view_.ui.Open(Page::kSession);
         if (view_.app_state.narration.state != Narration::State::kInactive)
             view_.PostIntent(NarratorRequest{NarratorRequest::Kind::kBeginSideRun});
@@ -157,7 +132,9 @@ class ModelCheckerPage {
         for (int n = 2; view_.app_state.history.Find(branch_name); ++n)
             branch_name = "found-" + std::to_string(n);
         view_.Do(raft::sim::MakeBranch{branch_name});
-        for (const raft::sim::Command& command : commands(false)) view_.Do(command);
+        for (const raft::sim::Command& command :
+             counterexample.AllCommands(/*with_narration=*/false))
+            view_.Do(command);
     }
 
     void AddBounds() {

@@ -293,6 +293,11 @@ struct ReconstructCluster {};
 struct ShowRules {
     raft::BugSet changed_rules{};
 
+    [[nodiscard]] static ShowRules With(raft::Bug bug) {
+        ShowRules intent;
+        intent.changed_rules.Set(bug, true);
+        return intent;
+    }
     bool operator==(const ShowRules&) const = default;
 };
 

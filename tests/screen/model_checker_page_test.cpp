@@ -24,8 +24,9 @@ struct ModelCheckerFixture {
         workspace.Narrate();
     }
     void Settle() {
-        for (int i = 0; i < 4 || ((ui.page == views::Page::kModelChecker) &&
-                                  ui.needs_another_frame && i < 500);
+        for (int i = 0;
+             i < 4 || ((ui.page == views::Page::kModelChecker || ui.page == views::Page::kRules) &&
+                       ui.needs_another_frame && i < 500);
              ++i)
             driver.DrawFrame(0);
     }
@@ -41,15 +42,15 @@ struct ModelCheckerFixture {
 
 }  // namespace
 
-TEST_CASE("model checker: a link leads to the shortest run, and its last page leads back") {
+TEST_CASE("model checker: a link about a bug leads to the page of rules, whose run leads back") {
     ModelCheckerFixture fixture("bug-vote-for-all");
     session::Workspace& workspace = fixture.workspace;
     for (int i = 0; i < 30 && !workspace.saved_run().narration().lesson_link; ++i)
         workspace.Apply(views::NarratorRequest{});
     const std::size_t page = workspace.saved_run().narration().page;
-    fixture.Click("shortest");
-    fixture.Click("Yes,in6steps");
-    fixture.Click("Replaytherun");
+    fixture.Click("counterexample");
+    CHECK(fixture.ui.page == views::Page::kRules);
+    fixture.Click("Playthisrun");
     std::string told;
     for (int i = 0; i < 40 && workspace.run().narration().is_scene; ++i) {
         told += workspace.run().narration().text.english();

@@ -42,7 +42,7 @@ constexpr CommandSpec kExploreQuery{
         _("CONDITION: two leaders, two leaders in one term, entry 2 lost, S5 leads, violation, or "
           "any\ncondition on a server that expect accepts. \"break BUG\" searches a new, small "
           "cluster with that bug\nfor a violation, and \"fix BUG\" searches the same cluster "
-          "without it."),
+          "without it. In the window, both open Change a rule instead."),
     .query_usage = "explore [CONDITION] | explore break|fix BUG",
 };
 

@@ -42,11 +42,17 @@ ModelCheckQuery QueryOfCase(const SearchCase& search_case, const BugSet& bugs) {
             .checks_liveness = AffectsLiveness(bugs)};
 }
 
+std::optional<Bug> BugOfQuery(std::string_view text) {
+    const std::vector<std::string_view> words = SplitWords(text);
+    const sim::CommandSpec* const command =
+        words.size() == 2 ? sim::FindCommand(words[0]) : nullptr;
+    if (command == nullptr || command->category != sim::CommandCategory::kBugs) return std::nullopt;
+    return sim::BugNamed(words[1]);
+}
+
 ModelCheckQuery QueryOfText(std::string_view text, const sim::Cluster& current_cluster) {
     const std::vector<std::string_view> words = SplitWords(text);
-    const auto bug = words.size() == 2 ? sim::BugNamed(words[1]) : std::nullopt;
-    const sim::CommandSpec* const command_spec = bug ? sim::FindCommand(words[0]) : nullptr;
-    if (command_spec != nullptr && command_spec->category == sim::CommandCategory::kBugs) {
+    if (const std::optional<Bug> bug = BugOfQuery(text)) {
         BugSet bugs;
         bugs.Set(*bug, true);
         if (EqualsIgnoreCase(words[0], "break")) return QueryOfCase(CaseFor(bugs), bugs);

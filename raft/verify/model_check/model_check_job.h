@@ -33,6 +33,8 @@ struct ModelCheckQuery {
 // that rule's small model with or without the bug.
 [[nodiscard]] ModelCheckQuery QueryOfText(std::string_view text,
                                           const sim::Cluster& current_cluster);
+// Returns the bug if `text` is "break BUG" or "fix BUG".
+[[nodiscard]] std::optional<Bug> BugOfQuery(std::string_view text);
 
 // Runs one query incrementally, and confirms a trace by replaying it in the simulator.
 class ModelCheckJob : public Job {
