@@ -1104,6 +1104,18 @@ void MilestoneWriter::AddLeaderCommit(const Event& event, const CommitAdvanced& 
     commit.is_mergeable = !named.empty();
     if (miscounted == 0) return;
     commit.tone = Tone::kBad;
+    const auto twin = std::ranges::find_if(entries_, [&](const TrackedEntry& other) {
+        const auto holds = [&](NodeId id) { return other.holders.contains(id); };
+        return other.entry.id == EntryId{body.entry_term, body.to} && !holds(server) &&
+               std::ranges::all_of(ServersIn(miscounted), holds);
+    });
+    if (twin != entries_.end()) {
+        commit.explanation = FormatText(
+            _("It counted {servers}, which had kept {other}: that entry had the same "
+              "index and term."),
+            {{"servers", ListOfServers(ServersIn(miscounted))}, {"other", twin->entry.Name()}});
+        return;
+    }
     commit.explanation =
         FormatText(body.to == body.from + 1
                        ? _("It counted {servers}, which did not have {entry} on disk.")

@@ -17,8 +17,9 @@ using StepKind = Milestone::Kind;
 // A milestone, a detail or a note, on its way into the short form.
 struct Item : Milestone {
     bool is_detail = false;
-    bool is_required = false;  // It is a note, or the outcome or a mark depends on it.
-    std::vector<Bug> bugs{};   // The changed rules that make the difference here.
+    bool is_required = false;    // It is a note, or the outcome or a mark depends on it.
+    std::vector<Bug> bugs{};     // The changed rules that make the difference here,
+    LocalizedText input_text{};  // and the message that they were applied to; may be empty.
 };
 using Items = std::vector<Item>;
 
@@ -42,22 +43,58 @@ int Importance(const Milestone& milestone) {
 
 // ---- Collecting ----
 
-// Attaches `mark` to the step of its input that follows from the change, or else adds a step.
-void Attach(const RuleMark& mark, Items& items) {
+bool IsOfInput(const Item& item, const RuleMark& mark) {
+    return item.event >= mark.first_event && item.event <= mark.last_event && item.at == mark.at;
+}
+
+// Returns the step of the input of `mark` that follows from the change, or else adds a step.
+Item& ItemOf(const RuleMark& mark, Items& items) {
     Item* before = nullptr;
     for (Item& item : items) {
-        if (item.event < mark.first_event || item.event > mark.last_event || item.at != mark.at ||
-            item.is_action() || item.kind == StepKind::kViolation)
+        if (!IsOfInput(item, mark) || item.is_action() || item.kind == StepKind::kViolation)
             continue;
-        if (mark.event != 0 && item.event >= mark.event) return item.bugs.push_back(mark.bug);
+        if (mark.event != 0 && item.event >= mark.event) return item;
         if (item.kind != StepKind::kApplied) before = &item;
     }
-    if (before != nullptr && (mark.text.empty() || mark.event == 0))
-        return before->bugs.push_back(mark.bug);
+    if (before != nullptr && (mark.text.empty() || mark.event == 0)) return *before;
     if (before != nullptr) before->is_required = true;
     const EventId event = mark.event != 0 ? mark.event : mark.first_event;
-    items.insert(std::ranges::upper_bound(items, event, {}, &Item::event),
-                 {{.event = event, .at = mark.at, .headline = mark.text}, false, true, {mark.bug}});
+    return *items.insert(std::ranges::upper_bound(items, event, {}, &Item::event),
+                         {{.event = event, .at = mark.at, .headline = mark.text}, false, true});
+}
+
+// Returns a sentence on the message that has caused `item`; empty if `item` says enough.
+LocalizedText DescribeInput(const Message& message, const Item& item) {
+    using enum Milestone::Kind;
+    const FormatArg from{"from", PrintServer(message.from)};
+    const FormatArg to{"to", PrintServer(message.to)};
+    const auto* const reply = std::get_if<AppendEntriesReply>(&message.body);
+    if (reply != nullptr && reply->success && item.kind == kCommitted && item.tone == Tone::kBad) {
+        return FormatText(_("{to} received a reply in which {from} confirmed its log up to index "
+                            "{index}."),
+                          {from, to, {"index", reply->match_index}});
+    }
+    if (item.kind == kReplicated || item.kind == kSnapshotInstalled) return {};
+    if (std::holds_alternative<InstallSnapshot>(message.body))
+        return FormatText(_("{to} received an InstallSnapshot from {from}."), {from, to});
+    const auto* const request = std::get_if<AppendEntries>(&message.body);
+    if (request == nullptr) return {};
+    return FormatText(
+        request->entries.empty()
+            ? _("{to} received a heartbeat from {from}, with prevLogIndex {index} and leaderCommit "
+                "{commit}.")
+            : _("{to} received entries from {from}, with prevLogIndex {index} and leaderCommit "
+                "{commit}."),
+        {from, to, {"index", request->prev_log.index}, {"commit", request->leader_commit}});
+}
+
+void Attach(const RuleMark& mark, Items& items) {
+    const bool is_input_told = std::ranges::any_of(items, [&](const Item& item) {
+        return IsOfInput(item, mark) && (item.kind == StepKind::kLateMessage || !item.bugs.empty());
+    });
+    Item& item = ItemOf(mark, items);
+    item.bugs.push_back(mark.bug);
+    if (mark.message && !is_input_told) item.input_text = DescribeInput(*mark.message, item);
 }
 
 Items Collect(const MilestoneWriter& writer, const SummaryOptions& options) {
@@ -140,6 +177,8 @@ class Selection {
         }
         const auto is_noop = [](const NamedEntry& entry) { return entry.content.is_noop(); };
         if (!std::ranges::all_of(subject_, is_noop)) std::erase_if(subject_, is_noop);
+        if (is_minimal_ && first_violation_ != nullptr && first_violation_->is_about_noops())
+            subject_.push_back(first_violation_->entries.back());
         is_violation_ = outcome_ != nullptr && outcome_->kind == kViolation;
         is_stall_ =
             !is_violation_ && (is_minimal_ || std::ranges::count(items_, kStall, &Item::kind) > 0);
@@ -165,6 +204,7 @@ class Selection {
             start_ = static_cast<std::size_t>(first - items_.begin());
         const auto is_end = [&](const Item& item) {
             return &item == outcome_ || !item.bugs.empty() ||
+                   (item.is_required && !item.is_action()) ||
                    (item.kind == StepKind::kOverwritten && HasSubject(item));
         };
         while ((is_violation_ || is_minimal_) && !is_end(items_[end_ - 1])) end_ -= 1;
@@ -349,6 +389,17 @@ void DropRepetitions(Items& items) {
     items = std::move(kept);
 }
 
+// After its last mark, a shrunk stall only goes round in a cycle. A few steps of that are enough.
+void ShortenStall(Items& items) {
+    constexpr std::ptrdiff_t kKeptCount = 4;
+    const auto last_mark = std::find_if(items.rbegin(), items.rend(),
+                                        [](const Item& item) { return !item.bugs.empty(); });
+    if (last_mark == items.rend() || items.back().kind != StepKind::kStall ||
+        last_mark - items.rbegin() <= kKeptCount + 1)
+        return;
+    items.erase(last_mark.base() + kKeptCount, items.end() - 1);
+}
+
 // Returns one sentence for `item` and `next`, which are mergeable and of one kind, or else nothing.
 LocalizedText JointSentence(const Item& item, const Item& next) {
     using enum Milestone::Kind;
@@ -446,8 +497,8 @@ std::span<const Item> UntilNextElection(const Items& list, const Item& item) {
 bool IsImpliedByCommit(const Item& item, const Items& items, const Items& told) {
     using enum Milestone::Kind;
     const auto commits = [&](const Item& other) {
-        return other.kind == kCommitted && other.servers.front() == item.servers.front() &&
-               SharesEntry(item, other);
+        return (other.kind == kCommitted || other.kind == kConfiguration) &&
+               other.servers.front() == item.servers.front() && SharesEntry(item, other);
     };
     if (!item.bugs.empty() || (!told.empty() && told.back().event == item.cause)) return false;
     if (std::ranges::any_of(told, commits)) return true;
@@ -545,7 +596,7 @@ SummaryStep StepOf(std::span<const Item> items, EventId first_event) {
     SummaryStep step{first_event, items.back().event, items.back().at};
     int importance = -1;
     for (const Item& item : items) {
-        step.text = JoinSentences(step.text, item.Text());
+        step.text = JoinSentences(JoinSentences(step.text, item.input_text), item.Text());
         if (Importance(item) >= importance && !item.headline.empty()) {
             importance = Importance(item);
             step.headline = item.headline;
@@ -579,6 +630,7 @@ std::vector<SummaryStep> Summarize(const MilestoneWriter& writer, const SummaryO
                                std::ranges::count(all, StepKind::kViolation, &Item::kind) > 0);
     Items items = Merged(Selection(all, is_minimal).Selected(), all);
     DropRepetitions(items);
+    ShortenStall(items);
     std::vector<SummaryStep> steps;
     auto first = items.begin();
     for (auto item = items.begin(); item != items.end(); ++item) {

@@ -2,6 +2,7 @@
 // milestones. Figures, slides, the clicker, outlines and answer keys all tell a run by these steps.
 #pragma once
 
+#include <optional>
 #include <span>
 #include <vector>
 
@@ -41,6 +42,7 @@ struct RuleMark {
     // or if any step of that input says more.
     EventId event = 0;
     LocalizedText text{};  // That event in words, in case it is no milestone; may be empty.
+    std::optional<Message> message{};  // The input, if it is a message.
 };
 
 struct SummaryOptions {

@@ -360,7 +360,7 @@ constexpr PhraseSpec<StallCause> kStallCauses[] = {
     {StallCause::kNoRetry, "no-retry",
      _("the client sent its request to another server and does not retry")},
     {StallCause::kChangedRule, "changed-rule",
-     _("with the rule restored, the same run did not stall")},
+     _("the changed rule was the cause, since correct Raft made progress in the same run")},
     {StallCause::kNotKnown, "not-known", _("the cause is unknown")},
 };
 // clang-format on

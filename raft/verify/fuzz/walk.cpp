@@ -5,6 +5,7 @@
 #include <array>
 
 #include "raft/base/text.h"
+#include "raft/sim/cluster/print.h"
 #include "raft/sim/script/client_commands.h"
 #include "raft/sim/script/fault_commands.h"
 #include "raft/sim/script/manual_commands.h"
@@ -196,6 +197,16 @@ const sim::InFlightMessage* Walk::MessageOf(const WalkStep& step) const {
     return same != nullptr ? same : newest;
 }
 
+// Unlike Figure 2's, our follower acknowledges what it has committed without comparing it. After a
+// violation that would look like a second bug, so the harm must come about in another way.
+bool Walk::ContradictsCommit(const Message& message) const {
+    const auto* const request = std::get_if<AppendEntries>(&message.body);
+    const Node& follower = cluster_.server(message.to).node();
+    const Index index = follower.commit_index();
+    return request != nullptr && request->prev_log.index < index &&
+           follower.log().TermAt(index) != cluster_.server(message.from).node().log().TermAt(index);
+}
+
 bool Walk::IsPossible(const WalkStep& step) const {
     if (step.kind == StepKind::kWait) return cluster_.options().node.check_quorum;
     const sim::Server& server = cluster_.server(step.server);
@@ -206,7 +217,9 @@ bool Walk::IsPossible(const WalkStep& step) const {
     const sim::Clients& clients = cluster_.simulation().clients;
     switch (step.kind) {
         case StepKind::kDeliver:
-            return step.message_id != 0;
+            return step.message_id != 0 &&
+                   (cluster_.violations().empty() ||
+                    !ContradictsCommit(cluster_.network().Find(step.message_id)->message));
         case StepKind::kTimeout:
             return node.election_timer_runs() &&
                    (!BacksLease(node) ||
@@ -371,25 +384,51 @@ bool Walk::Take(WalkStep step) {
     return true;
 }
 
+std::optional<Harm> Walk::FindHarmAt(NodeId server, const sim::NamedEntry& applied) {
+    const Index index = applied.id.index;
+    const auto& [first_server, first_entry] =
+        applied_entries_.try_emplace(index, server, applied.content).first->second;
+    const auto describe = [&, other_server = first_server](const MsgId& text,
+                                                           const Operation& other) {
+        harm_text_ = FormatText(text, {{"server", PrintServer(server)},
+                                       {"entry", applied.Name()},
+                                       {"index", index},
+                                       {"first", PrintServer(other_server)},
+                                       {"other", sim::PrintEntryContent(other)}});
+    };
+    const LogCommand* const command = applied.content.command();
+    const LogCommand* const first = first_entry.command();
+    if (command != nullptr && first != nullptr && command->operation != first->operation) {
+        describe(_("{server} applied {entry} at index {index}, where {first} had applied {other}"),
+                 first->operation);
+        return Harm::kDifferentCommands;
+    }
+    for (const sim::Request& request : cluster_.requests()) {
+        const LogCommand* const write = std::get_if<LogCommand>(request.payload.get());
+        if (write == nullptr || request.status != sim::RequestStatus::kDone ||
+            request.entry_id.index != index ||
+            (command != nullptr && command->client == write->client))
+            continue;
+        describe(_("{server} applied {entry} at index {index}, in place of the acknowledged write "
+                   "{other}"),
+                 write->operation);
+        return Harm::kLostWrite;
+    }
+    return std::nullopt;
+}
+
 std::optional<Harm> Walk::FindHarm() {
-    bool commands_differ = false;
-    bool is_write_lost = false;
+    std::optional<Harm> harm;
+    bool values_differ = false;
     for (const sim::Server& server : cluster_.servers()) {
         const Log& log = server.node().log();
         const StateMachine& machine = server.state_machine();
-        for (Index index = log.first_index();
-             index <= std::min(machine.last_applied(), log.last_index()); ++index) {
+        const Index last = std::min(machine.last_applied(), log.last_index());
+        for (Index index = log.first_index(); index <= last && harm != Harm::kDifferentCommands;
+             ++index) {
             const Entry& entry = log.At(index);
-            const Entry& first = applied_entries_.try_emplace(index, entry).first->second;
-            commands_differ |= entry.command() != nullptr && first.command() != nullptr &&
-                               entry.command()->operation != first.command()->operation;
-            is_write_lost |=
-                std::ranges::any_of(cluster_.requests(), [&](const sim::Request& request) {
-                    const LogCommand* const write = std::get_if<LogCommand>(request.payload.get());
-                    return write != nullptr && request.status == sim::RequestStatus::kDone &&
-                           request.entry_id.index == index &&
-                           (entry.command() == nullptr || entry.command()->client != write->client);
-                });
+            if (const auto found = FindHarmAt(server.id(), {{entry.term, index}, entry}))
+                harm = found;
         }
         // Equal logs can still be applied in different orders.
         if (machine.values().empty() || increment_count_ > 0 ||
@@ -398,12 +437,12 @@ std::optional<Harm> Walk::FindHarm() {
             log.At(machine.last_applied()).command() == nullptr)
             continue;
         const std::string& value = machine.values().begin()->second;
-        commands_differ |=
-            values_.try_emplace(machine.last_applied(), value).first->second != value;
+        values_differ |= values_.try_emplace(machine.last_applied(), value).first->second != value;
     }
     if (cluster_.violations().empty()) return std::nullopt;
-    if (commands_differ) return Harm::kDifferentCommands;
-    if (is_write_lost) return Harm::kLostWrite;
+    if (harm == Harm::kDifferentCommands || (harm && !values_differ)) return harm;
+    harm_text_ = {};
+    if (values_differ) return Harm::kDifferentCommands;
     for (const sim::Request& request : cluster_.requests()) {
         if (!request.violates_linearizability) continue;
         if (request.is_stale) return Harm::kStaleRead;
@@ -441,6 +480,7 @@ std::vector<StagedStep> Walk::Stage(sim::Cluster start) const {
                     : sim::Deliver{ReadableSelector(start.network(), *deliver->selector.id)});
         }
     }
+    if (harm_) staged.back().harm = harm_text_;
     return staged;
 }
 

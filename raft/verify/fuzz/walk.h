@@ -178,7 +178,10 @@ class Walk {
     void Wait(std::uint32_t fast_mask);
     void TimeOut(NodeId server);
     void Restart(NodeId server);
+    // Whether the receiver would only pretend to accept `message`.
+    [[nodiscard]] bool ContradictsCommit(const Message& message) const;
     [[nodiscard]] std::optional<Harm> FindHarm();
+    [[nodiscard]] std::optional<Harm> FindHarmAt(NodeId server, const sim::NamedEntry& applied);
 
     sim::Cluster cluster_;
     Features features_;
@@ -190,10 +193,11 @@ class Walk {
     std::uint32_t last_step_id_ = 0;
     std::uint32_t put_count_ = 0;
     std::uint32_t increment_count_ = 0;
-    // For `FindHarm`, by index: the first entry that was applied, and the first value after it.
-    std::map<Index, Entry> applied_entries_{};
+    // For `FindHarm`, by index: who applied an entry first, that entry, and the value after it.
+    std::map<Index, std::pair<NodeId, Entry>> applied_entries_{};
     std::map<Index, std::string> values_{};
     std::optional<Harm> harm_{};
+    LocalizedText harm_text_{};  // See `StagedStep::harm`.
 };
 
 // Extends `walk` at random, until it has given `turn_count` turns to servers or has ended. It does

@@ -97,14 +97,9 @@ std::vector<sim::Cluster> ClustersOfOutline(const Counterexample& run) {
     std::vector<sim::Cluster> clusters;
     sim::Cluster cluster;
     cluster.SetRecording(false);
-    for (const sim::Command& command : run.AllCommands(/*with_narration=*/true)) {
-        if (clusters.size() == run.outline.size()) break;
-        const auto* const say = command.As<sim::Say>();
-        if (say == nullptr) {
-            (void)cluster.Do(command);  // A cluster refuses the bookmarks.
-        } else if (say->text.english() == run.outline[clusters.size()].text.english()) {
-            clusters.push_back(cluster.SaveState());
-        }
+    for (const sim::Command& command : run.OutlinedCommands()) {
+        if (command.Is<sim::Say>()) clusters.push_back(cluster.SaveState());
+        (void)cluster.Do(command);  // An `expect` changes nothing.
     }
     clusters.resize(run.outline.size(), cluster);
     return clusters;
@@ -375,6 +370,9 @@ void WalkSearch::Consider(Finding finding) {
     if (!finding.is_unsafe() && !RaftRecovers(finding.setup, finding.steps)) return;
     FindingShrinker(*this, finding).Run();
     finding_count_ = is_first ? 1 : finding_count_ + 1;
+    if (best_ && kind_of(finding) < kind_of(*best_)) violations_.clear();
+    if (finding.is_unsafe() && (!best_ || kind_of(finding) <= kind_of(*best_)))
+        violations_.push_back(finding);
     if (best_ && std::pair(kind_of(finding), finding.steps.size()) >=
                      std::pair(kind_of(*best_), best_->steps.size()))
         return;
@@ -393,10 +391,9 @@ void WalkSearch::Consider(Finding finding) {
 }
 
 // Each attempt repeats the walk, or its first part, with more writes, and then goes on at random.
-void WalkSearch::ContinueToHarm() {
+void WalkSearch::ContinueToHarm(const Finding& violation) {
     constexpr std::size_t kStepsMax = 150'000;
     constexpr int kShrunkMax = 5;
-    const Finding violation = *best_;
     const PreparedCluster start = violation.setup.Prepare();
     const auto cost_of = [](const Finding& each) {
         return std::tuple{!each.harm.has_value(), each.harm, each.steps.size()};
@@ -427,7 +424,11 @@ void WalkSearch::ContinueToHarm() {
 }
 
 void WalkSearch::WriteRun() {
-    if (best_->is_unsafe()) ContinueToHarm();
+    std::ranges::stable_sort(violations_, {},
+                             [](const Finding& each) { return each.steps.size(); });
+    for (const Finding& violation : violations_) {
+        if (!best_->harm) ContinueToHarm(violation);
+    }
     FindingShrinker(*this, *best_).RemoveBugs();
     const Features& features = best_->setup.features;
     PreparedCluster start = best_->setup.Prepare();
@@ -441,12 +442,20 @@ void WalkSearch::WriteRun() {
     Commands expect_commands;
     if (best_->recovers) {
         const Micros walk_duration = cluster.now();
+        const MsgId preface =
+            staged.empty() ? _("There were no faults.")
+            : cluster.network().InFlight().empty()
+                ? _("There were no further faults.")
+                : _("The messages in flight were lost, which was the last fault.");
         FuzzScript script;
         failure = Recover(start, features, cluster, script).value_or(failure);
         for (TimedCommand& timed_command : script.commands) timed_command.at -= walk_duration;
         script.ends_at -= walk_duration;
-        staged.push_back({CommandsOfRelease(start), _("From here on, the cluster ran by itself."),
-                          /*is_preface_key=*/true, /*is_long=*/true});
+        staged.push_back({.commands = CommandsOfRelease(start),
+                          .preface = preface,
+                          .is_preface_key = true,
+                          .is_long = true,
+                          .recovers_in_raft = !best_->is_unsafe()});
         for (const sim::Command& command : ToScriptCommands(script, failure))
             staged.back().commands.push_back(command);
         // The `expect` of the failure is no part of what the two clusters are compared on.

@@ -86,8 +86,8 @@ class WalkSearch {
     void TakeWalks();
     // Shrinks `finding`, and keeps it if it is the best so far.
     void Consider(Finding finding);
-    // Replaces `best_` with a run that ends in harm, if it can find one. REQUIRES: it is unsafe.
-    void ContinueToHarm();
+    // Replaces `best_` with a run like `violation` that ends in harm, if it can find one.
+    void ContinueToHarm(const Finding& violation);
     void WriteRun();
 
     WalkSearchOptions options_;
@@ -102,6 +102,8 @@ class WalkSearch {
     std::uint64_t unchecked_walk_count_ = 0;
     int finding_count_ = 0;  // Of `best_`'s kind.
     std::optional<Finding> best_{};
+    // The shrunk violations of `best_`'s kind. The shortest may be one that can do no harm.
+    std::vector<Finding> violations_{};
     std::optional<FailingRun> run_{};
 };
 

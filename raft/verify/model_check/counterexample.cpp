@@ -191,6 +191,8 @@ class SideBySide {
         if (!staged.preface.empty()) step.main_description = staged.preface;
         counterexample_.steps.push_back(std::move(step));
         is_long_.push_back(staged.is_long);
+        harm_ = staged.harm;
+        needs_change_ = staged.recovers_in_raft;
         states_.push_back(std::move(cluster));
     }
 
@@ -213,15 +215,30 @@ class SideBySide {
   private:
     [[nodiscard]] std::vector<sim::SummaryStep> Outline() const {
         sim::MilestoneWriter writer(/*keeps_details=*/true);
+        bool has_told_harm = harm_.empty();
         for (const sim::Cluster& state : std::span(states_).subspan(1)) {
             for (sim::Event event : state.events()) {
+                // The monitor names the first index that differs, which may hold no command.
+                auto* const violation = std::get_if<sim::ViolationEvent>(&event.body);
+                if (!has_told_harm && &state == &states_.back() && violation != nullptr &&
+                    violation->property == Property::kStateMachineSafety) {
+                    violation->detail = harm_;
+                    has_told_harm = true;
+                }
                 auto* const stall = std::get_if<sim::StallEvent>(&event.body);
                 if (stall != nullptr && stall->cause == sim::StallCause::kNotKnown && needs_change_)
                     stall->cause = sim::StallCause::kChangedRule;
                 writer.Add(event);
             }
         }
-        return sim::Summarize(writer, summary_options_);
+        sim::SummaryOptions options = summary_options_;
+        if (!has_told_harm) {
+            options.notes.push_back({.kind = sim::Milestone::Kind::kApplied,
+                                     .event = states_.back().last_event(),
+                                     .at = states_.back().now(),
+                                     .headline = FormatText(_("{what}."), {{"what", harm_}})});
+        }
+        return sim::Summarize(writer, options);
     }
 
     // The note precedes the events of the next step.
@@ -316,6 +333,13 @@ class SideBySide {
         const std::vector<sim::Event>& events = states_[i + 1].events();
         const auto first = std::ranges::lower_bound(events, mark.at, {}, &sim::Event::at);
         if (is_long_[i] && first != events.end()) mark.first_event = first->id;
+        const auto delivery = std::find_if(first, events.end(), [&](const sim::Event& each) {
+            const auto* const message = std::get_if<sim::MessageEvent>(&each.body);
+            return each.at == mark.at && message != nullptr &&
+                   message->fate == sim::MessageFate::kDelivered;
+        });
+        if (delivery != events.end())
+            mark.message = std::get<sim::MessageEvent>(delivery->body).message;
         if (!found.buggy) return mark;
         if (!std::holds_alternative<sim::PersistEvent>(found.buggy->body))
             mark.event = found.buggy->id;
@@ -329,6 +353,7 @@ class SideBySide {
     std::vector<sim::Cluster> states_;  // At the start, and after each step with its events.
     std::vector<bool> is_long_{};       // By step.
     bool needs_change_ = false;         // With a rule restored, all steps ran without the failure.
+    LocalizedText harm_{};              // Of the last step.
     sim::SummaryOptions summary_options_{.is_minimal = true};
     Counterexample counterexample_{};
 };
@@ -383,6 +408,22 @@ Commands Counterexample::AllCommands(bool with_narration, std::string_view prece
     commands.insert(commands.end(), expect_commands.begin(), expect_commands.end());
     if (tells_outline && !violates_safety) say(violation_descriptions.front());
     commands.insert(commands.end(), restore_commands.begin(), restore_commands.end());
+    return commands;
+}
+
+Commands Counterexample::OutlinedCommands() const {
+    Commands commands;
+    auto step = outline.begin();
+    for (const sim::Command& command : AllCommands(/*with_narration=*/true)) {
+        const auto* const say = command.As<sim::Say>();
+        if (say == nullptr) {
+            if (!command.Is<sim::SetBookmark>()) commands.push_back(command);
+        } else if (step != outline.end() && say->text.english() == step->text.english()) {
+            commands.emplace_back(
+                sim::Say{InEveryLanguage(sim::JoinSentences(step->text, step->correct_text))});
+            ++step;
+        }
+    }
     return commands;
 }
 

@@ -46,7 +46,9 @@ struct Counterexample {
     // `preceding_script`, the text of the script that the commands will follow.
     [[nodiscard]] Commands AllCommands(bool with_narration,
                                        std::string_view preceding_script = {}) const;
-    // The same as script lines.
+    // Returns all commands of a failure, with exactly one `say` for each step of the outline.
+    [[nodiscard]] Commands OutlinedCommands() const;
+    // `AllCommands` as script lines.
     [[nodiscard]] ScriptLines Lines(bool with_narration,
                                     std::string_view preceding_script = {}) const;
     // Returns the text of a whole script: `preceding_script`, which is empty or ends in a newline,
@@ -62,6 +64,10 @@ struct StagedStep {
     LocalizedText preface{};      // Describes the part that no event reports; may be empty.
     bool is_preface_key = false;  // It belongs to `Counterexample::outline`.
     bool is_long = false;         // It has too many events to describe them.
+    // In the last step: a clause on what the violation has done to the application, or that correct
+    // Raft is known to make progress where this trace stalls.
+    LocalizedText harm{};
+    bool recovers_in_raft = false;
 };
 
 // Describes the steps, which follow `prepared`. REQUIRES: its cluster records events.

@@ -93,6 +93,9 @@ TEST_CASE("rule search: an outline tells what the failure depends on, in a few s
         {Bug::kTermFromLog, "although it had already voted for"},
         {Bug::kVoteBeforeDisk, "It had forgotten its vote"},
         {Bug::kCommitQuorum2, "was elected leader of term 2 by S"},
+        {Bug::kCommitOwnLog, "received a heartbeat from"},
+        {Bug::kVoteWithoutLogCheck, "overwrote x=1"},
+        {Bug::kSwitchAtOnce, "had applied x="},
         {Bug::kRetryWithoutSession, "a second time"}};
     for (const auto& [bug, cause] : kCauses) {
         const RuleSearch search = Searched({.bugs = SetOf({bug})});
