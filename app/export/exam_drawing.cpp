@@ -9,8 +9,13 @@
 #include <utility>
 
 #include "app/export/own_questions.h"
+#include "app/session/frame.h"
+#include "app/session/scenarios.h"
 #include "raft/base/text.h"
 #include "raft/sim/cluster/print.h"
+#include "raft/sim/script/history_commands.h"
+#include "raft/sim/script/lesson_commands.h"
+#include "render/state/view_kinds.h"
 #include "render/widgets/widgets.h"
 
 namespace app::exports {
@@ -400,9 +405,18 @@ void AddAnswerGrid(Block& block, const std::vector<Question>& questions) {
 }
 
 void AddExplanation(Block& block, std::size_t number, const Question& question) {
+    const std::optional<Figure> figure = DrawKeyFigure(question, block.language());
     AddNumbered(block, number, question, AnswerText(question, block.language()), kBoldStyle);
     if (!question.explanation.empty())
         block.Paragraph(question.explanation.In(block.language()), kBodyStyle, kIndent);
+    if (figure) {
+        const Rect area = figure->drawing->area();
+        const float scale =
+            static_cast<float>(figure->width_mm) * kUnitsPerMillimetre / area.width();
+        figure->drawing->DrawOn(block.canvas(),
+                                Vec2{kIndent, block.height() + 8} - area.min * scale, scale);
+        block.Skip(area.height() * scale + 16);
+    }
     if (question.scenario_id.empty()) return;
     block.Paragraph("raftarium " + question.scenario_id, {kSecondaryTextColor, 21, FontKind::kMono},
                     kIndent);
@@ -491,6 +505,31 @@ std::vector<Figure> ExamPainter::DrawKey(const raft::course::Exam& exam, PaperSi
         }
     });
     return flow.TakePages();
+}
+
+std::optional<Figure> DrawKeyFigure(const raft::course::Question& question,
+                                    raft::Language language) {
+    std::string text;
+    std::size_t panel_count = 0;
+    for (const raft::sim::Command& command : question.key_run) {
+        text += command.Is<raft::sim::Say>()
+                    ? Print(raft::sim::SetBookmark{std::to_string(++panel_count)})
+                    : Print(command);
+        text += '\n';
+    }
+    if (panel_count == 0) return std::nullopt;
+    auto script = session::LoadScriptText("key", text);
+    if (!script.ok()) return std::nullopt;
+    session::Run run(std::move(script.value()));
+    views::UiState ui;
+    ui.language = language;
+    const session::ImguiContextScope scope;
+    auto figure = DrawFigure(run, ui,
+                             {.views = {views::ViewById("logs")},
+                              .times = {{.kind = session::TimeSpec::Kind::kBookmark}},
+                              .width_mm = 160});
+    if (!figure.ok()) return std::nullopt;
+    return std::move(figure.value());
 }
 
 std::vector<QuestionGroup> GroupByFigure(const std::vector<raft::course::Question>& questions,

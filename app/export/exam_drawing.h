@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstddef>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -46,6 +47,11 @@ class ExamPainter {
     ImDrawList draw_list_;
     render::ImguiCanvas metrics_;
 };
+
+// Draws the logs after each step of `Question::key_run`. Returns nullopt if there is no such run,
+// or if it does not fit the width of a page.
+[[nodiscard]] std::optional<Figure> DrawKeyFigure(const raft::course::Question& question,
+                                                  raft::Language language);
 
 // ---- Texts that all printable formats share ----
 

@@ -126,7 +126,7 @@ constexpr Templates kLatex{
   \textbf{{answer}}
 
   {explanation}
-{exercise}\end{question}
+{figure}{exercise}\end{question}
 )",
     .exercise = "\n  \\texttt{\\small raftarium {id}}\n"};
 
@@ -152,7 +152,7 @@ constexpr Templates kMarkdown{
     .circle = "○",
     .square = "□",
     .key_variant = "\n# {title}\n\n{command}\n\n{total}\n",
-    .answer = "\n**{number}.** ({points}) **{answer}** {explanation}\n{exercise}",
+    .answer = "\n**{number}.** ({points}) **{answer}** {explanation}\n{figure}{exercise}",
     .exercise = "\n`raftarium {id}`\n"};
 
 // ---- Documents ----
@@ -212,8 +212,10 @@ std::string GroupSource(const Templates& templates, const QuestionGroup& group,
     return source;
 }
 
+// `add_figure(number, figure)` saves the figure of an answer, and returns its relative path.
+template <class AddFigure>
 std::string KeySource(const Templates& templates, const Exam& exam, std::size_t variant,
-                      const std::string& command) {
+                      const std::string& command, const AddFigure& add_figure) {
     const raft::Language language = exam.plan.language;
     const auto escape = [&](const raft::LocalizedText& text) {
         return templates.escape(text.In(language));
@@ -226,8 +228,17 @@ std::string KeySource(const Templates& templates, const Exam& exam, std::size_t 
     std::size_t number = 0;
     for (const Question& question : exam.variants[variant]) {
         const std::string exercise = FormatLine(templates.exercise, {{"id", question.scenario_id}});
+        number += 1;
+        std::string figure_source;
+        if (const std::optional<Figure> figure = DrawKeyFigure(question, language)) {
+            figure_source =
+                "\n" +
+                FormatLine(templates.figure, {{"path", add_figure(number, *figure)},
+                                              {"description", templates.escape(figure->alt_text)}});
+        }
         source += FormatLine(templates.answer,
-                             {{"number", ++number},
+                             {{"number", number},
+                              {"figure", figure_source},
                               {"points", escape(PointsText(question.points))},
                               {"answer", templates.escape(AnswerText(question, language))},
                               {"explanation", escape(question.explanation)},
@@ -277,7 +288,13 @@ ExamSource SourceOf(const Templates& templates, const Exam& exam, const ExamSour
             source.figures.push_back(
                 {folder + path, encode_figure(painter.DrawTable(group.figure))});
         }
-        key_body += KeySource(templates, exam, variant, options.command);
+        const auto add_key_figure = [&](std::size_t number, const Figure& figure) {
+            std::string path = figure_folder + "/key-" + LetterAt(variant) +
+                               std::to_string(number) + std::string(templates.figure_extension);
+            source.figures.push_back({folder + path, encode_figure(figure)});
+            return path;
+        };
+        key_body += KeySource(templates, exam, variant, options.command, add_key_figure);
     }
     source.documents = {{options.exam_path, Document(templates, body, options.paper)},
                         {options.key_path, Document(templates, key_body, options.paper)}};

@@ -168,7 +168,9 @@ Result<std::vector<Shot>> ShotsOf(session::Run& run, const FigureOptions& option
             time.bookmark_name == raft::sim::TimeText(shot_run.history().now());
         const std::string name =
             is_untitled ? TitleOf(shot, previous, language) : time.bookmark_name;
-        shot.heading = "(" + letter + ")" + (name == letter ? "" : " " + name);
+        shot.heading = name == letter || name == std::to_string(shots.size())
+                           ? "(" + name + ")"
+                           : "(" + letter + ") " + name;
     }
     if (shots.empty()) {
         shots.emplace_back(run, options, language).annotations =

@@ -45,8 +45,21 @@ LocalizedText OnOneLine(const LocalizedText& text, const Translator& translator)
     return LocalizedText(raft::Join(raft::SplitWords(translator.Say(text)), " "));
 }
 
-// `lines` starts with the `ask`.
-Result<Question> ReadTexts(std::span<const Script::Line> lines, const Translator& translator) {
+// Returns the scene called `name` from its `cluster` line on. One without that line is left out,
+// because it continues the question's run.
+std::vector<raft::sim::Command> RunOfScene(const Script& script, const std::string& name) {
+    std::vector<raft::sim::Command> run;
+    const auto scene = std::ranges::find(script.scenes, name, &Script::NamedScene::name);
+    if (scene == script.scenes.end()) return run;
+    for (const Script::Line& line : scene->lines) {
+        if (!run.empty() || line.command.Is<raft::sim::MakeCluster>()) run.push_back(line.command);
+    }
+    return run;
+}
+
+// `lines` belongs to `script`, and starts with the `ask`.
+Result<Question> ReadTexts(const Script& script, std::span<const Script::Line> lines,
+                           const Translator& translator) {
     using raft::sim::Choice;
     const raft::sim::Question& ask = *lines.front().command.As<raft::sim::Question>();
     Question question{.topic = "own",
@@ -69,6 +82,8 @@ Result<Question> ReadTexts(std::span<const Script::Line> lines, const Translator
             explanation += raft::course::LetterAt(question.choices.size()) + ") " +
                            choice->feedback.In(translator.language()) + " ";
         }
+        if (choice->verdict == Choice::Verdict::kRight && question.key_run.empty())
+            question.key_run = RunOfScene(script, choice->scene_name);
         all_text += text.english();
         question.choices.push_back(
             {.text = text, .is_correct = choice->verdict == Choice::Verdict::kRight});
@@ -290,7 +305,7 @@ Result<std::vector<raft::course::Question>> ReadOwnQuestions(const raft::sim::Sc
             if (added.empty())
                 return at_line(_("the answer key decides no question about this state"));
         } else {
-            const auto texts = own_questions::ReadTexts(lines, translator);
+            const auto texts = own_questions::ReadTexts(script, lines, translator);
             if (!texts.ok()) return at_line(texts.error());
             added = {texts.value()};
         }

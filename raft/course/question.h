@@ -10,6 +10,7 @@
 
 #include "raft/base/i18n.h"
 #include "raft/protocol/types.h"
+#include "raft/sim/cluster/command.h"
 
 namespace raft::course {
 
@@ -68,6 +69,9 @@ struct Question {
     // "Select all that apply"; otherwise exactly one is correct.
     bool allows_multiple_selection = false;
     LocalizedText explanation{};
+    // A run that creates its own cluster, or none. A printed key has a panel for each of its `say`
+    // commands, and `explanation` refers to those as (1), (2) and so on.
+    std::vector<sim::Command> key_run{};
     std::size_t points = 1;  // For the right answer in an exam.
     // The question hardly depends on its situation, so a lesson asks it once per `explanation`.
     bool is_situation_independent = false;

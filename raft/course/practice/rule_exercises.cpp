@@ -15,13 +15,6 @@ namespace {
 using verify::kVerdictChoices;
 using verify::RuleVerdict;
 
-std::vector<std::string> SceneOfRun(const verify::Counterexample& run) {
-    std::vector<std::string> lines = run.Lines(/*with_narration=*/true);
-    std::erase_if(lines, [](const std::string& line) { return line.starts_with("bookmark "); });
-    lines.insert(lines.begin(), "show ring logs links votes terms commit");
-    return lines;
-}
-
 // The key gives the verdict, then `reason`, and then the run if there is one.
 Question WriteRuleQuestion(const BugSet& bugs, const verify::RuleAnswer& answer,
                            const LocalizedText& reason, bool has_key_in_script) {
@@ -66,9 +59,14 @@ Question WriteRuleQuestion(const BugSet& bugs, const verify::RuleAnswer& answer,
         question.script += "\n";
     }
     question.script += "scene \"the key\"\n";
-    const std::vector<std::string> scene =
-        run != nullptr ? SceneOfRun(run->counterexample) : std::vector{"say " + phrase(reason)};
-    for (const std::string& line : scene) question.script += line + "\n";
+    if (run == nullptr) {
+        question.script += "say " + phrase(reason) + "\n";
+        return question;
+    }
+    question.key_run = run->counterexample.OutlinedCommands();
+    question.script += "show ring logs links votes terms commit\n";
+    for (const sim::Command& command : question.key_run)
+        question.script += sim::Print(command) + "\n";
     return question;
 }
 
