@@ -171,30 +171,26 @@ bool IsVerdictHidden(const View& view) {
     return state.votes_first && state.voted_rules != view.ui.changed_rules;
 }
 
-// Adds the logs of `cluster`, each with its server's role and term.
-void DescribeLogsOf(Form& form, const raft::sim::Cluster& cluster) {
-    const View& view = form.view;
-    RecentEvents no_events;
-    const AppState app_state{.history = view.app_state.history, .recent_events = no_events};
-    AddLogsPicture(form, {view, cluster, app_state, view.translator, view.ui, view.intents});
-}
-
 // With `has_panels`, each step has its picture, and they are side by side.
 void DescribeFailingRun(Form& form, const raft::verify::FailingRun& run, bool has_panels) {
-    constexpr std::size_t kPanelsPerRowMax = 4;
+    constexpr std::size_t kPanelsPerRowMax = 5;
     const std::vector<raft::sim::SummaryStep>& outline = run.counterexample.outline;
     const std::size_t row_count = (outline.size() + kPanelsPerRowMax - 1) / kPanelsPerRowMax;
     const std::size_t per_row = row_count == 0 ? 1 : (outline.size() + row_count - 1) / row_count;
-    if (!has_panels) DescribeLogsOf(form, run.final_cluster);
+    if (!has_panels && !outline.empty())
+        AddLogsPanel(form, form.view, run.outline_clusters, outline.size() - 1);
     for (std::size_t i = 0; i < outline.size(); ++i) {
         if (has_panels) {
             i % per_row == 0 ? form.Split(std::vector<float>(per_row)) : form.NextPart();
-            DescribeLogsOf(form, run.outline_clusters[i]);
+            AddLogsPanel(form, form.view, run.outline_clusters, i);
         }
         const bool diverges = !outline[i].correct_text.empty();
         form.Paragraph(std::to_string(i + 1) + ". " + form.view.translator.Say(outline[i].text),
-                       {.ink = diverges ? Ink::kBad : Ink::kText, .is_strong = diverges});
-        form.Paragraph(outline[i].correct_text, {.ink = Ink::kGood, .is_strong = true});
+                       {.ink = diverges ? Ink::kBad : Ink::kText,
+                        .is_strong = diverges,
+                        .is_small = has_panels});
+        form.Paragraph(outline[i].correct_text,
+                       {.ink = Ink::kGood, .is_strong = true, .is_small = has_panels});
         if (has_panels && ((i + 1) % per_row == 0 || i + 1 == outline.size())) form.EndSplit();
     }
 }
@@ -238,8 +234,10 @@ void DescribeFindings(Form& form, const raft::verify::RuleSearch* search) {
     if (state.votes_first)
         form.Note(raft::FormatText(_("Your answer: {answer}"),
                                    {{"answer", raft::verify::kVerdictChoices[state.vote]}}));
-    if (search == nullptr || search->Answers().empty()) return;
-    for (const raft::verify::RuleAnswer& answer : search->Answers()) {
+    if (search == nullptr) return;
+    const std::vector<raft::verify::RuleAnswer> answers = search->Answers();
+    if (answers.empty()) return;
+    for (const raft::verify::RuleAnswer& answer : answers) {
         const Ink ink = answer.verdict == RuleVerdict::kUnsafe     ? Ink::kBad
                         : answer.verdict == RuleVerdict::kCanStall ? Ink::kAccent
                                                                    : Ink::kGood;
@@ -249,7 +247,11 @@ void DescribeFindings(Form& form, const raft::verify::RuleSearch* search) {
     }
     form.Paragraph(search->Reason(), {.is_announced = search->done()});
     DescribeLessonLinks(form);
-    if (search->run() != nullptr) DescribeFailingRun(form, *search->run(), state.is_large);
+    for (const raft::verify::RuleAnswer& answer : answers) {
+        if (answer.run == nullptr) continue;
+        if (answers.size() > 1) form.Heading(answer.headline);
+        DescribeFailingRun(form, *answer.run, state.is_large);
+    }
     if (search->done()) form.Note(search->Coverage());
     for (const raft::Bug bug : bugs) form.Note(raft::sim::DescribeSightings(bug));
 }

@@ -272,6 +272,46 @@ void AddLogsPicture(Form& form, const View& view) {
          .draw = [&](Canvas& canvas, const Rect& area) { DrawStillLogs(still, canvas, area); }});
 }
 
+void AddLogsPanel(Form& form, const View& view, std::span<const raft::sim::Cluster> clusters,
+                  std::size_t index) {
+    RecentEvents no_events;
+    const AppState app_state{.history = view.app_state.history, .recent_events = no_events};
+    FigurePanel panel;
+    const auto view_of = [&](std::size_t i) {
+        View still{view, clusters[i], app_state, view.translator, view.ui, view.intents};
+        still.report = &panel;
+        still.style = {.shows_selection = false,
+                       .shows_disk_writes = false,
+                       .shared_log_columns = &panel.log_columns,
+                       .shows_log_tally = false};
+        for (const Part part : {Part::kLogs, Part::kTerms, Part::kCommit})
+            still.style.parts |= 1U << static_cast<unsigned>(part);
+        panel.earlier_cluster = i > 0 ? &clusters[i - 1] : nullptr;
+        return still;
+    };
+    const auto draw = [&](Canvas& canvas, const Rect& area) {
+        LogMotion motion;
+        panel.log_columns.slide_size = {area.width(), area.height()};
+        // Laying out a panel widens the shared columns.
+        for (std::size_t i = 0; i < clusters.size(); ++i)
+            (void)LogSceneOf(view_of(i), canvas, area, motion);
+        View still = view_of(index);
+        if (const std::optional<LogScene> scene = LogSceneOf(still, canvas, area, motion)) {
+            PaintLogHeader(still, canvas, *scene);
+            PaintLogRows(still, canvas, *scene);
+            return;
+        }
+        still.style.shared_log_columns = nullptr;
+        still.style.log_font_size = view.theme.font_size.tiny;
+        DrawStillLogs(still, canvas, area);
+    };
+    const auto row_count = static_cast<float>(clusters[index].servers().size());
+    form.NewLine();
+    form.Picture({.size = {form.room().x, (3.4F * row_count + 3) * view.theme.font_size.tiny},
+                  .description = DescribeLogs(view_of(index)),
+                  .draw = draw});
+}
+
 void DrawLogsLegend(const View& view, const Rect& area) {
     const Vec2 start = area.min + Vec2{view.theme.spacing.small, view.theme.font_size.tiny};
     LogColumns used_marks = *view.style.shared_log_columns;

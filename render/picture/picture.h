@@ -1,6 +1,8 @@
 // The views that draw a cluster. Each fills `area` as `View::style` says.
 #pragma once
 
+#include <cstddef>
+#include <span>
 #include <vector>
 
 #include "render/state/form.h"
@@ -13,6 +15,10 @@ void DrawLogs(const View& view, const Rect& area);
 // Adds the logs of `view`'s cluster to `form`, as a still that is as wide as a line. If they do not
 // fit, it shows the entries around a safety violation, or else the newest ones.
 void AddLogsPicture(Form& form, const View& view);
+// The same for `clusters[index]`, as one panel of a sequence. All panels have the same columns, and
+// each marks the entries that are new or lost since the one before.
+void AddLogsPanel(Form& form, const View& view, std::span<const raft::sim::Cluster> clusters,
+                  std::size_t index);
 // The key to the marks in `PictureStyle::shared_log_columns`, which must be set.
 void DrawLogsLegend(const View& view, const Rect& area);
 void DrawInternals(const View& view, const Rect& area);  // How one server processes an input.

@@ -1,10 +1,15 @@
 // Tests the page of rules end to end: changing a rule, and what can be done with the verdict.
 #include <doctest/doctest.h>
 
+#include <cstdlib>
 #include <string>
 
+#include "app/export/exam_drawing.h"
+#include "app/export/offscreen.h"
 #include "app/export/own_questions.h"
+#include "raft/base/text.h"
 #include "raft/course/practice.h"
+#include "raft/sim/script/bug_table.h"
 #include "raft/verify/fuzz/rule_search.h"
 #include "tests/screen/frame_text.h"
 #include "tests/screen/input_driver.h"
@@ -96,6 +101,27 @@ TEST_CASE("rules page: a class votes first, and then gets the reason and a pictu
     CHECK(FindFrameText("Followerrules"));
 }
 
+TEST_CASE("rules page: the large answer has no overlapping text, on any screen") {
+    const char* const folder = std::getenv("RAFTARIUM_PICTURES");
+    for (const Bug bug : {Bug::kCountOldTerms, Bug::kCommitQuorum2, Bug::kSwitchAtOnce}) {
+        RulesFixture fixture;
+        fixture.ui.changed_rules.Set(bug, true);
+        fixture.Settle();
+        fixture.Click("Showlarge");
+        for (const exports::PixelSize size :
+             {exports::PixelSize{1280, 720}, {1920, 1080}, {390, 844}}) {
+            const std::string name = std::string("answer-") + raft::sim::SpecOf(bug).name + "-" +
+                                     std::to_string(size.width);
+            exports::OffscreenRenderer screen(size);
+            for (int i = 0; i < 4; ++i) screen.Frame(fixture.workspace, fixture.ui);
+            CHECK_MESSAGE(OverlappingWords(ReadFrameText()).empty(), name);
+            // May not run: pictures are written only on request.
+            if (folder != nullptr)
+                (void)exports::WritePng(screen.Rasterize(), folder + ("/" + name + ".png"));
+        }
+    }
+}
+
 TEST_CASE("rules page: the rules go to the sandbox, with five servers if a quorum needs them") {
     RulesFixture fixture;
     fixture.LetLongerLogWin();
@@ -144,6 +170,15 @@ TEST_CASE("rules page: the saved question is one that exam accepts, with the run
         CHECK(question.choices.at(static_cast<std::size_t>(search.verdict())).is_correct);
         CHECK((question.explanation.english().find("In correct Raft") != std::string::npos) ==
               (bug != Bug::kSendOneEntry));
+        const auto figure = exports::DrawKeyFigure(question, raft::Language::kEnglish);
+        REQUIRE(figure.has_value() == (bug != Bug::kSendOneEntry));
+        if (!figure) continue;
+        // The figure has a panel for each step of the text, and no more.
+        const std::size_t step_count = search.run()->counterexample.outline.size();
+        for (const std::size_t n : {std::size_t{1}, step_count, step_count + 1}) {
+            CHECK(raft::HasSubstring(figure->alt_text, "(" + std::to_string(n) + ") ") ==
+                  (n <= step_count));
+        }
     }
 }
 
