@@ -198,9 +198,10 @@ LocalizedText RuleSearch::Reason() const {
     if (first.verdict != RuleVerdict::kUnsafe)
         text = sim::JoinSentences(text, DescribeOverlap(options_.bugs));
     if (run() == nullptr || run()->counterexample.bugs == options_.bugs) return text;
-    return sim::JoinSentences(
-        text, FormatText(_("This run needs only {names}."),
-                         {{"names", sim::BugNames(run()->counterexample.bugs.List(), ", ")}}));
+    text = sim::JoinSentences(text, _("This run needs only the following."));
+    for (const Bug bug : run()->counterexample.bugs.List())
+        text = sim::JoinSentences(text, sim::SpecOf(bug).description);
+    return text;
 }
 
 LocalizedText RuleSearch::Coverage() const {

@@ -157,11 +157,22 @@ class WalkSearch::FindingShrinker {
         for (const Bug bug : best_.setup.bugs.List()) {
             WalkSetup setup = best_.setup;
             setup.bugs.Set(bug, false);
-            if (!setup.bugs.empty()) TrySetup(setup, best_.steps);
+            // A cluster that runs by itself may stall in a way that the removed change forbids.
+            if (setup.bugs.empty() || (best_.recovers && CourseOf(setup) != CourseOf(best_.setup)))
+                continue;
+            TrySetup(setup, best_.steps);
         }
     }
 
   private:
+    // Returns numbers that differ if the steps and the recovery take another course with `setup`.
+    [[nodiscard]] std::pair<std::uint64_t, Term> CourseOf(const WalkSetup& setup) const {
+        const PreparedCluster start = setup.Prepare();
+        Walk walk(start.cluster, setup.features, Walk::End::kAtViolation);
+        (void)FailureOfSteps(start, walk, best_.steps, /*recovers=*/true);
+        return {walk.cluster().delivered_count(), walk.cluster().highest_term()};
+    }
+
     bool Try(const WalkSetup& setup, const PreparedCluster& start,
              const std::vector<WalkStep>& steps) {
         Walk walk(start.cluster, setup.features,

@@ -187,6 +187,13 @@ TEST_CASE("rule search: a known run counts only if it fails, and is tried on com
     CHECK(verdict_with(Bug::kFirstServerCampaigns) != RuleVerdict::kUnsafe);
 }
 
+TEST_CASE("rule search: the run of a stall obeys all changes") {
+    const BugSet bugs = SetOf({Bug::kFirstServerCampaigns, Bug::kNoSelfVote});
+    const RuleSearch search = Searched({.bugs = bugs, .stops_at_stall = true});
+    for (const sim::SummaryStep& step : search.run()->counterexample.outline)
+        CHECK_FALSE(HasSubstring(step.text.english(), "S2 timed out"));
+}
+
 TEST_CASE("rule search: its assumptions omit a rule that is changed") {
     const auto assumes = [](Bug bug, const char* text) {
         return HasSubstring(DescribeAssumptions(SetOf({bug})).english(), text);
