@@ -919,6 +919,27 @@ std::vector<NamedEntry> MilestoneWriter::RemoveHolder(const Event& event, Index 
     return lost;
 }
 
+// Only a changed rule makes a follower store an entry at another index than its leader's.
+void MilestoneWriter::AddMisplacedEntry(const Event& event, const LogChanged& body) {
+    if (event.bugs.empty()) return;
+    for (const NamedEntry& stored : EntriesOfCircumstances(event, body.last_changed_index)) {
+        const auto original = std::ranges::find_if(entries_, [&](const TrackedEntry& tracked) {
+            return tracked.entry.content == stored.content;
+        });
+        if (Find(stored) != nullptr || original == entries_.end()) continue;
+        WriteDetail(event, MilestoneKind::kApplied,
+                    FormatText(_("{server} stored {entry} at index {index}, although its leader "
+                                 "had put it at index {own}."),
+                               {{"server", PrintServer(*event.server)},
+                                {"entry", stored.Name()},
+                                {"index", stored.id.index},
+                                {"own", original->entry.id.index}}),
+                    {stored})
+            .tone = Tone::kBad;
+        return;
+    }
+}
+
 void MilestoneWriter::AddLogChange(const Event& event, const LogChanged& body) {
     using enum LogReason;
     if (!event.circumstances || body.reason == kKept) return;
@@ -941,7 +962,9 @@ void MilestoneWriter::AddLogChange(const Event& event, const LogChanged& body) {
         if (CircumstancesHave(event, tracked.entry) && tracked.holders.insert(server).second)
             stored.push_back(tracked.entry);
     }
-    if (stored.empty() || !keeps_details_) return;
+    if (!keeps_details_) return;
+    AddMisplacedEntry(event, body);
+    if (stored.empty()) return;
     std::ranges::sort(stored, {}, [](const NamedEntry& entry) { return entry.id.index; });
     const NodeId leader = servers_[server].append_sender;
     WriteDetail(event, MilestoneKind::kReplicated, DescribeReplication(leader, stored, {server}),

@@ -82,7 +82,7 @@ struct Milestone {
         kLateMessage,  // Delivered twice, out of order, or after its term.
         kAppended,
         kReplicated,
-        kApplied,  // Or marked as committed by a follower.
+        kApplied,  // Or marked as committed by a follower, or stored at a wrong index.
     };
 
     Kind kind = Kind::kOther;
@@ -204,6 +204,7 @@ class MilestoneWriter {
     bool AddSecondVote(const Event& event, Vote vote);  // Returns whether it is one.
     void AddSplitVotes(const Event& event);
     void AddLogChange(const Event& event, const LogChanged& body);
+    void AddMisplacedEntry(const Event& event, const LogChanged& body);
     void AddNewEntry(const Event& event, const NamedEntry& entry, LogReason reason);
     void AddLostEntries(const Event& event, const LogChanged& body);
     void AddCommit(const Event& event, const CommitAdvanced& body);

@@ -119,6 +119,11 @@ bool IsWait(const Item& item) {
                                        item.kind == kStall || item.kind == kStaleRead);
 }
 
+bool IsIncrement(const Item& request) {
+    return !request.entries.empty() &&
+           request.entries.front().content.command()->operation.kind == Operation::Kind::kIncrement;
+}
+
 class Selection {
   public:
     // REQUIRES: `items` outlives this object.
@@ -254,7 +259,9 @@ class Selection {
         using enum Milestone::Kind;
         switch (item.kind) {
             case kRequested:
-                return !is_minimal_ && !HasFocus();
+                // Equal writes can be told from retries only by their proposals.
+                if (is_minimal_) return concerns_client_ && IsIncrement(item);
+                return !HasFocus();
             case kSetting:
                 return !is_minimal_ && (!item.is_detail || is_troubled_);
             case kTiming:
@@ -391,7 +398,7 @@ void DropRepetitions(Items& items) {
 
 // After its last mark, a shrunk stall only goes round in a cycle. A few steps of that are enough.
 void ShortenStall(Items& items) {
-    constexpr std::ptrdiff_t kKeptCount = 4;
+    constexpr std::ptrdiff_t kKeptCount = 5;
     const auto last_mark = std::find_if(items.rbegin(), items.rend(),
                                         [](const Item& item) { return !item.bugs.empty(); });
     if (last_mark == items.rend() || items.back().kind != StepKind::kStall ||
@@ -629,8 +636,8 @@ std::vector<SummaryStep> Summarize(const MilestoneWriter& writer, const SummaryO
         options.is_minimal || (writer.is_hand_delivered() &&
                                std::ranges::count(all, StepKind::kViolation, &Item::kind) > 0);
     Items items = Merged(Selection(all, is_minimal).Selected(), all);
-    DropRepetitions(items);
     ShortenStall(items);
+    DropRepetitions(items);
     std::vector<SummaryStep> steps;
     auto first = items.begin();
     for (auto item = items.begin(); item != items.end(); ++item) {
