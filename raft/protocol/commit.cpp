@@ -16,7 +16,10 @@ void Node::MaybeCommit() {
     const CommitJudgement judgement =
         JudgeCommit(log_, current_term_, commit_index_, LimitByLeases(n));
     if (HasBugs() && OverruleCommit(judgement)) return;
-    if (judgement.verdict != CommitVerdict::kAdvanced) return EmitIfCommitHeldBack(judgement, n);
+    if (judgement.verdict != CommitVerdict::kAdvanced) {
+        EmitIfCommitHeldBack(judgement, n);
+        return;
+    }
     AdvanceCommit(judgement.index, CommitReason::kMajority);
 
     // Not in Figure 2: reads and membership changes that were waiting for this commit continue.
