@@ -93,6 +93,13 @@ TEST_CASE("search: a student's question about a table of logs leads to its answe
     CHECK(RankOf("safe-entries", "which entries are safe") == 0);
 }
 
+TEST_CASE("search: questions from the lab find their answers") {
+    CHECK(RankOf("set-match-index", "What should I set matchIndex to after a successful reply") ==
+          0);
+    CHECK(RankOf("lab-no-op", "Do I need a no-op in my lab") == 0);
+    CHECK(RankOf("lab-tester", "test my lab") < 3);
+}
+
 TEST_CASE("search: the FAQ leaves room for other results") {
     for (const char* query : {"snapshots", "membership", "leader election", "lost reply"}) {
         const std::vector<SearchResult> results = Find(query);
