@@ -26,7 +26,7 @@ std::string KindIn(const std::string& exercise) {
 // user may be a teacher.
 raft::course::Answers AnswerHistoryOf(const raft::course::StudentProgress& progress) {
     raft::course::Answers history;
-    for (const auto& [time, subject, text_hash, answer] : progress.attempts) {
+    for (const auto& [time, subject, text_hash, answer, taught_in_lesson] : progress.attempts) {
         if (subject.starts_with(kPracticePrefix))
             raft::course::RecordAnswer(history, KindIn(subject), answer.is_correct);
         const auto lesson = std::ranges::find(Scenarios(), subject, &Scenario::id);
@@ -65,7 +65,7 @@ void NoteProgress(const Workspace& workspace, views::UiState& ui) {
     const bool has_new_answer = ui.recorded_answer_count < narrator.answers().size();
     while (ui.recorded_answer_count < narrator.answers().size()) {
         progress.Record(subject, raft::Fnv1a(script.homework.lesson_text),
-                        narrator.answers()[ui.recorded_answer_count++]);
+                        narrator.answers()[ui.recorded_answer_count++], script.taught_in_lesson);
     }
     // Only an answer or turning a page counts. Opening a link, or a tab that has fallen behind,
     // must neither finish a lesson nor move the student's place.

@@ -66,6 +66,8 @@ void LessonPlayer::TurnPage(const views::NarratorRequest& request) {
                 return narrator_.ShowSolution(narrator_context());
             case Navigation::kRetry:
                 return narrator_.TryAgain(narrator_context());
+            case Navigation::kShowWrongAnswer:
+                return narrator_.ShowWrongAnswer(narrator_context());
             case Navigation::kBeginSideRun:
                 return;
         }
@@ -142,7 +144,12 @@ raft::course::Narration LessonPlayer::narration() const {
     narration.takeaway = script.takeaway;
     narration.paper_section = script.paper_section;
     narration.next_lesson_teaser = script.next_lesson_teaser;
+    narration.coding_advice = script.coding_advice;
+    narration.rule_id = script.rule_id;
+    narration.taught_in_lesson = script.taught_in_lesson;
     narration.is_scene = is_scene_;
+    narration.lesson_page = lesson_page_;
+    narration.lesson_page_count = lesson_page_count_;
     narration.task_has_actions = narrator_.HasTaskActions(document_.history());
     narration.task_is_untouched = narrator_.IsAtTaskStart(document_.history());
     // Elsewhere, the number also keeps the label's row in place between two jumps.
@@ -234,6 +241,8 @@ void LessonPlayer::CopyFrom(const LessonPlayer& other) {
     example_ = other.example_;
     judged_answer_ = other.judged_answer_;
     is_scene_ = other.is_scene_;
+    lesson_page_ = other.lesson_page_;
+    lesson_page_count_ = other.lesson_page_count_;
 }
 
 void LessonPlayer::LeavePage() {
@@ -263,6 +272,11 @@ bool LessonPlayer::StepInSideRun(const views::NarratorRequest& request) {
 
 bool LessonPlayer::TurnScenePage(const views::NarratorRequest& request) {
     if (narrator_.ended()) return false;
+    // What the response to an answer does after its last text would be a page without any.
+    const raft::course::Narration page = narrator_.CurrentNarration();
+    if (request.kind == views::NarratorRequest::Kind::kNext && lesson_page_ > 0 &&
+        page.page == page.page_count && page.state == raft::course::Narration::State::kWaiting)
+        return false;
     TurnPage(request);
     return request.kind != views::NarratorRequest::Kind::kNext || !narrator_.ended();
 }
@@ -271,6 +285,12 @@ void LessonPlayer::MarkAsScene(const Scene& scene) {
     is_scene_ = true;
     example_ = scene.example;
     judged_answer_ = scene.judged_answer;
+    lesson_page_ = scene.lesson_page;
+    lesson_page_count_ = scene.lesson_page_count;
+}
+
+void LessonPlayer::ContinueAfterScene() {
+    if (InLesson()) WithNarrator([&] { narrator_.ContinueAfterScene(narrator_context()); });
 }
 
 std::optional<LessonPlayer::Scene> LessonPlayer::TakeScene() {
@@ -293,15 +313,13 @@ std::optional<LessonPlayer::Scene> LessonPlayer::TakeScene() {
             at = scene.lines.insert(at, *line) + 1;
     }
     script.script = std::move(scene);
-    if (const auto parts = narrator_.CurrentNarration().visible_parts) {
+    const raft::course::Narration question = narrator_.CurrentNarration();
+    if (const auto& parts = question.visible_parts) {
         const Command show = raft::sim::Show{*parts};
         script.script.lines.insert(script.script.lines.begin(), {0, raft::sim::Print(show), show});
     }
-    // The right answer is revealed when the student returns, after the wrong one has played out.
-    raft::course::Narration::JudgedAnswer answer = narrator_.judged_answer();
-    answer.correct_answer = {};
-    for (auto& choice : answer.choices) choice.is_correct = choice.is_correct && choice.was_chosen;
-    return Scene{std::move(script), example, std::move(answer)};
+    return Scene{std::move(script), example, narrator_.AnswerOfScene(), question.page,
+                 question.page_count};
 }
 
 // ---- Commands ----

@@ -93,9 +93,12 @@ class LessonPlayer {
         LoadedScript script{};
         std::optional<raft::course::Example> example{};
         raft::course::Narration::JudgedAnswer judged_answer{};  // The answer that it responds to.
+        std::size_t lesson_page = 0;  // This and the next are as in `Narration`.
+        std::size_t lesson_page_count = 0;
     };
     // Returns the scene that the last answer has triggered, once.
     [[nodiscard]] std::optional<Scene> TakeScene();
+    void ContinueAfterScene();  // See the method of `Narrator`.
     // Call before the script of `scene` begins.
     void MarkAsScene(const Scene& scene);
     // A slide that is still moving already has the next one's title, so a what-if starts there.
@@ -140,7 +143,10 @@ class LessonPlayer {
     std::optional<raft::course::Example> example_{};
     bool narrates_ = false;
     bool is_scene_ = false;
-    raft::course::Narration::JudgedAnswer judged_answer_{};  // As in `Scene`.
+    raft::course::Narration::JudgedAnswer
+        judged_answer_{};  // This and the next two are as in `Scene`.
+    std::size_t lesson_page_ = 0;
+    std::size_t lesson_page_count_ = 0;
 };
 
 }  // namespace app::session

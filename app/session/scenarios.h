@@ -50,9 +50,12 @@ struct LoadedScript {
     bool use_student_names = false;  // As in `Scenario`.
     std::string dock_view_id{};      // The view to open in the dock; empty for no change.
     bool opens_complete = false;     // As in `Scenario`.
-    std::string lesson_number{};     // This and the next three are as in `Scenario`.
+    std::string lesson_number{};     // This and the next six are as in `Scenario`.
     std::string paper_section{};
     raft::LocalizedText takeaway{};
+    raft::LocalizedText coding_advice{};
+    std::string rule_id{};
+    std::string taught_in_lesson{};
     raft::LocalizedText next_lesson_teaser{};
     raft::sim::Script script{};
     // Set if this is a saved session, which resumes at its end.

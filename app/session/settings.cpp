@@ -120,22 +120,22 @@ using raft::course::StudentProgress;
 
 Json JsonOfProgress(const StudentProgress& progress) {
     Json attempts = Json::array();
-    for (const auto& [time, subject, text_hash, answer] : progress.attempts) {
+    for (const auto& [time, subject, text_hash, answer, taught_in_lesson] : progress.attempts) {
         attempts.push_back(Json::array({time, subject, text_hash, answer.script_line_index,
                                         answer.subject_message_id, answer.prompt.english(),
                                         answer.choice_index ? Json(*answer.choice_index) : Json(),
-                                        answer.is_correct, answer.commands}));
+                                        answer.is_correct, answer.commands, taught_in_lesson}));
     }
     const auto& [place_time, lesson_id, page] = progress.place;
-    const auto& [exam_time, seed, selections, score] = progress.exam;
+    const auto& [exam_time, seed, selections, score, lesson_numbers] = progress.exam;
     Json selection_rows = Json::array();
     for (const auto& [question_hash, selection] : selections)
         selection_rows.push_back(
             Json::array({question_hash, selection.time, selection.choice_mask}));
-    return Json::array(
-        {progress.clock, attempts, progress.completed_ids,
-         Json::array({place_time, lesson_id, page}),
-         Json::array({exam_time, seed, selection_rows, score ? Json(*score) : Json()})});
+    return Json::array({progress.clock, attempts, progress.completed_ids,
+                        Json::array({place_time, lesson_id, page}),
+                        Json::array({exam_time, seed, selection_rows, score ? Json(*score) : Json(),
+                                     lesson_numbers})});
 }
 
 // Reads the elements of an array that `JsonOfProgress` has written. One that is missing or has
@@ -165,10 +165,12 @@ StudentProgress ProgressFrom(const Json& json) {
     const ProgressRow all{json};
     const ProgressRow place{all.At(3)};
     const ProgressRow exam{all.At(4)};
-    StudentProgress progress{
-        .place = {place.Number(0), place.Text(1), place.Count(2).value_or(0)},
-        .exam = {.time = exam.Number(0), .seed = exam.Number(1), .score = exam.Count(3)},
-        .clock = all.Number(0)};
+    StudentProgress progress{.place = {place.Number(0), place.Text(1), place.Count(2).value_or(0)},
+                             .exam = {.time = exam.Number(0),
+                                      .seed = exam.Number(1),
+                                      .score = exam.Count(3),
+                                      .lesson_numbers = exam.Words(4)},
+                             .clock = all.Number(0)};
     for (const Json& attempt : all.At(1)) {
         const ProgressRow row{attempt};
         progress.attempts.push_back(
@@ -176,7 +178,8 @@ StudentProgress ProgressFrom(const Json& json) {
              row.Text(1),
              row.Number(2),
              {row.Count(3).value_or(0), row.Number(4), raft::LocalizedText(row.Text(5)),
-              row.Count(6), row.At(7) == true, row.Words(8)}});
+              row.Count(6), row.At(7) == true, row.Words(8)},
+             row.Text(9)});
     }
     for (std::string& id : all.Words(2)) progress.completed_ids.insert(std::move(id));
     for (const Json& selection : exam.At(2)) {

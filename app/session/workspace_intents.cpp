@@ -186,7 +186,10 @@ struct Workspace::IntentHandler {
         } else if (request.kind == Navigation::kRetry) {
             run.Begin(run.script());
         } else if (!lesson.TurnScenePage(request)) {
+            const bool answers_question = run.script().kind != RunKind::kCounterexample;
             workspace.Return();
+            if (answers_question && request.kind == Navigation::kNext)
+                workspace.run().lesson().ContinueAfterScene();
         }
     }
     void operator()(const views::GoToSlide& jump) const {

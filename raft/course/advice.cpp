@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "raft/sim/cluster/print.h"
+#include "raft/sim/events/why_not.h"
 
 namespace raft::course {
 
@@ -142,6 +143,50 @@ MsgId UnmetFactText(const sim::Fact& fact, const sim::Cluster& cluster) {
     return {};
 }
 
+// Returns what `why not` must explain if `fact` does not hold, or nullopt if it has no such goal.
+std::optional<sim::Goal> GoalBehind(const sim::Fact& fact, const sim::Cluster& cluster) {
+    using enum sim::Fact::Kind;
+    using Kind = sim::Goal::Kind;
+    if (fact.negated) return std::nullopt;
+    if (fact.kind == kLeaderIs) return sim::Goal{Kind::kLeader, fact.server};
+    if (fact.kind == kServerCommit) return sim::Goal{Kind::kCommit, fact.server, fact.operand};
+    if (fact.kind == kServerApplied) return sim::Goal{Kind::kApplied, fact.server, fact.operand};
+    const auto& requests = cluster.requests();
+    if (const auto request = std::ranges::find_if(requests, &sim::Request::waiting);
+        fact.kind == kAnswered && request != requests.end())
+        return sim::Goal{.kind = Kind::kAnswered, .client = request->client};
+    // Logs change, and properties fail, only under a leader.
+    const bool needs_leader = fact.kind == kLeader || fact.kind == kLeaderFor ||
+                              fact.kind == kHolds || fact.kind == kCommit ||
+                              fact.kind == kCommitted || fact.kind == kViolation;
+    return needs_leader ? std::optional(sim::Goal{}) : std::nullopt;
+}
+
+// Returns `text`, followed by the first obstacles to `fact` that `why not` finds.
+LocalizedText WithObstacles(LocalizedText text, const sim::Fact& fact,
+                            const sim::Cluster& cluster) {
+    using enum sim::Obstacle::Kind;
+    constexpr std::size_t kObstaclesMax = 2;
+    const auto goal = GoalBehind(fact, cluster);
+    if (!goal) return text;
+    std::vector<sim::Obstacle> obstacles;
+    for (const sim::Precondition& precondition : ExplainWhyNot(cluster, *goal).preconditions) {
+        for (const sim::Obstacle& obstacle : precondition.obstacles) {
+            // The page itself says that timers are held, and which rule is broken.
+            const bool is_known =
+                obstacle.kind == kTime || obstacle.kind == kHeld || obstacle.kind == kSetting ||
+                std::ranges::count(obstacles, obstacle.text, &sim::Obstacle::text) > 0;
+            if (!is_known) obstacles.push_back(obstacle);
+        }
+    }
+    // A crashed server is evident in the picture.
+    std::stable_partition(obstacles.begin(), obstacles.end(),
+                          [](const sim::Obstacle& obstacle) { return obstacle.kind != kDown; });
+    for (std::size_t i = 0; i < std::min(obstacles.size(), kObstaclesMax); ++i)
+        text = sim::JoinSentences(text, obstacles[i].text);
+    return text;
+}
+
 }  // namespace
 
 LocalizedText DescribeUnmetFact(const sim::Fact& fact, const sim::Cluster& cluster) {
@@ -199,7 +244,7 @@ LocalizedText DescribeUnmetGoal(const sim::ConditionWatch& watch, const sim::Clu
         std::ranges::none_of(cluster.requests(), &sim::Request::waiting))
         return _(
             "Every request has finished without an incorrect result. Reset the task to try again.");
-    return DescribeUnmetFact(unmet, cluster);
+    return WithObstacles(DescribeUnmetFact(unmet, cluster), unmet, cluster);
 }
 
 }  // namespace raft::course

@@ -11,8 +11,8 @@ namespace raft::course {
 // REQUIRES: `fact` does not hold.
 [[nodiscard]] LocalizedText DescribeUnmetFact(const sim::Fact& fact, const sim::Cluster& cluster);
 
-// Describes what a task's goal still lacks, or why the task must be reset. `expects_requests` is
-// whether further client requests are part of the task.
+// Describes what a task's goal still lacks and what blocks it, or why the task must be reset.
+// `expects_requests` is whether further client requests are part of the task.
 // REQUIRES: the last call of `watch.Holds` returned false.
 [[nodiscard]] LocalizedText DescribeUnmetGoal(const sim::ConditionWatch& watch,
                                               const sim::Cluster& cluster, bool expects_requests);

@@ -20,6 +20,11 @@ bool NeedsSecondLevel(Exercise topic) {
            topic == kWhoMustAgree || topic == kIsItDone || topic == kWhoAnswersOld;
 }
 
+bool Covers(const std::vector<std::string>& lesson_numbers, const std::string& number) {
+    return lesson_numbers.empty() || number.empty() ||
+           std::ranges::count(lesson_numbers, number) > 0;
+}
+
 std::string ConclusionOf(const Question& question) {
     std::string conclusion;
     for (const Question::Choice& choice : question.choices) {
@@ -48,7 +53,9 @@ class QuestionPicker {
         for (int attempt = 0; attempt < kAttempts; ++attempt) {
             const std::size_t shift = attempt < kAttemptsBeforeAnyCase ? 0 : rng_.Below(60);
             Question question = MakeQuestion(topic, DrawSeed(topic, rule_case + shift), level);
-            if (question.choices.empty()) continue;
+            if (question.choices.empty() ||
+                !Covers(exam_.plan.lesson_numbers, question.lesson_number))
+                continue;
             const std::string text =
                 question.text.english() + question.figure.description.english();
             const auto earlier = last_variant_by_question_.find(text);
@@ -121,8 +128,18 @@ std::optional<Exam> MakeExam(const ExamPlan& plan, const ExamProgress& progress)
     return exam;
 }
 
-MockExam MakeMockExam(std::uint64_t seed) {
-    ExamPlan plan{.seed = seed};
+std::vector<ExamTopic> ExamTopicsOn(const std::vector<std::string>& lesson_numbers) {
+    std::vector<ExamTopic> topics = AllExamTopics();
+    std::erase_if(topics, [&](const ExamTopic& topic) {
+        return !Covers(lesson_numbers, RowOf(topic.exercise).lesson_number);
+    });
+    return topics;
+}
+
+MockExam MakeMockExam(std::uint64_t seed, const std::vector<std::string>& lesson_numbers) {
+    ExamPlan plan{
+        .topics = ExamTopicsOn(lesson_numbers), .seed = seed, .lesson_numbers = lesson_numbers};
+    plan.generated_count = plan.topics.size();
     Rng(seed).Shuffle(plan.topics);
     std::optional<Exam> exam = MakeExam(plan, [](std::size_t /*done*/) { return true; });
     RAFT_CHECK(exam.has_value());  // Each topic is used once, so none runs out of questions.

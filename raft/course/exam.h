@@ -45,6 +45,8 @@ struct ExamPlan {
     std::size_t difficulty_level = 2;
     std::uint64_t seed = 0;
     Language language = Language::kEnglish;
+    // The lessons whose rules may be asked about; empty for all.
+    std::vector<std::string> lesson_numbers{};
 
     // Per variant.
     [[nodiscard]] std::size_t question_count() const {
@@ -92,8 +94,12 @@ struct MockExam {
     [[nodiscard]] std::size_t Score() const;  // The number of right answers.
 };
 
-// Returns an exam with one question on each of `kExamTopics`, in random order.
-[[nodiscard]] MockExam MakeMockExam(std::uint64_t seed);
+// Returns those of `AllExamTopics` that are about these lessons, as in `ExamPlan`.
+[[nodiscard]] std::vector<ExamTopic> ExamTopicsOn(const std::vector<std::string>& lesson_numbers);
+// Returns an exam with one question on each of those topics, in random order.
+// REQUIRES: `lesson_numbers` is empty, or has all core lessons.
+[[nodiscard]] MockExam MakeMockExam(std::uint64_t seed,
+                                    const std::vector<std::string>& lesson_numbers);
 
 // Returns "A" for 0, "B" for 1, and so on: the name of a variant or a choice. REQUIRES: index < 26.
 [[nodiscard]] inline std::string LetterAt(std::size_t index) {

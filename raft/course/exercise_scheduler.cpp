@@ -70,7 +70,9 @@ AnswerHistory HistoryOf(const Answers& answers) {
 
 // The priority of a kind of exercise; the largest is chosen.
 struct Priority {
-    int failure_age = 0;    // Age of the oldest failed misconception that it tests, or 0.
+    int failure_age = 0;  // Age of the oldest failed misconception that it tests, or 0.
+    // It was missed last time, although its misconceptions have since been passed in other kinds.
+    bool was_missed = false;
     int overdue_count = 0;  // Number of exercises by which it is overdue.
 
     auto operator<=>(const Priority&) const = default;
@@ -92,6 +94,8 @@ std::optional<Priority> PriorityOf(const AnswerHistory& history, Exercise exerci
         if (result->second.age < kRetestDelay) return std::nullopt;
         priority.failure_age = std::max(priority.failure_age, result->second.age);
     }
+    priority.was_missed = priority.failure_age == 0 && found != history.kinds.end() &&
+                          last_result.streak == 0 && last_result.age >= kRetestDelay;
     return priority;
 }
 

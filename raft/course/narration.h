@@ -92,12 +92,11 @@ struct Narration {
         std::string view_id{};
         std::vector<LocalizedText> bullet_points{};  // If there are any, they replace the picture.
     };
-    // The student's first attempts. All are 0 if the student has only watched.
+    // The student's first attempts at questions and tasks. Both are 0 if the student has only
+    // watched. A task is right if it was solved without seeing the solution.
     struct Result {
-        std::size_t question_count = 0;
-        std::size_t correct_count = 0;
-        std::size_t task_count = 0;
-        std::size_t solved_count = 0;  // Without seeing the solution first.
+        std::size_t right_count = 0;
+        std::size_t attempt_count = 0;
     };
 
     State state = State::kInactive;
@@ -108,6 +107,8 @@ struct Narration {
     bool is_open_question = false;
     bool asks_about_commit = false;
     JudgedAnswer judged_answer{};
+    // After a right answer: a wrong one whose scene can still be watched; empty if there is none.
+    LocalizedText offered_wrong_answer{};
     std::optional<SolutionStep> solution_step{};
     // The task has failed; `feedback` says why, and continuing restarts it.
     bool task_failed = false;
@@ -132,6 +133,8 @@ struct Narration {
     std::vector<Target> wrong_targets{};
     // If objects are clicked to answer: the kinds that count. Empty if every kind does.
     std::vector<TargetKind> answer_target_kinds{};
+    std::optional<NodeId>
+        answer_log_server{};     // Set if only this server's entries are in question.
     bool voting_closed = false;  // Class voting is closed; continuing reveals the answer.
     bool offers_answer = false;  // The question has been missed, and is still open.
     bool asks_for_step = false;  // See `sim::Question::is_step`. Continuing skips the choice.
@@ -166,12 +169,18 @@ struct Narration {
     RunKind kind = RunKind::kScenario;
     std::string lesson_number{};  // As in `Scenario`; only for display.
     bool is_scene = false;        // This is a scene: a short script that responds to an answer.
+    // In the response to an answer: the `page` and `page_count` of its question. Otherwise 0.
+    std::size_t lesson_page = 0;
+    std::size_t lesson_page_count = 0;
     // The user runs the cluster, in a side run or in a scene without pages, and can return.
     bool in_side_run = false;
     // A text about this cluster was marked `not-raft`, with or without an injected bug.
     bool departs_from_raft = false;
-    LocalizedText takeaway{};            // The rule that the lesson teaches.
-    std::string paper_section{};         // As in `Scenario`.
+    LocalizedText takeaway{};     // The rule that the lesson teaches.
+    std::string paper_section{};  // This and the next three are as in `Scenario`.
+    LocalizedText coding_advice{};
+    std::string rule_id{};
+    std::string taught_in_lesson{};
     Result score{};                      // Set at the end.
     LocalizedText next_lesson_teaser{};  // The question that leads to the next lesson.
     std::string next_lesson_id{};        // Its id; empty after the last lesson.

@@ -54,6 +54,21 @@ Narrator::Narrator(sim::Script script, std::vector<AnswerRecord> saved_answers)
         const bool is_prompt = line.command.Is<sim::Question, sim::Task, sim::ActionPrompt>();
         page_count_ += is_text_page || is_prompt ? 1 : 0;
     }
+    const auto generates_pages = [](const sim::Script::Line& line) {
+        return line.command.Is<sim::PlayAsServer>();
+    };
+    if (std::ranges::any_of(script_.lines, generates_pages)) CountGeneratedPages();
+}
+
+void Narrator::CountGeneratedPages() {
+    Narrator copy = *this;
+    sim::History history;
+    sim::ScriptRunner runner(script_);
+    // A script that takes long to simulate must not delay its first page. Its count grows later.
+    while (copy.active() && !copy.ended() && !copy.is_looking_ahead())
+        copy.Continue({history, runner});
+    page_count_ = copy.page_count_;
+    generated_page_counts_ = std::move(copy.generated_page_counts_);
 }
 
 std::optional<Narrator::Page> Narrator::PageAt(std::size_t line) {
@@ -274,7 +289,9 @@ std::optional<std::size_t> Narrator::AskAsServer(Run run, LookAheadState& look_a
     look_ahead.played_server.reset();
     look_ahead.arrivals.clear();
     const std::size_t first_page_index = pages_.size();
-    page_count_ += look_ahead.question_pages.size();
+    std::size_t& count = generated_page_counts_[runner.next_line_index(history)];
+    page_count_ -= std::exchange(count, look_ahead.question_pages.size());
+    page_count_ += count;
     pages_.insert(pages_.end(), std::make_move_iterator(look_ahead.question_pages.begin()),
                   std::make_move_iterator(look_ahead.question_pages.end()));
     return look_ahead.question_pages.empty() ? std::nullopt : std::optional(first_page_index);
@@ -311,7 +328,8 @@ void Narrator::MoveTo(Run run, std::size_t page) {
 }
 
 void Narrator::Arrive(Run run) {
-    has_returned_ = false;
+    has_returned_ = std::exchange(returns_on_arrival_, false);
+    current_page().supposed_choice.reset();
     selected_targets_.clear();
     selected_choices_.assign(current_page().choices.size(), false);
     if (DisplayedPageIndex() != page_index_) RestorePage(run, pages_[DisplayedPageIndex()]);
@@ -362,8 +380,11 @@ void Narrator::AdvanceTask(sim::History& history, Micros real_elapsed) {
     constexpr Micros kHintDelay = 5 * kSecond;
     OpenTask& task = *As<OpenTask>();
     const Page& page = current_page();
+    // The analysis of what blocks the goal is too slow for every frame.
+    const bool is_due = task.unmet_goal_text.empty() ||
+                        (task.idle_time + real_elapsed) / kSecond > task.idle_time / kSecond;
     task.idle_time += real_elapsed;
-    if (task.idle_time > kHintDelay && !(task.is_running && task.time_until_solved)) {
+    if (is_due && task.idle_time > kHintDelay && !(task.is_running && task.time_until_solved)) {
         sim::ConditionWatch watch = task.goal_watch;
         const bool expects_requests =
             page.deadline.has_value() || std::ranges::any_of(page.solution, SendsRequest);
@@ -506,17 +527,57 @@ void Narrator::JudgeSelection(Run run) {
     FollowVerdict(run, scene_name, page.choices[reported_choice].feedback);
 }
 
-void Narrator::FollowVerdict(Run run, const std::string& scene_name, LocalizedText feedback) {
+bool Narrator::PlayScene(const std::string& name) {
+    const auto scene = std::ranges::find(script_.scenes, name, &sim::Script::NamedScene::name);
+    if (scene == script_.scenes.end()) return false;
+    pending_scene_ = sim::Script{.lines = scene->lines};
+    current_page().played_scene_names.push_back(name);
+    return true;
+}
+
+std::optional<std::size_t> Narrator::OfferedWrongChoice() const {
+    if (page_index_ == 0 || !Is<Waiting>() || current_page().verdict != Narration::Verdict::kNone)
+        return std::nullopt;
+    const Page& page = pages_[page_index_ - 1];
+    if (page.verdict != Narration::Verdict::kRight) return std::nullopt;
+    for (std::size_t i = 0; i < page.choices.size(); ++i) {
+        const sim::Choice& choice = page.choices[i];
+        if (choice.verdict != sim::Choice::Verdict::kRight && !choice.scene_name.empty() &&
+            std::ranges::count(page.played_scene_names, choice.scene_name) == 0)
+            return i;
+    }
+    return std::nullopt;
+}
+
+void Narrator::ShowWrongAnswer(Run run) {
+    const auto choice_index = OfferedWrongChoice();
+    if (!choice_index) return;
+    JumpTo(run, page_index_ - 1);
+    Page& page = current_page();
+    page.supposed_choice = choice_index;
+    PlayScene(page.choices[*choice_index].scene_name);
+    if (!page.prompt.empty()) state_ = Feedback{page.prompt};
+}
+
+void Narrator::ContinueAfterScene(Run run) {
+    if (!Is<Feedback>()) return;
     const Page& page = current_page();
-    const auto named_scene =
-        std::ranges::find(script_.scenes, scene_name, &sim::Script::NamedScene::name);
-    const bool has_scene = named_scene != script_.scenes.end();
-    if (has_scene) pending_scene_ = sim::Script{.lines = named_scene->lines};
+    if (!page.is_finished || As<Feedback>()->text != page.prompt ||
+        !ExplainedNext(script_, page.end_line))
+        return;
+    returns_on_arrival_ = has_returned_;
+    Continue(run);
+}
+
+void Narrator::FollowVerdict(Run run, const std::string& scene_name, LocalizedText feedback) {
+    Page& page = current_page();
+    page.supposed_choice.reset();
+    const bool has_scene = PlayScene(scene_name);
     state_ = feedback.empty() ? State(Waiting{}) : Feedback{std::move(feedback)};
     if (!page.is_finished || Is<Feedback>()) return;
     if (page.is_step || (!has_scene && ExplainedNext(script_, page.end_line))) return Continue(run);
     // The verdict is displayed with the question: the next page is about something else, or the
-    // student comes back from a scene and has to see where the lesson goes on.
+    // student may leave the scene early.
     if (!page.prompt.empty()) state_ = Feedback{page.prompt};
 }
 
@@ -644,6 +705,17 @@ std::vector<TargetKind> TargetKindsOf(const std::vector<sim::Choice>& choices) {
         if (choice.targets.message_filter) kinds.push_back(TargetKind::kMessage);
     }
     return kinds;
+}
+
+// Returns the server whose entries `choices` name, if several do and none names another's.
+std::optional<NodeId> OnlyLogOf(const std::vector<sim::Choice>& choices) {
+    std::vector<NodeId> servers;
+    for (const sim::Choice& choice : choices) {
+        for (const auto& entry : choice.targets.entries) servers.push_back(entry.server);
+    }
+    const bool is_one_log =
+        servers.size() > 1 && std::ranges::count(servers, servers[0]) == std::ssize(servers);
+    return is_one_log ? std::optional(servers[0]) : std::nullopt;
 }
 
 bool SameTargets(const Targets& a, const Targets& b) {
@@ -825,6 +897,22 @@ Narration::JudgedAnswer Narrator::JudgedAt(const Page& page) {
     return judged;
 }
 
+static Narration::JudgedAnswer WithoutRightAnswer(Narration::JudgedAnswer answer) {
+    answer.correct_answer = {};
+    for (auto& choice : answer.choices) choice.is_correct = choice.is_correct && choice.was_chosen;
+    return answer;
+}
+
+Narration::JudgedAnswer Narrator::AnswerOfScene() const {
+    const Page& page = current_page();
+    if (!page.supposed_choice) return WithoutRightAnswer(JudgedAt(page));
+    return {
+        .verdict = Narration::Verdict::kShown,
+        .question = FormatText(_("{question} If you had answered “{answer}”:"),
+                               {{"question", page.prompt},
+                                {"answer", DescribeChoice(page.choices[*page.supposed_choice])}})};
+}
+
 void Narrator::AddPromptTo(Narration& narration) const {
     const Page& page = current_page();
     narration.prompt = page.prompt;
@@ -837,6 +925,7 @@ void Narrator::AddPromptTo(Narration& narration) const {
     narration.answer_chooses_rule = ChoosesRules(page);
     narration.selected_targets = selected_targets_;
     narration.answer_target_kinds = TargetKindsOf(page.choices);
+    narration.answer_log_server = OnlyLogOf(page.choices);
     for (std::size_t i = 0; i < page.choices.size() && !AnsweredByClick(page); ++i) {
         const sim::Choice& choice = page.choices[i];
         narration.choices.push_back(
@@ -867,6 +956,12 @@ void Narrator::AddFeedbackTo(Narration& narration) const {
     narration.feedback = As<Feedback>()->text;
     narration.task_failed = TaskFailed();
     narration.judged_answer = JudgedAt(page);
+    // The right answer is given once, on the page that explains it.
+    const bool is_missed = page.verdict == Narration::Verdict::kWrong ||
+                           page.verdict == Narration::Verdict::kPartlyRight;
+    if (is_missed && narration.feedback != page.prompt && !page.played_server &&
+        ExplainedNext(script_, page.end_line))
+        narration.judged_answer = WithoutRightAnswer(narration.judged_answer);
     narration.state = Narration::State::kWaiting;
     narration.selected_targets = page.clicked_targets;
     const auto right_choice = RightChoice();
@@ -889,11 +984,8 @@ Narration::Result Narrator::ResultSoFar() const {
     Narration::Result result;
     bool has_attempted = false;
     for (const AnswerRecord& record : answers_) {
-        const bool is_task = record.script_line_index > 0 &&
-                             record.script_line_index <= script_.lines.size() &&
-                             script_.lines[record.script_line_index - 1].command.Is<sim::Task>();
-        (is_task ? result.task_count : result.question_count) += 1;
-        (is_task ? result.solved_count : result.correct_count) += record.is_correct ? 1 : 0;
+        result.attempt_count += 1;
+        result.right_count += record.is_correct ? 1 : 0;
         has_attempted = has_attempted || record.is_correct || record.choice_index;
     }
     return has_attempted ? result : Narration::Result{};
@@ -957,6 +1049,8 @@ Narration Narrator::CurrentNarration() const {
         }
         if (page.kind != Page::Kind::kText || page.requested_action)
             narration.judged_answer.choices.clear();
+        if (const auto offered = OfferedWrongChoice())
+            narration.offered_wrong_answer = DescribeChoice(question_page.choices[*offered]);
     }
     if (Is<Animation, LookingAhead>()) {
         narration.state = Shown::kAnimating;

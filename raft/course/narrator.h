@@ -8,6 +8,7 @@
 #pragma once
 
 #include <cstddef>
+#include <map>
 #include <memory>
 #include <optional>
 #include <string>
@@ -131,6 +132,9 @@ class Narrator {
     // Plays the author's solution step by step, then restarts the task for the student. At an open
     // question, reveals the answer.
     void ShowSolution(Run run);
+    // Goes back to the question that was just answered correctly, and triggers the scene of
+    // `Narration::offered_wrong_answer`. The answer stays as it is.
+    void ShowWrongAnswer(Run run);
     // Restarts the current task.
     void TryAgain(Run run);
     // Stops the look-ahead, the author's solution and a running task, before a side run copies
@@ -155,12 +159,17 @@ class Narrator {
 
     // Marks the current page as a jump back in time, after a scene has shown what came next.
     void MarkReturn() { has_returned_ = true; }
+    // Call when the scene of an answer has been read to its end. Goes on to the page that explains
+    // the answer, unless this page has more to say.
+    void ContinueAfterScene(Run run);
     // Returns whether the cluster has been replaced by another since the last call.
     [[nodiscard]] bool TakeClusterChanged() { return std::exchange(cluster_changed_, false); }
     // Returns and clears the scene that the last answer triggered, if any.
     [[nodiscard]] std::optional<sim::Script> TakeScene();
     // Returns the verdict on the last answer to the current question.
     [[nodiscard]] Narration::JudgedAnswer judged_answer() const { return JudgedAt(current_page()); }
+    // Returns what the scene of the current question responds to, without the right answer.
+    [[nodiscard]] Narration::JudgedAnswer AnswerOfScene() const;
     // Returns the first attempt at each question and task, in the order of answering.
     [[nodiscard]] const std::vector<AnswerRecord>& answers() const { return answers_; }
     // Returns the choices that the `choice_index` of `record` refers to. There are none for a task,
@@ -218,7 +227,9 @@ class Narrator {
         Narration::Verdict verdict = Narration::Verdict::kNone;  // On the last answer.
         bool is_multi_select = false;
         bool is_step = false;
-        std::vector<bool> chosen_index{};       // Indexed by choice: the last answer.
+        std::vector<bool> chosen_index{};              // Indexed by choice: the last answer.
+        std::optional<std::size_t> supposed_choice{};  // The wrong choice being watched on request.
+        std::vector<std::string> played_scene_names{};
         std::vector<Target> clicked_targets{};  // The last answer, if it was given by clicking.
 
         // For a "be the server" question: the server, the message, and the explanations.
@@ -331,6 +342,12 @@ class Narrator {
     // After a verdict: plays `scene_name`, if it names one. Shows `feedback` or, if that is empty
     // and the next page explains the answer, moves on.
     void FollowVerdict(Run run, const std::string& scene_name, LocalizedText feedback);
+    // Triggers the scene with this name. Returns false if there is none.
+    bool PlayScene(const std::string& name);
+    // Returns the index of `Narration::offered_wrong_answer` among the previous page's choices.
+    [[nodiscard]] std::optional<std::size_t> OfferedWrongChoice() const;
+    // Plays a copy to the end, to count the questions that `be` commands will generate.
+    void CountGeneratedPages();
     // Reveals the answer to the current question.
     void ShowAnswer(Run run);
     // Reveals or hides the right choices of a question on a slide, and stays there.
@@ -376,6 +393,8 @@ class Narrator {
 
     sim::Script script_{};
     std::size_t page_count_ = 0;  // How many pages the script will have.
+    // How many of them each `be` command generates, by the index of the line after its `done`.
+    std::map<std::size_t, std::size_t> generated_page_counts_{};
     State state_{};
     // A script can create several clusters. Earlier ones are saved so that the student can go back.
     struct SavedCluster {
@@ -386,6 +405,7 @@ class Narrator {
     std::size_t cluster_index_ = 0;
     bool cluster_changed_ = false;
     bool has_returned_ = false;  // The page's state is back, after a scene or an attempt at a task.
+    bool returns_on_arrival_ = false;  // The same will be true of the next page that is reached.
     std::vector<Page> pages_{};
     std::size_t page_index_ = 0;  // Index of the current page.
     // Real time of a task that is left over after rounding to simulated microseconds.

@@ -86,7 +86,7 @@ constexpr ExerciseRow kExerciseRows[] = {
     {{"what-goes-wrong", _("What goes wrong?"), _("Is every rule of Figure 2 needed for safety?"),
       _("Some rules keep Raft safe, others keep it making progress, and a few only make it "
         "faster."),
-      "M1 M8", "10", 3},
+      "M1 M8", "", 3},
      &practice::AskWhatGoesWrong},
 };
 static_assert(std::size(kExerciseRows) == kExerciseCount);
@@ -127,9 +127,11 @@ Question MakeQuestion(Exercise exercise, std::uint64_t seed, std::size_t level) 
         if (!question) continue;
         question->topic = spec.id;
         question->title = spec.title;
+        if (question->lesson_number.empty()) question->lesson_number = spec.lesson_number;
         question->scenario_id = std::string(kPracticePrefix) + spec.id + ":" +
                                 std::to_string(seed) + ":" + std::to_string(level);
-        question->script = "# exercise: yes\n" + HeaderComments("title", spec.title) +
+        question->script = "# exercise: yes\n# taught-in: " + question->lesson_number + "\n" +
+                           HeaderComments("title", spec.title) +
                            HeaderComments("about", spec.tested_misconception) +
                            HeaderComments("learned", spec.takeaway) + question->script;
         return *std::move(question);

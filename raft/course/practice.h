@@ -45,7 +45,8 @@ struct ExerciseSpec {
     MsgId tested_misconception;       // The misconception that it tests, as a question.
     MsgId takeaway;                   // The rule, in one sentence.
     const char* misconception_codes;  // Misconception codes, as in a lesson's "covers:": "M8 M12".
-    const char* lesson_number;        // The number of the lesson that teaches the rule.
+    // The number of the lesson that teaches the rule; empty if that depends on the question.
+    const char* lesson_number;
     // The number of cases that its questions have, such as "the logs conflict" and "the log is too
     // short". A divisor of 60.
     std::size_t rule_case_count;

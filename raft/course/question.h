@@ -53,7 +53,8 @@ struct Question {
 
     std::string topic{};  // "who-can-win".
     LocalizedText title{};
-    std::string scenario_id{};  // The id that opens `script`: "practice:who-can-win:7:2".
+    std::string lesson_number{};  // Of the lesson that teaches the rule in question.
+    std::string scenario_id{};    // The id that opens `script`: "practice:who-can-win:7:2".
     // A lesson for `ParseScript` that sets up the situation, asks, and refutes each wrong answer.
     std::string script{};
 

@@ -64,6 +64,10 @@ bool TakeField(std::string_view comment, Scenario& scenario) {
         scenario.topic_id = *topic;
     } else if (const auto section = AfterWord("section:", comment)) {
         scenario.paper_section = *section;
+    } else if (const auto rule = AfterWord("rule:", comment)) {
+        scenario.rule_id = *rule;
+    } else if (const auto taught_in = AfterWord("taught-in:", comment)) {
+        scenario.taught_in_lesson = *taught_in;
     } else if (const auto core = AfterWord("core:", comment)) {
         scenario.is_core = *core == "yes";
     } else {
@@ -93,16 +97,13 @@ Scenario ReadScenario(std::string id, std::string_view text) {
     const auto parse_translated_field = [&](std::string_view comment) {
         for (std::size_t i = 0; i < summaries.size(); ++i) {
             const std::string suffix = i == 0 ? ":" : "-" + std::string(Languages()[i]) + ":";
-            if (const auto title = AfterWord("title" + suffix, comment)) {
-                scenario.title.Write(static_cast<Language>(i), *title);
-                return true;
-            }
-            if (const auto learned = AfterWord("learned" + suffix, comment)) {
-                scenario.takeaway.Write(static_cast<Language>(i), *learned);
-                return true;
-            }
-            if (const auto next = AfterWord("next" + suffix, comment)) {
-                scenario.next_lesson_teaser.Write(static_cast<Language>(i), *next);
+            for (const auto& [name, field] : {std::pair{"title", &scenario.title},
+                                              {"learned", &scenario.takeaway},
+                                              {"in-code", &scenario.coding_advice},
+                                              {"next", &scenario.next_lesson_teaser}}) {
+                const auto value = AfterWord(name + suffix, comment);
+                if (!value) continue;
+                field->Write(static_cast<Language>(i), *value);
                 return true;
             }
             if (const auto about = AfterWord("about" + suffix, comment)) {

@@ -13,8 +13,11 @@
 //     # exercise: yes            (only in a generated exercise)
 //     # topic: election          (lessons only: the topic under which the course lists it)
 //     # section: §5.2            (where the paper, or the dissertation, states its rule)
+//     # rule: up-to-date         (the id of that rule on the page of rules)
+//     # taught-in: 8             (exercises only: the lesson that teaches their rule)
 //     # core: yes                (only if it is on the core path)
 //     # learned: The rule that it teaches, stated precisely (also learned-zh).
+//     # in-code: The rule's formula, or a trap in implementing it (also in-code-zh).
 //     # next: The question that leads to the next lesson (also next-zh).
 //     # about: A description of one or two sentences, for the scenario list.
 //     # A comment line without a field name continues it.
@@ -48,10 +51,13 @@ struct Scenario {
     bool opens_complete = false;     // "open: complete".
     std::string lesson_number{};     // The lesson number, such as "1b"; empty if not a lesson.
     bool is_exercise = false;
-    std::string topic_id{};       // The id of a lesson's topic: "election".
-    std::string paper_section{};  // "§5.3" or "dissertation §4.1"; empty if there is none.
-    bool is_core = false;         // Whether the lesson is on the core path, which covers §5.
-    LocalizedText takeaway{};     // The rule that a lesson teaches.
+    std::string topic_id{};          // The id of a lesson's topic: "election".
+    std::string paper_section{};     // "§5.3" or "dissertation §4.1"; empty if there is none.
+    bool is_core = false;            // Whether the lesson is on the core path, which covers §5.
+    LocalizedText takeaway{};        // The rule that a lesson teaches.
+    LocalizedText coding_advice{};   // What an implementation of that rule must do; may be empty.
+    std::string rule_id{};           // Its `sim::RuleSpec::id`; may be empty.
+    std::string taught_in_lesson{};  // For an exercise: the number of the lesson on its rule.
     LocalizedText next_lesson_teaser{};  // The question that leads to the next lesson.
     std::string source_url{};            // URL of the report that it reproduces, or empty.
     std::string_view script_text{};      // The whole script. Not owned.

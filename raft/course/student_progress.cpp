@@ -45,8 +45,10 @@ void NormalizeAttempts(std::vector<FirstAttempt>& attempts) {
 
 }  // namespace
 
-void StudentProgress::Record(std::string subject, std::uint64_t text_hash, AnswerRecord answer) {
-    attempts.push_back({Tick(), std::move(subject), text_hash, std::move(answer)});
+void StudentProgress::Record(std::string subject, std::uint64_t text_hash, AnswerRecord answer,
+                             std::string taught_in_lesson) {
+    attempts.push_back(
+        {Tick(), std::move(subject), text_hash, std::move(answer), std::move(taught_in_lesson)});
     NormalizeAttempts(attempts);
 }
 
@@ -79,6 +81,13 @@ Tally StudentProgress::TallyOf(std::string_view subject) const {
         tally.right_count += attempt->answer.is_correct ? 1 : 0;
     }
     return tally;
+}
+
+bool StudentProgress::NeedsReview(std::string_view lesson_number) const {
+    const auto latest = std::find_if(attempts.rbegin(), attempts.rend(), [&](const auto& attempt) {
+        return IsAtExercise(attempt) && attempt.taught_in_lesson == lesson_number;
+    });
+    return !lesson_number.empty() && latest != attempts.rend() && !latest->answer.is_correct;
 }
 
 }  // namespace raft::course

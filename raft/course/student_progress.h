@@ -27,6 +27,7 @@ struct FirstAttempt {
     // `Fnv1a` of the lesson's script or the generated question. An answer fits only that text.
     std::uint64_t text_hash = 0;
     AnswerRecord answer{};
+    std::string taught_in_lesson{};  // For an exercise: the number of the lesson on its rule.
 };
 
 struct Tally {
@@ -60,7 +61,8 @@ struct StudentProgress {
         std::uint64_t seed = 0;
         // By the hash of the question, which another release may not generate from `seed`.
         std::map<std::uint64_t, Selection> selections{};
-        std::optional<std::size_t> score{};  // Set once it is submitted.
+        std::optional<std::size_t> score{};         // Set once it is submitted.
+        std::vector<std::string> lesson_numbers{};  // As in `ExamPlan`.
     };
 
     // Oldest first. Beyond `kAttemptsMax`, the oldest exercises are dropped before any lesson.
@@ -73,11 +75,14 @@ struct StudentProgress {
     // Returns the time of a new change. Call it for every change, so that it gets saved.
     std::uint64_t Tick() { return ++clock; }
     // Keeps an earlier attempt at the same item, unless that only skipped it.
-    void Record(std::string subject, std::uint64_t text_hash, AnswerRecord answer);
+    void Record(std::string subject, std::uint64_t text_hash, AnswerRecord answer,
+                std::string taught_in_lesson = {});
     void Merge(const StudentProgress& other);
     // Counts the attempts at the version of a lesson that was answered last, or the last ten at a
     // kind of exercise.
     [[nodiscard]] Tally TallyOf(std::string_view subject) const;
+    // Returns whether the latest exercise or exam question on this lesson's rule was missed.
+    [[nodiscard]] bool NeedsReview(std::string_view lesson_number) const;
 };
 
 }  // namespace raft::course

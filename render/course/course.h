@@ -64,4 +64,8 @@ void DrawScenariosPage(const View& view, const Rect& area);
 
 void DrawFileBrowser(const View& view, Vec2 screen);
 
+// Returns the numbers of the lessons that the mock exam covers: the core lessons, and those that
+// the student has finished. If an exam has been begun, they are those of that time.
+[[nodiscard]] std::vector<std::string> MockExamLessons(const View& view);
+
 }  // namespace render::views

@@ -167,7 +167,8 @@ class NarrationStrip {
             return WindowCanvas(view_).MeasureText(line, {{}, SizeOf(text), text.font}).x;
         };
         const Text& previous = shown_texts_[i - 1];
-        const float indent = width(previous, LinesOf(previous).back()) + SizeOf(previous) / 2;
+        const float indent =
+            IndentOf(i - 1) + width(previous, LinesOf(previous).back()) + SizeOf(previous) / 2;
         return indent + width(shown_texts_[i], shown_texts_[i].content) <= ColumnWidth() ? indent
                                                                                          : 0;
     }
@@ -251,23 +252,18 @@ class NarrationStrip {
             }
             const float pitch = style.size * kLineSpacing;
             const std::vector<std::string> lines = LinesOf(text);
-            if (text.command.empty())
+            if (!text.on_click)
                 DrawLinesWithTerms(view_, *canvas_, lines, {x, top + pitch / 2}, pitch, style);
             for (const std::string& line : lines) {
-                if (!text.command.empty())
-                    DrawCommandLink(text.command, line, {x, top + pitch / 2}, style);
+                if (text.on_click &&
+                    TextLink(view_, ("###link-" + line).c_str(), line, {x, top + pitch / 2}, style)
+                        .clicked)
+                    text.on_click(view_);
                 top += pitch;
             }
             top += ParagraphGap();
         }
         return top;
-    }
-
-    // Makes `content` a link that runs `command_line` as if it were typed.
-    void DrawCommandLink(const std::string& command_line, const std::string& content, Vec2 at,
-                         const TextStyle& style) {
-        if (TextLink(view_, ("###link-" + content).c_str(), content, at, style).clicked)
-            FollowCommandLink(view_, command_line);
     }
 
     // Returns whether keys are named on the controls. A phone has no keyboard.
@@ -389,7 +385,6 @@ class NarrationStrip {
 // Draws the progress and the links at the right end of the bar. Returns the x left of them.
 float DrawLessonBarControls(const View& view, const Rect& bar) {
     const Theme& theme = view.theme;
-    const Narration& narration = view.app_state.narration;
     ImguiCanvas canvas = WindowCanvas(view);
     const TextStyle style{theme.text_muted, theme.font_size.small, FontKind::kSemiBold};
     Vec2 at{bar.max.x - theme.spacing.large, bar.center().y};
@@ -402,22 +397,23 @@ float DrawLessonBarControls(const View& view, const Rect& bar) {
     const Language next_language = raft::sim::NextLanguage(view.ui.language);
     if (link("###lesson-language", raft::sim::kLanguageName.In(next_language)))
         view.ui.language = next_language;
-    if (narration.is_scene) return at.x;
+    const PageProgress progress = PageProgressOf(view.app_state.narration);
+    if (progress.page_count == 0) return at.x;
     const bool narrow = IsPhoneWidth(bar.width(), theme.scale);
     for (const PageLink& one : TitleBarLinks(view, narrow)) {
         if (link(one.id, view.Say(one.label))) Follow(view, one);
     }
     if (narrow) {
-        const std::string progress =
-            std::to_string(narration.page) + "/" + std::to_string(narration.page_count);
-        at.x -= canvas.MeasureText(progress, style).x;
-        canvas.Text(at, progress, style);
+        const std::string text =
+            std::to_string(progress.page) + "/" + std::to_string(progress.page_count);
+        at.x -= canvas.MeasureText(text, style).x;
+        canvas.Text(at, text, style);
         return at.x - theme.spacing.small;
     }
-    const auto pages = static_cast<float>(std::max<std::size_t>(narration.page_count, 1));
+    const auto pages = static_cast<float>(std::max<std::size_t>(progress.page_count, 1));
     const float pitch = std::min(16 * theme.scale, bar.width() * 0.25F / pages);
-    for (std::size_t page = narration.page_count; page > 0; --page, at.x -= pitch) {
-        const bool is_reached = page <= narration.page;
+    for (std::size_t page = progress.page_count; page > 0; --page, at.x -= pitch) {
+        const bool is_reached = page <= progress.page;
         canvas.Disc(at - Vec2{pitch / 2, 0}, pitch * (is_reached ? 0.3F : 0.2F),
                     is_reached ? theme.accent : theme.control_border);
     }

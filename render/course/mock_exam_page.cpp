@@ -33,20 +33,25 @@ std::uint64_t HashOfQuestion(const Question& question) {
     return hash;
 }
 
-void StartNewExam(UiState& ui) {
+void StartNewExam(const View& view) {
+    UiState& ui = view.ui;
+    ui.progress.exam = {};
+    const std::vector<std::string> lessons = MockExamLessons(view);
     // The frame count differs between any two visits, but not between runs of a test.
     const auto frame = static_cast<std::uint64_t>(ImGui::GetFrameCount());
-    ui.mock_exam = raft::course::MakeMockExam(std::uint64_t{ui.today} << 32U | frame);
-    ui.progress.exam = {.time = ui.progress.Tick(), .seed = ui.mock_exam.seed};
+    ui.mock_exam = raft::course::MakeMockExam(std::uint64_t{ui.today} << 32U | frame, lessons);
+    ui.progress.exam = {
+        .time = ui.progress.Tick(), .seed = ui.mock_exam.seed, .lesson_numbers = lessons};
 }
 
 // Takes over the exam that an earlier visit or another tab has begun, and the answers given there.
-void FollowSavedExam(UiState& ui) {
+void FollowSavedExam(const View& view) {
+    UiState& ui = view.ui;
     MockExam& exam = ui.mock_exam;
     const auto& saved = ui.progress.exam;
-    if (saved.time == 0) return exam.questions.empty() ? StartNewExam(ui) : void();
+    if (saved.time == 0) return exam.questions.empty() ? StartNewExam(view) : void();
     const bool is_new = exam.questions.empty() || exam.seed != saved.seed;
-    if (is_new) exam = raft::course::MakeMockExam(saved.seed);
+    if (is_new) exam = raft::course::MakeMockExam(saved.seed, MockExamLessons(view));
     for (std::size_t i = 0; i < exam.questions.size(); ++i) {
         const auto found = saved.selections.find(HashOfQuestion(exam.questions[i]));
         if (found == saved.selections.end()) continue;
@@ -82,7 +87,7 @@ void SubmitExam(UiState& ui) {
         if (!exam.IsAnswered(i)) continue;
         ui.progress.Record(std::string(kPracticePrefix) + exam.questions[i].topic,
                            HashOfQuestion(exam.questions[i]) ^ exam.seed,
-                           {.is_correct = exam.IsRight(i)});
+                           {.is_correct = exam.IsRight(i)}, exam.questions[i].lesson_number);
     }
 }
 
@@ -155,7 +160,7 @@ void DescribeTopicLinks(Form& form, const Question& question) {
     const auto open = [&](const std::string& id) {
         form.view.PostIntent(OpenScenario{.path = id, .is_on_top = true});
     };
-    const std::string number = RowOf(*raft::course::FindExercise(question.topic)).lesson_number;
+    const std::string& number = question.lesson_number;
     const auto& scenarios = form.view.app_state.scenarios;
     const auto lesson = std::ranges::find(scenarios, number, &Scenario::lesson_number);
     if (form.Button(raft::FormatText(_("Open lesson {n}"), {{"n", number}}), {.is_link = true}) &&
@@ -240,7 +245,7 @@ void DescribeExam(Form& form) {
     shows_score ? DescribeScore(form, exam) : DescribeQuestion(form, exam);
     form.Footer();
     const DialogButton back_button =
-        shows_score ? DialogButton{"###again", _("New exam"), [&] { StartNewExam(ui); }}
+        shows_score ? DialogButton{"###again", _("New exam"), [&] { StartNewExam(form.view); }}
         : exam.is_submitted
             ? DialogButton{"###back", _("Back to the score"), [&] { exam.page_index = count; }}
             : DialogButton{"###back", _("Back"), [&] { exam.page_index -= 1; },
@@ -275,8 +280,21 @@ void HandleExamKeys(UiState& ui) {
 
 }  // namespace
 
+std::vector<std::string> MockExamLessons(const View& view) {
+    const raft::course::StudentProgress& progress = view.ui.progress;
+    std::vector<std::string> numbers = progress.exam.lesson_numbers;
+    if (progress.exam.time != 0 && numbers.empty()) return numbers;  // It covers all lessons.
+    const bool is_new = numbers.empty();
+    for (const Scenario& lesson : view.app_state.scenarios) {
+        const bool is_added =
+            lesson.is_core || (is_new && progress.completed_ids.contains(lesson.id));
+        if (lesson.InCourse() && is_added) numbers.push_back(lesson.lesson_number);
+    }
+    return numbers;
+}
+
 void DrawMockExamPage(const View& view, const Rect& area) {
-    FollowSavedExam(view.ui);
+    FollowSavedExam(view);
     if (view.ui.dialogs.empty()) HandleExamKeys(view.ui);
     // The text is as large as that of a lesson, unless the window is small or enlarged already.
     const bool has_room = area.width() > 900 * view.theme.scale;

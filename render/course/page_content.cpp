@@ -53,6 +53,32 @@ void OpenHandIn(const View& view) {
     view.ui.Open(Dialog::kHandIn);
 }
 
+void FollowCommandLink(const View& view, const std::string& command) {
+    const auto& scenarios = view.app_state.scenarios;
+    if (command.starts_with('#') &&
+        std::ranges::count(scenarios, command.substr(1), &Scenario::id) > 0)
+        return view.PostIntent(OpenScenario{.path = command.substr(1), .is_on_top = true});
+    RunTypedLine(view, command);
+}
+
+// Returns the student's score in a lesson; empty if there is none.
+raft::LocalizedText ResultText(const View& view) {
+    Narration::Result result = view.app_state.narration.score;
+    if (result.attempt_count == 0) return {};
+    // As in the list of lessons, an answer from an earlier visit remains the first attempt.
+    const raft::course::Tally tally = view.ui.progress.TallyOf(view.app_state.script_path_or_id);
+    if (tally.attempt_count == result.attempt_count) result.right_count = tally.right_count;
+    return raft::FormatText(_("Right at the first attempt: {right} of {all}"),
+                            {{"right", result.right_count}, {"all", result.attempt_count}});
+}
+
+bool IsLastCoreLesson(const View& view) {
+    const auto& scenarios = view.app_state.scenarios;
+    const auto last =
+        std::find_if(scenarios.rbegin(), scenarios.rend(), std::mem_fn(&Scenario::is_core));
+    return last != scenarios.rend() && last->id == view.app_state.script_path_or_id;
+}
+
 // Words a page, and chooses its buttons.
 class PageWriter {
   public:
@@ -73,6 +99,20 @@ class PageWriter {
              float size_factor = 1, FontKind font = FontKind::kSemiBold) const {
         std::string content = ForPointingDevice(view_, view_.translator.Say(phrase));
         if (!content.empty()) texts.push_back({std::move(content), color, size_factor, font});
+    }
+
+    void AddLink(std::vector<PageText>& texts, const raft::LocalizedText& label,
+                 std::function<void(const View&)> on_click, bool continues_line) const {
+        if (!view_.shows_controls) return;
+        texts.push_back({.content = view_.translator.Say(label) + " →",
+                         .color = theme_.accent,
+                         .size_factor = kMinorFontScale,
+                         .on_click = std::move(on_click),
+                         .continues_line = continues_line});
+    }
+
+    static std::function<void(const View&)> Posting(Intent intent) {
+        return [intent = std::move(intent)](const View& view) { view.PostIntent(intent); };
     }
 
     // Adds a line about the progress of a task.
@@ -101,6 +141,11 @@ class PageWriter {
                                                     : theme_.text,
             kMinorFontScale);
         if (texts.size() > count) texts.back().continues_line = adds_question;
+        if (!narration_.offered_wrong_answer.empty() && view_.InLesson())
+            AddLink(texts,
+                    raft::FormatText(_("Why not “{answer}”?"),
+                                     {{"answer", narration_.offered_wrong_answer}}),
+                    Posting(NarratorRequest{Navigation::kShowWrongAnswer}), true);
     }
 
     void AddMilestones(std::vector<PageText>& texts) const {
@@ -143,30 +188,7 @@ class PageWriter {
             if (repeats_question) AddVerdict(texts);
         } else if (narration_.state == State::kEnded && !narration_.is_scene) {
             AddVerdict(texts);
-            if (!narration_.paper_section.empty() && !narration_.takeaway.empty()) {
-                Add(texts,
-                    raft::FormatText(
-                        _("The rule ({source})"),
-                        {{"source", CitationText(narration_.paper_section, view_.ui.language)}}),
-                    theme_.text_muted, kMinorFontScale);
-            }
-            Add(texts,
-                narration_.takeaway.empty() ? _("You have reached the end.") : narration_.takeaway,
-                theme_.text);
-            // The question leads to the lesson right after this one.
-            const Scenario* const skipped = SkippedLesson(view_);
-            Add(texts,
-                skipped == nullptr
-                    ? narration_.next_lesson_teaser
-                    : raft::FormatText(_("Optional lesson {n}: {question}"),
-                                       {{"n", skipped->lesson_number},
-                                        {"question", narration_.next_lesson_teaser}}),
-                theme_.accent, kMinorFontScale, FontKind::kRegular);
-            // A wider screen has the result above the illustration.
-            if ((room_.is_narrow || room_.scrolls) && view_.shows_controls)
-                Add(texts, ResultText(narration_.score), theme_.text_muted, kMinorFontScale,
-                    FontKind::kRegular);
-            Add(texts, view_.ui.hand_in_confirmation, theme_.success, kMinorFontScale);
+            AddClosingTexts(texts);
         } else {
             AddVerdict(texts);
             if (narration_.state == State::kTaskDone) {
@@ -176,6 +198,63 @@ class PageWriter {
             }
         }
         return texts;
+    }
+
+    // After a missed exercise, adds a link to the lesson that teaches its rule.
+    void AddLinkToLesson(std::vector<PageText>& texts) const {
+        const auto& scenarios = view_.app_state.scenarios;
+        const auto lesson =
+            std::ranges::find(scenarios, narration_.taught_in_lesson, &Scenario::lesson_number);
+        if (narration_.taught_in_lesson.empty() || lesson == scenarios.end() ||
+            narration_.score.right_count > 0)
+            return;
+        AddLink(texts,
+                raft::FormatText(_("Lesson {n}: {title}"),
+                                 {{"n", lesson->lesson_number}, {"title", lesson->title}}),
+                Posting(OpenScenario{.path = lesson->id, .is_on_top = true}), false);
+    }
+
+    void AddClosingTexts(std::vector<PageText>& texts) const {
+        if (!narration_.paper_section.empty() && !narration_.takeaway.empty()) {
+            Add(texts,
+                raft::FormatText(
+                    _("The rule ({source})"),
+                    {{"source", CitationText(narration_.paper_section, view_.ui.language)}}),
+                theme_.text_muted, kMinorFontScale);
+        }
+        if (!narration_.rule_id.empty() && view_.app_state.package == nullptr)
+            AddLink(texts, _("See it among the rules"),
+                    Posting(ShowRules{.rule_id = narration_.rule_id}), !texts.empty());
+        Add(texts,
+            narration_.takeaway.empty() ? _("You have reached the end.") : narration_.takeaway,
+            theme_.text);
+        if (!narration_.coding_advice.empty())
+            Add(texts,
+                raft::FormatText(_("In code: {advice}"), {{"advice", narration_.coding_advice}}),
+                theme_.text, kMinorFontScale, FontKind::kRegular);
+        if (IsLastCoreLesson(view_)) {
+            Add(texts,
+                _("Now write your own Raft. “raftarium test” tests a solution of the MIT 6.5840 "
+                  "lab, and Raftarium checks a JSON trace from any language."),
+                theme_.text, kMinorFontScale, FontKind::kRegular);
+            if (view_.app_state.open_documentation)
+                AddLink(
+                    texts, _("Documentation"),
+                    [](const View& view) { view.app_state.open_documentation(); }, true);
+        }
+        AddLinkToLesson(texts);
+        // The question leads to the lesson right after this one.
+        const Scenario* const skipped = SkippedLesson(view_);
+        Add(texts,
+            skipped == nullptr ? narration_.next_lesson_teaser
+                               : raft::FormatText(_("Optional lesson {n}: {question}"),
+                                                  {{"n", skipped->lesson_number},
+                                                   {"question", narration_.next_lesson_teaser}}),
+            theme_.accent, kMinorFontScale, FontKind::kRegular);
+        // A wider screen has the result above the illustration.
+        if ((room_.is_narrow || room_.scrolls) && view_.shows_controls)
+            Add(texts, ResultText(view_), theme_.text_muted, kMinorFontScale, FontKind::kRegular);
+        Add(texts, view_.ui.hand_in_confirmation, theme_.success, kMinorFontScale);
     }
 
     void AddSolvedTaskTexts(std::vector<PageText>& texts) const {
@@ -219,10 +298,12 @@ class PageWriter {
                             : narration_.unmet_goal_text,
                         theme_.text_muted);
         }
-        if (narration_.lesson_link && view_.shows_controls) {
+        if (narration_.lesson_link) {
             const auto& link = *narration_.lesson_link->As<raft::sim::LessonLink>();
-            texts.push_back({view_.translator.Say(link.text) + " →", theme_.accent, kMinorFontScale,
-                             FontKind::kSemiBold, link.command_line});
+            AddLink(
+                texts, link.text,
+                [line = link.command_line](const View& view) { FollowCommandLink(view, line); },
+                false);
         }
     }
 
@@ -392,14 +473,6 @@ void Follow(const View& view, const PageLink& link) {
     }
 }
 
-void FollowCommandLink(const View& view, const std::string& command) {
-    const auto& scenarios = view.app_state.scenarios;
-    if (command.starts_with('#') &&
-        std::ranges::count(scenarios, command.substr(1), &Scenario::id) > 0)
-        return view.PostIntent(OpenScenario{.path = command.substr(1), .is_on_top = true});
-    RunTypedLine(view, command);
-}
-
 std::vector<StatusNote> StatusNotes(const View& view, bool narrow) {
     const Theme& theme = view.theme;
     const Narration& narration = view.app_state.narration;
@@ -418,7 +491,7 @@ std::vector<StatusNote> StatusNotes(const View& view, bool narrow) {
     if (!view.cluster.violations().empty() && view.Shows(raft::sim::ScreenPart::kRing) &&
         !view.OnSlide())
         notes.push_back({view.Say(_("safety violation")), theme.alarm, Icon::kWarning});
-    if (const raft::LocalizedText result = ResultText(narration.score);
+    if (const raft::LocalizedText result = ResultText(view);
         !result.empty() && !narration.is_scene && view.shows_controls && !narrow &&
         (!UsesLargeText(view) || HtmlLayoutOf(view) == HtmlLayout::kLesson))
         notes.push_back({view.translator.Say(result), theme.accent});
@@ -438,6 +511,7 @@ std::string LessonTitle(const View& view) {
 std::vector<PageLink> TitleBarLinks(const View& view, bool narrow) {
     const Narration& narration = view.app_state.narration;
     std::vector<PageLink> links;
+    if (narration.is_scene) return links;
     // A learning platform's frame can be small.
     if (view.ReportsScore() && !narrow && !view.ui.fullscreen) {
         links.push_back(
@@ -480,18 +554,9 @@ std::string NumberedTitle(std::string_view lesson_id, std::string title) {
     return numbered ? std::string(lesson_id) + ". " + title : std::move(title);
 }
 
-raft::LocalizedText ResultText(const Narration::Result& result) {
-    if (result.question_count + result.task_count == 0) return {};
-    const MsgId text = result.task_count == 0
-                           ? _("Right at the first attempt: {right} of {questions}")
-                       : result.question_count == 0
-                           ? _("Tasks solved on your own: {solved} of {tasks}")
-                           : _("Right at the first attempt: {right} of {questions}. Tasks solved "
-                               "on your own: {solved} of {tasks}.");
-    return raft::FormatText(text, {{"right", result.correct_count},
-                                   {"questions", result.question_count},
-                                   {"solved", result.solved_count},
-                                   {"tasks", result.task_count}});
+PageProgress PageProgressOf(const Narration& narration) {
+    if (narration.is_scene) return {narration.lesson_page, narration.lesson_page_count};
+    return {narration.page, narration.page_count};
 }
 
 raft::LocalizedText VerdictText(const Narration::JudgedAnswer& judged_answer) {

@@ -1,6 +1,7 @@
 // What a page says and offers, for both the drawn screen and the web app's HTML.
 #pragma once
 
+#include <functional>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -20,7 +21,7 @@ struct PageText {
     Color color{};
     float size_factor = 1;  // Font size relative to the main text.
     FontKind font = FontKind::kSemiBold;
-    std::string command{};      // The command that a click runs; empty if it is not a link.
+    std::function<void(const View&)> on_click{};  // Null if it is not a link.
     bool is_transient = false;  // It appears while the page is shown, as a hint does.
     // If positive, it may make room for passing texts; the highest first.
     int eviction_priority = 0;
@@ -37,8 +38,6 @@ struct PageLink {
     void (*handler)(const View&) = nullptr;
 };
 void Follow(const View& view, const PageLink& link);
-// Follows the link whose `PageText::command` is `command`.
-void FollowCommandLink(const View& view, const std::string& command);
 
 struct PageContent {
     std::vector<PageText> texts{};
@@ -86,7 +85,12 @@ struct StatusNote {
 // Returns feedback such as "Correct." or "Answer: S1, S2"; empty if there is no verdict, or if
 // the marked choices say it all.
 [[nodiscard]] raft::LocalizedText VerdictText(const Narration::JudgedAnswer& judged_answer);
-// Returns the student's score in a lesson; empty if there is none.
-[[nodiscard]] raft::LocalizedText ResultText(const Narration::Result& result);
+
+// A lesson's page number, which a scene does not change.
+struct PageProgress {
+    std::size_t page = 0;
+    std::size_t page_count = 0;  // 0 in a counterexample.
+};
+[[nodiscard]] PageProgress PageProgressOf(const Narration& narration);
 
 }  // namespace render::views

@@ -55,10 +55,19 @@ raft::course::Tally TallyOfScenario(const View& view, const std::string& id) {
                                               : view.ui.progress.TallyOf(id);
 }
 
+// Returns whether the student has missed much of a lesson or an exercise, or the latest exercise or
+// exam question on a lesson's rule.
+bool IsWeak(const View& view, const std::string& id) {
+    const auto& scenarios = view.app_state.scenarios;
+    const auto lesson = std::ranges::find(scenarios, id, &Scenario::id);
+    return TallyOfScenario(view, id).is_weak() ||
+           (lesson != scenarios.end() && view.ui.progress.NeedsReview(lesson->lesson_number));
+}
+
 // Returns `row`, which then says how many of the lessons or exercises `ids` are weak, if any is.
 FormRow WithWeakCount(const View& view, FormRow row, const std::vector<std::string>& ids) {
-    const auto count = std::ranges::count_if(
-        ids, [&](const std::string& id) { return TallyOfScenario(view, id).is_weak(); });
+    const auto count =
+        std::ranges::count_if(ids, [&](const std::string& id) { return IsWeak(view, id); });
     if (count == 0) return row;
     row.tag = raft::FormatText(_("{n} to review"), {{"n", count}});
     row.ink = Ink::kBad;
@@ -92,10 +101,11 @@ void DescribeScenario(Form& form, const Scenario& scenario) {
         row.tag = raft::FormatText(_("{right} of {all} right at first"),
                                    {{"right", tally.right_count}, {"all", tally.attempt_count}});
         if (tally.right_count == tally.attempt_count) row.ink = Ink::kGood;
-        if (tally.is_weak()) {
-            row.ink = Ink::kBad;
-            row.icon = Icon::kWarning;
-        }
+    }
+    if (IsWeak(view, scenario.id)) {
+        row.ink = Ink::kBad;
+        row.icon = Icon::kWarning;
+        if (!TallyOfScenario(view, scenario.id).is_weak()) row.tag = _("To review");
     }
     // A lesson or a lecture that is begun from the start page is no visit.
     if (form.Row(row))
@@ -297,9 +307,14 @@ void DescribeLessonGroup(Form& form, FormRow row, const std::string& section,
 void DescribeExercises(Form& form) {
     const std::vector<std::string> ids = ExerciseIds();
     if (!form.BeginFold(WithWeakCount(form.view, {_("Exercises")}, ids))) return;
-    DescribeScenario(form, {.id = std::string(kPracticePrefix),
-                            .title = _("Mixed practice"),
-                            .summary = _("Generated questions, chosen by your earlier answers.")});
+    if (form.Row({.title = _("Mixed practice"),
+                  .text = _("Generated questions, chosen by your earlier answers."),
+                  .id = std::string(kPracticePrefix)})) {
+        // It starts with what the list marks as weak. The scheduler chooses the later exercises.
+        const auto weak =
+            std::ranges::find_if(ids, [&](const std::string& id) { return IsWeak(form.view, id); });
+        OpenAndClose(form.view, {weak != ids.end() ? *weak : std::string(kPracticePrefix)});
+    }
     for (std::size_t i = 0; i < ids.size(); ++i) {
         DescribeScenario(
             form, {.id = ids[i], .title = RowOf(static_cast<raft::course::Exercise>(i)).title});
@@ -410,8 +425,10 @@ CourseStep NextCourseStep(const View& view) {
     if (next == scenarios.end())
         next = std::ranges::find(scenarios, raft::course::kFinalLessonId, &Scenario::id);
     if (next == scenarios.end()) return {_("Start the course")};
-    const bool is_first = next == std::ranges::find_if(scenarios, &Scenario::InCourse);
-    return {is_first ? _("Start the course") : _("Continue the course"), &*next, {next->id}};
+    const bool has_begun = std::ranges::any_of(scenarios, [&](const Scenario& scenario) {
+        return scenario.InCourse() && IsDone(view, scenario);
+    });
+    return {has_begun ? _("Continue the course") : _("Start the course"), &*next, {next->id}};
 }
 
 struct StartPage {
@@ -500,11 +517,12 @@ void DescribePractice(Form& form) {
     if (!form.BeginFold(WithWeakCount(view, {_("Practice")}, ExerciseIds()))) return;
     DescribeExercises(form);
     const auto& exam = view.ui.progress.exam;
-    const raft::LocalizedText score = raft::FormatText(
-        exam.score                ? _("{right} of {all} right")
-        : exam.selections.empty() ? _("{all} questions")
-                                  : _("in progress"),
-        {{"right", exam.score.value_or(0)}, {"all", raft::course::kExamTopics.size()}});
+    const raft::LocalizedText score =
+        raft::FormatText(exam.score                ? _("{right} of {all} right")
+                         : exam.selections.empty() ? _("{all} questions")
+                                                   : _("in progress"),
+                         {{"right", exam.score.value_or(0)},
+                          {"all", raft::course::ExamTopicsOn(MockExamLessons(view)).size()}});
     if (form.Row({.title = _("Mock exam"), .tag = score, .icon = Icon::kPlay}))
         view.ui.Open(Page::kMockExam);
     for (const Scenario& scenario : view.app_state.scenarios) {

@@ -166,6 +166,9 @@ void DrawTimeoutTradeoff(const View& view, const Rect& area) {
         return Rect{{area.center().x - half_width, top}, {area.center().x + half_width, y}};
     };
     DrawTimeoutSlider(view, next_row(3.2F), state.timeout_index, font_size);
+    // The page has enough to take in at first, so the costs appear with the student's first try.
+    if (view.app_state.narration.task_is_untouched && !view.app_state.narration.task_has_actions)
+        return EndPanel();
     next_row(0.4F);
     DrawCostBar(view, next_row(3.6F), state, kElectionsTitle, TotalElections, font_size);
     DrawCostBar(view, next_row(3.4F), state, kDowntimeTitle, TotalDowntime, font_size);

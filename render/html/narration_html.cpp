@@ -41,9 +41,9 @@ void WritePageText(const View& view, HtmlWriter& html, const PageText& text,
     html.Open("p", {{"class", classes}});
     if (text.is_action) {
         if (html.Button("act", text.content, {{"class", "act"}})) AdvanceNarration(view);
-    } else if (!text.command.empty()) {
-        if (html.Button("link", text.content, {{"class", "quiet"}}))
-            FollowCommandLink(view, text.command);
+    } else if (text.on_click) {
+        if (html.Button("link " + text.content, text.content, {{"class", "quiet"}}))
+            text.on_click(view);
     } else {
         WriteWithTerms(view, html, WithWholeEquations(text.content), linked_terms);
     }
@@ -141,6 +141,9 @@ void WriteTargetChoices(const View& view, HtmlWriter& html) {
     for (const TargetKind kind : {TargetKind::kServer, TargetKind::kEntry, TargetKind::kMessage}) {
         if (!view.AsksFor(kind)) continue;
         for (const Target& target : VisibleTargets(view, kind)) {
+            if (kind == TargetKind::kEntry && narration.answer_log_server &&
+                NodeAt(target.id) != *narration.answer_log_server)
+                continue;
             const std::string name = TargetName(view, target);
             const bool is_selected = std::ranges::count(narration.selected_targets, target) > 0;
             if (html.Button("choice " + name + " " + std::to_string(target.id), name,
@@ -235,14 +238,14 @@ void WriteLessonTitle(const View& view, HtmlWriter& html) {
 }
 
 void WriteLessonControls(const View& view, HtmlWriter& html) {
-    const Narration& narration = view.app_state.narration;
-    if (narration.is_scene) return;
+    const PageProgress progress = PageProgressOf(view.app_state.narration);
+    if (progress.page_count == 0) return;
     // The page's heading says the same to a screen reader.
-    html.Add("span", std::to_string(narration.page) + "/" + std::to_string(narration.page_count),
+    html.Add("span", std::to_string(progress.page) + "/" + std::to_string(progress.page_count),
              {{"class", "progress"},
               {"aria-hidden", "true"},
-              {"style", "--page:" + std::to_string(narration.page) +
-                            ";--pages:" + std::to_string(narration.page_count)}});
+              {"style", "--page:" + std::to_string(progress.page) +
+                            ";--pages:" + std::to_string(progress.page_count)}});
     for (const PageLink& link : TitleBarLinks(view, false)) {
         if (html.Button(link.id, view.Say(link.label))) Follow(view, link);
     }

@@ -163,10 +163,19 @@ struct ReopenRun {
 // Stops the running job and keeps its results so far.
 struct CancelJob {};
 
-// Navigates a lesson: next, back, hint, show the solution, retry, or begin a side run without an
-// action. In a side run, next and back step through that run.
+// Navigates a lesson: next, back, hint, show the solution, retry, play the scene of
+// `Narration::offered_wrong_answer`, or begin a side run without an action. In a side run, next and
+// back step through that run.
 struct NarratorRequest {
-    enum class Kind : std::uint8_t { kNext, kBack, kHint, kShowSolution, kRetry, kBeginSideRun };
+    enum class Kind : std::uint8_t {
+        kNext,
+        kBack,
+        kHint,
+        kShowSolution,
+        kRetry,
+        kShowWrongAnswer,
+        kBeginSideRun
+    };
     Kind kind = Kind::kNext;
 
     bool operator==(const NarratorRequest&) const = default;
@@ -292,6 +301,7 @@ struct ReconstructCluster {};
 // Opens the page of rules.
 struct ShowRules {
     raft::BugSet changed_rules{};
+    std::string rule_id{};  // The `RuleSpec::id` of the rule to scroll to and open; may be empty.
 
     [[nodiscard]] static ShowRules With(raft::Bug bug) {
         ShowRules intent;

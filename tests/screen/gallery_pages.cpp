@@ -138,7 +138,7 @@ void AddSheets(std::vector<GalleryPage>& pages) {
 }
 
 void AddRevision(std::vector<GalleryPage>& pages) {
-    static const raft::course::MockExam kExam = raft::course::MakeMockExam(1);
+    static const raft::course::MockExam kExam = raft::course::MakeMockExam(1, {});
     const auto add_exam = [&](const char* name, std::size_t page, bool submitted) {
         pages.push_back({name, "first-election", 0, [=](session::Workspace&, UiState& ui) {
                              ui.Open(views::Page::kMockExam);

@@ -177,6 +177,16 @@ say "Look again."
     CHECK(Has(reader.content(), "S1, S3"));
 }
 
+TEST_CASE("HTML: a question about one server's entries offers no others") {
+    Reader reader("lesson-06-consistency-check");
+    reader.SkipTo("Which entries will S2 delete");
+    const std::string content = reader.content();
+    const std::string choices = content.substr(content.find("choices targets"));
+    const std::string buttons = choices.substr(0, choices.find("navigation"));
+    CHECK(Has(buttons, "S2"));
+    CHECK_FALSE(Has(buttons, "S1"));
+}
+
 TEST_CASE("HTML: Undo takes back a task's last action, and what the goal had seen of it") {
     Reader reader = Sandbox(R"(# lesson: X
 cluster 3
@@ -264,7 +274,7 @@ TEST_CASE("HTML: the text form does not say what is committed while that is the 
 
 TEST_CASE("HTML: a button performs a task, and a lesson's text is not drawn as well") {
     Reader reader("lesson-01-leader-election");
-    reader.SkipTo("Replace S2 with another leader");
+    reader.SkipTo("Get another server elected");
     for (const DrawnWord& word : ReadFrameText().words) CHECK(word.text != "Replace");
     reader.Press("S5: Force an election timeout");
     for (int i = 0; i < 100 && reader.workspace.saved_run().narration().state == State::kTask; ++i)
@@ -333,7 +343,7 @@ TEST_CASE("HTML: a task announces the events that complete it, but not those bef
     reader.Press("Nobody</button>");
     reader.Press("Continue");
     const std::string heard = reader.Heard();
-    CHECK(Has(heard, "Replace S2 with another leader"));
+    CHECK(Has(heard, "Get another server elected"));
     CHECK_FALSE(Has(heard, "required votes"));
     CHECK_FALSE(Has(reader.TextView(), "torn write"));  // A lesson offers only the plain crash.
     reader.Press("S5: Force");

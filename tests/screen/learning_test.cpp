@@ -113,12 +113,46 @@ TEST_CASE("learning: a wrong answer is marked beside its choices") {
     CHECK(Student::Sees("Incorrect."));
     CHECK(student.now().judged_answer.choices.at(0).was_chosen);
     CHECK_FALSE(student.now().judged_answer.choices.at(1).is_correct);  // Not during the scene.
-    student.ReadUpTo("How many of the five");
-    CHECK(student.now().state == State::kWaiting);
-    CHECK(student.now().judged_answer.choices.at(1).is_correct);
-    student.Click("Continue");
+    student.ReadUpTo("Both send heartbeats");
+    student.Wait(30);
+    student.Click("Seetherightanswer");
     student.Wait(30);
     CHECK(Student::Sees("to become the leader? Answer: 3"));
+}
+
+TEST_CASE("learning: the last core lesson leads to its rule, and to testing one's own Raft") {
+    Student student("lesson-14-persistent-state");
+    while (student.now().state != State::kEnded) student.workspace.Apply(views::NarratorRequest{});
+    student.Wait(10);
+    CHECK(Student::Sees("In code: Save all three"));
+    CHECK(Student::Sees("raftarium test"));
+    student.Click("Seeitamong");
+    student.Wait(5);
+    CHECK(student.ui.page == views::Page::kRules);
+    CHECK(student.ui.changed_rules.empty());
+    CHECK(Student::Sees("As in Raft"));
+}
+
+TEST_CASE("learning: the costs of a timeout appear with the first try") {
+    Student student("lesson-02-split-votes");
+    student.ReadUpTo("Get a leader elected");
+    CHECK(Student::Sees("Election timeout: 150"));
+    CHECK_FALSE(Student::Sees("Unnecessary elections"));
+    student.Click("Longertimeout");
+    CHECK(Student::Sees("Unnecessary elections"));
+}
+
+TEST_CASE("learning: a missed exercise leads to its lesson") {
+    Student student("practice:what-goes-wrong:82323:2");
+    student.Click("Neither");
+    while (student.workspace.saved_run().narration().state != State::kEnded)
+        student.workspace.Apply(views::NarratorRequest{});
+    student.Wait(10);
+    const std::string number = student.now().taught_in_lesson;
+    CHECK(student.ui.progress.NeedsReview(number));
+    student.Click("Lesson" + number);
+    student.Wait(5);
+    CHECK(student.now().lesson_number == number);
 }
 
 TEST_CASE("learning: a task describes its own events, and not those that set it up") {
@@ -241,7 +275,7 @@ TEST_CASE("learning: terms, fields and checks are drawn only once a lesson has i
     student.ReadUpTo("With S3's reply");
     CHECK(Student::Sees("a majority has it"));
     CHECK_FALSE(Student::Sees("matchIndex"));
-    student.ReadUpTo("S2 had to wait");
+    student.ReadUpTo("Every AppendEntries, including");
     CHECK(Student::Sees("leaderCommit=1"));
 }
 
@@ -354,7 +388,9 @@ TEST_CASE("learning: a task says what is missing, after a while") {
     CHECK(student.now().unmet_goal_text.empty());
     student.Wait(50);
     CHECK(Student::Sees(", the leader of term"));
-    CHECK(student.now().unmet_goal_text.english().ends_with("does not have x=7."));
+    const std::string status = student.now().unmet_goal_text.english();
+    CHECK_MESSAGE(status.find("does not have x=7. ") != std::string::npos,
+                  status);  // An obstacle follows.
 }
 
 TEST_CASE("learning: \"Show solution\" finds every action in a menu, and then restores the task") {

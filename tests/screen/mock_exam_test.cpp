@@ -16,6 +16,8 @@ TEST_CASE("mock exam: it is scored after the last question, and leads to the wea
     session::Workspace workspace{session::LoadScript("first-election").value()};
     views::UiState ui;
     ui.Open(views::Page::kMockExam);
+    // Of the three topics outside the core lessons, it then has one.
+    ui.progress.completed_ids = {"lesson-20-joint-consensus"};
     InputDriver driver{workspace, ui};
     const auto press = [&](ImGuiKey key) {
         driver.Press(key);
@@ -23,7 +25,7 @@ TEST_CASE("mock exam: it is scored after the last question, and leads to the wea
     };
     driver.DrawFrame();
     const raft::course::MockExam& exam = ui.mock_exam;
-    REQUIRE(exam.questions.size() == 11);
+    REQUIRE(exam.questions.size() == 9);
     constexpr std::size_t kMistaken = 3;
     std::set<std::string> topics;
     for (std::size_t page = 0; page < exam.questions.size(); ++page) {
@@ -39,6 +41,7 @@ TEST_CASE("mock exam: it is scored after the last question, and leads to the wea
         }
         // As after a reload, which keeps only the progress.
         if (page == 5) {
+            ui.progress.completed_ids.insert("lesson-17-read-index");  // Too late for this exam.
             const auto selected = std::exchange(ui.mock_exam, {}).selected_choices;
             driver.DrawFrame();
             CHECK(exam.selected_choices == selected);
@@ -46,20 +49,21 @@ TEST_CASE("mock exam: it is scored after the last question, and leads to the wea
         }
         press(ImGuiKey_RightArrow);
     }
-    CHECK(topics.size() == 11);
+    CHECK(topics.size() == 9);
+    CHECK(topics.contains("who-must-agree"));
     CHECK_FALSE(exam.is_submitted);
     press(ImGuiKey_Enter);
     REQUIRE(exam.is_submitted);
-    CHECK(exam.Score() == 10);
+    CHECK(exam.Score() == 8);
     const std::string topic = exam.questions[kMistaken].topic;
     CHECK(ui.progress.TallyOf("practice:" + topic).is_weak());
-    CHECK(ui.progress.attempts.size() == 11);
+    CHECK(ui.progress.NeedsReview(exam.questions[kMistaken].lesson_number));
+    CHECK(ui.progress.attempts.size() == 9);
 
     driver.DrawFrame();
     driver.Click(FindFrameText("Openlesson").value());
     for (int i = 0; i < 2; ++i) driver.DrawFrame();
-    CHECK(workspace.run().script().lesson_number ==
-          RowOf(*raft::course::FindExercise(topic)).lesson_number);
+    CHECK(workspace.run().script().lesson_number == exam.questions[kMistaken].lesson_number);
     CHECK(ui.page == views::Page::kSession);
     CHECK(exam.is_submitted);  // The student can come back to the other explanations.
 }

@@ -211,7 +211,7 @@ const kSteps = [
   {text: 'Now crash the leader', clicks: [kS3, kFirstRow], keys: ['3', 'c']},
   {text: 'Who tells the other servers?', clicks: ['Nobody'], keys: ['3']},
   {text: 'The heartbeats simply stop'},
-  {text: 'Replace S2 with another leader', reminder: 'S2 is still the leader',
+  {text: 'Get another server elected', reminder: 'S2 is still the leader',
    clicks: [kS5, [170, 250]], keys: ['5', 't']},
   {text: 'Task complete.'},
   {text: 'A follower that hears from no leader', clicks: [], keys: []},
@@ -257,9 +257,14 @@ testAll('every lesson can be finished by roles and names, and its tasks by named
     const solutions = solutionsOf(`assets/scenarios/${file}`);
     await run(link => { call('open_link', link); draw(); draw(); }, `#${file.slice(0, -5)}`);
     const result = await run(finishLesson, solutions).catch(error => error.message);
-    const tasks = solutions.length;
-    if (!new RegExp(tasks > 0 ? `on your own: ${tasks} of ${tasks}` : '^($|Right)').test(result))
-      failures.push(`${file}: ${result}`);
+    // Only a task that has earned credit is saved with its commands.
+    const [, attempts] = JSON.parse(await run(() => {
+      shareProgress();
+      return localStorage.getItem('raftarium progress');
+    }));
+    const solved = attempts.filter(row => row[1] === file.slice(0, -5) && row[7] && row[8].length > 0);
+    if (solved.length !== solutions.length || !(solved.length > 0 ? /^Right/ : /^($|Right)/).test(result))
+      failures.push(`${file}: ${result}; ${solved.length} tasks solved`);
   }
   assert.deepEqual(failures, []);
 });

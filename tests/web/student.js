@@ -58,7 +58,7 @@ function finishLesson(solutions) {
   };
   for (let presses = 0; presses < 300; ++presses) {
     if (find('Next lesson|Next core lesson|Test your Raft|Hand in')) {
-      return /(Right at the first attempt|Tasks solved).*?\d of \d+(\. Tasks.*?\d\.)?/
+      return /Right at the first attempt: \d+ of \d+/
           .exec(document.querySelector('main').textContent)?.[0] ?? '';
     }
     if (find('Show solution') && find('Reset')) {

@@ -136,11 +136,10 @@ void SayWhyItExists(ScriptDraft& draft, const ScriptDraft& past, NodeId hidden_s
     const DraftArgs args = {{"S", hidden_server},          {"T", longest.mismatch.server},
                             {"i", longest.mismatch.index}, {"j", longest.mismatch.index - 1},
                             {"real", TermsOf(real_log)},   {"wrong", TermsOf(longest.log)}};
+    draft.Say(_("By Log Matching, two logs share no entry after their first difference."));
     BeginWithLog(draft, past, hidden_server, real_log);
     draft.Do("show logs terms")
         .Do("expect log {S} {real}", args)
-        .Do("focus {S}", args)
-        .Say(_("By Log Matching, two logs share no entry after their first difference."))
         .Do("focus log {T} {j} log {T} {i}", args)
         .Say(_("The log {wrong} would share entry {i} with {T}, but not entry {j}."), args);
 }

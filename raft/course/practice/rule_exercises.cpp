@@ -1,11 +1,14 @@
 // The question "What goes wrong?", about a changed rule of Raft.
+#include <algorithm>
 #include <map>
+#include <utility>
 
 #include "raft/course/practice.h"
 #include "raft/course/practice/exercise_generators.h"
 #include "raft/course/scenario.h"
 #include "raft/sim/cluster/print.h"
 #include "raft/sim/script/bug_table.h"
+#include "raft/sim/script/lesson_commands.h"
 #include "raft/verify/fuzz/rule_search.h"
 
 namespace raft::course::practice {
@@ -15,6 +18,28 @@ namespace {
 using verify::kVerdictChoices;
 using verify::RuleVerdict;
 
+// Joins the `say` commands of `run` into at most three, so that a detour stays short.
+verify::Commands InFewPages(const verify::Commands& run) {
+    constexpr std::ptrdiff_t kPagesMax = 3;
+    const std::ptrdiff_t say_count =
+        std::ranges::count_if(run, [](const sim::Command& each) { return each.Is<sim::Say>(); });
+    verify::Commands commands;
+    LocalizedText text;
+    std::ptrdiff_t told_count = 0;
+    for (const sim::Command& command : run) {
+        const auto* const say = command.As<sim::Say>();
+        if (say == nullptr) {
+            commands.push_back(command);
+            continue;
+        }
+        AppendSentence(text, say->text);
+        const std::ptrdiff_t page = told_count++ * kPagesMax / say_count;
+        if (told_count * kPagesMax / say_count > page)
+            commands.emplace_back(sim::Say{InEveryLanguage(std::exchange(text, {}))});
+    }
+    return commands;
+}
+
 // The key gives the verdict, then `reason`, and then the run if there is one.
 Question WriteRuleQuestion(const BugSet& bugs, const verify::RuleAnswer& answer,
                            const LocalizedText& reason, bool has_key_in_script) {
@@ -23,6 +48,7 @@ Question WriteRuleQuestion(const BugSet& bugs, const verify::RuleAnswer& answer,
     Question question{.text = changes.size() == 1
                                   ? _("Raft is changed in one way.")
                                   : _("Raft is changed in all of the following ways.")};
+    question.lesson_number = sim::NotesOf(changes.front()).lesson_number;
     for (const Bug bug : changes) AppendSentence(question.text, sim::SpecOf(bug).description);
     AppendSentence(question.text, verify::DescribeAssumptions(bugs));
     AppendSentence(question.text,
@@ -52,20 +78,23 @@ Question WriteRuleQuestion(const BugSet& bugs, const verify::RuleAnswer& answer,
     for (std::size_t i = 0; i < kVerdictChoices.size(); ++i) {
         const bool is_correct = static_cast<RuleVerdict>(i) == answer.verdict;
         question.choices.push_back({.text = kVerdictChoices[i], .is_correct = is_correct});
-        question.script += "choice " + phrase(kVerdictChoices[i]) +
-                           (is_correct ? " right" : " wrong") + " shows \"the key\"";
+        question.script +=
+            "choice " + phrase(kVerdictChoices[i]) + (is_correct ? " right" : " wrong");
+        // Whoever is right is offered the run, unless the script is for a class.
+        if (run != nullptr && (!is_correct || has_key_in_script))
+            question.script += " shows \"the key\"";
         if (is_correct && has_key_in_script)
             question.script += " says " + phrase(question.explanation);
         question.script += "\n";
     }
+    question.script += "say " + phrase(reason) + "\n";
+    if (run == nullptr) return question;
     question.script += "scene \"the key\"\n";
-    if (run == nullptr) {
-        question.script += "say " + phrase(reason) + "\n";
-        return question;
-    }
     question.key_run = run->counterexample.OutlinedCommands();
     question.script += "show ring logs links votes terms commit\n";
-    for (const sim::Command& command : question.key_run)
+    // The script of a handout keeps every step, for the figure of its key.
+    for (const sim::Command& command :
+         has_key_in_script ? question.key_run : InFewPages(question.key_run))
         question.script += sim::Print(command) + "\n";
     return question;
 }

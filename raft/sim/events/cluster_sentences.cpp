@@ -351,13 +351,16 @@ struct SummaryOf {
         return lines;
     }
     Lines operator()(const AppendEntriesReply& reply) const {
+        constexpr MsgId kAddition = _("(indexes added by Raftarium; not in Figure 2)");
         if (reply.success) {
             return {FormatText(_("success: logs match up to index {match}"),
-                               {{"match", reply.match_index}})};
+                               {{"match", reply.match_index}}),
+                    kAddition};
         }
         if (IsToOldLeader(reply)) return {_("rejected: stale term")};
         return {FormatText(_("rejected at prevLogIndex {prev}; last index {last}"),
-                           {{"prev", reply.prev_log_index}, {"last", reply.last_log_index}})};
+                           {{"prev", reply.prev_log_index}, {"last", reply.last_log_index}}),
+                kAddition};
     }
     Lines operator()(const InstallSnapshot& install) const {
         const std::uint64_t size = install.size();

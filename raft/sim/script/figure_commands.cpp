@@ -280,10 +280,11 @@ constexpr CommandSpec kFieldsCommand{
     .effect = CommandEffect::kFigureStyle,
     .summary = _("Selects the RPC fields that are shown for messages."),
     .example = "fields prevLogIndex prevLogTerm success",
-    .details = _("FIELD, shown by default: term, prevLogIndex, prevLogTerm, entries, leaderCommit, "
-                 "success,\nlastLogIndex, lastLogTerm, voteGranted, lastIncludedIndex, "
-                 "lastIncludedTerm.\nOn request: offset, done, matchIndex, conflictTerm, "
-                 "conflictIndex."),
+    .details =
+        _("FIELD, shown by default: term, prevLogIndex, prevLogTerm, entries, leaderCommit, "
+          "success,\nlastLogIndex, lastLogTerm, voteGranted, lastIncludedIndex, "
+          "lastIncludedTerm.\nOn request: offset, done, matchIndex, conflictTerm, "
+          "conflictIndex.\nThe last three are Raftarium's additions to the reply of Figure 2."),
     .forms = {Form<FieldsArguments>()},
 };
 

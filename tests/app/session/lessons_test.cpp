@@ -13,6 +13,8 @@
 #include "raft/base/random.h"
 #include "raft/base/text.h"
 #include "raft/course/grading.h"
+#include "raft/course/practice.h"
+#include "raft/sim/events/rules.h"
 #include "raft/sim/script/lesson_commands.h"
 #include "raft/sim/script/script.h"
 #include "raft/sim/script/setup_commands.h"
@@ -194,8 +196,11 @@ TEST_CASE("lessons: each wrong answer is refuted by its own run, and then the an
                 Give(workspace, answer);
                 REQUIRE(workspace.origin() != nullptr);
                 CHECK(workspace.run().narration().judged_answer.correct_answer.empty());
+                CHECK(workspace.run().narration().lesson_page == narration.page);
                 std::string left;
-                while (workspace.origin() != nullptr) {
+                for (int screens = 1; workspace.origin() != nullptr; ++screens) {
+                    CHECK(screens <= 3);
+                    CHECK_FALSE(workspace.run().narration().text.empty());
                     left = StateOf(workspace.run().cluster());
                     Want(workspace, Navigation::kNext);
                 }
@@ -204,9 +209,9 @@ TEST_CASE("lessons: each wrong answer is refuted by its own run, and then the an
                     REQUIRE(workspace.saved_run().narration().state == State::kQuestion);
                     continue;
                 }
-                CHECK(workspace.saved_run().narration().state == State::kWaiting);
                 CHECK_FALSE(workspace.saved_run().narration().judged_answer.correct_answer.empty());
-                Want(workspace, Navigation::kNext);
+                // The answer is given where the lesson goes on, and not on a page of its own.
+                CHECK(workspace.saved_run().narration().page == narration.page + 1);
                 CHECK(workspace.saved_run().narration().prompt.english() != question);
                 // Back reopens the question, so that the other answers can be tried.
                 Want(workspace, Navigation::kBack);
@@ -300,8 +305,9 @@ TEST_CASE("lessons: each task accepts its other solutions, and refuses its near 
                     workspace.Apply(views::RunCommandText{std::string(command)});
                     workspace.FinishWork();
                 }
-                for (int frame = 0; attempt.solves_task && frame < 1800 &&
-                                    workspace.saved_run().narration().state == State::kTask;
+                // Time must not repair a near miss either.
+                for (int frame = 0;
+                     frame < 1800 && workspace.saved_run().narration().state == State::kTask;
                      ++frame) {
                     workspace.Advance(kFrame);
                 }
@@ -319,6 +325,135 @@ TEST_CASE("lessons: each task accepts its other solutions, and refuses its near 
         }
         GoOnToEnd(workspace);
     }
+}
+
+TEST_CASE("lessons: doing nothing earns no credit in any task") {
+    std::vector<std::string> ids;
+    for (const raft::course::Scenario& lesson : Lessons()) ids.push_back(lesson.id);
+    for (const char* const level : {"1", "2", "3"})
+        ids.push_back(std::string("practice:old-leader-commits:2:") + level);
+    std::size_t task_count = 0;
+    for (const std::string& id : ids) {
+        CAPTURE(id);
+        session::Workspace workspace = Told(id);
+        for (; workspace.run().narration().state != State::kEnded;
+             Want(workspace, Navigation::kNext)) {
+            if (workspace.run().narration().state != State::kTask) continue;
+            task_count += 1;
+            workspace.Apply(views::Play{});
+            PlayFor(workspace, 20 * kSecond);
+            if (!workspace.run().narration().task_failed)
+                workspace.Apply(views::RunCommandText{"run 60s"});
+            workspace.FinishWork();
+            CHECK(workspace.run().narration().state != State::kTaskDone);
+            Want(workspace, Navigation::kRetry);
+        }
+        const auto& answers = workspace.run().lesson().narrator().answers();
+        CHECK(raft::course::LessonScore(answers, answers) == 0);
+    }
+    CHECK(task_count > 30);
+}
+
+TEST_CASE("lessons: a task says what blocks the right idea, and succeeds once that is gone") {
+    session::Workspace workspace = Told("lesson-14-persistent-state");
+    while (workspace.run().narration().state != State::kTask) Want(workspace, Navigation::kNext);
+    const auto play = [&](std::initializer_list<const char*> commands) {
+        for (const char* const command : commands) workspace.Apply(views::RunCommandText{command});
+        PlayFor(workspace, 7 * kSecond);
+        return workspace.run().narration();
+    };
+    const std::string status =
+        play({"crash S1", "crash S2", "crash S3", "restart S1", "restart S2", "timeout S1"})
+            .unmet_goal_text.english();
+    CHECK_MESSAGE(raft::HasSubstring(status, "S1's disk is hung"), status);
+    CHECK_MESSAGE(raft::HasSubstring(status, "S2's disk is hung"), status);
+    CHECK(play({"disk S1 ok", "disk S2 ok", "timeout S1"}).state == State::kTaskDone);
+}
+
+TEST_CASE("lessons: whoever is right is offered each wrong answer's run, and keeps the credit") {
+    session::Workspace workspace = Told("lesson-03-terms");
+    while (workspace.run().narration().state != State::kQuestion)
+        Want(workspace, Navigation::kNext);
+    workspace.Apply(views::GiveAnswer{1});
+    Settle(workspace);
+    const std::string state = StateOf(workspace.run().cluster());
+    for (const auto& [answer, text] : {std::pair{"It becomes a follower", "S1 gets no replies"},
+                                       {"It starts an election", "S1 only sends heartbeats"}}) {
+        CHECK(workspace.run().narration().offered_wrong_answer.english() == answer);
+        Want(workspace, Navigation::kShowWrongAnswer);
+        CHECK(workspace.run().narration().text.english().starts_with(text));
+        CHECK(workspace.run().narration().judged_answer.verdict == Narration::Verdict::kShown);
+        Want(workspace, Navigation::kNext);
+        CHECK(workspace.run().narration().judged_answer.verdict == Narration::Verdict::kRight);
+        CHECK(StateOf(workspace.run().cluster()) == state);
+    }
+    CHECK(workspace.run().narration().offered_wrong_answer.empty());
+    CHECK(workspace.run().lesson().narrator().answers().at(0).is_correct);
+}
+
+TEST_CASE("lessons: the number of pages is known from the first page on") {
+    for (const raft::course::Scenario& lesson : Lessons()) {
+        CAPTURE(lesson.id);
+        session::Workspace workspace = Told(lesson.id);
+        const std::size_t page_count = workspace.run().narration().page_count;
+        std::size_t last_page = 0;
+        for (; workspace.run().narration().state != State::kEnded;
+             Want(workspace, Navigation::kNext)) {
+            REQUIRE(workspace.run().narration().page_count == page_count);
+            last_page = workspace.run().narration().page;
+        }
+        CHECK(last_page == page_count);
+    }
+}
+
+TEST_CASE("lessons: a core lesson names its rule on the page of rules") {
+    std::set<std::string> ids;
+    for (const raft::sim::RuleBox& box : raft::sim::RuleBoxes()) {
+        for (const raft::sim::RuleSpec& rule : box.rules) ids.insert(rule.id);
+    }
+    for (const raft::course::Scenario& lesson : Lessons()) {
+        CAPTURE(lesson.id);
+        CHECK((!lesson.is_core || ids.contains(lesson.rule_id)));
+        CHECK(lesson.coding_advice.empty() ==
+              (lesson.coding_advice.In(Language{1}) == lesson.coding_advice.english()));
+    }
+}
+
+TEST_CASE(
+    "lessons: a missed exercise has a short detour, gives its answer once, and names a lesson") {
+    std::set<std::string> lessons_on_changed_rules;
+    for (std::size_t i = 0; i < 8 * raft::course::kExerciseCount; ++i) {
+        const std::string kind = RowOf(static_cast<raft::course::Exercise>(i / 8)).id;
+        const std::string id = "practice:" + kind + ":" + std::to_string(82320 + i % 8) + ":2";
+        CAPTURE(id);
+        session::Workspace workspace = Told(id);
+        const auto questions = QuestionsOf(workspace.run().script().script);
+        if (questions.empty()) continue;  // It is a task.
+        while (workspace.run().narration().state != State::kQuestion)
+            Want(workspace, Navigation::kNext);
+        const auto wrong = std::ranges::find_if(questions.front(), [](const Answer& answer) {
+            return answer.choice.verdict != raft::sim::Choice::Verdict::kRight &&
+                   !(answer.choice.text.empty() && answer.choice.targets.empty());
+        });
+        REQUIRE(wrong != questions.front().end());
+        Give(workspace, *wrong);
+        int screen_count = 0;
+        int answer_count = 0;
+        for (; workspace.run().narration().state != State::kEnded;
+             Want(workspace, Navigation::kNext)) {
+            const Narration page = workspace.run().narration();
+            CHECK_FALSE((page.feedback.empty() ? page.text.empty() : page.feedback == page.prompt));
+            // The detour ends with the answer. Everyone sees the pages after that.
+            screen_count += answer_count == 0 ? 1 : 0;
+            answer_count += page.judged_answer.correct_answer.empty() ? 0 : 1;
+        }
+        CHECK(screen_count <= 4);
+        CHECK(answer_count == 1);
+        const std::string lesson = workspace.run().narration().taught_in_lesson;
+        CHECK(std::ranges::count(Lessons(), lesson, &raft::course::Scenario::lesson_number) == 1);
+        if (kind == "what-goes-wrong") lessons_on_changed_rules.insert(lesson);
+    }
+    CHECK(lessons_on_changed_rules.size() > 2);
 }
 
 TEST_CASE("lessons: feedback beside the revealed answer does not ask for it") {

@@ -38,9 +38,9 @@ UiState Unusual() {
     raft::course::StudentProgress& progress = ui.progress;
     progress.completed_ids = {"figure-8"};
     progress.Record("lesson-01", ~0ULL, {7, 2, raft::LocalizedText("Who?"), 1, false});
-    progress.Record("lesson-01", ~0ULL, {.is_correct = true, .commands = {"crash S1"}});
+    progress.Record("lesson-01", ~0ULL, {.is_correct = true, .commands = {"crash S1"}}, "7");
     progress.place = {progress.Tick(), "lesson-01", 4};
-    progress.exam = {progress.Tick(), 99, {{5, {progress.Tick(), 6}}}, 0};
+    progress.exam = {progress.Tick(), 99, {{5, {progress.Tick(), 6}}}, 0, {"7"}};
     return ui;
 }
 

@@ -82,6 +82,11 @@ TEST_CASE("scheduler: a mistake in a lesson is practiced next, until it is answe
     CHECK(course::NextExercise(answers) != course::Exercise::kWhoMustAgree);
 }
 
+TEST_CASE("scheduler: a missed kind comes before an unseen one, also if others share its topics") {
+    CHECK(course::NextExercise({"-can-this-log-exist", "+what-does-it-answer", "+who-can-win"}) ==
+          course::Exercise::kCanThisLogExist);
+}
+
 TEST_CASE("scheduler: saved answers are bounded, and invalid ones are tolerated") {
     course::Answers answers = {"", "-", "+M8 nonsense", "who-can-win"};
     Practise(answers, 1'000, "M8");

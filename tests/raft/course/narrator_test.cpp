@@ -76,7 +76,13 @@ TEST_CASE("narrator: a question with several right choices needs exactly those")
         Student student(kWhoCanWin);
         student.Select(choices);
         const Narration::JudgedAnswer judged = student.narrator.CurrentNarration().judged_answer;
-        CHECK(judged.correct_answer.english() == "S1; S3");
+        // The answer is given once: after any reply, on the page that explains it.
+        if (!student.narrator.CurrentNarration().feedback.empty()) {
+            CHECK(judged.correct_answer.empty());
+            student.Next();
+        }
+        CHECK(student.narrator.CurrentNarration().judged_answer.correct_answer.english() ==
+              "S1; S3");
         CHECK(student.narrator.answers().front().is_correct == (judged.verdict == Verdict::kRight));
         return judged.verdict;
     };
@@ -262,10 +268,8 @@ TEST_CASE("narrator: a lesson ends with its main picture and the student's resul
     const Narration end = student.narrator.CurrentNarration();
     CHECK(student.history.cluster().servers().size() == 5);
     CHECK(end.visible_parts == std::vector{sim::ScreenPart::kRing});
-    CHECK(end.score.question_count == 1);
-    CHECK(end.score.correct_count == 1);
-    CHECK(end.score.task_count == 1);
-    CHECK(end.score.solved_count == 0);
+    CHECK(end.score.attempt_count == 2);
+    CHECK(end.score.right_count == 1);
     student.narrator.GoBack(student.run());
     CHECK(student.history.cluster().servers().size() == 3);
 }

@@ -134,6 +134,27 @@ TEST_CASE(
     CHECK(start.ShowsText("3 of 3 right at first"));
 }
 
+TEST_CASE("start page: the course is continued after any lesson, even if the first is not done") {
+    StartScreen start;
+    start.ui.progress.completed_ids = {"second"};
+    start.Frame();
+    CHECK(start.ShowsText("Continue the course"));
+}
+
+TEST_CASE("start page: a missed question marks its lesson, and mixed practice starts with it") {
+    StartScreen start;
+    start.ui.progress.completed_ids = {"first"};
+    start.ui.progress.Record("practice:is-it-done", 1, {}, "1");
+    start.ClickRow("All lessons");
+    start.ClickRow("election");
+    CHECK(start.ShowsText("To review"));
+    start.ui.progress.Record("practice:who-can-win", 2, {.is_correct = true}, "1");
+    start.Frame();
+    CHECK_FALSE(start.ShowsText("To review"));
+    for (const char* const fold : {"All lessons", "Practice", "Exercises"}) start.ClickRow(fold);
+    CHECK(start.ClickRow("practice:") == Intents{OpenScenario{"practice:is-it-done"}});
+}
+
 TEST_CASE("start page: a core lesson opens from its topic while the core path is expanded too") {
     StartScreen start;
     start.ClickRow("All lessons");
