@@ -21,6 +21,7 @@ raftarium_library(raft_verify
     reconstruct/reconstruction.cpp
     reconstruct/story_writer.cpp
   O2
+    fuzz/invariants.cpp
     fuzz/walk.cpp
     model_check/expansion.cpp
     model_check/explorer.cpp

@@ -8,7 +8,8 @@
 // off a server just after a random action, write on the other side, and read on both.
 //
 // Nor do they often deliver a message of a rare type after its receiver has moved on, which the
-// protocol's rarest verdicts need. So every ninth run repeats a sequence that does.
+// protocol's rarest verdicts need. So every ninth run repeats a sequence that does, and another
+// ninth one that delivers old replies to a server that has restarted.
 //
 // Nor do they often make safety depend on what one server remembers across a restart. So every
 // tenth run, of whichever kind it would be, repeats a sequence that does that instead.
@@ -106,7 +107,8 @@ struct RunFeatures {
         : tests_persistence(seed % 10 == 5),
           compares_sides(seed % 3 == 0 && !tests_persistence),
           delivers_late(seed % 9 == 1 && !tests_persistence),
-          uses_leases(rng.Percent(compares_sides ? 75 : 30)),
+          replies_late(seed % 9 == 4 && !tests_persistence),
+          uses_leases(rng.Percent(compares_sides || replies_late ? 75 : 30)),
           drift_bound(uses_leases ? rng.Pick(std::array<PartsPerMillion, 4>{1'100'000, 1'500'000,
                                                                             2'000'000, 3'000'000})
                                   : kRatioOne),
@@ -123,12 +125,13 @@ struct RunFeatures {
 
     // Whether the run repeats a sequence of actions, which needs a working cluster, and not `Step`.
     [[nodiscard]] bool has_sequences() const {
-        return tests_persistence || compares_sides || delivers_late;
+        return tests_persistence || compares_sides || delivers_late || replies_late;
     }
 
     bool tests_persistence;         // The run consists of `RestartBetweenMajorities`.
     bool compares_sides;            // The run consists of `CutOffAndCompare`.
     bool delivers_late;             // The run consists of `DeliverLate`.
+    bool replies_late;              // The run consists of `ReplyAfterRestart`.
     bool uses_leases;               // Reads rely on leases, and so on timers and clocks.
     PartsPerMillion drift_bound;    // The clock drift that leases must allow for.
     int membership_change_percent;  // Steps that request a membership change.
@@ -189,11 +192,11 @@ class FuzzRun {
         Action step = features_.compares_sides ? &FuzzRun::CutOffAndCompare : &FuzzRun::Step;
         if (features_.delivers_late) step = &FuzzRun::DeliverLate;
         if (features_.tests_persistence) step = &FuzzRun::RestartBetweenMajorities;
-        for (int n = 0;
-             n < step_count && cluster_.now() < end_time && cluster_.violations().empty(); ++n)
+        if (features_.replies_late) step = &FuzzRun::ReplyAfterRestart;
+        for (int n = 0; n < step_count && cluster_.now() < end_time && !HasFailed(); ++n)
             (this->*step)();
-        if (cluster_.violations().empty()) {
-            RepairAll(rng_.OneIn(3) ? AnyMinority() : std::vector<NodeId>{});
+        if (!HasFailed()) RepairAll(rng_.OneIn(3) ? AnyMinority() : std::vector<NodeId>{});
+        if (!HasFailed()) {
             result_.failure = CheckRecovery(cluster_, result_.script);
             // The known stall is a failure only if the user asked for the option.
             if (result_.failure && chose_config_when_applied_ &&
@@ -201,11 +204,12 @@ class FuzzRun {
                 result_.failure.reset();
                 result_.script.recovery_start.reset();
             }
-        } else {
-            result_.failure = SafetyFailureOf(cluster_);
+        }
+        if (!result_.failure) {
+            result_.failure = CheckInvariants(cluster_);
+            result_.script.ends_at = cluster_.now();
         }
         if (!options_.record_script) result_.script.commands.clear();
-        result_.script.ends_at = cluster_.now();
         result_.incomplete_checks = sim::IncompleteChecks(cluster_);
         result_.event_count = cluster_.last_event();
         result_.delivered_count = cluster_.delivered_count();
@@ -221,12 +225,26 @@ class FuzzRun {
     using Action = void (FuzzRun::*)();
     using enum sim::OptionName;
 
+    [[nodiscard]] bool HasFailed() const {
+        return result_.failure.has_value() || !cluster_.violations().empty();
+    }
+
+    // Checks the invariants. The script ends where one is first seen to be broken, because a later
+    // command can repair it.
+    void Inspect() {
+        if (HasFailed()) return;
+        constexpr int kThoroughInterval = 8;  // A thorough check takes several times as long.
+        result_.failure = CheckInvariants(cluster_, ++inspection_count_ % kThoroughInterval == 0);
+        result_.script.ends_at = cluster_.now();
+    }
+
     // Executes and records `command`, unless it is rejected or leaves the run's fault model.
     template <class CommandStruct>
     void Do(const CommandStruct& command) {
         const sim::Command borrowed = sim::Command::Borrowed(command);
         if (features_.uses_leases && BreaksLeaseAssumptions(cluster_, borrowed)) return;
-        if (cluster_.Do(borrowed).ok()) Record(command);
+        Inspect();
+        if (cluster_.Do(borrowed).ok() && !result_.failure) Record(command);
     }
     template <class CommandStruct>
     void Record(const CommandStruct& command) {
@@ -329,7 +347,8 @@ class FuzzRun {
         }
         if (rng_.OneIn(4 * rarity)) SetRatio(kLoss, rng_.In(1, 30) * 10'000);
         if (rng_.OneIn(4)) SetRatio(kDuplicate, rng_.In(1, 30) * 10'000);
-        if (features_.delivers_late || rng_.OneIn(2)) SetSwitch(kReorder, true);
+        if (features_.delivers_late || features_.replies_late || rng_.OneIn(2))
+            SetSwitch(kReorder, true);
         if (rng_.OneIn(3)) SetSwitch(kBackoff, false);
         if (rng_.OneIn(2)) SetCount(kMaxEntries, rng_.OneIn(2) ? 1 : rng_.In(2, 4));
         if (rng_.OneIn(2)) SetCount(kInflight, rng_.OneIn(2) ? 1 : rng_.In(2, 4));
@@ -1311,6 +1330,61 @@ class FuzzRun {
         Heal();
     }
 
+    // ---- Delivering old replies to a server that has restarted ----
+
+    // A crash loses the messages in flight to a server, but not the replies to the requests that it
+    // has just sent. This keeps those in the network until the server has restarted and missed a
+    // write. It then delivers them one by one, each while a new read is waiting there.
+    void ReplyAfterRestart() {
+        if (!EstablishLeader()) return;
+        const NodeId id = rng_.OneIn(3) ? ServerToContact() : AnyServer();
+        const auto read = [&](ReadMode mode) {
+            Do(sim::GetValue{KeyName(key_number_), id, AnyClient(), mode});
+        };
+        if (rng_.OneIn(4)) DoNotableAction();
+        if (rng_.OneIn(2)) read(ReadMode::kReadIndex);
+        if (rng_.OneIn(6)) Do(sim::FireTimeout{id});
+        const auto has_sent = [&] { return cluster_.network().Oldest({.from = id}, true); };
+        if (!has_sent()) RunUntil(node_options().heartbeat_interval + HopDuration(), has_sent);
+        const bool was_leader = IsLeader(cluster_.server(id));
+        Do(sim::Crash{id, std::nullopt});
+        std::vector<sim::MessageFilter> old_messages = DelayMessagesTo(id);
+
+        if (!rng_.OneIn(3)) {
+            Do(sim::Restart{id});
+            if (was_leader) Do(sim::FireTimeout{id});
+            Wait(node_options().heartbeat_interval + 4 * HopDuration());
+        }
+        Separate({id});
+        if (const std::optional<NodeId> writer = ElectOutside({id})) WriteTo(*writer);
+        if (!cluster_.server(id).up()) Do(sim::Restart{id});
+        if (rng_.OneIn(4)) Do(sim::FireTimeout{id});
+        if (rng_.OneIn(2)) rng_.Shuffle(old_messages);
+        for (const sim::MessageFilter& message : old_messages) {
+            read(ReadMode::kReadIndex);
+            Wait(HopDuration());
+            DeliverAcross({id}, {message});
+            if (features_.uses_leases) read(FastestRead());
+        }
+        Wait(2 * HopDuration());
+    }
+
+    // Delays what is sent to `id` in the next round trips or heartbeat. Returns the type and link
+    // of the first few of those messages.
+    std::vector<sim::MessageFilter> DelayMessagesTo(NodeId id) {
+        Do(sim::Hold{{.to = id}});
+        Wait(4 * HopDuration() + (rng_.OneIn(2) ? node_options().heartbeat_interval : 0));
+        Do(sim::Release{});
+        Do(sim::Delay{{{}, {.to = id}, sim::MessageSelector::Which::kAll}, 8 * Timeout()});
+        std::vector<sim::MessageFilter> messages;
+        for (const sim::Network::Slot slot : cluster_.network().Matching({.to = id})) {
+            const Message& message = cluster_.network().at(slot).message;
+            if (messages.size() < kDeliveriesMax)
+                messages.push_back({TypeOf(message), message.from, id});
+        }
+        return messages;
+    }
+
     // ---- Restarting the server that two majorities share ----
 
     // Raft is safe because two majorities share a server, which remembers what it has told the
@@ -1398,6 +1472,7 @@ class FuzzRun {
     std::int64_t key_number_ = 1;                  // The number of the key that clients write.
     sim::RequestId last_request_before_key_ = 0;   // The last request before that key was chosen.
     std::uint64_t last_put_value_ = 0;  // The value of the last put, so that each is unique.
+    int inspection_count_ = 0;
     FuzzResult result_{};
 };
 

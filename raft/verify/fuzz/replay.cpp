@@ -491,8 +491,10 @@ std::optional<FuzzFailure> ReplayFuzzScript(FuzzScript& script) {
     cluster.SetRecording(false);
     // As in a script, no events are processed between two commands with the same time.
     const auto run_until = [&](Micros time) {
-        if (time > cluster.now() && cluster.violations().empty()) cluster.RunUntil(time);
-        return cluster.violations().empty();
+        if (CheckInvariants(cluster)) return false;
+        if (time <= cluster.now()) return true;
+        cluster.RunUntil(time);
+        return !CheckInvariants(cluster);
     };
     const bool uses_leases = std::ranges::any_of(script.commands, ReadsByLease);
     std::vector<TimedCommand> accepted_commands;
@@ -509,7 +511,9 @@ std::optional<FuzzFailure> ReplayFuzzScript(FuzzScript& script) {
         script.recovery_start.reset();
         script.ends_at = cluster.now();
     }
-    return script.recovery_start ? CheckRecovery(cluster, script) : SafetyFailureOf(cluster);
+    std::optional<FuzzFailure> failure;
+    if (script.recovery_start) failure = CheckRecovery(cluster, script);
+    return failure ? failure : CheckInvariants(cluster);
 }
 
 bool IsKnownStall(const sim::Cluster& cluster, const FuzzFailure& failure) {
@@ -582,15 +586,15 @@ std::vector<sim::Command> ToScriptCommands(const FuzzScript& script,
         wait_until(timed_command.at);
         commands.push_back(timed_command.command);
     }
-    if (!failure.has_value() || failure->kind == FuzzFailure::Kind::kLiveness) {
+    const bool expects = failure && failure->demonstrating_condition != sim::Condition{};
+    if (!expects || failure->kind == FuzzFailure::Kind::kLiveness) {
         wait_until(script.ends_at);
     } else if (script.ends_at > now) {
         // Stop at the event that causes the violation.
         commands.emplace_back(
             sim::RunUntilHolds{failure->demonstrating_condition, script.ends_at - now});
     }
-    if (failure.has_value())
-        commands.emplace_back(sim::ExpectCondition{failure->demonstrating_condition});
+    if (expects) commands.emplace_back(sim::ExpectCondition{failure->demonstrating_condition});
     return commands;
 }
 

@@ -290,7 +290,9 @@ class Shrinker {
     void Write() {
         if (!IsSafetyFailure()) (void)ReplayFuzzScript(best_.script);  // Adds the recovery phase.
         best_.commands = ToScriptCommands(best_.script, best_.failure);
-        if (best_.commands.size() <= kShrunkLinesMax) return;
+        if (best_.commands.size() <= kShrunkLinesMax ||
+            best_.failure.demonstrating_condition == sim::Condition{})
+            return;
         // `at` can reorder things that happen at the same time, so verify that the script still
         // fails.
         std::vector<sim::Command> shorter_commands = WithAtCommands();

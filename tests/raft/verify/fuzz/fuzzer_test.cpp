@@ -9,6 +9,7 @@
 
 #include <cstdint>
 #include <string>
+#include <tuple>
 
 #include "raft/sim/script/protocol_commands.h"
 #include "raft/sim/script/script.h"
@@ -136,6 +137,36 @@ TEST_CASE("fuzzer: the script of a run repeats it on a fresh cluster") {
 
         CHECK(again.last_event() == result.event_count);
         CHECK(again.delivered_count() == result.delivered_count);
+    }
+}
+
+TEST_CASE("fuzzer: a broken invariant is found before it does harm, unless a rule is changed") {
+    // Each bug is removed again, and leaves only the state that it has caused.
+    const std::string elected = "timeout S1\nrun until leader S1\nrun 100ms\n";
+    const std::tuple<std::string, std::string, std::string> cases[] = {
+        {"forget-term", elected, "S1 has not written its currentTerm"},
+        {"forget-vote", elected, "S1 has not written its votedFor"},
+        {"persist-only-committed", elected + "isolate S1\nput x 1 to S1\nrun 20ms",
+         "S1 has not written the end of its log"},
+        {"match-when-sent", elected + "isolate S1\nput x 1 to S1\nrun 20ms",
+         "S1 has a matchIndex for"},
+        {"vote-before-disk", "fsync S2 1s\ntimeout S1\nrun 7ms", "S2 has sent a vote"},
+        {"vote-before-disk", "fsync S2 1s\ncrash S3\n" + elected, "S1 counts a vote"},
+        {"answer-before-disk", elected + "fsync S2 1s\nhold S2 -> S1\nput x 1 to S1\nrun 20ms",
+         "S2 has acknowledged entries"}};
+    for (const auto& [bug, commands, detail] : cases) {
+        const std::string text = "cluster 3\nset latency 5ms\nbreak " + bug + "\n" + commands;
+        CAPTURE(text);
+        sim::Cluster cluster;
+        const auto script = sim::ParseScript(text);
+        for (const auto& line : std::get<sim::Script>(script).lines)
+            REQUIRE(cluster.Do(line.command).ok());
+        CHECK_FALSE(CheckInvariants(cluster).has_value());
+        for (const Bug injected : cluster.options().node.bugs.List())
+            REQUIRE(cluster.Do(sim::SetBug{injected, false}).ok());
+        const std::string found = CheckInvariants(cluster).value_or(FuzzFailure{}).detail;
+        CAPTURE(found);
+        CHECK(found.starts_with(detail));
     }
 }
 
