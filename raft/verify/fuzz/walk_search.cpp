@@ -449,7 +449,8 @@ void WalkSearch::WriteRun() {
     std::vector<StagedStep> staged = walk.Stage(start.cluster);
     sim::Cluster cluster = start.cluster;
     for (const StagedStep& step : staged) RAFT_CHECK(Execute(cluster, step.commands).ok());
-    FuzzFailure failure = best_->failure;
+    // No time passes in a walk, so only the staged run has the times that its script shows.
+    FuzzFailure failure = SafetyFailureOf(cluster).value_or(best_->failure);
     Commands expect_commands;
     if (best_->recovers) {
         const Micros walk_duration = cluster.now();

@@ -47,6 +47,8 @@ void CheckRun(const FailingRun& run) {
         CHECK(sim::TraceRules(&event, find_event, cluster, Language::kEnglish).handler != nullptr);
     }
     CHECK(cluster.violations().empty() == !run.failure.violated_property.has_value());
+    if (!cluster.violations().empty())
+        CHECK(run.failure.detail == cluster.violations().front().detail.english());
     CHECK(std::ranges::any_of(told.Lines(false),
                               [](auto& line) { return line.starts_with("expect"); }));
     // Each change that the run needs is marked, and no sentence has an identifier.
