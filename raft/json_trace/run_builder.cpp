@@ -375,8 +375,12 @@ void RunBuilder::AddSend(const TraceSend& send, const TraceEvent& location) {
     Server& server = servers_[Number(location.server) - 1];
     const Term term = send.term.value_or(server.term);
     const MessageType type = send.message.type;
+    if (send.message.has_unknown_type) {
+        Warn(location, FormatText(_("the type \"{type}\" is unknown, so its messages are skipped"),
+                                  {{"type", send.type_name}}));
+    }
     const bool is_campaigning =
-        type == MessageType::kRequestVote &&
+        !send.message.has_unknown_type && type == MessageType::kRequestVote &&
         (term > server.term || (term == server.term && server.role == kFollows));
     if (!server.reports_candidacy && is_campaigning && term > server.inferred_candidacy_term) {
         // Only a candidate asks for votes, so that is how it entered the term.
@@ -600,6 +604,8 @@ void RunBuilder::ResolveMessages() {
             std::max(trace_event.at, messages[position].send_event.at);
         messages[position].lost = lost;
     }
+    // Only now, so that the lines that receive them are not taken for mistakes.
+    std::erase_if(messages, [](const TraceMessage& message) { return message.has_unknown_type; });
     std::ranges::stable_sort(messages, {}, order);
 }
 
@@ -640,12 +646,14 @@ void RunBuilder::Check() {
             FormatText(is_proven ? _("The rule {rule} is broken: {text}")
                                  : _("the rule {rule} may be broken: {text}"),
                        {{"rule", row.name}, {"text", text}});
-        if (is_proven)
+        if (is_proven) {
             failures.push_back(
                 {TraceFailure::Source::kRule, event, std::nullopt, clause, row.lesson});
-        if (!is_proven)
+        } else {
+            run_.doubted_rules.emplace_back(row.name);
             run_.caveats.insert(run_.caveats.begin(),
                                 AtLine(run_.file_names, event, run_.WithNames(clause)));
+        }
     }
     std::ranges::stable_sort(failures, {},
                              [](const auto& failure) { return OrderOf(failure.trace_event); });

@@ -130,8 +130,10 @@ bool ReadTraceSend(const JsonValue& value, TraceSend& send) {
     TraceMessage& message = send.message;
     const auto type = EnumNamedBy<MessageType>(value["type"], kMessageTypeCount);
     send.to = ServerNameOf(value["to"]);
-    if (!type || send.to.empty()) return false;
-    message.type = *type;
+    if (send.to.empty()) return false;
+    send.type_name = PlainValue(value["type"]);
+    message.has_unknown_type = !type;
+    if (type) message.type = *type;
     message.id = Fnv1a(PlainValue(value["id"]));
     if (value.contains("fields"))
         message.fields_text = TextOfValue(value["fields"], kTraceFieldsMax);

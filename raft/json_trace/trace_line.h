@@ -20,6 +20,7 @@ enum class TraceFault : std::uint8_t { kCrash, kRestart, kDisconnect, kConnect, 
 
 struct TraceSend {
     std::string to{};
+    std::string type_name{};  // As printed.
     std::optional<Term> term{};
     TraceMessage message{};  // Without its time, line, servers and term.
 };

@@ -60,6 +60,17 @@ std::vector<LocalizedText> NotChecked(const TraceRun& run) {
     return sentences;
 }
 
+// Returns a sentence for each rule that may be broken.
+LocalizedText Doubts(const TraceRun& run) {
+    LocalizedText text;
+    for (const LocalizedText& rule : run.doubted_rules) {
+        text = sim::JoinSentences(
+            text,
+            FormatText(_("The rule {rule} may be broken; see the warning."), {{"rule", rule}}));
+    }
+    return text;
+}
+
 bool IsFault(const TraceFailure& failure) {
     return failure.violated_property || failure.source == TraceFailure::Source::kRule;
 }
@@ -87,7 +98,7 @@ LocalizedText DescribeFault(const TraceRun& run, const TraceFailure& failure) {
         failure.trace_event);
 }
 
-LocalizedText Conclusion(const TraceRun& run) {
+static LocalizedText ConclusionWithoutDoubts(const TraceRun& run) {
     if (!run.failures.empty()) {
         if (IsFault(run.failures[0])) return Headline(run.failures[0]);
         if (run.has_verdict) return _("The test failed.");
@@ -102,6 +113,7 @@ LocalizedText Conclusion(const TraceRun& run) {
         return _("No violation was found, but a part of the trace could not be checked.");
     if (run.test_unfinished)
         return _("No violation was found, but the output ends before the result of the test.");
+    if (!run.doubted_rules.empty()) return _("No violation was proven.");
     std::vector<LocalizedText> held;
     for (std::size_t i = 0; i < kPropertyKeys.size(); ++i) {
         if (MissingKeys(run, static_cast<Property>(i)).empty())
@@ -113,6 +125,10 @@ LocalizedText Conclusion(const TraceRun& run) {
                       : held.size() == 1 ? _("{properties} holds in this run.")
                                          : _("No property was checked."),
                       {{"properties", sim::JoinWithAnd(held)}});
+}
+
+LocalizedText Conclusion(const TraceRun& run) {
+    return sim::JoinSentences(ConclusionWithoutDoubts(run), Doubts(run));
 }
 
 LocalizedText DescribeTestFailure(const TraceFailure& failure, const std::string& file) {
@@ -136,6 +152,7 @@ std::string RunReport(const TraceRun& run, Language language) {
             add(DescribeTestFailure(failure, run.file_names[failure.trace_event.file_index]));
     }
     if (!has_violation) add(Conclusion(run));
+    if (has_violation && !run.doubted_rules.empty()) add(Doubts(run));
     if (run.failures.empty() && !run.has_verdict) std::ranges::for_each(NotChecked(run), add);
     return text;
 }

@@ -7,8 +7,8 @@
 
 namespace raft::json_trace {
 
-// Returns one sentence on the result of the run, without the details of its failures. It never says
-// that a property holds if the test failed or a part of the trace was not read.
+// Returns the result of the run, without the details of its failures. It never says that a
+// property holds if the test failed, a rule may be broken, or a part of the trace was not read.
 [[nodiscard]] LocalizedText Conclusion(const TraceRun& run);
 
 // Returns a short sentence that says which property is violated, or that a rule is broken.

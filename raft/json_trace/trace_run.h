@@ -75,6 +75,7 @@ struct TraceMessage {
     MessageType type = MessageType::kRequestVote;
     bool success = true;  // For a reply: success or voteGranted.
     bool lost = false;
+    bool has_unknown_type = false;  // Such a message is left out of a finished run.
     bool has_term = false;  // Otherwise the term is the last one that its sender has reported.
     // When it arrives or is lost; nullopt if no line says so.
     std::optional<Micros> delivered_or_lost_at{};
@@ -133,6 +134,8 @@ struct TraceRun {
     std::vector<TraceNote> notes{};
     std::vector<TraceFailure> failures{};
     std::vector<LocalizedText> caveats{};
+    // The names of the rules that may be broken. `caveats` has the details.
+    std::vector<LocalizedText> doubted_rules{};
     std::set<std::string, std::less<>> keys{};  // That its lines have.
     // Empty unless the trace states them, they never change, and it has no other server.
     std::vector<NodeId> members{};

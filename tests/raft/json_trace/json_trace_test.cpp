@@ -404,4 +404,25 @@ TEST_CASE("JSON trace: random lines give a report and a script that runs") {
     }
 }
 
+TEST_CASE("json trace: the report names a rule that may be broken, and claims no property") {
+    const std::string text = Json(0, "'members':[0,1,2]") +
+                             Of(0, 1, "'term':1,'role':'leader','vote':0,'log':[],'commit':0") +
+                             Of(1, 1, "'term':1,'log':[]") + Of(2, 1, "'term':1,'log':[]");
+    CHECK(VerdictOf(text) == "All five properties hold in this run.\n");
+    CHECK(VerdictOf(text + Of(0, 2, "'log':[1],'commit':1")) ==
+          "No violation was proven. The rule “commit only with a majority” may be broken; see the "
+          "warning.\n");
+}
+
+TEST_CASE("json trace: a message of an unknown type is skipped, and the rest of its line counts") {
+    const Trace trace = Read({Of(1, 1, "'term':1,'role':'leader'") +
+                              Of(2, 2, "'term':1,'send':{'id':1,'to':1,'type':'MsgProp'}") +
+                              Of(1, 3, "'receive':1")});
+    CHECK_FALSE(trace.has_unchecked_input);
+    CHECK(trace.runs.at(0).messages.empty());
+    CHECK(trace.runs.at(0).events.back().event_kind == TraceEventKind::kFollows);
+    REQUIRE(trace.warnings.size() == 1);
+    CheckHas(trace.warnings[0].english(), "the type \"MsgProp\" is unknown");
+}
+
 }  // namespace raft::json_trace::json_trace_test
