@@ -74,6 +74,28 @@ void RecordNetworkFaults(Simulation& sim) {
     }
 }
 
+// Records a fault that begins while a server is being added or removed. The command that starts a
+// change records the faults that began earlier.
+void RecordFaultDuringChange(Simulation& sim) {
+    for (const Server& server : sim.servers) {
+        const Node& node = server.node();
+        const Index index = node.latest_configuration_index();
+        const bool is_uncommitted = index > sim.safety_monitor.committed_log().last_index();
+        const bool is_catching_up = node.leading() != nullptr && node.leading()->pending_change;
+        if (!is_uncommitted && !is_catching_up) continue;
+        const Configuration& from = node.ConfigurationAsOf(index == 0 ? 0 : index - 1);
+        const Configuration& to = node.ConfigurationAsOf(index);
+        if (!is_catching_up && from.Members() == to.Members()) continue;
+        const auto is_other_member_down = [&](const Server& other) {
+            return (!other.up() || other.paused()) && from.IsMember(other.id()) &&
+                   (to.IsLearner(other.id()) || Contains(to.voters, other.id()));
+        };
+        if (!sim.network.cut_links().empty() ||
+            std::any_of(sim.servers.begin(), sim.servers.end(), is_other_member_down))
+            RecordSituation(sim, Situation::kChangeDuringFault);
+    }
+}
+
 }  // namespace
 
 Situation SituationOfLoss(std::optional<ClientMessageType> type) {
@@ -92,6 +114,7 @@ void RecordCurrentSituations(Simulation& sim) {
     RecordSize(sim);
     RecordServerFaults(sim);
     RecordNetworkFaults(sim);
+    RecordFaultDuringChange(sim);
 }
 
 }  // namespace raft::sim
