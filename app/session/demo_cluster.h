@@ -1,6 +1,8 @@
 // `DemoCluster`: the live cluster on the start page.
 #pragma once
 
+#include <cstdint>
+
 #include "app/session/workspace.h"
 #include "raft/sim/cluster/command.h"
 #include "raft/sim/cluster/time.h"
@@ -8,7 +10,8 @@
 namespace app::session {
 
 // A cluster of five servers in a session of its own. It is never saved, and nothing that happens to
-// it affects the user's session.
+// it affects the user's session. Until the user acts on it, it gives a tour of Raft: an election, a
+// write, a crash of the leader, and a new leader that has the write.
 class DemoCluster {
   public:
     // It pauses after this much wall-clock time without input, so that an idle page uses no CPU.
@@ -20,7 +23,7 @@ class DemoCluster {
     // active in that time. With `reduced_motion` it stays paused, and jumps to the outcome of each
     // change.
     void Advance(raft::sim::Micros elapsed, bool had_input, bool reduced_motion);
-    // Executes a user's command.
+    // Executes a user's command, which ends the tour.
     void Act(const raft::sim::Command& command);
 
     // Says what the cluster is doing, in the words of the first lesson.
@@ -29,7 +32,14 @@ class DemoCluster {
     [[nodiscard]] Workspace& workspace() { return workspace_; }
 
   private:
+    // What the tour has done last.
+    enum class Tour : std::uint8_t { kBegun, kWritten, kCrashed, kInterrupted };
+
+    // Takes the next step of the tour if it is due or, if `skips`, after skipping to its time.
+    void ContinueTour(bool skips);
+
     Workspace workspace_;
+    Tour tour_ = Tour::kBegun;
     raft::sim::Micros idle_time_ = 0;  // Wall-clock time since the last input.
     bool changed_ = true;              // Created or acted on since the last `Advance`.
 };

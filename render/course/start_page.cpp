@@ -642,8 +642,15 @@ void DrawDemo(const View& view, UiState& ui, const Rect& area) {
                          view.translator,
                          ui,
                          intents};
-    const float margin = std::min(area.width(), area.height()) * 0.06F;
-    DrawRing(demo_view, {area.min + Vec2{margin, margin}, {area.max.x - margin, ring_bottom}});
+    const float margin = std::min(area.width(), area.height()) * 0.03F;
+    Rect ring_area{area.min + Vec2{margin, margin}, {area.max.x - margin, ring_bottom}};
+    Rect logs_area = ring_area;
+    // The logs need room for their names and one entry, also on a phone.
+    ring_area.max.x = logs_area.min.x =
+        ring_area.max.x -
+        std::min(std::max(area.width() * 0.3F, 150 * theme.scale), area.width() / 2);
+    DrawRing(demo_view, ring_area);
+    DrawLogs(demo_view, logs_area);
     DrawCaption(demo_view, {{area.min.x, ring_bottom}, {area.max.x, ring_bottom + caption_height}});
     EndPanel();
     demo_view.ViewState<LessonLayout>().illustration_area = area;

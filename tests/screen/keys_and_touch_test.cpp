@@ -479,14 +479,14 @@ TEST_CASE("start page: the live cluster's captions use only the terms of the fir
         demo.Advance(raft::kSecond / 10, true, false);
         captions.insert(demo.Caption().english());
     }
-    CHECK(captions.size() == 4);
+    CHECK(captions.size() == 10);
     for (const std::string& caption : captions) {
         for (const auto& match : raft::course::FindGlossaryTerms(caption))
             CHECK_MESSAGE(std::stoi(match.entry->lesson_number) <= 1, caption);
     }
     Student student(Device::kKeys, "lesson-01-leader-election");
     student.Use("###home");
-    CHECK(Student::Sees("It sends heartbeats to show that it is alive."));
+    CHECK(Student::Sees("The write has survived the crash."));
 }
 
 }  // namespace app::keys_and_touch_test

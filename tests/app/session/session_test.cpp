@@ -219,6 +219,32 @@ TEST_CASE("session: starting over and opening another scenario start from nothin
     CHECK(workspace.run().document().notice().tone == raft::sim::Tone::kBad);
 }
 
+TEST_CASE("demo cluster: its tour shows a write that survives a crash, unless the user acts") {
+    session::DemoCluster demo;
+    const auto cluster = [&]() -> auto& {
+        return demo.workspace().run().cluster();
+    };
+    const auto play = [&](raft::sim::Micros seconds) {
+        for (raft::sim::Micros time = 0; time < seconds * raft::kSecond; time += kFrame)
+            demo.Advance(kFrame, false, false);
+    };
+    play(4);
+    const raft::NodeId first = cluster().leader().value();
+    SUBCASE("untouched") {
+        play(4);
+        for (const auto& server : cluster().servers()) CHECK(server.node().commit_index() == 1);
+        play(6);
+        CHECK_FALSE(cluster().server(first).up());
+        CHECK(cluster().server(cluster().leader().value()).node().commit_index() == 1);
+    }
+    SUBCASE("after an action") {
+        demo.Act(raft::sim::Crash{raft::NodeId{raft::Number(first) % 5 + 1}});
+        play(10);
+        CHECK(cluster().leader() == first);
+        CHECK(cluster().server(first).node().log().empty());
+    }
+}
+
 TEST_CASE("demo cluster: it pauses without input, and only jumps with reduced motion") {
     session::DemoCluster demo;
     const session::Workspace& live = demo.workspace();
