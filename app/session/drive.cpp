@@ -156,8 +156,8 @@ Json ExperimentAnswer(TokenReader& reader) {
 }  // namespace
 
 bool EventFilter::Accepts(const raft::sim::Event& event) const {
-    const auto matches = [](const auto& list, const auto& one) {
-        return list.empty() || std::find(list.begin(), list.end(), one) != list.end();
+    const auto matches = [](const auto& list, const auto& wanted) {
+        return list.empty() || std::find(list.begin(), list.end(), wanted) != list.end();
     };
     return matches(kinds, std::string_view(raft::sim::KindName(event))) &&
            matches(servers, event.server.value_or(raft::NodeId{}));

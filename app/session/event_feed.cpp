@@ -49,8 +49,8 @@ const Event* EventPageCache::Find(raft::sim::History& history, EventId id) {
     const EventId branch_end_id = history.branches()[branch].end_event;
     if (id == 0 || id > branch_end_id) return nullptr;
     const EventId page_first_id = id - id % kPageSize;
-    auto page = std::find_if(pages_.begin(), pages_.end(), [&](const Page& one) {
-        return one.branch == branch && one.first_event_id == page_first_id;
+    auto page = std::find_if(pages_.begin(), pages_.end(), [&](const Page& candidate) {
+        return candidate.branch == branch && candidate.first_event_id == page_first_id;
     });
     // The page was loaded before the branch reached `id`.
     if (page != pages_.end() && page->last_event_id < id) {

@@ -531,7 +531,7 @@ struct Dispatcher {
         views::ApplyToUiState(ui, intent);
     }
     void operator()(const views::AppIntent& intent) const {
-        std::visit([this](const auto& one) { Handle(one); }, intent);
+        std::visit([this](const auto& alternative) { Handle(alternative); }, intent);
     }
 
     void Open(const views::OpenScenario& open) const {

@@ -199,9 +199,9 @@ std::optional<Error> TakePart(std::string_view part, Link& link) {
     const std::string_view key = part.substr(0, equals_pos);
     const std::string_view escaped = part.substr(std::min(equals_pos + 1, part.size()));
     if (key == "do") {
-        for (const std::string_view one : raft::SplitAt(escaped, ';')) {
-            auto action = Unescaped(one);
-            if (!action) return DamagedLinkError(one);
+        for (const std::string_view piece : raft::SplitAt(escaped, ';')) {
+            auto action = Unescaped(piece);
+            if (!action) return DamagedLinkError(piece);
             if (!action->empty()) link.actions.push_back(std::move(*action));
         }
         return std::nullopt;

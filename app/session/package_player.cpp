@@ -139,8 +139,8 @@ Result<PackagePlayer> PackagePlayer::Load(const views::Package& package) {
 // ---- Playing ----
 
 const LoadedScript* PackagePlayer::Find(const std::string& id) const {
-    const auto part =
-        std::ranges::find_if(parts_, [&](const Part& one) { return one.script.path_or_id == id; });
+    const auto part = std::ranges::find_if(
+        parts_, [&](const Part& candidate) { return candidate.script.path_or_id == id; });
     return part != parts_.end() ? &part->script : nullptr;
 }
 
@@ -160,9 +160,9 @@ bool PackagePlayer::Open(Workspace& workspace, const std::string& id, Placement 
 void PackagePlayer::Update(Run& run) {
     if (!run.jobs().done() || run.revision() == run_revision_) return;
     const bool is_new_run = run.revision().run_id != run_revision_.run_id;
-    const auto part = std::ranges::find_if(parts_, [&](const Part& one) {
-        return !one.fingerprint.empty() &&
-               one.script.homework.lesson_text == run.script().homework.lesson_text;
+    const auto part = std::ranges::find_if(parts_, [&](const Part& candidate) {
+        return !candidate.fingerprint.empty() &&
+               candidate.script.homework.lesson_text == run.script().homework.lesson_text;
     });
     if (part != parts_.end()) {
         Homework& recorded = part->script.homework;

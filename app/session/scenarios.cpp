@@ -40,9 +40,9 @@ std::vector<Scenario> ReadScenarios() {
     }
     // The default scenario comes first and the injected bugs last. The rest is sorted by id: by
     // path, "figure-8-committed.raft" would come before "figure-8.raft".
-    std::ranges::sort(scenarios, {}, [](const auto& one) {
-        return std::tuple(one.id != kDefaultScenario, one.id.starts_with("bug-"),
-                          std::string_view(one.id));
+    std::ranges::sort(scenarios, {}, [](const auto& scenario) {
+        return std::tuple(scenario.id != kDefaultScenario, scenario.id.starts_with("bug-"),
+                          std::string_view(scenario.id));
     });
     return scenarios;
 }
@@ -298,8 +298,9 @@ Result<LoadedScript> LoadScript(const std::string& source) {
 
 DamagedScript TruncateBeforeLine(LoadedScript script, int line, const raft::LocalizedText& error) {
     auto& lines = script.script.lines;
-    const auto first = std::find_if(lines.begin(), lines.end(),
-                                    [&](const auto& one) { return one.line_number >= line; });
+    const auto first = std::find_if(lines.begin(), lines.end(), [&](const auto& candidate) {
+        return candidate.line_number >= line;
+    });
     lines.erase(first, lines.end());
     script.source_text.clear();
     script.predecessor = {};

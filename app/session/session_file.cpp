@@ -55,8 +55,8 @@ struct Archive {
     // Returns its paths, from the newest to the oldest.
     [[nodiscard]] std::vector<std::string> FilesBeside(const std::string& path) const {
         std::vector<std::string> paths = ScriptsIn(files::path(path).parent_path().string());
-        std::erase_if(paths, [this](const std::string& one) {
-            const std::string name = files::path(one).stem().string();
+        std::erase_if(paths, [this](const std::string& candidate) {
+            const std::string name = files::path(candidate).stem().string();
             return !name.starts_with(prefix) ||
                    !ParseExactNumber<std::size_t>(name.substr(std::string_view(prefix).size()));
         });

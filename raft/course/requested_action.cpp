@@ -109,8 +109,8 @@ std::vector<Target> TargetsOfAction(const sim::Command& command, const sim::Clus
         std::vector<Target> targets = MessageTargets(
             {.filter = release->filter, .match_choice = sim::MessageSelector::Which::kAll}, false,
             cluster);
-        std::erase_if(targets, [&](const Target& one) {
-            const sim::InFlightMessage* const in_flight = cluster.network().Find(one.id);
+        std::erase_if(targets, [&](const Target& candidate) {
+            const sim::InFlightMessage* const in_flight = cluster.network().Find(candidate.id);
             return in_flight != nullptr && !in_flight->held;
         });
         return targets;
@@ -126,8 +126,8 @@ std::vector<Target> TargetsOfAction(const sim::Command& command, const sim::Clus
 
 bool ChangeSameLinks(std::span<const sim::Command> commands, const sim::Command& requested,
                      const sim::Cluster& cluster) {
-    const auto changes_links = [](const sim::Command& one) {
-        return one.Is<sim::Cut, sim::Heal, sim::Partition, sim::Isolate>();
+    const auto changes_links = [](const sim::Command& command) {
+        return command.Is<sim::Cut, sim::Heal, sim::Partition, sim::Isolate>();
     };
     return changes_links(requested) && std::ranges::all_of(commands, changes_links) &&
            CutLinksAfter(commands, cluster) == CutLinksAfter({&requested, 1}, cluster);

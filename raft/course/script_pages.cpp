@@ -38,8 +38,8 @@ bool StartsNewCluster(const sim::Script& script, std::size_t line) {
 }
 
 bool IsOnSlide(const sim::Script& script, std::size_t line) {
-    return std::ranges::any_of(std::span(script.lines).first(line), [](const auto& one) {
-        return one.command.template Is<sim::SlideTitle>();
+    return std::ranges::any_of(std::span(script.lines).first(line), [](const auto& earlier) {
+        return earlier.command.template Is<sim::SlideTitle>();
     });
 }
 
@@ -66,8 +66,8 @@ std::optional<Micros> TaskDeadline(const sim::Script& script, std::size_t task_l
 
 std::optional<std::vector<sim::ScreenPart>> PartsAt(const sim::Script& script, std::size_t line) {
     const sim::Show* show = nullptr;
-    for (const sim::Script::Line* const one : sim::LinesInForce(script, line)) {
-        if (one->command.Is<sim::Show>()) show = one->command.As<sim::Show>();
+    for (const sim::Script::Line* const kept_line : sim::LinesInForce(script, line)) {
+        if (kept_line->command.Is<sim::Show>()) show = kept_line->command.As<sim::Show>();
     }
     return show != nullptr ? std::optional(show->parts) : std::nullopt;
 }
@@ -108,8 +108,8 @@ std::optional<std::vector<sim::ScreenPart>> MovingPartsAfter(const sim::Script& 
 bool LooksUnrelated(const sim::Script& script, std::size_t previous_line, std::size_t line) {
     const auto picture_at = [&](std::size_t end) {
         std::uint32_t server_count = sim::ClusterShape{}.server_count();
-        for (const sim::Script::Line* const one : sim::LinesInForce(script, end)) {
-            if (const auto* const cluster = one->command.As<sim::MakeCluster>())
+        for (const sim::Script::Line* const kept_line : sim::LinesInForce(script, end)) {
+            if (const auto* const cluster = kept_line->command.As<sim::MakeCluster>())
                 server_count = cluster->initial_membership.server_count();
         }
         const auto parts = PartsAt(script, end);

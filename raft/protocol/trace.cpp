@@ -61,8 +61,9 @@ VoteJudged Vote(const Node& node, const Message& message, const RequestVote& req
 std::vector<CatchUpEvent> AbandonedCatchUps(const Node& node) {
     std::vector<CatchUpEvent> events;
     if (node.leading() == nullptr || !node.leading()->pending_change.has_value()) return events;
-    for (const CatchUp& one : node.leading()->pending_change->newcomers())
-        events.push_back({one.server, CatchUpReason::kAbandoned, one.round, one.target_index});
+    for (const CatchUp& newcomer : node.leading()->pending_change->newcomers())
+        events.push_back(
+            {newcomer.server, CatchUpReason::kAbandoned, newcomer.round, newcomer.target_index});
     return events;
 }
 

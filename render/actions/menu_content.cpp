@@ -481,13 +481,13 @@ std::vector<sim::Command> SingleChangesTo(const sim::Cluster& cluster,
 }
 
 void AddMemberRows(const View& view, const MenuPlace& place, MenuBuilder& menu) {
-    for (const raft::MembershipChange& one : {AddOrPromoteChange(view), RemoveChange(view)}) {
-        const MsgId label = one.kind == raft::ChangeKind::kAdd ? _("Add {server}")
-                            : one.kind == raft::ChangeKind::kPromote
+    for (const raft::MembershipChange& change : {AddOrPromoteChange(view), RemoveChange(view)}) {
+        const MsgId label = change.kind == raft::ChangeKind::kAdd ? _("Add {server}")
+                            : change.kind == raft::ChangeKind::kPromote
                                 ? _("Promote {server} to voter")
                                 : _("Remove {server}");
-        menu.Add(menu.Say(label, {{"server", menu.Names({one.server})}}),
-                 sim::Command(sim::ChangeMembers{one}), WhyNoChange(view, one));
+        menu.Add(menu.Say(label, {{"server", menu.Names({change.server})}}),
+                 sim::Command(sim::ChangeMembers{change}), WhyNoChange(view, change));
     }
     const auto add_method = [&](MenuPage page, const MsgId& label, const MsgId& note) {
         MenuRow& row = menu.AddPage(label, page);

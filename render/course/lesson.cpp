@@ -400,8 +400,8 @@ float DrawLessonBarControls(const View& view, const Rect& bar) {
     const PageProgress progress = PageProgressOf(view.app_state.narration);
     if (progress.page_count == 0) return at.x;
     const bool narrow = IsPhoneWidth(bar.width(), theme.scale);
-    for (const PageLink& one : TitleBarLinks(view, narrow)) {
-        if (link(one.id, view.Say(one.label))) Follow(view, one);
+    for (const PageLink& title_link : TitleBarLinks(view, narrow)) {
+        if (link(title_link.id, view.Say(title_link.label))) Follow(view, title_link);
     }
     if (narrow) {
         const std::string text =

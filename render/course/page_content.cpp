@@ -456,8 +456,9 @@ bool OffersChoices(const Narration& narration) {
 std::vector<Narration::Choice> ChoicesOf(const Narration& narration, bool narrow) {
     if (OffersChoices(narration)) return narration.choices;
     std::vector<Narration::Choice> choices = narration.judged_answer.choices;
-    std::erase_if(choices,
-                  [&](const auto& one) { return narrow && !one.is_correct && !one.was_chosen; });
+    std::erase_if(choices, [&](const auto& option) {
+        return narrow && !option.is_correct && !option.was_chosen;
+    });
     return choices;
 }
 

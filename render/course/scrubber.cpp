@@ -108,9 +108,11 @@ std::vector<std::string> LatestMilestones(const View& view) {
     const raft::sim::EventId fork_event =
         app_state.history.branches()[app_state.history.branch()].fork_event;
     const auto past = MilestonesOf(view).past();
-    for (auto one = past.rbegin(); one != past.rend() && sentences.size() < kSentencesMax; ++one) {
-        if (track != nullptr ? !track->Contains(one->event) : one->event <= fork_event) break;
-        if (std::string sentence = SentenceInLesson(view, *one); !sentence.empty())
+    for (auto earlier = past.rbegin(); earlier != past.rend() && sentences.size() < kSentencesMax;
+         ++earlier) {
+        if (track != nullptr ? !track->Contains(earlier->event) : earlier->event <= fork_event)
+            break;
+        if (std::string sentence = SentenceInLesson(view, *earlier); !sentence.empty())
             sentences.insert(sentences.begin(), std::move(sentence));
     }
     return sentences;

@@ -183,7 +183,9 @@ void ListMoments(const View& view, ExportRange& range) {
                                mark.name, mark.position});
         }
     }
-    const auto order = [](const OfferedMoment& one) { return std::pair(one.at, one.event); };
+    const auto order = [](const OfferedMoment& moment) {
+        return std::pair(moment.at, moment.event);
+    };
     std::ranges::stable_sort(moments, {}, order);
     const OfferedMoment current{.event = view.cluster.last_event(),
                                 .at = history.now(),

@@ -110,7 +110,7 @@ void OpenPackageDialog(const View& view) {
     const auto open_script = view.app_state.packaged_script();
     if (!open_script) return;
     const auto known = std::ranges::find_if(
-        candidates, [&](const auto& one) { return one.script.id == open_script->id; });
+        candidates, [&](const auto& candidate) { return candidate.script.id == open_script->id; });
     const PackageDialog::Candidate candidate{*open_script, view.app_state.title,
                                              view.app_state.narration.lesson_number};
     if (known == candidates.end()) {

@@ -193,17 +193,22 @@ constexpr float kGroupOpacity = 0.11F;
 std::vector<const Anchor*> AnchorsOf(const ScreenTargets& targets, const FigurePanel& panel) {
     std::vector<const Anchor*> anchors;
     const auto find = [&](const auto& matches) {
-        const auto anchor = std::find_if(panel.anchors.rbegin(), panel.anchors.rend(),
-                                         [&](const Anchor& one) { return matches(one.target); });
+        const auto anchor =
+            std::find_if(panel.anchors.rbegin(), panel.anchors.rend(),
+                         [&](const Anchor& candidate) { return matches(candidate.target); });
         anchors.push_back(anchor == panel.anchors.rend() ? nullptr : &*anchor);
     };
     for (const raft::NodeId id : targets.servers)
-        find([&](const auto& one) { return !one.servers.empty() && one.servers[0] == id; });
+        find([&](const auto& candidate) {
+            return !candidate.servers.empty() && candidate.servers[0] == id;
+        });
     for (const auto& entry : targets.entries)
-        find([&](const auto& one) { return !one.entries.empty() && one.entries[0] == entry; });
+        find([&](const auto& candidate) {
+            return !candidate.entries.empty() && candidate.entries[0] == entry;
+        });
     if (const auto& filter = targets.message_filter)
-        find([&](const auto& one) {
-            return one.message_filter && FilterCovers(*filter, *one.message_filter);
+        find([&](const auto& candidate) {
+            return candidate.message_filter && FilterCovers(*filter, *candidate.message_filter);
         });
     if (std::ranges::count(anchors, nullptr) > 0) anchors.clear();
     return anchors;

@@ -62,9 +62,10 @@ std::vector<MessageArrow> ArrowsWithin(const View& view, const raft::sim::Indexe
 void MatchReplies(std::vector<MessageArrow>& arrows) {
     for (auto reply = arrows.rbegin(); reply != arrows.rend(); ++reply) {
         if (reply->type != raft::MessageType::kAppendEntriesReply) continue;
-        const auto request = std::find_if(reply, arrows.rend(), [&](const MessageArrow& one) {
-            return one.from_lane == reply->to_lane && one.to_lane == reply->from_lane &&
-                   one.fate == MessageArrow::Fate::kDelivered && one.ends_at <= reply->sent_at;
+        const auto request = std::find_if(reply, arrows.rend(), [&](const MessageArrow& candidate) {
+            return candidate.from_lane == reply->to_lane && candidate.to_lane == reply->from_lane &&
+                   candidate.fate == MessageArrow::Fate::kDelivered &&
+                   candidate.ends_at <= reply->sent_at;
         });
         // A reply whose request is too old to be known must not count as a step.
         reply->is_heartbeat = !reply->is_rejection;
@@ -230,9 +231,10 @@ class IntervalChooser {
             return false;
         const float gap = kAxisBreakWidth * view_.theme.scale;
         float room = width_ + gap;
-        for (auto one = intervals.rbegin(); one != intervals.rend() && room >= 0; ++one) {
-            if (one->end < start) break;
-            const Micros length = one->end - std::max(one->start, start);
+        for (auto interval = intervals.rbegin(); interval != intervals.rend() && room >= 0;
+             ++interval) {
+            if (interval->end < start) break;
+            const Micros length = interval->end - std::max(interval->start, start);
             room -= gap + hop_width * static_cast<float>(length) / static_cast<float>(hop_);
         }
         return room >= 0;

@@ -230,14 +230,14 @@ class RingInput {
             DrawIcon(canvas, Icon::kScissors, cut->to + Vec2{0, -16 * theme_.scale},
                      16 * theme_.scale, theme_.alarm);
         }
-        if (const SceneMessage* const one = DraggedMessage()) {
-            canvas.Line(one->placement.center, drag_.pointer,
+        if (const SceneMessage* const symbol = DraggedMessage()) {
+            canvas.Line(symbol->placement.center, drag_.pointer,
                         {theme_.text_muted, theme_.thin_stroke});
-            DrawMessage(canvas, theme_, one->symbol,
+            DrawMessage(canvas, theme_, symbol->symbol,
                         {.center = drag_.pointer,
-                         .size = one->placement.size,
+                         .size = symbol->placement.size,
                          .lost = IsDraggedOffPath(),
-                         .command_font_size = one->placement.command_font_size});
+                         .command_font_size = symbol->placement.command_font_size});
             if (IsDraggedOffPath()) DrawDropHint(canvas, _("Release to drop the message"));
         }
         if (NewPartitionSide()) DrawDropHint(canvas, _("Release to join this side"));
@@ -263,10 +263,10 @@ class RingInput {
                 placement.center, placement.radius);
         }
         if (!style_.has_all_tab_stops) return;
-        for (const SceneMessage& one : scene_.messages) {
-            if (!one.is_in_flight) continue;
-            add("###message-" + std::to_string(one.id), one.target(), one.placement.center,
-                one.placement.size * 0.6F);
+        for (const SceneMessage& symbol : scene_.messages) {
+            if (!symbol.is_in_flight) continue;
+            add("###message-" + std::to_string(symbol.id), symbol.target(), symbol.placement.center,
+                symbol.placement.size * 0.6F);
         }
         if (!style_.accepts_actions) return;
         for (const SceneLink& link : scene_.links) {
@@ -392,17 +392,17 @@ class RingInput {
 
     // Returns the dragged message, or null if there is none or it is no longer in flight.
     [[nodiscard]] const SceneMessage* DraggedMessage() const {
-        const auto found = std::ranges::find_if(scene_.messages, [&](const SceneMessage& one) {
-            return drag_.message_id == one.id && one.is_in_flight;
+        const auto found = std::ranges::find_if(scene_.messages, [&](const SceneMessage& symbol) {
+            return drag_.message_id == symbol.id && symbol.is_in_flight;
         });
         return found == scene_.messages.end() ? nullptr : &*found;
     }
 
     // Returns whether releasing the dragged message would drop it.
     [[nodiscard]] bool IsDraggedOffPath() const {
-        const SceneMessage* const one = DraggedMessage();
-        return one != nullptr && DistanceTo(one->lane, drag_.pointer) >
-                                     std::max(one->placement.size * kDropDistance, 24.0F);
+        const SceneMessage* const symbol = DraggedMessage();
+        return symbol != nullptr && DistanceTo(symbol->lane, drag_.pointer) >
+                                        std::max(symbol->placement.size * kDropDistance, 24.0F);
     }
 
     // Draws a label beside the pointer that says what releasing would do.
@@ -438,24 +438,26 @@ void ReportScene(const View& view, const RingScene& scene) {
     boxes.labels.clear();
     boxes.messages.clear();
     for (const SceneLabel& label : scene.labels) boxes.labels.push_back(label.box);
-    for (const SceneMessage& one : scene.messages) {
-        if (one.message != nullptr) boxes.messages.push_back(one.box);
+    for (const SceneMessage& symbol : scene.messages) {
+        if (symbol.message != nullptr) boxes.messages.push_back(symbol.box);
     }
     if (view.report == nullptr) return;
     std::size_t omitted_count = scene.omitted_count;
-    for (const SceneServer& one : scene.servers) omitted_count += one.placement.shows_name ? 0 : 1;
+    for (const SceneServer& scene_server : scene.servers)
+        omitted_count += scene_server.placement.shows_name ? 0 : 1;
     const RingLayout& ring = scene.layout;
     // Entries with commands need longer links than other symbols do.
     const bool has_short_links =
         2 * ring.ring_radius * std::sin(kPi / static_cast<float>(ring.seats.size())) <
         3.7F * ring.node_radius;
     bool is_crowded = false;
-    for (const SceneMessage& one : scene.messages) {
-        if (one.symbol.cells.empty() || one.symbol.cells[0].label.empty()) continue;
-        const bool lacks_command = one.placement.command_font_size == 0;
+    for (const SceneMessage& symbol : scene.messages) {
+        if (symbol.symbol.cells.empty() || symbol.symbol.cells[0].label.empty()) continue;
+        const bool lacks_command = symbol.placement.command_font_size == 0;
         is_crowded |= has_short_links || lacks_command;
         // Close to a cut, a command is left out on purpose, so that it does not cover the sender.
-        if (lacks_command && !view.cluster.network().IsCut(one.message->from, one.message->to))
+        if (lacks_command &&
+            !view.cluster.network().IsCut(symbol.message->from, symbol.message->to))
             omitted_count += 1;
     }
     view.ReportOmittedLabels(omitted_count);

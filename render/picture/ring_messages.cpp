@@ -62,16 +62,18 @@ void AddMessagesInFlight(const View& view, std::vector<Traveler>& travelers) {
     constexpr float kLineStep = 0.15F;
     const raft::sim::Network& network = view.cluster.network();
     std::map<std::pair<NodeId, NodeId>, std::vector<std::size_t>> held_by_link;
-    for (const raft::sim::InFlightMessage* one : network.InFlight()) {
-        const bool is_held = one->held || one->awaits_manual_delivery;
-        if (is_held) held_by_link[{one->message.from, one->message.to}].push_back(travelers.size());
-        travelers.push_back(
-            {.message = &one->message,
-             .id = one->id,
-             .progress = is_held ? kHeldProgress
-                                 : ProgressOf(one->sent_at, one->due_at, view.cluster.now()),
-             .is_held = is_held,
-             .is_stopped = network.IsCut(one->link_index)});
+    for (const raft::sim::InFlightMessage* in_flight : network.InFlight()) {
+        const bool is_held = in_flight->held || in_flight->awaits_manual_delivery;
+        if (is_held)
+            held_by_link[{in_flight->message.from, in_flight->message.to}].push_back(
+                travelers.size());
+        travelers.push_back({.message = &in_flight->message,
+                             .id = in_flight->id,
+                             .progress = is_held ? kHeldProgress
+                                                 : ProgressOf(in_flight->sent_at, in_flight->due_at,
+                                                              view.cluster.now()),
+                             .is_held = is_held,
+                             .is_stopped = network.IsCut(in_flight->link_index)});
     }
     for (const auto& [link, line] : held_by_link) {
         for (std::size_t i = 0; i < line.size() && line.size() <= kLineLengthMax; ++i)
@@ -104,10 +106,10 @@ void AddLostMessages(const View& view, std::vector<Traveler>& travelers) {
 // Adds clients' requests and replies in flight, and those for which a client waits in vain.
 void AddClientMessages(const View& view, std::vector<Traveler>& travelers) {
     const raft::sim::Cluster& cluster = view.cluster;
-    const auto add = [&](Traveler one) {
+    const auto add = [&](Traveler traveler) {
         const auto is_hidden = [&](NodeId id) { return id != NodeId{} && IsHidden(view, id); };
-        one.is_stopped = cluster.network().CutEvent(one.client_hop).has_value();
-        if (!is_hidden(one.from) && !is_hidden(one.to)) travelers.push_back(one);
+        traveler.is_stopped = cluster.network().CutEvent(traveler.client_hop).has_value();
+        if (!is_hidden(traveler.from) && !is_hidden(traveler.to)) travelers.push_back(traveler);
     };
     for (const raft::sim::Request& request : cluster.requests()) {
         if (!request.waiting() || !request.lost_on) continue;
@@ -116,32 +118,36 @@ void AddClientMessages(const View& view, std::vector<Traveler>& travelers) {
              .is_in_flight = false,
              .fade_progress = 0});
     }
-    for (const raft::sim::ClientMessage& one : cluster.simulation().clients.message_slots()) {
-        if (one.id == 0 || !(one.held || view.style.shows_client_messages)) continue;
-        const bool is_held = !one.arrival_time();
-        add({.client_hop = one.hop,
-             .id = one.id,
+    for (const raft::sim::ClientMessage& client_message :
+         cluster.simulation().clients.message_slots()) {
+        if (client_message.id == 0 || !(client_message.held || view.style.shows_client_messages))
+            continue;
+        const bool is_held = !client_message.arrival_time();
+        add({.client_hop = client_message.hop,
+             .id = client_message.id,
              .progress =
-                 is_held ? kHeldProgress : ProgressOf(one.sent_at, one.due_at, cluster.now()),
+                 is_held ? kHeldProgress
+                         : ProgressOf(client_message.sent_at, client_message.due_at, cluster.now()),
              .is_held = is_held});
     }
 }
 
-bool IsPointedAt(const View& view, const Traveler& one) {
-    const Target target{TargetKind::kMessage, one.id, 0};
-    return one.is_in_flight && (view.IsHighlighted(target) || IsActionTarget(view, target));
+bool IsPointedAt(const View& view, const Traveler& traveler) {
+    const Target target{TargetKind::kMessage, traveler.id, 0};
+    return traveler.is_in_flight && (view.IsHighlighted(target) || IsActionTarget(view, target));
 }
 
 // `focus` is the message of the event in focus, or null.
-Rank RankOf(const View& view, const Traveler& one, const raft::sim::MessageEvent* focus) {
+Rank RankOf(const View& view, const Traveler& traveler, const raft::sim::MessageEvent* focus) {
     const Target& selected = view.ui.selected_target;
-    if (one.is_in_flight && selected.kind == TargetKind::kMessage && selected.id == one.id)
+    if (traveler.is_in_flight && selected.kind == TargetKind::kMessage &&
+        selected.id == traveler.id)
         return Rank::kSelected;
-    if (IsPointedAt(view, one)) return Rank::kPointedAt;
-    if (focus != nullptr && one.id == focus->id) return Rank::kFocused;
-    if (one.message != nullptr && raft::sim::IsRoutine(*one.message))
-        return one.is_in_flight ? Rank::kRoutine : Rank::kLostRoutine;
-    return one.is_in_flight ? Rank::kOther : Rank::kLost;
+    if (IsPointedAt(view, traveler)) return Rank::kPointedAt;
+    if (focus != nullptr && traveler.id == focus->id) return Rank::kFocused;
+    if (traveler.message != nullptr && raft::sim::IsRoutine(*traveler.message))
+        return traveler.is_in_flight ? Rank::kRoutine : Rank::kLostRoutine;
+    return traveler.is_in_flight ? Rank::kOther : Rank::kLost;
 }
 
 std::vector<Traveler> TravelersOf(const View& view) {
@@ -156,12 +162,12 @@ std::vector<Traveler> TravelersOf(const View& view) {
         travelers.push_back(
             {.message = &focus->message, .id = focus->id, .progress = 1, .is_in_flight = false});
     if (!SettingsOf(view).hidden_servers.empty() || !SettingsOf(view).hidden_messages.empty()) {
-        std::erase_if(travelers, [&](const Traveler& one) {
-            return IsHidden(view, raft::TypeOf(*one.message), one.from, one.to);
+        std::erase_if(travelers, [&](const Traveler& traveler) {
+            return IsHidden(view, raft::TypeOf(*traveler.message), traveler.from, traveler.to);
         });
     }
     if (view.Shows(raft::sim::ScreenPart::kClients)) AddClientMessages(view, travelers);
-    for (Traveler& one : travelers) one.rank = RankOf(view, one, focus);
+    for (Traveler& traveler : travelers) traveler.rank = RankOf(view, traveler, focus);
     return travelers;
 }
 
@@ -219,8 +225,8 @@ class MessageGroups {
 
     void AddAll() {
         for (int rank = 0; rank <= static_cast<int>(Rank::kLostRoutine); ++rank) {
-            for (const Traveler& one : travelers_) {
-                if (one.rank == static_cast<Rank>(rank)) Add(one);
+            for (const Traveler& traveler : travelers_) {
+                if (traveler.rank == static_cast<Rank>(rank)) Add(traveler);
             }
         }
         scene_.has_focused_message = !shown_.empty() && shown_.front()->rank <= Rank::kFocused;
@@ -237,89 +243,96 @@ class MessageGroups {
         std::vector<std::pair<float, std::size_t>> symbols{};
     };
 
-    // Returns how much of its lane `one` has covered.
-    [[nodiscard]] float FractionOf(const Traveler& one) const {
+    // Returns how much of its lane `traveler` has covered.
+    [[nodiscard]] float FractionOf(const Traveler& traveler) const {
         // The simulator drops a message on a cut link when it is due. Until then it waits there.
-        if (one.is_stopped) return std::min(2.5F * EasedProgress(one.progress), 1.0F);
-        if (!is_crowded_ || one.message == nullptr || one.is_held || one.rank <= Rank::kFocused)
-            return EasedProgress(one.progress);
+        if (traveler.is_stopped) return std::min(2.5F * EasedProgress(traveler.progress), 1.0F);
+        if (!is_crowded_ || traveler.message == nullptr || traveler.is_held ||
+            traveler.rank <= Rank::kFocused)
+            return EasedProgress(traveler.progress);
         // A symbol for a whole link stands still, away from the requester, where all links meet.
-        return raft::IsReply(raft::TypeOf(*one.message)) ? 0.15F : 0.6F;
+        return raft::IsReply(raft::TypeOf(*traveler.message)) ? 0.15F : 0.6F;
     }
 
-    // Counts `one` in a symbol that is at the same place on its lane, or else gives it its own.
-    void Add(const Traveler& one) {
-        Route& route = RouteOf(one);
-        const float fraction = FractionOf(one);
+    // Counts `traveler` in a symbol that is at the same place on its lane, or else gives it its
+    // own.
+    void Add(const Traveler& traveler) {
+        Route& route = RouteOf(traveler);
+        const float fraction = FractionOf(traveler);
         for (const auto& [other_fraction, index] : route.symbols) {
             const float gap = std::abs(other_fraction - fraction) * route.length;
-            const bool is_near = is_crowded_ || gap < (one.is_stopped ? 1.6F : 0.7F) * size_;
+            const bool is_near = is_crowded_ || gap < (traveler.is_stopped ? 1.6F : 0.7F) * size_;
             // A page may speak of either of two different messages.
             const bool stays_apart =
-                view_.style.spreads_messages && !one.is_stopped && one.message != nullptr &&
-                raft::TypeOf(*one.message) != scene_.messages[index].symbol.type;
-            if (is_near && !stays_apart && Join(index, one)) return;
+                view_.style.spreads_messages && !traveler.is_stopped &&
+                traveler.message != nullptr &&
+                raft::TypeOf(*traveler.message) != scene_.messages[index].symbol.type;
+            if (is_near && !stays_apart && Join(index, traveler)) return;
         }
-        route.symbols.emplace_back(fraction, AddSymbol(one, Place(one, route.lane, fraction)));
+        route.symbols.emplace_back(fraction,
+                                   AddSymbol(traveler, Place(traveler, route.lane, fraction)));
     }
 
-    // Returns the index of the symbol that counts `one`. Requests that cover each other as they
-    // leave their sender share one, and so do replies as they reach it.
-    std::size_t AddSymbol(const Traveler& one, SceneMessage own) {
+    // Returns the index of the symbol that counts `traveler`. Requests that cover each other as
+    // they leave their sender share one, and so do replies as they reach it.
+    std::size_t AddSymbol(const Traveler& traveler, SceneMessage own) {
         const auto look = [](const MessageSymbol& symbol, const Traveler& shown) {
             return std::tuple(symbol.type, symbol.term, symbol.is_success, symbol.is_routine,
                               shown.is_stopped, shown.is_held);
         };
-        if (one.message != nullptr && !view_.style.spreads_messages) {
-            auto& others = by_requester_[raft::IsReply(own.symbol.type) ? one.to : one.from];
+        if (traveler.message != nullptr && !view_.style.spreads_messages) {
+            auto& others =
+                by_requester_[raft::IsReply(own.symbol.type) ? traveler.to : traveler.from];
             const Rect core = own.box.Inset(1);
             for (const std::size_t index : others) {
                 const SceneMessage& other = scene_.messages[index];
                 if (!other.box.Overlaps(core)) continue;
                 const Traveler& shown = *shown_[index];
-                const bool is_alike = (shown.from == one.from && shown.to == one.to) ||
-                                      look(other.symbol, shown) == look(own.symbol, one);
-                if (is_alike && Join(index, one)) return index;
+                const bool is_alike = (shown.from == traveler.from && shown.to == traveler.to) ||
+                                      look(other.symbol, shown) == look(own.symbol, traveler);
+                if (is_alike && Join(index, traveler)) return index;
             }
             others.push_back(shown_.size());
         }
         scene_.messages.push_back(std::move(own));
-        shown_.push_back(&one);
+        shown_.push_back(&traveler);
         return shown_.size() - 1;
     }
 
-    // Counts `one` in the symbol at `index`. Returns false if both must stay visible.
-    bool Join(std::size_t index, const Traveler& one) {
+    // Counts `traveler` in the symbol at `index`. Returns false if both must stay visible.
+    bool Join(std::size_t index, const Traveler& traveler) {
         const Traveler& shown = *shown_[index];
-        const bool share_fate =
-            shown.is_in_flight == one.is_in_flight || (shown.is_stopped && one.is_stopped);
-        if (!share_fate || shown.is_delivered() || one.is_delivered() || one.rank <= Rank::kFocused)
+        const bool share_fate = shown.is_in_flight == traveler.is_in_flight ||
+                                (shown.is_stopped && traveler.is_stopped);
+        if (!share_fate || shown.is_delivered() || traveler.is_delivered() ||
+            traveler.rank <= Rank::kFocused)
             return false;
         SceneMessage& symbol = scene_.messages[index];
         symbol.placement.count += 1;
-        if (one.message != nullptr) symbol.members.push_back(one.message);
+        if (traveler.message != nullptr) symbol.members.push_back(traveler.message);
         return true;
     }
 
-    Route& RouteOf(const Traveler& one) {
+    Route& RouteOf(const Traveler& traveler) {
         const std::vector<std::size_t>& sides = scene_.spec.partition_sides;
-        const Slot from = SlotOf(view_.cluster, one.from);
-        const Slot to = SlotOf(view_.cluster, one.to);
-        const bool is_of_client = one.message == nullptr && !one.client_hop.is_forwarded();
+        const Slot from = SlotOf(view_.cluster, traveler.from);
+        const Slot to = SlotOf(view_.cluster, traveler.to);
+        const bool is_of_client =
+            traveler.message == nullptr && !traveler.client_hop.is_forwarded();
         const bool meets_partition =
-            one.is_stopped && std::max(from, to) < sides.size() && sides[from] != sides[to];
+            traveler.is_stopped && std::max(from, to) < sides.size() && sides[from] != sides[to];
         // Clients without a card share one lane.
-        const bool has_card = is_of_client && CardOf(view_, scene_, one.client_hop) != nullptr;
-        const std::uint64_t client = has_card ? raft::Number(one.client_hop.client) : 0;
-        const auto [found, is_new] =
-            routes_.try_emplace(client << 18U | (from & 0xFFU) << 10U |
-                                ((meets_partition ? sides[to] : to) & 0xFFU) << 2U |
-                                (one.is_stopped ? 2U : 0U) | (one.message == nullptr ? 1U : 0U));
+        const bool has_card = is_of_client && CardOf(view_, scene_, traveler.client_hop) != nullptr;
+        const std::uint64_t client = has_card ? raft::Number(traveler.client_hop.client) : 0;
+        const auto [found, is_new] = routes_.try_emplace(
+            client << 18U | (from & 0xFFU) << 10U |
+            ((meets_partition ? sides[to] : to) & 0xFFU) << 2U | (traveler.is_stopped ? 2U : 0U) |
+            (traveler.message == nullptr ? 1U : 0U));
         if (!is_new) return found->second;
         Lane lane = meets_partition ? LaneToCut(scene_, from, sides[to])
-                    : is_of_client  ? LaneToClient(view_, scene_, one.client_hop)
+                    : is_of_client  ? LaneToClient(view_, scene_, traveler.client_hop)
                                     : LaneOf(scene_.layout, from, to);
-        if (one.is_stopped && !meets_partition) {
+        if (traveler.is_stopped && !meets_partition) {
             // The break is in the middle of the link.
             const float length = std::max(Distance(lane.from, lane.to), 1.0F);
             const float end = is_of_client ? 0.5F : std::max(0.5F - 0.8F * size_ / length, 0.05F);
@@ -329,47 +342,50 @@ class MessageGroups {
     }
 
     // Returns the font size of the commands in a message; 0 if there is no room for them.
-    [[nodiscard]] float CommandFontSize(const Traveler& one, float lane_length) const {
+    [[nodiscard]] float CommandFontSize(const Traveler& traveler, float lane_length) const {
         const float font_size = view_.style.keeps_ring_font ? scene_.spec.min_font_size
                                                             : std::max(view_.theme.font_size.tiny,
                                                                        std::round(size_ * 0.55F));
         const bool has_room = scene_.layout.detail_level == DetailLevel::kFull &&
                               scene_.layout.ring_radius > 5 * font_size;
         // Entries that will be lost must not cover their sender, or those that matter.
-        const bool is_cramped = one.is_stopped && lane_length < 2 * font_size;
+        const bool is_cramped = traveler.is_stopped && lane_length < 2 * font_size;
         return has_room && !is_cramped ? font_size : 0;
     }
 
-    // Returns a symbol for `one` alone.
-    [[nodiscard]] SceneMessage Place(const Traveler& one, const Lane& lane, float fraction) const {
+    // Returns a symbol for `traveler` alone.
+    [[nodiscard]] SceneMessage Place(const Traveler& traveler, const Lane& lane,
+                                     float fraction) const {
         const float length = Distance(lane.from, lane.to);
         // Among very many messages, and in the smallest symbols, nobody can read a term. On a short
         // link, a row of entries would cover the servers.
         const bool shows_cells = !is_crowded_ && scene_.layout.detail_level != DetailLevel::kSmall;
-        const std::size_t cell_count = !shows_cells                           ? 0
-                                       : length < 6 * size_ || one.is_stopped ? 1
-                                                                              : 2;
+        const std::size_t cell_count = !shows_cells                                ? 0
+                                       : length < 6 * size_ || traveler.is_stopped ? 1
+                                                                                   : 2;
         const Vec2 along = DirectionOn(lane, fraction);
         const float traveled = length * fraction;
         const PictureStyle& style = view_.style;
         SceneMessage result{
-            .message = one.message,
-            .id = one.id,
-            .is_in_flight = one.is_in_flight,
-            .is_highlighted = IsPointedAt(view_, one),
-            .symbol = one.message != nullptr ? SymbolOf(view_, *one.message, cell_count)
-                                             : MessageSymbol{.client_type = one.client_hop.type},
+            .message = traveler.message,
+            .id = traveler.id,
+            .is_in_flight = traveler.is_in_flight,
+            .is_highlighted = IsPointedAt(view_, traveler),
+            .symbol = traveler.message != nullptr
+                          ? SymbolOf(view_, *traveler.message, cell_count)
+                          : MessageSymbol{.client_type = traveler.client_hop.type},
             .placement = {.center = PointOn(lane, fraction),
                           .size = size_,
                           .trail_offset = along * -std::min(2.2F * size_, traveled + size_),
-                          .fade_fraction = one.fade_progress ? 0.3F + 0.7F * *one.fade_progress : 0,
-                          .held = one.is_held,
-                          .lost = one.fade_progress.has_value(),
-                          .command_font_size = CommandFontSize(one, length),
+                          .fade_fraction =
+                              traveler.fade_progress ? 0.3F + 0.7F * *traveler.fade_progress : 0,
+                          .held = traveler.is_held,
+                          .lost = traveler.fade_progress.has_value(),
+                          .command_font_size = CommandFontSize(traveler, length),
                           .count_font_size_min = style.keeps_ring_font ? style.ring_font_min : 0},
             .lane = lane,
             .fraction = fraction};
-        if (one.message != nullptr) result.members = {one.message};
+        if (traveler.message != nullptr) result.members = {traveler.message};
         MessagePlacement& placement = result.placement;
         // The symbol of a heartbeat fills only a part of its size.
         const Vec2 half =
@@ -380,14 +396,16 @@ class MessageGroups {
         // Entries are larger than the room at the ends of their lane.
         const float r = scene_.layout.node_radius;
         const float overhang = Clamp(reach(along) - 0.4F * r, 0.0F, length / 2);
-        const float shift = one.is_stopped ? std::max(reach(along) - 0.6F * size_, 0.0F) : overhang;
+        const float shift =
+            traveler.is_stopped ? std::max(reach(along) - 0.6F * size_, 0.0F) : overhang;
         placement.center = placement.center + along * (shift * (1 - 2 * fraction));
-        if (one.is_delivered() && !raft::IsReply(result.symbol.type)) {
+        if (traveler.is_delivered() && !raft::IsReply(result.symbol.type)) {
             // It makes way for its reply, which has just left, and keeps its highlight off the
             // receiver.
             const Vec2 right{-along.y, along.x};
             const bool has_reply = std::ranges::any_of(travelers_, [&](const Traveler& other) {
-                return other.from == one.to && other.to == one.from && other.progress < 0.5F;
+                return other.from == traveler.to && other.to == traveler.from &&
+                       other.progress < 0.5F;
             });
             const float gap = std::max(reach(right) + 0.85F * size_ - 2 * kLaneShift * r, 0.0F);
             placement.center = placement.center + right * (has_reply ? gap : 0) -
@@ -425,16 +443,16 @@ void SpreadMessages(RingScene& scene) {
     constexpr int kRounds = 12;
     constexpr std::size_t kSpreadMax = 24;
     std::vector<SceneMessage*> symbols;
-    for (SceneMessage& one : scene.messages) {
+    for (SceneMessage& symbol : scene.messages) {
         // Pushed off its short way to a card, a client's message would seem to be on a link.
-        if (one.message != nullptr) symbols.push_back(&one);
+        if (symbol.message != nullptr) symbols.push_back(&symbol);
     }
-    const auto move = [](SceneMessage* one, Vec2 offset) {
-        one->placement.center = one->placement.center + offset;
-        one->box = {one->box.min + offset, one->box.max + offset};
+    const auto move = [](SceneMessage* symbol, Vec2 offset) {
+        symbol->placement.center = symbol->placement.center + offset;
+        symbol->box = {symbol->box.min + offset, symbol->box.max + offset};
     };
-    const auto extent = [](const SceneMessage* one) {
-        return one->box.Inset(one->is_highlighted ? -0.2F * one->placement.size : 0);
+    const auto extent = [](const SceneMessage* symbol) {
+        return symbol->box.Inset(symbol->is_highlighted ? -0.2F * symbol->placement.size : 0);
     };
     for (int round = 0; round < kRounds && symbols.size() <= kSpreadMax; ++round) {
         for (std::size_t i = 0; i < symbols.size(); ++i) {
@@ -444,12 +462,13 @@ void SpreadMessages(RingScene& scene) {
                 move(symbols[other], push * -1);
             }
         }
-        for (SceneMessage* const one : symbols) {
-            for (const SceneLabel& label : scene.labels) move(one, WayOut(extent(one), label.box));
+        for (SceneMessage* const symbol : symbols) {
+            for (const SceneLabel& label : scene.labels)
+                move(symbol, WayOut(extent(symbol), label.box));
             for (const Vec2 server : scene.layout.node_centers) {
-                const Vec2 away = NearestIn(extent(one), server) - server;
+                const Vec2 away = NearestIn(extent(symbol), server) - server;
                 const float share = Distance({}, away) / (scene.layout.node_radius + 2);
-                if (share > 0 && share < 1) move(one, away * (1 / share - 1));
+                if (share > 0 && share < 1) move(symbol, away * (1 / share - 1));
             }
         }
     }
@@ -461,15 +480,15 @@ void AddSizes(const View& view, Canvas& metrics, RingScene& scene) {
     const TextStyle style{view.theme.text, scene.spec.min_font_size, FontKind::kSemiBold,
                           Align::kCenter};
     std::set<std::pair<NodeId, NodeId>> labeled_links;
-    for (SceneMessage& one : scene.messages) {
-        if (one.message == nullptr || !one.is_in_flight ||
-            !raft::sim::HasStatedSize(*one.message) ||
-            !labeled_links.emplace(one.message->from, one.message->to).second)
+    for (SceneMessage& symbol : scene.messages) {
+        if (symbol.message == nullptr || !symbol.is_in_flight ||
+            !raft::sim::HasStatedSize(*symbol.message) ||
+            !labeled_links.emplace(symbol.message->from, symbol.message->to).second)
             continue;
-        one.size = {raft::sim::PrintSize(raft::sim::PayloadSize(*one.message)), style};
-        const Vec2 half = metrics.MeasureText(one.size.text, style) * 0.5F + Vec2{gap, 0};
-        const Vec2 at{one.box.center().x, one.box.max.y + half.y + gap};
-        one.size.box = {at - half, at + half};
+        symbol.size = {raft::sim::PrintSize(raft::sim::PayloadSize(*symbol.message)), style};
+        const Vec2 half = metrics.MeasureText(symbol.size.text, style) * 0.5F + Vec2{gap, 0};
+        const Vec2 at{symbol.box.center().x, symbol.box.max.y + half.y + gap};
+        symbol.size.box = {at - half, at + half};
     }
 }
 

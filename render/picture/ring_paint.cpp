@@ -129,18 +129,19 @@ void PaintLinkSign(const Theme& theme, Canvas& canvas, const RingLayout& ring,
 
 // Returns the message under the pointer, or else the one in focus, or null.
 const SceneMessage* MarkedMessage(const RingScene& scene, const Target& pointed_target) {
-    for (const SceneMessage& one : scene.messages) {
-        if (one.is_in_flight && one.target() == pointed_target) return &one;
+    for (const SceneMessage& symbol : scene.messages) {
+        if (symbol.is_in_flight && symbol.target() == pointed_target) return &symbol;
     }
     return scene.has_focused_message ? &scene.messages.front() : nullptr;
 }
 
 // Paints the way that a message has come so far, to show its sender.
-void PaintPath(const View& view, Canvas& canvas, const RingLayout& ring, const SceneMessage& one) {
-    const float trimmed = view.cluster.Has(one.message->from) ? ring.node_radius / 2 : 0;
+void PaintPath(const View& view, Canvas& canvas, const RingLayout& ring,
+               const SceneMessage& symbol) {
+    const float trimmed = view.cluster.Has(symbol.message->from) ? ring.node_radius / 2 : 0;
     PaintLane(canvas,
-              {one.lane.from - DirectionOn(one.lane, 0) * trimmed, one.placement.center,
-               one.lane.midpoint_offset * one.fraction * one.fraction},
+              {symbol.lane.from - DirectionOn(symbol.lane, 0) * trimmed, symbol.placement.center,
+               symbol.lane.midpoint_offset * symbol.fraction * symbol.fraction},
               {view.theme.text, view.theme.normal_stroke});
 }
 
@@ -167,30 +168,31 @@ void PaintHeader(const View& view, Canvas& canvas, const RingScene& scene) {
 }
 
 // Paints a symbol. While `marked` is not null, all others recede.
-void PaintMessage(const View& view, Canvas& canvas, const SceneMessage& one,
+void PaintMessage(const View& view, Canvas& canvas, const SceneMessage& symbol,
                   const SceneMessage* marked) {
     constexpr float kRecededFade = 0.35F;
-    const bool is_highlighted = &one == marked || one.is_highlighted;
-    MessagePlacement placement = one.placement;
+    const bool is_highlighted = &symbol == marked || symbol.is_highlighted;
+    MessagePlacement placement = symbol.placement;
     if (marked != nullptr && !is_highlighted)
         placement.fade_fraction = std::max(placement.fade_fraction, kRecededFade);
-    if (&one == marked) placement.fade_fraction = std::min(placement.fade_fraction, kRecededFade);
-    const Rect outline = one.box.Inset(-0.25F * placement.size);
-    const bool is_requested = one.is_in_flight && IsActionTarget(view, one.target());
-    const bool is_selected = one.is_in_flight && view.IsSelected(one.target());
+    if (&symbol == marked)
+        placement.fade_fraction = std::min(placement.fade_fraction, kRecededFade);
+    const Rect outline = symbol.box.Inset(-0.25F * placement.size);
+    const bool is_requested = symbol.is_in_flight && IsActionTarget(view, symbol.target());
+    const bool is_selected = symbol.is_in_flight && view.IsSelected(symbol.target());
     if (is_highlighted && !is_requested && !is_selected) {
-        const bool is_round = one.symbol.cells.empty() && !one.symbol.snapshot;
+        const bool is_round = symbol.symbol.cells.empty() && !symbol.symbol.snapshot;
         DrawHighlight(canvas, view.theme, outline, placement.size * (is_round ? 0.8F : 0.4F));
     }
-    const Rect box = DrawMessage(canvas, view.theme, one.symbol, placement);
-    if (is_requested) MarkIfActionTarget(view, one.target(), outline);
+    const Rect box = DrawMessage(canvas, view.theme, symbol.symbol, placement);
+    if (is_requested) MarkIfActionTarget(view, symbol.target(), outline);
     if (is_selected && !is_requested) DrawSelection(canvas, view.theme, outline);
-    PaintPlate(canvas, view.theme, one.size);
+    PaintPlate(canvas, view.theme, symbol.size);
     if (view.report != nullptr) {
-        for (const raft::Message* member : one.members)
+        for (const raft::Message* member : symbol.members)
             view.AnchorAt(box, raft::TypeOf(*member), member->from, member->to);
     }
-    NoteShown(view, MarkOf(one.symbol));
+    NoteShown(view, MarkOf(symbol.symbol));
     if (placement.lost) NoteShown(view, LegendMark::kLostMessage);
     if (placement.held) NoteShown(view, LegendMark::kHeldMessage);
     if (placement.count > 1) NoteShown(view, LegendMark::kMessageCount);
@@ -242,8 +244,8 @@ void PaintCluster(const View& view, Canvas& canvas, const RingScene& scene,
 void PaintMessages(const View& view, Canvas& canvas, const RingScene& scene,
                    const Target& pointed_target) {
     const SceneMessage* const marked = MarkedMessage(scene, pointed_target);
-    for (auto one = scene.messages.rbegin(); one != scene.messages.rend(); ++one) {
-        if (&*one != marked) PaintMessage(view, canvas, *one, marked);
+    for (auto symbol = scene.messages.rbegin(); symbol != scene.messages.rend(); ++symbol) {
+        if (&*symbol != marked) PaintMessage(view, canvas, *symbol, marked);
     }
     if (marked != nullptr) PaintMessage(view, canvas, *marked, marked);
 }

@@ -79,12 +79,13 @@ void AddServers(const View& view, Canvas& metrics, const std::vector<Slot>& outs
     if (ring.detail_level != DetailLevel::kSmall) return;
     // The names stand outside such discs, as far as they fit. The most relevant come first.
     for (const bool is_relevant : {true, false}) {
-        for (SceneServer& one : scene.servers) {
-            const raft::sim::Server& server = view.cluster.servers()[one.slot];
-            if (is_relevant != (one.is_prominent || IsViolating(view, server.id()))) continue;
-            const Rect box = OuterNameRect(view, metrics, server, one.placement);
-            one.placement.shows_name = IsFree(ring, box);
-            if (one.placement.shows_name) ring.label_boxes.emplace_back(box);
+        for (SceneServer& scene_server : scene.servers) {
+            const raft::sim::Server& server = view.cluster.servers()[scene_server.slot];
+            if (is_relevant != (scene_server.is_prominent || IsViolating(view, server.id())))
+                continue;
+            const Rect box = OuterNameRect(view, metrics, server, scene_server.placement);
+            scene_server.placement.shows_name = IsFree(ring, box);
+            if (scene_server.placement.shows_name) ring.label_boxes.emplace_back(box);
         }
     }
 }
@@ -170,10 +171,11 @@ void AddLabels(const View& view, Canvas& metrics, std::vector<RingLabel> labels,
     }
 }
 
-HitArea HitAreaOf(const SceneMessage& one) {
-    const float size = one.placement.size;
-    const Vec2 overhang{std::max(one.box.width() - size, 0.0F) / 2, 0};
-    return {one.target(), one.box.center() - overhang, one.box.center() + overhang, size * 0.6F};
+HitArea HitAreaOf(const SceneMessage& symbol) {
+    const float size = symbol.placement.size;
+    const Vec2 overhang{std::max(symbol.box.width() - size, 0.0F) / 2, 0};
+    return {symbol.target(), symbol.box.center() - overhang, symbol.box.center() + overhang,
+            size * 0.6F};
 }
 
 }  // namespace
@@ -212,8 +214,8 @@ float MessageSizeOf(const RingScene& scene) {
 
 std::vector<HitArea> HitAreasOf(const RingScene& scene) {
     std::vector<HitArea> areas;
-    for (const SceneMessage& one : scene.messages) {
-        if (one.is_in_flight) areas.push_back(HitAreaOf(one));
+    for (const SceneMessage& symbol : scene.messages) {
+        if (symbol.is_in_flight) areas.push_back(HitAreaOf(symbol));
     }
     for (const SceneLink& link : scene.links) {
         const Lane& lane = link.lane;
@@ -235,10 +237,10 @@ Target TargetAt(const View& view, const RingScene& scene, Vec2 point, float touc
     };
     const float r = scene.layout.node_radius;
     if (const auto server = server_within(0.8F * r)) return *server;
-    for (const SceneMessage& one : scene.messages) {
-        const HitArea area = HitAreaOf(one);
+    for (const SceneMessage& symbol : scene.messages) {
+        const HitArea area = HitAreaOf(symbol);
         // Moving messages are hard to hit, so their target is larger than their shape.
-        if (one.is_in_flight &&
+        if (symbol.is_in_flight &&
             DistanceToSegment(point, area.from, area.to) <= std::max(area.radius + 3, touch_radius))
             return area.target;
     }

@@ -227,8 +227,9 @@ void DrawWithSubscripts(Canvas& canvas, Vec2 at, std::string_view text, const Te
     std::vector<std::string_view> runs;  // Normal text and subscripts alternate.
     std::size_t run_begin = 0;
     for (auto i = text.find("C_"); i != std::string_view::npos; i = text.find("C_", i + 1)) {
-        const auto* const name = std::ranges::find_if(
-            kSubscriptedNames, [&](auto one) { return text.substr(i).starts_with(one); });
+        const auto* const name = std::ranges::find_if(kSubscriptedNames, [&](auto subscripted) {
+            return text.substr(i).starts_with(subscripted);
+        });
         if (name == std::end(kSubscriptedNames)) continue;
         runs.insert(runs.end(), {text.substr(run_begin, i + 1 - run_begin), name->substr(2)});
         run_begin = i + name->size();

@@ -354,11 +354,13 @@ void Clients::Launch(Simulation& sim, Slot slot, bool is_instant) {
     message.due_at = sim.now + DrawDuration(client_rng_, latency);
     // A write does not overtake the client's earlier ones, except for attempts that the client has
     // given up on. Generated load stands for many independent writers, so it has no order.
-    const auto is_ordered_write = [&](const ClientMessage& one) {
-        if (one.id == 0 || one.hop != hop || hop.type != ClientMessageType::kRequest) return false;
-        const Request* const request = RequestOf(one.content.request_id);
+    const auto is_ordered_write = [&](const ClientMessage& client_message) {
+        if (client_message.id == 0 || client_message.hop != hop ||
+            hop.type != ClientMessageType::kRequest)
+            return false;
+        const Request* const request = RequestOf(client_message.content.request_id);
         return request != nullptr && request->command_id != 0 && !request->is_generated_load &&
-               request->attempt_count == one.content.origin.attempt_number;
+               request->attempt_count == client_message.content.origin.attempt_number;
     };
     if (!sim.options.allow_reordering && is_ordered_write(message)) {
         for (const ClientMessage& other : messages_.slots()) {

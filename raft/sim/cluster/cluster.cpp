@@ -57,7 +57,9 @@ std::optional<std::uint64_t> Cluster::next_scheduled_command_id() const {
 }
 
 std::span<const ScheduledCommand> Cluster::waiting_changes() const {
-    const auto is_timed = [](const ScheduledCommand& one) { return !one.waiting_change; };
+    const auto is_timed = [](const ScheduledCommand& scheduled_command) {
+        return !scheduled_command.waiting_change;
+    };
     return {sim_.scheduled_commands.begin(),
             std::ranges::find_if(sim_.scheduled_commands, is_timed)};
 }

@@ -50,8 +50,9 @@ bool HasStatedSize(const Message& message) {
     if (const auto* const chunk = std::get_if<InstallSnapshot>(&message.body))
         return chunk->padding != 0;
     const auto* const append = std::get_if<AppendEntries>(&message.body);
-    return append != nullptr && std::any_of(append->entries.begin(), append->entries.end(),
-                                            [](const Entry& one) { return StatedSize(one) != 0; });
+    return append != nullptr &&
+           std::any_of(append->entries.begin(), append->entries.end(),
+                       [](const Entry& entry) { return StatedSize(entry) != 0; });
 }
 
 // Whether two messages on one link carry the same entries or the same chunk.
@@ -460,11 +461,14 @@ void Network::SetBandwidth(NodeId from, NodeId to, Bandwidth bandwidth) {
 // ---- Queries ----
 
 bool Network::IsCongested(NodeId from, NodeId to, const ClusterOptions& options) const {
-    const auto is_held_up = [&](const InFlightMessage& one) {
-        if (one.id == 0 || one.message.from != from || one.message.to != to) return false;
-        const bool blocks_link = one.is_delayed && !options.allow_reordering;
-        return (blocks_link ? one.arrival_time().value_or(0) : one.transmission.high) -
-                   one.sent_at >=
+    const auto is_held_up = [&](const InFlightMessage& queued_message) {
+        if (queued_message.id == 0 || queued_message.message.from != from ||
+            queued_message.message.to != to)
+            return false;
+        const bool blocks_link = queued_message.is_delayed && !options.allow_reordering;
+        return (blocks_link ? queued_message.arrival_time().value_or(0)
+                            : queued_message.transmission.high) -
+                   queued_message.sent_at >=
                options.node.election_timeout_min;
     };
     return has_queues_ && std::ranges::any_of(messages_.slots(), is_held_up);

@@ -64,8 +64,8 @@ void RecordedCommit(Analysis& why, NodeId id, Index index) {
     if (is_uncommitted) RequireOwnEntry(why, *leader);
     if (is_uncommitted && log.last().term == why.NodeOf(*leader).current_term())
         index = std::max(index, log.FirstIndexOfTermAt(log.last_index()));
-    const auto has_entry = [&](NodeId one) {
-        return why.NodeOf(one).log().TermAt(index) == log.TermAt(index);
+    const auto has_entry = [&](NodeId holder) {
+        return why.NodeOf(holder).log().TermAt(index) == log.TermAt(index);
     };
     why.AddPrecondition(
         _("A majority, and {a} itself, must have the leader's entry at index {index}."),

@@ -208,9 +208,11 @@ Status History::DoOne(const SetBookmark& command) {
                                   {{"most", limits_.max_bookmarks}}));
     }
     std::vector<Bookmark>& bookmarks = branches_[OwnerOf(cursor())].bookmarks;
-    const auto insert_position = std::upper_bound(
-        bookmarks.begin(), bookmarks.end(), position(),
-        [](const Position& position, const Bookmark& one) { return position < one.position; });
+    const auto insert_position =
+        std::upper_bound(bookmarks.begin(), bookmarks.end(), position(),
+                         [](const Position& position, const Bookmark& bookmark) {
+                             return position < bookmark.position;
+                         });
     bookmarks.insert(insert_position, {command.name, position(), current_.cluster.last_event()});
     change_count_ += 1;
     return Status::Ok();
@@ -221,7 +223,7 @@ Status History::DoOne(const RemoveBookmark& command) {
     for (Branch& branch : branches_) {
         if (branch.is_pruned) continue;
         std::erase_if(branch.bookmarks,
-                      [&](const Bookmark& one) { return one.name == command.name; });
+                      [&](const Bookmark& bookmark) { return bookmark.name == command.name; });
     }
     change_count_ += 1;
     return Status::Ok();
@@ -757,10 +759,11 @@ std::size_t History::summary_count() const {
 // ---- Memory accounting ----
 
 void History::RecountRetainedBytes() {
-    const auto shared_bytes_of = [](const Checkpoint& one) {
+    const auto shared_bytes_of = [](const Checkpoint& checkpoint) {
         // Each server has its own pointers to the shared entries, of about a byte per entry.
-        return one.committed_payload_bytes +
-               LongestLog(*one.cluster) * (kBytesOfEntry + one.cluster->servers().size());
+        return checkpoint.committed_payload_bytes +
+               LongestLog(*checkpoint.cluster) *
+                   (kBytesOfEntry + checkpoint.cluster->servers().size());
     };
     retained_bytes_ = summary_count() * sizeof(EventSummary);
     for (const Branch& branch : branches_) {

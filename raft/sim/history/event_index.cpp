@@ -303,9 +303,11 @@ EventId EventIndex::LastEventUntil(Micros at) const {
     const Page& page = *(next_page - 1);
     if (page.summaries.empty() || page.end_time <= at)
         return page.first_event + page.event_count - 1;
-    const auto summary = std::upper_bound(
-        page.summaries.begin(), page.summaries.end(), at - page.start_time,
-        [](Micros wanted, const EventSummary& one) { return wanted < Micros{one.time_offset}; });
+    const auto summary =
+        std::upper_bound(page.summaries.begin(), page.summaries.end(), at - page.start_time,
+                         [](Micros wanted, const EventSummary& candidate) {
+                             return wanted < Micros{candidate.time_offset};
+                         });
     return page.first_event + static_cast<EventId>(summary - page.summaries.begin()) - 1;
 }
 

@@ -313,8 +313,9 @@ constexpr CommandSpec kChangeCommand{
 static Status Postpone(Simulation& sim, const ChangeMembers& command) {
     constexpr std::ptrdiff_t kWaitingMax = 100;
     std::vector<ScheduledCommand>& scheduled = sim.scheduled_commands;
-    const auto end = std::ranges::find_if(
-        scheduled, [](const ScheduledCommand& one) { return !one.waiting_change; });
+    const auto end = std::ranges::find_if(scheduled, [](const ScheduledCommand& scheduled_command) {
+        return !scheduled_command.waiting_change;
+    });
     if (end - scheduled.begin() >= kWaitingMax) {
         return Refused(FormatText(_("{most} commands are already scheduled; let some run first"),
                                   {{"most", kWaitingMax}}));

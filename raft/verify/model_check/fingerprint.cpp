@@ -135,10 +135,10 @@ void Fingerprint::PutLeader(const Node& node, const Leader& leader) {
     }
     if (const auto& change = leader.pending_change) {
         Add(change->target_configuration_, change->uses_joint_consensus_);
-        for (const CatchUp& one : change->newcomers_) {
+        for (const CatchUp& newcomer : change->newcomers_) {
             followers_hash += Fingerprint(permutation_)
-                                  .Add(one.server, one.round, one.target_index, one.caught_up,
-                                       node.clock() - one.round_started_at)
+                                  .Add(newcomer.server, newcomer.round, newcomer.target_index,
+                                       newcomer.caught_up, node.clock() - newcomer.round_started_at)
                                   .value();
         }
     }
@@ -181,10 +181,12 @@ void Fingerprint::Put(const SafetyMonitor& monitor) {
     Add(monitor.committed_log_, monitor.commit_marks_.size());
     for (const auto& mark : monitor.commit_marks_) Add(mark.last_index, mark.term);
     std::uint64_t sum = 0;
-    for (const auto& one : monitor.elections_)
-        sum += Fingerprint(permutation_).Add(one.term, one.leader).value();
-    for (const auto& one : monitor.early_applies_)
-        sum += Fingerprint(permutation_).Add(one.server, one.index, one.entry).value();
+    for (const auto& election : monitor.elections_)
+        sum += Fingerprint(permutation_).Add(election.term, election.leader).value();
+    for (const auto& early_apply : monitor.early_applies_)
+        sum += Fingerprint(permutation_)
+                   .Add(early_apply.server, early_apply.index, early_apply.entry)
+                   .value();
     Put(sum);
 }
 
