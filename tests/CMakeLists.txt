@@ -141,7 +141,7 @@ if(TARGET raftarium)
         endif()
         # These take seconds, and need only a shell.
         if(name MATCHES "^app/cli/(conventions|exit_codes|experiment|fuzz|gradebook|output|server_names)$"
-           OR name MATCHES "^lint/(design_card|absent_texts)$")
+           OR name MATCHES "^lint/(project_layout|absent_texts)$")
             set_property(TEST ${name} APPEND PROPERTY LABELS quick)
         endif()
         # These do not fit into the time limit of CI.

@@ -1,11 +1,11 @@
 #!/bin/bash
-# Checks the design card: the top-level entries, the four packages and one binary.
+# Checks what ARCHITECTURE.md promises: the top-level entries, the four packages and one binary.
 #
 # A package counts only if the compiled code calls it.
 set -euo pipefail
 build=$(dirname "$1")
 fail() {
-    echo "$1 The project's design card requires it."
+    echo "$1 See Dependencies in ARCHITECTURE.md."
     exit 1
 }
 
