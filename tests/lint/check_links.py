@@ -1,5 +1,6 @@
 """Checks that each relative link in a Markdown file leads to a tracked file or folder, and its
-fragment to a heading. Files that a build creates do not count. Run from the repository's root.
+fragment to a heading. Files that a build creates do not count. Also checks that docs/index.md links
+to every page of docs/. Run from the repository's root.
 """
 import collections
 import functools
@@ -43,5 +44,8 @@ def works(page, link):
 errors = [f"{page}: the link {link} has no target in the repository"
           for page in files if page.endswith(".md")
           for link in LINK.findall(prose_of(page)) if link and not works(page, link)]
+listed = {"docs/index.md", *(f"docs/{link}" for link in LINK.findall(prose_of("docs/index.md")))}
+errors += [f"docs/index.md: no link leads to {page}" for page in files
+           if page.startswith("docs/") and page.endswith(".md") and page not in listed]
 print(*errors, sep="\n")
 sys.exit(bool(errors))

@@ -145,10 +145,10 @@ def check_coverage():
     for page in [pathlib.Path("docs/tutorial.md"), *pathlib.Path("docs/teaching").glob("*.md")]:
         if ".zh" not in page.suffixes and not page.with_suffix(".zh.md").exists():
             errors.append(f"{page}: there is no Chinese version")
-    readme = pathlib.Path("README.md").read_text()
+    index = pathlib.Path("docs/index.md").read_text()
     for name in helps:
-        if f"`{name}`" not in readme:
-            errors.append(f"README.md: the subcommand {name} is missing")
+        if f"| `{name}` |" not in index:
+            errors.append(f"docs/index.md: the subcommand {name} is missing")
 
 
 install_wrapper()
