@@ -14,7 +14,7 @@ namespace render::views {
 // ---- The top bar and the playback bar ----
 
 // Draws the navigation, the title, the safety badge and the menus' buttons into the current window.
-// Every page has it; its height is `TopBarHeight`.
+// Every drawn page has it; its height is `TopBarHeight`.
 void DrawTopBar(const View& view, const Rect& rect);
 // Returns the tab of the top bar to which the screen belongs.
 [[nodiscard]] Action CurrentSection(const View& view);

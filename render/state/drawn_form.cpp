@@ -57,7 +57,7 @@ class DrawnForm final : public Form {
 
     // ---- Content ----
 
-    void Heading(const FormText& text, HeadingLevel level, const FormText& remark) override {
+    void Heading(const FormText& text, HeadingLevel level, const FormText& tag) override {
         EndGroup();
         const FontSizes& sizes = theme_.font_size;
         const TextStyle style{theme_.text,
@@ -66,9 +66,9 @@ class DrawnForm final : public Form {
                                                               : sizes.body,
                               FontKind::kSemiBold};
         if (flow_.cursor.y > flow_.top) flow_.cursor.y += theme_.spacing.tight;
-        const float remark_width = DrawTag(Say(remark), Ink::kMuted, flow_.right,
-                                           flow_.cursor.y + style.size * kFormLinePitch / 2);
-        const Lines lines = Wrap(Say(text), style, room().x - remark_width);
+        const float tag_width = DrawTag(Say(tag), Ink::kMuted, flow_.right,
+                                        flow_.cursor.y + style.size * kFormLinePitch / 2);
+        const Lines lines = Wrap(Say(text), style, room().x - tag_width);
         DrawLines(lines, Block(lines.height, theme_.spacing.tight).min);
     }
 

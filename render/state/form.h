@@ -134,9 +134,9 @@ class Form {
 
     // ---- Content ----
 
-    // `remark` is at the right end.
+    // `tag` is at the right end.
     virtual void Heading(const FormText& text, HeadingLevel level = HeadingLevel::kMinor,
-                         const FormText& remark = {}) = 0;
+                         const FormText& tag = {}) = 0;
     // Does nothing if `text` is empty and has no width.
     virtual void Paragraph(const FormText& text, const ParagraphStyle& style = {}) = 0;
     void Note(const FormText& text) { Paragraph(text, {.ink = Ink::kMuted, .is_small = true}); }

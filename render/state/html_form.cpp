@@ -47,12 +47,12 @@ class HtmlForm final : public Form {
 
     // ---- Content ----
 
-    void Heading(const FormText& text, HeadingLevel level, const FormText& remark) override {
+    void Heading(const FormText& text, HeadingLevel level, const FormText& tag) override {
         EndGroup();
         constexpr const char* kTags[] = {"h1", "h2", "h3"};
         html_.Open(kTags[static_cast<std::size_t>(level)], {{"tabindex", "-1"}});
         html_.Add("span", Say(text));
-        html_.Add("small", Say(remark), {{"class", "muted"}});
+        html_.Add("small", Say(tag), {{"class", "muted"}});
         html_.Close();
     }
 
