@@ -36,8 +36,8 @@ runs=$(sed -n 's/.*"runs":\([0-9]*\).*/\1/p' "$folder/lines" | paste -sd+)
 expect 1 --seeds 1..500 --break apply-when-appended --out-dir "$folder/found"
 script=$(find "$folder/found" -name '*.raft' | head -n 1)
 [ -n "$script" ] || fail "no script was written"
-lines=$(grep -vc '^#' "$script")
-[ "$lines" -le 25 ] || fail "the script has $lines lines"
+lines=$(grep -Evc '^(#|set |drop )' "$script")
+[ "$lines" -le 20 ] || fail "the script has $lines lines besides settings and lost messages"
 tail -n 1 "$script" | grep '^expect violation ' >/dev/null || fail "the script does not end by expecting"
 "$program" run "$script" >"$folder/out" 2>&1 ||
     fail "the script does not fail: $(cat "$folder/out")"
@@ -49,7 +49,8 @@ tail -n 1 "$folder/out" | grep '"kind":"summary"' >/dev/null || fail "no summary
 expect 1 --break commit-unanimously --time 2s
 grep -q '^# Can stall' "$folder/out" || fail "no stall: $(cat "$folder/out")"
 expect 0 --break send-one-entry --time 300ms
-grep -q '^No problem found.*not a proof' "$folder/out" || fail "no verdict: $(cat "$folder/out")"
+tr '\n' ' ' <"$folder/out" | grep '^No problem found.*not a proof' >/dev/null ||
+    fail "no verdict: $(cat "$folder/out")"
 expect 1 --break apply-when-appended --set noop=on
 grep -q ' events, ' "$folder/out" || fail "--set did not select the timed runs: $(cat "$folder/out")"
 expect 0 --break vote-for-all --servers 1 --seeds 1..20
