@@ -560,6 +560,8 @@ Items Merged(const Items& items, const Items& all) {
 // Whether `item` prepares what follows it, and so begins a step.
 bool LeadsIn(const Item& item) {
     using enum Milestone::Kind;
+    // A shrunk run has a proposal only beside its entry.
+    if (item.kind == kRequested && item.is_required) return false;
     return item.is_action() || item.kind == kLateMessage || item.kind == kVoted ||
            item.kind == kCandidacy || item.kind == kSteppedDown;
 }

@@ -20,6 +20,7 @@ constexpr int kTurnsMax = 8;
 // More are shrunk only if they have a better number of servers. Each replay of a stall is long.
 constexpr int kViolationsShrunkMax = 6;
 constexpr int kStallsShrunkMax = 2;
+constexpr std::size_t kStepsToHarm = 8;  // A write, and its replication after a log repair.
 constexpr std::uint32_t kInsertedStepIds = 1'000'000;  // Above the ids of a walk's own steps.
 
 // Lower is better. With two servers a majority is everybody, which hides what a quorum is for.
@@ -403,14 +404,14 @@ void WalkSearch::Consider(Finding finding) {
 
 // Each attempt repeats the walk, or its first part, with more writes, and then goes on at random.
 void WalkSearch::ContinueToHarm(const Finding& violation) {
-    constexpr std::size_t kStepsMax = 150'000;
+    constexpr std::size_t kHarmStepsMax = 150'000;
     constexpr int kShrunkMax = 5;
     const PreparedCluster start = violation.setup.Prepare();
     const auto cost_of = [](const Finding& each) {
         return std::tuple{!each.harm.has_value(), each.harm, each.steps.size()};
     };
     std::size_t step_count = 0;
-    for (int shrunk_count = 0; shrunk_count < kShrunkMax && step_count < kStepsMax;) {
+    for (int shrunk_count = 0; shrunk_count < kShrunkMax && step_count < kHarmStepsMax;) {
         const bool is_first = step_count == 0;
         Walk walk(start.cluster, violation.setup.features, Walk::End::kAtHarm);
         const std::size_t size = violation.steps.size();
@@ -438,7 +439,9 @@ void WalkSearch::WriteRun() {
     std::ranges::stable_sort(violations_, {},
                              [](const Finding& each) { return each.steps.size(); });
     for (const Finding& violation : violations_) {
-        if (!best_->harm) ContinueToHarm(violation);
+        // Another violation may be fewer steps away from its harm.
+        if (!best_->harm || best_->steps.size() > violation.steps.size() + kStepsToHarm)
+            ContinueToHarm(violation);
     }
     FindingShrinker(*this, *best_).RemoveBugs();
     const Features& features = best_->setup.features;
@@ -463,11 +466,8 @@ void WalkSearch::WriteRun() {
         failure = Recover(start, features, cluster, script).value_or(failure);
         for (TimedCommand& timed_command : script.commands) timed_command.at -= walk_duration;
         script.ends_at -= walk_duration;
-        staged.push_back({.commands = CommandsOfRelease(start),
-                          .preface = preface,
-                          .is_preface_key = true,
-                          .is_long = true,
-                          .recovers_in_raft = !best_->is_unsafe()});
+        staged.push_back(
+            {CommandsOfRelease(start), preface, /*is_preface_key=*/true, /*is_long=*/true});
         for (const sim::Command& command : ToScriptCommands(script, failure))
             staged.back().commands.push_back(command);
         // The `expect` of the failure is no part of what the two clusters are compared on.
@@ -475,6 +475,7 @@ void WalkSearch::WriteRun() {
         start.restore_commands.clear();
         staged.back().commands.pop_back();
     }
+    staged.back().needs_changes = true;
     start.cluster.SetRecording(true);
     Counterexample counterexample = CounterexampleOf(start, staged);
     if (best_->recovers) counterexample.expect_commands = expect_commands;

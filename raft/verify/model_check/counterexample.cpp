@@ -192,7 +192,7 @@ class SideBySide {
         counterexample_.steps.push_back(std::move(step));
         is_long_.push_back(staged.is_long);
         harm_ = staged.harm;
-        needs_change_ = staged.recovers_in_raft;
+        needs_change_ = needs_all_changes_ = staged.needs_changes;
         states_.push_back(std::move(cluster));
     }
 
@@ -283,7 +283,8 @@ class SideBySide {
     void Mark(Bug bug) {
         std::optional<std::size_t> first;
         if (HasFailed(states_.back())) first = LastChanceFor(bug);
-        if (!first && counterexample_.violates_safety) return;
+        // With several changes, one may be needed only for the harm.
+        if (!first && counterexample_.violates_safety && !needs_all_changes_) return;
         sim::Cluster correct = Restored(bug, first.value_or(0));
         bool disks_differ = false;
         for (std::size_t i = first.value_or(0); i < counterexample_.steps.size(); ++i) {
@@ -353,6 +354,7 @@ class SideBySide {
     std::vector<sim::Cluster> states_;  // At the start, and after each step with its events.
     std::vector<bool> is_long_{};       // By step.
     bool needs_change_ = false;         // With a rule restored, all steps ran without the failure.
+    bool needs_all_changes_ = false;    // See `StagedStep::needs_changes`.
     LocalizedText harm_{};              // Of the last step.
     sim::SummaryOptions summary_options_{.is_minimal = true};
     Counterexample counterexample_{};

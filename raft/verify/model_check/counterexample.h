@@ -64,10 +64,10 @@ struct StagedStep {
     LocalizedText preface{};      // Describes the part that no event reports; may be empty.
     bool is_preface_key = false;  // It belongs to `Counterexample::outline`.
     bool is_long = false;         // It has too many events to describe them.
-    // In the last step: a clause on what the violation has done to the application, or that correct
-    // Raft is known to make progress where this trace stalls.
+    // Only in the last step. `harm` is a clause on what the violation has done to the application.
     LocalizedText harm{};
-    bool recovers_in_raft = false;
+    // Correct Raft is known not to fail in this trace, and each changed rule has a part in it.
+    bool needs_changes = false;
 };
 
 // Describes the steps, which follow `prepared`. REQUIRES: its cluster records events.

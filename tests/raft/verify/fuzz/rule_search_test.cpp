@@ -249,7 +249,7 @@ TEST_CASE("rule search: the hardest runs are short, on few servers, and the same
         Searched({.bugs = SetOf({Bug::kChangeBeforeCommit, Bug::kSendOneEntry})});
     REQUIRE(change.run() != nullptr);
     CHECK(change.run()->final_cluster.servers().size() == 4);
-    CHECK(change.run()->step_count <= 33);
+    CHECK(change.run()->step_count <= 37);  // With the steps from the violation to its harm.
     CHECK(change.run()->counterexample.bugs == SetOf({Bug::kChangeBeforeCommit}));
 }
 
