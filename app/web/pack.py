@@ -114,7 +114,7 @@ def script():
 
 def program(catalog):
     """Returns program.bin: the number of parts, their lengths and the parts, xz-compressed."""
-    parts = [script(), catalog, first, rest, *(text for _, _, text in texts)]
+    parts = [script(), without_offsets(catalog), first, rest, *(text for _, _, text in texts)]
     # xz needs a decompressor in load.js, but its output is a fifth smaller than gzip's.
     how = {"id": lzma.FILTER_LZMA2, "preset": 9 | lzma.PRESET_EXTREME,
            "dict_size": 1 << 23, "lc": 4, "pb": 0}
@@ -143,7 +143,7 @@ def chinese():
 
 
 def without_offsets(catalog):
-    """Returns the .mo file with the offsets of its strings zeroed: gzip needs 20 kB for them."""
+    """Returns the .mo file with the offsets of its strings zeroed: they would take 20 kB."""
     catalog = bytearray(catalog)
     count, table = struct.unpack_from("<II", catalog, 8)
     expected = table + 16 * count
