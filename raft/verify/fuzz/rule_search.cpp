@@ -197,9 +197,9 @@ LocalizedText RuleSearch::Reason() const {
     }
     if (first.verdict != RuleVerdict::kUnsafe)
         text = sim::JoinSentences(text, DescribeOverlap(options_.bugs));
-    if (run() == nullptr || run()->counterexample.bugs == options_.bugs) return text;
+    if (needed == options_.bugs) return text;
     text = sim::JoinSentences(text, _("This run needs only the following."));
-    for (const Bug bug : run()->counterexample.bugs.List())
+    for (const Bug bug : needed.List())
         text = sim::JoinSentences(text, sim::SpecOf(bug).description);
     return text;
 }
