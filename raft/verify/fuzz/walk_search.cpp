@@ -307,13 +307,16 @@ void WalkSearch::TryKnownRuns() {
             const PreparedCluster start = setup.Prepare();
             Walk walk(start.cluster, setup.features, Walk::End::kAtViolation);
             std::optional<FuzzFailure> failure = FailureOfSteps(start, walk, steps, false);
-            const bool recovers = !failure && scope_ != Scope::kAllExtensionsSafety;
-            if (recovers) failure = FailureOfSteps(start, walk, {}, true);
-            if (failure) Consider({setup, walk.steps(), recovers, *std::move(failure)});
-            // The run was chosen for what it teaches, so a shorter one is no better.
-            if (!best_ || !best_->is_unsafe() || best_->recovers) continue;
-            refine_until_ = last_step_ = step_count_;
-            return;
+            if (failure && failure->violated_property) {
+                // The run was chosen for what it teaches, so a shorter one is no better.
+                best_ = {setup, walk.steps(), false, *std::move(failure)};
+                violations_ = {*best_};
+                refine_until_ = last_step_ = step_count_;
+                return;
+            }
+            if (scope_ == Scope::kAllExtensionsSafety) continue;
+            failure = FailureOfSteps(start, walk, {}, true);
+            if (failure) Consider({setup, walk.steps(), true, *std::move(failure)});
         }
     }
 }

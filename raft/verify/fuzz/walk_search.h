@@ -19,7 +19,7 @@ namespace raft::verify {
 [[nodiscard]] Features FeaturesOfRules(const BugSet& bugs);
 
 // A run that shows what goes wrong. Without any one of its steps, faults, features or bugs, it
-// would not.
+// would not. Only a known run keeps all its steps.
 struct FailingRun {
     FuzzFailure failure{};            // Its first violation, or its stall.
     std::optional<Harm> harm{};       // Where it ends, if a violation was found to lead to one.
