@@ -19,11 +19,11 @@ RuleVerdict VerdictOf(const FailingRun* run) {
 
 // Returns a clause on how `run` ends.
 LocalizedText OutcomeOf(const FailingRun& run) {
-    // In the order of `Harm`.
-    constexpr MsgId kHarms[] = {_("different commands are applied at one index"),
-                                _("an acknowledged write is lost"),
-                                _("a command is executed twice"), _("a read is stale")};
-    if (run.harm) return kHarms[static_cast<std::size_t>(*run.harm)];
+    // In the order of `Anomaly`.
+    constexpr MsgId kAnomalies[] = {_("different commands are applied at one index"),
+                                    _("an acknowledged write is lost"),
+                                    _("a command is executed twice"), _("a read is stale")};
+    if (run.anomaly) return kAnomalies[static_cast<std::size_t>(*run.anomaly)];
     if (!run.failure.violated_property) return run.failure.stall_text;
     return FormatText(_("{property} is violated"),
                       {{"property", NamesOf(*run.failure.violated_property)}});
@@ -68,7 +68,7 @@ RuleAnswer AnswerOf(const FailingRun* run, const Features& own) {
         const LocalizedText name = NamesOf(violation.property);
         if (std::ranges::count(properties, name) == 0) properties.push_back(name);
     }
-    if (!run->harm) return answer;
+    if (!run->anomaly) return answer;
     answer.scope = sim::JoinSentences(answer.scope,
                                       FormatText(_("The run violates {properties}."),
                                                  {{"properties", sim::JoinWithAnd(properties)}}));

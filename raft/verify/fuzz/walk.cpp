@@ -198,7 +198,7 @@ const sim::InFlightMessage* Walk::MessageOf(const WalkStep& step) const {
 }
 
 // Unlike Figure 2's, our follower acknowledges what it has committed without comparing it. After a
-// violation that would look like a second bug, so the harm must come about in another way.
+// violation that would look like a second bug, so the anomaly must come about in another way.
 bool Walk::ContradictsCommit(const Message& message) const {
     const auto* const request = std::get_if<AppendEntries>(&message.body);
     const Node& follower = cluster_.server(message.to).node();
@@ -380,28 +380,28 @@ bool Walk::Take(WalkStep step) {
     if (step.kind == StepKind::kDeliver)
         step.sent_by = step_by_message_[std::exchange(step.message_id, 0)];
     EnsureCapacity(steps_, 128).push_back(step);
-    if (end_ == End::kAtHarm) harm_ = FindHarm();
+    if (end_ == End::kAtAnomaly) anomaly_ = FindAnomaly();
     return true;
 }
 
-std::optional<Harm> Walk::FindHarmAt(NodeId server, const sim::NamedEntry& applied) {
+std::optional<Anomaly> Walk::FindAnomalyAt(NodeId server, const sim::NamedEntry& applied) {
     const Index index = applied.id.index;
     const auto& [first_server, first_entry] =
         applied_entries_.try_emplace(index, server, applied.content).first->second;
     const auto describe = [&, other_server = first_server](const MsgId& text,
                                                            const Operation& other) {
-        harm_text_ = FormatText(text, {{"server", PrintServer(server)},
-                                       {"entry", applied.Name()},
-                                       {"index", index},
-                                       {"first", PrintServer(other_server)},
-                                       {"other", sim::PrintEntryContent(other)}});
+        anomaly_text_ = FormatText(text, {{"server", PrintServer(server)},
+                                          {"entry", applied.Name()},
+                                          {"index", index},
+                                          {"first", PrintServer(other_server)},
+                                          {"other", sim::PrintEntryContent(other)}});
     };
     const LogCommand* const command = applied.content.command();
     const LogCommand* const first = first_entry.command();
     if (command != nullptr && first != nullptr && command->operation != first->operation) {
         describe(_("{server} applied {entry} at index {index}, where {first} had applied {other}"),
                  first->operation);
-        return Harm::kDifferentCommands;
+        return Anomaly::kDifferentCommands;
     }
     for (const sim::Request& request : cluster_.requests()) {
         const LogCommand* const write = std::get_if<LogCommand>(request.payload.get());
@@ -412,23 +412,23 @@ std::optional<Harm> Walk::FindHarmAt(NodeId server, const sim::NamedEntry& appli
         describe(_("{server} applied {entry} at index {index}, in place of the acknowledged write "
                    "{other}"),
                  write->operation);
-        return Harm::kLostWrite;
+        return Anomaly::kLostWrite;
     }
     return std::nullopt;
 }
 
-std::optional<Harm> Walk::FindHarm() {
-    std::optional<Harm> harm;
+std::optional<Anomaly> Walk::FindAnomaly() {
+    std::optional<Anomaly> anomaly;
     bool values_differ = false;
     for (const sim::Server& server : cluster_.servers()) {
         const Log& log = server.node().log();
         const StateMachine& machine = server.state_machine();
         const Index last = std::min(machine.last_applied(), log.last_index());
-        for (Index index = log.first_index(); index <= last && harm != Harm::kDifferentCommands;
-             ++index) {
+        for (Index index = log.first_index();
+             index <= last && anomaly != Anomaly::kDifferentCommands; ++index) {
             const Entry& entry = log.At(index);
-            if (const auto found = FindHarmAt(server.id(), {{entry.term, index}, entry}))
-                harm = found;
+            if (const auto found = FindAnomalyAt(server.id(), {{entry.term, index}, entry}))
+                anomaly = found;
         }
         // Equal logs can still be applied in different orders.
         if (machine.values().empty() || increment_count_ > 0 ||
@@ -440,14 +440,14 @@ std::optional<Harm> Walk::FindHarm() {
         values_differ |= values_.try_emplace(machine.last_applied(), value).first->second != value;
     }
     if (cluster_.violations().empty()) return std::nullopt;
-    if (harm == Harm::kDifferentCommands || (harm && !values_differ)) return harm;
-    harm_text_ = {};
-    if (values_differ) return Harm::kDifferentCommands;
+    if (anomaly == Anomaly::kDifferentCommands || (anomaly && !values_differ)) return anomaly;
+    anomaly_text_ = {};
+    if (values_differ) return Anomaly::kDifferentCommands;
     for (const sim::Request& request : cluster_.requests()) {
         if (!request.violates_linearizability) continue;
-        if (request.is_stale) return Harm::kStaleRead;
+        if (request.is_stale) return Anomaly::kStaleRead;
         if (put_count_ == 0 && sim::NumberIn(request.result_value) > increment_count_)
-            return Harm::kExecutedTwice;
+            return Anomaly::kExecutedTwice;
     }
     return std::nullopt;
 }
@@ -480,7 +480,7 @@ std::vector<StagedStep> Walk::Stage(sim::Cluster start) const {
                     : sim::Deliver{ReadableSelector(start.network(), *deliver->selector.id)});
         }
     }
-    if (harm_) staged.back().harm = harm_text_;
+    if (anomaly_) staged.back().anomaly = anomaly_text_;
     return staged;
 }
 

@@ -82,8 +82,8 @@ struct WalkSetup {
     [[nodiscard]] PreparedCluster Prepare() const;
 };
 
-// What a violation of safety does to the application.
-enum class Harm : std::uint8_t {
+// What a violation of safety does to the state machines or their clients.
+enum class Anomaly : std::uint8_t {
     kDifferentCommands,  // They are applied at one index.
     kLostWrite,          // It had been acknowledged.
     kExecutedTwice,
@@ -141,7 +141,7 @@ struct WalkStep {
 // Executes steps on a cluster, and keeps those that took place.
 class Walk {
   public:
-    enum class End : std::uint8_t { kAtViolation, kAtHarm };
+    enum class End : std::uint8_t { kAtViolation, kAtAnomaly };
 
     // `start` is that of `WalkSetup::Prepare`. Only `Stage` needs `keeps_commands`.
     Walk(sim::Cluster start, const Features& features, End end, bool keeps_commands = false)
@@ -153,10 +153,10 @@ class Walk {
     // Returns false, and does nothing, if the step is not possible or the walk has ended.
     bool Take(WalkStep step);
     [[nodiscard]] bool has_ended() const {
-        return end_ == End::kAtHarm ? harm_.has_value() : !cluster_.violations().empty();
+        return end_ == End::kAtAnomaly ? anomaly_.has_value() : !cluster_.violations().empty();
     }
-    // Only a walk that ends at harm looks for it.
-    [[nodiscard]] std::optional<Harm> harm() const { return harm_; }
+    // Only a walk that ends at an anomaly looks for it.
+    [[nodiscard]] std::optional<Anomaly> anomaly() const { return anomaly_; }
     [[nodiscard]] const Features& features() const { return features_; }
     // Returns the step that delivers `message`, which is in flight.
     [[nodiscard]] WalkStep DeliveryOf(const sim::InFlightMessage& message) const;
@@ -180,8 +180,9 @@ class Walk {
     void Restart(NodeId server);
     // Whether the receiver would only pretend to accept `message`.
     [[nodiscard]] bool ContradictsCommit(const Message& message) const;
-    [[nodiscard]] std::optional<Harm> FindHarm();
-    [[nodiscard]] std::optional<Harm> FindHarmAt(NodeId server, const sim::NamedEntry& applied);
+    [[nodiscard]] std::optional<Anomaly> FindAnomaly();
+    [[nodiscard]] std::optional<Anomaly> FindAnomalyAt(NodeId server,
+                                                       const sim::NamedEntry& applied);
 
     sim::Cluster cluster_;
     Features features_;
@@ -193,11 +194,11 @@ class Walk {
     std::uint32_t last_step_id_ = 0;
     std::uint32_t put_count_ = 0;
     std::uint32_t increment_count_ = 0;
-    // For `FindHarm`, by index: who applied an entry first, that entry, and the value after it.
+    // For `FindAnomaly`, by index: who applied an entry first, that entry, and the value after it.
     std::map<Index, std::pair<NodeId, Entry>> applied_entries_{};
     std::map<Index, std::string> values_{};
-    std::optional<Harm> harm_{};
-    LocalizedText harm_text_{};  // See `StagedStep::harm`.
+    std::optional<Anomaly> anomaly_{};
+    LocalizedText anomaly_text_{};  // See `StagedStep::anomaly`.
 };
 
 // Extends `walk` at random, until it has given `turn_count` turns to servers or has ended. It does

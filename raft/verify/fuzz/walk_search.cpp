@@ -1,4 +1,4 @@
-// Chooses walks, judges and shrinks them, and continues a violation to its harm.
+// Chooses walks, judges and shrinks them, and continues a violation to its anomaly.
 #include "raft/verify/fuzz/walk_search.h"
 
 #include <algorithm>
@@ -20,7 +20,7 @@ constexpr int kTurnsMax = 8;
 // More are shrunk only if they have a better number of servers. Each replay of a stall is long.
 constexpr int kViolationsShrunkMax = 6;
 constexpr int kStallsShrunkMax = 2;
-constexpr std::size_t kStepsToHarm = 8;  // A write, and its replication after a log repair.
+constexpr std::size_t kStepsToAnomaly = 8;  // A write, and its replication after a log repair.
 constexpr std::uint32_t kInsertedStepIds = 1'000'000;  // Above the ids of a walk's own steps.
 
 // Lower is better. With two servers a majority is everybody, which hides what a quorum is for.
@@ -137,7 +137,7 @@ Features FeaturesOfRules(const BugSet& bugs) {
 
 // ---- Shrinking ----
 
-// Removes steps, faults, servers and features for as long as the same failure or harm remains.
+// Removes steps, faults, servers and features for as long as the same failure or anomaly remains.
 class WalkSearch::FindingShrinker {
   public:
     FindingShrinker(const WalkSearch& search, Finding& finding)
@@ -177,10 +177,10 @@ class WalkSearch::FindingShrinker {
     bool Try(const WalkSetup& setup, const PreparedCluster& start,
              const std::vector<WalkStep>& steps) {
         Walk walk(start.cluster, setup.features,
-                  best_.harm ? Walk::End::kAtHarm : Walk::End::kAtViolation);
+                  best_.anomaly ? Walk::End::kAtAnomaly : Walk::End::kAtViolation);
         std::optional<FuzzFailure> failure = FailureOfSteps(start, walk, steps, best_.recovers);
         if (!failure ||
-            (best_.harm ? walk.harm() != best_.harm : failure->name != best_.failure.name))
+            (best_.anomaly ? walk.anomaly() != best_.anomaly : failure->name != best_.failure.name))
             return false;
         if (!best_.is_unsafe() && !RaftRecovers(setup, walk.steps())) return false;
         best_.steps = walk.steps();
@@ -406,17 +406,17 @@ void WalkSearch::Consider(Finding finding) {
 }
 
 // Each attempt repeats the walk, or its first part, with more writes, and then goes on at random.
-void WalkSearch::ContinueToHarm(const Finding& violation) {
-    constexpr std::size_t kHarmStepsMax = 150'000;
+void WalkSearch::ContinueToAnomaly(const Finding& violation) {
+    constexpr std::size_t kAnomalyStepsMax = 150'000;
     constexpr int kShrunkMax = 5;
     const PreparedCluster start = violation.setup.Prepare();
     const auto cost_of = [](const Finding& each) {
-        return std::tuple{!each.harm.has_value(), each.harm, each.steps.size()};
+        return std::tuple{!each.anomaly.has_value(), each.anomaly, each.steps.size()};
     };
     std::size_t step_count = 0;
-    for (int shrunk_count = 0; shrunk_count < kShrunkMax && step_count < kHarmStepsMax;) {
+    for (int shrunk_count = 0; shrunk_count < kShrunkMax && step_count < kAnomalyStepsMax;) {
         const bool is_first = step_count == 0;
-        Walk walk(start.cluster, violation.setup.features, Walk::End::kAtHarm);
+        Walk walk(start.cluster, violation.setup.features, Walk::End::kAtAnomaly);
         const std::size_t size = violation.steps.size();
         const int write_percent = is_first ? 0 : rng_.Pick(std::array{0, 10, 40});
         std::uint32_t write_id = 2 * kInsertedStepIds;
@@ -429,9 +429,9 @@ void WalkSearch::ContinueToHarm(const Finding& violation) {
         }
         if (!is_first) WalkAtRandom(walk, kTurnsMax / 2, rng_);
         step_count += 1 + walk.steps().size();
-        if (!walk.harm()) continue;
+        if (!walk.anomaly()) continue;
         Finding finding{violation.setup, walk.steps(), false, *SafetyFailureOf(walk.cluster()),
-                        walk.harm()};
+                        walk.anomaly()};
         if (!is_first) FindingShrinker(*this, finding).Run();
         if (cost_of(finding) < cost_of(*best_)) best_ = std::move(finding);
         shrunk_count = is_first ? kShrunkMax : shrunk_count + 1;
@@ -442,14 +442,15 @@ void WalkSearch::WriteRun() {
     std::ranges::stable_sort(violations_, {},
                              [](const Finding& each) { return each.steps.size(); });
     for (const Finding& violation : violations_) {
-        // Another violation may be fewer steps away from its harm.
-        if (!best_->harm || best_->steps.size() > violation.steps.size() + kStepsToHarm)
-            ContinueToHarm(violation);
+        // Another violation may be fewer steps away from its anomaly.
+        if (!best_->anomaly || best_->steps.size() > violation.steps.size() + kStepsToAnomaly)
+            ContinueToAnomaly(violation);
     }
     FindingShrinker(*this, *best_).RemoveBugs();
     const Features& features = best_->setup.features;
     PreparedCluster start = best_->setup.Prepare();
-    Walk walk(start.cluster, features, best_->harm ? Walk::End::kAtHarm : Walk::End::kAtViolation,
+    Walk walk(start.cluster, features,
+              best_->anomaly ? Walk::End::kAtAnomaly : Walk::End::kAtViolation,
               /*keeps_commands=*/true);
     for (const WalkStep& step : best_->steps) walk.Take(step);
     std::vector<StagedStep> staged = walk.Stage(start.cluster);
@@ -492,7 +493,7 @@ void WalkSearch::WriteRun() {
     const auto fault_count = std::ranges::count_if(
         best_->steps, [](const WalkStep& step) { return step.fault != WalkStep::Fault::kNone; });
     run_ = {std::move(failure),
-            best_->harm,
+            best_->anomaly,
             std::move(counterexample),
             std::move(cluster),
             best_->steps.size() + static_cast<std::size_t>(fault_count),

@@ -21,9 +21,9 @@ namespace raft::verify {
 // A run that shows what goes wrong. Without any one of its steps, faults, features or bugs, it
 // would not. Only a known run keeps all its steps.
 struct FailingRun {
-    FuzzFailure failure{};            // Its first violation, or its stall.
-    std::optional<Harm> harm{};       // Where it ends, if a violation was found to lead to one.
-    Counterexample counterexample{};  // Its commands create their own cluster.
+    FuzzFailure failure{};             // Its first violation, or its stall.
+    std::optional<Anomaly> anomaly{};  // Where it ends, if a violation was found to lead to one.
+    Counterexample counterexample{};   // Its commands create their own cluster.
     sim::Cluster final_cluster{};
     std::size_t step_count = 0;  // Deliveries, timeouts, commands and faults.
     Features features{};
@@ -74,7 +74,8 @@ class WalkSearch {
         std::vector<WalkStep> steps{};
         bool recovers = false;  // It fails only afterwards, when the cluster runs by itself.
         FuzzFailure failure{};
-        std::optional<Harm> harm{};  // If set, the steps go on after the violation, up to this.
+        std::optional<Anomaly>
+            anomaly{};  // If set, the steps go on after the violation, up to this.
 
         [[nodiscard]] bool is_unsafe() const { return failure.violated_property.has_value(); }
     };
@@ -86,8 +87,8 @@ class WalkSearch {
     void TakeWalks();
     // Shrinks `finding`, and keeps it if it is the best so far.
     void Consider(Finding finding);
-    // Replaces `best_` with a run like `violation` that ends in harm, if it can find one.
-    void ContinueToHarm(const Finding& violation);
+    // Replaces `best_` with a run like `violation` that ends in an anomaly, if it can find one.
+    void ContinueToAnomaly(const Finding& violation);
     void WriteRun();
 
     WalkSearchOptions options_;
@@ -102,7 +103,7 @@ class WalkSearch {
     std::uint64_t unchecked_walk_count_ = 0;
     int finding_count_ = 0;  // Of `best_`'s kind.
     std::optional<Finding> best_{};
-    // The shrunk violations of `best_`'s kind. The shortest may be one that can do no harm.
+    // The shrunk violations of `best_`'s kind. The shortest may be one that causes no anomaly.
     std::vector<Finding> violations_{};
     std::optional<FailingRun> run_{};
 };

@@ -191,7 +191,7 @@ class SideBySide {
         if (!staged.preface.empty()) step.main_description = staged.preface;
         counterexample_.steps.push_back(std::move(step));
         is_long_.push_back(staged.is_long);
-        harm_ = staged.harm;
+        anomaly_ = staged.anomaly;
         needs_change_ = needs_all_changes_ = staged.needs_changes;
         states_.push_back(std::move(cluster));
     }
@@ -215,15 +215,15 @@ class SideBySide {
   private:
     [[nodiscard]] std::vector<sim::SummaryStep> Outline() const {
         sim::MilestoneWriter writer(/*keeps_details=*/true);
-        bool has_told_harm = harm_.empty();
+        bool has_told_anomaly = anomaly_.empty();
         for (const sim::Cluster& state : std::span(states_).subspan(1)) {
             for (sim::Event event : state.events()) {
                 // The monitor names the first index that differs, which may hold no command.
                 auto* const violation = std::get_if<sim::ViolationEvent>(&event.body);
-                if (!has_told_harm && &state == &states_.back() && violation != nullptr &&
+                if (!has_told_anomaly && &state == &states_.back() && violation != nullptr &&
                     violation->property == Property::kStateMachineSafety) {
-                    violation->detail = harm_;
-                    has_told_harm = true;
+                    violation->detail = anomaly_;
+                    has_told_anomaly = true;
                 }
                 auto* const stall = std::get_if<sim::StallEvent>(&event.body);
                 if (stall != nullptr && stall->cause == sim::StallCause::kNotKnown && needs_change_)
@@ -232,11 +232,11 @@ class SideBySide {
             }
         }
         sim::SummaryOptions options = summary_options_;
-        if (!has_told_harm) {
+        if (!has_told_anomaly) {
             options.notes.push_back({.kind = sim::Milestone::Kind::kApplied,
                                      .event = states_.back().last_event(),
                                      .at = states_.back().now(),
-                                     .headline = FormatText(_("{what}."), {{"what", harm_}})});
+                                     .headline = FormatText(_("{what}."), {{"what", anomaly_}})});
         }
         return sim::Summarize(writer, options);
     }
@@ -283,7 +283,7 @@ class SideBySide {
     void Mark(Bug bug) {
         std::optional<std::size_t> first;
         if (HasFailed(states_.back())) first = LastChanceFor(bug);
-        // With several changes, one may be needed only for the harm.
+        // With several changes, one may be needed only for the anomaly.
         if (!first && counterexample_.violates_safety && !needs_all_changes_) return;
         sim::Cluster correct = Restored(bug, first.value_or(0));
         bool disks_differ = false;
@@ -355,7 +355,7 @@ class SideBySide {
     std::vector<bool> is_long_{};       // By step.
     bool needs_change_ = false;         // With a rule restored, all steps ran without the failure.
     bool needs_all_changes_ = false;    // See `StagedStep::needs_changes`.
-    LocalizedText harm_{};              // Of the last step.
+    LocalizedText anomaly_{};           // Of the last step.
     sim::SummaryOptions summary_options_{.is_minimal = true};
     Counterexample counterexample_{};
 };

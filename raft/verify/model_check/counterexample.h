@@ -64,8 +64,9 @@ struct StagedStep {
     LocalizedText preface{};      // Describes the part that no event reports; may be empty.
     bool is_preface_key = false;  // It belongs to `Counterexample::outline`.
     bool is_long = false;         // It has too many events to describe them.
-    // Only in the last step. `harm` is a clause on what the violation has done to the application.
-    LocalizedText harm{};
+    // Only in the last step. `anomaly` is a clause on what the violation has done to the
+    // application.
+    LocalizedText anomaly{};
     // Correct Raft is known not to fail in this trace, and each changed rule has a part in it.
     bool needs_changes = false;
 };

@@ -140,7 +140,8 @@ TEST_CASE("fuzzer: the script of a run repeats it on a fresh cluster") {
     }
 }
 
-TEST_CASE("fuzzer: a broken invariant is found before it does harm, unless a rule is changed") {
+TEST_CASE(
+    "fuzzer: a broken invariant is found before it causes a violation, unless a rule is changed") {
     // Each bug is removed again, and leaves only the state that it has caused.
     const std::string elected = "timeout S1\nrun until leader S1\nrun 100ms\n";
     const std::tuple<std::string, std::string, std::string> cases[] = {

@@ -132,7 +132,7 @@ TEST_CASE("rule search: the mark is at the step that makes the difference") {
 TEST_CASE(
     "rule search: each single change has the verdict for which its reason argues, and a run") {
     // Their violations cannot reach a state machine, or were not found to.
-    const BugSet without_harm = SetOf({Bug::kStepDownClearsVote});
+    const BugSet without_anomaly = SetOf({Bug::kStepDownClearsVote});
     const std::map<Bug, std::uint32_t> server_counts{{Bug::kHalfOfVotesWins, 4},
                                                      {Bug::kCountDuplicateVotes, 4},
                                                      {Bug::kChangeBeforeCommit, 4},
@@ -159,8 +159,8 @@ TEST_CASE(
         if (run == nullptr) continue;
         CheckRun(*run);
         CHECK(run->features.ExtensionsBeyond(FeaturesOfRules(bugs)).empty());
-        CHECK(run->harm.has_value() ==
-              (verdict == RuleVerdict::kUnsafe && !without_harm.Has(spec.bug)));
+        CHECK(run->anomaly.has_value() ==
+              (verdict == RuleVerdict::kUnsafe && !without_anomaly.Has(spec.bug)));
         CHECK(run->final_cluster.servers().size() ==
               bugs.FixedServerCount().value_or(
                   server_counts.contains(spec.bug) ? server_counts.at(spec.bug) : 3));
@@ -250,7 +250,7 @@ TEST_CASE("rule search: the hardest runs are short, on few servers, and the same
         Searched({.bugs = SetOf({Bug::kChangeBeforeCommit, Bug::kSendOneEntry})});
     REQUIRE(change.run() != nullptr);
     CHECK(change.run()->final_cluster.servers().size() == 4);
-    CHECK(change.run()->step_count <= 37);  // With the steps from the violation to its harm.
+    CHECK(change.run()->step_count <= 37);  // With the steps from the violation to its anomaly.
     CHECK(change.run()->counterexample.bugs == SetOf({Bug::kChangeBeforeCommit}));
 }
 
