@@ -512,9 +512,10 @@ std::vector<RuleBox> RuleBoxes() {
         }
         boxes.insert(has_state ? boxes.begin() : boxes.end(), std::move(box));
     }
-    const auto others = std::ranges::stable_partition(
-        boxes, [](const RuleBox& box) { return box.citation.figure_number == 2; });
-    boxes.insert(others.begin(), std::move(rest));
+    const auto others = std::stable_partition(boxes.begin(), boxes.end(), [](const RuleBox& box) {
+        return box.citation.figure_number == 2;
+    });
+    boxes.insert(others, std::move(rest));
     return boxes;
 }
 
