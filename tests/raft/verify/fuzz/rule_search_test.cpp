@@ -168,7 +168,9 @@ TEST_CASE(
 }
 
 TEST_CASE("rule search: a second verdict names the extensions that its run needs") {
-    for (const auto& [bug, headline] : kSecondVerdicts) {
+    for (const auto& verdict : kSecondVerdicts) {
+        const Bug bug = verdict.first;
+        const std::string& headline = verdict.second;
         CAPTURE(headline);
         const RuleSearch search = Searched({.bugs = SetOf({bug}),
                                             .steps_max = 30'000,
