@@ -1000,6 +1000,18 @@ static void AdaptNarrationToSideRun(Narration& narration, Micros start_time) {
     AdaptToSideRun(*parts);
 }
 
+// Returns whether a chosen answer is not right, and has a reply or a scene that says so.
+static bool HasRefutedChoice(const std::vector<sim::Choice>& choices,
+                             const std::vector<bool>& is_chosen) {
+    for (std::size_t i = 0; i < is_chosen.size(); ++i) {
+        const sim::Choice& choice = choices[i];
+        if (is_chosen[i] && choice.verdict != sim::Choice::Verdict::kRight &&
+            (!choice.feedback.empty() || !choice.scene_name.empty()))
+            return true;
+    }
+    return false;
+}
+
 Narration Narrator::CurrentNarration() const {
     Narration narration{.page_count = page_count_, .in_side_run = Is<LeftPage>()};
     if (Is<LookingAhead>()) narration.state = Narration::State::kAnimating;
@@ -1041,12 +1053,8 @@ Narration Narrator::CurrentNarration() const {
         const Page& question_page = pages_[page_index_ - 1];
         narration.judged_answer = JudgedAt(question_page);
         // A reply or a scene has marked it wrong. Repeating that would seem to refer to this text.
-        for (std::size_t i = 0; i < question_page.chosen_index.size(); ++i) {
-            const sim::Choice& choice = question_page.choices[i];
-            if (question_page.chosen_index[i] && choice.verdict != sim::Choice::Verdict::kRight &&
-                (!choice.feedback.empty() || !choice.scene_name.empty()))
-                narration.judged_answer.verdict = Narration::Verdict::kShown;
-        }
+        if (HasRefutedChoice(question_page.choices, question_page.chosen_index))
+            narration.judged_answer.verdict = Narration::Verdict::kShown;
         if (page.kind != Page::Kind::kText || page.requested_action)
             narration.judged_answer.choices.clear();
         if (const auto offered = OfferedWrongChoice())
