@@ -103,13 +103,16 @@ def style_sheet(name):
 
 
 def script():
-    """Returns the program's JavaScript."""
+    """Returns the program's JavaScript, minified by Emscripten's copy of Terser."""
     table = json.dumps([[name, address] for name, address, _ in texts])
-    return b"\n".join((b"'use strict';", (build / "raftarium.js").read_bytes(),
-                       b"const kLateTexts = %s;" % table.encode(),
-                       b"document.head.appendChild(document.createElement('style')).textContent = %s;"
-                       % json.dumps(style_sheet("late.css").decode()).encode(),
-                       our_script("storage", "package", "projector", "html", "page")))
+    source = b"\n".join((b"'use strict';", (build / "raftarium.js").read_bytes(),
+                         b"const kLateTexts = %s;" % table.encode(),
+                         b"document.head.appendChild(document.createElement('style')).textContent = %s;"
+                         % json.dumps(style_sheet("late.css").decode()).encode(),
+                         our_script("storage", "package", "projector", "html", "page")))
+    # Top-level names stay, because load.js and the program call them.
+    terser = run("em-config", "EMSCRIPTEN_ROOT").decode().strip() + "/node_modules/terser/bin/terser"
+    return run("node", terser, "--mangle", given=source)
 
 
 def program(catalog):
