@@ -737,7 +737,8 @@ if (name === 'chromium') {
     await waitForText('Question 3 of');
     await operate('###back');
     assert.deepEqual(await sheet(), before);
-    for (let i = 1; i < 11; ++i) await operate('###next');
+    const count = Number((await pageText()).match(/Question 2 of (\d+)/)[1]);
+    for (let i = 1; i < count; ++i) await operate('###next');
     await waitForText('Your score');
     await run(() => { location.hash = ''; });
     for (const group of ['Practice', 'Exercises']) await click('mouse', group);
