@@ -166,7 +166,8 @@ void PrintModelCheckResult(const ModelCheckJob& job, const std::string& setup_sc
             std::to_string(options.shard_index) + "/" + std::to_string(options.shard_count);
         json["cpu_ms"] = std::clock() / (CLOCKS_PER_SEC / 1000);
         if (job.counterexample())
-            json["script"] = job.counterexample()->ScriptText(setup_script, false);
+            json["script"] =
+                job.counterexample()->ScriptText(setup_script, raft::verify::Captions::kNone);
         return Print(ToJsonLine(json) + "\n");
     }
     const auto print_line = [&](const raft::LocalizedText& text) {
@@ -187,7 +188,7 @@ void PrintModelCheckResult(const ModelCheckJob& job, const std::string& setup_sc
         return print_line(raft::FormatText(_("To watch it, step by step: raftarium {file}"),
                                            {{"file", raft::LocalizedText(options.output_path)}}));
     print_line(_("As a script (-o FILE.raft writes it with captions, for the window):"));
-    Print("\n" + job.counterexample()->ScriptText(setup_script, false));
+    Print("\n" + job.counterexample()->ScriptText(setup_script, raft::verify::Captions::kNone));
 }
 
 Result<int> RunExplore(const ExploreOptions& options) {
@@ -215,7 +216,8 @@ Result<int> RunExplore(const ExploreOptions& options) {
     const bool completed = SearchToEnd(job, options);
     if (job.counterexample() && !options.output_path.empty()) {
         const auto written = WriteFileAtomically(
-            options.output_path, job.counterexample()->ScriptText(setup_script, true));
+            options.output_path,
+            job.counterexample()->ScriptText(setup_script, raft::verify::Captions::kForPlayback));
         if (!written.ok()) return Error{written.error()};
     }
     if (!job.counterexample() || options.json || !IsStandardOutput(options.output_path))

@@ -139,7 +139,7 @@ Json FailureJson(const FuzzCommandOptions& options, const raft::verify::RuleSear
     std::vector<std::string> comments = VerdictLines(search, options.language);
     for (const raft::LocalizedText& line : NumberedLines(run.counterexample.outline))
         comments.push_back(line.In(options.language));
-    std::vector<std::string> lines = run.counterexample.Lines(/*with_narration=*/false);
+    std::vector<std::string> lines = run.counterexample.Lines(raft::verify::Captions::kNone);
     lines.resize(lines.size() - run.counterexample.restore_commands.size());  // End at the failure.
     Json failure = FailureJson(options, search.options().seed, run.failure, comments, lines);
     failure["steps"] = run.step_count;

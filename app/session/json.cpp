@@ -803,7 +803,7 @@ Json ModelCheckJson(const raft::verify::ModelCheckJob& check_job) {
         json["omissions"].push_back({{"name", omission.name}, {"text", omission.text.english()}});
     if (!check_job.counterexample()) return json;
     json["commands"] = Json::array();
-    for (const std::string& line : check_job.counterexample()->Lines(false))
+    for (const std::string& line : check_job.counterexample()->Lines(raft::verify::Captions::kNone))
         json["commands"].push_back(line);
     return json;
 }

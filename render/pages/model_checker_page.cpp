@@ -120,8 +120,9 @@ class ModelCheckerPage {
     void AddCounterexampleButtons(const raft::verify::Counterexample& counterexample) {
         if (!counterexample.steps.empty() &&
             form_.Button(_("Replay the run"), {.is_primary = true})) {
-            view_.PostIntent(WatchRun{counterexample.AllCommands(/*with_narration=*/true),
-                                      /*from_current_state=*/true});
+            view_.PostIntent(
+                WatchRun{counterexample.AllCommands(raft::verify::Captions::kForPlayback),
+                         /*from_current_state=*/true});
             view_.ui.CloseTop();
         }
         if (view_.InLesson() || !form_.Button(_("Apply in a new branch"))) return;
@@ -133,7 +134,7 @@ class ModelCheckerPage {
             branch_name = "found-" + std::to_string(n);
         view_.Do(raft::sim::MakeBranch{branch_name});
         for (const raft::sim::Command& command :
-             counterexample.AllCommands(/*with_narration=*/false))
+             counterexample.AllCommands(raft::verify::Captions::kNone))
             view_.Do(command);
     }
 

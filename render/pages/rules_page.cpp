@@ -298,9 +298,9 @@ void DescribeVerdictButtons(Form& form, const raft::verify::RuleSearch* search) 
     }
     if (!view.ui.changed_rules.empty()) {
         if (form.Button(_("Play this run"), {.is_primary = true, .is_enabled = has_run}))
-            view.PostIntent(
-                WatchRun{search->run()->counterexample.AllCommands(/*with_narration=*/true),
-                         /*from_current_state=*/false});
+            view.PostIntent(WatchRun{
+                search->run()->counterexample.AllCommands(raft::verify::Captions::kForPlayback),
+                /*from_current_state=*/false});
         if (form.Button(state.is_large ? _("Back to the rules") : _("Show large"), {.id = "large"}))
             state.is_large = !state.is_large;
         if (form.Button(_("Use in sandbox"))) UseRulesInSandbox(view);

@@ -90,7 +90,7 @@ Question WriteRuleQuestion(const BugSet& bugs, const verify::RuleAnswer& answer,
     question.script += "say " + phrase(reason) + "\n";
     if (run == nullptr) return question;
     question.script += "scene \"the key\"\n";
-    question.key_run = run->counterexample.OutlinedCommands();
+    question.key_run = run->counterexample.AllCommands(verify::Captions::kPerOutlineStep);
     question.script += "show ring logs links votes terms commit\n";
     // The script of a handout keeps every step, for the figure of its key.
     for (const sim::Command& command :

@@ -98,7 +98,7 @@ std::vector<sim::Cluster> ClustersOfOutline(const Counterexample& run) {
     std::vector<sim::Cluster> clusters;
     sim::Cluster cluster;
     cluster.SetRecording(false);
-    for (const sim::Command& command : run.OutlinedCommands()) {
+    for (const sim::Command& command : run.AllCommands(Captions::kPerOutlineStep)) {
         if (command.Is<sim::Say>()) clusters.push_back(cluster.SaveState());
         (void)cluster.Do(command);  // An `expect` changes nothing.
     }

@@ -362,10 +362,10 @@ class SideBySide {
 
 }  // namespace
 
-Commands Counterexample::AllCommands(bool with_narration, std::string_view preceding_script) const {
+Commands Counterexample::AllCommands(Captions captions, std::string_view preceding_script) const {
     Commands commands = setup_commands;
     const auto say = [&](const LocalizedText& text) {
-        if (with_narration && !text.empty()) commands.emplace_back(sim::Say{InEveryLanguage(text)});
+        if (!text.empty()) commands.emplace_back(sim::Say{InEveryLanguage(text)});
     };
     int bookmark_count = 0;
     const auto unused_name = [&] {
@@ -377,13 +377,17 @@ Commands Counterexample::AllCommands(bool with_narration, std::string_view prece
             if (!HasSubstring(preceding_script, sim::Quote(name))) return name;
         }
     };
+    const bool is_for_playback = captions == Captions::kForPlayback;
     const bool tells_outline = !violation_descriptions.empty();
     auto told = outline.begin();
     const auto tell_next = [&] {
-        if (with_narration && !told->correct_text.empty())
-            commands.emplace_back(sim::SetBookmark{unused_name()});
-        if (tells_outline) say(told->text);
-        say(told++->correct_text);
+        const sim::SummaryStep& step = *told++;
+        if (captions == Captions::kPerOutlineStep)
+            say(sim::JoinSentences(step.text, step.correct_text));
+        if (!is_for_playback) return;
+        if (!step.correct_text.empty()) commands.emplace_back(sim::SetBookmark{unused_name()});
+        if (tells_outline) say(step.text);
+        say(step.correct_text);
     };
     for (const Step& step : steps) {
         const auto is_due = [&] {
@@ -391,7 +395,8 @@ Commands Counterexample::AllCommands(bool with_narration, std::string_view prece
         };
         sim::Micros now = step.started_at;
         for (const sim::Command& command : step.commands) {
-            const auto* const run = with_narration ? command.As<sim::RunFor>() : nullptr;
+            const auto* const run =
+                captions != Captions::kNone ? command.As<sim::RunFor>() : nullptr;
             if (run == nullptr) {
                 commands.push_back(command);
                 continue;
@@ -404,42 +409,26 @@ Commands Counterexample::AllCommands(bool with_narration, std::string_view prece
             }
             commands.emplace_back(sim::RunFor{end - std::exchange(now, end)});
         }
-        if (!tells_outline) say(step.main_description);
+        if (is_for_playback && !tells_outline) say(step.main_description);
         while (is_due()) tell_next();
     }
     commands.insert(commands.end(), expect_commands.begin(), expect_commands.end());
-    if (tells_outline && !violates_safety) say(violation_descriptions.front());
+    if (is_for_playback && tells_outline && !violates_safety) say(violation_descriptions.front());
     commands.insert(commands.end(), restore_commands.begin(), restore_commands.end());
     return commands;
 }
 
-Commands Counterexample::OutlinedCommands() const {
-    Commands commands;
-    auto step = outline.begin();
-    for (const sim::Command& command : AllCommands(/*with_narration=*/true)) {
-        const auto* const say = command.As<sim::Say>();
-        if (say == nullptr) {
-            if (!command.Is<sim::SetBookmark>()) commands.push_back(command);
-        } else if (step != outline.end() && say->text.english() == step->text.english()) {
-            commands.emplace_back(
-                sim::Say{InEveryLanguage(sim::JoinSentences(step->text, step->correct_text))});
-            ++step;
-        }
-    }
-    return commands;
-}
-
-ScriptLines Counterexample::Lines(bool with_narration, std::string_view preceding_script) const {
+ScriptLines Counterexample::Lines(Captions captions, std::string_view preceding_script) const {
     ScriptLines lines;
-    for (const sim::Command& command : AllCommands(with_narration, preceding_script))
+    for (const sim::Command& command : AllCommands(captions, preceding_script))
         lines.push_back(sim::Print(command));
     return lines;
 }
 
-std::string Counterexample::ScriptText(std::string preceding_script, bool with_narration) const {
-    for (const std::string& line : Lines(with_narration, preceding_script))
+std::string Counterexample::ScriptText(std::string preceding_script, Captions captions) const {
+    for (const std::string& line : Lines(captions, preceding_script))
         preceding_script += line + "\n";
-    return with_narration ? preceding_script + "pause-here\n" : preceding_script;
+    return captions != Captions::kNone ? preceding_script + "pause-here\n" : preceding_script;
 }
 
 std::string Counterexample::Text(Language language) const {

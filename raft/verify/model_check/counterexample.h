@@ -4,6 +4,7 @@
 // of the cluster in which the rule is restored, and comparing the events.
 #pragma once
 
+#include <cstdint>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -12,6 +13,15 @@
 #include "raft/verify/model_check/lasso.h"
 
 namespace raft::verify {
+
+// Which `say` commands accompany a trace. Each has its text in all languages.
+enum class Captions : std::uint8_t {
+    kNone,
+    // The outline of a failure, or a sentence per step of a trace that only reaches a goal. Each
+    // mark gets a bookmark, and a separate caption on correct Raft.
+    kForPlayback,
+    kPerOutlineStep,  // Exactly one for each step of the outline, as for the panels of a figure.
+};
 
 struct Counterexample {
     struct Step {
@@ -40,20 +50,16 @@ struct Counterexample {
     Commands expect_commands{};                           // These assert the violations.
     Commands restore_commands{};                          // These resume automatic operation.
 
-    // Returns all commands of the trace. `with_narration` adds `say` commands in all languages: the
-    // outline of a failure, or a sentence per step of a trace that only reaches a goal. It also
-    // adds a bookmark at each mark. The bookmarks' names differ from each other and from those in
-    // `preceding_script`, the text of the script that the commands will follow.
-    [[nodiscard]] Commands AllCommands(bool with_narration,
+    // Returns all commands of the trace. The names of its bookmarks differ from each other and from
+    // those in `preceding_script`, the text of the script that the commands will follow.
+    [[nodiscard]] Commands AllCommands(Captions captions,
                                        std::string_view preceding_script = {}) const;
-    // Returns all commands of a failure, with exactly one `say` for each step of the outline.
-    [[nodiscard]] Commands OutlinedCommands() const;
     // `AllCommands` as script lines.
-    [[nodiscard]] ScriptLines Lines(bool with_narration,
+    [[nodiscard]] ScriptLines Lines(Captions captions,
                                     std::string_view preceding_script = {}) const;
     // Returns the text of a whole script: `preceding_script`, which is empty or ends in a newline,
-    // followed by `Lines`. With `with_narration`, it pauses at its end.
-    [[nodiscard]] std::string ScriptText(std::string preceding_script, bool with_narration) const;
+    // followed by `Lines`. With captions, it pauses at its end.
+    [[nodiscard]] std::string ScriptText(std::string preceding_script, Captions captions) const;
     // Formats the trace for a terminal: numbered steps, one sentence per line.
     [[nodiscard]] std::string Text(Language language) const;
 };

@@ -34,9 +34,9 @@ RuleSearch Searched(const WalkSearchOptions& options, std::uint64_t extended_ste
 // Replays the run as it is played, with the `expect` of its failure, and describes all its events.
 void CheckRun(const FailingRun& run) {
     const Counterexample& told = run.counterexample;
-    CAPTURE(told.ScriptText("", false));
+    CAPTURE(told.ScriptText("", Captions::kNone));
     sim::Cluster cluster;
-    REQUIRE(ExecuteLines(cluster, told.Lines(/*with_narration=*/false)).ok());
+    REQUIRE(ExecuteLines(cluster, told.Lines(Captions::kNone)).ok());
     const auto& events = cluster.events();
     const auto find_event = [&](sim::EventId id) {
         const std::uint64_t index = id - events.front().id;
@@ -49,7 +49,7 @@ void CheckRun(const FailingRun& run) {
     CHECK(cluster.violations().empty() == !run.failure.violated_property.has_value());
     if (!cluster.violations().empty())
         CHECK(run.failure.detail == cluster.violations().front().detail.english());
-    CHECK(std::ranges::any_of(told.Lines(false),
+    CHECK(std::ranges::any_of(told.Lines(Captions::kNone),
                               [](auto& line) { return line.starts_with("expect"); }));
     // Each change that the run needs is marked, and no sentence has an identifier.
     std::string outline;
@@ -62,12 +62,12 @@ void CheckRun(const FailingRun& run) {
     }
     CHECK_FALSE(HasSubstring(outline, "#"));
     sim::Cluster narrated;
-    ScriptLines narrated_lines = told.Lines(/*with_narration=*/true);
+    ScriptLines narrated_lines = told.Lines(Captions::kForPlayback);
     std::erase_if(narrated_lines, [](auto& line) { return line.starts_with("bookmark "); });
     CHECK(ExecuteLines(narrated, narrated_lines).ok());
 
     // Raft itself either cannot take these steps, or does not fail in them.
-    ScriptLines raft_lines = told.Lines(false);
+    ScriptLines raft_lines = told.Lines(Captions::kNone);
     std::erase_if(raft_lines, [](const std::string& line) { return line.starts_with("break "); });
     sim::Cluster raft_cluster;
     CHECK_FALSE(ExecuteLines(raft_cluster, raft_lines).ok());
@@ -110,7 +110,7 @@ TEST_CASE("rule search: an outline tells what the failure depends on, in a few s
         CHECK_MESSAGE(HasSubstring(text, cause), text);
         CHECK(told.outline.size() <= 6);
         // Playback has a page for each step, and one for what Raft does instead.
-        CHECK(std::ranges::count_if(told.Lines(true), [](auto& line) {
+        CHECK(std::ranges::count_if(told.Lines(Captions::kForPlayback), [](auto& line) {
                   return line.starts_with("say ");
               }) == std::ssize(told.outline) + 1);
     }
@@ -245,8 +245,8 @@ TEST_CASE("rule search: the hardest runs are short, on few servers, and the same
     RuleSearch in_slices(figure_8.options());
     while (!in_slices.Step()) {
     }
-    CHECK(in_slices.run()->counterexample.Lines(true) ==
-          figure_8.run()->counterexample.Lines(true));
+    CHECK(in_slices.run()->counterexample.Lines(Captions::kForPlayback) ==
+          figure_8.run()->counterexample.Lines(Captions::kForPlayback));
 
     const RuleSearch change =
         Searched({.bugs = SetOf({Bug::kChangeBeforeCommit, Bug::kSendOneEntry})});

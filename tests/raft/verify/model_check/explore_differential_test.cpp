@@ -320,7 +320,7 @@ struct Tally {
 // Runs the script of `found` after that of `start`, as `raftarium run` does.
 void CheckScriptOf(verify::Counterexample found, const Run& start, const std::string& goal) {
     found.expect_commands.push_back(verify::CommandsOf({"expect " + goal}).front());
-    const auto script = ParseScript(found.ScriptText(start.script, true));
+    const auto script = ParseScript(found.ScriptText(start.script, verify::Captions::kForPlayback));
     REQUIRE(std::holds_alternative<Script>(script));
     const auto problem = CheckScript(std::get<Script>(script));
     CHECK((problem ? problem->message.english() : "") == "");

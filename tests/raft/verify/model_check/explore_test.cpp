@@ -59,8 +59,8 @@ std::string TextOf(const verify::ScriptLines& lines) {
 // Runs both forms of the script of `found` as `raftarium run` does, with their bookmarks, captions
 // and expectations. The script `earlier` leads to the state from which the search began.
 void CheckScriptsOf(const verify::Counterexample& found, const std::string& earlier = "") {
-    for (const bool with_texts : {false, true}) {
-        const std::string text = found.ScriptText(earlier, with_texts);
+    for (const auto captions : {verify::Captions::kNone, verify::Captions::kForPlayback}) {
+        const std::string text = found.ScriptText(earlier, captions);
         INFO(text);
         const auto script = ParseScript(text);
         REQUIRE(std::holds_alternative<Script>(script));
@@ -337,7 +337,7 @@ TEST_CASE("explore: each safety bug has a shortest counterexample, with no redun
             std::ranges::find_if(told.steps, &verify::Counterexample::Step::diverges);
         CHECK(marked->buggy_event_text.english().find("timer") == std::string::npos);
         Cluster again = After(query.setup_lines);
-        CHECK(verify::ExecuteLines(again, told.Lines(false)).ok());
+        CHECK(verify::ExecuteLines(again, told.Lines(verify::Captions::kNone)).ok());
         CHECK(again.violations().size() == told.violation_descriptions.size());
         CheckScriptsOf(told, TextOf(query.setup_lines));
     }
@@ -397,7 +397,8 @@ TEST_CASE("explore: snapshots and transfers happen within their bounds, and thei
             .cluster = After(one.lines), .target_text = one.goal, .bounds = one.bounds};
         const verify::ModelCheckJob check_job = Asked(query);
         REQUIRE_MESSAGE(check_job.counterexample(), check_job.Headline().english());
-        CHECK(std::ranges::count(check_job.counterexample()->Lines(false), one.line) == 1);
+        CHECK(std::ranges::count(check_job.counterexample()->Lines(verify::Captions::kNone),
+                                 one.line) == 1);
         verify::Counterexample found = *check_job.counterexample();
         found.expect_commands.push_back(verify::CommandsOf({"expect " + one.goal}).front());
         CheckScriptsOf(found, TextOf(one.lines));
@@ -417,7 +418,7 @@ TEST_CASE("explore: a transfer times out, but only in a clock jump if the rules 
     CHECK(found.steps.front().main_description.english().find("transfer") != std::string::npos);
     CheckScriptsOf(found, TextOf(lines));
     Cluster later = query.cluster;
-    CHECK(verify::ExecuteLines(later, found.Lines(false)).ok());
+    CHECK(verify::ExecuteLines(later, found.Lines(verify::Captions::kNone)).ok());
     CHECK(later.options() == query.cluster.options());
 
     lines.insert(lines.begin() + 1, "set prevote on");
@@ -514,7 +515,7 @@ TEST_CASE("explore: each liveness bug has a lasso, and the correct protocol has 
         CAPTURE(rule);
         const verify::Counterexample told =
             Asked(verify::QueryOfText("break " + rule, Cluster())).counterexample().value();
-        CHECK_FALSE(After(told.Lines(false)).stalls().empty());
+        CHECK_FALSE(After(told.Lines(verify::Captions::kNone)).stalls().empty());
         CheckScriptsOf(told);
         CHECK(std::ranges::count_if(told.steps, &verify::Counterexample::Step::diverges) == 1);
     }
@@ -577,7 +578,9 @@ TEST_CASE("explore: searches from the middle of a run, with a cut, a pause and a
         REQUIRE(check_job.answer() == row.second);
         if (row.second != Answer::kYes) continue;
         Cluster later = here;
-        CHECK(verify::ExecuteLines(later, check_job.counterexample()->Lines(false)).ok());
+        CHECK(
+            verify::ExecuteLines(later, check_job.counterexample()->Lines(verify::Captions::kNone))
+                .ok());
         CHECK(std::get<verify::SearchTarget>(verify::ParseSearchTarget(row.first, here))
                   .HoldsIn(later));
         CHECK(later.options() == here.options());
@@ -621,7 +624,9 @@ TEST_CASE(
         CHECK_MESSAGE(check_job.answer() == one.answer, check_job.Headline().english());
         if (!check_job.counterexample()) continue;
         Cluster later = here;
-        CHECK(verify::ExecuteLines(later, check_job.counterexample()->Lines(false)).ok());
+        CHECK(
+            verify::ExecuteLines(later, check_job.counterexample()->Lines(verify::Captions::kNone))
+                .ok());
         CHECK(std::get<verify::SearchTarget>(verify::ParseSearchTarget(one.goal, here))
                   .HoldsIn(later));
         CHECK(later.options() == here.options());
