@@ -67,7 +67,7 @@ struct BugSpec {
 // What a teacher would add to the verdict on a bug. assets/data/rule_changes.json has one member
 // for each. It is a file of its own because the web app's start page has to load bugs.json.
 struct BugNotes {
-    LocalizedText reason{};       // One or two sentences on why it does harm, or none.
+    LocalizedText reason{};       // One or two sentences on what goes wrong, or why nothing does.
     std::string lesson_number{};  // The lesson that teaches its rule.
     // Runs that the random search misses, or that teach more; see `verify::ReadKnownWalk`.
     std::span<const DataValue> known_runs{};

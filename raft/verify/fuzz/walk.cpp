@@ -480,7 +480,6 @@ std::vector<StagedStep> Walk::Stage(sim::Cluster start) const {
                     : sim::Deliver{ReadableSelector(start.network(), *deliver->selector.id)});
         }
     }
-    if (anomaly_) staged.back().anomaly = anomaly_text_;
     return staged;
 }
 

@@ -157,6 +157,8 @@ class Walk {
     }
     // Only a walk that ends at an anomaly looks for it.
     [[nodiscard]] std::optional<Anomaly> anomaly() const { return anomaly_; }
+    // See `KnownFailure::anomaly`.
+    [[nodiscard]] const LocalizedText& anomaly_text() const { return anomaly_text_; }
     [[nodiscard]] const Features& features() const { return features_; }
     // Returns the step that delivers `message`, which is in flight.
     [[nodiscard]] WalkStep DeliveryOf(const sim::InFlightMessage& message) const;
@@ -198,7 +200,7 @@ class Walk {
     std::map<Index, std::pair<NodeId, Entry>> applied_entries_{};
     std::map<Index, std::string> values_{};
     std::optional<Anomaly> anomaly_{};
-    LocalizedText anomaly_text_{};  // See `StagedStep::anomaly`.
+    LocalizedText anomaly_text_{};
 };
 
 // Extends `walk` at random, until it has given `turn_count` turns to servers or has ended. It does

@@ -479,9 +479,9 @@ void WalkSearch::WriteRun() {
         start.restore_commands.clear();
         staged.back().commands.pop_back();
     }
-    staged.back().needs_changes = true;
     start.cluster.SetRecording(true);
-    Counterexample counterexample = CounterexampleOf(start, staged);
+    Counterexample counterexample = CounterexampleOf(
+        start, staged, {.anomaly = walk.anomaly_text(), .needs_all_changes = true});
     if (best_->recovers) counterexample.expect_commands = expect_commands;
     const Commands creation = best_->setup.CreationCommands();
     counterexample.setup_commands.insert(counterexample.setup_commands.begin(), creation.begin(),

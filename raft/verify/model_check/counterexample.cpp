@@ -151,7 +151,8 @@ sim::Command ExpectViolation(const char* property_name) {
 // Replays a trace, and then again on copies of the cluster in which one changed rule is restored.
 class SideBySide {
   public:
-    explicit SideBySide(const PreparedCluster& prepared) : states_{prepared.cluster} {
+    explicit SideBySide(const PreparedCluster& prepared, KnownFailure failure = {})
+        : states_{prepared.cluster}, failure_(std::move(failure)) {
         counterexample_.bugs = prepared.cluster.options().node.bugs;
         counterexample_.setup_commands = prepared.prepare_commands;
         counterexample_.restore_commands = prepared.restore_commands;
@@ -191,8 +192,6 @@ class SideBySide {
         if (!staged.preface.empty()) step.main_description = staged.preface;
         counterexample_.steps.push_back(std::move(step));
         is_long_.push_back(staged.is_long);
-        anomaly_ = staged.anomaly;
-        needs_change_ = needs_all_changes_ = staged.needs_changes;
         states_.push_back(std::move(cluster));
     }
 
@@ -215,28 +214,30 @@ class SideBySide {
   private:
     [[nodiscard]] std::vector<sim::SummaryStep> Outline() const {
         sim::MilestoneWriter writer(/*keeps_details=*/true);
-        bool has_told_anomaly = anomaly_.empty();
+        bool has_told_anomaly = failure_.anomaly.empty();
         for (const sim::Cluster& state : std::span(states_).subspan(1)) {
             for (sim::Event event : state.events()) {
                 // The monitor names the first index that differs, which may hold no command.
                 auto* const violation = std::get_if<sim::ViolationEvent>(&event.body);
                 if (!has_told_anomaly && &state == &states_.back() && violation != nullptr &&
                     violation->property == Property::kStateMachineSafety) {
-                    violation->detail = anomaly_;
+                    violation->detail = failure_.anomaly;
                     has_told_anomaly = true;
                 }
                 auto* const stall = std::get_if<sim::StallEvent>(&event.body);
-                if (stall != nullptr && stall->cause == sim::StallCause::kNotKnown && needs_change_)
+                if (stall != nullptr && stall->cause == sim::StallCause::kNotKnown &&
+                    (failure_.needs_all_changes || passes_when_restored_))
                     stall->cause = sim::StallCause::kChangedRule;
                 writer.Add(event);
             }
         }
         sim::SummaryOptions options = summary_options_;
         if (!has_told_anomaly) {
-            options.notes.push_back({.kind = sim::Milestone::Kind::kApplied,
-                                     .event = states_.back().last_event(),
-                                     .at = states_.back().now(),
-                                     .headline = FormatText(_("{what}."), {{"what", anomaly_}})});
+            options.notes.push_back(
+                {.kind = sim::Milestone::Kind::kApplied,
+                 .event = states_.back().last_event(),
+                 .at = states_.back().now(),
+                 .headline = FormatText(_("{what}."), {{"what", failure_.anomaly}})});
         }
         return sim::Summarize(writer, options);
     }
@@ -273,7 +274,7 @@ class SideBySide {
             std::size_t i = first;
             while (i < steps.size() && Execute(cluster, steps[i].commands).ok()) ++i;
             if (HasFailed(cluster)) continue;
-            needs_change_ |= i == steps.size();
+            passes_when_restored_ |= i == steps.size();
             return first;
         }
         return std::nullopt;
@@ -284,7 +285,7 @@ class SideBySide {
         std::optional<std::size_t> first;
         if (HasFailed(states_.back())) first = LastChanceFor(bug);
         // With several changes, one may be needed only for the anomaly.
-        if (!first && counterexample_.violates_safety && !needs_all_changes_) return;
+        if (!first && counterexample_.violates_safety && !failure_.needs_all_changes) return;
         sim::Cluster correct = Restored(bug, first.value_or(0));
         bool disks_differ = false;
         for (std::size_t i = first.value_or(0); i < counterexample_.steps.size(); ++i) {
@@ -353,9 +354,8 @@ class SideBySide {
 
     std::vector<sim::Cluster> states_;  // At the start, and after each step with its events.
     std::vector<bool> is_long_{};       // By step.
-    bool needs_change_ = false;         // With a rule restored, all steps ran without the failure.
-    bool needs_all_changes_ = false;    // See `StagedStep::needs_changes`.
-    LocalizedText anomaly_{};           // Of the last step.
+    KnownFailure failure_;
+    bool passes_when_restored_ = false;  // With a rule restored, all steps ran without the failure.
     sim::SummaryOptions summary_options_{.is_minimal = true};
     Counterexample counterexample_{};
 };
@@ -457,8 +457,8 @@ std::string Counterexample::Text(Language language) const {
 }
 
 Counterexample CounterexampleOf(const PreparedCluster& prepared,
-                                const std::vector<StagedStep>& steps) {
-    SideBySide replay(prepared);
+                                const std::vector<StagedStep>& steps, KnownFailure failure) {
+    SideBySide replay(prepared, std::move(failure));
     for (const StagedStep& step : steps) replay.Add(step, 1);
     return replay.Finish();
 }

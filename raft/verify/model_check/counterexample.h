@@ -70,16 +70,20 @@ struct StagedStep {
     LocalizedText preface{};      // Describes the part that no event reports; may be empty.
     bool is_preface_key = false;  // It belongs to `Counterexample::outline`.
     bool is_long = false;         // It has too many events to describe them.
-    // Only in the last step. `anomaly` is a clause on what the violation has done to the
-    // application.
+};
+
+// What a search has established about the failure with which its trace ends.
+struct KnownFailure {
+    // A clause on what the violation has done to the application; may be empty.
     LocalizedText anomaly{};
-    // Correct Raft is known not to fail in this trace, and each changed rule has a part in it.
-    bool needs_changes = false;
+    // Correct Raft does not fail in this trace, and each changed rule has a part in it.
+    bool needs_all_changes = false;
 };
 
 // Describes the steps, which follow `prepared`. REQUIRES: its cluster records events.
 [[nodiscard]] Counterexample CounterexampleOf(const PreparedCluster& prepared,
-                                              const std::vector<StagedStep>& steps);
+                                              const std::vector<StagedStep>& steps,
+                                              KnownFailure failure);
 [[nodiscard]] Counterexample CounterexampleOf(const PreparedCluster& prepared,
                                               const Witness& witness);
 // Describes a lasso: the steps of its stem, one step into the cycle, and one step around it.
