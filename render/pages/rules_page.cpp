@@ -183,12 +183,13 @@ void DescribeFailingRun(Form& form, const raft::verify::FailingRun& run, bool ha
     const std::vector<raft::sim::SummaryStep>& outline = run.counterexample.outline;
     const std::size_t row_count = (outline.size() + kPanelsPerRowMax - 1) / kPanelsPerRowMax;
     const std::size_t per_row = row_count == 0 ? 1 : (outline.size() + row_count - 1) / row_count;
+    LogColumns columns;
     if (!has_panels && !outline.empty())
-        AddLogsPanel(form, form.view, run.outline_clusters, outline.size() - 1);
+        AddLogsPanel(form, form.view, run.outline_clusters, outline.size() - 1, columns);
     for (std::size_t i = 0; i < outline.size(); ++i) {
         if (has_panels) {
             i % per_row == 0 ? form.Split(std::vector<float>(per_row)) : form.NextPart();
-            AddLogsPanel(form, form.view, run.outline_clusters, i);
+            AddLogsPanel(form, form.view, run.outline_clusters, i, columns);
         }
         const bool diverges = !outline[i].correct_text.empty();
         form.Paragraph(std::to_string(i + 1) + ". " + form.view.translator.Say(outline[i].text),

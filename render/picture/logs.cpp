@@ -273,7 +273,7 @@ void AddLogsPicture(Form& form, const View& view) {
 }
 
 void AddLogsPanel(Form& form, const View& view, std::span<const raft::sim::Cluster> clusters,
-                  std::size_t index) {
+                  std::size_t index, LogColumns& columns) {
     RecentEvents no_events;
     const AppState app_state{.history = view.app_state.history, .recent_events = no_events};
     FigurePanel panel;
@@ -282,7 +282,7 @@ void AddLogsPanel(Form& form, const View& view, std::span<const raft::sim::Clust
         still.report = &panel;
         still.style = {.shows_selection = false,
                        .shows_disk_writes = false,
-                       .shared_log_columns = &panel.log_columns,
+                       .shared_log_columns = &columns,
                        .shows_log_tally = false};
         for (const Part part : {Part::kLogs, Part::kTerms, Part::kCommit})
             still.style.parts |= 1U << static_cast<unsigned>(part);
@@ -291,10 +291,12 @@ void AddLogsPanel(Form& form, const View& view, std::span<const raft::sim::Clust
     };
     const auto draw = [&](Canvas& canvas, const Rect& area) {
         LogMotion motion;
-        panel.log_columns.slide_size = {area.width(), area.height()};
-        // Laying out a panel widens the shared columns.
-        for (std::size_t i = 0; i < clusters.size(); ++i)
-            (void)LogSceneOf(view_of(i), canvas, area, motion);
+        if (columns.slide_size.x == 0) {
+            columns.slide_size = {area.width(), area.height()};
+            // Laying out a panel widens the shared columns.
+            for (std::size_t i = 0; i < clusters.size(); ++i)
+                (void)LogSceneOf(view_of(i), canvas, area, motion);
+        }
         View still = view_of(index);
         if (const std::optional<LogScene> scene = LogSceneOf(still, canvas, area, motion)) {
             PaintLogHeader(still, canvas, *scene);

@@ -5,6 +5,7 @@
 #include <span>
 #include <vector>
 
+#include "render/state/figure_panel.h"
 #include "render/state/form.h"
 #include "render/state/view.h"
 
@@ -16,9 +17,10 @@ void DrawLogs(const View& view, const Rect& area);
 // fit, it shows the entries around a safety violation, or else the newest ones.
 void AddLogsPicture(Form& form, const View& view);
 // The same for `clusters[index]`, as one panel of a sequence. All panels have the same columns, and
-// each marks the entries that are new or lost since the one before.
+// each marks the entries that are new or lost since the one before. The panels of a frame share
+// `columns`, which the first of them measures.
 void AddLogsPanel(Form& form, const View& view, std::span<const raft::sim::Cluster> clusters,
-                  std::size_t index);
+                  std::size_t index, LogColumns& columns);
 // The key to the marks in `PictureStyle::shared_log_columns`, which must be set.
 void DrawLogsLegend(const View& view, const Rect& area);
 void DrawInternals(const View& view, const Rect& area);  // How one server processes an input.
