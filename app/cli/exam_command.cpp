@@ -51,7 +51,7 @@ questions, or one number for each (default: 1).
 
 The extension of OUT selects the format:
   .pdf    the exam for printing; the answer key goes to a second file, NAME-key.pdf
-  .tex    LaTeX source, with NAME-key.tex and the figures in the folder NAME-figures
+  .tex    LaTeX source, with NAME-key.tex and a folder of figures for each of the two
   .md     Markdown source, likewise
   .xml    Moodle XML
   .zip    a QTI package, as for Canvas

@@ -48,11 +48,12 @@ static std::vector<OutputFile> SourceFilesOf(const raft::course::Exam& exam,
     ExamSource source = is_latex ? LatexSourceOf(exam, options, encode_pdf, progress)
                                  : MarkdownSourceOf(exam, options, progress);
     std::vector<OutputFile> files = std::move(source.documents);
-    if (source.figures.empty()) return files;
-    files.insert(files.end(), source.figures.begin(), source.figures.end());
-    // The LaTeX and the Markdown version of an exam can share the folder.
-    files.push_back(ManifestOf(
-        source.figures, source.figure_folder + (is_latex ? "/.raftarium-pdf" : "/.raftarium-svg")));
+    for (const auto& [folder, figures] : source.figures_by_folder) {
+        files.insert(files.end(), figures.begin(), figures.end());
+        // The LaTeX and the Markdown version of an exam can share the folder.
+        files.push_back(
+            ManifestOf(figures, folder + (is_latex ? "/.raftarium-pdf" : "/.raftarium-svg")));
+    }
     return files;
 }
 

@@ -58,7 +58,9 @@ Result<std::string> EncodeHandoutZip(views::Handout handout) {
                                                NeverCancel);
     std::vector<ZipEntry> entries;
     for (const OutputFile& file : source.documents) entries.push_back({file.path, file.bytes});
-    for (const OutputFile& file : source.figures) entries.push_back({file.path, file.bytes});
+    for (const auto& [folder, figures] : source.figures_by_folder) {
+        for (const OutputFile& file : figures) entries.push_back({file.path, file.bytes});
+    }
     if (!handout.script_text.empty())
         entries.push_back({handout.script_path(), handout.script_text});
     return EncodeZip(entries);

@@ -261,11 +261,18 @@ ExamSource SourceOf(const Templates& templates, const Exam& exam, const ExamSour
                     const FigureEncoder& encode_figure,
                     const raft::course::ExamProgress& progress) {
     const raft::Language language = exam.plan.language;
-    const std::size_t name_start = options.exam_path.find_last_of(kPathSeparators) + 1;
-    const std::string figure_folder = FigureFolderOf(options.exam_path.substr(name_start));
     ExamPainter painter(language);
-    const std::string folder = options.exam_path.substr(0, name_start);
-    ExamSource source{.figure_folder = folder + figure_folder};
+    ExamSource source;
+    // Returns the path of the figure relative to its document.
+    const auto add_figure = [&](const std::string& document_path, const std::string& name,
+                                const Figure& figure) {
+        const std::size_t name_start = document_path.find_last_of(kPathSeparators) + 1;
+        const std::string folder =
+            document_path.substr(0, name_start) + FigureFolderOf(document_path.substr(name_start));
+        const std::string path = folder + "/" + name + std::string(templates.figure_extension);
+        source.figures_by_folder[folder].push_back({path, encode_figure(figure)});
+        return path.substr(name_start);
+    };
     std::string body;
     std::string key_body;
     std::size_t done_count = 0;
@@ -280,19 +287,17 @@ ExamSource SourceOf(const Templates& templates, const Exam& exam, const ExamSour
         for (const QuestionGroup& group : GroupByFigure(exam.variants[variant], language)) {
             if (!progress(done_count)) return {};
             done_count += group.questions.size();
-            const std::string path = figure_folder + "/" + LetterAt(variant) +
-                                     std::to_string(group.first_number) +
-                                     std::string(templates.figure_extension);
+            std::string path;
+            if (!group.figure.rows.empty()) {
+                path = add_figure(options.exam_path,
+                                  LetterAt(variant) + std::to_string(group.first_number),
+                                  painter.DrawTable(group.figure));
+            }
             body += GroupSource(templates, group, path, language);
-            if (group.figure.rows.empty()) continue;
-            source.figures.push_back(
-                {folder + path, encode_figure(painter.DrawTable(group.figure))});
         }
         const auto add_key_figure = [&](std::size_t number, const Figure& figure) {
-            std::string path = figure_folder + "/key-" + LetterAt(variant) +
-                               std::to_string(number) + std::string(templates.figure_extension);
-            source.figures.push_back({folder + path, encode_figure(figure)});
-            return path;
+            return add_figure(options.key_path, "key-" + LetterAt(variant) + std::to_string(number),
+                              figure);
         };
         key_body += KeySource(templates, exam, variant, options.command, add_key_figure);
     }

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <functional>
+#include <map>
 #include <string>
 #include <vector>
 
@@ -20,8 +21,9 @@ struct ExamSourceOptions {
 
 struct ExamSource {
     std::vector<OutputFile> documents{};  // The exam and its key.
-    std::vector<OutputFile> figures{};
-    std::string figure_folder{};  // NAME-figures, beside the exam.
+    // Each document has its own folder beside it, NAME-figures, so that the exam can be handed out
+    // without the figures of its key.
+    std::map<std::string, std::vector<OutputFile>> figures_by_folder{};
 };
 
 // Returns the contents of a figure's file.

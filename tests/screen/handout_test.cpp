@@ -175,6 +175,7 @@ TEST_CASE_FIXTURE(HandoutFixture, "handout: the web app's archive has the comman
             REQUIRE(WriteFileAtomically("quiz.raft", archived.at("quiz.raft")).ok());
         Files written = FilesOfCommand(ExamCommandOf(handout));
         written.erase("quiz-figures/.raftarium-svg");
+        written.erase("quiz-key-figures/.raftarium-svg");
         CHECK((written == archived));
     }
 }

@@ -118,6 +118,16 @@ cp answers.pdf before.pdf
 exam -o letter.pdf --key answers.pdf --count 1 --overwrite
 cmp -s answers.pdf before.pdf && fail "--overwrite kept the old key"
 
+# ---- The figures of a key ----
+
+printf '%s\n' 'ask "Is it safe?"' 'choice "No" wrong' 'choice "Yes" right shows "run"' 'scene "run"' \
+    'cluster 3' 'run 1s' 'say "There is a leader."' >scene.raft
+mkdir public private
+exam -o public/quiz.md --key private/answers.md scene.raft --count 0
+figure=$(grep -o '[^(]*\.svg' private/answers.md)
+[ -f "private/$figure" ] || fail "the key's link to $figure is broken"
+[ "$(ls public)" = quiz.md ] || fail "the key's figure is among the students' files"
+
 # ---- A failure or an interrupt changes nothing ----
 
 mkdir failures failures/folder.pdf
