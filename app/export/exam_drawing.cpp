@@ -405,11 +405,13 @@ void AddAnswerGrid(Block& block, const std::vector<Question>& questions) {
 }
 
 void AddExplanation(Block& block, std::size_t number, const Question& question) {
-    const std::optional<Figure> figure = DrawKeyFigure(question, block.language());
+    const auto drawn = DrawKeyFigure(question, block.language());
     AddNumbered(block, number, question, AnswerText(question, block.language()), kBoldStyle);
     if (!question.explanation.empty())
         block.Paragraph(question.explanation.In(block.language()), kBodyStyle, kIndent);
-    if (figure) {
+    if (!drawn.ok()) {
+        block.Paragraph(drawn.error().In(block.language()), kSmallStyle, kIndent);
+    } else if (const std::optional<Figure>& figure = drawn.value()) {
         const Rect area = figure->drawing->area();
         const float scale =
             static_cast<float>(figure->width_mm) * kUnitsPerMillimetre / area.width();
@@ -507,8 +509,8 @@ std::vector<Figure> ExamPainter::DrawKey(const raft::course::Exam& exam, PaperSi
     return flow.TakePages();
 }
 
-std::optional<Figure> DrawKeyFigure(const raft::course::Question& question,
-                                    raft::Language language) {
+Result<std::optional<Figure>> DrawKeyFigure(const raft::course::Question& question,
+                                            raft::Language language) {
     std::string text;
     std::size_t panel_count = 0;
     for (const raft::sim::Command& command : question.key_run) {
@@ -517,9 +519,13 @@ std::optional<Figure> DrawKeyFigure(const raft::course::Question& question,
                     : Print(command);
         text += '\n';
     }
-    if (panel_count == 0) return std::nullopt;
+    if (panel_count == 0) return std::optional<Figure>();
+    const auto omitted = [](const raft::LocalizedText& reason) {
+        return Error{raft::FormatText(_("The figure of this run is omitted: {reason}."),
+                                      {{"reason", reason}})};
+    };
     auto script = session::LoadScriptText("key", text);
-    if (!script.ok()) return std::nullopt;
+    if (!script.ok()) return omitted(script.error());
     session::Run run(std::move(script.value()));
     views::UiState ui;
     ui.language = language;
@@ -528,8 +534,8 @@ std::optional<Figure> DrawKeyFigure(const raft::course::Question& question,
                              {.views = {views::ViewById("logs")},
                               .times = {{.kind = session::TimeSpec::Kind::kBookmark}},
                               .width_mm = 160});
-    if (!figure.ok()) return std::nullopt;
-    return std::move(figure.value());
+    if (!figure.ok()) return omitted(figure.error());
+    return std::optional(std::move(figure.value()));
 }
 
 std::vector<QuestionGroup> GroupByFigure(const std::vector<raft::course::Question>& questions,

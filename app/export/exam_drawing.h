@@ -48,10 +48,10 @@ class ExamPainter {
     render::ImguiCanvas metrics_;
 };
 
-// Draws the logs after each step of `Question::key_run`. Returns nullopt if there is no such run,
-// or if it does not fit the width of a page.
-[[nodiscard]] std::optional<Figure> DrawKeyFigure(const raft::course::Question& question,
-                                                  raft::Language language);
+// Draws the logs after each step of `Question::key_run`. Returns nullopt if there is no such run.
+// An error is a sentence for the key to print in place of the figure.
+[[nodiscard]] Result<std::optional<Figure>> DrawKeyFigure(const raft::course::Question& question,
+                                                          raft::Language language);
 
 // ---- Texts that all printable formats share ----
 

@@ -230,7 +230,9 @@ std::string KeySource(const Templates& templates, const Exam& exam, std::size_t 
         const std::string exercise = FormatLine(templates.exercise, {{"id", question.scenario_id}});
         number += 1;
         std::string figure_source;
-        if (const std::optional<Figure> figure = DrawKeyFigure(question, language)) {
+        if (const auto drawn = DrawKeyFigure(question, language); !drawn.ok()) {
+            figure_source = "\n" + escape(drawn.error()) + "\n";
+        } else if (const std::optional<Figure>& figure = drawn.value()) {
             figure_source =
                 "\n" +
                 FormatLine(templates.figure, {{"path", add_figure(number, *figure)},

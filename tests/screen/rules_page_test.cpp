@@ -170,7 +170,7 @@ TEST_CASE("rules page: the saved question is one that exam accepts, with the run
         CHECK(question.choices.at(static_cast<std::size_t>(search.verdict())).is_correct);
         CHECK((question.explanation.english().find("In correct Raft") != std::string::npos) ==
               (bug != Bug::kSendOneEntry));
-        const auto figure = exports::DrawKeyFigure(question, raft::Language::kEnglish);
+        const auto figure = exports::DrawKeyFigure(question, raft::Language::kEnglish).value();
         REQUIRE(figure.has_value() == (bug != Bug::kSendOneEntry));
         if (!figure) continue;
         // The figure has a panel for each step of the text, and no more.

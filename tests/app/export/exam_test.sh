@@ -127,6 +127,12 @@ exam -o public/quiz.md --key private/answers.md scene.raft --count 0
 figure=$(grep -o '[^(]*\.svg' private/answers.md)
 [ -f "private/$figure" ] || fail "the key's link to $figure is broken"
 [ "$(ls public)" = quiz.md ] || fail "the key's figure is among the students' files"
+for step in {1..26}; do printf 'run 1ms\nsay "Step %s."\n' "$step"; done >>scene.raft
+for format in md tex pdf; do exam -o "long.$format" scene.raft --count 0; done
+pdftotext long-key.pdf
+for file in long-key.{md,tex,txt}; do
+    grep -q 'figure of this run is omitted: .* at most 26' "$file" || fail "$file silently omits a figure"
+done
 
 # ---- A failure or an interrupt changes nothing ----
 
