@@ -5,7 +5,6 @@
 #include <span>
 #include <vector>
 
-#include "render/state/figure_panel.h"
 #include "render/state/form.h"
 #include "render/state/view.h"
 
