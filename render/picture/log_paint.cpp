@@ -52,7 +52,7 @@ void DrawRowHead(const View& view, Canvas& canvas, const LogScene& scene, const 
     RowHeadStyle style = scene.head_style;
     const raft::Term current_term = server.node().current_term();
     // An exercise hides a server's state by leaving the server crashed and empty.
-    const bool hides_term = !server.up() && current_term == 0;
+    const bool hides_term = !server.up() && current_term == 0 && server.node().log().empty();
     const std::string term =
         hides_term ? "" : HeadTermText(view, scene, TermNumber(view, current_term));
     const bool two_lines = style.stacked && !term.empty();

@@ -101,10 +101,10 @@ void CheckNothingMoves(const exports::Deck& deck, bool cluster, bool logs) {
 }  // namespace
 
 TEST_CASE("slides: servers and logs stay in place, and every caption is complete") {
-    // Logs that grow, new members, snapshots, long logs and a lesson.
-    const std::set<std::string> sample{"figure-8",         "single-server-change",
-                                       "snapshot",         "replication",
-                                       "log-repair-naive", "lesson-04-log-replication"};
+    // Logs that grow, new members, snapshots, long logs, a lesson and a forgotten term.
+    const std::set<std::string> sample{
+        "figure-8",         "single-server-change",      "snapshot",     "replication",
+        "log-repair-naive", "lesson-04-log-replication", "omitted-rules"};
     const bool full = std::getenv("RAFTARIUM_FULL") != nullptr;
     for (const session::Scenario& scenario : session::Scenarios()) {
         if (!full && !sample.contains(scenario.id)) continue;
