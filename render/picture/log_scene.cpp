@@ -588,12 +588,13 @@ class LogLayouter {
         if (style_.stretches_entries && is_cramped) ShrinkCommands();
     }
 
-    // Returns the pitch at which the commands fit beside their terms in a small font; 0
-    // if the cells are high enough for two lines.
+    // Returns the pitch at which the commands fit: below their terms if the cells are high enough
+    // for two lines, and otherwise beside them in a small font.
     [[nodiscard]] float PitchForCommands() const {
         constexpr Index kMeasuredMax = 12;  // No phone has room for more.
         const float height = scene_.row.cell_height;
-        if (!shows_commands_ || height >= scene_.font_size * kNormalCellHeight) return 0;
+        if (!shows_commands_) return 0;
+        if (height >= scene_.font_size * kNormalCellHeight) return LegiblePitch();
         const TextStyle style{{}, BesideFontSize()};
         float width = height + 2 * style.size;
         for (const Server& server : view_.cluster.servers()) {
