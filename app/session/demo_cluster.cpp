@@ -11,17 +11,36 @@
 
 namespace app::session {
 
-// Without no-ops and client sessions, the logs hold only the write.
+static bool IsRunningCandidate(const raft::sim::Server& server) {
+    return server.up() && server.node().role() == raft::Role::kCandidate;
+}
+
+// Without no-ops and client sessions, the logs hold only the write. With this seed, each election
+// of the tour has a single candidate.
 DemoCluster::DemoCluster()
-    : workspace_(LoadScriptText("demo", "seed 2\ncluster 5\nset noop off\n").value()) {
-    // Automatic speed would linger on every vote.
-    workspace_.run().document().SetSpeed(raft::sim::kSpeedDefault);
+    : workspace_(LoadScriptText("demo", "seed 234\ncluster 5\nset noop off\n").value()) {}
+
+// A round trip is much shorter than an election timeout, so at any one speed a viewer either waits
+// for the timers or misses the votes. Automatic speed would linger on every single vote.
+raft::sim::Speed DemoCluster::CurrentSpeed() const {
+    constexpr raft::sim::Speed kTimeoutSpeed = 90;
+    constexpr raft::sim::Speed kRoundTripSpeed = 12;
+    const raft::sim::Cluster& cluster = workspace_.run().cluster();
+    if (const auto leader = cluster.leader()) {
+        const raft::Node& node = cluster.server(*leader).node();
+        const bool is_replicating =
+            tour_ == Tour::kWritten && node.commit_index() < node.log().last_index();
+        return is_replicating ? kRoundTripSpeed : raft::sim::kSpeedDefault;
+    }
+    const bool is_voting = std::ranges::any_of(cluster.servers(), IsRunningCandidate) &&
+                           !cluster.network().InFlight().empty();
+    return is_voting ? kRoundTripSpeed : kTimeoutSpeed;
 }
 
 void DemoCluster::ContinueTour(bool skips) {
     if (tour_ > Tour::kWritten) return;
-    // One second on the screen is 50 ms. The times leave each caption long enough to be read.
-    const raft::sim::Micros due_at = (tour_ == Tour::kBegun ? 270 : 440) * raft::kMillisecond;
+    // The times leave each caption long enough to be read.
+    const raft::sim::Micros due_at = (tour_ == Tour::kBegun ? 265 : 390) * raft::kMillisecond;
     if (skips) workspace_.run().document().SkipTo(due_at);
     const auto leader = workspace_.run().cluster().leader();
     if (!leader || workspace_.run().history().now() < due_at) return;
@@ -50,6 +69,7 @@ void DemoCluster::Advance(raft::sim::Micros elapsed, bool had_input, bool reduce
     } else {
         document.Play();
     }
+    document.SetSpeed(CurrentSpeed());
     workspace_.Advance(elapsed);
 }
 
@@ -66,7 +86,7 @@ raft::LocalizedText DemoCluster::Caption() const {
         const raft::Node& node = cluster.server(*leader).node();
         raft::MsgId text =
             _("{server} is the leader. It sends heartbeats to show that it is alive.");
-        if (tour_ == Tour::kWritten) {
+        if (tour_ == Tour::kWritten && !node.log().empty()) {
             text = node.commit_index() == 0
                        ? _("{server} sends the write x=1 to the other servers.")
                        : _("{server} has stored the write x=1 on a majority, so it is safe.");
@@ -76,9 +96,7 @@ raft::LocalizedText DemoCluster::Caption() const {
         }
         return format_with_server(text, *leader);
     }
-    const auto candidate = std::ranges::find_if(servers, [](const Server& server) {
-        return server.up() && server.node().role() == raft::Role::kCandidate;
-    });
+    const auto candidate = std::ranges::find_if(servers, IsRunningCandidate);
     if (candidate != servers.end())
         return format_with_server(
             _("{server} has started an election. It needs three of the five votes."),

@@ -455,6 +455,8 @@ std::optional<views::AppState> AdvanceDemo(views::UiState& ui, const Platform& p
     state.narration = {.state = raft::course::Narration::State::kTask,
                        .solution = {raft::sim::Isolate{}},
                        .kind = RunKind::kInset};
+    // An answered client leaves before the next election, whose votes need its room on a phone.
+    state.narration.previous_page_time = state.history.now() - 100 * raft::kMillisecond;
     // The sentences and cards for events use terms that a newcomer has not met yet.
     state.focused_event = nullptr;
     state.notice = {demo->Caption()};

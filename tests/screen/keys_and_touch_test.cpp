@@ -479,7 +479,7 @@ TEST_CASE("start page: the live cluster's captions use only the terms of the fir
         demo.Advance(raft::kSecond / 10, true, false);
         captions.insert(demo.Caption().english());
     }
-    CHECK(captions.size() == 10);
+    CHECK(captions.size() == 9);
     for (const std::string& caption : captions) {
         for (const auto& match : raft::course::FindGlossaryTerms(caption))
             CHECK_MESSAGE(std::stoi(match.entry->lesson_number) <= 1, caption);

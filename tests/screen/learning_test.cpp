@@ -3,11 +3,13 @@
 
 #include <doctest/doctest.h>
 
+#include <algorithm>
 #include <memory>
 #include <string>
 #include <utility>
 
 #include "app/session/demo_cluster.h"
+#include "raft/base/text.h"
 #include "render/actions/context_menu.h"
 #include "render/picture/annotations.h"
 #include "render/picture/picture.h"
@@ -241,6 +243,16 @@ TEST_CASE("learning: on the start page, Enter opens the next lesson") {
     student.driver.Press(ImGuiKey_Enter);
     student.Wait(1);
     CHECK(student.now().lesson_number == "1");
+}
+
+TEST_CASE("learning: on a phone, the start page's tour ends with the write in all five logs") {
+    Student student("lesson-01-leader-election", {390, 844});
+    student.ui.Open(views::Page::kStart);
+    student.Wait(150);
+    REQUIRE(Student::Sees("The write has survived the crash."));
+    const std::string screen = ScreenAsText();
+    CHECK_MESSAGE(std::ranges::count(raft::SplitWords(screen), "\"x=1\"") == 5, screen);
+    CHECK_FALSE(Student::Sees("acknowledged"));
 }
 
 TEST_CASE("learning: the start page's cluster has menus, which act on it and not on the lesson") {

@@ -5,6 +5,7 @@
 
 #include <doctest/doctest.h>
 
+#include <map>
 #include <string>
 
 #include "app/session/demo_cluster.h"
@@ -243,6 +244,23 @@ TEST_CASE("demo cluster: its tour shows a write that survives a crash, unless th
         CHECK(cluster().leader() == first);
         CHECK(cluster().server(first).node().log().empty());
     }
+}
+
+TEST_CASE("demo cluster: each caption of its tour stays long enough to be read") {
+    session::DemoCluster demo;
+    std::map<std::string, raft::sim::Micros> durations;
+    for (raft::sim::Micros time = 0; time < 15 * raft::kSecond; time += kFrame) {
+        demo.Advance(kFrame, false, false);
+        const std::string caption = demo.Caption().english();
+        durations[caption] += kFrame;
+        // The leader cannot send a write that is still on its way from the client.
+        const raft::sim::Cluster& cluster = demo.workspace().run().cluster();
+        if (caption.find("x=1") != std::string::npos)
+            REQUIRE_FALSE(cluster.server(cluster.leader().value()).node().log().empty());
+    }
+    CHECK(durations.size() == 8);
+    for (const auto& duration : durations)
+        CHECK_MESSAGE(duration.second >= 1500 * raft::kMillisecond, duration.first);
 }
 
 TEST_CASE("demo cluster: it pauses without input, and only jumps with reduced motion") {
