@@ -1722,8 +1722,10 @@ testExtended('a link that cannot be copied is shown', async () => {
 
 testExtended('pinyin is seen while it is typed', async () => {
   await visit(kMoment);
-  await palette('add a bookmark');
+  // The palette's field is drawn, so the browser cannot show the composition in it.
+  await press('Control+k');
   await waitInPage('a field', () => document.activeElement === textInput);
+  await press(...'bookmark "');
   // Only Chromium's driver can emulate an input method.
   const real = name === 'chromium';
   const pretend = (type, text) => run((kind, value) => {
@@ -1748,7 +1750,7 @@ testExtended('pinyin is seen while it is typed', async () => {
       () => ['keydown', 'keyup'].forEach(
           type => textInput.dispatchEvent(
               new KeyboardEvent(type, {key: 'v', bubbles: true, ctrlKey: type === 'keydown'}))));
-  await press('Enter');
+  await press('"', 'Enter');
   assert.match(await ask('branches'), /瞌睡时刻/);
   assert.equal(await run(() => getComputedStyle(textInput).opacity), '0');
 });
