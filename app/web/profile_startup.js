@@ -26,8 +26,9 @@ async function visit(locale, hasGpu, [wide, tall, pixelRatio, appearance, tick])
 }
 
 async function profileAll() {
-  const screens = [[360, 560, 3, 'dark still', 50], [412, 840, 2, '', 1], [844, 340, 3, '', 1],
-                   [820, 1100, 2, '', 1], [1280, 650, 1, '', 0.01], [1920, 1000, 2, 'dark ', 1]];
+  const screens = [[360, 560, 3, 'dark touch still', 50], [412, 840, 2, 'touch', 1],
+                   [844, 340, 3, 'touch', 1], [820, 1100, 2, '', 1], [1280, 650, 1, '', 0.01],
+                   [1280, 650, 1, 'still', 1], [1920, 1000, 2, 'dark ', 1]];
   let count = 0;
   for (const language of ['en_US', 'zh_CN']) {
     for (const screen of screens) {

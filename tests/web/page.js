@@ -1417,13 +1417,13 @@ testExtended('the splash screen covers the canvas during the download', async ()
   assert.deepEqual(seen, ['Raftarium', 'rgb(243, 244, 248)']);
 });
 
-async function checkFirstDownload(renderer) {
+async function checkFirstDownload(device) {
   const kFirstMost = 550_000;
   for (const [language, button, text] of [['en-US', kStartCourse, 'Three servers keep copies'],
                                           ['zh-CN', '开始课程', '键值存储']]) {
     const bytes = readFileSync(`${folder}/program.bin`);
     let sendRest;
-    const there = await site({...renderer, language, files: {'program.bin'(response) {
+    const there = await site({...device, language, files: {'program.bin'(response) {
       response.writeHead(200, {'Content-Type': 'application/octet-stream'});
       response.write(bytes.subarray(0, kFirstMost));
       sendRest = () => response.end(bytes.subarray(kFirstMost));
@@ -1441,8 +1441,11 @@ async function checkFirstDownload(renderer) {
 }
 
 const kFirstDownload = 'the first frame needs at most 550 kB of the program, and a click on it is queued';
-(name === 'chromium' ? testAll : testExtended)(
-    `${kFirstDownload}, in software`, () => checkFirstDownload({gpu: false}));
+const testDownload = name === 'chromium' ? testAll : testExtended;
+testDownload(`${kFirstDownload}, in software`, () => checkFirstDownload({gpu: false}));
+testDownload(`${kFirstDownload}, on a touch screen`, () => checkFirstDownload({also: () => {
+  window.matchMedia = query => ({matches: query.includes('pointer: coarse')});
+}}));
 testExtended(`${kFirstDownload}, with WebGL`, () => checkFirstDownload({gpu: true}));
 
 // ---- Rendering ----
