@@ -178,7 +178,9 @@ async function showFirstPage() {
   if (!name || !canFetch || isStandalone || location.search === '?view' ||
       navigator.serviceWorker?.controller) return;
   const language = chinese ? 'zh' : 'en';
-  const page = await (await fetch(`first/${name}.${language}.json`)).json();
+  // index.html asks for the start page, which saves a round trip.
+  const answer = await window.askedStart || await fetch(`first/${name}.${language}.json`);
+  const page = await answer.json();
   if (splash.hidden || canvas.hidden) return;
   const theme = urlOptions.get('theme') ?? (root.classList.contains('dark') ? 'dark' : 'light');
   Object.assign(root, {className: `${page.layout} ${theme}`, lang: language});

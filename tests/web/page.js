@@ -1417,6 +1417,29 @@ testExtended('the splash screen covers the canvas during the download', async ()
   assert.deepEqual(seen, ['Raftarium', 'rgb(243, 244, 248)']);
 });
 
+testExtended("the start page's text is requested once, before load.js has arrived", async () => {
+  for (const language of ['en', 'zh']) {
+    const text = `first/start.${language}.json`;
+    let requestCount = 0;
+    const there = await site({language, files: {
+      'program.bin'() {},
+      [text](response) {
+        requestCount += 1;
+        response.end(readFileSync(`${folder}/${text}`));
+      },
+      async 'load.js'(response) {
+        await until('the request for the text', async () => requestCount > 0);
+        response.writeHead(200, {'Content-Type': 'text/javascript'});
+        response.end(readFileSync(`${folder}/load.js`));
+      },
+    }});
+    await browser.go(there.url);
+    await waitForText(language === 'en' ? kStartCourse : '开始课程');
+    there.close();
+    assert.equal(requestCount, 1);
+  }
+});
+
 async function checkFirstDownload(device) {
   const kFirstMost = 550_000;
   for (const [language, button, text] of [['en-US', kStartCourse, 'Three servers keep copies'],
