@@ -88,9 +88,9 @@ float BrokenAxis::X(raft::sim::Micros at) const {
     const auto next = std::ranges::upper_bound(intervals_, at, {}, &TimeInterval::start);
     const auto i =
         static_cast<std::size_t>(std::max<std::ptrdiff_t>(next - intervals_.begin() - 1, 0));
-    const auto [start, end] = intervals_[i];
+    const raft::sim::Micros end = intervals_[i].end;
     const auto to_scale = [&](raft::sim::Micros time) {
-        return lefts_[i] + static_cast<double>(time - start) * scale_;
+        return lefts_[i] + static_cast<double>(time - intervals_[i].start) * scale_;
     };
     if (at <= end || next == intervals_.end()) return static_cast<float>(to_scale(at));
     const double fraction = static_cast<double>(at - end) / static_cast<double>(next->start - end);

@@ -470,8 +470,9 @@ TEST_CASE("figure: a sequence diagram covers whole elections, without the wait b
     exports::FigureOptions options = Of("diagram", 88.9);
     for (const auto& [time, requests, yes_count] :
          {std::tuple("election:1", 2U, 2U), {"election:2", 3U, 4U}}) {
-        CAPTURE(time);
-        options.times = {At(time)};
+        const std::string election = time;
+        CAPTURE(election);
+        options.times = {At(election)};
         const std::string svg = DrawnAs(script, options);
         CHECK(Times(svg, ">RequestVote<") >= requests);
         CHECK(Times(svg, ">yes<") >= yes_count);
