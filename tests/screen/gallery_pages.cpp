@@ -110,6 +110,12 @@ void AddSheets(std::vector<GalleryPage>& pages) {
         ui.selected_target = {TargetKind::kServer, 1, 0};
         ApplyToUiState(ui, views::EditDisk{1});
     });
+}
+
+void AddTools(std::vector<GalleryPage>& pages) {
+    const auto add = [&](const char* name, const char* scenario, auto open) {
+        pages.push_back({name, scenario, 0, open});
+    };
     add("experiments", "first-election", [](session::Workspace&, UiState& ui) {
         ApplyToUiState(ui, views::ShowExperiment{"failover loss 0%,20% prevote on runs 20"});
     });
@@ -261,6 +267,7 @@ std::vector<GalleryPage> Gallery() {
     AddStage(pages);
     AddViews(pages);
     AddSheets(pages);
+    AddTools(pages);
     AddRevision(pages);
     AddMenus(pages);
     return pages;
