@@ -12,6 +12,7 @@ dependencies:
   - cxx-compiler
   - cmake >=3.25
   - ninja
+  - pkg-config
   # Code generation: translations, the OpenGL loader and font subsets.
   - gettext-tools
   - python
@@ -22,15 +23,16 @@ dependencies:
   - font-inter
   - font-ttf-noto-cjk
   - open-fonts
-  # Header-only libraries.
+  # Libraries with CMake packages.
   - cli11 >=2.1
   - doctest
   - fmt
   - nlohmann_json >=3.9
   - spdlog >=1.13  # Older builds accept releases of fmt that they cannot be compiled with.
   - utfcpp
-  # Compiled libraries.
+  # Other libraries.
   - cairo
+  - expat  # Cairo's pkg-config file requires that of Expat.
   - freetype
   - giflib
   - minizip

@@ -4,11 +4,13 @@
 # Test files are found by name instead of being listed, so that none can be forgotten. A script runs
 # in the source root, receives the path of raftarium as its first argument, and can skip itself with
 # tests/skip.sh.
+find_package(doctest QUIET)
 if(NOT TARGET doctest::doctest)
     message(WARNING "No tests in this build: doctest is missing (run third_party/install quick-tests).")
     return()
 endif()
-include(${PROJECT_SOURCE_DIR}/third_party/benchmark.cmake)
+message(STATUS "Using doctest ${doctest_VERSION}")
+find_package(benchmark QUIET)
 
 # Adds a test that runs COMMAND in the root of the source tree.
 function(raftarium_test name)

@@ -8,6 +8,12 @@ skip() {
     exit 77
 }
 
+# require_static PROGRAM : skips the test unless PROGRAM's build links as the Linux package does.
+require_static() {
+    grep -qE '^RAFTARIUM_STATIC:BOOL=(ON|TRUE|1)$' "$(dirname "$1")/CMakeCache.txt" ||
+        skip "this build links shared libraries, unlike the package and the build of .ci/run"
+}
+
 # require PROGRAM... : skips the test unless every program is on PATH.
 require() {
     local tool

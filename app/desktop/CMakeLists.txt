@@ -4,7 +4,7 @@ target_link_libraries(app PRIVATE glad glfw)
 
 add_executable(raftarium main.cpp)
 target_link_libraries(raftarium PRIVATE app)
-if(CMAKE_BUILD_TYPE STREQUAL "Release" AND NOT RAFTARIUM_SANITIZE AND NOT APPLE)
+if(RAFTARIUM_STATIC OR (WIN32 AND CMAKE_BUILD_TYPE STREQUAL "Release"))
     # One self-contained file: it needs only the system's C library and a graphics driver. The symbol
     # table and the unused parts of static libraries are left out.
     target_link_options(raftarium PRIVATE -static-libstdc++ -static-libgcc -s -Wl,--gc-sections)

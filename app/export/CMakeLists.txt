@@ -13,7 +13,7 @@ target_sources(app PRIVATE
     slides.cpp
     zip_archive.cpp)
 raftarium_hot_sources(app rasterizer.cpp)
-target_link_libraries(app PRIVATE minizip_library)
+target_link_libraries(app PRIVATE PkgConfig::minizip)
 if(EMSCRIPTEN)
     # The rest of the web app is optimized for size.
     set_source_files_properties(rasterizer.cpp TARGET_DIRECTORY app PROPERTIES COMPILE_OPTIONS -O2)
@@ -32,7 +32,7 @@ else()
         video_timeline.cpp
         window_recorder.cpp)
     raftarium_hot_sources(app gif_encoder.cpp image.cpp video_palette.cpp)
-    target_link_libraries(app PRIVATE cairo_library gif_library png_library)
+    target_link_libraries(app PRIVATE GIF::GIF PkgConfig::cairo PkgConfig::freetype PkgConfig::libpng)
 endif()
 
 # The sources that decide how a package for students plays. Their digest is alone in a generated

@@ -11,7 +11,17 @@ if(EMSCRIPTEN)
 endif()
 
 target_sources(app_os PRIVATE subprocess.cpp terminal.cpp)
-target_link_libraries(app_os PUBLIC log_library PRIVATE uv_library)
+target_link_libraries(app_os PUBLIC Threads::Threads PRIVATE PkgConfig::libuv)
+if(RAFTARIUM_STATIC)
+    # Debian has no static spdlog or fmt, and its target spdlog_header_only links the shared fmt.
+    target_include_directories(app_os SYSTEM PRIVATE
+        $<TARGET_PROPERTY:spdlog::spdlog_header_only,INTERFACE_INCLUDE_DIRECTORIES>)
+    target_compile_definitions(app_os PRIVATE SPDLOG_FMT_EXTERNAL)
+    target_link_libraries(app_os PRIVATE fmt::fmt-header-only)
+else()
+    target_link_libraries(app_os PRIVATE spdlog::spdlog)
+endif()
+target_compile_definitions(app_os PRIVATE SPDLOG_NO_EXCEPTIONS)
 if(WIN32)
     target_sources(app_os PRIVATE desktop_windows.cpp files_windows.cpp utf8_paths_windows.cpp)
     target_link_options(app_os INTERFACE LINKER:--wrap=mbrtowc,-u,__wrap_mbrtowc)

@@ -9,6 +9,13 @@ if(NOT WIN32 AND NOT APPLE)
     install(FILES completion.fish DESTINATION ${data}/fish/vendor_completions.d RENAME raftarium.fish)
 endif()
 
+# `pack` collects the licenses from these folders.
+file(WRITE ${CMAKE_BINARY_DIR}/source_folders.txt "")
+foreach(name glad glfw imgui qrcodegen)
+    FetchContent_GetProperties(${name})
+    file(APPEND ${CMAKE_BINARY_DIR}/source_folders.txt "${name} ${${name}_SOURCE_DIR}\n")
+endforeach()
+
 string(TOLOWER ${CMAKE_SYSTEM_NAME}-${CMAKE_SYSTEM_PROCESSOR} platform)
 string(REPLACE darwin macos platform ${platform})
 string(REPLACE amd64 x86_64 CPACK_SYSTEM_NAME ${platform})
@@ -25,6 +32,6 @@ set(CPACK_DEBIAN_PACKAGE_SECTION education)
 set(CPACK_DEBIAN_PACKAGE_SHLIBDEPS ON)
 # The window loads these at run time. The subcommands work without them.
 set(CPACK_DEBIAN_PACKAGE_RECOMMENDS "libegl1, libgl1, libx11-6, libxcursor1, libxi6, libxinerama1, \
-libxrandr2, libwayland-egl1, libxkbcommon0")
-set(CPACK_DEBIAN_PACKAGE_SUGGESTS "ffmpeg, pandoc, libdecor-0-0")
+libxrandr2, libwayland-egl1, libxkbcommon0, libdecor-0-0, libdecor-0-plugin-1-cairo | libdecor-0-plugin-1-gtk")
+set(CPACK_DEBIAN_PACKAGE_SUGGESTS "ffmpeg, pandoc")
 include(CPack)

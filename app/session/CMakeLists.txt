@@ -40,7 +40,7 @@ raftarium_library(app
     workspace_intents.cpp)
 target_link_libraries(app
     PUBLIC app_os raft_json_trace render_views nlohmann_json::nlohmann_json
-    PRIVATE imgui_backends qrcodegen zlib_library)
+    PRIVATE imgui_backends qrcodegen PkgConfig::zlib)
 
 set(RAFTARIUM_SITE_URL "" CACHE STRING "Address of the published web app, which shared links open")
 if(NOT RAFTARIUM_SITE_URL MATCHES "^(https?://[^# \"]+)?$")

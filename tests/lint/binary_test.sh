@@ -5,9 +5,9 @@
 set -euo pipefail
 . tests/skip.sh
 program=$1
+require_static "$program"
 
 needed=$(readelf -d "$program" | sed -n 's/.*(NEEDED).*\[\(.*\)\].*/\1/p')
-! grep -q -E 'lib(asan|tsan|ubsan)' <<<"$needed" || skip "this build has sanitizers"
 others=$(grep -v -E '^(libc|libm|ld-linux.*)\.so' <<<"$needed" || true)
 if [ -n "$others" ]; then
     echo "Needed beside libc and libm: ${others//$'\n'/ }"

@@ -1,10 +1,9 @@
 #!/bin/bash
-# Tests third_party/fetch.cmake, and that a user who has only run the program can configure a build.
-#
-# A library's source must come from the upstream archive if its hash matches, otherwise from the
-# distribution. The test creates its own archive.
+# Tests how a build gets its dependencies: third_party/packages.cmake, sources.cmake and
+# offline_sources.
 set -euo pipefail
 . tests/skip.sh
+require curl
 folder=$(mktemp -d)
 trap 'rm -rf "$folder"' EXIT
 fail() {
@@ -12,42 +11,60 @@ fail() {
     cat "$folder/said"
     exit 1
 }
+said() { grep -qF -- "$1" "$folder/said"; }
+
+# ---- The system's packages ----
+
+mkdir "$folder/no-modules"
+! PKG_CONFIG_LIBDIR=$folder/no-modules cmake --preset debug -B "$folder/bare" \
+    -DCMAKE_DISABLE_FIND_PACKAGE_{CLI11,spdlog,GIF,glfw3,X11}=ON >"$folder/said" 2>&1 ||
+    fail "a build without libraries was configured"
+for name in "CLI11 >= 2.1" spdlog GIF cairo-ft freetype2 libpng libuv minizip zlib Xrandr; do
+    said "  $name" || fail "the error does not name $name"
+done
+! said "  nlohmann_json" || fail "the error names a library that is installed"
 
 cmake --preset debug -B "$folder/debug" -DCMAKE_DISABLE_FIND_PACKAGE_doctest=ON >"$folder/said" 2>&1 ||
-    fail "without doctest the preset for daily work cannot be configured"
+    fail "a user who has only run the program cannot configure the debug preset"
 
-# release VERSION : makes upstream's archive, and prints its hash.
-release() {
-    mkdir "$folder/library-$1"
-    echo "$1" >"$folder/library-$1/version"
-    tar -C "$folder" -czf "$folder/release.tar.gz" "library-$1"
-    sha256sum "$folder/release.tar.gz" | cut -d ' ' -f 1
-}
-# fetch PACKAGE HASH
-fetch() {
-    cat >"$folder/try.cmake" <<END
-cmake_minimum_required(VERSION 3.25)
-include($PWD/third_party/fetch.cmake)
-raftarium_source($1 URL file://$folder/release.tar.gz SHA256 $2 OLDEST 3.4 GIVEN OWN_DIR OUT found)
-END
-    cmake -DRAFTARIUM_SOURCES="$folder/sources" -P "$folder/try.cmake" >"$folder/said" 2>&1
-}
-has_version() { [ "$(cat "$folder/sources/ours/version")" = "$1" ]; }
+# ---- Sources, in a project that needs only Dear ImGui. A local archive stands for upstream. ----
 
-first=$(release 1)
-fetch ours "$first" && has_version 1 || fail "the archive was not unpacked"
-second=$(release 2)
-fetch ours "$first" && has_version 1 || fail "what was there did not stay"
-! grep -q "not used" "$folder/said" || fail "what was there was fetched again"
-fetch ours "$second" && has_version 2 || fail "another pin did not bring another version"
-
+tree=$folder/tree
+mkdir -p "$tree/build/third_party" "$folder/upstream" "$folder/own"
+cp -r third_party "$tree"
 # Reuse this tree's package lists instead of downloading them again.
-[ ! -d build/third_party/apt ] || cp -a build/third_party/apt "$folder/sources"
-! fetch no-such-library "$first" || fail "an archive with another hash was taken"
-grep -q -- "-DOWN_DIR=FOLDER" "$folder/said" || fail "it does not say what to do"
+[ ! -d build/third_party/apt ] || cp -a build/third_party/apt "$tree/build/third_party"
+cd "$tree"
+cat >CMakeLists.txt <<'END'
+cmake_minimum_required(VERSION 3.25)
+project(sources NONE)
+include(third_party/sources.cmake)
+FetchContent_MakeAvailable(imgui)
+file(COPY_FILE ${imgui_SOURCE_DIR}/imgui.h ${CMAKE_BINARY_DIR}/used.h)
+END
+echo upstream >"$folder/upstream/imgui.h"
+echo own >"$folder/own/imgui.h"
+tar -C "$folder" -czf "$folder/release.tar.gz" upstream
+sed -i "s#URL https:.*#URL file://$folder/release.tar.gz#" third_party/sources.cmake
+
+# uses TEXT [CMAKE_OPTION] : whether a new build gets an imgui.h that contains TEXT.
+uses() {
+    rm -rf build/new
+    { third_party/offline_sources && cmake -B build/new "${@:2}"; } >"$folder/said" 2>&1 &&
+        grep -q "$1" build/new/used.h
+}
+
+! uses . || fail "an archive with another hash was accepted"
+hash=$(sha256sum "$folder/release.tar.gz" | cut -d ' ' -f 1)
+sed -i "s/SHA256=[0-9a-f]*/SHA256=$hash/" third_party/sources.cmake
+uses '^upstream$' || fail "upstream's archive was not used"
 
 rm "$folder/release.tar.gz"
-ls "$folder"/sources/apt/lists/*Sources* >/dev/null 2>&1 ||
-    skip "no Debian or Ubuntu mirror can be reached"
-fetch glfw3 "$first" && [ -f "$folder/sources/glfw3/include/GLFW/glfw3.h" ] ||
-    fail "without upstream's archive, the distribution's source did not come"
+if ! uses IMGUI_VERSION; then
+    ls build/third_party/apt/lists/*Sources* >/dev/null 2>&1 || skip "no Debian or Ubuntu mirror can be reached"
+    fail "without upstream's archive, the distribution's source was not used"
+fi
+uses '^own$' -DFETCHCONTENT_SOURCE_DIR_IMGUI="$folder/own" || fail "the user's folder was not used"
+
+printf '#!/bin/sh\nexit 1\n' >third_party/fetch
+! uses . && said -DFETCHCONTENT_SOURCE_DIR_IMGUI=FOLDER || fail "without any source, it does not say what to do"

@@ -18,7 +18,8 @@ export ZIG_GLOBAL_CACHE_DIR=$work/cache ZIG_LOCAL_CACHE_DIR=$work/cache
 
 # Link the libraries' headers one by one, because /usr/include also has those of the Linux C library.
 mkdir "$work/include"
-ln -s /usr/include/{fontconfig,gif_lib.h,minizip,png.h,pngconf.h,pnglibconf.h,uv.h,uv,zconf.h,zlib.h} "$work/include"
+ln -s /usr/include/{fontconfig,gif_lib.h,minizip,png.h,pngconf.h,pnglibconf.h,uv.h,uv,zconf.h,zlib.h} \
+    /usr/include/{CLI,doctest,fmt,nlohmann,spdlog} "$work/include"
 
 # Prints the arguments of one compiler call per line: one unity file for each of our targets.
 python3 - "$build" "$work" "${RAFTARIUM_TARGETS:-.}" >"$work/calls" <<'END'
@@ -29,7 +30,7 @@ linux_only = re.compile("bench|monkey|locate_text|_fuzz")
 units = {}
 for entry in json.load(open(f"{build}/compile_commands.json")):
     target = re.search(r"CMakeFiles/(\w+)\.dir", entry["command"])[1]
-    if "/third_party/" in entry["file"] or linux_only.search(target) or not re.search(wanted, target):
+    if re.search("/(third_party|_deps)/", entry["file"]) or linux_only.search(target) or not re.search(wanted, target):
         continue
     flags = re.findall(r" (-D\S+|-I\S+|-isystem \S+|-std=\S+|-f(?:no-)?exceptions)", entry["command"])
     if entry["file"].endswith(".S"):

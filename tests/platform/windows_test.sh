@@ -12,7 +12,7 @@ require wine x86_64-w64-mingw32-g++-posix
 
 if [ -z "${RAFTARIUM_WINDOWS:-}" ]; then
     third_party/windows
-    cmake --preset windows -DRAFTARIUM_WERROR=ON
+    third_party/configure windows -DRAFTARIUM_WERROR=ON
     cmake --build build/windows --target raftarium
     bytes=$(stat -c %s "$windows")
     echo "raftarium.exe has $bytes bytes."

@@ -9,7 +9,7 @@ mkdir -p "$folder"/{app,third_party,build/release,bin}
 cp app/run "$folder/app/run"
 cp third_party/environment "$folder/third_party"
 ln -s "$program" "$folder/build/release/raftarium"
-touch "$folder/build/release/build.ninja"
+touch "$folder/build/release/configure.stamp"
 printf '#!/bin/sh\n' | tee "$folder/third_party/install" "$folder/bin/cmake" >"$folder/bin/none"
 chmod +x "$folder/third_party/install" "$folder/bin/cmake"
 export PATH=$folder/bin:$PATH

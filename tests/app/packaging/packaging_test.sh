@@ -6,6 +6,7 @@
 set -uo pipefail
 . tests/app/program.sh
 require help2man dpkg-deb desktop-file-validate
+require_static "$program"
 
 mkdir "$folder/web-app" && touch "$folder/web-app/index.html"
 echo '<script id="package" type="application/json"></script>' |
