@@ -175,10 +175,7 @@ JsonDriver::JsonDriver(raft::sim::History& history, CommandExecutor execute)
 
 // ---- Queries ----
 
-std::optional<Json> JsonDriver::AnswerQuery(TokenReader& reader) {
-    const auto* command_spec = raft::sim::FindCommand(reader.TakeAnyWord());
-    if (command_spec == nullptr || !command_spec->is_query()) return std::nullopt;
-    const std::string_view word = command_spec->keyword;
+Json JsonDriver::AnswerQuery(std::string_view word, TokenReader& reader) {
     if (word == "help") return HelpAnswer(reader);
     if (word == "compare") return Compare(reader);
     if (word == "experiment") return ExperimentAnswer(reader);
@@ -286,9 +283,10 @@ Json JsonDriver::Begin(std::string_view line) {
     const raft::sim::ParseContext parse_context = ParseContextOf(cluster());
     TokenReader reader(line, parse_context);
     reader.SetLeader(RunningLeader(cluster()).value_or(raft::NodeId{}));
-    auto query_reply = AnswerQuery(reader);
-    if (query_reply && !reader.failed()) return *std::move(query_reply);
-    if (query_reply) {
+    const auto* command_spec = raft::sim::FindCommand(reader.TakeAnyWord());
+    if (command_spec != nullptr && command_spec->is_query()) {
+        Json reply = AnswerQuery(command_spec->keyword, reader);
+        if (!reader.failed()) return reply;
         const TokenReader::Error& error = *reader.error();
         return Failure(CodeName(error.code), error.text.english(),
                        raft::sim::ColumnAt(line, error.offset));

@@ -52,9 +52,9 @@ class JsonDriver {
     // Executes `line` and returns the response with its last field, "events", still empty. The
     // events that belong there are left in `reported_events_`.
     [[nodiscard]] Json Begin(std::string_view line);
-    // Answers a query that is not a script command, such as `state` or `help`. Returns nullopt for
-    // other lines. If `reader` has failed afterwards, its error is the response.
-    [[nodiscard]] std::optional<Json> AnswerQuery(TokenReader& reader);
+    // Answers the query with the keyword `word`, such as `state` or `help`, whose arguments are in
+    // `reader`. If `reader` has failed afterwards, its error is the response.
+    [[nodiscard]] Json AnswerQuery(std::string_view word, TokenReader& reader);
     [[nodiscard]] Json Compare(TokenReader& reader);
     [[nodiscard]] Json Why(TokenReader& reader);  // Answers both `why` and `why not`.
     [[nodiscard]] Json State(TokenReader& reader) const;
