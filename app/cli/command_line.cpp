@@ -19,23 +19,35 @@ namespace {
 constexpr std::size_t kHelpColumn = 26;  // Where the description of a flag starts.
 constexpr std::size_t kHelpWidth = 100;
 
-CLI::Option* AddToParser(CLI::App& parser, const Flag& flag) {
-    std::string names = flag.name;
-    if (!flag.short_name.empty()) names += "," + flag.short_name;
-    if (flag.placeholder.empty()) return parser.add_flag(names)->take_all();
-    return parser.add_option(names)->take_all()->option_text(flag.placeholder);
+// Returns the names of `flag` as CLI11 takes them and as the help shows them, such as "-h,--help".
+std::string FlagNames(const Flag& flag) {
+    return flag.short_name.empty() ? flag.name : flag.short_name + "," + flag.name;
 }
 
-// Breaks a flag's description into lines. CLI11 indents them, but does not wrap.
-std::string WrapDescription(std::string text) {
+void AddToParser(CLI::App& parser, const Flag& flag) {
+    const std::string names = FlagNames(flag);
+    CLI::Option* option =
+        flag.placeholder.empty() ? parser.add_flag(names) : parser.add_option(names);
+    option->take_all();
+}
+
+// Returns the lines that describe `flag`, without a final line break. CLI11's formatter is not
+// used, because its layout differs between releases, and the shell completions read this one.
+std::string FlagHelp(const Flag& flag, Language language) {
     constexpr std::size_t kDescriptionWidth = kHelpWidth - kHelpColumn;
-    for (std::size_t line_start = 0; text.size() - line_start > kDescriptionWidth;) {
-        const std::size_t space = text.rfind(' ', line_start + kDescriptionWidth);
-        if (space == std::string::npos || space <= line_start) break;
-        text[space] = '\n';
-        line_start = space + 1;
+    const std::string next_line = "\n" + std::string(kHelpColumn, ' ');
+    std::string text = "  " + FlagNames(flag);
+    if (!flag.placeholder.empty()) text += " " + flag.placeholder;
+    text += text.size() < kHelpColumn ? std::string(kHelpColumn - text.size(), ' ') : next_line;
+
+    std::string description = flag.help.In(language);
+    while (description.size() > kDescriptionWidth) {
+        const std::size_t space = description.rfind(' ', kDescriptionWidth);
+        if (space == std::string::npos) break;
+        text += description.substr(0, space) + next_line;
+        description.erase(0, space + 1);
     }
-    return text;
+    return text + description;
 }
 
 }  // namespace
@@ -179,22 +191,17 @@ Language CommandLine::language() const {
 }
 
 std::string CommandLine::Help() const {
-    CLI::App parser;
-    parser.set_help_flag();
+    // Each starts with the heading of a group, in the order of the groups' first flags.
+    std::vector<std::string> sections;
     for (const Flag& flag : flags_) {
-        AddToParser(parser, flag)
-            ->description(WrapDescription(flag.help.In(language())))
-            ->group((flag.help_group.empty() ? _("Options") : flag.help_group).In(language()));
+        const MsgId group = flag.help_group.empty() ? _("Options") : flag.help_group;
+        const std::string heading = std::string(group.In(language())) + ":";
+        auto section = std::ranges::find_if(
+            sections, [&](const std::string& text) { return text.starts_with(heading); });
+        if (section == sections.end()) section = sections.insert(section, heading);
+        *section += "\n" + FlagHelp(flag, language());
     }
-    CLI::Formatter formatter;
-    formatter.column_width(kHelpColumn);
-    std::string options;
-    for (const std::string& group : parser.get_groups()) {
-        const auto in_group = [&](const CLI::Option* one) { return one->get_group() == group; };
-        options += formatter.make_group(group, false, std::as_const(parser).get_options(in_group));
-    }
-    // The text has a line of its own for the placeholder.
-    options = options.substr(1, options.size() - 2);
+    const std::string options = raft::Join(sections, "\n\n");
     const raft::LocalizedText text(usage_.help, {{"options", raft::LocalizedText(options)}});
     return text.In(language()) +
            (usage_.help_appendix != nullptr ? usage_.help_appendix(language()) : "");
