@@ -271,7 +271,7 @@ TEST_CASE("reference: the help of every subcommand") {
         const std::string name = cli::FindSubcommand({std::string(words[1])}).subcommand();
         if (name.empty()) continue;
         // The lists of script commands and of bugs are on another page.
-        const std::regex bugs(R"((\(repeatable\), one of):\s+[a-z-]+(,\s+[a-z-]+)+)");
+        const std::regex bugs(R"((\(repeatable\), one of):\s+[a-z0-9-]+(,\s+[a-z0-9-]+)+)");
         const std::string help = std::regex_replace(HelpOf(name), bugs, "$1 the injectable bugs");
         text +=
             "\n## " + name + "\n" + Block("text", help.substr(0, help.find("\nScript commands:")));
