@@ -185,7 +185,7 @@ TEST_CASE("rasterizer: on a dense screen, partial redraws of the start page equa
     ImGui::GetIO().DisplayFramebufferScale = {1.25F, 1.25F};
     session::Workspace workspace{session::LoadScript("first-election").value()};
     render::views::UiState ui;
-    ui.Open(views::Page::kStart);
+    ui.Open(render::views::Page::kStart);
     for (int i = 0; i < kFrames; ++i) {
         // Adds many glyphs to the atlas.
         if (i == kFrames / 2) ui.language = kChinese;
