@@ -27,6 +27,10 @@ expect_skip app/video "identify is not installed" 1 \
     "env \"PATH=$folder/no-tools\" $BASH tests/app/export/video_test.sh \"$program\""
 expect_skip app/cli/privileged "no permission" 0 'bash -c ". tests/skip.sh && skip no permission"'
 
+run_test partial 'echo "NOTE: one file was left out"'
+[ "$(CI=true tests/report_skips "$folder/report.xml")" = "Note from partial: one file was left out" ] ||
+    fail "the note of a passed test is not shown"
+
 run_test passes true
 [ -z "$(CI=true tests/report_skips "$folder/report.xml" 2>&1)" ] || fail "a passed test is listed"
 exit $((failures > 0))
