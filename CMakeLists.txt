@@ -10,7 +10,7 @@ option(RAFTARIUM_QUICK_BUILD "Optimize only the code that users wait for (app/ru
 option(RAFTARIUM_STATIC "On Linux, link all libraries but the C library statically" OFF)
 option(RAFTARIUM_WERROR "Treat warnings in our own code as errors" OFF)
 option(RAFTARIUM_FUZZ "Build the libFuzzer targets (needs Clang)" OFF)
-option(RAFTARIUM_OTHER_BUILDS "Also register the tests of the asan preset with CTest" OFF)
+option(RAFTARIUM_MOLD "Link with mold if it is installed" OFF)
 set(RAFTARIUM_SANITIZE "" CACHE STRING "Sanitizers to enable, as -fsanitize= takes them")
 
 if(NOT CMAKE_BUILD_TYPE)
@@ -29,9 +29,20 @@ set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
 set(CMAKE_RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR})
 
 find_program(CCACHE_PROGRAM ccache)
-if(CCACHE_PROGRAM)
-    set(CMAKE_C_COMPILER_LAUNCHER ${CCACHE_PROGRAM})
-    set(CMAKE_CXX_COMPILER_LAUNCHER ${CCACHE_PROGRAM})
+if(CCACHE_PROGRAM AND NOT CMAKE_CXX_COMPILER_LAUNCHER)
+    # With paths relative to the source tree, all worktrees share their results. Without these two
+    # kinds of sloppiness, ccache stores nothing that uses a precompiled header.
+    set(CMAKE_CXX_COMPILER_LAUNCHER ${CMAKE_COMMAND} -E env CCACHE_BASEDIR=${PROJECT_SOURCE_DIR}
+        CCACHE_SLOPPINESS=pch_defines,time_macros ${CCACHE_PROGRAM})
+    set(CMAKE_C_COMPILER_LAUNCHER ${CMAKE_CXX_COMPILER_LAUNCHER})
+    add_compile_options(
+        -fmacro-prefix-map=${PROJECT_SOURCE_DIR}/= -fdebug-prefix-map=${PROJECT_SOURCE_DIR}/=)
+endif()
+
+if(RAFTARIUM_MOLD)
+    include(CheckLinkerFlag)
+    check_linker_flag(CXX -fuse-ld=mold HAVE_MOLD)
+    add_link_options($<$<BOOL:${HAVE_MOLD}>:-fuse-ld=mold>)
 endif()
 
 if(RAFTARIUM_SANITIZE)
@@ -139,8 +150,12 @@ add_subdirectory(app/packaging)
 
 # Hot sources cannot share this, because a precompiled header fits one optimization level.
 if(RAFTARIUM_QUICK_BUILD)
-    target_precompile_headers(raft_sim PRIVATE
-        raft/sim/events/describe.h raft/sim/history/script_runner.h raft/sim/script/arguments.h)
+    # Angle brackets keep the paths relative, for the compiler cache.
+    target_precompile_headers(raft_sim PRIVATE <raft/sim/events/describe.h>
+        <raft/sim/history/script_runner.h> <raft/sim/script/arguments.h>)
+    # Clang would reject a cached header whose sources have other dates.
+    target_compile_options(raft_sim PRIVATE
+        "$<$<CXX_COMPILER_ID:Clang,AppleClang>:SHELL:-Xclang -fno-pch-timestamp>")
     foreach(library raft_json_trace raft_verify raft_course render_views app)
         target_precompile_headers(${library} REUSE_FROM raft_sim)
     endforeach()

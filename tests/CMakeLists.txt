@@ -12,17 +12,34 @@ endif()
 message(STATUS "Using doctest ${doctest_VERSION}")
 find_package(benchmark QUIET)
 
-# Adds a test that runs COMMAND in the root of the source tree.
+set(needs_file ${CMAKE_BINARY_DIR}/test_needs.txt)
+file(WRITE ${needs_file} "")
+
+# Adds a test that runs COMMAND in the root of the source tree. LEVEL is quick, lint, slow or full.
+# NEEDS lists what tests/run must provide first:
+#   target:NAME   a target of this build
+#   asan:NAME     a target of the build with sanitizers
+#   web:NAME      a target of the web build
+#   install:LIST  a list of packages in third_party/install
+#   conda:TOOL    go or geckodriver
 function(raftarium_test name)
-    cmake_parse_arguments(test "" "TIMEOUT" "COMMAND;LABELS" ${ARGN})
+    cmake_parse_arguments(test "" "LEVEL;TIMEOUT" "COMMAND;LABELS;NEEDS" ${ARGN})
     add_test(NAME ${name} COMMAND ${test_COMMAND} WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
+    list(APPEND test_LABELS level:${test_LEVEL})
     set_tests_properties(${name} PROPERTIES LABELS "${test_LABELS}" TIMEOUT ${test_TIMEOUT}
         SKIP_RETURN_CODE 77 ENVIRONMENT "${test_environment}")
+    if(NOT test_LEVEL STREQUAL "quick" AND NOT WIN32)
+        list(APPEND test_NEEDS install:tests)
+    endif()
+    foreach(need ${test_NEEDS})
+        file(APPEND ${needs_file} "${name} ${need}\n")
+    endforeach()
 endfunction()
 
-set(other_runs ${PROJECT_SOURCE_DIR}/build/asan/dump_runs)
+set(RAFTARIUM_ASAN_PRESET asan CACHE STRING "The preset with Clang and sanitizers that slow tests use")
+set(asan_build ${PROJECT_SOURCE_DIR}/build/${RAFTARIUM_ASAN_PRESET})
 set(test_environment "UBSAN_OPTIONS=print_stacktrace=1" "ASAN_OPTIONS=detect_stack_use_after_return=1"
-    "RAFTARIUM_OTHER_RUNS=${other_runs}"
+    "RAFTARIUM_OTHER_RUNS=${asan_build}/dump_runs"
     "RAFTARIUM=${CMAKE_BINARY_DIR}/raftarium")
 
 # Test code takes far longer to optimize than to run. The libraries under test are unaffected.
@@ -43,7 +60,7 @@ endif()
 add_library(frame_text STATIC screen/frame_text.cpp)
 target_link_libraries(frame_text PUBLIC render_views)
 
-# What the tests with the label `quick` need. A plain `tests/run` runs only these.
+# All that the quick tests need.
 add_custom_target(quick_tests)
 add_dependencies(quick_tests raftarium)
 # The test programs that also run under sanitizers.
@@ -60,7 +77,7 @@ function(raftarium_test_program name folder)
     if(WIN32)
         target_link_libraries(${name}_tests PRIVATE windows_resources)
     endif()
-    set(labels ${folder} quick)
+    set(labels ${folder})
     add_dependencies(quick_tests ${name}_tests)
     if(program_CORE)
         list(APPEND labels core)
@@ -70,7 +87,8 @@ function(raftarium_test_program name folder)
             target_compile_options(${name}_tests PRIVATE -fno-sanitize=all)
         endif()
     endif()
-    raftarium_test(${folder} COMMAND ${name}_tests LABELS ${labels} TIMEOUT 900)
+    raftarium_test(${folder} COMMAND ${name}_tests LEVEL quick LABELS ${labels} TIMEOUT 900
+        NEEDS target:${name}_tests)
     # Other systems leave out some tests, and the sanitizers some seeds.
     if(LINUX AND NOT RAFTARIUM_SANITIZE)
         set_property(TEST ${folder} APPEND PROPERTY ENVIRONMENT RAFTARIUM_ALL_ASSERTIONS=1)
@@ -94,15 +112,19 @@ raftarium_test_program(lint lint LIBRARIES raft_base)
 # The quick tests make fewer random runs in the slowest test programs.
 foreach(name sim verify course json_trace)
     set_property(TEST raft/${name} APPEND PROPERTY ENVIRONMENT RAFTARIUM_SEEDS=100)
-    raftarium_test(raft/${name}/all_seeds COMMAND ${name}_tests LABELS full TIMEOUT 1800)
+    set(level full)
+    if(name STREQUAL "verify")
+        set(level slow)
+    endif()
+    raftarium_test(raft/${name}/all_seeds COMMAND ${name}_tests LEVEL ${level} LABELS raft
+        TIMEOUT 1800 NEEDS target:${name}_tests)
 endforeach()
-set_property(TEST raft/verify/all_seeds PROPERTY LABELS raft)  # CI runs these too.
 # Of the simulator's tests, CI runs these two with all seeds, because fewer have missed real faults:
 # a split vote that was not told, and a row of the Rules panel that no event marked.
-raftarium_test(raft/sim/oracles LABELS raft TIMEOUT 600
+raftarium_test(raft/sim/oracles LEVEL slow LABELS raft TIMEOUT 600 NEEDS target:sim_tests
     COMMAND sim_tests "--test-case=milestones: each situation*,rules: in random runs*")
 # A renamed test case would otherwise be left out silently.
-set_property(TEST raft/sim/oracles PROPERTY PASS_REGULAR_EXPRESSION "test cases: +2 . +2 passed")
+set_property(TEST raft/sim/oracles APPEND PROPERTY ENVIRONMENT RAFTARIUM_TEST_CASES_MIN=2)
 
 # Prints every event of some runs, so that the builds of two compilers can be compared.
 add_executable(dump_runs determinism/dump_runs.cpp)
@@ -110,7 +132,7 @@ target_link_libraries(dump_runs PRIVATE raft_course)
 
 # The tests up to here run on all systems. The rest need Linux, and most need Debian's tools.
 raftarium_test(platform/smoke COMMAND bash tests/platform/smoke ${CMAKE_CROSSCOMPILING_EMULATOR}
-    $<TARGET_FILE:raftarium> LABELS platform quick TIMEOUT 600)
+    $<TARGET_FILE:raftarium> LEVEL quick LABELS platform TIMEOUT 600 NEEDS target:raftarium)
 if(WIN32 OR APPLE)
     return()
 endif()
@@ -122,44 +144,76 @@ foreach(name locate_text monkey)
     target_link_libraries(${name} PRIVATE frame_text app)
 endforeach()
 
-if(TARGET raftarium)
-    file(GLOB_RECURSE scripts CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} *_test.sh)
-    foreach(script ${scripts})
-        string(REPLACE "/" ";" parts ${script})
-        list(GET parts 0 folder)
-        string(REPLACE "_test.sh" "" name ${script})
-        raftarium_test(${name} COMMAND bash tests/${script} $<TARGET_FILE:raftarium>
-            LABELS ${folder} TIMEOUT 1200)
-        if(name MATCHES "^(raft/protocol/|screen/|app/packaging/plain_cmake)")
-            set_tests_properties(${name} PROPERTIES COST 100)
-        endif()
-        # With `tests/run --full` these take much longer.
-        if(name MATCHES "^(raft/protocol/mutations|app/lab_tester/.*|lint/clang_tidy|.*/plain_cmake)$")
-            set_tests_properties(${name} PROPERTIES TIMEOUT 7200)
-        endif()
-        # Browsers start early, and one at a time, because each runs many processes.
-        if(folder STREQUAL "web")
-            set_tests_properties(${name} PROPERTIES COST 200 RESOURCE_LOCK browser)
-        endif()
-        # These take seconds, and need only a shell.
-        if(name MATCHES "^app/cli/(conventions|exit_codes|experiment|fuzz|gradebook|output|server_names)$"
-           OR name MATCHES "^lint/(project_layout|absent_texts)$")
-            set_property(TEST ${name} APPEND PROPERTY LABELS quick)
-        endif()
-        # These do not fit into the time limit of CI.
-        if(name MATCHES "^(screen/(ten_tasks|long_jobs)|web/(firefox|webkit))$")
-            set_property(TEST ${name} APPEND PROPERTY LABELS full)
-        endif()
-        # These compile the program for another system.
-        if(folder STREQUAL "platform")
-            set_tests_properties(${name} PROPERTIES LABELS "platform;full" TIMEOUT 7200)
-        endif()
-        # This test measures real time, so nothing else may use the disk.
-        if(name STREQUAL "screen/kill")
-            set_tests_properties(${name} PROPERTIES RUN_SERIAL ON)
-        endif()
-    endforeach()
-endif()
+# Sets `level` to the level of the script's test NAME.
+function(raftarium_script_level name)
+    if(name MATCHES "^app/cli/(conventions|exit_codes|experiment|fuzz|gradebook|output|server_names)$"
+       OR name MATCHES "^lint/(project_layout|absent_texts)$")
+        set(level quick)  # These take seconds, and need only a shell.
+    elseif(name MATCHES "^lint/(clang_tidy|format|links|shellcheck|translations)$")
+        set(level lint)  # These read the sources, and need no program.
+    elseif(name MATCHES "^(screen/(ten_tasks|long_jobs)|web/(firefox|webkit)|platform/.*)$")
+        set(level full)  # These do not fit into the time limit of CI.
+    else()
+        set(level slow)
+    endif()
+    return(PROPAGATE level)
+endfunction()
+
+# Sets `needs` to the needs of the script's test NAME.
+function(raftarium_script_needs name)
+    set(needs target:raftarium)
+    if(name STREQUAL "lint/clang_tidy")
+        set(needs target:glad)  # Its header is generated.
+    elseif(name MATCHES "^(lint/.*|raft/protocol/mutations|app/packaging/install)$"
+           AND NOT name MATCHES "^lint/(binary|project_layout|skips)$")
+        set(needs "")
+    elseif(name STREQUAL "screen/monkey")
+        list(APPEND needs target:monkey)
+    elseif(name MATCHES "^screen/")
+        list(APPEND needs target:locate_text)
+    elseif(name MATCHES "^app/lab_tester/")
+        list(APPEND needs conda:go)
+    elseif(name STREQUAL "determinism/compilers")
+        set(needs target:dump_runs asan:dump_runs)
+    elseif(name STREQUAL "web/runs")
+        list(APPEND needs target:dump_runs web:dump_runs web:dump_json)
+    elseif(name STREQUAL "web/firefox")
+        list(APPEND needs web:page install:full-tests conda:geckodriver)
+    elseif(name STREQUAL "web/webkit")
+        list(APPEND needs web:page install:full-tests)
+    elseif(name MATCHES "^web/")
+        list(APPEND needs web:page install:page-tests)
+    elseif(name STREQUAL "platform/windows")
+        list(APPEND needs install:windows install:wine)
+    endif()
+    return(PROPAGATE needs)
+endfunction()
+
+file(GLOB_RECURSE scripts CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} *_test.sh)
+foreach(script ${scripts})
+    string(REGEX MATCH "^[^/]+" folder ${script})
+    string(REPLACE "_test.sh" "" name ${script})
+    raftarium_script_level(${name})
+    raftarium_script_needs(${name})
+    raftarium_test(${name} COMMAND bash tests/${script} $<TARGET_FILE:raftarium>
+        LEVEL ${level} LABELS ${folder} TIMEOUT 1200 NEEDS ${needs})
+    if(name MATCHES "^(raft/protocol/|screen/|app/packaging/plain_cmake)")
+        set_tests_properties(${name} PROPERTIES COST 100)
+    endif()
+    # With `tests/run --full` these take much longer.
+    if(name MATCHES "^(raft/protocol/mutations|app/lab_tester/.*|lint/clang_tidy|.*/plain_cmake)$"
+       OR folder STREQUAL "platform")
+        set_tests_properties(${name} PROPERTIES TIMEOUT 7200)
+    endif()
+    # Browsers start early, and one at a time, because each runs many processes.
+    if(folder STREQUAL "web")
+        set_tests_properties(${name} PROPERTIES COST 200 RESOURCE_LOCK browser)
+    endif()
+    # This test measures real time, so nothing else may use the disk.
+    if(name STREQUAL "screen/kill")
+        set_tests_properties(${name} PROPERTIES RUN_SERIAL ON)
+    endif()
+endforeach()
 
 file(GLOB_RECURSE sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/bench/*.cpp)
 if(sources AND benchmark_FOUND)
@@ -170,7 +224,7 @@ if(sources AND benchmark_FOUND)
     # Checks only that the benchmarks run, and omits the largest inputs.
     raftarium_test(bench COMMAND $<TARGET_FILE:raftarium_bench> --benchmark_min_time=0.001
         "--benchmark_filter=-events:6000000|steps:15|OpenForHours|AllPanelsOf51"
-        LABELS bench full TIMEOUT 300)
+        LEVEL full LABELS bench TIMEOUT 300 NEEDS target:raftarium_bench)
 endif()
 
 if(RAFTARIUM_FUZZ)
@@ -182,7 +236,7 @@ if(RAFTARIUM_FUZZ)
         -fsanitize-coverage-allowlist=${CMAKE_CURRENT_SOURCE_DIR}/fuzz/traced_functions.txt)
     target_link_options(raft_sim INTERFACE -fsanitize=fuzzer-no-link)
     file(GLOB fuzzers CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/fuzz/*_fuzz.cpp)
-    add_custom_target(fuzzers DEPENDS dump_runs)
+    add_custom_target(fuzzers)
     foreach(source ${fuzzers})
         get_filename_component(name ${source} NAME_WE)
         add_executable(${name} ${source})
@@ -197,7 +251,7 @@ if(RAFTARIUM_FUZZ)
         if(IS_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR}/fuzz/${name})
             set(seeds ${CMAKE_CURRENT_SOURCE_DIR}/fuzz/${name})
         endif()
-        raftarium_test(fuzz/${name} LABELS fuzz TIMEOUT 120
+        raftarium_test(fuzz/${name} LEVEL slow LABELS fuzz TIMEOUT 120 NEEDS target:${name}
             COMMAND $<TARGET_FILE:${name}> -max_total_time=10 -print_final_stats=1
             -artifact_prefix=${CMAKE_BINARY_DIR}/ ${corpus} ${seeds})
     endforeach()
@@ -205,13 +259,13 @@ endif()
 
 # The tests of the asan build, as tests of this build. They use fewer seeds, because sanitizers are
 # slow and find most faults in the first few runs.
-if(RAFTARIUM_OTHER_BUILDS)
-    set(asan_ctest ${CMAKE_CTEST_COMMAND} --test-dir ${PROJECT_SOURCE_DIR}/build/asan
-        --no-tests=error --output-on-failure)
-    add_test(NAME asan/protocol COMMAND ${asan_ctest} --tests-regex "^raft/protocol$")
-    add_test(NAME asan/simulator COMMAND ${asan_ctest} --label-regex "^(core|fuzz)$"
-        --exclude-regex "^raft/protocol$")
+if(NOT RAFTARIUM_SANITIZE)
+    set(asan_ctest ${CMAKE_CTEST_COMMAND} --test-dir ${asan_build} --no-tests=error --output-on-failure)
+    raftarium_test(asan/protocol LEVEL slow LABELS asan TIMEOUT 1200 NEEDS asan:protocol_tests
+        COMMAND ${asan_ctest} --tests-regex "^raft/protocol$")
+    raftarium_test(asan/simulator LEVEL slow LABELS asan TIMEOUT 1200 NEEDS asan:core_tests asan:fuzzers
+        COMMAND ${asan_ctest} --label-regex "^(core|fuzz)$" --exclude-regex "^raft/protocol$")
     # The highest COST starts first.
-    set_tests_properties(asan/protocol asan/simulator PROPERTIES TIMEOUT 1200 COST 1000
+    set_tests_properties(asan/protocol asan/simulator PROPERTIES COST 1000
         ENVIRONMENT "RAFTARIUM_SEEDS=50" FAIL_REGULAR_EXPRESSION "\\(Skipped\\)")
 endif()

@@ -8,6 +8,7 @@
 #include <fstream>
 #include <iterator>
 #include <map>
+#include <optional>
 #include <regex>
 #include <set>
 #include <sstream>
@@ -54,7 +55,11 @@ std::string Normalize(const std::string& expected, const std::string& actual, in
 // The lines of the assertions that have run, by the address of their file's name.
 std::map<const char*, std::set<int>> asserted_lines;
 
-// Fills in `asserted_lines`.
+// The number of test cases that have run. It is unset if doctest has only printed a list or its
+// help.
+std::optional<long> test_case_count;
+
+// Fills in `asserted_lines` and `test_case_count`.
 struct AssertionListener : doctest::IReporter {
     explicit AssertionListener(const doctest::ContextOptions& /*options*/) {}
     void test_case_start(const doctest::TestCaseData& test) override {
@@ -66,7 +71,9 @@ struct AssertionListener : doctest::IReporter {
     }
     void report_query(const doctest::QueryData& /*data*/) override {}
     void test_run_start() override {}
-    void test_run_end(const doctest::TestRunStats& /*stats*/) override {}
+    void test_run_end(const doctest::TestRunStats& stats) override {
+        test_case_count = static_cast<long>(stats.numTestCasesPassingFilters);
+    }
     void test_case_reenter(const doctest::TestCaseData& /*data*/) override {}
     void test_case_end(const doctest::CurrentTestCaseStats& /*stats*/) override {}
     void test_case_exception(const doctest::TestCaseException& /*exception*/) override {}
@@ -119,6 +126,16 @@ int ReportIdleAssertions() {
     return idle_count;
 }
 
+// Returns whether the filters have selected too few test cases, and says so. The minimum is
+// RAFTARIUM_TEST_CASES_MIN (default: 1).
+bool ReportMissingTestCases() {
+    const char* text = std::getenv("RAFTARIUM_TEST_CASES_MIN");
+    const long count_min = text != nullptr ? std::strtol(text, nullptr, 10) : 1;
+    if (!test_case_count || *test_case_count >= count_min) return false;
+    std::printf("Test cases run: %ld; expected at least %ld.\n", *test_case_count, count_min);
+    return true;
+}
+
 }  // namespace
 
 void Skip(const std::string& reason) {
@@ -129,7 +146,7 @@ void Skip(const std::string& reason) {
 void CheckGolden(const std::string& name, const std::string& actual, int tolerance) {
 #ifdef RAFTARIUM_OTHER_FONTS
     if (name.starts_with("figures/") || name.starts_with("screens/"))
-        return Skip("the golden files of screens and figures need Debian 12's fonts");
+        return Skip("only the golden files of screens and figures, which need Debian 12's fonts");
 #endif
     const std::filesystem::path golden = "tests/golden/" + name;
     std::ifstream file(golden);
@@ -161,8 +178,13 @@ int main(int argc, char** argv) {
     constexpr int kSkippedStatus = 77;
     static char english[] = "LC_ALL=C";  // Tests compare English output.
     putenv(english);
-    const int status = doctest::Context(argc, argv).run();
+    doctest::Context context(argc, argv);
+    // The paths that were given to tests/run, as comma-separated patterns.
+    const char* files = std::getenv("RAFTARIUM_TEST_FILES");
+    if (files != nullptr && *files != '\0') context.addFilter("source-file", files);
+    const int status = context.run();
     if (status != 0) return status;
+    if (ReportMissingTestCases()) return 1;
     if (skipped) return kSkippedStatus;
     return std::getenv("RAFTARIUM_ALL_ASSERTIONS") != nullptr && ReportIdleAssertions() > 0 ? 1 : 0;
 }

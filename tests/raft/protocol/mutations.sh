@@ -20,6 +20,7 @@ work=${MUTATIONS_BUILD:-build/mutations}
 compiler=("${CXX:-g++}" -std=c++20 -O0 -fPIC -I.)
 # Each mutant recompiles one source file, with a precompiled header.
 header=(-fpch-preprocess -include "$work/all.h")
+unset RAFTARIUM_TEST_FILES  # Any test may detect a mutation.
 export CCACHE_SLOPPINESS=pch_defines,time_macros
 ! command -v ccache >/dev/null || compiler=(ccache "${compiler[@]}")
 # Slow tests run only if no other test detects the mutation.
