@@ -1,4 +1,4 @@
-# Runs `tests/run --full` every night.
+# Runs `.ci/run full` every night.
 name: Nightly
 on:
   schedule:

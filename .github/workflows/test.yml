@@ -1,4 +1,4 @@
-# Runs .ci/run on every push and pull request. nightly.yml calls it with --full.
+# Runs .ci/run on every push and pull request. nightly.yml calls it for the full tests.
 name: Test
 on:
   push:
@@ -33,7 +33,24 @@ jobs:
           if git cat-file -e "$BASE^{commit}" 2>/dev/null; then
             echo "RAFTARIUM_BASE=$BASE" >>"$GITHUB_ENV"
           fi
-      - run: ${{ inputs.full && 'tests/run --full' || '.ci/run' }}
+      - run: ${{ inputs.full && '.ci/run full' || '.ci/run' }}
+
+  # The README's two commands, with newer compilers and libraries.
+  current:
+    strategy:
+      fail-fast: false
+      matrix:
+        release: ["13", unstable]
+    runs-on: ubuntu-latest
+    container: debian:${{ matrix.release }}
+    continue-on-error: ${{ matrix.release == 'unstable' }}  # It can break without a change of ours.
+    timeout-minutes: 60
+    steps:
+      - run: apt-get update && apt-get install -y ca-certificates git
+      - uses: actions/checkout@v4
+      - run: third_party/install && third_party/configure release -DRAFTARIUM_TESTS=OFF -DRAFTARIUM_WERROR=ON
+      - run: app/run
+      - run: CI=false tests/run  # The golden files that need Debian 12's fonts are skipped.
 
   macos:
     runs-on: macos-latest
@@ -44,7 +61,7 @@ jobs:
       - uses: mamba-org/setup-micromamba@v2  # tests/run creates environment.yml with it.
         with:
           init-shell: none
-      - run: tests/run
+      - run: CI=false tests/run  # The golden files that need Debian 12's fonts are skipped.
       - name: Install the bundle and test it without the build's libraries
         run: |
           build/third_party/conda/bin/cmake --install build/release --prefix "$RUNNER_TEMP"
@@ -57,7 +74,7 @@ jobs:
     container: debian:12
     timeout-minutes: 60
     steps:
-      - run: apt-get update && apt-get install -y ca-certificates doctest-dev git
+      - run: apt-get update && apt-get install -y ca-certificates git
       - uses: actions/checkout@v4
       - run: third_party/windows
       - run: cmake --preset windows -DRAFTARIUM_WERROR=ON -DCMAKE_EXE_LINKER_FLAGS=-s
