@@ -241,6 +241,25 @@ for (const device of ['mouse', 'keys', 'touch']) {
   });
 }
 
+// ---- The style sheet ----
+
+testAll("every button in a lesson's header is visible, also under the pointer", async () => {
+  await visit(kLesson, {size: null, still: true});
+  await waitForIdle();
+  const looksOf = async button => {
+    const [id] = Object.values(button);
+    return browser.send(`/element/${id}/screenshot`);
+  };
+  for (const button of await browser.script('return [...document.querySelectorAll("header button")]')) {
+    const key = await browser.script('return arguments[0].dataset.key', button);
+    const actions = [{type: 'pointerMove', origin: button, x: 0, y: 0}];
+    await browser.send('/actions', {actions: [{type: 'pointer', id: 'mouse', actions}]});
+    const shown = await looksOf(button);
+    await browser.script('arguments[0].style = "color: transparent; background-image: none"', button);
+    assert.ok(await looksOf(button) !== shown, `the button "${key}" has neither text nor an icon`);
+  }
+});
+
 // ---- Accessibility ----
 
 testAll('every lesson can be finished by roles and names, and its tasks by named buttons', async () => {
