@@ -260,6 +260,25 @@ testAll("every button in a lesson's header is visible, also under the pointer", 
   }
 });
 
+testAll('menus and dialogs show their contents on every page of forms', async () => {
+  const pages = [['Scenarios', ''], ['the rules', '#open=rules'], ['the exam', '#open=exam'], ['Model checker', kMoment]];
+  for (const [title, link] of pages) {
+    await visit(link, {size: null, still: true});
+    if (!link.startsWith('#open')) await palette(title.toLowerCase());
+    await waitInPage(title, () => hasLayout('page'));
+    for (const opened of ['Tools', 'Menu', 'Settings']) {
+      // The button Tools is hidden in a narrow window.
+      await run(key => operate(key), opened === 'Tools' ? 'Tools' : 'Menu');
+      if (opened === 'Settings') await click('mouse', 'Settings');
+      await waitInPage(opened, () => dialog.open);
+      const height = await run(() => dialog.offsetHeight);
+      assert.ok(height > 150, `${opened} is ${height} pixels high on ${title}`);
+      await press('Escape');
+      await waitInPage(`${opened} to close`, () => !dialog.open);
+    }
+  }
+});
+
 // ---- Accessibility ----
 
 testAll('every lesson can be finished by roles and names, and its tasks by named buttons', async () => {
