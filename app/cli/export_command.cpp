@@ -11,6 +11,7 @@
 #include "app/export/package_file.h"
 #include "app/os/files.h"
 #include "app/os/subprocess.h"
+#include "app/os/terminal.h"
 #include "app/session/authoring.h"
 #include "app/session/link.h"
 #include "app/session/package_player.h"
@@ -89,8 +90,12 @@ Result<int> WritePackage(const CommandLine& args, render::views::Package package
     }
     const auto bytes = exports::EncodePackage(package, exports::WebAppPathFor(ExecutablePath()));
     if (!bytes.ok()) return Error{bytes.error()};
-    return WriteOutput(output_path, bytes.value(), inputs,
-                       package.is_scorm ? "lessons.zip" : "lessons.html");
+    auto status = WriteOutput(output_path, bytes.value(), inputs,
+                              package.is_scorm ? "lessons.zip" : "lessons.html");
+    if (!status.ok()) return status;
+    if (const auto warning = exports::UploadLimitWarning(output_path, bytes.value().size()))
+        ReportError(*warning, args.language());
+    return status;
 }
 
 // Returns the text of a script with slides, of which a replay would keep only the last cluster.

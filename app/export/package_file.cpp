@@ -122,6 +122,14 @@ Result<std::string> EncodePackage(const render::views::Package& package,
                                 ZipEntry{"index.html", std::move(page.value())}});
 }
 
+std::optional<raft::LocalizedText> UploadLimitWarning(const std::string& path, std::size_t size) {
+    // Moodle inherits it from PHP's upload_max_filesize.
+    constexpr std::size_t kUploadBytesMax = std::size_t{2} * 1024 * 1024;
+    if (size <= kUploadBytesMax) return std::nullopt;
+    return raft::FormatText(
+        _("Saved as {path}. It exceeds Moodle's default upload limit of 2 MiB."), {{"path", path}});
+}
+
 void SavePackage(session::Workspace& workspace, const render::views::Package& package,
                  const std::string& web_app_path) {
     const auto bytes = EncodePackage(package, web_app_path);
@@ -131,6 +139,8 @@ void SavePackage(session::Workspace& workspace, const render::views::Package& pa
                             session::ExportFolder(), package.is_scorm ? ".zip" : ".html");
     const auto written = WriteFileAtomically(path, bytes.value());
     if (!written.ok()) return workspace.Notify({written.error(), raft::sim::Tone::kBad});
+    if (const auto warning = UploadLimitWarning(path, bytes.value().size()))
+        return workspace.Notify({*warning, raft::sim::Tone::kNotable});
     workspace.Notify(
         {raft::FormatText(_("Saved as {path}"), {{"path", path}}), raft::sim::Tone::kGood});
 }

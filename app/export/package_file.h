@@ -1,6 +1,8 @@
 // Exports lessons for students: one HTML file that contains the web app, or a SCORM 1.2 package.
 #pragma once
 
+#include <cstddef>
+#include <optional>
 #include <string>
 
 #include "app/os/result.h"
@@ -18,8 +20,13 @@ namespace app::exports {
 [[nodiscard]] Result<std::string> EncodePackage(const render::views::Package& package,
                                                 const std::string& web_app_path);
 
-// Writes that file under an unused name in the export folder, and reports the result as the
-// session's notice.
+// Returns a warning if Moodle, with its default settings, would refuse the upload of the exported
+// file `path`, which has `size` bytes.
+[[nodiscard]] std::optional<raft::LocalizedText> UploadLimitWarning(const std::string& path,
+                                                                    std::size_t size);
+
+// Writes the result of `EncodePackage` under an unused name in the export folder, and reports the
+// outcome as the session's notice.
 void SavePackage(session::Workspace& workspace, const render::views::Package& package,
                  const std::string& web_app_path);
 

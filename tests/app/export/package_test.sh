@@ -52,4 +52,22 @@ manifest = xml.etree.ElementTree.fromstring(archive.read("imsmanifest.xml"))
 assert [child.text for child in item] == ["A & <B>"]
 assert item.get("identifierref") == resource.get("identifier") and resource.get("href") == "index.html"
 END
+
+# warns TEXT ARGUMENTS... : the export succeeds with TEXT in its message.
+warns() {
+    bin/raftarium export "${@:2}" 2>warning && grep -qF -- "$1" warning ||
+        fail "export ${*:2}: $(cat warning)"
+}
+
+upload_limit=$((2 * 1024 * 1024))
+bin/raftarium export 1 -o small.html
+head -c $((upload_limit - $(wc -c <small.html))) /dev/zero >>share/raftarium/standalone.html
+[ -z "$(bin/raftarium export 1 -o at-limit.html 2>&1)" ] || fail "a warning at the upload limit"
+echo >>share/raftarium/standalone.html
+warns "large.html. It exceeds Moodle's default upload limit" 1 -o large.html
+warns 上传限制 1 --lang zh -o chinese.html
+[ -s large.html ] || fail "a file above the upload limit was not written"
+[ -z "$(bin/raftarium export 1 -o small.zip 2>&1)" ] || fail "a warning for a small archive"
+head -c $upload_limit /dev/urandom >>share/raftarium/standalone.html
+warns 'upload limit' 1 -o large.zip
 exit $((failures > 0))
