@@ -50,30 +50,18 @@ const filesAsText = {};
 // Whether this is standalone.html, which contains the program with the Chinese catalog (pack.py).
 const isStandalone = Boolean(window.inlinedProgram);
 
-// Decodes the output of `base116` in pack.py. `text` begins with its 116 digits.
-function decodeBase116(text) {
-  const values = new Uint8Array(128);
-  for (let value = 0; value < 116; ++value) values[text.charCodeAt(value)] = value;
-  const bytes = new Uint8Array((text.length - 116) / 7 * 6);
-  let length = 0;
-  for (let at = 116; at < text.length;) {
-    let block = 0;
-    for (const end = at + 7; at < end; ++at) block = block * 116 + values[text.charCodeAt(at)];
-    for (const half of [block / 2 ** 24, block]) {
-      for (let shift = 16; shift >= 0; shift -= 8) bytes[length++] = half >> shift;
-    }
-  }
-  // An xz stream ends with "YZ", so the zeros after it are padding.
-  while (length > 0 && bytes[length - 1] === 0) length -= 1;
-  return bytes.subarray(0, length);
+function streamOfBase64(text) {
+  const letters = atob(text);
+  const bytes = new Uint8Array(letters.length);
+  for (let i = 0; i < bytes.length; ++i) bytes[i] = letters.charCodeAt(i);
+  return new Response(bytes).body;
 }
 
 async function streamOf(name, asked) {
-  if (isStandalone && name === 'program.bin') return new Response(decodeBase116(inlinedProgram)).body;
+  if (isStandalone && name === 'program.bin') return streamOfBase64(inlinedProgram);
   if (!canFetch) {
     if (!filesAsText[name]) await runScript(`${name}.js`);
-    const bytes = Uint8Array.from(atob(filesAsText[name]), letter => letter.charCodeAt(0));
-    return new Response(bytes).body;
+    return streamOfBase64(filesAsText[name]);
   }
   const answer = await asked || await fetch(name);
   if (!answer.ok) throw new Error(`${name}: ${answer.status}`);

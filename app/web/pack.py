@@ -182,19 +182,6 @@ def license_comment():
     return b"<!--\n%s-->\n" % re.sub("--+", "-", notices).encode()
 
 
-def base116(data):
-    """Returns the 116 digits, and then seven of them for every six bytes of `data`, padded with zeros."""
-    # The text goes into a JavaScript string, and a "<" could begin an HTML comment. The control
-    # characters are those that no parser or file transfer changes, unlike NUL, CR or ESC.
-    codes = *range(0x01, 0x09), *range(0x0E, 0x1A), *range(0x1C, 0x7F)
-    digits = bytes(code for code in codes if code not in b"'\\<")
-    text = bytearray(digits)
-    for at in range(0, len(data), 6):
-        block = int.from_bytes(data[at:at + 6].ljust(6, b"\0"), "big")
-        text.extend(digits[block // 116**power % 116] for power in range(6, -1, -1))
-    return bytes(text)
-
-
 def index_page():
     """Returns index.html with the style sheet inside, which saves a round trip."""
     return (sources / "index.html").read_bytes().replace(
@@ -203,8 +190,7 @@ def index_page():
 
 def standalone(files, whole_program):
     """Returns the whole app as one page. app/export/package_file.cpp fills in its element "package"."""
-    # Base64 and Base91 would exceed 2 MiB, PHP's default upload limit.
-    inlined, step = base116(whole_program), 100_000
+    inlined, step = base64.b64encode(whole_program), 100_000
     # The browser runs each piece when it arrives, which moves the progress bar.
     pieces = b"".join(b"<script>inlinedProgram += '%s'; bar.value = %d;</script>\n"
                       % (inlined[at:at + step], at) for at in range(0, len(inlined), step))

@@ -1346,20 +1346,37 @@ if (name === 'chromium') {
   });
 }
 
-testAll('the menu exports the same SCORM package as the command line', async () => {
-  await visit(kElectionLesson, {size: [700, 560]});
-  const saved = await catchDownload();
+async function exportFirstLesson(button) {
   await palette('export for students');
   await waitInPage('the first lesson', () => {
     [...dialog.querySelectorAll('label')].find(one => one.textContent.startsWith('1. ')).click();
     return true;
   });
-  await click('mouse', 'Save SCORM package');
+  await click('mouse', button);
+}
+
+testAll('the menu exports the same SCORM package as the command line', async () => {
+  await visit(kElectionLesson, {size: [700, 560]});
+  const saved = await catchDownload();
+  await exportFirstLesson('Save SCORM package');
   const path = await saved();
   execFileSync(native, ['export', '1', '-o', `${scratch}/1.zip`]);
   assert.ok(pageInZip(path).equals(pageInZip(`${scratch}/1.zip`)));
-  // The page is also the exported HTML file, and is larger than the archive.
-  assert.ok(pageInZip(path).length < 2 << 20, "it exceeds PHP's default upload limit");
+});
+
+testAll("a SCORM package of all lessons fits Moodle's default upload limit of 2 MiB", async () => {
+  const lessons = readdirSync('assets/scenarios').filter(file => file.startsWith('lesson-'));
+  const path = `${scratch}/all.zip`;
+  execFileSync(native, ['export', ...lessons.map(file => file.slice(0, -5)), kOwnLesson, '-o', path]);
+  const size = readFileSync(path).length;
+  assert.ok(size <= 2 * 1024 * 1024, `it has ${size} bytes`);
+});
+
+testAll('the menu says that an exported HTML file exceeds that limit', async () => {
+  await visit(kElectionLesson, {size: [700, 560]});
+  await catchDownload();
+  await exportFirstLesson('Save HTML file');
+  await waitForText("exceeds Moodle's default upload limit");
 });
 
 testAll('the QR code in present mode decodes to the link, up to the longest', async () => {
