@@ -68,21 +68,10 @@ async function streamOf(name, asked) {
   return answer.body;
 }
 
-// Restores the offsets of the strings in a .mo file, which pack.py has left out.
-function withOffsets(catalog) {
-  const words = new Uint32Array(catalog, 0, catalog.byteLength >> 2);
-  const [count, table] = words.subarray(2, 4);
-  for (let i = 0, offset = table + 16 * count; i < 2 * count; ++i) {
-    words[table / 4 + 2 * i + 1] = offset;
-    offset += words[table / 4 + 2 * i] + 1;
-  }
-  return catalog;
-}
-
 // Resolves to the Chinese catalog in .mo format, or to null if the download fails.
 const fetchTranslations = () => streamOf('chinese.bin')
     .then(bytes => new Response(bytes.pipeThrough(new DecompressionStream('gzip'))).arrayBuffer())
-    .then(withOffsets).catch(() => null);
+    .catch(() => null);
 
 // Yields the parts that pack.py concatenated, each as soon as it is complete.
 async function* programParts() {

@@ -117,7 +117,7 @@ def script():
 
 def program(catalog):
     """Returns program.bin: the number of parts, their lengths and the parts, xz-compressed."""
-    parts = [script(), without_offsets(catalog), first, rest, *(text for _, _, text in texts)]
+    parts = [script(), catalog, first, rest, *(text for _, _, text in texts)]
     # xz needs a decompressor in load.js, but its output is a fifth smaller than gzip's.
     how = {"id": lzma.FILTER_LZMA2, "preset": 9 | lzma.PRESET_EXTREME,
            "dict_size": 1 << 23, "lc": 4, "pb": 0}
@@ -143,19 +143,6 @@ def chinese():
         "--from-code=UTF-8", "-o", "used.pot", *used)
     catalog = run("msgcomm", root / "assets/translations/zh.po", "used.pot")
     return run("msgfmt", "--no-hash", "--endianness=little", "-o", "-", "-", given=catalog)
-
-
-def without_offsets(catalog):
-    """Returns the .mo file with the offsets of its strings zeroed: they would take 20 kB."""
-    catalog = bytearray(catalog)
-    count, table = struct.unpack_from("<II", catalog, 8)
-    expected = table + 16 * count
-    for entry in range(table, table + 16 * count, 8):
-        length, offset = struct.unpack_from("<II", catalog, entry)
-        assert offset == expected, "load.js computes the offsets from the lengths"
-        expected += length + 1
-        struct.pack_into("<I", catalog, entry + 4, 0)
-    return bytes(catalog)
 
 
 def shipped_notices(text):
@@ -219,7 +206,7 @@ lessons = sorted(root.glob("assets/scenarios/lesson-*.raft"))
 first, texts = defer_texts(first)
 # The names avoid .xz and .gz, which some servers decompress or reject.
 files = {"program.bin": program(language_name()), "index.html": index_page(),
-         "chinese.bin": gzip.compress(without_offsets(catalog), 9, mtime=0)}
+         "chinese.bin": gzip.compress(catalog, 9, mtime=0)}
 for name in "offline.js", "embed.js", "example.html":
     files[name] = (sources / name).read_bytes()
 xz = root / "build/third_party/xz/node_modules/xz-decompress/dist/package/xz-decompress.min.js"

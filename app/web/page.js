@@ -968,7 +968,7 @@ function finishLoading() {
 
 async function start(nextPart, requestedTranslations) {
   // In standalone.html, this is the whole Chinese catalog; elsewhere, only the language's name.
-  const catalog = nextPart().then(withOffsets);
+  const catalog = nextPart();
   const [first, rest] = [nextPart(), nextPart()].map(part => part.then(WebAssembly.compile));
   const texts = kLateTexts.map(() => nextPart());
   await takeNewVersion();
