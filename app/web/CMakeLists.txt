@@ -1,4 +1,4 @@
-# Builds the web app: a folder of static files that any web server can host. Download size matters.
+# Builds the web app: a folder of static files that any web server can host.
 
 # An object library, because it defines the web versions of functions that the libraries below it
 # declare, and functions that only JavaScript calls.
@@ -18,9 +18,7 @@ set_target_properties(program PROPERTIES OUTPUT_NAME raftarium)
 target_link_options(program PRIVATE -Oz -sMIN_WEBGL_VERSION=2 -sMAX_WEBGL_VERSION=2
     -sALLOW_MEMORY_GROWTH=1 -sSTACK_SIZE=1MB -sENVIRONMENT=web -sMODULARIZE=1
     -sEXPORT_NAME=Raftarium -sINVOKE_RUN=0 -sEXPORTED_RUNTIME_METHODS=FS,ccall,ENV,callMain,UTF8ToString
-    -sGL_SUPPORT_AUTOMATIC_ENABLE_EXTENSIONS=0
-    # A function that is inlined into its caller cannot be moved to the second download.
-    -sBINARYEN_EXTRA_PASSES=--one-caller-inline-max-function-size=40)
+    -sGL_SUPPORT_AUTOMATIC_ENABLE_EXTENSIONS=0)
 
 file(GLOB page_sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_LIST_DIR}/*)
 set(page ${PROJECT_SOURCE_DIR}/build/page)

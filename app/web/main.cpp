@@ -407,7 +407,7 @@ EMSCRIPTEN_KEEPALIVE void resize_surface(float width, float height, float pixels
     web_app->loop->Wake();
 }
 
-// Only draws: for a still image, or while most of the program is still downloading.
+// Draws a frame, but neither saves nor changes the cursor or the browser's windows.
 EMSCRIPTEN_KEEPALIVE void draw_only() {
     web_app->loop->Draw();
 }

@@ -1,4 +1,4 @@
-"""Packs the web app so that the data needed for its first frame is downloaded first.
+"""Packs the web app as a folder of static files.
 
 Usage: pack.py BUILD PAGE
 
@@ -20,75 +20,9 @@ sources = pathlib.Path(__file__).resolve().parent
 root = sources.parent.parent
 build, page = (pathlib.Path(name).resolve() for name in sys.argv[1:])
 
-# From WebAssembly's binary format. A data segment's address lies between the two markers.
-DATA_SECTION = 11
-SEGMENT_START, SEGMENT_END = b"\x00\x41", b"\x0b"
-
 
 def run(*command, given=None):
     return subprocess.check_output(command, cwd=build, input=given)
-
-
-def split():
-    """Returns two modules: the functions that the first frame calls, and all others."""
-    features = "bulk-memory", "mutable-globals", "nontrapping-float-to-int", "sign-ext"
-    tool = [run("em-config", "BINARYEN_ROOT").decode().strip() + "/bin/wasm-split",
-            *(f"--enable-{feature}" for feature in features)]
-    for profile in build.glob("*.profile"):
-        profile.unlink()
-    run(*tool, "--instrument", "raftarium.wasm", "-o", "counting.wasm")
-    run("node", sources / "profile_startup.js", build)
-    run(*tool, "--merge-profiles", *sorted(build.glob("*.profile")), "-o", "all.profile")
-    run(*tool, "raftarium.wasm", "--profile=all.profile", "-o1", "first.wasm", "-o2", "rest.wasm")
-    return [(build / name).read_bytes() for name in ("first.wasm", "rest.wasm")]
-
-
-def read_leb128(module, at):
-    """Returns the non-negative number at offset `at`, and the offset after it."""
-    digits = re.compile(rb"[\x80-\xff]*[\x00-\x7f]").match(module, at)
-    return sum((byte & 127) << 7 * i for i, byte in enumerate(digits[0])), digits.end()
-
-
-def data_segments(module):
-    """Yields the memory address, file offset and length of each data segment."""
-    at = 8  # After the magic number and the version.
-    while module[at] != DATA_SECTION:
-        length, at = read_leb128(module, at + 1)
-        at += length
-    count, at = read_leb128(module, read_leb128(module, at + 1)[1])
-    for _ in range(count):
-        assert module.startswith(SEGMENT_START, at)
-        address, at = read_leb128(module, at + len(SEGMENT_START))
-        length, at = read_leb128(module, at + len(SEGMENT_END))
-        yield address, at, length
-        at += length
-
-
-def late_texts():
-    """Yields the name and bytes of each embedded text that the start page does not read."""
-    for path in sorted(root.glob("assets/data/*.json")):
-        if path.name not in ("bugs.json", "profiles.json"):
-            yield path.name, path.read_bytes()
-    yield from ((path.name, path.read_bytes()) for path in build.glob("assets/fonts/characters.txt"))
-    # A lesson can start when its script and everything before it have arrived.
-    for path in sorted(root.glob("assets/scenarios/*.raft"), key=lambda one: (one not in lessons, one)):
-        # The start page lists the header comments, and the default scenario is open behind it.
-        if path.stem != "first-election":
-            yield path.stem, re.sub(rb"\A(#.*\n)*", b"", path.read_bytes())
-
-
-def defer_texts(first):
-    """Returns the module with `late_texts` blank, and the name, address and bytes of each."""
-    first = bytearray(first)
-    segments = list(data_segments(first))
-    moved = []
-    for name, text in late_texts():
-        at = first.index(text)
-        [address] = (base + at - start for base, start, length in segments
-                     if start <= at < start + length)
-        first[at:at + len(text)] = b"\n" * len(text)
-        moved.append((name, address, text))
-    return first, moved
 
 
 def our_script(*names):
@@ -104,9 +38,7 @@ def style_sheet(name):
 
 def script():
     """Returns the program's JavaScript, minified by Emscripten's copy of Terser."""
-    table = json.dumps([[name, address] for name, address, _ in texts])
     source = b"\n".join((b"'use strict';", (build / "raftarium.js").read_bytes(),
-                         b"const kLateTexts = %s;" % table.encode(),
                          b"document.head.appendChild(document.createElement('style')).textContent = %s;"
                          % json.dumps(style_sheet("late.css").decode()).encode(),
                          our_script("storage", "package", "projector", "html", "page")))
@@ -117,7 +49,7 @@ def script():
 
 def program(catalog):
     """Returns program.bin: the number of parts, their lengths and the parts, xz-compressed."""
-    parts = [script(), catalog, first, rest, *(text for _, _, text in texts)]
+    parts = [script(), catalog, (build / "raftarium.wasm").read_bytes()]
     # xz needs a decompressor in load.js, but its output is a fifth smaller than gzip's.
     how = {"id": lzma.FILTER_LZMA2, "preset": 9 | lzma.PRESET_EXTREME,
            "dict_size": 1 << 23, "lc": 4, "pb": 0}
@@ -202,8 +134,7 @@ def standalone(files, whole_program):
 
 
 lessons = sorted(root.glob("assets/scenarios/lesson-*.raft"))
-(first, rest), catalog = split(), chinese()
-first, texts = defer_texts(first)
+catalog = chinese()
 # The names avoid .xz and .gz, which some servers decompress or reject.
 files = {"program.bin": program(language_name()), "index.html": index_page(),
          "chinese.bin": gzip.compress(catalog, 9, mtime=0)}

@@ -10,10 +10,8 @@ const hosted = embedded && location.search === '?view';
 const packageText = document.getElementById('package')?.textContent ?? '';
 const tellParent = news => window.parent.postMessage({raftarium: news}, '*');
 
-// The Emscripten module. Until it is fully loaded, a proxy queues the calls to it.
-const queuedCalls = [];
-let program =
-    new Proxy({}, {get: (_, name) => (...values) => void queuedCalls.push([name, values])});
+// The Emscripten module. Until it runs, a proxy discards the input for it.
+let program = new Proxy({}, {get: () => () => {}});
 let isRunning = false;
 let resolveRunning;
 const running = new Promise(resolve => { resolveRunning = resolve; });
@@ -182,7 +180,7 @@ let press = null;  // The current touch. Its `kind` is empty until the gesture i
 let pinch = 0;
 
 function button(which, down) {
-  hasLayout('drawn') ? call('button', which, down) : program._button(which, down);
+  program._button(which, down);
   wake();
 }
 
@@ -279,13 +277,7 @@ canvas.addEventListener('wheel', event => {
 
 // ---- Keys and text ----
 
-// While a lesson runs before the other scripts have arrived: the input that could open one of them.
-let heldCalls = null;
-
 function call(name, ...values) {
-  const staysInLesson = name === 'is_shortcut' ||
-      (name === 'operate' && /^(next|back|act|choice .*)$/.test(values[0]) && !heldCalls?.length);
-  if (heldCalls && !staysInLesson) return void heldCalls.push([name, ...values]);
   return program.ccall(
       name, 'number', values.map(value => typeof value === 'string' ? 'string' : 'number'), values);
 }
@@ -429,7 +421,7 @@ function writeEntry(method, index, address) {
 }
 
 function updateAddress() {
-  const address = keepsHistory && !heldCalls?.length && read('address');
+  const address = keepsHistory && read('address');
   if (!address) return;
   const scriptOf = one => one.replace(/&(page|change)=.*/, '');
   const isNewPlace = shownAddress !== null && address !== shownAddress &&
@@ -889,32 +881,17 @@ function prepare({FS, ENV}, script) {
   FS.rename = (from, to) => { changed = true; rename(from, to); };
 }
 
-// Thrown by a call to a function in the second part of the WebAssembly module.
-class CodeNotLoaded extends Error {}
-
-// Instantiates the `first` part of the module. The result's `complete` loads the second part.
-async function instantiate(first, script, catalog) {
-  const absent = new Proxy({}, {get: () => () => { throw new CodeNotLoaded(); }});
-  let primary;
-  const module = await Raftarium({
+function instantiate(compiled, script) {
+  return Raftarium({
     page,
     preRun: [module => prepare(module, script)],
     instantiateWasm(imports, use) {
-      WebAssembly.instantiate(first, new Proxy(imports, {get: (own, name) => own[name] ?? absent}))
-          .then(instance => { primary = instance.exports; use(instance); }, reportCrash);
+      WebAssembly.instantiate(compiled, imports).then(use, reportCrash);
     },
   });
-  installTranslations(module, catalog);
-  module.complete = rest => WebAssembly.instantiate(rest, {primary});
-  module.addText = (address, bytes) => {
-    const {buffer} = Object.values(primary).find(one => one instanceof WebAssembly.Memory);
-    new Uint8Array(buffer).set(new Uint8Array(bytes), address);
-  };
-  return module;
 }
 
-// Draws the first frame. Returns false if that needs the second part; `module` is then unusable.
-function show(module) {
+function drawFirstFrame(module) {
   const likes = what => matchMedia(`(prefers-${what})`).matches;
   const circumstances = (embedded ? 'embedded ' : '') + (history.state?.isOwn ? 'revisit ' : '') +
                 (likes('color-scheme: dark') ? 'dark ' : '') +
@@ -923,44 +900,29 @@ function show(module) {
   const own = hosted ? new URL('index.html', location).href : location.href.split('#')[0];
   // The address of a package is on the student's disk or behind a login.
   const base = packageText ? '' : own;
-  try {
-    module.callMain([base, currentLink(), kFetched, circumstances]);
-    // The first frame decides the layout, and thereby the size of the canvas.
-    for (let i = 0; i < 2; ++i) {
-      fit(module);
-      if (hosted) break;
-      module._draw_only();
-      updateHtml(module);
-    }
-  } catch (error) {
-    if (error instanceof CodeNotLoaded) return false;
-    throw error;
+  module.callMain([base, currentLink(), kFetched, circumstances]);
+  // The first frame decides the layout, and thereby the size of the canvas.
+  for (let i = 0; i < 2; ++i) {
+    fit(module);
+    if (hosted) break;
+    module._draw_only();
+    updateHtml(module);
   }
-  queuedCalls.length = 0;  // Discard input from before the first frame.
   splash.hidden = !canvas.hidden;
   canvas.classList.remove('blank');
   performance.mark('first picture');
   if (!embedded && document.activeElement === document.body) focusPage('h1');
-  return true;
 }
 
 function run(module) {
   program = module;
   isRunning = true;
-  for (const [name, values] of queuedCalls) program[name](...values);
   // An observer must not resize what it observes, so the HTML waits for the next frame.
   new ResizeObserver(() => { fit(program); draw({keepsHtml: true}); wake(); }).observe(canvas);
-  performance.mark('running');
-}
-
-function finishLoading() {
   progressBar.hidden = true;
-  const held = heldCalls ?? [];
-  heldCalls = null;
-  for (const one of held) call(...one);
   wake();
   resolveRunning();
-  performance.mark('whole');
+  performance.mark('running');
   if (progressStore instanceof ScormProgress) revealFrame();
   if (embedded) tellParent({ready: true});
   if (!embedded) offline?.register('offline.js').catch(() => {});
@@ -969,36 +931,20 @@ function finishLoading() {
 async function start(nextPart, requestedTranslations) {
   // In standalone.html, this is the whole Chinese catalog; elsewhere, only the language's name.
   const catalog = nextPart();
-  const [first, rest] = [nextPart(), nextPart()].map(part => part.then(WebAssembly.compile));
-  const texts = kLateTexts.map(() => nextPart());
+  const compiled = nextPart().then(WebAssembly.compile);
   await takeNewVersion();
   const reading = embedded || packageText ? null : FileStore.read().catch(() => null);
   const script = fetchedUrl && await fetch(fetchedUrl)
       .then(answer => answer.ok ? answer.text() : '').catch(() => '');
-  await first;
+  await compiled;
   if (reading) await awaitStore(reading);
   // A returning visitor has all files cached, and may have chosen another language.
   const known = store?.files.size > 0 || sharedProgress() !== '';
   translations = isStandalone ? catalog : requestedTranslations ?? (known ? fetchTranslations() : null);
-  const parts = [await first, script, await translations ?? await catalog];
-  // The first part is enough only for the start page: it lacks the scenarios' commands (pack.py).
-  const quick = !known && !hosted && !packageText && !location.hash &&
-      await instantiate(...parts);
-  const shown = quick && show(quick);
-  const module = shown ? quick : await instantiate(...parts);
-  await module.complete(await rest);
-  // A lesson starts as soon as its own script has arrived.
-  const startsEarly = !known && !embedded && !packageText;
-  for (const [i, [name, address]] of kLateTexts.entries()) {
-    module.addText(address, await texts[i]);
-    if (!startsEarly || name !== linkedLesson) continue;
-    heldCalls = [];
-    show(module);
-    run(module);
-  }
-  if (!isRunning && !shown) show(module);
-  if (!isRunning) run(module);
-  finishLoading();
+  const module = await instantiate(await compiled, script);
+  installTranslations(module, await translations ?? await catalog);
+  drawFirstFrame(module);
+  run(module);
 }
 window.addEventListener('error', ({error}) => {
   if (error instanceof WebAssembly.RuntimeError) reportCrash(error);

@@ -25,8 +25,7 @@ struct FaqSection {
     std::vector<FaqEntry> entries{};
 };
 
-// Returns all sections, which have static lifetime. The web app has not loaded them yet while it
-// draws its first frame (app/web/pack.py).
+// Returns all sections, which have static lifetime.
 [[nodiscard]] std::span<const FaqSection> Faq();
 
 }  // namespace raft::course

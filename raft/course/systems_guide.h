@@ -35,8 +35,7 @@ struct SystemsGuideSection {
     std::vector<SystemsGuideRow> rows{};
 };
 
-// Returns the guide, which has static lifetime. The web app has not loaded it yet while it draws
-// its first frame (app/web/pack.py).
+// Returns the guide, which has static lifetime.
 [[nodiscard]] std::span<const SystemsGuideSection> SystemsGuide();
 
 struct SystemsGuideScenario {

@@ -575,7 +575,6 @@ std::vector<Intent> DrawScreen(const UiContext& ui_context, const AppState& app_
     // The start page's cluster has a menu of its own, which takes the keys even as it closes.
     const bool is_in_demo_menu = ui.page == Page::kStart && ui.dialogs.empty() &&
                                  ImGui::IsPopupOpen(nullptr, ImGuiPopupFlags_AnyPopup);
-    // The web app shows the start page before the code of the panels has loaded.
     const bool shows_run = ui.page == Page::kSession;
     shows_run ? DrawMenu(context) : DrawPage(context, size);
     const Target hovered_before = std::exchange(ui.hovered_target, {});

@@ -66,6 +66,18 @@ const site = ({also = () => {}, files, headers, ...options} = {}) =>
     serve(folder,
           {files, headers, first: `(${prelude})(${JSON.stringify(options)}); (${also})();`});
 
+// Like `site`, but holds back the second half of the program until `sendProgram` is called.
+async function siteWithSlowProgram(options) {
+  const bytes = readFileSync(`${folder}/program.bin`);
+  const half = Math.floor(bytes.length / 2);
+  let response;
+  const {url} = await site({...options, files: {'program.bin'(one) {
+    response = one;
+    response.write(bytes.subarray(0, half));
+  }}});
+  return {url, sendProgram: () => response.end(bytes.subarray(half))};
+}
+
 const run = (...all) => browser.run(...all);
 const waitInPage = (what, ...all) => until(what, () => run(...all));
 const waitForAnnouncement = text =>
@@ -426,21 +438,15 @@ if (name === 'chromium') {
   });
 }
 
-testAll('the first page is visible before the program, and a lesson runs before its end', async () => {
-  const bytes = readFileSync(`${folder}/program.bin`);
-  const kLastBytes = 30_000;
-  let response;
-  const there = await site({files: {'program.bin'(one) { response = one; }}});
-  await browser.go(`${there.url}${kElectionLesson}`);
+testAll('the first page is visible before the program, which follows a link that has changed', async () => {
+  const {url, sendProgram} = await siteWithSlowProgram();
+  await browser.go(url + kElectionLesson);
   await waitForText('This cluster of five');
   assert.ok(await run(() => splash.hidden && !progressBar.hidden));
-  response.write(bytes.subarray(0, -kLastBytes));
-  await click('mouse', 'Continue');
-  await waitForAnnouncement('Which server will time out first?');
-  // Another script must wait for its text.
+  await waitInPage('the script of the program', () => typeof start === 'function');
   await run(() => { location.hash = '#your-raft'; });
   await waitForFrames();
-  response.end(bytes.subarray(-kLastBytes));
+  sendProgram();
   await waitForAnnouncement(/^say "(.*?)"/m.exec(readFileSync('assets/scenarios/your-raft.raft', 'utf8'))[1]);
 });
 
@@ -1202,7 +1208,7 @@ if (name === 'chromium') {
 
   // Checks that the package shows nothing but the advice, and that the server still has `record`.
   async function expectStop(database, record, advice = kStale) {
-    await waitInPage('the package to start or stop', () => performance.getEntriesByName('whole').length);
+    await waitInPage('the package to start or stop', () => performance.getEntriesByName('running').length);
     await waitForFrames();
     assert.deepEqual(recordIn(database), record);
     await waitForText(advice);
@@ -1459,7 +1465,7 @@ testAll('the app runs without WebGL', async () => {
   assert.ok(new Set(await pixels(0, 0, 360, 560)).size > 100, 'the canvas is blank');
 });
 
-// ---- Download size ----
+// ---- Loading ----
 
 testExtended('the splash screen covers the canvas during the download', async () => {
   const there = await site({files: {'program.bin'() {}}});
@@ -1495,36 +1501,17 @@ testExtended("the start page's text is requested once, before load.js has arrive
   }
 });
 
-async function checkFirstDownload(device) {
-  const kFirstMost = 550_000;
+testAll('a first visit downloads at most 2 MB', async () => {
   for (const [language, button, text] of [['en-US', kStartCourse, 'Three servers keep copies'],
                                           ['zh-CN', '开始课程', '键值存储']]) {
-    const bytes = readFileSync(`${folder}/program.bin`);
-    let sendRest;
-    const there = await site({...device, language, files: {'program.bin'(response) {
-      response.writeHead(200, {'Content-Type': 'application/octet-stream'});
-      response.write(bytes.subarray(0, kFirstMost));
-      sendRest = () => response.end(bytes.subarray(kFirstMost));
-    }}});
-    await browser.go(there.url);
-    await waitInPage('the first frame (has it grown, or does profile_startup.js miss a function?)',
-               () => !canvas.matches('.blank'));
+    const {sent} = await visit('', {language});
     await click('mouse', button);
-    sendRest();
     await waitForAnnouncement(text);
-    const others = [...there.sent.values()].reduce((sum, length) => sum + length);
-    assert.ok(
-        others < (language === 'en-US' ? 50_000 : 230_000), `${others} bytes beside the program`);
+    const total = [...sent.values()].reduce((sum, length) => sum + length);
+    assert.ok(total <= 2_000_000, `${total} bytes in ${language}`);
+    assert.equal(sent.has('chinese.bin'), language === 'zh-CN');
   }
-}
-
-const kFirstDownload = 'the first frame needs at most 550 kB of the program, and a click on it is queued';
-const testDownload = name === 'chromium' ? testAll : testExtended;
-testDownload(`${kFirstDownload}, in software`, () => checkFirstDownload({gpu: false}));
-testDownload(`${kFirstDownload}, on a touch screen`, () => checkFirstDownload({also: () => {
-  window.matchMedia = query => ({matches: query.includes('pointer: coarse')});
-}}));
-testExtended(`${kFirstDownload}, with WebGL`, () => checkFirstDownload({gpu: true}));
+});
 
 // ---- Rendering ----
 

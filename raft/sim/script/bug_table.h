@@ -65,7 +65,7 @@ struct BugSpec {
 [[nodiscard]] std::span<const BugSpec> BugSpecs();
 
 // What a teacher would add to the verdict on a bug. assets/data/rule_changes.json has one member
-// for each. It is a file of its own because the web app's start page has to load bugs.json.
+// for each.
 struct BugNotes {
     LocalizedText reason{};       // One or two sentences on what goes wrong, or why nothing does.
     std::string lesson_number{};  // The lesson that teaches its rule.
