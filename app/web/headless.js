@@ -1,4 +1,4 @@
-// Starts the program under Node.js, for the scripts that run it during the build.
+// Starts the program under Node.js, for first_pages.js.
 'use strict';
 const {readFileSync} = require('fs');
 
@@ -11,34 +11,28 @@ const graphics = stub({
   getShaderInfoLog: () => '', getProgramInfoLog: () => '', getSupportedExtensions: () => [],
   canvas: {},
 });
-const page = stub({measureLetter: () => [16, 0, 0, 16, 16], paintLetter: () => []});
+// The browser would draw the Chinese glyphs, which are one em wide.
+const measureLetter = (code, weight, size) => [size, 0, 0, 1, 1];
+const page = stub({hasGpu: true, measureLetter, paintLetter: () => []});
 Object.assign(globalThis, {
   window: {}, WebGLRenderingContext: class {},
   document: {querySelector: () => ({getContext: () => graphics})},
 });
 
-// Instantiates the WebAssembly module `compiled` and calls its `main`. `tick` is the number of
-// milliseconds that pass between two reads of the clock.
-async function startProgram(build, compiled, {locale, hasGpu, tick, link = '', appearance = ''}) {
-  let exported;
-  let now = 0;
-  performance.now = () => now += tick;
-  page.hasGpu = hasGpu;
+// Instantiates the WebAssembly module `compiled` and calls its `main`.
+async function startProgram(build, compiled, {locale, link, circumstances}) {
   const program = await require(`${build}/raftarium.js`)({
     page,
     preRun: [({ENV}) => Object.assign(ENV, {HOME: '/home/1', LANG: `${locale}.UTF-8`})],
     instantiateWasm(imports, use) {
-      WebAssembly.instantiate(compiled, imports).then(instance => {
-        exported = instance.exports;
-        use(instance);
-      });
+      WebAssembly.instantiate(compiled, imports).then(use);
     },
   });
   const catalog = readFileSync(`${build}/assets/zh.mo`);
   program.ccall('load_translations', null, ['string', 'array', 'number'],
                 ['zh', catalog, catalog.length]);
-  program.callMain(['https://example.org/raftarium/', link, '/tmp/fetched.raft', appearance]);
-  return {program, exported};
+  program.callMain(['https://example.org/raftarium/', link, '/tmp/fetched.raft', circumstances]);
+  return program;
 }
 
 module.exports = {startProgram};

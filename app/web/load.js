@@ -7,6 +7,7 @@ const root = document.documentElement;
 const header = document.querySelector('header');
 const content = document.getElementById('content');
 const splash = document.getElementById('splash');
+const still = document.getElementById('still');
 const progressBar = document.querySelector('progress');
 const urlOptions = new URLSearchParams(location.hash.slice(1));
 let chinese = /^zh/.test(urlOptions.get('lang') ?? navigator.language);
@@ -73,6 +74,13 @@ const fetchTranslations = () => streamOf('chinese.bin')
     .then(bytes => new Response(bytes.pipeThrough(new DecompressionStream('gzip'))).arrayBuffer())
     .catch(() => null);
 
+function showProgress(value) {
+  progressBar.value = value;
+  const label = still.querySelector('p');
+  const text = `${progressBar.ariaLabel}… ${Math.floor(100 * progressBar.position)}%`;
+  if (label.textContent !== text) label.textContent = text;
+}
+
 // Yields the parts that pack.py concatenated, each as soon as it is complete.
 async function* programParts() {
   try {
@@ -87,7 +95,7 @@ async function* programParts() {
         bytes.set(piece, at);
         at += piece.length;
         rest = rest.subarray(piece.length);
-        progressBar.value += piece.length;
+        showProgress(progressBar.value + piece.length);
       }
       return bytes.buffer;
     };
@@ -148,6 +156,16 @@ function fitText() {
 // The id of the built-in lesson whose beginning the URL names, or undefined.
 const linkedLesson = /^#(lesson-[\w-]+)(&(lang|theme)=\w+)*$/.exec(location.hash)?.[1];
 
+// Shows the picture whose size is nearest to that of the canvas, until the program draws there.
+async function showStillPicture(stem, sizes) {
+  still.hidden = false;
+  const distance = ([width, height]) => Math.hypot(width - still.clientWidth, height - still.clientHeight);
+  const [size] = sizes.sort((a, b) => distance(a) - distance(b));
+  const picture = Object.assign(new Image(), {alt: '', src: `${stem}.${size.join('x')}.svg`});
+  await picture.decode();
+  still.append(picture);
+}
+
 // Shows the page that the program will begin with, as first_pages.js has saved it. A returning
 // visitor may continue elsewhere, and has the program in the cache.
 async function showFirstPage() {
@@ -169,6 +187,8 @@ async function showFirstPage() {
     control.removeAttribute('href');
   }
   splash.hidden = true;
+  const skipsTour = name === 'start' && matchMedia('(prefers-reduced-motion: reduce)').matches;
+  await showStillPicture(`first/${name}.${language}.${theme}${skipsTour ? '-still' : ''}`, page.pictureSizes);
 }
 
 async function load() {
@@ -179,6 +199,7 @@ async function load() {
   showFirstPage().catch(() => {});  // The program will show the same.
   progressBar.ariaLabel = chinese ? '正在加载' : 'Loading';
   progressBar.hidden = false;
+  showProgress(progressBar.value);
   const translations = chinese && !isStandalone ? fetchTranslations() : null;
   if (!await canRun()) return;
   webgl = requestGpu();  // While the program downloads.

@@ -35,6 +35,9 @@
 #include "raft/sim/events/translator.h"
 #include "render/actions/actions.h"
 #include "render/state/html_state.h"
+#include "render/widgets/display_list.h"
+#include "render/widgets/imgui_canvas.h"
+#include "render/widgets/svg_canvas.h"
 
 namespace {
 
@@ -410,6 +413,26 @@ EMSCRIPTEN_KEEPALIVE void resize_surface(float width, float height, float pixels
 // Draws a frame, but neither saves nor changes the cursor or the browser's windows.
 EMSCRIPTEN_KEEPALIVE void draw_only() {
     web_app->loop->Draw();
+}
+
+// Draws a frame, and returns its picture as SVG, for app/web/first_pages.js. Valid until another
+// string is returned.
+EMSCRIPTEN_KEEPALIVE const char* draw_still_picture() {
+    constexpr double kMillimetersPerPixel = 25.4 / 96;
+    ImDrawList unused_list(ImGui::GetDrawListSharedData());
+    render::ImguiCanvas metrics(unused_list, web_app->gui->fonts());
+    render::DisplayList shapes(metrics);
+    web_app->html_page().still_picture = &shapes;
+    web_app->loop->Draw();
+    web_app->html_page().still_picture = nullptr;
+
+    // The frame has ended, but the display list remembers the sizes of its texts.
+    render::SvgCanvas svg(shapes);
+    shapes.DrawOn(svg);
+    const render::Rect area{{}, web_app->surface.size};
+    web_app->returned_string =
+        svg.File(area, static_cast<double>(area.width()) * kMillimetersPerPixel, "", "");
+    return web_app->returned_string.c_str();
 }
 
 // Draws a frame. Returns the seconds until the next one is due; negative: only after input.

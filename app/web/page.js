@@ -909,6 +909,7 @@ function drawFirstFrame(module) {
     updateHtml(module);
   }
   splash.hidden = !canvas.hidden;
+  still.remove();
   canvas.classList.remove('blank');
   performance.mark('first picture');
   if (!embedded && document.activeElement === document.body) focusPage('h1');

@@ -66,7 +66,7 @@ Theme PictureTheme(const View& view) {
 
 View WithTheme(const View& view, const Theme& theme) {
     return {{theme, view.fonts, view.shows_tooltips, view.shows_controls, view.export_canvas,
-             view.annotation_canvas},
+             view.recording_canvas},
             view.cluster,
             view.app_state,
             view.translator,

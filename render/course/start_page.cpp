@@ -621,7 +621,8 @@ void DrawDemo(const View& view, UiState& ui, const Rect& area) {
         view.Say(demo->playing || view.ui.reduced_motion
                      ? _("This cluster is live. Click a server, or drag across a link to cut it.")
                      : _("Paused. Click a server, or drag across a link to cut it.")));
-    ImguiCanvas canvas = WindowCanvas(view);
+    // Not `WindowCanvas`, which would copy the hint to the still picture, where it is false.
+    ImguiCanvas canvas(*ImGui::GetWindowDrawList(), view.fonts);
     TextStyle style{theme.text_muted, theme.font_size.body, FontKind::kRegular, Align::kCenter};
     const float available_width = area.width() - 2 * theme.spacing.small;
     style.size *= Clamp(available_width / canvas.MeasureText(text, style).x, 0.5F, 1.0F);
@@ -636,7 +637,10 @@ void DrawDemo(const View& view, UiState& ui, const Rect& area) {
     std::vector<Intent> intents;
     Theme demo_theme = theme;
     demo_theme.panel_fill = theme.stage_fill;  // The caption shares the cluster's background.
-    const View demo_view{{.theme = demo_theme, .fonts = view.fonts, .shows_controls = false},
+    const View demo_view{{.theme = demo_theme,
+                          .fonts = view.fonts,
+                          .shows_controls = false,
+                          .recording_canvas = view.recording_canvas},
                          demo->history.cluster(),
                          *demo,
                          view.translator,

@@ -882,9 +882,10 @@ void DrawAnnotated(const View& view, Theme theme, const std::function<void(const
     DisplayList display_list(measuring_canvas);
     FigurePanel panel{.settings = &SettingsOf(view)};
     View recording_view = view;
-    recording_view.annotation_canvas = &display_list;
+    recording_view.recording_canvas = &display_list;
     recording_view.report = &panel;
     draw(recording_view);
+    CopyToRecording(view, display_list);
     if (!panel.bounds) return;
     display_list.ForgetShapes();
     // Whatever is much larger than a server or an entry is a background, unless it is a label.

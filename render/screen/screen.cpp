@@ -569,6 +569,7 @@ std::vector<Intent> DrawScreen(const UiContext& ui_context, const AppState& app_
     const ScreenLayout layout = ui.layout;
     BeginInput(ui);
     BeginHtmlPage(context);
+    context.recording_canvas = context.ViewState<HtmlPage>().still_picture;
     BeginScreen(theme, size);
     OpenPendingTableExport(context);
     if (ui.page != Page::kStart) ForgetStartPageSearch(context);

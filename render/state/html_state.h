@@ -40,6 +40,7 @@ struct HtmlPage {
     bool is_enabled = false;
     bool keeps_drawn_layout = false;  // For an embedded view, whose still image is the canvas.
     HtmlInput input{};
+    Canvas* still_picture = nullptr;  // If set, gets a copy of the picture's shapes. Not owned.
 
     // ---- Set by `DrawScreen` ----
 

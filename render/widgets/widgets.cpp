@@ -8,6 +8,7 @@
 
 #include "raft/base/i18n.h"
 #include "raft/base/text.h"
+#include "render/widgets/display_list.h"
 
 namespace render {
 
@@ -177,7 +178,11 @@ void EndPanel() {
 ImguiCanvas WindowCanvas(const UiContext& ui_context) {
     return {*ImGui::GetWindowDrawList(), ui_context.fonts,
             ui_context.export_canvas != nullptr ? ui_context.export_canvas
-                                                : ui_context.annotation_canvas};
+                                                : ui_context.recording_canvas};
+}
+
+void CopyToRecording(const UiContext& ui_context, const DisplayList& shapes) {
+    if (ui_context.recording_canvas != nullptr) shapes.DrawOn(*ui_context.recording_canvas);
 }
 
 // Dear ImGui would wrap Chinese at any character, and "§3.6" or "1.72s" after the dot.

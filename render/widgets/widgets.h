@@ -16,6 +16,8 @@
 
 namespace render {
 
+class DisplayList;
+
 // ---- Line wrapping ----
 //
 // Dear ImGui wraps only at spaces, which Chinese text rarely has. This code also wraps between any
@@ -39,8 +41,8 @@ struct UiContext {
     bool shows_tooltips = true;       // Whether tooltips may be shown.
     bool shows_controls = true;       // False in figures and videos: controls are not drawn.
     Canvas* export_canvas = nullptr;  // Export canvas of a figure, which gets a copy of all shapes.
-    // The same in the window, while notes must avoid what is drawn.
-    Canvas* annotation_canvas = nullptr;
+    // The same in the window, while notes must avoid what is drawn, or for a still picture.
+    Canvas* recording_canvas = nullptr;
 };
 
 // Sets the font and size of ImGui's own text until the end of the scope.
@@ -64,6 +66,8 @@ void EndPanel();
 
 // Returns a canvas that draws into the current ImGui window.
 [[nodiscard]] ImguiCanvas WindowCanvas(const UiContext& ui_context);
+// Passes the `shapes` of a nested recording on to `ui_context.recording_canvas`, if there is one.
+void CopyToRecording(const UiContext& ui_context, const DisplayList& shapes);
 
 // Returns the height of `text` when wrapped to `width`.
 [[nodiscard]] float WrappedHeight(const UiContext& ui_context, std::string_view text, FontKind font,

@@ -55,7 +55,7 @@ constexpr Ban kBans[] = {
 bool AsksForMode(std::string_view path, const std::string& line) {
     static const std::regex kModeTest(
         "InLesson|OnSlide|HasLessonLayout|RunKind|StudentHasControl|AcceptsActions|HidesDetails|"
-        "figure_panel|is_slide|export_canvas [!=]=|annotation_canvas [!=]=|IsProjected|kProjector|"
+        "figure_panel|is_slide|export_canvas [!=]=|recording_canvas [!=]=|IsProjected|kProjector|"
         "in_present_mode|IsInteractiveSlide|IsPhoneWidth|WindowSize\\(\\)\\.|DisplaySize\\.|"
         "LargeText|"
         "view_?\\.shows_controls|ui_?\\.(slide|layout|is_screenshot)");

@@ -1501,6 +1501,57 @@ testExtended("the start page's text is requested once, before load.js has arrive
   }
 });
 
+// Runs in the page. Returns the red channel of the still picture.
+function stillPixels(width, height) {
+  const copy = Object.assign(document.createElement('canvas'), {width, height}).getContext('2d');
+  copy.fillStyle = getComputedStyle(root).getPropertyValue('--stage');
+  copy.fillRect(0, 0, width, height);
+  copy.drawImage(still.querySelector('img'), 0, 0, width, height);
+  return [...copy.getImageData(0, 0, width, height).data.filter((_, i) => i % 4 === 0)];
+}
+
+// Returns the mean of each whole tile of 16 by 16 pixels in an image.
+function tileMeans(values, width) {
+  const kSide = 16;
+  const means = [];
+  for (let top = 0; top + kSide <= values.length / width; top += kSide) {
+    for (let left = 0; left + kSide <= width; left += kSide) {
+      let sum = 0;
+      for (let y = top; y < top + kSide; ++y) {
+        for (let x = left; x < left + kSide; ++x) sum += values[y * width + x];
+      }
+      means.push(sum / kSide ** 2);
+    }
+  }
+  return means;
+}
+
+for (const [title, link, options] of [['the start page', '', {}],
+                                      ['the start page with reduced motion', '', {still: true}],
+                                      ['a dark Chinese lesson', `${kLesson}&lang=zh&theme=dark`, {}]]) {
+  testAll(`while ${title} loads, it shows the progress and a still picture of its first frame`, async () => {
+    const stopClock = () => { performance.now = () => 0; };
+    const {url, sendProgram} = await siteWithSlowProgram({...options, size: null, also: stopClock});
+    await browser.go(url + link);
+    const address = await waitInPage('the picture', () => still.querySelector('img').src);
+    await until('the progress', async () => /(Loading|正在加载)… [1-9]\d%/.test(await pageText()));
+    assert.doesNotMatch(await (await fetch(address)).text(), /is live/);
+    const size = /(\d+)x(\d+)\.svg/.exec(address).slice(1).map(Number);
+    const saved = await run(stillPixels, ...size);
+
+    await run((width, height) => { canvas.style = `width: ${width}px; height: ${height}px`; }, ...size);
+    sendProgram();
+    await waitForStart();
+    assert.ok(await run(() => !still.isConnected));
+    const drawn = await pixels(0, 0, ...size);
+    // The browser draws other glyphs than the program, so single pixels cannot be compared.
+    const [savedTiles, drawnTiles] = [saved, drawn].map(reds => tileMeans(reds, size[0]));
+    const differing = drawnTiles.filter((red, i) => Math.abs(red - savedTiles[i]) > 12).length;
+    const used = drawnTiles.filter(red => Math.abs(red - drawn[0]) > 12).length;
+    assert.ok(differing < used / 4, `${differing} tiles differ, and ${used} are not empty`);
+  });
+}
+
 testAll('a first visit downloads at most 2 MB', async () => {
   for (const [language, button, text] of [['en-US', kStartCourse, 'Three servers keep copies'],
                                           ['zh-CN', '开始课程', '键值存储']]) {
