@@ -20,11 +20,30 @@ target_link_options(program PRIVATE -Oz -sMIN_WEBGL_VERSION=2 -sMAX_WEBGL_VERSIO
     -sEXPORT_NAME=Raftarium -sINVOKE_RUN=0 -sEXPORTED_RUNTIME_METHODS=FS,ccall,ENV,callMain,UTF8ToString
     -sGL_SUPPORT_AUTOMATIC_ENABLE_EXTENSIONS=0)
 
+# The licenses of the libraries and fonts in the program. licenses.py adds those of the toolchain.
+set(RAFTARIUM_LICENSE_JSON /usr/share/doc/nlohmann-json3-dev/copyright
+    CACHE FILEPATH "The license of nlohmann-json")
+set(RAFTARIUM_LICENSE_UTFCPP /usr/share/doc/libutfcpp-dev/copyright
+    CACHE FILEPATH "The license of utfcpp")
+set(RAFTARIUM_LICENSE_INTER /usr/share/doc/fonts-inter-variable/copyright
+    CACHE FILEPATH "The license of the font Inter")
+set(RAFTARIUM_LICENSE_JETBRAINS_MONO /usr/share/doc/fonts-jetbrains-mono/copyright
+    CACHE FILEPATH "The license of the font JetBrains Mono")
+set(licenses
+    "Dear ImGui=${imgui_SOURCE_DIR}/LICENSE.txt"
+    "zlib=${zlib_SOURCE_DIR}/LICENSE"
+    "minizip=${zlib_SOURCE_DIR}/contrib/minizip/zip.h"
+    "QR Code generator=${qrcodegen_SOURCE_DIR}/c/qrcodegen.h"
+    "nlohmann-json=${RAFTARIUM_LICENSE_JSON}"
+    "utfcpp=${RAFTARIUM_LICENSE_UTFCPP}"
+    "Inter=${RAFTARIUM_LICENSE_INTER}"
+    "JetBrains Mono=${RAFTARIUM_LICENSE_JETBRAINS_MONO}")
+
 file(GLOB page_sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_LIST_DIR}/*)
 set(page ${PROJECT_SOURCE_DIR}/build/page)
 add_custom_command(OUTPUT ${page}/index.html VERBATIM
     DEPENDS program ${page_sources} ${CMAKE_BINARY_DIR}/assets/zh.mo
-    COMMAND python3 ${CMAKE_CURRENT_LIST_DIR}/pack.py ${CMAKE_BINARY_DIR} ${page})
+    COMMAND python3 -B ${CMAKE_CURRENT_LIST_DIR}/pack.py ${CMAKE_BINARY_DIR} ${page} ${licenses})
 add_custom_target(page DEPENDS ${page}/index.html)
 
 # Programs for tests/web, which run under Node.js. Their size does not matter.

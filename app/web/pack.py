@@ -1,8 +1,9 @@
 """Packs the web app as a folder of static files.
 
-Usage: pack.py BUILD PAGE
+Usage: pack.py BUILD PAGE NAME=LICENSE_FILE...
 
 BUILD contains raftarium.js, raftarium.wasm, source_digest.txt and assets/. PAGE is the output folder.
+The other arguments are the licenses of the libraries and fonts that CMake has found.
 """
 import base64
 import gzip
@@ -16,9 +17,14 @@ import struct
 import subprocess
 import sys
 
+import licenses
+
 sources = pathlib.Path(__file__).resolve().parent
 root = sources.parent.parent
-build, page = (pathlib.Path(name).resolve() for name in sys.argv[1:])
+build, page = (pathlib.Path(name).resolve() for name in sys.argv[1:3])
+license_files = dict(argument.split("=", 1) for argument in sys.argv[3:])
+emscripten = pathlib.Path(subprocess.check_output(["em-config", "EMSCRIPTEN_ROOT"], text=True).strip())
+xz_package = root / "build/third_party/xz/node_modules/xz-decompress"
 
 
 def run(*command, given=None):
@@ -43,7 +49,7 @@ def script():
                          % json.dumps(style_sheet("late.css").decode()).encode(),
                          our_script("storage", "package", "projector", "html", "page")))
     # Top-level names stay, because load.js and the program call them.
-    terser = run("em-config", "EMSCRIPTEN_ROOT").decode().strip() + "/node_modules/terser/bin/terser"
+    terser = emscripten / "node_modules/terser/bin/terser"
     return run("node", terser, "--mangle", given=source)
 
 
@@ -77,30 +83,6 @@ def chinese():
     return run("msgfmt", "--no-hash", "--endianness=little", "-o", "-", "-", given=catalog)
 
 
-def shipped_notices(text):
-    """Returns Debian's copyright file without what concerns files that are not in the program."""
-    paragraphs = re.sub(r"(?m)^Files-Excluded:.*\n( .*\n)*", "", text).split("\n\n")
-    paragraphs = [one for one in paragraphs if not re.match(r"Files: (debian|doc|support|tests|tools)/", one)]
-    used = "\n".join(one for one in paragraphs if one.startswith("Files:"))
-    return "\n\n".join(one for one in paragraphs
-                       if not (name := re.match(r"License: (.*)", one)) or name[1] in used)
-
-
-def license_comment():
-    """Returns an HTML comment with the licenses, because an exported page is passed on by itself."""
-    fetched, installed = root / "build/third_party", pathlib.Path("/usr/share/doc")
-    paths = [fetched / "imgui/LICENSE.txt", fetched / "zlib/LICENSE"] + [
-        installed / package / "copyright" for package in (
-            "libfmt-dev", "libspdlog-dev", "nlohmann-json3-dev", "libutfcpp-dev",
-            "fonts-inter-variable", "fonts-jetbrains-mono", "fonts-noto-cjk")]
-    texts = {path.parent.name: shipped_notices(path.read_text("utf-8")) for path in paths if path.exists()}
-    readme = (fetched / "qr-code-generator/Readme.markdown").read_text("utf-8")
-    texts["qr-code-generator"] = readme[readme.index("\nCopyright"):].lstrip()
-    notices = (root / "LICENSE").read_text("utf-8") + "".join(
-        f"\n======== {name}\n\n{text}" for name, text in texts.items())
-    return b"<!--\n%s-->\n" % re.sub("--+", "-", notices).encode()
-
-
 def index_page():
     """Returns index.html with the style sheet inside, which saves a round trip."""
     return (sources / "index.html").read_bytes().replace(
@@ -113,7 +95,7 @@ def standalone(files, whole_program):
     # The browser runs each piece when it arrives, which moves the progress bar.
     pieces = b"".join(b"<script>inlinedProgram += '%s'; bar.value = %d;</script>\n"
                       % (inlined[at:at + step], at) for at in range(0, len(inlined), step))
-    assert not re.search(rb"</script|<!--", files["load.js"], re.I)
+    assert not re.search(rb"</script|<!--", files["load.js"] + files["LICENSES.txt"], re.I)
     scripts = (b"<!-- Sources: %s -->\n"
                b'<script id="package" type="application/json"></script>\n'
                b"<script>var inlinedProgram = '', bar = document.querySelector('progress');\n"
@@ -130,7 +112,9 @@ def standalone(files, whole_program):
             (rb'<script src="load\.js"></script>', scripts)):
         before, after = re.split(pattern, html)
         html = before + replacement + after
-    return html + license_comment()
+    # An exported page is passed on by itself, so it needs its own copy of the licenses.
+    notices = b'<script id="licenses" type="text/plain">\n%s</script>\n' % files["LICENSES.txt"]
+    return html.replace(b"</body>", notices + b"</body>")
 
 
 lessons = sorted(root.glob("assets/scenarios/lesson-*.raft"))
@@ -140,9 +124,10 @@ files = {"program.bin": program(language_name()), "index.html": index_page(),
          "chinese.bin": gzip.compress(catalog, 9, mtime=0)}
 for name in "offline.js", "embed.js", "example.html":
     files[name] = (sources / name).read_bytes()
-xz = root / "build/third_party/xz/node_modules/xz-decompress/dist/package/xz-decompress.min.js"
+xz = xz_package / "dist/package/xz-decompress.min.js"
 files["load.js"] = b"'use strict';" + xz.read_bytes() + b"\n" + our_script("load")
 files["icon.svg"] = (root / "app/packaging/raftarium.svg").read_bytes()
+files["LICENSES.txt"] = licenses.collect(root, emscripten, xz_package, license_files).encode()
 # The catalog repeats the program's English messages, so it is half as large in the same stream.
 files["standalone.html"] = standalone(files, program(catalog))
 for name in "program.bin", "chinese.bin", "standalone.html":

@@ -1041,7 +1041,6 @@ testAll('in an exported HTML file, a built-in lesson ends with Hand in, and scor
   const file = `${scratch}/built-in.html`;
   execFileSync(native, ['export', '1', '2', '-o', file]);
   const files = {'index.html': readFileSync(file)};
-  assert.match(files['index.html'].toString(), /======== imgui\s+The MIT License/);
   await browser.go((await site({also: speedUpClock, files})).url);
   await at(kContents, 'Enter');
   for (const {text, keys = ['Space']} of kSteps) {
@@ -1056,6 +1055,18 @@ testAll('in an exported HTML file, a built-in lesson ends with Hand in, and scor
   const csv = execFileSync(
       native, ['grade', await submission(), '--lesson', kElectionLesson.slice(1), '--csv']);
   assert.match(csv.toString(), /^42,.*,100\.00\r?$/m);
+});
+
+testAll('the web app, an exported HTML file and a SCORM package have the full licenses', async () => {
+  const licenses = readFileSync(`${folder}/LICENSES.txt`, 'utf8');
+  const sections = licenses.split(/^======== /m);
+  for (const component of ['Raftarium', 'Dear ImGui', 'zlib', 'minizip', 'QR Code generator',
+                           'nlohmann-json', 'utfcpp', 'Inter', 'JetBrains Mono', 'Emscripten', 'musl',
+                           'libc++', 'libc++abi', 'compiler-rt', 'xz-decompress']) {
+    assert.match(sections.find(one => one.startsWith(`${component}\n`)) ?? '', /warrant/i, component);
+  }
+  assert.ok(readFileSync(exportLessons('lessons.html')).includes(licenses));
+  assert.ok(pageInZip(exportLessons('lessons.zip')).includes(licenses));
 });
 
 testAll('an exported HTML file shows its contents while it loads', async () => {

@@ -13,6 +13,9 @@ echo '<script id="package" type="application/json"></script>' |
     cat "$(dirname "$program")/source_digest.txt" - >"$folder/web-app/standalone.html"
 RAFTARIUM_PAGE=$folder/web-app app/packaging/pack linux "$(dirname "$program")" "$folder/first" >/dev/null ||
     fail "packing failed"
+! app/packaging/pack web "$folder/web-app" "$folder/first" >/dev/null 2>&1 ||
+    fail "a web app without its licenses was packed"
+touch "$folder/web-app/LICENSES.txt"
 app/packaging/pack web "$folder/web-app" "$folder/first" >/dev/null || fail "packing the web app failed"
 cmake -E tar tf "$folder"/first/*-web.zip | grep /index.html >/dev/null || fail "the web package is empty"
 app/packaging/pack notes "v$("$program" --version | cut -d ' ' -f 2)" | grep '^- ' >/dev/null ||
