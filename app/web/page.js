@@ -911,7 +911,6 @@ function drawFirstFrame(module) {
   splash.hidden = !canvas.hidden;
   still.remove();
   canvas.classList.remove('blank');
-  performance.mark('first picture');
   if (!embedded && document.activeElement === document.body) focusPage('h1');
 }
 

@@ -21,12 +21,9 @@ function watch(language) {
   const kilobytes = () => performance.getEntries()
       .filter(one => /^(script|navigation)$/.test(one.initiatorType) && /^http/.test(one.name))
       .reduce((sum, one) => sum + one.encodedBodySize, fetched) / 1000;
-  const marks = [];
   window.measured = new Promise(resolve => {
     performance.mark = name => {
-      marks.push([performance.now() / 1000, kilobytes()]);
-      // A build that is not split is fully loaded at its first frame.
-      if (name === 'whole' || !window.asked) resolve([...marks[0], ...marks.at(-1)]);
+      if (name === 'running') resolve([performance.now() / 1000, kilobytes()]);
     };
   });
 }
@@ -57,8 +54,7 @@ async function measure() {
     }
     visits.forEach((all, i) => {
       const median = column => all.map(one => one[column]).sort((a, b) => a - b)[kRounds >> 1];
-      const after = column => `${median(column).toFixed(2)} s, ${median(column + 1).toFixed()} kB`;
-      console.log(`${language} ${folders[i]}: first picture ${after(0)}; answers ${after(2)}`);
+      console.log(`${language} ${folders[i]}: runs after ${median(0).toFixed(2)} s, ${median(1).toFixed()} kB`);
     });
   }
   await browser.close();

@@ -16,7 +16,7 @@ const kRounds = process.env.RAFTARIUM_ROUNDS ?? 3;
 const kWarmUpSeconds = 5, kSeconds = 10;
 
 const kEmptyPage = `<script>
-    performance.mark('whole');
+    performance.mark('running');
     if (!location.hash) (function next() { requestAnimationFrame(next); })();
     </script>`;
 
@@ -35,7 +35,7 @@ async function visit(browser, folder, link) {
   const files = folder ? {} : {'index.html': `<meta charset="utf-8">\n${kEmptyPage}`};
   const site = await serve(folder ?? '.', {files, first: `(${countFrames})()`});
   await browser.go(site.url + link);
-  await until('the program', () => browser.run(() => performance.getEntriesByName('whole').length));
+  await until('the program', () => browser.run(() => performance.getEntriesByName('running').length));
   await sleep(1000 * kWarmUpSeconds);
   const sample = async () =>
       [await browser.run(() => frameCount), 1000 * browser.usage().seconds, Date.now() / 1000];
@@ -73,7 +73,7 @@ async function dragScrubber() {
 async function dragAgainstPlay(browser, folder) {
   const site = await serve(folder, {first: `(${countFrames})()`});
   await browser.go(`${site.url}#lesson-10-figure-8`);
-  await until('the program', () => browser.run(() => performance.getEntriesByName('whole').length));
+  await until('the program', () => browser.run(() => performance.getEntriesByName('running').length));
   await sleep(1000 * kWarmUpSeconds);
   const costs = [playPage, dragScrubber].map(step => ({step, frames: 0, cpu: 0}));
   while (await browser.run(() => document.querySelector('.narration .primary') !== null)) {

@@ -540,7 +540,7 @@ const goBack = () => run(() => void setTimeout(() => history.back(), 200));
 testAll('returning in the same tab restores the session', async () => {
   const signal = loadSignal();
   const {url} = await site({files: signal.files, also: () => {
-    performance.mark = what => what === 'first picture' && fetch('bell', {method: 'POST'});
+    performance.mark = what => what === 'running' && fetch('bell', {method: 'POST'});
   }});
   await signal.after(() => browser.go(url + kMoment));
   await waitForStart();
