@@ -21,23 +21,30 @@ target_link_options(program PRIVATE -Oz -sMIN_WEBGL_VERSION=2 -sMAX_WEBGL_VERSIO
     -sGL_SUPPORT_AUTOMATIC_ENABLE_EXTENSIONS=0)
 
 # The licenses of the libraries and fonts in the program. licenses.py adds those of the toolchain.
-set(RAFTARIUM_LICENSE_JSON /usr/share/doc/nlohmann-json3-dev/copyright
-    CACHE FILEPATH "The license of nlohmann-json")
-set(RAFTARIUM_LICENSE_UTFCPP /usr/share/doc/libutfcpp-dev/copyright
-    CACHE FILEPATH "The license of utfcpp")
-set(RAFTARIUM_LICENSE_INTER /usr/share/doc/fonts-inter-variable/copyright
-    CACHE FILEPATH "The license of the font Inter")
-set(RAFTARIUM_LICENSE_JETBRAINS_MONO /usr/share/doc/fonts-jetbrains-mono/copyright
-    CACHE FILEPATH "The license of the font JetBrains Mono")
+foreach(name imgui nlohmann_json qrcodegen utfcpp zlib)
+    FetchContent_GetProperties(${name})
+endforeach()
 set(licenses
     "Dear ImGui=${imgui_SOURCE_DIR}/LICENSE.txt"
     "zlib=${zlib_SOURCE_DIR}/LICENSE"
     "minizip=${zlib_SOURCE_DIR}/contrib/minizip/zip.h"
     "QR Code generator=${qrcodegen_SOURCE_DIR}/c/qrcodegen.h"
-    "nlohmann-json=${RAFTARIUM_LICENSE_JSON}"
-    "utfcpp=${RAFTARIUM_LICENSE_UTFCPP}"
-    "Inter=${RAFTARIUM_LICENSE_INTER}"
-    "JetBrains Mono=${RAFTARIUM_LICENSE_JETBRAINS_MONO}")
+    "nlohmann-json=${nlohmann_json_SOURCE_DIR}/LICENSE.MIT"
+    "utfcpp=${utfcpp_SOURCE_DIR}/LICENSE")
+if(RAFTARIUM_FONTS MATCHES "Inter-Regular")
+    set(RAFTARIUM_LICENSE_INTER /usr/share/doc/fonts-inter-variable/copyright
+        CACHE FILEPATH "The license of the font Inter")
+    list(APPEND licenses "Inter=${RAFTARIUM_LICENSE_INTER}")
+endif()
+if(RAFTARIUM_FONTS MATCHES "Mono-Regular")
+    set(RAFTARIUM_LICENSE_MONO /usr/share/doc/fonts-jetbrains-mono/copyright
+        CACHE FILEPATH "The license of the monospaced font")
+    if(FONT_SOURCE_Mono-Regular.ttf MATCHES "JetBrains")
+        list(APPEND licenses "JetBrains Mono=${RAFTARIUM_LICENSE_MONO}")
+    else()
+        list(APPEND licenses "DejaVu Sans Mono=${RAFTARIUM_LICENSE_MONO}")
+    endif()
+endif()
 
 file(GLOB page_sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_LIST_DIR}/*)
 set(page ${PROJECT_SOURCE_DIR}/build/page)

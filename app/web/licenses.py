@@ -23,7 +23,8 @@ License, Version 1.1, whose text is in the section on Inter.
 def read(path):
     """Returns a license file or, of a C or JavaScript file, the first comment. Exits if it is missing."""
     if not path.is_file():
-        sys.exit(f"The web app cannot be packed without the license file {path}")
+        sys.exit(f"The web app cannot be packed without the license file {path}. "
+                 'See "Building the web app" in docs/installation.md.')
     text = path.read_text("utf-8")
     if path.suffix in (".h", ".js"):
         return text[:text.index("*/")] + "*/\n"
@@ -44,7 +45,8 @@ def collect(root, emscripten, xz_package, files):
     texts = {"Raftarium": read(root / "LICENSE")}
     for name, path in files.items():
         texts[name] = read(pathlib.Path(path))
-    texts["JetBrains Mono"] += JETBRAINS_MONO_NOTE
+    if "JetBrains Mono" in texts:
+        texts["JetBrains Mono"] += JETBRAINS_MONO_NOTE
     for name, path in RUNTIME_LICENSES.items():
         texts[name] = read(emscripten / path)
     texts["xz-decompress"] = xz_decompress(xz_package, texts["Raftarium"])
