@@ -19,7 +19,7 @@ fake() {
     chmod +x "$1"
 }
 fake third_party/environment 'dependencies=apt conda='
-for script in third_party/{configure,emscripten,install} app/web/build; do fake $script :; done
+for script in third_party/{configure,emscripten,install} app/web/build; do fake "$script" :; done
 fake bin/cmake '[ "$4" = build.ninja ] || echo "${2#build/}: ${*:4};" >>calls'
 fake bin/ctest "[[ \$* != *--show-only* ]] || exec '$(command -v ctest)' \"\$@\"
 echo \"\$RAFTARIUM_TEST_FILES\" >files
