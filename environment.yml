@@ -23,14 +23,14 @@ dependencies:
   - font-inter
   - font-ttf-noto-cjk
   - open-fonts
-  # Libraries with CMake packages.
+  # C++ libraries.
   - cli11 >=2.1
   - doctest
   - fmt
   - nlohmann_json >=3.9
   - spdlog >=1.13  # Older builds accept releases of fmt that they cannot be compiled with.
   - utfcpp
-  # Other libraries.
+  # C libraries.
   - cairo
   - expat  # Cairo's pkg-config file requires that of Expat.
   - freetype
