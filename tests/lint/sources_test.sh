@@ -59,11 +59,21 @@ hash=$(sha256sum "$folder/release.tar.gz" | cut -d ' ' -f 1)
 sed -i "s/SHA256=[0-9a-f]*/SHA256=$hash/" third_party/sources.cmake
 uses '^upstream$' || fail "upstream's archive was not used"
 
-rm "$folder/release.tar.gz"
+mv "$folder/release.tar.gz" "$folder/unreachable"
+uses '^upstream$' || fail "a second build did not use the archive that the first has downloaded"
+
+rm -r build/third_party/downloads
 if ! uses IMGUI_VERSION; then
     ls build/third_party/apt/lists/*Sources* >/dev/null 2>&1 || skip "no Debian or Ubuntu mirror can be reached"
     fail "without upstream's archive, the distribution's source was not used"
 fi
+
+mv "$folder/unreachable" "$folder/release.tar.gz"
+mv build/third_party/offline_sources.cmake "$folder"
+cmake build/new >"$folder/said" 2>&1 && grep -qx upstream build/new/used.h ||
+    fail "an existing build did not return to upstream"
+mv "$folder/offline_sources.cmake" build/third_party
+
 uses '^own$' -DFETCHCONTENT_SOURCE_DIR_IMGUI="$folder/own" || fail "the user's folder was not used"
 
 printf '#!/bin/sh\nexit 1\n' >third_party/fetch

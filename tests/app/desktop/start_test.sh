@@ -9,9 +9,8 @@ mkdir -p "$folder"/{app,third_party,build/release,bin}
 cp app/run "$folder/app/run"
 cp third_party/environment "$folder/third_party"
 ln -s "$program" "$folder/build/release/raftarium"
-touch "$folder/build/release/configure.stamp"
-printf '#!/bin/sh\n' | tee "$folder/third_party/install" "$folder/bin/cmake" >"$folder/bin/none"
-chmod +x "$folder/third_party/install" "$folder/bin/cmake"
+printf '#!/bin/sh\n' | tee "$folder"/third_party/{configure,install} "$folder/bin/cmake" >"$folder/bin/none"
+chmod +x "$folder"/third_party/{configure,install} "$folder/bin/cmake"
 export PATH=$folder/bin:$PATH
 
 for command in $("$program" --help | sed -n 's/^  raftarium \([a-z]\+\) .*/\1/p'); do

@@ -11,7 +11,7 @@ trap 'rm -rf "$folder"' EXIT
 cp -a CMakeLists.txt app assets raft render third_party "$folder"
 # Reuse the downloads of this tree.
 mkdir -p "$folder/build/third_party"
-for download in fonttools glfw3 imgui python-glad qr-code-generator offline_sources.cmake; do
+for download in downloads fonttools glfw3 imgui python-glad qr-code-generator offline_sources.cmake; do
     [ ! -e build/third_party/$download ] || cp -a build/third_party/$download "$folder/build/third_party"
 done
 cd "$folder"
