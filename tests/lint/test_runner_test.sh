@@ -47,6 +47,10 @@ expect "0" tests/run tests/lint/format_test.sh
 expect "ci-asan: protocol_tests; 0" .ci/run -R asan/protocol
 expect "ci: raftarium; web: page; 0" .ci/run slow -R chromium
 
+expect "release: base_tests; 0" tests/run tests/web tests/raft/base
+grep -q "Left out without --slow: web/chromium" output || { cat output && status=1; }
+expect 0 tests/run -N
+
 expect 2 tests/run -R no-such-test
 expect 2 tests/run tests/no-such-folder
 expect 2 tests/run tests/harness.h
