@@ -28,7 +28,9 @@ function(raftarium_test name)
     list(APPEND test_LABELS level:${test_LEVEL})
     set_tests_properties(${name} PROPERTIES LABELS "${test_LABELS}" TIMEOUT ${test_TIMEOUT}
         SKIP_RETURN_CODE 77 ENVIRONMENT "${test_environment}")
-    if(NOT test_LEVEL STREQUAL "quick" AND NOT WIN32)
+    if(test_LEVEL STREQUAL "lint")
+        list(APPEND test_NEEDS install:lint)
+    elseif(NOT test_LEVEL STREQUAL "quick" AND NOT WIN32)
         list(APPEND test_NEEDS install:tests)
     endif()
     foreach(need ${test_NEEDS})
@@ -60,7 +62,7 @@ endif()
 add_library(frame_text STATIC screen/frame_text.cpp)
 target_link_libraries(frame_text PUBLIC render_views)
 
-# All that the quick tests need.
+# All that the quick tests need, for a build without tests/run.
 add_custom_target(quick_tests)
 add_dependencies(quick_tests raftarium)
 # The test programs that also run under sanitizers.
