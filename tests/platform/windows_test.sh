@@ -6,14 +6,14 @@
 set -euo pipefail
 . tests/skip.sh
 linux=$1
-windows=${RAFTARIUM_WINDOWS:-build/windows/raftarium.exe}
+windows=${RAFTARIUM_WINDOWS:-build/ci-windows/raftarium.exe}
 [ "${RAFTARIUM_FULL:-}" = 1 ] || skip "only tests/run --full builds for Windows"
 require wine x86_64-w64-mingw32-g++-posix
 
 if [ -z "${RAFTARIUM_WINDOWS:-}" ]; then
     third_party/windows
-    third_party/configure windows -DRAFTARIUM_WERROR=ON
-    cmake --build build/windows --target raftarium
+    third_party/configure ci-windows
+    cmake --build build/ci-windows --target raftarium
     bytes=$(stat -c %s "$windows")
     echo "raftarium.exe has $bytes bytes."
 fi
