@@ -27,7 +27,7 @@ done
 cmake --preset debug -B "$folder/debug" -DCMAKE_DISABLE_FIND_PACKAGE_doctest=ON >"$folder/said" 2>&1 ||
     fail "a user who has only run the program cannot configure the debug preset"
 
-# ---- Sources, in a project that needs only Dear ImGui. A local archive stands for upstream. ----
+# ---- Sources, in a project that needs only Dear ImGui. A local server stands for upstream. ----
 
 tree=$folder/tree
 mkdir -p "$tree/build/third_party" "$folder/upstream" "$folder/own"
@@ -45,7 +45,15 @@ END
 echo upstream >"$folder/upstream/imgui.h"
 echo own >"$folder/own/imgui.h"
 tar -C "$folder" -czf "$folder/release.tar.gz" upstream
-sed -i "s#URL https:.*#URL file://$folder/release.tar.gz#" third_party/sources.cmake
+exec 3< <(cd "$folder" && exec python3 -uc 'from http.server import *
+server = HTTPServer(("127.0.0.1", 0), SimpleHTTPRequestHandler)
+print(server.server_port)
+server.serve_forever()' 2>/dev/null)
+server=$!
+trap 'kill $server; rm -rf "$folder"' EXIT
+read -r port <&3
+export no_proxy=127.0.0.1,${no_proxy:-}
+sed -i "s#URL https:.*#URL http://127.0.0.1:$port/release.tar.gz#" third_party/sources.cmake
 
 # uses TEXT [CMAKE_OPTION] : whether a new build gets an imgui.h that contains TEXT.
 uses() {
