@@ -42,7 +42,8 @@ while read -r file arguments; do
     [ ! -e ./- ] || fail "$arguments -o - created ./-"
     [[ ${words[0]} =~ ^(exam|export|render|slides)$ ]] && continue
     "$program" "${words[@]}" --json >json
-    [ -s json ] && python3 -m json.tool --json-lines json >/dev/null || fail "$arguments --json"
+    # Python 3.13.5 closes a named file before it reads the lines.
+    [ -s json ] && python3 -m json.tool --json-lines <json >/dev/null || fail "$arguments --json"
 done <<'END'
 run.txt       run a.raft
 list.txt      list
