@@ -46,7 +46,7 @@ keeps 2 test --replay failures/test-elections-1.raft --out-dir failures "$lab"
 
 untimed() { "$program" test --json "$@" "$lab" | sed -E 's/"seconds":[0-9.e-]+/"seconds":0/'; }
 untimed --seed 3 >json
-[ -s json ] && python3 -m json.tool --json-lines json >/dev/null || fail "--json printed $(cat json)"
+[ -s json ] && python3 -m json.tool --json-lines <json >/dev/null || fail "--json printed $(cat json)"
 [ "$(untimed --seeds 3..3)" = "$(cat json)" ] || fail "--seed 3 and --seeds 3..3 differ"
 replayed=$(untimed --replay a.raft)
 [[ -n $replayed && $replayed == "$(untimed --replay - <a.raft)" ]] || fail "--replay - differs"
