@@ -11,7 +11,7 @@ if(EMSCRIPTEN)
 endif()
 
 target_sources(app_os PRIVATE subprocess.cpp terminal.cpp)
-target_link_libraries(app_os PUBLIC Threads::Threads PRIVATE PkgConfig::libuv)
+target_link_libraries(app_os PRIVATE PkgConfig::libuv Threads::Threads)
 if(RAFTARIUM_STATIC)
     # Debian has no static spdlog or fmt, and its target spdlog_header_only links the shared fmt.
     target_include_directories(app_os SYSTEM PRIVATE
