@@ -8,7 +8,7 @@
 
 #include "app/os/files.h"
 #include "app/os/terminal.h"
-#include "app/session/session_file.h"
+#include "app/session/workspace/session_file.h"
 #include "raft/sim/script/bug_table.h"
 #include "raft/sim/script/message_commands.h"
 #include "raft/sim/script/profiles.h"

@@ -7,7 +7,7 @@
 #include "app/cli/subcommands.h"
 #include "app/os/files.h"
 #include "app/os/terminal.h"
-#include "app/session/drive.h"
+#include "app/session/runs/drive.h"
 
 namespace app::cli {
 

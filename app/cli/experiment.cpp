@@ -12,7 +12,7 @@
 #include "app/os/files.h"
 #include "app/os/json_line.h"
 #include "app/os/terminal.h"
-#include "app/session/link.h"
+#include "app/session/scripts/link.h"
 #include "raft/base/text.h"
 #include "raft/verify/experiment/experiment_report.h"
 

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "app/session/scenarios.h"
+#include "app/session/scripts/scenarios.h"
 #include "raft/base/i18n.h"
 #include "raft/course/grading.h"
 #include "raft/sim/script/lesson_commands.h"

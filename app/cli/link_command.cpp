@@ -2,8 +2,8 @@
 
 #include "app/cli/common_flags.h"
 #include "app/cli/subcommands.h"
-#include "app/session/json.h"
-#include "app/session/link.h"
+#include "app/session/scripts/json.h"
+#include "app/session/scripts/link.h"
 
 namespace app::cli {
 

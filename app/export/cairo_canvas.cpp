@@ -13,7 +13,7 @@
 #include <vector>
 
 #include "app/os/system.h"
-#include "app/session/assets.h"
+#include "app/session/scripts/assets.h"
 #include "raft/base/text.h"
 #include "render/widgets/svg_canvas.h"
 

@@ -3,7 +3,7 @@
 
 #include <optional>
 
-#include "app/session/document.h"
+#include "app/session/runs/document.h"
 #include "raft/sim/history/playback.h"
 
 namespace app::exports {

@@ -9,8 +9,8 @@
 #include <utility>
 
 #include "app/export/own_questions.h"
-#include "app/session/frame.h"
-#include "app/session/scenarios.h"
+#include "app/session/loop/frame.h"
+#include "app/session/scripts/scenarios.h"
 #include "raft/base/text.h"
 #include "raft/sim/cluster/print.h"
 #include "raft/sim/script/history_commands.h"

@@ -8,7 +8,7 @@
 
 #include "app/export/exam_drawing.h"
 #include "app/export/output_files.h"
-#include "app/session/platform.h"
+#include "app/session/loop/platform.h"
 #include "raft/course/exam.h"
 #include "render/state/handout.h"
 

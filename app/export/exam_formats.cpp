@@ -14,7 +14,7 @@
 #include "app/export/image.h"
 #include "app/export/zip_archive.h"
 #include "app/os/json_line.h"
-#include "app/session/packed_text.h"
+#include "app/session/scripts/packed_text.h"
 #include "raft/base/text.h"
 #include "raft/course/practice/script_draft.h"
 #include "render/widgets/svg_canvas.h"

@@ -7,7 +7,7 @@
 #include "app/export/exam_source.h"
 #include "app/export/own_questions.h"
 #include "app/export/zip_archive.h"
-#include "app/session/scenarios.h"
+#include "app/session/scripts/scenarios.h"
 
 namespace app::exports {
 

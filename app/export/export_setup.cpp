@@ -7,7 +7,7 @@
 #include <utility>
 
 #include "app/export/slides.h"
-#include "app/session/export_script.h"
+#include "app/session/runs/export_script.h"
 #include "render/state/layout.h"
 #include "render/state/view_kinds.h"
 #include "render/widgets/theme.h"

@@ -4,7 +4,7 @@
 
 #include "app/export/figure.h"
 #include "app/os/result.h"
-#include "app/session/workspace.h"
+#include "app/session/workspace/workspace.h"
 #include "render/state/export_options.h"
 #include "render/state/ui_state.h"
 

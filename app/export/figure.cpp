@@ -11,8 +11,8 @@
 #include <utility>
 
 #include "app/export/headless_imgui.h"
-#include "app/session/assets.h"
-#include "app/session/frame.h"
+#include "app/session/loop/frame.h"
+#include "app/session/scripts/assets.h"
 #include "imgui.h"
 #include "raft/sim/events/summary.h"
 #include "raft/sim/script/history_commands.h"

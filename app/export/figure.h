@@ -7,8 +7,8 @@
 #include <string>
 #include <vector>
 
-#include "app/session/run.h"
-#include "app/session/time_spec.h"
+#include "app/session/runs/run.h"
+#include "app/session/runs/time_spec.h"
 #include "render/state/export_options.h"
 #include "render/state/ui_state.h"
 #include "render/widgets/display_list.h"

@@ -5,7 +5,7 @@
 #include <string>
 
 #include "app/export/figure.h"
-#include "app/session/platform.h"
+#include "app/session/loop/platform.h"
 
 namespace app::exports {
 

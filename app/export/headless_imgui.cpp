@@ -2,7 +2,7 @@
 
 #include "app/export/headless_imgui.h"
 
-#include "app/session/frame.h"
+#include "app/session/loop/frame.h"
 #include "render/widgets/imgui_canvas.h"
 
 namespace app::exports {

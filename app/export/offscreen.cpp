@@ -3,7 +3,7 @@
 #include "app/export/offscreen.h"
 
 #include "app/export/figure_files.h"
-#include "app/session/frame.h"
+#include "app/session/loop/frame.h"
 #include "imgui.h"
 #include "render/state/layout.h"
 

@@ -6,8 +6,8 @@
 #include "app/export/headless_imgui.h"
 #include "app/export/image.h"
 #include "app/export/rasterizer.h"
-#include "app/session/platform.h"
-#include "app/session/workspace.h"
+#include "app/session/loop/platform.h"
+#include "app/session/workspace/workspace.h"
 #include "render/state/ui_state.h"
 
 namespace app::exports {

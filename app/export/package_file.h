@@ -6,7 +6,7 @@
 #include <string>
 
 #include "app/os/result.h"
-#include "app/session/workspace.h"
+#include "app/session/workspace/workspace.h"
 #include "render/state/intent.h"
 
 namespace app::exports {

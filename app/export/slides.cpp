@@ -13,9 +13,9 @@
 #include <variant>
 
 #include "app/export/headless_imgui.h"
-#include "app/session/authoring.h"
-#include "app/session/frame.h"
-#include "app/session/time_spec.h"
+#include "app/session/loop/frame.h"
+#include "app/session/runs/time_spec.h"
+#include "app/session/workspace/authoring.h"
 #include "raft/base/text.h"
 #include "raft/sim/cluster/print.h"
 #include "raft/sim/events/describe.h"

@@ -9,8 +9,8 @@
 #include <vector>
 
 #include "app/export/figure.h"
-#include "app/session/parse_values.h"
-#include "app/session/scenarios.h"
+#include "app/session/scripts/parse_values.h"
+#include "app/session/scripts/scenarios.h"
 #include "render/course/slide.h"
 
 namespace app::exports {

@@ -12,7 +12,7 @@
 #include "app/export/video_encoder.h"
 #include "app/export/video_timeline.h"
 #include "app/os/result.h"
-#include "app/session/workspace.h"
+#include "app/session/workspace/workspace.h"
 #include "raft/base/job.h"
 #include "render/state/ui_state.h"
 

@@ -6,7 +6,7 @@
 #include <iterator>
 #include <utility>
 
-#include "app/session/frame.h"
+#include "app/session/loop/frame.h"
 #include "raft/base/text.h"
 #include "raft/sim/events/summary.h"
 #include "raft/sim/events/translator.h"

@@ -3,41 +3,41 @@
 # The folders above this one add their sources to the same library. They include the same large
 # headers, so compiling them as one unit takes a third less time.
 raftarium_library(app
-    address.cpp
-    analyses.cpp
-    assets.cpp
-    authoring.cpp
-    background_save.cpp
-    clicker.cpp
-    comparison.cpp
-    demo_cluster.cpp
-    document.cpp
-    drive.cpp
-    event_feed.cpp
-    export_script.cpp
-    frame.cpp
-    input_files.cpp
-    job_queue.cpp
-    json.cpp
-    kept_runs.cpp
-    learning.cpp
-    lesson_player.cpp
-    link.cpp
-    main_loop.cpp
-    package_player.cpp
-    packed_text.cpp
-    page_scrubber.cpp
-    parse_values.cpp
-    projector.cpp
-    run.cpp
-    saved_session.cpp
-    scenarios.cpp
-    session_file.cpp
-    settings.cpp
-    time_spec.cpp
-    undo_stack.cpp
-    workspace.cpp
-    workspace_intents.cpp)
+    scripts/assets.cpp
+    scripts/input_files.cpp
+    scripts/json.cpp
+    scripts/link.cpp
+    scripts/packed_text.cpp
+    scripts/parse_values.cpp
+    scripts/saved_session.cpp
+    scripts/scenarios.cpp
+    storage/background_save.cpp
+    storage/settings.cpp
+    runs/analyses.cpp
+    runs/comparison.cpp
+    runs/document.cpp
+    runs/drive.cpp
+    runs/event_feed.cpp
+    runs/export_script.cpp
+    runs/job_queue.cpp
+    runs/lesson_player.cpp
+    runs/page_scrubber.cpp
+    runs/run.cpp
+    runs/time_spec.cpp
+    runs/undo_stack.cpp
+    workspace/address.cpp
+    workspace/authoring.cpp
+    workspace/clicker.cpp
+    workspace/demo_cluster.cpp
+    workspace/kept_runs.cpp
+    workspace/learning.cpp
+    workspace/package_player.cpp
+    workspace/session_file.cpp
+    workspace/workspace.cpp
+    workspace/workspace_intents.cpp
+    loop/frame.cpp
+    loop/main_loop.cpp
+    loop/projector.cpp)
 target_link_libraries(app
     PUBLIC app_os raft_json_trace render_views nlohmann_json::nlohmann_json
     PRIVATE imgui_backends qrcodegen PkgConfig::zlib)

@@ -71,7 +71,7 @@ def language_name():
 
 def chinese():
     """Returns the Chinese catalog without the messages that only the desktop program uses."""
-    patterns = ("raft/**/*", "render/**/*", "app/session/*", "app/web/*",
+    patterns = ("raft/**/*", "render/**/*", "app/session/**/*", "app/web/*",
                 "app/os/files.*", "app/export/figure.*", "app/export/package_file.*",
                 "app/export/slides.*", "app/export/exam_drawing.*", "app/export/exam_source.*",
                 "app/export/exam_generation.*", "app/export/own_questions.*")

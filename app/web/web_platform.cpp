@@ -14,8 +14,8 @@
 #include "app/export/figure.h"
 #include "app/export/slides.h"
 #include "app/os/files.h"
-#include "app/session/assets.h"
-#include "app/session/session_file.h"
+#include "app/session/scripts/assets.h"
+#include "app/session/workspace/session_file.h"
 
 namespace app::web {
 

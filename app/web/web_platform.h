@@ -1,7 +1,7 @@
 // The browser's implementation of `Platform`.
 #pragma once
 
-#include "app/session/platform.h"
+#include "app/session/loop/platform.h"
 
 namespace app::web {
 

@@ -129,7 +129,7 @@ struct OwnLecture {
     std::string file_name{};  // Empty if its latest version is in no file.
 };
 
-// The input of all views for one frame. Built in app/session/frame.cpp.
+// The input of all views for one frame. Built in app/session/loop/frame.cpp.
 struct AppState {
     // Not const because queries about the past may re-simulate it. Views never change what
     // happened.

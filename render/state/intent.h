@@ -55,7 +55,7 @@ constexpr bool operator==(const Empty& /*one*/, const Empty& /*other*/) {
     return true;
 }
 
-// ---- Intents for the session (app/session/workspace_intents.cpp) ----
+// ---- Intents for the session (app/session/workspace/workspace_intents.cpp) ----
 
 // Parses and runs one line of the command language.
 struct RunCommandText {
@@ -212,7 +212,7 @@ using SessionIntent =
                  OpenScenario, Restart, Return, ReopenRun, CancelJob, NarratorRequest, GoToSlide,
                  GiveAnswer, WatchRun, ScrubPage, Quit>;
 
-// ---- Intents for the analyses (app/session/analyses.cpp) ----
+// ---- Intents for the analyses (app/session/runs/analyses.cpp) ----
 
 // Starts `AnalysisJobs::model_check`, which runs until the model checker is closed.
 struct StartModelCheck {
@@ -324,7 +324,7 @@ using UiIntent = std::variant<Select, AskWhy, ShowWhyNot, ShowBranches, CompareB
                               OpenModelChecker, ShowExperiment, ShowRules, EditDisk,
                               ReconstructCluster, ShowHandout, ToggleTheme>;
 
-// ---- Intents for the app itself: exports and two pages (app/session/frame.cpp) ----
+// ---- Intents for the app itself: exports and two pages (app/session/loop/frame.cpp) ----
 
 // Saves the run with all its branches as a script at `path`. A notice reports the result.
 struct SaveScript {
@@ -354,7 +354,7 @@ struct FigureMoment {
 };
 
 // Describes a file to export: normally a figure or a clip of the run, which is drawn from a script
-// that replays the run (app/session/export_script.h).
+// that replays the run (app/session/runs/export_script.h).
 struct ExportRequest {
     ExportOptions options{};
     // The bookmarks of that script, in order, and with different positions and names.

@@ -187,7 +187,7 @@ struct UiState {
     [[nodiscard]] bool IsOpen(Dialog dialog) const;
     [[nodiscard]] std::optional<Dialog> top_dialog() const;
 
-    // ---- Persisted across launches (app/session/settings.h) ----
+    // ---- Persisted across launches (app/session/storage/settings.h) ----
 
     ThemeKind theme = ThemeKind::kLight;
     raft::Language language = raft::Language::kEnglish;

@@ -8,9 +8,9 @@
 #include <string_view>
 #include <vector>
 
-#include "app/session/json.h"
-#include "app/session/scenarios.h"
-#include "app/session/workspace.h"
+#include "app/session/scripts/json.h"
+#include "app/session/scripts/scenarios.h"
+#include "app/session/workspace/workspace.h"
 #include "raft/sim/cluster/cluster.h"
 #include "raft/sim/history/history.h"
 #include "raft/sim/history/script_runner.h"

@@ -5,7 +5,7 @@
 #include <string>
 #include <string_view>
 
-#include "app/session/drive.h"
+#include "app/session/runs/drive.h"
 
 namespace app::drive_bench {
 

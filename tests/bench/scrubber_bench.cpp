@@ -7,9 +7,9 @@
 #include <ctime>
 #include <string>
 
-#include "app/session/frame.h"
-#include "app/session/scenarios.h"
-#include "app/session/workspace.h"
+#include "app/session/loop/frame.h"
+#include "app/session/scripts/scenarios.h"
+#include "app/session/workspace/workspace.h"
 #include "imgui.h"
 #include "render/state/html_state.h"
 #include "tests/null_backend.h"

@@ -9,8 +9,8 @@
 #include <chrono>
 #include <cstdlib>
 
-#include "app/session/session_file.h"
-#include "app/session/workspace.h"
+#include "app/session/workspace/session_file.h"
+#include "app/session/workspace/workspace.h"
 
 namespace app::session_bench {
 

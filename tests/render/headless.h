@@ -5,8 +5,8 @@
 #include <string_view>
 #include <vector>
 
-#include "app/session/analyses.h"
-#include "app/session/comparison.h"
+#include "app/session/runs/analyses.h"
+#include "app/session/runs/comparison.h"
 #include "imgui.h"
 #include "render/picture/ring_layout.h"
 #include "render/state/intent.h"

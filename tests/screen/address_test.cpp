@@ -1,7 +1,7 @@
 // Tests the addresses of the web app, and the progress that its tabs share.
 //
 // tests/web/page.js tests the same in a browser, with its history and storage.
-#include "app/session/address.h"
+#include "app/session/workspace/address.h"
 
 #include <doctest/doctest.h>
 
@@ -10,8 +10,8 @@
 #include <utility>
 #include <vector>
 
-#include "app/session/link.h"
-#include "app/session/scenarios.h"
+#include "app/session/scripts/link.h"
+#include "app/session/scripts/scenarios.h"
 #include "raft/base/text.h"
 #include "tests/screen/input_driver.h"
 

@@ -3,7 +3,7 @@
 
 #include <string>
 
-#include "app/session/scenarios.h"
+#include "app/session/scripts/scenarios.h"
 #include "render/state/view_kinds.h"
 #include "tests/app/helpers.h"
 #include "tests/screen/frame_text.h"

@@ -4,9 +4,9 @@
 #include <filesystem>
 #include <string>
 
-#include "app/session/frame.h"
-#include "app/session/scenarios.h"
-#include "app/session/session_file.h"
+#include "app/session/loop/frame.h"
+#include "app/session/scripts/scenarios.h"
+#include "app/session/workspace/session_file.h"
 #include "raft/sim/history/history_queries.h"
 #include "raft/sim/history/what_if_run.h"
 #include "raft/sim/script/lesson_commands.h"

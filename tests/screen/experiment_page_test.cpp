@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "app/session/link.h"
+#include "app/session/scripts/link.h"
 #include "raft/sim/script/lesson_commands.h"
 #include "raft/verify/experiment/experiment_plan.h"
 #include "tests/screen/frame_text.h"

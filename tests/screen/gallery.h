@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "app/session/workspace.h"
+#include "app/session/workspace/workspace.h"
 #include "render/state/ui_state.h"
 
 namespace app {

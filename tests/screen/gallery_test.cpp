@@ -13,8 +13,8 @@
 #include <string>
 
 #include "app/export/offscreen.h"
-#include "app/session/scenarios.h"
-#include "app/session/time_spec.h"
+#include "app/session/runs/time_spec.h"
+#include "app/session/scripts/scenarios.h"
 #include "imgui.h"
 #include "raft/sim/script/script.h"
 #include "render/picture/ring_scene.h"

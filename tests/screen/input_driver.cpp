@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <string>
 
-#include "app/session/frame.h"
+#include "app/session/loop/frame.h"
 #include "raft/base/text.h"
 #include "render/state/layout.h"
 

@@ -1,14 +1,15 @@
 // Simulated mouse and keyboard input for the application without its window.
 //
-// Input takes the same path as the window's callbacks, through app/session/main_loop.h. The test
-// decides how many frames pass between inputs; zero frames simulates an arbitrarily slow machine.
+// Input takes the same path as the window's callbacks, through app/session/loop/main_loop.h. The
+// test decides how many frames pass between inputs; zero frames simulates an arbitrarily slow
+// machine.
 #pragma once
 
 #include <string_view>
 
 #include "app/export/figure_files.h"
-#include "app/session/main_loop.h"
-#include "app/session/workspace.h"
+#include "app/session/loop/main_loop.h"
+#include "app/session/workspace/workspace.h"
 #include "imgui.h"
 #include "render/state/ui_state.h"
 #include "render/widgets/geometry.h"

@@ -1,15 +1,15 @@
 // Tests that typed input reaches its intended target at any frame rate.
 //
 // All input is sent before the first frame, and its effect is read from the session's script.
-#include "app/session/main_loop.h"
+#include "app/session/loop/main_loop.h"
 
 #include <doctest/doctest.h>
 
 #include <sstream>
 #include <string>
 
-#include "app/session/scenarios.h"
-#include "app/session/session_file.h"
+#include "app/session/scripts/scenarios.h"
+#include "app/session/workspace/session_file.h"
 #include "tests/screen/frame_text.h"
 #include "tests/screen/input_driver.h"
 

@@ -9,8 +9,8 @@
 #include <string>
 #include <vector>
 
-#include "app/session/demo_cluster.h"
-#include "app/session/scenarios.h"
+#include "app/session/scripts/scenarios.h"
+#include "app/session/workspace/demo_cluster.h"
 #include "imgui_internal.h"
 #include "raft/base/text.h"
 #include "raft/course/glossary.h"

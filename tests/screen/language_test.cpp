@@ -11,7 +11,7 @@
 #include <vector>
 
 #include "app/export/offscreen.h"
-#include "app/session/scenarios.h"
+#include "app/session/scripts/scenarios.h"
 #include "raft/sim/script/bug_table.h"
 #include "raft/sim/script/command_table.h"
 #include "raft/sim/script/profiles.h"

@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "app/export/offscreen.h"
-#include "app/session/scenarios.h"
+#include "app/session/scripts/scenarios.h"
 #include "imgui_internal.h"
 #include "render/picture/picture.h"
 #include "render/picture/ring_scene.h"

@@ -1,5 +1,5 @@
 // Tests the course as a student who makes mistakes: feedback, help and saved progress.
-#include "app/session/learning.h"
+#include "app/session/workspace/learning.h"
 
 #include <doctest/doctest.h>
 
@@ -8,7 +8,7 @@
 #include <string>
 #include <utility>
 
-#include "app/session/demo_cluster.h"
+#include "app/session/workspace/demo_cluster.h"
 #include "raft/base/text.h"
 #include "render/actions/context_menu.h"
 #include "render/picture/annotations.h"

@@ -10,7 +10,7 @@
 #include "app/export/headless_imgui.h"
 #include "app/export/offscreen.h"
 #include "app/export/slides.h"
-#include "app/session/scenarios.h"
+#include "app/session/scripts/scenarios.h"
 #include "render/picture/cluster_display.h"
 #include "render/picture/picture.h"
 #include "tests/app/helpers.h"

@@ -11,7 +11,7 @@
 #include <string>
 
 #include "app/export/offscreen.h"
-#include "app/session/scenarios.h"
+#include "app/session/scripts/scenarios.h"
 #include "render/actions/cluster_actions.h"
 #include "render/screen/screen.h"
 #include "render/state/layout.h"

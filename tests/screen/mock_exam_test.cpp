@@ -5,7 +5,7 @@
 #include <set>
 #include <string>
 
-#include "app/session/scenarios.h"
+#include "app/session/scripts/scenarios.h"
 #include "render/actions/narration_actions.h"
 #include "tests/screen/frame_text.h"
 #include "tests/screen/input_driver.h"

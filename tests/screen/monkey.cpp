@@ -26,8 +26,8 @@
 #include <variant>
 #include <vector>
 
-#include "app/session/scenarios.h"
-#include "app/session/session_file.h"
+#include "app/session/scripts/scenarios.h"
+#include "app/session/workspace/session_file.h"
 #include "imgui_internal.h"
 #include "raft/base/random.h"
 #include "raft/course/practice.h"

@@ -7,9 +7,9 @@
 #include <string>
 #include <vector>
 
-#include "app/session/address.h"
-#include "app/session/authoring.h"
-#include "app/session/session_file.h"
+#include "app/session/workspace/address.h"
+#include "app/session/workspace/authoring.h"
+#include "app/session/workspace/session_file.h"
 #include "raft/base/random.h"
 #include "raft/base/text.h"
 #include "raft/course/faq.h"

@@ -5,7 +5,7 @@
 #include <string>
 #include <variant>
 
-#include "app/session/scenarios.h"
+#include "app/session/scripts/scenarios.h"
 #include "raft/course/exercise_scheduler.h"
 #include "raft/course/practice.h"
 #include "raft/sim/script/lesson_commands.h"

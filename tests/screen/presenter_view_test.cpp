@@ -5,8 +5,8 @@
 
 #include "app/export/figure_files.h"
 #include "app/export/headless_imgui.h"
-#include "app/session/link.h"
-#include "app/session/main_loop.h"
+#include "app/session/loop/main_loop.h"
+#include "app/session/scripts/link.h"
 #include "tests/screen/frame_text.h"
 
 namespace app::presenter_view_test {

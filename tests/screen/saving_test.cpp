@@ -6,7 +6,7 @@
 #include <string>
 #include <utility>
 
-#include "app/session/scenarios.h"
+#include "app/session/scripts/scenarios.h"
 #include "render/state/html_state.h"
 #include "tests/app/session_fixtures.h"
 #include "tests/screen/frame_text.h"

@@ -11,7 +11,7 @@
 #include <utility>
 #include <vector>
 
-#include "app/session/scenarios.h"
+#include "app/session/scripts/scenarios.h"
 #include "imgui.h"
 #include "raft/sim/cluster/print.h"
 #include "render/course/course.h"

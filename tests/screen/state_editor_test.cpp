@@ -6,8 +6,8 @@
 
 #include "app/export/export_setup.h"
 #include "app/export/figure.h"
-#include "app/session/address.h"
-#include "app/session/link.h"
+#include "app/session/scripts/link.h"
+#include "app/session/workspace/address.h"
 #include "raft/sim/table/state_table.h"
 #include "render/state/view_kinds.h"
 #include "tests/screen/frame_text.h"

@@ -3,8 +3,8 @@
 #include <cstdio>
 #include <string>
 
-#include "app/session/json.h"
-#include "app/session/scenarios.h"
+#include "app/session/scripts/json.h"
+#include "app/session/scripts/scenarios.h"
 #include "raft/sim/history/history.h"
 #include "raft/sim/history/script_runner.h"
 

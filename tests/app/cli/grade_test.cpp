@@ -11,7 +11,7 @@
 
 #include "app/cli/grade.h"
 #include "app/cli/subcommands.h"
-#include "app/session/session_file.h"
+#include "app/session/workspace/session_file.h"
 #include "tests/app/session_fixtures.h"
 
 namespace app::grade_test {

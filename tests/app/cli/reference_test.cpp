@@ -13,8 +13,8 @@
 #include <vector>
 
 #include "app/cli/subcommands.h"
-#include "app/session/json.h"
-#include "app/session/link.h"
+#include "app/session/scripts/json.h"
+#include "app/session/scripts/link.h"
 #include "raft/base/text.h"
 #include "raft/course/faq.h"
 #include "raft/course/systems_guide.h"

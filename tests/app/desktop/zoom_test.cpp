@@ -3,7 +3,7 @@
 // Zooming must keep the point under the pointer fixed, stay on screen and converge. Full screen
 // must choose the monitor that the window is on.
 #include "app/desktop/window.h"
-#include "app/session/main_loop.h"
+#include "app/session/loop/main_loop.h"
 
 #include <doctest/doctest.h>
 

@@ -11,7 +11,7 @@
 #include <map>
 
 #include "app/os/files.h"
-#include "app/session/assets.h"
+#include "app/session/scripts/assets.h"
 #include "raft/base/random.h"
 #include "raft/verify/fuzz/fuzzer.h"
 #include "render/screen/screen.h"

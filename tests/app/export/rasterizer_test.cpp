@@ -10,9 +10,9 @@
 
 #include "app/export/headless_imgui.h"
 #include "app/export/offscreen.h"
-#include "app/session/frame.h"
-#include "app/session/main_loop.h"
-#include "app/session/scenarios.h"
+#include "app/session/loop/frame.h"
+#include "app/session/loop/main_loop.h"
+#include "app/session/scripts/scenarios.h"
 #include "imgui.h"
 #include "tests/translation_checks.h"
 

@@ -11,7 +11,7 @@
 #include <vector>
 
 #include "app/export/video.h"
-#include "app/session/scenarios.h"
+#include "app/session/scripts/scenarios.h"
 #include "raft/sim/script/lesson_commands.h"
 #include "tests/app/helpers.h"
 

@@ -2,7 +2,7 @@
 //
 // Compares the table with the folder in both directions. Fonts must be present if the build had
 // them.
-#include "app/session/assets.h"
+#include "app/session/scripts/assets.h"
 #include "tests/harness.h"
 
 #include <doctest/doctest.h>

@@ -1,13 +1,13 @@
 // Tests adding captions, notes and questions to a run, and that saving and links keep them.
-#include "app/session/authoring.h"
+#include "app/session/workspace/authoring.h"
 
 #include <doctest/doctest.h>
 
 #include <string>
 #include <vector>
 
-#include "app/session/link.h"
-#include "app/session/session_file.h"
+#include "app/session/scripts/link.h"
+#include "app/session/workspace/session_file.h"
 #include "tests/app/helpers.h"
 
 namespace app::authoring_test {

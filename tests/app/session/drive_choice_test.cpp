@@ -7,7 +7,7 @@
 #include <set>
 #include <string>
 
-#include "app/session/drive.h"
+#include "app/session/runs/drive.h"
 #include "tests/app/helpers.h"
 
 namespace app::drive_choice_test {

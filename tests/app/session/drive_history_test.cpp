@@ -4,7 +4,7 @@
 
 #include <string>
 
-#include "app/session/drive.h"
+#include "app/session/runs/drive.h"
 #include "tests/app/helpers.h"
 
 namespace app::drive_history_test {

@@ -1,7 +1,7 @@
 // Tests the `drive` protocol: reply format, error codes and columns.
 //
 // Also sends thousands of random lines, of words and of bytes; each must get a well-formed reply.
-#include "app/session/drive.h"
+#include "app/session/runs/drive.h"
 
 #include <doctest/doctest.h>
 

@@ -11,8 +11,8 @@
 #include <string_view>
 #include <vector>
 
-#include "app/session/assets.h"
-#include "app/session/frame.h"
+#include "app/session/loop/frame.h"
+#include "app/session/scripts/assets.h"
 #include "imgui.h"
 #include "raft/base/data_file.h"
 #include "raft/base/text.h"

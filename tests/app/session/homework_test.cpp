@@ -12,10 +12,10 @@
 #include <vector>
 
 #include "app/cli/grade.h"
-#include "app/session/learning.h"
-#include "app/session/link.h"
-#include "app/session/session_file.h"
-#include "app/session/settings.h"
+#include "app/session/scripts/link.h"
+#include "app/session/storage/settings.h"
+#include "app/session/workspace/learning.h"
+#include "app/session/workspace/session_file.h"
 #include "raft/sim/script/history_commands.h"
 #include "tests/app/session_fixtures.h"
 

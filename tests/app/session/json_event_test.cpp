@@ -5,7 +5,7 @@
 #include <string>
 #include <utility>
 
-#include "app/session/json.h"
+#include "app/session/scripts/json.h"
 #include "tests/translation_checks.h"
 
 namespace app::json_event_test {

@@ -1,7 +1,7 @@
 // Tests the JSON form of cause chains and branch comparisons, on a history with two branches.
 #include <doctest/doctest.h>
 
-#include "app/session/json.h"
+#include "app/session/scripts/json.h"
 #include "tests/app/helpers.h"
 
 namespace app::json_history_test {

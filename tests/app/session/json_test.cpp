@@ -1,11 +1,11 @@
 // Tests the JSON form of cluster state: the name, order and nullability of every field.
-#include "app/session/json.h"
+#include "app/session/scripts/json.h"
 
 #include <doctest/doctest.h>
 
 #include <string>
 
-#include "app/session/drive.h"
+#include "app/session/runs/drive.h"
 #include "raft/sim/events/describe.h"
 #include "tests/app/helpers.h"
 

@@ -7,7 +7,7 @@
 #include <string>
 #include <string_view>
 
-#include "app/session/scenarios.h"
+#include "app/session/scripts/scenarios.h"
 #include "raft/sim/script/lesson_commands.h"
 #include "tests/app/helpers.h"
 #include "tests/translation_checks.h"

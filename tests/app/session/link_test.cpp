@@ -9,8 +9,8 @@
 #include <string>
 #include <vector>
 
-#include "app/session/clicker.h"
-#include "app/session/link.h"
+#include "app/session/scripts/link.h"
+#include "app/session/workspace/clicker.h"
 #include "raft/base/random.h"
 #include "tests/app/helpers.h"
 #include "tests/seeds.h"

@@ -5,9 +5,9 @@
 #include <string>
 #include <vector>
 
-#include "app/session/address.h"
-#include "app/session/link.h"
-#include "app/session/session_file.h"
+#include "app/session/scripts/link.h"
+#include "app/session/workspace/address.h"
+#include "app/session/workspace/session_file.h"
 #include "tests/app/session_fixtures.h"
 #include "tests/translation_checks.h"
 

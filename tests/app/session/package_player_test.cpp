@@ -1,7 +1,7 @@
 // Tests the progress in an exported package: first answers, the score, and resuming.
 //
 // tests/web/page.js tests the same in a browser, with a learning platform.
-#include "app/session/package_player.h"
+#include "app/session/workspace/package_player.h"
 
 #include <doctest/doctest.h>
 
@@ -9,8 +9,8 @@
 #include <string>
 #include <utility>
 
-#include "app/session/address.h"
-#include "app/session/link.h"
+#include "app/session/scripts/link.h"
+#include "app/session/workspace/address.h"
 #include "tests/app/helpers.h"
 #include "tests/harness.h"
 

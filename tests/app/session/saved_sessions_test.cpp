@@ -11,7 +11,7 @@
 #include <vector>
 
 #include "app/os/system.h"
-#include "app/session/session_file.h"
+#include "app/session/workspace/session_file.h"
 #include "raft/base/random.h"
 #include "tests/app/session_fixtures.h"
 #include "tests/seeds.h"

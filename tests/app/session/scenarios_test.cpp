@@ -3,7 +3,7 @@
 // Every scenario must parse, declare its topics and meet its expectations. The lessons must cover
 // the topic table. A scenario that injects a bug is also run without it,
 // and must then violate nothing.
-#include "app/session/scenarios.h"
+#include "app/session/scripts/scenarios.h"
 
 #include <doctest/doctest.h>
 

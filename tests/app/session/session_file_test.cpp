@@ -2,7 +2,7 @@
 //
 // After a kill, truncation or corruption the session must either open, or report the problem and
 // offer the valid prefix.
-#include "app/session/session_file.h"
+#include "app/session/workspace/session_file.h"
 
 #include <doctest/doctest.h>
 #ifndef _WIN32

@@ -6,7 +6,7 @@
 
 #include <string>
 
-#include "app/session/session_file.h"
+#include "app/session/workspace/session_file.h"
 #include "tests/app/helpers.h"
 
 namespace app::session_history_test {

@@ -2,14 +2,14 @@
 //
 // Cancelling must leave the session unchanged. Slices have zero length, so each `Advance` does the
 // minimum of work.
-#include "app/session/workspace.h"
+#include "app/session/workspace/workspace.h"
 
 #include <filesystem>
 #include <fstream>
 
-#include "app/session/address.h"
-#include "app/session/link.h"
-#include "app/session/session_file.h"
+#include "app/session/scripts/link.h"
+#include "app/session/workspace/address.h"
+#include "app/session/workspace/session_file.h"
 #include "tests/app/helpers.h"
 
 namespace app::session_jobs_test {

@@ -1,15 +1,15 @@
 // Tests `Session`: user commands, stepping, the saved script and frame-rate independence.
 //
 // The same session at 10, 60 and 240 frames per second must give the same events and state.
-#include "app/session/workspace.h"
+#include "app/session/workspace/workspace.h"
 
 #include <doctest/doctest.h>
 
 #include <map>
 #include <string>
 
-#include "app/session/demo_cluster.h"
-#include "app/session/session_file.h"
+#include "app/session/workspace/demo_cluster.h"
+#include "app/session/workspace/session_file.h"
 #include "raft/sim/script/fault_commands.h"
 #include "tests/app/helpers.h"
 

@@ -1,5 +1,5 @@
 // Tests saved UI settings: every value round-trips, and invalid values are ignored.
-#include "app/session/settings.h"
+#include "app/session/storage/settings.h"
 
 #include <doctest/doctest.h>
 

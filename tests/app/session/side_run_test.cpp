@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "app/session/time_spec.h"
+#include "app/session/runs/time_spec.h"
 #include "raft/base/random.h"
 #include "raft/base/text.h"
 #include "raft/sim/script/script.h"

@@ -6,10 +6,10 @@
 #include <map>
 #include <utility>
 
-#include "app/session/drive.h"
-#include "app/session/frame.h"
-#include "app/session/link.h"
-#include "app/session/packed_text.h"
+#include "app/session/loop/frame.h"
+#include "app/session/runs/drive.h"
+#include "app/session/scripts/link.h"
+#include "app/session/scripts/packed_text.h"
 #include "raft/base/random.h"
 #include "raft/base/text.h"
 #include "raft/sim/events/why_not.h"

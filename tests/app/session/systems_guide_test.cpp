@@ -8,7 +8,7 @@
 #include <regex>
 #include <set>
 
-#include "app/session/link.h"
+#include "app/session/scripts/link.h"
 #include "raft/course/systems_guide.h"
 #include "raft/sim/script/bug_table.h"
 #include "raft/sim/script/profiles.h"

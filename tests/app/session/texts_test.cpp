@@ -4,7 +4,7 @@
 #include <map>
 #include <string>
 
-#include "app/session/json.h"
+#include "app/session/scripts/json.h"
 #include "raft/base/text.h"
 #include "raft/sim/events/recent_events.h"
 #include "raft/sim/events/translator.h"

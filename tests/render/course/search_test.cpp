@@ -9,8 +9,8 @@
 #include <string>
 #include <vector>
 
-#include "app/session/learning.h"
-#include "app/session/scenarios.h"
+#include "app/session/scripts/scenarios.h"
+#include "app/session/workspace/learning.h"
 #include "raft/base/text.h"
 #include "raft/sim/script/lesson_commands.h"
 #include "tests/translation_checks.h"

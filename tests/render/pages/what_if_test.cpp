@@ -4,7 +4,7 @@
 #include <cstdint>
 #include <memory>
 
-#include "app/session/frame.h"
+#include "app/session/loop/frame.h"
 #include "raft/sim/history/what_if_run.h"
 #include "tests/render/find_item.h"
 #include "tests/render/headless.h"

@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "app/session/frame.h"
+#include "app/session/loop/frame.h"
 #include "raft/sim/script/script.h"
 #include "render/picture/annotations.h"
 #include "render/picture/cluster_display.h"

@@ -1,0 +1,927 @@
+// Sets up ImGui's fonts and renderer, passes the workspace to the views, and dispatches their
+// intents.
+
+#include "app/session/loop/frame.h"
+
+#include <algorithm>
+#include <cmath>
+#include <filesystem>
+#include <limits>
+#include <memory>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <system_error>
+#include <utility>
+#include <variant>
+#include <vector>
+
+#ifdef __EMSCRIPTEN__
+#include <GLES3/gl3.h>
+#else
+#include <glad/gl.h>
+#endif
+
+#include "app/os/files.h"
+#include "app/os/terminal.h"
+#include "app/session/runs/analyses.h"
+#include "app/session/runs/export_script.h"
+#include "app/session/runs/time_spec.h"
+#include "app/session/scripts/assets.h"
+#include "app/session/scripts/json.h"
+#include "app/session/scripts/link.h"
+#include "app/session/scripts/scenarios.h"
+#include "app/session/workspace/address.h"
+#include "app/session/workspace/authoring.h"
+#include "app/session/workspace/demo_cluster.h"
+#include "app/session/workspace/learning.h"
+#include "app/session/workspace/package_player.h"
+#include "app/session/workspace/session_file.h"
+#include "imgui.h"
+#include "imgui_impl_opengl3.h"
+#include "raft/sim/script/fault_commands.h"
+#include "raft/sim/script/profiles.h"
+#include "raft/sim/script/setup_commands.h"
+#include "render/actions/actions.h"
+#include "render/panels/panels.h"
+#include "render/picture/annotations.h"
+#include "render/picture/cluster_display.h"
+#include "render/screen/screen.h"
+#include "render/state/view_kinds.h"
+#include "render/widgets/theme.h"
+
+namespace app::session {
+
+namespace {
+
+#ifdef __EMSCRIPTEN__
+constexpr const char* kGlslVersion = "#version 300 es";
+#else
+constexpr const char* kGlslVersion = "#version 330 core";
+#endif
+
+// The default font size at scale 1.
+constexpr float kFontSize = 15;
+
+// Line heights in ems. ImGui sizes fonts by line height (ascender to descender), so these ratios
+// are needed to give Chinese and Latin text the same em size.
+constexpr float kInterLineHeight = 1.2102F;
+constexpr float kSerifLineHeight = 1.1074F;
+constexpr float kMonoLineHeight = 1.32F;
+
+constexpr raft::MsgId kFileExists = _("{path} already exists. Replacing it discards its contents.");
+
+MergeGlyphs merge_fallback_glyphs = nullptr;
+
+// Returns null if the font is not embedded. A `merged` font supplies the glyphs that the previously
+// added font lacks.
+ImFont* AddFont(std::string_view path, float size, bool merged = false) {
+    const auto bytes = FindAsset(path);
+    if (!bytes || bytes->size() > std::numeric_limits<int>::max()) {
+        LogDebug(std::string("built without ") + std::string(path));
+        return nullptr;
+    }
+    ImFontConfig config;
+    config.FontDataOwnedByAtlas = false;  // The data is embedded in the executable.
+    config.MergeMode = merged;
+    // ImGui takes a non-const pointer but does not write through it.
+    void* data = const_cast<char*>(bytes->data());
+    return ImGui::GetIO().Fonts->AddFontFromMemoryTTF(data, static_cast<int>(bytes->size()), size,
+                                                      &config);
+}
+
+// Adds a Chinese fallback to the last font, which has `size` and the line height `line_height` (in
+// ems).
+void MergeChinese(float size, float line_height, bool bold) {
+    if (merge_fallback_glyphs != nullptr) return merge_fallback_glyphs(1 / line_height, bold);
+    constexpr float kChineseLineHeight = 1.448F;
+    AddFont(bold ? "fonts/NotoSansSC-Bold.otf" : "fonts/NotoSansSC-Regular.otf",
+            size * kChineseLineHeight / line_height, true);
+}
+
+// Says that a lesson was resumed, or how to return to the run that the new one has replaced.
+void ShowOpeningToast(const Workspace& workspace, views::UiState& ui, bool opened_by_user) {
+    const Document& document = workspace.saved_run().document();
+    // The start page has its own message for this.
+    if (RecordsAnswers(document.script().kind) && document.was_resumed() &&
+        !IsCoursePage(ui.page)) {
+        const std::string key = views::ShortcutLabel(views::SpecOf(views::Action::kRestart), ui);
+        ui.toast_text =
+            raft::FormatText(
+                ui.is_touch_input || key.empty()
+                    ? _("Resumed where you left off.")
+                    : _("Resumed where you left off. Press {key} to restart the lesson."),
+                {{"key", key}})
+                .In(ui.language);
+    }
+    // Moving from one lesson to the next needs no reminder.
+    if (opened_by_user && ui.toast_text.empty() && workspace.undo_restores_work() &&
+        !ui.in_present_mode && !ui.is_touch_input && !document.script().path_or_id.empty() &&
+        !document.was_resumed()) {
+        ui.toast_text =
+            raft::FormatText(_("Your previous run is kept. Press {key} to return to it."),
+                             {{"key", views::ShortcutLabel(views::Action::kUndo, ui.language)}})
+                .In(ui.language);
+    }
+}
+
+struct ShownProfileNotice {
+    raft::LocalizedText text{};
+};
+
+// Says once that the run has left the situations that its profile covers. A lesson or a slide has
+// its own account of the system.
+void ShowProfileNotice(const Run& run, views::UiState& ui) {
+    if (ui.page != views::Page::kSession || ui.slide || run.lesson().InLesson()) return;
+    const raft::LocalizedText notice = ProfileNotice(run.cluster().simulation());
+    raft::LocalizedText& shown = ui.session_view_state.Of<ShownProfileNotice>().text;
+    if (notice.empty() || notice == shown) return;
+    shown = notice;
+    ui.toast_text = notice.In(ui.language);
+}
+
+// A story with one title for all its steps, such as a reconstructed history, is read with buttons.
+bool OpensInPresentMode(const LoadedScript& script) {
+    const auto is_title = [](const raft::sim::Script::Line& line) {
+        return line.command.Is<raft::sim::SlideTitle>();
+    };
+    return script.kind == RunKind::kLecture && !script.is_edited_in_app &&
+           std::ranges::count_if(script.script.lines, is_title) > 1;
+}
+
+// Discards what `ui` knows about the previous script. Applies the new one's pupil names.
+void ResetForScript(Workspace& workspace, views::UiState& ui) {
+    const Run& run = workspace.saved_run();
+    // The first script was opened by default, and the selection is then the caller's.
+    if (std::exchange(ui.preferences_session_id, workspace.script_id()) != 0) {
+        ui.selected_target = {};
+        ui.why_event_id.reset();
+    }
+    ui.recorded_answer_count = run.lesson().narrator().answers().size();
+    ui.session_view_state = {};
+    ui.hand_in_confirmation = {};
+    ui.Close(views::Dialog::kDefinition);
+    workspace.analyses().ForgetHistory();
+    const bool uses_student_names = run.script().use_student_names;
+    if (uses_student_names ? !ui.uses_classroom_names : ui.classroom_names_from_scenario)
+        ui.uses_classroom_names = ui.classroom_names_from_scenario = uses_student_names;
+}
+
+// Shows a script that has just been opened as it asks to be shown, and marks a scenario as done.
+void IntroduceScript(const Workspace& workspace, views::UiState& ui, bool opened_by_user) {
+    const LoadedScript& script = workspace.saved_run().script();
+    const bool is_lesson = RecordsAnswers(script.kind);
+    if (opened_by_user && !is_lesson && script.kind != RunKind::kLecture &&
+        FindScenario(script.path_or_id) &&
+        ui.progress.completed_ids.insert(script.path_or_id).second)
+        ui.progress.Tick();
+    const bool is_presented = OpensInPresentMode(script);
+    ui.shows_title_slide = is_presented && !ui.is_screenshot;
+    if (ui.slide) return;
+    if (is_presented && !IsCoursePage(ui.page)) ui.in_present_mode = true;
+    // A lesson selects the default tab, so that the sandbox looks the same afterwards.
+    const std::string& view_id = script.dock_view_id;
+    if (const auto view = views::FindViewById(is_lesson && view_id.empty() ? "logs" : view_id);
+        view && *view != ui.stage_view) {
+        ui.dock_view = *view;
+    }
+    ShowOpeningToast(workspace, ui, opened_by_user);
+}
+
+// A presentation resumes with the slide as written, whatever was tried among the panels.
+void FollowSideRun(Workspace& workspace, views::UiState& ui) {
+    const raft::course::Narration narration = workspace.saved_run().narration();
+    ui.shows_all_panels = ui.shows_all_panels && narration.in_side_run;
+    if (!narration.has_left_page() || narration.slide.title.empty() || ui.slide) return;
+    if (!std::exchange(ui.shows_all_panels, !ui.in_present_mode) || !ui.in_present_mode) return;
+    workspace.Apply(views::Return{});
+    FollowOpenRuns(workspace, ui);
+    ui.in_present_mode = true;
+}
+
+// Brings `ui` up to date with the run on screen.
+void FollowWorkspace(Workspace& workspace, views::UiState& ui) {
+    const bool has_returned = FollowOpenRuns(workspace, ui);
+    if (const std::size_t previous_id = ui.preferences_session_id;
+        previous_id != workspace.script_id()) {
+        ResetForScript(workspace, ui);
+        if (!has_returned) IntroduceScript(workspace, ui, /*opened_by_user=*/previous_id != 0);
+    }
+    NoteRestarts(workspace.saved_run(), ui);
+    NoteProgress(workspace, ui);
+    FollowSideRun(workspace, ui);
+}
+
+// Keeps the run of the what-if page, which has been closed, and says where to find it.
+void KeepWhatIfRun(Workspace& workspace, views::UiState& ui) {
+    const std::string branch = workspace.KeepWhatIfRun();
+    // A lesson does not show its branches.
+    if (branch.empty() || workspace.run().lesson().InLesson()) return;
+    ui.toast_text =
+        raft::FormatText(_("The what-if run is kept as the branch {name}."), {{"name", branch}})
+            .In(ui.language);
+}
+
+void HandInAs(const Run& run, views::UiState& ui, const std::string& name) {
+    const auto path = WriteSubmission(run, name);
+    const raft::LocalizedText message =
+        path.ok()
+            ? raft::FormatText(_("Your work was saved as {path}. Send this file to your teacher."),
+                               {{"path", raft::LocalizedText(path.value())}})
+            : path.error();
+    if (path.ok()) ui.hand_in_confirmation = message;
+    const bool lesson_ended = run.narration().state == raft::course::Narration::State::kEnded;
+    if (!path.ok() || !lesson_ended) ui.toast_text = message.In(ui.language);
+}
+
+Json JsonOf(const Run& run, const raft::course::Target& target) {
+    const raft::sim::Cluster& cluster = run.cluster();
+    if (const auto* server = views::ServerAt(cluster, target)) return ServerJson(cluster, *server);
+    if (const auto* flight = views::FlightAt(cluster, target)) return FlightJson(*flight);
+    if (target.kind == raft::course::TargetKind::kEvent) {
+        const raft::sim::Event* event = run.document().recent_events().Find(target.id);
+        return event == nullptr ? Json() : EventJson(*event);
+    }
+    if (target.kind != raft::course::TargetKind::kEntry) return {};
+    const auto* server =
+        views::ServerAt(cluster, {raft::course::TargetKind::kServer, target.id, 0});
+    if (server == nullptr) return {};
+    const raft::Log& log = server->node().log();
+    const bool in_log =
+        target.secondary_id >= log.first_index() && target.secondary_id <= log.last_index();
+    return in_log ? EntryJson(target.secondary_id, log.At(target.secondary_id)) : Json();
+}
+
+std::vector<views::JsonField> FieldsOf(const Json& json) {
+    std::vector<views::JsonField> fields;
+    for (const auto& [name, value] : json.items()) {
+        if (value.is_object()) continue;
+        fields.push_back({name, value.is_string() ? value.get<std::string>() : ToJsonLine(value)});
+    }
+    return fields;
+}
+
+// Returns the session's narration. In a package, a lesson leads to the package's next part.
+raft::course::Narration NarrationOf(const Run& run, const views::PackageSummary* package) {
+    raft::course::Narration narration = run.narration();
+    if (package == nullptr) return narration;
+    const auto& rows = package->rows;
+    const auto row =
+        std::ranges::find(rows, run.script().path_or_id, &views::PackageSummary::Row::id);
+    narration.next_lesson_id = rows.end() - row > 1 ? (row + 1)->id : "";
+    // Without a platform, a lesson earns a grade only if it is handed in, even a built-in one.
+    narration.is_homework =
+        !package->reports_score && row != rows.end() && RecordsAnswers(narration.kind);
+    // The teaser describes the next lesson of the whole course.
+    if (narration.next_lesson_id != LessonAfter(Scenarios(), narration.lesson_number))
+        narration.next_lesson_teaser = {};
+    return narration;
+}
+
+std::vector<raft::LocalizedText> LectureTitles(const Workspace& workspace) {
+    std::vector<raft::LocalizedText> titles;
+    for (const LoadedScript& lecture : LecturesToExtend(workspace)) {
+        const bool is_new = titles.size() >= workspace.OwnLectures().size();
+        titles.push_back(is_new ? raft::FormatText(_("New: {title}"), {{"title", lecture.title}})
+                                : lecture.title);
+    }
+    return titles;
+}
+
+std::vector<views::OwnLecture> OwnLecturesOf(const Workspace& workspace) {
+    std::vector<views::OwnLecture> lectures;
+    for (const Document* const lecture : workspace.OwnLectures()) {
+        const LoadedScript& script = lecture->script();
+        const std::filesystem::path path =
+            script.user_file && !HasUnsavedEdit(script) ? script.user_file->path : "";
+        lectures.push_back({lecture->id(), script.title, path.filename().string()});
+    }
+    return lectures;
+}
+
+// Builds the views' interface to `run`.
+views::AppState AppStateOf(Run& run, const views::UiState& ui, const Platform& platform) {
+    Document& document = run.document();
+    const bool paced = document.uses_auto_pacing() && !run.lesson().narrator().active();
+    const views::PackageSummary* const package =
+        platform.package_player != nullptr ? &platform.package_player->summary() : nullptr;
+    PageScrubber& scrubber = run.lesson().UpdatedScrubber();
+    const bool is_rewound = scrubber.is_rewound();
+    return {
+        .history = is_rewound ? scrubber.history() : run.history(),
+        .recent_events = is_rewound ? scrubber.recent_events() : document.recent_events(),
+        .find_event = [&](raft::sim::EventId id) { return document.Find(id); },
+        .choose_file = platform.choose_file,
+        .open_documentation = platform.open_documentation,
+        .json_fields_of =
+            [&run](const raft::course::Target& target) { return FieldsOf(JsonOf(run, target)); },
+        .default_save_path =
+            [&](const std::string& suffix) { return document.SuggestedPath(suffix); },
+        .render_figure = [&](const views::ExportRequest& request) -> views::FigurePreview {
+            if (!platform.preview_figure) return {};
+            return platform.preview_figure(run, ui, request);
+        },
+        .step_commands = [&run] { return StepCommands(run); },
+        .why_no_package = platform.why_no_package,
+        .packaged_script = [&run]() -> std::optional<views::PackagedScript> {
+            const auto script = PackagedScriptOf(run);
+            return script.ok() ? std::optional(script.value()) : std::nullopt;
+        },
+        .package = package,
+        .can_copy_links = !LinkBaseUrl(ui).empty(),
+        .has_web_address = LinkBaseUrl(ui).starts_with("http"),
+        .has_authored_steps = HasAuthoredSteps(run),
+        .can_write_pdf = platform.can_write_pdf,
+        .can_export_clips = platform.start_clip != nullptr,
+        .can_show_folders = platform.show_folder_of != nullptr,
+        .title = run.script().title,
+        .script_path_or_id = run.script().path_or_id,
+        .is_modified = document.modified(),
+        .is_restored_session = document.was_resumed(),
+        .script_error = document.script_error(),
+        .playing = run.playing(),
+        .auto_speed = document.auto_speed(),
+        .speed = paced ? TypicalAutoSpeed(run.cluster()) : run.speed(),
+        .at_end = document.at_end(),
+        .focused_event = is_rewound ? nullptr : document.FocusedEvent(!run.playing()),
+        .notice = document.notice(),
+        .narration = NarrationOf(run, package),
+        .scrubber = scrubber.StateAt(run.history().position()),
+        .scenarios = Scenarios(),
+        .topics = Course(),
+    };
+}
+
+// What the views take from the figure commands of the script that was shown last.
+struct ScriptFigure {
+    std::size_t document_id = 0;
+    raft::Language language{};
+    std::size_t line_count = 0;  // See `SettingsLineCount`.
+    bool has_left_page = false;
+    views::FigureSettings settings{};
+    bool has_annotations = false;
+};
+
+// Adds the script's names, hidden servers and notes to `app_state`.
+void AddFigureCommands(Run& run, views::UiState& ui, views::AppState& app_state) {
+    ScriptFigure& figure = ui.view_state.Of<ScriptFigure>();
+    const std::size_t line_count = SettingsLineCount(run);
+    if (figure.document_id != run.document().id() || figure.language != ui.language ||
+        figure.line_count != line_count || figure.has_left_page != run.lesson().has_left_page()) {
+        const raft::sim::Script& script = run.script().script;
+        figure = {run.document().id(),
+                  ui.language,
+                  line_count,
+                  run.lesson().has_left_page(),
+                  FigureSettingsHere(run, ui.language),
+                  std::ranges::any_of(script.lines, [](const raft::sim::Script::Line& line) {
+                      return line.command.Is<raft::sim::Annotation>();
+                  })};
+    }
+    app_state.figure_settings = &figure.settings;
+    // The notes are about the page, and may be false earlier.
+    if (!figure.has_annotations || app_state.scrubber.is_rewound) return;
+    for (const raft::sim::Script::Line* line : AnnotationsHere(run))
+        app_state.annotations.push_back(line->command.As<raft::sim::Annotation>());
+}
+
+// Hides the title slide unless a lecture is presented and waits at its first page.
+void CheckTitleSlide(Workspace& workspace, views::UiState& ui) {
+    if (!ui.shows_title_slide) return;
+    const raft::course::Narration narration = workspace.run().narration();
+    ui.shows_title_slide = ui.in_present_mode &&
+                           workspace.saved_run().script().kind == RunKind::kLecture &&
+                           !workspace.saved_run().script().title.empty() && narration.page == 1 &&
+                           !narration.can_go_back && !narration.in_side_run;
+}
+
+// Builds the views' interface to `workspace`. The slides are laid out for `slides_ui`.
+views::AppState AppStateOf(Workspace& workspace, views::UiState& ui, views::UiState& slides_ui,
+                           const Platform& platform) {
+    views::AppState state = AppStateOf(workspace.run(), ui, platform);
+    AddFigureCommands(workspace.run(), ui, state);
+    state.save_error = workspace.save_error();
+    state.undo_text = workspace.undo_text();
+    state.redo_text = workspace.redo_text();
+    if (const Run* const origin = workspace.origin()) state.origin_kind = origin->script().kind;
+    state.sandbox_run_id = workspace.FindRun([&](const Document& other) {
+        // A kept run that is not modified is from an earlier visit, or has nothing to return to.
+        return other.script().kind == RunKind::kSandbox && !other.starts_from_cluster_copy() &&
+               (other.modified() || workspace.IsOpen(other.id()));
+    });
+    state.analyses = workspace.analyses().jobs();
+    state.what_if = workspace.comparison().runs();
+    if (const auto& failure = workspace.load_failure()) {
+        state.damaged_file_error = &failure->script.error;
+        state.readable_part_description = &failure->script.valid_prefix_text;
+    }
+    if (const JobQueue* const jobs = workspace.pending_jobs()) {
+        state.job_cluster = &jobs->document().cluster();
+        state.job_status = jobs->status();
+        state.job_progress = jobs->progress();
+    }
+    Run& run = workspace.saved_run();
+    state.is_own_lecture = IsOwnLecture(run.script());
+    state.example_starts = [&] { return ExampleStarts(run.script()); };
+    state.lecture_titles = [&] { return LectureTitles(workspace); };
+    state.own_lectures = [&] { return OwnLecturesOf(workspace); };
+    if (!platform.slide_picture) return state;
+    state.slide_picture = [&] { return platform.slide_picture(run, slides_ui); };
+    state.slide_at = [&](std::size_t number) { return platform.slide_at(run, slides_ui, number); };
+    return state;
+}
+
+// Returns the start page's live cluster, which is null while that page is not visible.
+std::shared_ptr<DemoCluster>& DemoOf(views::UiState& ui) {
+    return ui.view_state.Of<std::shared_ptr<DemoCluster>>();
+}
+
+// Creates, plays or discards the live cluster. Returns its state for the views, if there is one.
+std::optional<views::AppState> AdvanceDemo(views::UiState& ui, const Platform& platform,
+                                           raft::sim::Micros elapsed) {
+    std::shared_ptr<DemoCluster>& demo = DemoOf(ui);
+    if (ui.page != views::Page::kStart) {
+        demo.reset();
+        return std::nullopt;
+    }
+    if (demo == nullptr) demo = std::make_shared<DemoCluster>();
+    const ImGuiIO& io = ImGui::GetIO();
+    const bool had_input =
+        ImGui::IsAnyMouseDown() || std::abs(io.MouseDelta.x) + std::abs(io.MouseDelta.y) > 0;
+    demo->Advance(elapsed, had_input, ui.reduced_motion);
+    views::AppState state = AppStateOf(demo->workspace().run(), ui, platform);
+    // The views then draw it as for a lesson's task: large, and with short menus. Those offer the
+    // commands of a solution besides the basic ones.
+    state.narration = {.state = raft::course::Narration::State::kTask,
+                       .solution = {raft::sim::Isolate{}},
+                       .kind = RunKind::kInset};
+    // An answered client leaves before the next election, whose votes need its room on a phone.
+    state.narration.previous_page_time = state.history.now() - 100 * raft::kMillisecond;
+    // The sentences and cards for events use terms that a newcomer has not met yet.
+    state.focused_event = nullptr;
+    state.notice = {demo->Caption()};
+    return state;
+}
+
+// The clip that is being exported, while `UiState::clip_progress` is set.
+struct RunningClip {
+    ClipExport advance{};
+    std::string path{};
+};
+
+void EndClip(views::UiState& ui) {
+    ui.view_state.Of<RunningClip>() = {};
+    ui.clip_progress.reset();
+}
+
+void Ask(views::UiState& ui, views::Confirmation confirmation) {
+    ui.confirmation = std::move(confirmation);
+    ui.is_screen_blank = false;
+    ui.Open(views::Dialog::kConfirmation);
+}
+
+void ReportExport(Workspace& workspace, views::UiState& ui, const std::string& path,
+                  const Result<Done>& result) {
+    if (!result.ok()) return workspace.Notify({result.error(), raft::sim::Tone::kBad});
+    ui.last_export_path = path;
+    workspace.Notify({raft::FormatText(_("Saved as {path}"), {{"path", raft::LocalizedText(path)}}),
+                      raft::sim::Tone::kGood});
+    // The dialog shows the result, which then needs no toast.
+    if (ui.IsOpen(views::Dialog::kExport) || ui.IsOpen(views::Dialog::kHandout))
+        workspace.run().document().MarkNoticeOutdated();
+}
+
+void AdvanceClip(Workspace& workspace, views::UiState& ui) {
+    if (!ui.clip_progress) return;
+    const RunningClip& clip = ui.view_state.Of<RunningClip>();
+    const Result<float> progress = clip.advance();
+    if (progress.ok() && progress.value() < 1) {
+        ui.clip_progress = progress.value();
+        return;
+    }
+    ReportExport(workspace, ui, clip.path,
+                 progress.ok() ? Result<Done>(Done{}) : Error{progress.error()});
+    EndClip(ui);
+    // That question says that the export is still running.
+    if (ui.confirmation.intent.Is<views::Quit>()) ui.Close(views::Dialog::kConfirmation);
+}
+
+// Passes each group of intents to its owner, and carries out the app's own.
+struct Dispatcher {
+    Workspace& workspace;
+    views::UiState& ui;
+    const Platform& platform;
+    bool is_confirmed = false;  // The user has answered a `views::Confirmation` for the intent.
+
+    void operator()(const views::SessionIntent& intent) const {
+        if (std::holds_alternative<views::Quit>(intent) && !is_confirmed)
+            return RequestQuit(workspace, ui);
+        if (PassesTitleSlide(intent)) return;
+        if (const auto* const request = std::get_if<views::OpenScenario>(&intent))
+            return Open(ForStudent(*request, ui));
+        workspace.Apply(intent);
+        // The run itself is wanted, and not a tool that was open above it.
+        if (std::holds_alternative<views::ReopenRun>(intent) && FollowOpenRuns(workspace, ui))
+            ui.Open(views::Page::kSession);
+    }
+    void operator()(const views::AnalysisIntent& intent) const {
+        workspace.analyses().Apply(intent);
+    }
+    void operator()(const views::UiIntent& intent) const {
+        const auto* const select = std::get_if<views::Select>(&intent);
+        if (select != nullptr && workspace.AnswerByClick(select->target)) return;
+        views::ApplyToUiState(ui, intent);
+    }
+    void operator()(const views::AppIntent& intent) const {
+        std::visit([this](const auto& alternative) { Handle(alternative); }, intent);
+    }
+
+    void Open(const views::OpenScenario& open) const {
+        const PackagePlayer* const package = platform.package_player;
+        const Placement placement = open.is_on_top ? Placement::kOnTop : Placement::kAlone;
+        if (package != nullptr && package->Open(workspace, open.path, placement)) return;
+        if (open.resume_page > 1 && FindScenario(open.path)) {
+            OpenLink(workspace, ui,
+                     FormatLink({.scenario_id = open.path, .page = open.resume_page}),
+                     {.is_for_student = true});
+        } else if (IsLink(open.path)) {
+            OpenLink(workspace, ui, open.path,
+                     {.is_for_student = package != nullptr,
+                      .is_on_top = open.is_on_top,
+                      .package = package});
+        } else {
+            workspace.Apply(open);
+        }
+    }
+
+    // Shows or hides the title slide, which is not a page of the script. Returns whether that is
+    // all that `intent` does.
+    [[nodiscard]] bool PassesTitleSlide(const views::SessionIntent& intent) const {
+        using Kind = views::NarratorRequest::Kind;
+        if (const auto* const jump = std::get_if<views::GoToSlide>(&intent))
+            ui.shows_title_slide = jump->number == 0;
+        const auto* const request = std::get_if<views::NarratorRequest>(&intent);
+        if (request == nullptr) return false;
+        if (request->kind == Kind::kBack && !workspace.saved_run().narration().can_go_back)
+            ui.shows_title_slide = true;
+        return request->kind == Kind::kNext && std::exchange(ui.shows_title_slide, false);
+    }
+
+    // Returns whether `intent` may write `path` now. If not, a notice says why, or a question is
+    // asked. Every path that the user has typed passes here; the others are chosen to be unused.
+    // `question` is asked if the file exists, unless it is empty.
+    [[nodiscard]] bool MayWrite(const std::string& path, const views::Intent& intent,
+                                const raft::MsgId& question = kFileExists) const {
+        // The messages of the previous save would pass for the result of this one.
+        ui.last_export_path.clear();
+        ui.toast_text.clear();
+        workspace.Notify({});
+        if (std::error_code error; !std::filesystem::exists(path, error)) return true;
+        const std::string example = "new" + std::filesystem::path(path).extension().string();
+        if (const auto check = CheckSafeToOverwrite(path, {}, example, ""); !check.ok()) {
+            workspace.Notify({check.error(), raft::sim::Tone::kBad});
+            return false;
+        }
+        if (is_confirmed || question.empty()) return true;
+        Ask(ui, {.title = _("Replace the file?"),
+                 .paragraphs = {raft::FormatText(question, {{"path", raft::LocalizedText(path)}})},
+                 .button_label = _("Replace"),
+                 .intent = intent});
+        return false;
+    }
+    // Saves `text`, a script of `run`, if it may. Returns whether it has.
+    [[nodiscard]] bool Save(Document& run, const std::string& typed_path, const std::string& text,
+                            const views::Intent& intent) const {
+        const std::string path = FullPath(typed_path, ".raft");
+        return MayWrite(path, intent, WhyAskBeforeSaving(run, path, text)) &&
+               run.SaveAs(path, text);
+    }
+
+    void Handle(views::Confirm /*intent*/) const {
+        ui.Close(views::Dialog::kConfirmation);
+        const views::AnyIntent& intent = ui.confirmation.intent;
+        std::visit(Dispatcher{workspace, ui, platform, true}, intent);
+    }
+    void Handle(const views::SaveScript& save) const {
+        Document& run = workspace.run().document();
+        // The prompt stays until the run is saved, so that the user can try another name.
+        ui.Open(views::Dialog::kSave);
+        // A scene's script would lack the history before the scene.
+        if (run.starts_from_cluster_copy()) {
+            return run.ReportError(
+                _("this replay starts in the middle of a run and cannot be saved; return to the "
+                  "run and save that"));
+        }
+        if (Save(run, save.path, run.TextToSave(), save)) ui.Close(views::Dialog::kSave);
+    }
+    void Handle(const views::HandIn& hand_in) const {
+        HandInAs(workspace.saved_run(), ui, hand_in.student_name);
+    }
+    void Handle(const views::SaveExport& save) const {
+        views::ExportRequest request = save.request;
+        std::string& path = request.options.output_path;
+        path = FullPath(path, "");
+        Run& shown = workspace.run();
+        if (!MayWrite(path, save)) return;
+        if (!request.options.video) {
+            if (platform.save_figure)
+                ReportExport(workspace, ui, path, platform.save_figure(shown, ui, request));
+        } else if (platform.start_clip) {
+            auto clip = platform.start_clip(shown, ui, request);
+            if (!clip.ok()) return ReportExport(workspace, ui, path, Error{clip.error()});
+            ui.view_state.Of<RunningClip>() = {std::move(clip.value()), path};
+            ui.clip_progress = 0;
+        }
+    }
+    void Handle(const views::SaveExportScript& save) const {
+        const std::string path = FullPath(save.path, "");
+        if (!MayWrite(path, save)) return;
+        const auto text = ExportScriptText(workspace.run(), ui, save.request);
+        ReportExport(workspace, ui, path,
+                     text.ok() ? WriteFileAtomically(path, text.value()) : Error{text.error()});
+    }
+    void Handle(const views::SaveHandout& save) const {
+        if (!platform.save_handout) return;
+        views::Handout handout = save.handout;
+        handout.stem = FullPath(handout.stem, "");
+        ui.last_export_path.clear();
+        const auto path = platform.save_handout(handout, [&](const std::string& file) {
+            return MayWrite(file, save,
+                            _("{path} already exists. Saving replaces it, and any other "
+                              "files of a handout with the same name."));
+        });
+        if (!path.ok()) return ReportExport(workspace, ui, "", Error{path.error()});
+        if (!path.value().empty()) ReportExport(workspace, ui, path.value(), Done{});
+    }
+    void Handle(const views::PrintSheet& sheet) const {
+        if (platform.print) return platform.print();
+        const std::string path = UnusedPath("rules", ExportFolder(), ".html");
+        const Result<Done> written =
+            WriteFileAtomically(path, "<!doctype html><meta charset=utf-8>" + sheet.html);
+        const raft::LocalizedText message =
+            raft::FormatText(_("Saved as {path}. Open it in a browser to print it."),
+                             {{"path", raft::LocalizedText(path)}});
+        ui.toast_text = (written.ok() ? message : written.error()).In(ui.language);
+    }
+    void Handle(views::CancelClip /*intent*/) const {
+        EndClip(ui);
+        workspace.Notify({_("The export was cancelled.")});
+    }
+    void Handle(views::ShowExportFolder /*intent*/) const {
+        if (platform.show_folder_of) platform.show_folder_of(ui.last_export_path);
+    }
+    void Handle(views::RecordVideo request) const {
+        if (platform.record) platform.record(workspace.saved_run(), ui, request);
+    }
+    void Handle(views::CopyLink /*intent*/) const {
+        ShareLink(workspace.saved_run(), LinkMedium::kClipboard, ui);
+    }
+    void Handle(views::ShowQrCode /*intent*/) const {
+        ShareLink(workspace.saved_run(), LinkMedium::kQrCode, ui);
+    }
+    void Handle(const views::ExportPackage& request) const {
+        if (platform.save_package) platform.save_package(workspace, request.package);
+    }
+    void Handle(const views::OpenState& open) const {
+        auto script = ScriptOf(Link{.embedded_script = open.script_text});
+        if (!script.ok()) return workspace.run().document().ReportError(script.error());
+        workspace.Open(std::move(script.value()), Placement::kOnTop);
+        workspace.FinishWork();
+        if (open.is_story) return;
+        workspace.saved_run().document().FinishScript();
+        if (!open.starts_playback) workspace.Apply(views::Pause{});
+    }
+    void Handle(const views::EditLecture& edit) const {
+        ShowEditedLecture(EditLecture(workspace, edit));
+    }
+    void Handle(const views::AddToLecture& request) const {
+        ShowEditedLecture(AddToLecture(workspace, request));
+    }
+    void ShowEditedLecture(const Result<Done>& result) const {
+        ui.toast_text = result.ok() ? "" : result.error().In(ui.language);
+        if (!result.ok()) return;
+        ui.in_present_mode = true;
+        ui.dialogs = {views::Dialog::kEditSlides};
+    }
+    void Handle(const views::EditStep& edit) const {
+        const auto kept = EditStep(workspace, edit);
+        const raft::LocalizedText message =
+            !kept.ok() ? kept.error()
+            : kept.value() == KeptBranches::kCurrent
+                ? _("The edited script has only this branch. Undo returns to the run with all "
+                    "branches.")
+            : edit.kind == views::EditStep::Kind::kDelete
+                ? _("The step was deleted.")
+                : _("To keep or share your steps, choose Menu > Save as a script.");
+        // The overview of the slides shows the result, and has a button for saving.
+        ui.toast_text =
+            kept.ok() && ui.IsOpen(views::Dialog::kEditSlides) ? "" : message.In(ui.language);
+        if (kept.ok()) ui.Close(views::Dialog::kAuthoring);
+    }
+    void Handle(const views::ShareScript& share) const {
+        Run& shared_run = workspace.saved_run();
+        const bool is_link = share.path.empty();
+        auto text = AuthoredScriptText(shared_run, share.title, share.as_lesson,
+                                       is_link ? KeptBranches::kCurrent : KeptBranches::kAll);
+        if (!text.ok()) {
+            ui.toast_text = text.error().In(ui.language);
+            return;
+        }
+        if (share.only_language) text = InOneLanguage(text.value(), *share.only_language);
+        if (is_link) return ShareScriptLink(text.value(), 0, LinkMedium::kClipboard, ui);
+        Document& run = shared_run.document();
+        const bool is_saved = Save(run, share.path, text.value(), share);
+        ui.toast_text = run.notice().text.In(ui.language);
+        if (!is_saved) return;
+        ui.Close(views::Dialog::kAuthoring);
+        // Later edits are meant for the copy, and not for the built-in lecture.
+        if (run.script().kind == RunKind::kLecture && FindScenario(run.script().path_or_id))
+            workspace.Open(OpenScript(run.script().user_file->path), Placement::kInPlace,
+                           workspace.saved_run().narration().page);
+    }
+    void Handle(const views::SteerWhatIf& request) const { workspace.comparison().Steer(request); }
+    void Handle(const views::ActOnDemo& act) const { DemoOf(ui)->Act(act.command); }
+};
+
+}  // namespace
+
+std::optional<views::Confirmation> QuestionBeforeQuit(const Workspace& workspace,
+                                                      const views::UiState& ui) {
+    views::Confirmation question{
+        .title = _("Quit Raftarium?"), .button_label = _("Quit"), .intent = views::Quit{}};
+    std::vector<raft::LocalizedText>& reasons = question.paragraphs;
+    if (ui.clip_progress)
+        reasons.emplace_back(_("A clip is still being exported. Quitting cancels the export."));
+    if (const Document* const run = workspace.RunWithUnsavedEdit()) {
+        reasons.push_back(raft::FormatText(
+            _("Your changes to the steps of \"{title}\" are not saved as a script."),
+            {{"title", run->script().title}}));
+        question.offers_save = run == &workspace.run().document();
+    }
+    if (!workspace.save_error().empty() && workspace.HasWork()) {
+        reasons.push_back(
+            raft::FormatText(_("Automatic saving has failed, so your work may be lost: {error}"),
+                             {{"error", workspace.save_error()}}));
+    }
+    if (reasons.empty()) return std::nullopt;
+    return question;
+}
+
+void RequestQuit(Workspace& workspace, views::UiState& ui) {
+    if (auto question = QuestionBeforeQuit(workspace, ui)) return Ask(ui, std::move(*question));
+    workspace.Apply(views::Quit{});
+}
+
+void SetFallbackGlyphs(MergeGlyphs merge) {
+    merge_fallback_glyphs = merge;
+}
+
+render::UiFonts LoadFonts(float scale, bool serif) {
+    const float size = kFontSize * scale;
+    render::UiFonts fonts;
+    const float line_height = serif ? kSerifLineHeight : kInterLineHeight;
+    // Glyphs that the serif font lacks come from Inter.
+    const auto add = [&](const char* name, const char* serif_name) {
+        ImFont* const font = serif ? AddFont(serif_name, size) : nullptr;
+        if (font == nullptr) return AddFont(name, size);
+        AddFont(name, size * kInterLineHeight / line_height, true);
+        return font;
+    };
+    fonts.regular = add("fonts/Inter-Regular.ttf", "fonts/Serif-Regular.ttf");
+    if (fonts.regular == nullptr) ImGui::GetIO().Fonts->AddFontDefault();
+    MergeChinese(size, line_height, false);
+    fonts.semibold = add("fonts/Inter-SemiBold.ttf", "fonts/Serif-Bold.ttf");
+    if (fonts.semibold != nullptr) MergeChinese(size, line_height, true);
+    fonts.mono = AddFont("fonts/Mono-Regular.ttf", size);
+    if (fonts.mono != nullptr) MergeChinese(size, kMonoLineHeight, false);
+    return fonts;
+}
+
+Gui::Gui(float scale, SoftwareRenderer software_renderer)
+    : software_renderer_(std::move(software_renderer)), context_(ImGui::CreateContext()) {
+    IMGUI_CHECKVERSION();
+    const ImguiContextScope scope(context_);
+    ImGuiIO& io = ImGui::GetIO();
+    io.IniFilename = nullptr;  // Do not write imgui.ini into the user's directory.
+    io.LogFilename = nullptr;
+    if (software_renderer_) {
+        io.BackendFlags |= ImGuiBackendFlags_RendererHasTextures;
+        io.Fonts->TexDesiredFormat = ImTextureFormat_Alpha8;
+    }
+    fonts_ = LoadFonts(scale);
+    ok_ = software_renderer_ || ImGui_ImplOpenGL3_Init(kGlslVersion);
+}
+
+Gui::~Gui() {
+    if (ok_ && !software_renderer_) {
+        const ImguiContextScope scope(context_);
+        ImGui_ImplOpenGL3_Shutdown();
+    }
+    ImGui::DestroyContext(context_);
+}
+
+void Gui::NewFrame() {
+    if (!software_renderer_) ImGui_ImplOpenGL3_NewFrame();
+    ImGui::NewFrame();
+}
+
+void Gui::Draw(int width, int height) {
+    if (software_renderer_) return software_renderer_(width, height);
+    glViewport(0, 0, width, height);
+    glClearColor(0, 0, 0, 1);
+    glClear(GL_COLOR_BUFFER_BIT);
+    ImGui_ImplOpenGL3_RenderDrawData(ImGui::GetDrawData());
+}
+
+std::vector<std::uint8_t> ReadFramebuffer(int width, int height) {
+    std::vector<std::uint8_t> bytes(4 * static_cast<std::size_t>(width) *
+                                    static_cast<std::size_t>(height));
+    glReadPixels(0, 0, width, height, GL_RGBA, GL_UNSIGNED_BYTE, bytes.data());
+    return bytes;
+}
+
+void RunFrame(Workspace& workspace, views::UiState& ui, const render::UiFonts& fonts,
+              const Platform& platform, raft::sim::Micros elapsed) {
+    // Once time passes, the cluster forgets which fields its `given` commands have omitted.
+    const auto& lines = workspace.saved_run().script().script.lines;
+    const bool opens_table = ui.preferences_session_id < workspace.script_id() && !lines.empty() &&
+                             lines.back().command.Is<raft::sim::AskReconstruct>();
+    const bool is_covered = ui.page != views::Page::kSession || ui.is_screen_blank;
+    Run& visible = workspace.run();
+    visible.document().SetLessonPace(visible.lesson().has_left_page() && !ui.shows_all_panels &&
+                                     HasLessonLayout(visible.script().kind));
+    workspace.Advance(is_covered || opens_table ? 0 : elapsed);
+    if (platform.package_player != nullptr) platform.package_player->Update(workspace.saved_run());
+    FollowWorkspace(workspace, ui);
+    ShowProfileNotice(workspace.run(), ui);
+    CheckTitleSlide(workspace, ui);
+    if (opens_table &&
+        workspace.saved_run().document().runner().finished(workspace.saved_run().history()))
+        views::ApplyToUiState(ui, views::ReconstructCluster{});
+    if (ui.page != views::Page::kWhatIf || ui.compare_right_branch) KeepWhatIfRun(workspace, ui);
+    workspace.comparison().Advance(workspace.run().history(), ui);
+    workspace.analyses().Advance(ui);
+    AdvanceClip(workspace, ui);
+    const render::Theme theme = views::ThemeFor(ui, render::FromImgui(ImGui::GetIO().DisplaySize));
+    render::ApplyStyle(theme);
+    views::AppState app_state = AppStateOf(workspace, ui, ui, platform);
+    const std::optional<views::AppState> demo = AdvanceDemo(ui, platform, elapsed);
+    if (demo) app_state.start_page_demo = &*demo;
+    auto intents = views::DrawScreen({theme, fonts}, app_state, ui);
+    if (ui.recording_state == views::Recording::kOn && platform.capture_frame) {
+        const auto capture = [](const ImDrawList* /*list*/, const ImDrawCmd* command) {
+            static_cast<const Platform*>(command->UserCallbackData)->capture_frame();
+        };
+        ImGui::GetForegroundDrawList()->AddCallback(capture, const_cast<Platform*>(&platform));
+    }
+    if (views::DrawRecordingIndicator({theme, fonts}, ui))
+        intents.emplace_back(views::RecordVideo{.starts = false});
+    // The commands of one frame come from one gesture, such as a drag across several links. A long
+    // command defers the rest to later frames.
+    UndoStack& undo_stack = workspace.run().document().undo_stack();
+    if (workspace.pending_jobs() == nullptr) undo_stack.EndGesture();
+    if (std::ranges::count_if(intents, &views::Intent::Is<raft::sim::Command>) > 1)
+        undo_stack.BeginGesture();
+    // Intents are applied after drawing, so that each frame shows a consistent state.
+    for (const views::AnyIntent& intent : intents)
+        std::visit(Dispatcher{workspace, ui, platform}, intent);
+    CheckTitleSlide(workspace, ui);
+}
+
+void DrawForAudience(Workspace& workspace, views::UiState& ui, views::UiState& lecturer_ui,
+                     const render::UiFonts& fonts, const Platform& platform) {
+    const render::Theme theme = views::ThemeFor(ui, render::FromImgui(ImGui::GetIO().DisplaySize));
+    render::ApplyStyle(theme);
+    views::AppState app_state = AppStateOf(workspace, ui, lecturer_ui, platform);
+    if (app_state.notice.is_user_response) app_state.notice = {};
+    static_cast<void>(views::DrawScreen({.theme = theme, .fonts = fonts, .shows_controls = false},
+                                        app_state, ui));
+}
+
+std::string CaptionOf(Run& run, views::UiState& ui, const raft::LocalizedText& step) {
+    const Platform empty_platform;
+    views::AppState app_state = AppStateOf(run, ui, empty_platform);
+    AddFigureCommands(run, ui, app_state);
+    const render::Theme theme = render::MakeTheme(ui.theme);
+    const render::UiFonts fonts;
+    std::vector<views::Intent> intents;
+    return views::VideoCaptionText({{.theme = theme, .fonts = fonts, .shows_controls = !ui.slide},
+                                    app_state.history.cluster(),
+                                    app_state,
+                                    raft::sim::Translator(ui.language, ui.uses_classroom_names,
+                                                          &app_state.figure_settings->server_names),
+                                    ui,
+                                    intents},
+                                   step);
+}
+
+void RunFigureView(Run& run, views::UiState& ui, const render::UiContext& ui_context,
+                   views::FigurePanel& panel, views::DrawView draw, const render::Rect& area) {
+    render::ApplyStyle(ui_context.theme);
+    const Platform empty_platform;
+    views::AppState app_state = AppStateOf(run, ui, empty_platform);
+    if (panel.hides_focus) app_state.focused_event = nullptr;
+    views::DrawViewForFigure(ui_context, app_state, ui, panel, draw, area);
+}
+
+}  // namespace app::session

@@ -1,0 +1,572 @@
+// Playback, script execution and saving of a `Document`.
+
+#include "app/session/runs/document.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "app/os/files.h"
+#include "app/session/workspace/authoring.h"
+#include "app/session/workspace/session_file.h"
+#include "raft/base/text.h"
+#include "raft/course/narrator.h"
+#include "raft/sim/script/history_commands.h"
+#include "raft/sim/script/message_commands.h"
+#include "raft/sim/script/profiles.h"
+#include "raft/sim/script/setup_commands.h"
+#include "raft/sim/script/time_commands.h"
+
+namespace app::session {
+
+using raft::sim::Command;
+using raft::sim::EventId;
+using raft::sim::Micros;
+
+static std::size_t NextDocumentId() {
+    static std::size_t last = 0;
+    return ++last;
+}
+
+Document::Document(raft::sim::HistoryLimits limits,
+                   std::shared_ptr<const raft::sim::Cluster> initial_cluster)
+    : limits_(std::move(limits)), initial_cluster_(std::move(initial_cluster)) {}
+
+void Document::Reset(LoadedScript script, bool same_id) {
+    if (!same_id) id_ = NextDocumentId();
+    script_ = std::move(script);
+    history_ =
+        raft::sim::History(initial_cluster_ ? *initial_cluster_ : raft::sim::Cluster(), limits_);
+    runner_ = raft::sim::ScriptRunner(script_.script);
+    ClearEventsAndUndo();
+    modified_ = has_edited_bookmarks_ = user_controls_timers_ = was_resumed_ = false;
+    notice_ = {};
+    script_problem_.reset();
+    last_command_.clear();
+}
+
+Document Document::CopyForSideRun() const {
+    Document copy = *this;
+    copy.id_ = NextDocumentId();
+    copy.script_.predecessor = {};
+    // A side run must not be saved over the file of its page.
+    copy.script_.user_file.reset();
+    copy.playback_.Pause();
+    copy.undo_stack_.Clear();
+    copy.modified_ = false;
+    copy.notice_ = {};
+    return copy;
+}
+
+void Document::Detach() {
+    script_ = {.path_or_id = script_.path_or_id,
+               .title = script_.title,
+               .kind = script_.kind == RunKind::kSandbox ? RunKind::kSandbox : RunKind::kScenario,
+               .script = script_.script,
+               .user_file = script_.user_file};
+    playback_.Pause();
+    runner_.Abandon(history_.branch());
+    notice_ = {};
+}
+
+raft::LocalizedText Document::script_error() const {
+    if (script_problem_) return script_problem_->message;
+    return script_.saved_session ? script_.saved_session->script_error : raft::LocalizedText();
+}
+
+void Document::ClearEventsAndUndo() {
+    undo_stack_.Clear();
+    forward_steps_.clear();
+    transition_.reset();
+    pacer_ = {};
+    feed_.Clear();
+    feed_.MarkInSync(history_);
+}
+
+// ---- Playback ----
+
+void Document::Advance(Micros elapsed) {
+    // Limit the events per frame; a busy cluster then plays more slowly.
+    constexpr EventId kEventsMax = 10'000;
+    if (stops_at_pauses_ && cluster().is_draw_only() && runner_.finished(history_))
+        playback_.Pause();
+    if (playback_.playing() && !notice_.is_outdated) {
+        notice_.shown_duration += elapsed;
+        notice_.is_outdated = notice_.shown_duration > raft::sim::ReadingTime(notice_.text);
+    }
+    if (!playback_.playing()) transition_.reset();
+    if (transition_) {
+        transition_->elapsed += elapsed;
+        const std::optional<Micros> at = transition_->pace.SimTimeAt(transition_->elapsed);
+        // Running up to the stop's time would also replay the action there.
+        if (!at || *at >= transition_->to.position.at) return StopAt(transition_->to);
+        if (*at > history_.now()) history_.RunUntil(*at);
+        return Sync();
+    }
+    if (stops_at_pauses_) {
+        playback_.SetSpeed(has_lesson_pace_ && auto_speed_ ? LessonSpeed() : speed());
+        default_speed_when_set_ = default_speed();
+    }
+    if (uses_auto_pacing() && !has_lesson_pace_) return AdvancePaced(elapsed);
+    Micros time_left = playback_.Take(elapsed);
+    // Video frames are not drawn in real time, so they need no limit.
+    if (!stops_at_pauses_ && time_left > 0) return static_cast<void>(Run(time_left));
+    const std::uint64_t work_limit = history_.total_work() + kEventsMax;
+    while (time_left > 0 && playback_.playing() && history_.total_work() < work_limit &&
+           !runner_.is_seeking(history_)) {
+        const Micros slice = std::min(time_left, raft::sim::kMillisecond);
+        Run(slice);
+        time_left -= slice;
+    }
+}
+
+void Document::AdvancePaced(Micros elapsed) {
+    // Limits the work per frame; a busy cluster then plays more slowly.
+    constexpr int kStridesMax = 2000;
+    if (!playback_.playing() || elapsed == 0) return;
+    pacer_.BeginFrame(elapsed);
+    const raft::sim::FindEvent find_event = Finder();
+    const std::uint64_t work_limit = history_.total_work() + raft::sim::kWorkPerFrameMax;
+    for (int i = 0; i < kStridesMax && playback_.playing() && !runner_.is_seeking(history_); ++i) {
+        if (history_.total_work() > work_limit) return;
+        const auto stride = pacer_.Next(history_, find_event, runner_.NextLineDue(history_));
+        if (!stride) return;
+        if (stride->run_until > history_.now()) Run(stride->run_until - history_.now());
+        if (!stride->should_step || !playback_.playing()) continue;
+        auto stop = raft::sim::ScriptRunner::Stop::kReachedLimit;
+        runner_.StepOne(history_, &stop);
+        ReportHistoryFailure();
+        OnStop(stop);
+        Sync();
+    }
+}
+
+raft::sim::Speed Document::LessonSpeed() const {
+    const raft::sim::Network& network = cluster().network();
+    const bool has_news = std::ranges::any_of(network.Matching({}), [&](auto slot) {
+        return network.at(slot).arrival_time() && !raft::sim::IsRoutine(network.at(slot).message);
+    });
+    // In simulated microseconds per real millisecond, on the default network.
+    const raft::sim::Speed speed = raft::course::Narrator::kAnimationMicrosPerRealMs;
+    const raft::sim::Speed factor = has_news ? 1 : network.empty() ? 10 : 3;
+    return factor * speed * default_speed() / raft::sim::kSpeedDefault;
+}
+
+void Document::PlayThrough() {
+    stops_at_pauses_ = false;
+    playback_.Play();
+}
+
+raft::sim::Speed Document::default_speed() const {
+    using enum raft::sim::Knowledge;
+    if (!cluster().Knows(kLogs) && !cluster().Knows(kAllMessages)) return raft::sim::SpeedFrom(2);
+    return raft::sim::Profiles()[cluster().options().profile_index].playback_speed;
+}
+
+raft::sim::Speed Document::speed() const {
+    if (auto_speed_) return default_speed();
+    return default_speed() == default_speed_when_set_ || !stops_at_pauses_ ? playback_.speed()
+                                                                           : default_speed();
+}
+
+void Document::SetSpeed(raft::sim::Speed speed) {
+    auto_speed_ = false;
+    default_speed_when_set_ = default_speed();
+    playback_.SetSpeed(speed);
+}
+
+void Document::CopySpeedFrom(const Document& other) {
+    playback_.SetSpeed(other.playback_.speed());
+    default_speed_when_set_ = other.default_speed_when_set_;
+    auto_speed_ = other.auto_speed_;
+}
+
+// ---- Running the script ----
+
+bool Document::Run(Micros duration) {
+    using Stop = raft::sim::ScriptRunner::Stop;
+    // Without pauses, the runner also stops after each text; only then can the script go on to a
+    // new cluster unattended.
+    const auto should_continue = [&](Stop stop) {
+        return stop == Stop::kAboutToJump || stop == Stop::kJumped ||
+               (!stops_at_pauses_ && (stop == Stop::kPauseHere || stop == Stop::kNarrated));
+    };
+    auto stop = Stop::kAboutToJump;
+    const std::uint64_t work_limit = history_.total_work() + raft::sim::kWorkPerFrameMax;
+    while (should_continue(stop)) {
+        if (history_.total_work() > work_limit) return false;
+        const Micros start_time = history_.now();
+        stop = runner_.Advance(history_, start_time + duration, !stops_at_pauses_);
+        if (stop == Stop::kFinished) history_.RunUntil(start_time + duration);
+        ReportHistoryFailure();
+        // After the script seeks, the remaining time passes at the new position.
+        if (stop != Stop::kJumped) duration -= history_.now() - start_time;
+        OnStop(stop);
+        Sync();
+    }
+    return true;
+}
+
+void Document::ReportHistoryFailure() {
+    const auto status = history_.TakeFailure();
+    if (status.ok()) return;
+    playback_.Pause();
+    ReportError(status.error());
+}
+
+void Document::OnStop(raft::sim::ScriptRunner::Stop stop) {
+    if (stop == raft::sim::ScriptRunner::Stop::kPauseHere && stops_at_pauses_) playback_.Pause();
+    if (stop == raft::sim::ScriptRunner::Stop::kProblem) ReportScriptProblem();
+}
+
+void Document::ReportScriptProblem() {
+    if (!runner_.problem()) return;
+    playback_.Pause();
+    script_problem_ = runner_.TakeProblem();
+    Sync();  // Otherwise a text or a violation before the failed line would replace the error.
+    ReportError(raft::FormatText(_("The script stopped early: {error}"),
+                                 {{"error", script_problem_->message}}));
+}
+
+void Document::RunDueLines() {
+    OnStop(runner_.Advance(history_, history_.now()));
+    Sync();
+}
+
+bool Document::StepOne() {
+    const bool stepped = runner_.StepOne(history_);
+    ReportScriptProblem();
+    Sync();
+    return stepped;
+}
+
+void Document::StepForward(bool coarse, const std::function<bool()>& step) {
+    // Far more events than lie between two stops.
+    constexpr int kEventsMax = 5000;
+    constexpr std::size_t kStepsKept = 1000;
+    playback_.Pause();
+    MarkNoticeOutdated();
+    const raft::sim::HistoryCursor start_cursor = history_.cursor();
+    const std::uint64_t jump_count = history_.jump_count() + history_.restart_count();
+    for (int i = 0; i < kEventsMax; ++i) {
+        const EventId previous_event_id = cluster().last_event();
+        const bool stepped = step();
+        // A jump by the script cannot be reversed.
+        if (history_.jump_count() + history_.restart_count() != jump_count)
+            return forward_steps_.clear();
+        if (!stepped || !notice_.is_outdated) break;
+        if (LastStop(Finder(), cluster(), previous_event_id, cluster().last_event(), coarse) != 0)
+            break;
+    }
+    ReportHistoryFailure();
+    if (history_.position() == start_cursor.position) {
+        if (notice_.is_outdated)
+            notice_ = {cluster().is_draw_only()
+                           ? _("This state is only a drawing. It cannot be run.")
+                       : cluster().imported_trace()
+                           ? _("This is the end of the imported trace.")
+                           : _("Nothing more will happen until you act on the cluster.")};
+        return;
+    }
+    if (!forward_steps_.empty() && forward_steps_.back().to != start_cursor.position)
+        forward_steps_.clear();
+    if (forward_steps_.size() == kStepsKept) forward_steps_.erase(forward_steps_.begin());
+    forward_steps_.push_back({start_cursor, history_.position(), history_.change_count()});
+    last_command_.clear();
+}
+
+std::optional<raft::sim::HistoryCursor> Document::PreviousStop(bool coarse) {
+    const raft::sim::BranchId branch = history_.branch();
+    if (!forward_steps_.empty()) {
+        const Step& last_step = forward_steps_.back();
+        if (last_step.history_change_count == history_.change_count() &&
+            last_step.from.branch == branch && last_step.to == history_.position()) {
+            return last_step.from;
+        }
+        forward_steps_.clear();
+    }
+    const raft::sim::Position start = history_.StartOf(branch);
+    if (history_.position() <= start) return std::nullopt;
+    const raft::sim::FindEvent find_event = Finder();
+    // Going to the event in focus would change nothing but the clock.
+    const EventId focus_id = FocusOf(find_event, cluster(), true);
+    const raft::sim::Position focus_position =
+        history_.CursorOf(branch, focus_id).value_or(history_.cursor()).position;
+    for (EventId id = LastStop(find_event, cluster(), 0, cluster().last_event(), coarse); id != 0;
+         id = LastStop(find_event, cluster(), 0, id - 1, coarse)) {
+        const auto cursor = history_.CursorOf(branch, id);
+        if (!cursor || cursor->position <= start) break;
+        if (cursor->position < focus_position) return cursor;
+    }
+    return raft::sim::HistoryCursor{branch, start};
+}
+
+void Document::StepBack(bool coarse) {
+    playback_.Pause();
+    const auto cursor = PreviousStop(coarse);
+    if (!cursor) return SetNotice({_("This is the start of the run.")});
+    if (!forward_steps_.empty()) forward_steps_.pop_back();
+    StopAt(*cursor);
+}
+
+void Document::StopAt(raft::sim::HistoryCursor cursor) {
+    playback_.Pause();
+    transition_.reset();
+    history_.Go(cursor);
+    last_command_.clear();
+    Sync();
+}
+
+const std::vector<raft::sim::Position>& Document::ClickerStops() {
+    const raft::sim::HistoryCursor end = EndOfRun(history_);
+    if (std::exchange(clicker_branch_, end.branch) == end.branch && !clicker_stops_.empty() &&
+        clicker_stops_.back() == end.position)
+        return clicker_stops_;
+    clicker_stops_.clear();
+    for (const SummaryStop& stop : SummaryStopsOf(history_))
+        clicker_stops_.push_back(stop.position);
+    return clicker_stops_;
+}
+
+bool Document::PlayToNextStop() {
+    // Later events are played at the pace of an idle cluster.
+    constexpr EventId kPacedEventsMax = 5000;
+    if (transition_ && playback_.playing()) {
+        StopAt(transition_->to);
+        return true;
+    }
+    const std::vector<raft::sim::Position>& stops = ClickerStops();
+    const auto next = std::ranges::upper_bound(stops, history_.position());
+    if (next == stops.end()) {
+        playback_.Pause();
+        SetNotice({_("This is the end of the saved run.")});
+        return false;
+    }
+    const raft::sim::HistoryCursor to{history_.branch(), *next};
+    const EventId seen = cluster().last_event();
+    raft::course::PaceRecorder recorder(history_);
+    recorder.Take(history_.Events(to.branch, seen + 1,
+                                  std::min(history_.At(to).last_event(), seen + kPacedEventsMax)));
+    transition_ = {to, recorder.End(next->at)};
+    MarkNoticeOutdated();
+    playback_.Play();
+    return true;
+}
+
+bool Document::GoToPreviousStop() {
+    const raft::sim::Position here = history_.position();
+    raft::sim::Position previous = std::min(history_.StartOf(history_.branch()), here);
+    for (const raft::sim::Position& stop : ClickerStops()) {
+        if (stop < here) previous = stop;
+    }
+    MarkNoticeOutdated();
+    StopAt({history_.branch(), previous});
+    return previous != here;
+}
+
+void Document::SkipTo(Micros at) {
+    // One second at a time, to bound the number of buffered events.
+    for (bool done = true; (!done || history_.now() < at) && !history_.is_budget_exhausted();)
+        done = Run(std::min(at - history_.now(), raft::sim::kSecond));
+}
+
+bool Document::SkipSlice(Micros at) {
+    const std::uint64_t work_limit = history_.total_work() + raft::sim::kEventsPerSlice;
+    const bool stopped_at_pauses = std::exchange(stops_at_pauses_, false);
+    bool done = true;
+    do {
+        // Step at least 100 µs, which is too short to hold many events.
+        const Micros min_end_time = history_.now() + 100;
+        done = Run(std::min(at, std::max(min_end_time, history_.NextDue().value_or(at))) -
+                   history_.now());
+    } while (history_.now() < at && history_.total_work() < work_limit &&
+             !history_.is_budget_exhausted());
+    stops_at_pauses_ = stopped_at_pauses;
+    return (done && history_.now() >= at) || history_.is_budget_exhausted();
+}
+
+bool Document::FinishScriptSlice() {
+    if (runner_.finished(history_)) return true;
+    if (!runner_.BranchAtScript(history_)) history_.Go(runner_.ScriptCursor(history_));
+    OnStop(runner_.RunSlice(history_));
+    Sync();
+    return runner_.finished(history_);
+}
+
+void Document::FinishScript() {
+    while (!FinishScriptSlice()) continue;
+}
+
+bool Document::ReplaySlice() {
+    if (runner_.finished(history_)) return true;
+    const auto stop = runner_.RunSlice(history_);
+    // Replayed events are not shown.
+    history_.ClearEvents();
+    OnStop(stop);
+    return runner_.finished(history_);
+}
+
+void Document::RestoreSavedPosition() {
+    was_resumed_ = true;
+    modified_ = script_.saved_session->user_acted;
+    user_controls_timers_ = modified_;  // The first action has released those of the script.
+    playback_.Pause();
+    const bool replay_succeeded = !script_problem_.has_value();
+    // Part of a run must not take the place of its file.
+    if (!replay_succeeded) script_.predecessor = {};
+    runner_ = raft::sim::ScriptRunner();
+    for (const PendingScript& pending_branch : script_.saved_session->pending_scripts) {
+        const auto branch = history_.Find(pending_branch.branch_name);
+        if (branch && replay_succeeded)
+            runner_.Resume(history_, *branch, pending_branch.script, modified_);
+    }
+    feed_.Clear();
+    feed_.MarkInSync(history_);
+    feed_.Rebuild(history_, notice_);
+    if (replay_succeeded) {
+        notice_ = {raft::FormatText(_("Resumed your last session at {time}."),
+                                    {{"time", raft::sim::TimeText(history_.now())}}),
+                   raft::sim::Tone::kPlain};
+    }
+}
+
+void Document::Scrub(Micros at) {
+    playback_.Pause();
+    history_.SeekToTime(std::max<Micros>(at, 0));
+    last_command_ = raft::sim::Print(raft::sim::GoTo{.at = history_.now()});
+    Sync();
+}
+
+const raft::sim::Event* Document::FocusedEvent(bool paused) {
+    const EventId id = FocusOf(Finder(), cluster(), paused);
+    if (id == 0) return nullptr;
+    focus_event_ = *Find(id);
+    return &focus_event_;
+}
+
+bool Document::at_end() const {
+    return runner_.finished(history_) && !history_.NextDue().has_value();
+}
+
+bool Document::worth_saving() const {
+    return modified_ || script_.is_edited_in_app || history_.branches().size() > 1 ||
+           history_.branches().front().end_position.at > 0;
+}
+
+// ---- Commands ----
+
+void Document::OnCommand(const Command& command) {
+    last_command_ = raft::sim::Print(command);
+    notice_ = {};
+    transition_.reset();
+    if (EffectOf(command) == raft::sim::CommandEffect::kJump) playback_.Pause();
+    const bool advances_time = KindOf(command) == raft::sim::CommandKind::kTime;
+    if (IsAction(command) || (advances_time && history_.at_end())) {
+        modified_ = true;
+        runner_.IgnoreFailures(history_.branch());
+    }
+    if (command.Is<raft::sim::SetBookmark, raft::sim::RemoveBookmark>())
+        has_edited_bookmarks_ = true;
+    if (Unscheduled(command).Is<raft::sim::HoldTimers, raft::sim::ReleaseTimers>())
+        user_controls_timers_ = true;
+    Sync();
+}
+
+void Document::ReleaseScriptTimers(bool after_action) {
+    if (user_controls_timers_ || !cluster().has_held_timers()) return;
+    const Command release = raft::sim::ReleaseTimers{};
+    const auto branch = runner_.BranchAtScript(history_);
+    const auto status =
+        after_action ? undo_stack_.DoInLastStep(history_, release) : history_.Do(release);
+    runner_.Follow(history_, branch);
+    Sync();
+    if (!status.ok()) ReportError(status.error());
+}
+
+void Document::OnNewCluster(const Command& command) {
+    id_ = NextDocumentId();
+    initial_cluster_.reset();
+    script_ = {.title = _("Sandbox"), .kind = RunKind::kSandbox, .dock_view_id = "logs"};
+    for (const Command& line : {Command{raft::sim::SetSeed{cluster().seed()}}, command}) {
+        script_.script.lines.push_back({0, raft::sim::Print(line), line});
+    }
+    runner_ = raft::sim::ScriptRunner();
+    script_problem_.reset();
+    ClearEventsAndUndo();
+    last_command_ = raft::sim::Print(command);
+    notice_ = {};
+    was_resumed_ = false;
+    modified_ = true;
+    Sync();
+}
+
+void Document::OnBranchAdded(raft::sim::BranchId branch) {
+    // The branch already has the script's later actions.
+    runner_.Follow(history_, std::nullopt);
+    runner_.Abandon(branch);
+    modified_ = true;
+    Sync();
+}
+
+void Document::OnReturnFrom(const Document& side_run) {
+    CopySpeedFrom(side_run);
+    // The views have cached the side run's history, whereas the event list and the undo stack are
+    // still those of this one.
+    const std::uint64_t old_restart_count = history_.restart_count();
+    history_.RaiseCountersAbove(side_run.history_);
+    feed_.MarkInSync(history_);
+    undo_stack_.FollowRestartCount(old_restart_count, history_.restart_count());
+}
+
+void Document::OnHistoryReplaced() {
+    undo_stack_.Clear();  // Its steps refer to the previous cluster.
+    forward_steps_.clear();
+    feed_.Clear();
+    feed_.Rebuild(history_, notice_);
+}
+
+// ---- Messages and files ----
+
+void Document::ReportError(raft::LocalizedText sentence) {
+    notice_ = {std::move(sentence), raft::sim::Tone::kBad, true};
+}
+
+void Document::ReportFileError(raft::LocalizedText sentence) {
+    ReportError(std::move(sentence));
+    notice_.may_contain_path = true;
+}
+
+std::string Document::SuggestedPath(const std::string& extension) const {
+    const UserFile* const file = script_.user_file.get();
+    if (extension == ".raft" && file != nullptr && !file->path.empty()) return file->path;
+    return UnusedPath(script_.title.english(), ExportFolder(), extension);
+}
+
+const std::shared_ptr<UserFile>& Document::EnsureUserFile() {
+    if (script_.user_file == nullptr) script_.user_file = std::make_shared<UserFile>();
+    return script_.user_file;
+}
+
+std::string Document::TextToSave() const {
+    // The rest of the script may no longer fit a run that the user has changed.
+    return SavedScriptText(*this, /*keeps_rest=*/!modified_ && !RecordsAnswers(script_.kind));
+}
+
+bool Document::SaveAs(const std::string& path, const std::string& text) {
+    if (const auto written = WriteFileAtomically(path, text); !written.ok()) {
+        ReportFileError(written.error());
+        return false;
+    }
+    *EnsureUserFile() = {.path = path,
+                         .text_hash = raft::Fnv1a(text),
+                         .saved_version_hash = raft::Fnv1a(script_.source_text)};
+    notice_ = {raft::FormatText(
+                   OmitsSteps(script_.source_text, text)
+                       ? _("Saved as {path}. It has this run, but not all steps of the script.")
+                       : _("Saved as {path}. To show it again, choose Open file."),
+                   {{"path", raft::LocalizedText(path)}}),
+               raft::sim::Tone::kGood};
+    notice_.is_user_response = notice_.may_contain_path = true;
+    return true;
+}
+
+}  // namespace app::session

@@ -1,0 +1,397 @@
+// Drives the narrator, and checks the user's commands against its page.
+
+#include "app/session/runs/lesson_player.h"
+
+#include "raft/course/what_if_title.h"
+#include "raft/sim/history/history_script.h"
+#include "raft/sim/script/display_settings.h"
+#include "raft/sim/script/history_commands.h"
+#include "raft/sim/script/lesson_commands.h"
+#include "raft/sim/script/setup_commands.h"
+
+namespace app::session {
+
+using raft::sim::Command;
+
+Activity LessonPlayer::activity() const {
+    if (!narrator_.active()) return has_origin() ? Activity::kInSideRun : Activity::kFree;
+    if (!ProtectsPages()) return Activity::kOnCaption;
+    if (narrator_.waits_for_action()) return Activity::kInTask;
+    return is_scene_ ? Activity::kInScene : Activity::kOnPage;
+}
+
+void LessonPlayer::Reset() {
+    const LoadedScript& script = document_.script();
+    narrator_ = narrates_ && !script.saved_session
+                    ? raft::course::Narrator(script.script, script.homework.answers)
+                    : raft::course::Narrator();
+}
+
+// ---- Pages ----
+
+void LessonPlayer::WithNarrator(const std::function<void()>& action) {
+    const bool was_playing = narrator_.playing();
+    action();
+    // The narrator's look-ahead and rewind must not count as a seek.
+    if (!was_playing && narrator_.playing()) document_.feed().MarkInSync(document_.history());
+    if (narrator_.TakeClusterChanged()) document_.OnHistoryReplaced();
+    document_.ReportScriptProblem();
+    document_.Sync();
+    if (narrator_.active() && narrator_.ended() && !HasClosingPage(document_.script().kind) &&
+        !is_scene_) {
+        narrator_ = raft::course::Narrator();
+        document_.ReleaseScriptTimers(false);
+    }
+}
+
+void LessonPlayer::Advance(raft::sim::Micros elapsed) {
+    WithNarrator([&] { narrator_.Advance(narrator_context(), elapsed); });
+}
+
+void LessonPlayer::NextPage() {
+    WithNarrator([&] { narrator_.Continue(narrator_context()); });
+}
+
+void LessonPlayer::TurnPage(const views::NarratorRequest& request) {
+    using Navigation = views::NarratorRequest::Kind;
+    WithNarrator([&] {
+        switch (request.kind) {
+            case Navigation::kNext:
+                return narrator_.Continue(narrator_context());
+            case Navigation::kBack:
+                return narrator_.GoBack(narrator_context());
+            case Navigation::kHint:
+                return narrator_.ShowHint();
+            case Navigation::kShowSolution:
+                return narrator_.ShowSolution(narrator_context());
+            case Navigation::kRetry:
+                return narrator_.TryAgain(narrator_context());
+            case Navigation::kShowWrongAnswer:
+                return narrator_.ShowWrongAnswer(narrator_context());
+            case Navigation::kBeginSideRun:
+                return;
+        }
+    });
+    if (request.kind == Navigation::kRetry) document_.Pause();
+}
+
+bool LessonPlayer::ReturnToPage(std::size_t number) {
+    bool is_reached = false;
+    EndScrubbing();
+    WithNarrator([&] { is_reached = narrator_.ReturnToPage(narrator_context(), number); });
+    return is_reached;
+}
+
+void LessonPlayer::Answer(std::size_t choice) {
+    WithNarrator([&] { narrator_.Answer(narrator_context(), choice); });
+}
+
+void LessonPlayer::StepOneEvent() {
+    WithNarrator([&] { narrator_.Step(narrator_context()); });
+}
+
+void LessonPlayer::StepForward(bool coarse) {
+    // Outside a task, time passes only between pages.
+    if (!narrator_.waits_for_action()) return NextPage();
+    document_.StepForward(coarse, [this] {
+        const raft::sim::Position before = document_.history().position();
+        StepOneEvent();
+        return document_.history().position() != before;
+    });
+}
+
+void LessonPlayer::StepBack(bool coarse) {
+    if (!narrator_.waits_for_action()) return TurnPage({views::NarratorRequest::Kind::kBack});
+    WithNarrator([&] {
+        narrator_.BeforeAct(narrator_context());
+        document_.StepBack(coarse);
+        narrator_.AfterAct(narrator_context());
+        narrator_.SetRunning(false);
+    });
+}
+
+bool LessonPlayer::AnswerByClick(const raft::course::Target& target) {
+    bool is_answer = false;
+    EndScrubbing();
+    if (narrator_.active()) {
+        WithNarrator([&] { is_answer = narrator_.AnswerByClick(narrator_context(), target); });
+    }
+    return is_answer;
+}
+
+void LessonPlayer::CancelLookAhead() {
+    if (!narrator_.is_looking_ahead()) return;
+    if (narration().page > 0) return WithNarrator([&] { narrator_.GoBack(narrator_context()); });
+    // There is no page to return to, so end the narration.
+    narrator_ = raft::course::Narrator();
+}
+
+// Returns the title that replaces a slide's in the side run that began at `start`.
+static raft::LocalizedText SideRunTitle(const raft::sim::History& history,
+                                        const raft::sim::Position& start) {
+    std::vector<Command> actions;
+    for (const raft::sim::HistoryAction* action : ActionsTo(history, history.cursor())) {
+        if (action->position >= start) actions.push_back(action->command);
+    }
+    return raft::course::WhatIfTitle(actions);
+}
+
+raft::course::Narration LessonPlayer::narration() const {
+    const LoadedScript& script = document_.script();
+    raft::course::Narration narration = narrator_.CurrentNarration();
+    narration.kind = script.kind;
+    narration.lesson_number = script.lesson_number;
+    narration.takeaway = script.takeaway;
+    narration.paper_section = script.paper_section;
+    narration.next_lesson_teaser = script.next_lesson_teaser;
+    narration.coding_advice = script.coding_advice;
+    narration.rule_id = script.rule_id;
+    narration.taught_in_lesson = script.taught_in_lesson;
+    narration.is_scene = is_scene_;
+    narration.lesson_page = lesson_page_;
+    narration.lesson_page_count = lesson_page_count_;
+    narration.task_has_actions = narrator_.HasTaskActions(document_.history());
+    narration.task_is_untouched = narrator_.IsAtTaskStart(document_.history());
+    // Elsewhere, the number also keeps the label's row in place between two jumps.
+    if (HasLessonLayout(script.kind) &&
+        raft::course::ClusterCountAt(script.script, script.script.lines.size()) <= 1)
+        narration.example.is_numbered = false;
+    if (example_) {
+        const auto own_change = narration.example.change;
+        narration.example = *example_;
+        if (is_scene_ && narration.page > 1) narration.example.change = own_change;
+    }
+    if (is_scene_ && narration.judged_answer.verdict == raft::course::Narration::Verdict::kNone)
+        narration.judged_answer = judged_answer_;
+    narration.in_side_run = has_origin() && !narrator_.active();
+    narration.allows_side_run =
+        narration.allows_side_run && ProtectsPages() && !document_.cluster().is_read_only();
+    if (const auto start = narrator_.side_run_start()) {
+        const bool is_slide = !HasLessonLayout(script.kind) && !narration.slide.title.empty();
+        narration.slide = {};
+        if (is_slide) narration.slide.title = SideRunTitle(document_.history(), *start);
+    }
+    if (!RecordsAnswers(script.kind)) return narration;
+    narration.is_homework = !FindScenario(script.path_or_id) && script.kind != RunKind::kExercise;
+    if (script.kind == RunKind::kExercise) {
+        narration.next_lesson_id = kPracticePrefix;
+        return narration;
+    }
+    // Look it up by lesson number, since the file may have any name.
+    narration.next_lesson_id = LessonAfter(Scenarios(), script.lesson_number);
+    return narration;
+}
+
+bool LessonPlayer::InLesson() const {
+    return narrator_.active() && HasLessonLayout(document_.script().kind);
+}
+
+bool LessonPlayer::ProtectsPages() const {
+    return InLesson() ||
+           (narrator_.active() && (is_scene_ || !narrator_.CurrentNarration().slide.title.empty()));
+}
+
+Homework LessonPlayer::homework() const {
+    const LoadedScript& script = document_.script();
+    if (script.saved_session) return script.saved_session->homework;
+    Homework progress = script.homework;
+    // A user who has only read a scenario, or is presenting, resumes at the same page.
+    const bool only_reading =
+        !RecordsAnswers(script.kind) && narrator_.active() && !document_.modified();
+    const bool left_slide = has_left_page() && !narration().slide.title.empty();
+    if (left_slide || (only_reading && document_.undo_stack().undo_text().empty()))
+        progress.page = narrator_.CurrentNarration().page;
+    if (progress.session_id == 0 || !narrates_) return progress;
+    const raft::course::Narration narration = narrator_.CurrentNarration();
+    progress.page = narration.page + (narrator_.ended() ? 1 : 0);
+    progress.in_side_run = narration.in_side_run;
+    progress.answers = narrator_.answers();
+    progress.pending_commands = narrator_.TaskCommandsSoFar(document_.history());
+    return progress;
+}
+
+// ---- The scrubber ----
+
+PageScrubber& LessonPlayer::UpdatedScrubber() {
+    scrubber_.Update(document_,
+                     InLesson() ? narrator_.WayToPage(document_.history()) : std::nullopt);
+    return scrubber_;
+}
+
+void LessonPlayer::Scrub(float fraction) {
+    if (narrator_.animation_end_position()) NextPage();
+    UpdatedScrubber().Seek(fraction, document_.recent_events());
+}
+
+// ---- Side runs and scenes ----
+
+void LessonPlayer::FinishWayToSlide() {
+    if (!InLesson() && ProtectsPages() && narrator_.animation_end_position()) NextPage();
+}
+
+bool LessonPlayer::StopForSideRun() {
+    bool has_page = false;
+    FinishWayToSlide();
+    WithNarrator([&] { has_page = narrator_.StopForSideRun(narrator_context()); });
+    return has_page;
+}
+
+void LessonPlayer::CopyFrom(const LessonPlayer& other) {
+    narrator_ = other.narrator_;
+    example_ = other.example_;
+    judged_answer_ = other.judged_answer_;
+    is_scene_ = other.is_scene_;
+    lesson_page_ = other.lesson_page_;
+    lesson_page_count_ = other.lesson_page_count_;
+}
+
+void LessonPlayer::LeavePage() {
+    WithNarrator([&] { narrator_.LeavePage(narrator_context()); });
+    document_.SetNotice({});
+}
+
+void LessonPlayer::Detach() {
+    CopyFrom(LessonPlayer(document_));
+    document_.Detach();
+}
+
+bool LessonPlayer::StepInSideRun(const views::NarratorRequest& request) {
+    using Navigation = views::NarratorRequest::Kind;
+    if (!has_left_page()) return false;  // A scene without pages.
+    if (request.kind != Navigation::kNext && request.kind != Navigation::kBack) return true;
+    DiscardUndoneFuture();
+    if (request.kind == Navigation::kNext) {
+        document_.StepForward(/*coarse=*/true, [this] { return document_.StepOne(); });
+        return true;
+    }
+    const auto previous_stop = document_.PreviousStop(/*coarse=*/true);
+    if (!previous_stop || previous_stop->position <= *narrator_.side_run_start()) return false;
+    document_.StepBack(/*coarse=*/true);
+    return true;
+}
+
+bool LessonPlayer::TurnScenePage(const views::NarratorRequest& request) {
+    if (narrator_.ended()) return false;
+    // What the response to an answer does after its last text would be a page without any.
+    const raft::course::Narration page = narrator_.CurrentNarration();
+    if (request.kind == views::NarratorRequest::Kind::kNext && lesson_page_ > 0 &&
+        page.page == page.page_count && page.state == raft::course::Narration::State::kWaiting)
+        return false;
+    TurnPage(request);
+    return request.kind != views::NarratorRequest::Kind::kNext || !narrator_.ended();
+}
+
+void LessonPlayer::MarkAsScene(const Scene& scene) {
+    is_scene_ = true;
+    example_ = scene.example;
+    judged_answer_ = scene.judged_answer;
+    lesson_page_ = scene.lesson_page;
+    lesson_page_count_ = scene.lesson_page_count;
+}
+
+void LessonPlayer::ContinueAfterScene() {
+    if (InLesson()) WithNarrator([&] { narrator_.ContinueAfterScene(narrator_context()); });
+}
+
+std::optional<LessonPlayer::Scene> LessonPlayer::TakeScene() {
+    std::optional<raft::sim::Script> taken = narrator_.TakeScene();
+    if (!taken) return std::nullopt;
+    raft::sim::Script& scene = *taken;
+    // A scene continues the page's example, unless it brings a cluster of its own.
+    raft::course::Example example = narration().example;
+    example.change = raft::course::Example::Change::kNone;
+    if (raft::course::ClusterCountAt(scene, scene.lines.size()) > 0)
+        example = {.is_numbered = example.is_numbered,
+                   .change = raft::course::Example::Change::kNewCluster};
+    LoadedScript script = document_.script();
+    script.homework = {};
+    if (script.kind == RunKind::kLecture) script.kind = RunKind::kScenario;
+    // Keep the names, the fields and what is visible, until the scene changes them.
+    auto at = scene.lines.begin();
+    for (const auto* const line : LinesInForce(script.script, narrator_.page_end_line())) {
+        if (EffectOf(line->command) == raft::sim::CommandEffect::kFigureStyle)
+            at = scene.lines.insert(at, *line) + 1;
+    }
+    script.script = std::move(scene);
+    const raft::course::Narration question = narrator_.CurrentNarration();
+    if (const auto& parts = question.visible_parts) {
+        const Command show = raft::sim::Show{*parts};
+        script.script.lines.insert(script.script.lines.begin(), {0, raft::sim::Print(show), show});
+    }
+    return Scene{std::move(script), example, narrator_.AnswerOfScene(), question.page,
+                 question.page_count};
+}
+
+// ---- Commands ----
+
+// Returns whether `command` creates the sandbox's cluster, which ends any lesson.
+static bool OpensSandbox(const Command& command) {
+    const auto* const make_cluster = command.As<raft::sim::MakeCluster>();
+    return make_cluster != nullptr && make_cluster->use_simple_options;
+}
+
+raft::LocalizedText LessonPlayer::RejectionReason(const Command& command) const {
+    if (OpensSandbox(command)) return {};
+    if (!ProtectsPages() || KindOf(command) == raft::sim::CommandKind::kQuestion) return {};
+    if (activity() != Activity::kInTask) {
+        if (command.Is<raft::sim::MakeCluster>() && !InLesson()) return {};
+        if (command.Is<raft::sim::MakeCluster, raft::sim::Undo, raft::sim::Redo>())
+            return _("Not available on this page.");
+        return narrator_.AllowsSideRun() ? raft::LocalizedText()
+                                         : _("The cluster cannot be changed on this page.");
+    }
+    const bool allowed_in_task = KindOf(command) != raft::sim::CommandKind::kHistory ||
+                                 EffectOf(command) == raft::sim::CommandEffect::kJump;
+    if (allowed_in_task && !command.Is<raft::sim::MakeCluster, raft::sim::SwitchBranch>())
+        return narrator_.WhyTaskForbids(command);
+    return _("A task cannot switch clusters or branches.");
+}
+
+raft::sim::Status LessonPlayer::Do(const Command& command) {
+    if (command.Is<raft::sim::MakeCluster>()) {
+        if (auto status = document_.history().Do(command); !status.ok()) {
+            document_.ReportError(status.error());
+            return status;
+        }
+        CopyFrom(LessonPlayer(document_));
+        document_.OnNewCluster(command);
+        return raft::sim::Status::Ok();
+    }
+    const bool is_question = KindOf(command) == raft::sim::CommandKind::kQuestion;
+    if (!is_question) narrator_.BeforeAct(narrator_context());
+    const auto branch = document_.runner().BranchAtScript(document_.history());
+    return AfterCommand(command, branch, document_.undo_stack().Do(document_.history(), command));
+}
+
+void LessonPlayer::DiscardUndoneFuture() {
+    raft::sim::History& history = document_.history();
+    const auto undone = document_.undo_stack().NextUndone(history);
+    if (!undone) return;
+    narrator_.BeforeAct(narrator_context());
+    const raft::sim::Position position = history.position();
+    if (undone->position != position) history.Go(*undone);
+    const auto branch = document_.runner().BranchAtScript(history);
+    document_.undo_stack().DiscardUndoneFuture(history);
+    document_.runner().Follow(history, branch);
+    document_.runner().IgnoreFailures(history.branch());
+    if (undone->position != position) history.Go({history.branch(), position});
+    narrator_.AfterAct(narrator_context());
+    document_.Sync();
+}
+
+raft::sim::Status LessonPlayer::AfterCommand(const Command& command,
+                                             std::optional<raft::sim::BranchId> branch,
+                                             raft::sim::Status status) {
+    const bool is_question = KindOf(command) == raft::sim::CommandKind::kQuestion;
+    document_.runner().Follow(document_.history(), branch);
+    if (status.ok() && !is_question) narrator_.AfterAct(narrator_context());
+    if (!status.ok()) {
+        document_.Sync();
+        document_.ReportError(status.error());
+        return status;
+    }
+    document_.OnCommand(command);
+    return raft::sim::Status::Ok();
+}
+
+}  // namespace app::session

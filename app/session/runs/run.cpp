@@ -1,0 +1,178 @@
+// Starts and plays a run, and derives side runs and scenes from it.
+
+#include "app/session/runs/run.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "app/session/scripts/link.h"
+#include "raft/json_trace/trace_replay.h"
+#include "raft/sim/script/history_commands.h"
+
+namespace app::session {
+
+Run::Run(Document document, bool narrates) : document_(std::move(document)) {
+    lesson_.SetNarrates(narrates);
+}
+
+Run::Run(LoadedScript script, raft::sim::HistoryLimits limits)
+    : Run(Document(std::move(limits), nullptr), false) {
+    Begin(std::move(script));
+    if (document_.script().saved_session) jobs_.Finish();
+}
+
+// Returns the command that seeks the first fault, if `script` is the replay of a failing trace.
+static std::optional<raft::sim::GoTo> FirstFaultOf(const LoadedScript& script) {
+    const std::string name = raft::json_trace::kFirstFaultBookmark.english();
+    const raft::sim::Command mark = raft::sim::SetBookmark{name};
+    if (std::ranges::count(script.script.lines, mark, &raft::sim::Script::Line::command) == 0)
+        return std::nullopt;
+    return raft::sim::GoTo{.kind = raft::sim::GoTo::Kind::kBookmark, .bookmark = name};
+}
+
+void Run::Begin(LoadedScript script, bool same_id) {
+    document_.Reset(std::move(script), same_id);
+    lesson_.Reset();
+    jobs_.Clear();
+    if (document_.script().saved_session) {
+        jobs_.Append([this] { return document_.ReplaySlice(); });
+        return jobs_.AppendAction([this] { document_.RestoreSavedPosition(); });
+    }
+    if (const auto fault = FirstFaultOf(document_.script()); fault && lesson_.narrates()) {
+        // Instead of pages, the whole trace is replayed, so that the timeline shows what follows.
+        lesson_.narrator() = {};
+        jobs_.Append([this] { return document_.ReplaySlice(); });
+        return jobs_.AppendAction([this, fault] {
+            (void)history().Do(*fault);
+            document_.Pause();
+            document_.Sync();
+        });
+    }
+    if (lesson_.narrator().active()) {
+        document_.Pause();
+        lesson_.NextPage();
+        if (!lesson_.is_scene()) jobs_.ResumeLesson();
+        return;
+    }
+    document_.RunDueLines();
+    // Without a window, nothing is narrated, and the caller runs the script itself.
+    if (!document_.script().opens_complete || !lesson_.narrates()) return;
+    document_.Pause();
+    jobs_.Append([this] { return document_.FinishScriptSlice(); });
+    jobs_.AppendAction([this] {
+        if (!document_.script_problem())
+            document_.StopAt({history().branch(), history().StartOf(history().branch())});
+    });
+}
+
+void Run::Narrate() {
+    lesson_.SetNarrates(true);
+    if (script().saved_session) return;
+    Begin(script(), true);
+    jobs_.RunInitialSlices();
+}
+
+std::size_t Run::GoToPage(std::size_t page) {
+    Narrate();
+    std::size_t page_count = 0;  // A scenario forgets its page count when it ends.
+    jobs_.Append([&] {
+        page_count = std::max(page_count, narration().page_count);
+        return jobs_.SeekPageSlice(page);
+    });
+    jobs_.Finish();
+    return std::max(page_count, narration().page_count);
+}
+
+void Run::Advance(raft::sim::Micros elapsed) {
+    if (playing()) lesson_.DiscardUndoneFuture();
+    if (lesson_.narrator().active()) return lesson_.Advance(elapsed);
+    document_.Advance(elapsed);
+    if (document_.ignores_script_pauses()) jobs_.Finish();
+}
+
+bool Run::playing() const {
+    return lesson_.narrator().active() ? lesson_.narrator().playing()
+                                       : document_.playback().playing();
+}
+
+raft::sim::Speed Run::speed() const {
+    if (!lesson_.narrator().active()) return document_.speed();
+    const raft::sim::Speed speed = document_.default_speed();
+    return speed == raft::sim::kSpeedDefault ? raft::course::Narrator::kAnimationMicrosPerRealMs
+                                             : speed;
+}
+
+// ---- Runs that start from this one ----
+
+std::unique_ptr<Run> Run::MakeSideRun() {
+    if (!lesson_.StopForSideRun()) return nullptr;
+    auto side_run = std::make_unique<Run>(document_.CopyForSideRun(), true);
+    side_run->lesson_.CopyFrom(lesson_);
+    side_run->lesson_.LeavePage();
+    // If the side run began on the way to the next page, that way starts over on return.
+    if (lesson_.narrator().animation_end_position())
+        lesson_.TurnPage({views::NarratorRequest::Kind::kBack});
+    return side_run;
+}
+
+std::unique_ptr<Run> Run::TakeScene() {
+    auto scene = lesson_.TakeScene();
+    return scene ? MakeScene(std::move(*scene), /*copies_cluster=*/true) : nullptr;
+}
+
+std::unique_ptr<Run> Run::MakeScene(const views::WatchRun& watch) const {
+    LoadedScript scene{.title = _("Counterexample"), .kind = RunKind::kCounterexample};
+    std::string text;
+    for (const raft::sim::Command& command : watch.commands) {
+        scene.script.lines.push_back({0, raft::sim::Print(command), command});
+        text += scene.script.lines.back().text + "\n";
+    }
+    if (!watch.from_current_state) scene.path_or_id = FormatLink({.embedded_script = text});
+    return MakeScene({std::move(scene)}, watch.from_current_state);
+}
+
+std::unique_ptr<Run> Run::MakeScene(LessonPlayer::Scene scene, bool copies_cluster) const {
+    auto start = copies_cluster ? std::make_shared<raft::sim::Cluster>(cluster()) : nullptr;
+    auto run = std::make_unique<Run>(Document(document_.limits(), std::move(start)), true);
+    run->lesson_.MarkAsScene(scene);
+    run->Begin(std::move(scene.script));
+    return run;
+}
+
+std::unique_ptr<Run> Run::Copy() const {
+    auto copy = std::make_unique<Run>(document_, lesson_.narrates());
+    copy->lesson_.CopyFrom(lesson_);
+    copy->linked_revision_ = linked_revision_;
+    return copy;
+}
+
+// ---- Changes ----
+
+Revision Run::revision() const {
+    return {.run_id = document_.id(),
+            .branch = history().branch(),
+            .position = history().position(),
+            .end_position = history().branches()[history().branch()].end_position,
+            .history_change_count = history().change_count(),
+            .page = narration().page,
+            .answer_count = lesson_.narrator().answers().size(),
+            .saved_text_hash = script().user_file ? script().user_file->text_hash : 0,
+            .script_failed = document_.script_problem().has_value()};
+}
+
+bool Run::worth_saving() const {
+    return document_.worth_saving() || IsOwnLecture(script()) || narration().page > 1 ||
+           !lesson_.narrator().answers().empty();
+}
+
+Work Run::work() const {
+    // A side run takes only a click, so it must not push out runs that took work.
+    if (lesson_.has_origin()) return document_.modified() ? Work::kFewClicks : Work::kNone;
+    const bool has_user_work = document_.modified() || script().is_edited_in_app ||
+                               document_.has_edited_bookmarks() ||
+                               !lesson_.narrator().answers().empty();
+    if (!has_user_work || is_unchanged_since_link()) return Work::kNone;
+    return lesson_.InLesson() ? Work::kLesson : Work::kOwnRun;
+}
+
+}  // namespace app::session

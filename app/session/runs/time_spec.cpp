@@ -1,0 +1,266 @@
+// Parses time specifications and resolves them against the history of the whole script.
+
+#include "app/session/runs/time_spec.h"
+
+#include <algorithm>
+#include <map>
+#include <vector>
+
+#include "app/session/runs/run.h"
+#include "app/session/scripts/parse_values.h"
+#include "raft/sim/script/figure_commands.h"
+#include "raft/sim/script/history_commands.h"
+#include "raft/sim/script/lesson_commands.h"
+#include "raft/sim/script/setup_commands.h"
+#include "render/picture/lanes.h"
+
+namespace app::session {
+
+namespace {
+
+// The events that a `TimeSpec` can name, up to the history's current position. The maps hold the
+// first event of each term in which a server entered it, campaigned, or won.
+struct Landmarks {
+    using ByTerm = std::map<raft::Term, raft::sim::EventId>;
+    ByTerm term_starts{};
+    ByTerm candidacies{};
+    ByTerm election_wins{};
+    std::vector<raft::sim::EventId> crashes{};
+};
+
+Landmarks LandmarksOf(const raft::sim::History& history) {
+    using raft::sim::StateBand;
+    Landmarks landmarks;
+    views::BandReader().Read(history, [&](std::size_t /*server*/, const StateBand& band) {
+        const auto keep_first = [&](Landmarks::ByTerm& events) {
+            auto& first = events.try_emplace(band.term, band.previous_event).first->second;
+            first = std::min(first, band.previous_event);
+        };
+        const bool is_leader = band.state == StateBand::State::kLeader;
+        keep_first(landmarks.term_starts);
+        if (is_leader || band.state == StateBand::State::kCandidate)
+            keep_first(landmarks.candidacies);
+        if (is_leader) keep_first(landmarks.election_wins);
+        if (band.state == StateBand::State::kDown) landmarks.crashes.push_back(band.previous_event);
+    });
+    std::ranges::sort(landmarks.crashes);
+    return landmarks;
+}
+
+Result<raft::sim::EventId> EventOf(const raft::sim::History& history, const TimeSpec& spec,
+                                   Edge edge) {
+    const Landmarks landmarks = LandmarksOf(history);
+    const auto not_found_error = [&](const MsgId& text, std::uint64_t maximum) {
+        return Error{raft::FormatText(text, {{"n", spec.number}, {"most", maximum}})};
+    };
+    if (spec.kind == TimeSpec::Kind::kCrash) {
+        if (spec.number <= landmarks.crashes.size()) return landmarks.crashes[spec.number - 1];
+        return not_found_error(_("there is no crash {n}: this run has {most}"),
+                               landmarks.crashes.size());
+    }
+    if (spec.kind == TimeSpec::Kind::kTerm) {
+        if (landmarks.term_starts.contains(spec.number))
+            return landmarks.term_starts.at(spec.number);
+        return not_found_error(
+            _("no server reaches term {n}; the highest term in this run is {most}"),
+            history.cluster().highest_term());
+    }
+    if (spec.number > landmarks.candidacies.size()) {
+        return not_found_error(_("there is no election {n}: this run has {most}"),
+                               landmarks.candidacies.size());
+    }
+    auto election =
+        std::next(landmarks.candidacies.begin(), static_cast<std::ptrdiff_t>(spec.number - 1));
+    if (edge == Edge::kBeginning) return election->second;
+    if (landmarks.election_wins.contains(election->first))
+        return landmarks.election_wins.at(election->first);
+    return ++election != landmarks.candidacies.end() ? election->second
+                                                     : history.cluster().last_event();
+}
+
+bool BeginsCluster(const raft::sim::Script::Line& line) {
+    return line.command.Is<raft::sim::MakeCluster>();
+}
+
+// The annotations of a page describe its state, and are replaced by those of the next page.
+bool EndsNotesOfPage(const raft::sim::Script::Line& line) {
+    using enum raft::sim::CommandKind;
+    if (line.command.Is<raft::sim::Annotation>()) return true;
+    return BookmarkIn(line) == nullptr && KindOf(line.command) != kLesson &&
+           KindOf(line.command) != kQuestion;
+}
+
+// Truncates the script before any later `cluster` command, which would discard this bookmark.
+void EndWithClusterOf(Run& run, const std::string& bookmark) {
+    LoadedScript script = run.script();
+    auto& lines = script.script.lines;
+    const auto bookmark_line = std::ranges::find_if(lines, [&](const auto& line) {
+        return BookmarkIn(line) != nullptr && *BookmarkIn(line) == bookmark;
+    });
+    const auto next_cluster_line = std::find_if(bookmark_line, lines.end(), BeginsCluster);
+    if (next_cluster_line == lines.end()) return;
+    lines.erase(next_cluster_line, lines.end());
+    run.Begin(std::move(script));
+    run.jobs().Finish();
+}
+
+}  // namespace
+
+std::optional<TimeSpec> ParseTimeSpec(const std::string& text) {
+    using Kind = TimeSpec::Kind;
+    if (const auto time = ParseDuration(text)) return TimeSpec{*time};
+    if (text == "bookmarks") return TimeSpec{.kind = Kind::kBookmark};
+    const std::size_t colon = text.find(':');
+    if (colon == std::string::npos) return std::nullopt;
+    const std::string word = text.substr(0, colon);
+    std::string argument = text.substr(colon + 1);
+    raft::sim::Micros offset = 0;
+    if (const std::size_t sign = argument.find_last_of("+-"); sign != std::string::npos) {
+        if (const auto length = ParseDuration(argument.substr(sign + 1))) {
+            offset = argument[sign] == '-' ? -*length : *length;
+            argument.resize(sign);
+        }
+    }
+    if (word == "bookmark" && !argument.empty())
+        return TimeSpec{offset, Kind::kBookmark, 0, argument};
+    const std::uint64_t number = ParseExactNumber<std::uint64_t>(argument).value_or(0);
+    for (const auto& [name, kind] :
+         {std::pair("election", Kind::kElection), std::pair("term", Kind::kTerm),
+          std::pair("crash", Kind::kCrash)}) {
+        if (word == name && number > 0) return TimeSpec{offset, kind, number};
+    }
+    return std::nullopt;
+}
+
+AnnotationLines AnnotationsBefore(const raft::sim::Script& script, const std::string& bookmark) {
+    AnnotationLines annotations;
+    bool previous_was_render = false;
+    bool belong_to_page = false;
+    for (const auto& line : script.lines) {
+        if (EndsNotesOfPage(line) && std::exchange(belong_to_page, false)) annotations.clear();
+        if (EffectOf(line.command) == raft::sim::CommandEffect::kNarration) belong_to_page = true;
+        const bool is_render = line.command.Is<raft::sim::RenderCommand>();
+        if (std::exchange(previous_was_render, is_render) && !is_render) annotations.clear();
+        const std::string* const name = BookmarkIn(line);
+        if (name != nullptr && !bookmark.empty() && *name == bookmark) return annotations;
+        if (name != nullptr) annotations.clear();
+        if (line.command.Is<raft::sim::Annotation>()) annotations.push_back(&line);
+    }
+    return bookmark.empty() ? annotations : AnnotationLines();
+}
+
+AnnotationLines WithoutPageAnnotations(const raft::sim::Script& script,
+                                       AnnotationLines annotations) {
+    for (const auto& line : script.lines) {
+        if (line.command.Is<raft::sim::Say, raft::sim::Question, raft::sim::ActionPrompt>())
+            std::erase_if(annotations, [&](const auto* note) { return note < &line; });
+    }
+    return annotations;
+}
+
+std::size_t SettingsLineCount(Run& run) {
+    const std::size_t line = run.lesson().narrator().page_end_line();
+    if (line > 0 && (HasLessonLayout(run.script().kind) || !run.narration().slide.title.empty()))
+        return line;
+    const auto& lines = run.script().script.lines;
+    // Before the first `cluster` has run, there is nothing else to show.
+    const auto first_cluster = std::ranges::find_if(lines, BeginsCluster);
+    std::size_t end = line > 0 ? line
+                               : std::max<std::size_t>(
+                                     run.document().runner().next_line_index(run.history()),
+                                     static_cast<std::size_t>(first_cluster - lines.begin()) + 1);
+    while (end < lines.size() && !BeginsCluster(lines[end])) end += 1;
+    return std::min(end, lines.size());
+}
+
+render::views::FigureSettings FigureSettingsHere(Run& run, raft::Language language) {
+    auto settings =
+        render::views::FigureSettingsOf(run.script().script, language, SettingsLineCount(run));
+    if (run.lesson().has_left_page()) {
+        settings.hidden_servers.clear();
+        settings.hidden_messages.clear();
+    }
+    return settings;
+}
+
+AnnotationLines AnnotationsHere(Run& run) {
+    const raft::sim::Script& script = run.script().script;
+    const raft::sim::History& history = run.history();
+    const raft::course::Narrator& narrator = run.lesson().narrator();
+    AnnotationLines found;
+    if (run.playing() || run.lesson().has_left_page()) return found;
+    if (narrator.active()) {
+        for (std::size_t i = narrator.page_start_line(); i < narrator.page_end_line(); ++i) {
+            if (script.lines[i].command.Is<raft::sim::Annotation>())
+                found.push_back(&script.lines[i]);
+        }
+        return found;
+    }
+    const raft::sim::ScriptRunner& runner = run.document().runner();
+    if (runner.finished(history) && runner.ScriptCursor(history).position == history.position())
+        found = AnnotationsBefore(script, "");
+    // A note that precedes a page has been shown there.
+    if (run.lesson().narrates()) found = WithoutPageAnnotations(script, found);
+    for (const auto& bookmark : history.branches()[history.OwnerOf(history.cursor())].bookmarks) {
+        if (bookmark.position != history.position()) continue;
+        const AnnotationLines annotations = AnnotationsBefore(script, bookmark.name);
+        found.insert(found.end(), annotations.begin(), annotations.end());
+    }
+    return found;
+}
+
+const std::string* BookmarkIn(const raft::sim::Script::Line& line) {
+    const auto* const mark = line.command.As<raft::sim::SetBookmark>();
+    return mark == nullptr ? nullptr : &mark->name;
+}
+
+Result<Done> GoToTime(Run& run, const TimeSpec& spec, Edge edge) {
+    using raft::sim::GoTo;
+    raft::sim::Micros target_time = spec.offset;
+    if (!spec.is_absolute()) {
+        if (spec.kind == TimeSpec::Kind::kBookmark) {
+            EndWithClusterOf(run, spec.bookmark_name);
+        } else if (std::ranges::count_if(run.script().script.lines, BeginsCluster) > 1) {
+            return Error{
+                _("this script has several clusters, each with its own elections, terms and "
+                  "crashes; use a bookmark to specify the time")};
+        }
+        if (!run.script().saved_session) run.document().FinishScript();
+        if (run.document().script_problem()) return Error{run.document().script_problem()->message};
+        GoTo go_to{.kind = GoTo::Kind::kBookmark, .bookmark = spec.bookmark_name};
+        if (spec.kind != TimeSpec::Kind::kBookmark) {
+            const auto event = EventOf(run.history(), spec, edge);
+            if (!event.ok()) return Error{event.error()};
+            go_to = {.kind = GoTo::Kind::kEvent, .event = event.value()};
+        }
+        if (const auto status = run.lesson().Do(go_to); !status.ok()) return Error{status.error()};
+        target_time += run.history().now();
+    }
+    if (target_time < run.history().now()) run.document().Scrub(target_time);
+    run.document().SkipTo(target_time);
+    return Done{};
+}
+
+Result<raft::sim::Micros> TimeOf(const LoadedScript& script, const TimeSpec& spec, Edge edge) {
+    if (spec.is_absolute()) return spec.offset;
+    Run run(script);
+    const auto reached = GoToTime(run, spec, edge);
+    if (!reached.ok()) return Error{reached.error()};
+    return run.history().now();
+}
+
+Result<ResolvedTimeRange> RangeOf(const LoadedScript& script, const std::optional<TimeSpec>& from,
+                                  const std::optional<TimeSpec>& to) {
+    const auto start_time = TimeOf(script, from.value_or(TimeSpec()), Edge::kBeginning);
+    if (!start_time.ok()) return Error{start_time.error()};
+    const auto end_time = TimeOf(script, to.value_or(TimeSpec()), Edge::kEnd);
+    if (!end_time.ok()) return Error{end_time.error()};
+    if (to && end_time.value() <= start_time.value())
+        return Error{_("--to must be later than --from")};
+    ResolvedTimeRange range;
+    if (from) range.from = start_time.value();
+    if (to) range.to = end_time.value();
+    return range;
+}
+
+}  // namespace app::session

@@ -1,0 +1,312 @@
+// Loads scripts from assets, files and links.
+
+#include "app/session/scripts/scenarios.h"
+
+#include <algorithm>
+#include <ctime>
+#include <filesystem>
+#include <system_error>
+#include <tuple>
+#include <utility>
+
+#include "app/os/files.h"
+#include "app/session/scripts/assets.h"
+#include "app/session/scripts/input_files.h"
+#include "app/session/scripts/link.h"
+#include "app/session/scripts/packed_text.h"
+#include "raft/base/text.h"
+#include "raft/course/practice.h"
+#include "raft/course/systems_guide.h"
+#include "raft/sim/script/setup_commands.h"
+#include "raft/sim/script/token_reader.h"
+
+namespace app::session {
+
+// ---- Scenarios and files ----
+
+namespace {
+
+constexpr std::string_view kFolder = "scenarios/";
+constexpr std::string_view kExtension = ".raft";
+
+std::vector<Scenario> ReadScenarios() {
+    std::vector<Scenario> scenarios;
+    for (const Asset& asset : Assets()) {
+        if (!asset.path.starts_with(kFolder) || !asset.path.ends_with(kExtension)) continue;
+        std::string_view id = asset.path;
+        id.remove_prefix(kFolder.size());
+        id.remove_suffix(kExtension.size());
+        scenarios.push_back(ReadScenario(std::string(id), asset.bytes));
+    }
+    // The default scenario comes first and the injected bugs last. The rest is sorted by id: by
+    // path, "figure-8-committed.raft" would come before "figure-8.raft".
+    std::ranges::sort(scenarios, {}, [](const auto& scenario) {
+        return std::tuple(scenario.id != kDefaultScenario, scenario.id.starts_with("bug-"),
+                          std::string_view(scenario.id));
+    });
+    return scenarios;
+}
+
+}  // namespace
+
+std::optional<std::string_view> FindScenario(std::string_view id) {
+    return FindAsset("scenarios/" + std::string(id) + ".raft");
+}
+
+const std::vector<Scenario>& Scenarios() {
+    static const std::vector<Scenario> scenarios = ReadScenarios();
+    return scenarios;
+}
+
+const std::vector<Topic>& Course() {
+    static const std::vector<Topic> course = TopicsOf(Scenarios());
+    return course;
+}
+
+bool IsOwnLecture(const LoadedScript& script) {
+    return script.kind == RunKind::kLecture && !script.source_text.empty() &&
+           !FindScenario(script.path_or_id);
+}
+
+bool HasUnsavedEdit(const LoadedScript& script) {
+    return script.is_edited_in_app && script.user_file &&
+           script.user_file->saved_version_hash != raft::Fnv1a(script.source_text);
+}
+
+std::size_t FirstNonTextLine(std::string_view text) {
+    std::size_t line = 1;
+    const std::string_view valid = text.substr(0, raft::FindInvalidUtf8(text).value_or(text.npos));
+    for (const char c : valid) {
+        if (c == '\n') line += 1;
+        const bool is_control = static_cast<unsigned char>(c) < ' ' || c == '\x7F';
+        if (is_control && c != '\n' && c != '\t' && c != '\r') return line;
+    }
+    return valid.size() < text.size() ? line : 0;
+}
+
+Result<std::string> ReadScriptFile(const std::string& path) {
+    return ReadAsScript({path});
+}
+
+void OverrideSeed(raft::sim::Script& script, std::uint64_t seed) {
+    const raft::sim::SetSeed command{seed};
+    bool replaced = false;
+    for (raft::sim::Script::Line& line : script.lines) {
+        if (!line.command.Is<raft::sim::SetSeed>()) continue;
+        line.command = command;
+        line.text = raft::sim::Print(line.command);
+        replaced = true;
+    }
+    if (replaced) return;
+    // `cluster` resets the seed, so the `seed` line must follow each one.
+    const raft::sim::Script::Line line{
+        .line_number = 0, .text = raft::sim::Print(command), .command = command};
+    bool inserted = false;
+    for (std::size_t i = 0; i < script.lines.size(); ++i) {
+        if (!script.lines[i].command.Is<raft::sim::MakeCluster>()) continue;
+        script.lines.insert(script.lines.begin() + static_cast<std::ptrdiff_t>(i + 1), line);
+        inserted = true;
+    }
+    if (!inserted) script.lines.insert(script.lines.begin(), line);
+}
+
+// ---- Opening ----
+
+namespace {
+
+// Whether the error is in an unterminated last line, which suggests a truncated file.
+bool IsCutOff(std::string_view text, const raft::sim::SyntaxError& error) {
+    return std::count(text.begin(), text.end(), '\n') < error.line_number;
+}
+
+// Returns the first `count` lines, with their newlines.
+std::string_view FirstLines(std::string_view text, int count) {
+    std::size_t end = 0;
+    for (; count > 0; --count) end = text.find('\n', end) + 1;
+    return text.substr(0, end);
+}
+
+// Drops an unterminated last line. It may be truncated and still parse: "step 1" of "step 12".
+std::string_view WholeLines(std::string_view text) {
+    return text.substr(0, text.rfind('\n') + 1);
+}
+
+raft::LocalizedText ValidPrefixText(std::size_t command_count, bool ends_early) {
+    if (ends_early) {
+        return raft::FormatText(command_count == 1 ? _("The only command in the file is valid.")
+                                                   : _("The {n} commands in the file are valid."),
+                                {{"n", command_count}});
+    }
+    if (command_count == 1) {
+        return _("The command before it is valid.");
+    }
+    return raft::FormatText(_("The {n} commands before it are valid."), {{"n", command_count}});
+}
+
+}  // namespace
+
+Result<LoadedScript> LoadScriptText(const std::string& source, std::string_view text) {
+    auto parsed = raft::sim::ParseScript(text);
+    auto saved = ParseSavedSession(text);
+    const auto* error = std::get_if<raft::sim::SyntaxError>(&parsed);
+    const bool report_session_error = !saved.ok() && (error == nullptr || IsCutOff(text, *error));
+    const auto in_source = [&](const raft::LocalizedText& sentence) {
+        return Error{raft::FormatText(_("{source}: {sentence}"),
+                                      {{"source", source}, {"sentence", sentence}})};
+    };
+    if (error != nullptr && !report_session_error) return in_source(error->error);
+    if (!saved.ok()) return in_source(saved.error());
+    const Scenario metadata = ReadScenario(std::filesystem::path(source).stem().string(), text);
+    const RunKind kind = saved.value() && saved.value()->scenario_source.empty()
+                             ? RunKind::kSandbox
+                             : RunKindOf(metadata, std::get<raft::sim::Script>(parsed));
+    const bool is_lesson = RecordsAnswers(kind) && !saved.value();
+    const std::uint64_t text_hash = saved.value() ? raft::Fnv1a(text) : 0;
+    const bool keeps_text = !saved.value();
+    return LoadedScript{
+        .path_or_id = source,
+        .title = metadata.title,
+        .kind = kind,
+        .use_student_names = metadata.use_student_names,
+        .dock_view_id = metadata.dock_view_id,
+        .opens_complete = metadata.opens_complete,
+        .lesson_number = metadata.lesson_number,
+        .paper_section = metadata.paper_section,
+        .takeaway = metadata.takeaway,
+        .coding_advice = metadata.coding_advice,
+        .rule_id = metadata.rule_id,
+        .taught_in_lesson = metadata.taught_in_lesson,
+        .next_lesson_teaser = metadata.next_lesson_teaser,
+        .script = std::get<raft::sim::Script>(std::move(parsed)),
+        .saved_session = std::move(saved.value()),
+        .homework = {.lesson_text =
+                         is_lesson ? raft::course::NormalizeLineEndings(text) : std::string()},
+        .source_text = keeps_text ? std::string(text) : std::string(),
+        .predecessor = {.text_hash = text_hash}};
+}
+
+OpenedScript OpenScriptText(const std::string& source, std::string_view text) {
+    auto loaded = LoadScriptText(source, text);
+    if (loaded.ok()) return std::move(loaded.value());
+    const auto parsed = raft::sim::ParseScript(text);
+    const auto* syntax_error = std::get_if<raft::sim::SyntaxError>(&parsed);
+    std::string_view valid_text =
+        syntax_error != nullptr ? FirstLines(text, syntax_error->line_number - 1) : text;
+    valid_text = WholeLines(valid_text);
+    auto parsed_prefix = raft::sim::ParseScript(valid_text);
+    auto* script = std::get_if<raft::sim::Script>(&parsed_prefix);
+    if (script == nullptr || script->lines.empty()) return Error{loaded.error()};
+    const Scenario metadata =
+        ReadScenario(std::filesystem::path(source).stem().string(), valid_text);
+    const std::size_t command_count = script->lines.size();
+    return DamagedScript{
+        .error = loaded.error(),
+        .valid_prefix = {.path_or_id = source,
+                         .title = metadata.title,
+                         // Part of a lesson cannot be graded.
+                         .kind = RunKindOf(Scenario(), *script),
+                         .use_student_names = metadata.use_student_names,
+                         .script = std::move(*script),
+                         .saved_session = ParsePartialSession(text)},
+        .valid_prefix_text = ValidPrefixText(
+            command_count, syntax_error == nullptr || IsCutOff(text, *syntax_error))};
+}
+
+// ", did you mean "figure-8"?", or nothing.
+static raft::LocalizedText NearestTo(const std::string& source) {
+    std::vector<const char*> ids;
+    for (const Scenario& scenario : Scenarios()) ids.push_back(scenario.id.c_str());
+    return raft::sim::DidYouMean(raft::sim::ClosestMatch(ids, source));
+}
+
+std::string ScenarioIdOf(const std::string& name) {
+    const auto lesson = std::ranges::find(Scenarios(), name, &Scenario::lesson_number);
+    return name.empty() || lesson == Scenarios().end() ? name : lesson->id;
+}
+
+Result<LoadedScript> LoadBuiltin(const std::string& name) {
+    const std::string id = FindScenario(name) ? name : ScenarioIdOf(name);
+    if (const auto scenario = FindScenario(id)) return LoadScriptText(id, *scenario);
+    if (const auto question = raft::course::FindQuestion(id))
+        return LoadScriptText(id, question->script);
+    if (id.starts_with(raft::course::kProfileScenarioPrefix)) {
+        if (const auto scenario = raft::course::SystemsGuideScript(id))
+            return LoadScriptText(scenario->id, scenario->script);
+        std::string_view rest =
+            std::string_view(id).substr(raft::course::kProfileScenarioPrefix.size());
+        const std::string line = "like " + std::string(raft::TakeUpTo(rest, ':'));
+        const auto parsed = raft::sim::ParseScript(line);
+        if (const auto* error = std::get_if<raft::sim::SyntaxError>(&parsed)) {
+            return Error{raft::FormatText(_("{source}: {sentence}"),
+                                          {{"source", line}, {"sentence", error->error}})};
+        }
+    }
+    return Error{raft::FormatText(
+        _("there is no scenario \"{id}\"{hint}; run \"raftarium list\" to see all scenarios"),
+        {{"id", id}, {"hint", NearestTo(id)}})};
+}
+
+OpenedScript OpenScript(const std::string& source) {
+    std::error_code error;
+    // A folder such as "1" may hold the submissions or the slides of that lesson.
+    if (std::filesystem::exists(source, error) &&
+        !(std::filesystem::is_directory(source, error) && ScenarioIdOf(source) != source)) {
+        const auto text = ReadScriptFile(source);
+        if (!text.ok()) return Error{text.error()};
+        OpenedScript opened = OpenScriptText(source, text.value());
+#ifndef __EMSCRIPTEN__  // A browser has only a copy of the file.
+        if (auto* script = std::get_if<LoadedScript>(&opened);
+            script != nullptr && !script->saved_session && source.ends_with(".raft")) {
+            const std::uint64_t hash = raft::Fnv1a(text.value());
+            script->user_file =
+                std::make_shared<UserFile>(UserFile{ResolvePath(source), hash, hash});
+        }
+#endif
+        return opened;
+    }
+    if (IsLink(source)) {
+        auto linked = ScriptFromLink(source);
+        if (!linked.ok()) return Error{linked.error()};
+        return std::move(linked.value());
+    }
+    auto builtin = LoadBuiltin(source);
+    if (builtin.ok()) return std::move(builtin.value());
+    if (source.starts_with(raft::course::kProfileScenarioPrefix)) return Error{builtin.error()};
+    return Error{raft::FormatText(_("there is no file or scenario \"{source}\"{hint}; run "
+                                    "\"raftarium list\" to see all scenarios"),
+                                  {{"source", source}, {"hint", NearestTo(source)}})};
+}
+
+OpenedScript OpenChosenScript(const std::string& source) {
+    constexpr std::size_t kEditedTextMax = std::size_t{64} << 20U;
+    if (source.starts_with(kStoryPrefix) && source.find('&') == source.npos) {
+        const auto text =
+            UnpackText(std::string_view(source).substr(kStoryPrefix.size()), kEditedTextMax);
+        if (auto script = ScriptOf({.embedded_script = text.value_or("")}); text && script.ok())
+            return std::move(script.value());
+    }
+    const auto builtin_text = FindScenario(source);
+    return builtin_text ? OpenScriptText(source, *builtin_text) : OpenScript(source);
+}
+
+Result<LoadedScript> LoadScript(const std::string& source) {
+    OpenedScript opened = OpenScript(source);
+    if (auto* loaded = std::get_if<LoadedScript>(&opened)) return std::move(*loaded);
+    if (const auto* error = std::get_if<Error>(&opened)) return *error;
+    return Error{std::get<DamagedScript>(opened).error};
+}
+
+DamagedScript TruncateBeforeLine(LoadedScript script, int line, const raft::LocalizedText& error) {
+    auto& lines = script.script.lines;
+    const auto first = std::find_if(lines.begin(), lines.end(), [&](const auto& candidate) {
+        return candidate.line_number >= line;
+    });
+    lines.erase(first, lines.end());
+    script.source_text.clear();
+    script.predecessor = {};
+    if (script.saved_session) script.saved_session->pending_scripts.clear();
+    const raft::LocalizedText prefix_text = ValidPrefixText(lines.size(), false);
+    return {.error = error, .valid_prefix = std::move(script), .valid_prefix_text = prefix_text};
+}
+
+}  // namespace app::session

@@ -1,0 +1,125 @@
+// Loads scripts: built-in scenarios, files and saved sessions.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <memory>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <variant>
+#include <vector>
+
+#include "app/os/result.h"
+#include "app/session/scripts/saved_session.h"
+#include "raft/course/scenario.h"
+#include "raft/sim/script/script.h"
+
+namespace app::session {
+
+using raft::course::kPracticePrefix;
+using raft::course::ReadScenario;
+using raft::course::RunKind;
+using raft::course::Scenario;
+using raft::course::Topic;
+
+// The scenario that the window opens by default.
+constexpr const char* kDefaultScenario = "first-election";
+
+// Returns all built-in scenarios: the default one first, the rest sorted by id.
+[[nodiscard]] const std::vector<Scenario>& Scenarios();
+
+// Returns the text of the built-in scenario with this id, or nullopt.
+[[nodiscard]] std::optional<std::string_view> FindScenario(std::string_view id);
+
+// Returns the scenarios grouped by topic, in teaching order. Each appears once, under the first
+// topic that it covers.
+[[nodiscard]] const std::vector<Topic>& Course();
+
+// The earlier state that a run continues. The run takes over the autosave file of that state.
+struct Predecessor {
+    std::uint64_t text_hash = 0;  // `Fnv1a` of the saved session that was loaded; 0 if none.
+    std::size_t document_id = 0;  // The `Document::id` of a run that it supersedes; 0 if none.
+};
+
+// A parsed script with its metadata.
+struct LoadedScript {
+    std::string path_or_id{};  // The path, scenario id or link from which it can be loaded again.
+    raft::LocalizedText title{};
+    RunKind kind = RunKind::kScenario;
+    bool use_student_names = false;  // As in `Scenario`.
+    std::string dock_view_id{};      // The view to open in the dock; empty for no change.
+    bool opens_complete = false;     // As in `Scenario`.
+    std::string lesson_number{};     // This and the next six are as in `Scenario`.
+    std::string paper_section{};
+    raft::LocalizedText takeaway{};
+    raft::LocalizedText coding_advice{};
+    std::string rule_id{};
+    std::string taught_in_lesson{};
+    raft::LocalizedText next_lesson_teaser{};
+    raft::sim::Script script{};
+    // Set if this is a saved session, which resumes at its end.
+    std::optional<SavedSession> saved_session{};
+    // For a lesson: its text and the student's earlier progress.
+    Homework homework{};
+    // The source text, unless it is a saved session.
+    std::string source_text{};
+    bool is_edited_in_app = false;  // Steps were added in the window, so the text is in no file.
+    Predecessor predecessor{};
+    // Shared by the versions of a script that differ by edited steps. May be null.
+    std::shared_ptr<UserFile> user_file{};
+};
+
+// Whether `script` is a lecture whose text the user can change: not a built-in one.
+[[nodiscard]] bool IsOwnLecture(const LoadedScript& script);
+// Whether `script` has edited steps that are in no file of the user's.
+[[nodiscard]] bool HasUnsavedEdit(const LoadedScript& script);
+
+// Parses `text`, which is untrusted. A syntax error names `source`, the line and the column.
+[[nodiscard]] Result<LoadedScript> LoadScriptText(const std::string& source, std::string_view text);
+
+// Returns the id of the built-in lesson whose number is `name`, such as "1b"; otherwise `name`.
+[[nodiscard]] std::string ScenarioIdOf(const std::string& name);
+
+// Loads a built-in scenario, exercise or real-system script by id, or a lesson by its number. Reads
+// no file.
+[[nodiscard]] Result<LoadedScript> LoadBuiltin(const std::string& name);
+
+// Loads `source` as a file if one exists, otherwise as a link or a built-in id.
+[[nodiscard]] Result<LoadedScript> LoadScript(const std::string& source);
+
+// Returns the first line (from 1) with invalid UTF-8 or an ASCII control character other than tab,
+// CR and LF; 0 if there is none.
+[[nodiscard]] std::size_t FirstNonTextLine(std::string_view text);
+
+// Reads a script file as UTF-8, converting UTF-16 that has a byte order mark. Returns an error if
+// the file is unreadable, empty or binary. For a JSON trace, returns the script that replays it.
+[[nodiscard]] Result<std::string> ReadScriptFile(const std::string& path);
+
+// Makes `script` use `seed`: replaces its `seed` commands, or inserts one if it has none.
+void OverrideSeed(raft::sim::Script& script, std::uint64_t seed);
+
+// ---- Damaged files ----
+
+// A script with an error in it, and the valid part before that error.
+struct DamagedScript {
+    raft::LocalizedText error{};              // "demo.raft: line 38, column 7: ..."
+    LoadedScript valid_prefix{};              // The lines before the error.
+    raft::LocalizedText valid_prefix_text{};  // "The 37 commands before it are valid."
+};
+
+// The outcome of opening a script: fully loaded, partly loaded, or failed.
+using OpenedScript = std::variant<LoadedScript, DamagedScript, Error>;
+
+// Like `LoadScript` and `LoadScriptText`, but these recover the valid prefix of a damaged script.
+[[nodiscard]] OpenedScript OpenScript(const std::string& source);
+[[nodiscard]] OpenedScript OpenScriptText(const std::string& source, std::string_view text);
+// Like `OpenScript`, for the `path_or_id` of a script that has been open. A built-in scenario takes
+// precedence over a file of that name, and an edited script may be larger than a link.
+[[nodiscard]] OpenedScript OpenChosenScript(const std::string& source);
+
+// Cuts `script` off before `line`, which failed at run time with the error `error`.
+[[nodiscard]] DamagedScript TruncateBeforeLine(LoadedScript script, int line,
+                                               const raft::LocalizedText& error);
+
+}  // namespace app::session

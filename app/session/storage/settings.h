@@ -1,0 +1,62 @@
+// Loads and saves the user's settings: the persistent part of `UiState`.
+//
+// They are a JSON object in raftarium/settings.json in the user's configuration directory
+// (`UserFolder::kSettings`), which is replaced atomically. A missing or invalid value
+// keeps its default. A file that is not JSON is renamed rather than overwritten.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "app/os/files.h"
+#include "app/session/storage/background_save.h"
+#include "raft/sim/cluster/time.h"
+#include "render/state/ui_state.h"
+
+namespace app::session {
+
+namespace views = render::views;
+
+// Returns the path of settings.json, or "" if there is no configuration directory.
+[[nodiscard]] std::string SettingsPath();
+
+// Serializes the persistent part of `ui`.
+[[nodiscard]] std::string SettingsText(const views::UiState& ui);
+// Parses `text` into the persistent part of `ui`, and merges its progress. Returns one message per
+// invalid value.
+[[nodiscard]] std::vector<std::string> ApplySettings(const std::string& text, views::UiState& ui);
+// Merges `text`, an earlier result of this function, into `progress`, and returns that as text.
+// Equal progress gives equal text. Invalid parts are ignored.
+[[nodiscard]] std::string MergeProgress(raft::course::StudentProgress& progress,
+                                        const std::string& text);
+
+// Autosaves the settings to one file in the background. With an empty path, nothing is saved.
+class SettingsFile {
+  public:
+    explicit SettingsFile(std::string path);
+
+    // Loads the settings into `ui`. Returns false if there were none, so system defaults should
+    // apply.
+    bool Load(views::UiState& ui);
+    // Call once per frame; saves changes twice a second. `elapsed` is the time since the last call.
+    void SaveIfDue(const views::UiState& ui, raft::sim::Micros elapsed);
+    // Saves changes now and waits for the write.
+    void Flush(const views::UiState& ui);
+    // Whether some change is not yet known to be on disk.
+    [[nodiscard]] bool has_unsaved_changes(const views::UiState& ui) const;
+    // Why saving currently fails; empty if it works.
+    [[nodiscard]] const raft::LocalizedText& last_error() const {
+        return background_save_.last_error();
+    }
+
+  private:
+    // Returns a text that changes whenever there is something to save.
+    static std::string StateOf(const views::UiState& ui);
+    void Begin(const views::UiState& ui);  // Starts a save, even if nothing has changed.
+
+    std::string path_{};
+    std::string saved_state_{};  // At the last save that was started.
+    BackgroundSave background_save_{};
+};
+
+}  // namespace app::session

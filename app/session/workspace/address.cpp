@@ -1,0 +1,211 @@
+// Follows the stack of runs. Chooses between an open run, a kept one and a new one for a link, and
+// restores the answers.
+#include "app/session/workspace/address.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "app/os/files.h"
+#include "app/session/scripts/link.h"
+#include "app/session/scripts/packed_text.h"
+#include "app/session/workspace/clicker.h"
+#include "app/session/workspace/learning.h"
+#include "app/session/workspace/session_file.h"
+#include "raft/base/text.h"
+#include "raft/course/grading.h"
+#include "raft/course/systems_guide.h"
+
+namespace app::session {
+
+namespace {
+
+// Returns the part of an address that names `script`. A file and the sandbox share one.
+std::string AddressOfScript(const LoadedScript& script, const PackagePlayer* package) {
+    const std::string& source =
+        script.saved_session ? script.saved_session->scenario_source : script.path_or_id;
+    if (FindScenario(source) || source.starts_with(kPracticePrefix) ||
+        source.starts_with(raft::course::kProfileScenarioPrefix) ||
+        (package != nullptr && package->Find(source) != nullptr))
+        return FormatLink({.scenario_id = source});
+    if (source.starts_with(kStoryPrefix) && source.size() < kLinkLengthMax &&
+        script.source_text.size() <= kPackedTextMax)
+        return source;
+    if (source.starts_with("http") && IsLink(source)) return FormatLink({.script_url = source});
+    return FormatLink({.opened_page = views::Page::kSession});
+}
+
+Result<LoadedScript> LinkedScript(const Link& link, const LinkContext& context) {
+    if (context.package != nullptr && context.package->Find(link.scenario_id) != nullptr)
+        return *context.package->Find(link.scenario_id);
+    if (link.script_url.empty() || context.downloaded_path.empty()) return ScriptOf(link);
+    if (const auto text = ReadWholeFile(context.downloaded_path); text.ok())
+        return LoadScriptText(link.script_url, text.value());
+    return Error{raft::FormatText(_("cannot load {source}; check the URL, and that its server "
+                                    "allows cross-origin requests (CORS)"),
+                                  {{"source", link.script_url}})};
+}
+
+// Shows the target of `link` in a run of `script` that is open or kept. Returns false if none has
+// it.
+bool ReturnToTarget(Workspace& workspace, const Link& link, const LoadedScript& script,
+                    const LinkContext& context) {
+    if (link.HasTargetPosition() || link.in_side_run || context.is_on_top ||
+        workspace.pending_jobs() != nullptr)
+        return false;
+    const auto is_wanted = [&, address =
+                                   AddressOfScript(script, context.package)](const Document& run) {
+        return AddressOfScript(run.script(), context.package) == address;
+    };
+    const bool is_open = is_wanted(workspace.saved_run().document());
+    if (is_open && CurrentStop(workspace.saved_run()).page > 0) {
+        if (link.page > 0) return workspace.ReturnToPage(link.page);
+        // A lesson or lecture from a file has the address of the sandbox.
+        return RecordsAnswers(script.kind) || (context.is_revisit && link.opened_page);
+    }
+    if (!context.is_revisit || RecordsAnswers(script.kind)) return false;
+    if (is_open) return link.page == 0 || workspace.saved_run().document().modified();
+    const std::size_t run_id = link.page == 0 ? workspace.FindRun(is_wanted) : 0;
+    if (run_id != 0) workspace.Apply(views::ReopenRun{run_id});
+    return run_id != 0;
+}
+
+// Gives the lesson `script` the student's latest attempt at it in this window, and the answers that
+// they have given only in others.
+void RestoreAnswers(LoadedScript& script, const Workspace& workspace,
+                    const raft::course::StudentProgress& progress) {
+    Homework& homework = script.homework;
+    if (workspace.saved_run().script().homework.lesson_text == homework.lesson_text) {
+        homework = workspace.saved_run().lesson().homework();
+        script.predecessor = {.document_id = workspace.script_id()};
+    } else {
+        RestoreAutosavedHomework(script);
+    }
+    // The first attempts do not belong to a lesson that the student has started over.
+    if (homework.restart_count > 0) return;
+    const std::uint64_t text_hash = raft::Fnv1a(homework.lesson_text);
+    for (const raft::course::FirstAttempt& attempt : progress.attempts) {
+        if (attempt.text_hash == text_hash &&
+            FirstAnswerTo(attempt.answer, homework.answers) == nullptr)
+            homework.answers.push_back(attempt.answer);
+    }
+}
+
+// Opens the page of rules, with the link's script on top of it if there is one. The address holds
+// the run itself, because searching for it again can take seconds.
+Result<Done> OpenCounterexample(Workspace& workspace, views::UiState& ui, const Link& link) {
+    const auto script = ScriptOf({.embedded_script = link.embedded_script});
+    if (!script.ok()) return Error{script.error()};
+    while (workspace.run().script().kind == RunKind::kCounterexample &&
+           workspace.origin() != nullptr)
+        workspace.Apply(views::Return{});
+    FollowOpenRuns(workspace, ui);
+    ApplyLinkAppearance(link, ui);
+    if (link.embedded_script.empty()) return Done{};
+    views::WatchRun watch{.from_current_state = false};
+    for (const auto& line : script.value().script.lines) watch.commands.push_back(line.command);
+    workspace.Apply(watch);
+    workspace.run().jobs().SeekPage(link.page);
+    return Done{};
+}
+
+Result<Done> OpenTarget(Workspace& workspace, views::UiState& ui, Link link,
+                        const LinkContext& context) {
+    if (link.opened_page == views::Page::kRules) return OpenCounterexample(workspace, ui, link);
+    if (link.opened_page == views::Page::kMockExam) return Done{};
+    if (context.is_for_student)
+        link.scenario_id = ForStudent({ScenarioIdOf(link.scenario_id)}, ui).path;
+    auto loaded = LinkedScript(link, context);
+    if (!loaded.ok()) return Error{loaded.error()};
+    LoadedScript& script = loaded.value();
+    const Placement placement = context.is_on_top ? Placement::kOnTop : Placement::kAlone;
+    if (!context.is_for_student) return FollowLink(workspace, link, std::move(script), placement);
+    const bool is_lesson = !script.homework.lesson_text.empty();
+    const bool is_packaged =
+        context.package != nullptr && context.package->Find(link.scenario_id) != nullptr;
+    if (is_lesson && (is_packaged || !link.script_url.empty() || !link.embedded_script.empty())) {
+        if (link.HasTargetPosition() || link.in_side_run) {
+            ui.toast_text =
+                raft::LocalizedText(
+                    _("A link to an assignment opens only its page, without any actions."))
+                    .In(ui.language);
+        }
+        link = {.page = link.page, .stops_at_unanswered = true};
+    }
+    if (ReturnToTarget(workspace, link, script, context)) {
+        NoteJump(ui);
+        return Done{};
+    }
+    if (is_lesson && !is_packaged) RestoreAnswers(script, workspace, ui.progress);
+    // A link without a page resumes an unfinished lesson.
+    const bool resumes = link.page == 0 ? !ui.progress.completed_ids.contains(link.scenario_id)
+                                        : link.page == script.homework.page;
+    if (!resumes || link.HasTargetPosition()) {
+        script.homework.page = 0;
+        script.homework.pending_commands.clear();
+    }
+    return FollowLink(workspace, link, std::move(script), placement);
+}
+
+}  // namespace
+
+bool FollowOpenRuns(const Workspace& workspace, views::UiState& ui) {
+    const std::size_t run_id = workspace.run().document().id();
+    if (run_id == ui.run_id) return false;
+    if (workspace.IsOpen(ui.run_id)) {
+        ui.PushOrigin();
+        ui.page = views::Page::kSession;
+        // Whatever run the start page covers is nothing that the user has come from.
+        const auto is_start_page = [&](const views::Origin& origin) {
+            return origin.run_id == ui.run_id && origin.page == views::Page::kStart;
+        };
+        if (std::ranges::any_of(ui.origins, is_start_page))
+            workspace.run().document().ResumeAlone();
+        ui.run_id = run_id;
+        return false;
+    }
+    // A tool that is open while its run is replaced still returns to the page below it.
+    const bool has_returned = std::ranges::count(ui.origins, run_id, &views::Origin::run_id) > 0;
+    for (views::Origin& origin : ui.origins) {
+        if (origin.run_id == ui.run_id && !has_returned) origin.run_id = run_id;
+    }
+    std::erase_if(ui.origins,
+                  [&](const views::Origin& origin) { return !workspace.IsOpen(origin.run_id); });
+    ui.run_id = run_id;
+    return has_returned && ui.PopOrigin();
+}
+
+void OpenLink(Workspace& workspace, views::UiState& ui, const std::string& text,
+              const LinkContext& context) {
+    if (text == "#") return ui.Open(views::Page::kStart);
+    const auto link = ParseLink(text);
+    const Result<Done> opened =
+        link.ok() ? OpenTarget(workspace, ui, link.value(), context) : Error{link.error()};
+    if (!opened.ok()) ui.toast_text = opened.error().In(ui.language);
+    if (!opened.ok() || context.is_on_top || link.value().opened_page == views::Page::kRules)
+        return;
+    FollowOpenRuns(workspace, ui);  // The link decides the page, and not an origin.
+    ApplyLinkAppearance(link.value(), ui);
+}
+
+std::string AddressOf(const Workspace& workspace, const views::UiState& ui,
+                      const PackagePlayer* package) {
+    if (ui.run_id != workspace.run().document().id()) return "";
+    if (ui.page == views::Page::kStart) return "#";
+    if (ui.page == views::Page::kMockExam) return FormatLink({.opened_page = ui.page});
+    std::string rules =
+        FormatLink({.opened_page = views::Page::kRules, .changed_rules = ui.changed_rules});
+    if (ui.page == views::Page::kRules) return rules;
+    if (workspace.pending_jobs() != nullptr || ui.slide) return "";
+    const bool is_run_of_rules =
+        workspace.run().script().kind == RunKind::kCounterexample &&
+        std::ranges::count(ui.origins, views::Page::kRules, &views::Origin::page) > 0;
+    const Run& run = is_run_of_rules ? workspace.run() : workspace.saved_run();
+    std::string address = AddressOfScript(run.script(), package);
+    if (is_run_of_rules)
+        address = address.starts_with(kStoryPrefix) ? address + "&" + rules.substr(1) : rules;
+    const std::size_t page = CurrentStop(run).page;
+    if (page == 0 || address.starts_with("#open=")) return address;
+    return address + "&page=" + (run.lesson().narrator().ended() ? "end" : std::to_string(page));
+}
+
+}  // namespace app::session

@@ -1,0 +1,772 @@
+// Turns a run into the lines of a script, edits them, and opens the result.
+
+#include "app/session/workspace/authoring.h"
+
+#include <algorithm>
+#include <functional>
+#include <iterator>
+#include <optional>
+#include <span>
+#include <utility>
+#include <variant>
+
+#include "app/session/scripts/link.h"
+#include "app/session/workspace/session_file.h"
+#include "raft/base/text.h"
+#include "raft/course/script_pages.h"
+#include "raft/sim/events/describe.h"
+#include "raft/sim/history/history_script.h"
+#include "raft/sim/script/figure_commands.h"
+#include "raft/sim/script/history_commands.h"
+#include "raft/sim/script/lesson_commands.h"
+#include "raft/sim/script/setup_commands.h"
+
+namespace app::session {
+
+namespace {
+
+namespace sim = raft::sim;
+using ScriptLines = std::vector<std::string>;
+
+template <class... Structs>
+std::ptrdiff_t CountLines(const sim::Script& script) {
+    return std::ranges::count_if(
+        script.lines, [](const sim::Script::Line& line) { return line.command.Is<Structs...>(); });
+}
+
+// Returns the command of `line`; a no-op for a comment or an invalid line.
+sim::Command CommandIn(std::string_view line) {
+    const auto parsed = sim::ParseLine(line);
+    const auto* const command = parsed ? std::get_if<sim::Command>(&*parsed) : nullptr;
+    return command != nullptr ? *command : sim::Command();
+}
+
+std::string JoinLines(std::span<const std::string> lines) {
+    std::string text;
+    for (const std::string& line : lines) text += line + "\n";
+    return text;
+}
+
+ScriptLines SplitLines(std::string_view text) {
+    ScriptLines lines;
+    while (!text.empty()) lines.emplace_back(raft::Trim(raft::TakeUpTo(text, '\n'), "\r"));
+    return lines;
+}
+
+// Returns the script from which the run began. A saved session only names it.
+LoadedScript OriginalOf(const Run& run) {
+    const LoadedScript& open_script = run.script();
+    if (!open_script.saved_session || open_script.saved_session->scenario_source.empty())
+        return open_script;
+    const OpenedScript opened = OpenChosenScript(open_script.saved_session->scenario_source);
+    const auto* const original = std::get_if<LoadedScript>(&opened);
+    return original != nullptr && !original->saved_session ? *original : open_script;
+}
+
+// Returns whether `command` belongs to the next page, and is not its text or one of its choices.
+bool DecoratesPage(const sim::Command& command) {
+    return EffectOf(command) == sim::CommandEffect::kPageDetail || command.Is<sim::SlideTitle>();
+}
+
+// Returns whether the screen shows a page as the script's text defines it. It replays the script,
+// so it must not be called in every frame.
+bool ShowsUnchangedPage(const Run& run) {
+    const raft::course::Narrator& narrator = run.lesson().narrator();
+    if (!narrator.active() || narrator.page_end_line() == 0 || narrator.ended() ||
+        narrator.playing() || run.document().modified() || run.script().source_text.empty())
+        return false;
+    LoadedScript script = run.script();
+    script.homework = {};
+    Run replayed_run(std::move(script));
+    replayed_run.GoToPage(run.narration().page);
+    return replayed_run.history().position() == run.history().position();
+}
+
+// Returns whether `saved` has fewer lines than `source` whose commands `counts` accepts.
+bool HasFewer(std::string_view source, std::string_view saved,
+              bool (*counts)(const sim::Command&)) {
+    return std::ranges::count_if(SplitLines(saved), counts, CommandIn) <
+           std::ranges::count_if(SplitLines(source), counts, CommandIn);
+}
+
+// Like `OmitsSteps`, but comments, checks and display settings count too, and so do the actions
+// among `pending`, the lines that have not run yet. A title does not.
+bool OmitsAnything(std::string_view source, std::string_view saved, const ScriptLines& pending) {
+    const auto is_lost = [&](const std::string& line) {
+        if (raft::Trim(line).empty() || line.starts_with("# title")) return false;
+        if (line.starts_with('#')) return !raft::HasSubstring(saved, line);
+        const sim::Command command = CommandIn(line);
+        const sim::CommandKind kind = KindOf(command);
+        const std::string text = sim::Print(command);
+        const bool counts =
+            kind == sim::CommandKind::kLesson || kind == sim::CommandKind::kQuestion ||
+            (kind != sim::CommandKind::kTime && std::ranges::count(pending, text) > 0);
+        return counts && !raft::HasSubstring(saved, text);
+    };
+    return OmitsSteps(source, saved) || std::ranges::any_of(SplitLines(source), is_lost);
+}
+
+// ---- The run as lines ----
+
+// The lines of a script, and the current position among them.
+struct ScriptInLines {
+    ScriptLines lines{};
+    std::size_t insert_index = 0;  // The index at which a new page goes.
+    // The page on screen has the lines from this index up to `insert_index`; nullopt if there is
+    // none.
+    std::optional<std::size_t> page_start_index{};
+    KeptBranches kept_branches = KeptBranches::kAll;
+};
+
+// A history records a page only as a `say`. This restores the lines that belonged to it.
+class PageRestorer {
+  public:
+    explicit PageRestorer(const sim::Script& original) : original_script_(original) {
+        ScriptLines pending_lines;
+        for (const sim::Script::Line& line : original.lines) {
+            const sim::Command& command = line.command;
+            if (const auto text = TextOf(command)) {
+                pending_lines.push_back(line.text);
+                remaining_pages_.push_back({*text, std::exchange(pending_lines, {})});
+            } else if (command.Is<sim::Choice>()) {
+                remaining_pages_.back().lines.push_back(line.text);
+            } else if (KindOf(command) == sim::CommandKind::kLesson &&
+                       !command.Is<sim::RenderCommand>()) {
+                (remaining_pages_.empty() && !DecoratesPage(command) ? setting_lines_
+                                                                     : pending_lines)
+                    .push_back(line.text);
+            }
+        }
+        std::erase_if(pending_lines, [](const std::string& line) {
+            return CommandIn(line).Is<sim::Annotation>();
+        });
+        std::ranges::move(pending_lines, std::back_inserter(setting_lines_));
+    }
+
+    // Appends `replay_lines` to `lines`. Without `keep_checks`, omits `expect` and other queries.
+    void Append(const ScriptLines& replay_lines, bool keep_checks, ScriptLines& lines) {
+        for (const std::string& line : replay_lines) {
+            const sim::Command command = CommandIn(line);
+            if (const auto text = TextOf(command)) {
+                AppendSettings(lines);
+                const auto page = std::ranges::find(remaining_pages_, *text, &Page::text);
+                if (page == remaining_pages_.end()) {
+                    lines.push_back(sim::Print(sim::Say{*text}));
+                    continue;
+                }
+                std::ranges::move(page->lines, std::back_inserter(lines));
+                remaining_pages_.erase(page);
+                continue;
+            }
+            const bool is_restored = KindOf(command) == sim::CommandKind::kLesson &&
+                                     std::ranges::count(original_script_.lines, command,
+                                                        &sim::Script::Line::command) > 0;
+            const bool is_duplicate =
+                command.Is<sim::SetBookmark>() && std::ranges::count(lines, line) > 0;
+            const bool is_omitted = !keep_checks && KindOf(command) == sim::CommandKind::kQuestion;
+            if (!is_restored && !is_duplicate && !is_omitted) lines.push_back(line);
+        }
+    }
+
+    // Appends the lines that apply to all pages, such as `name`, unless that has been done.
+    void AppendSettings(ScriptLines& lines) {
+        std::ranges::move(setting_lines_, std::back_inserter(lines));
+        setting_lines_.clear();
+    }
+
+  private:
+    struct Page {
+        raft::LocalizedText text{};
+        ScriptLines lines{};
+    };
+
+    [[nodiscard]] static std::optional<raft::LocalizedText> TextOf(const sim::Command& command) {
+        if (const auto* const say = command.As<sim::Say>()) return say->text;
+        if (const auto* const question = command.As<sim::Question>()) return question->text;
+        return std::nullopt;
+    }
+
+    const sim::Script& original_script_;
+    std::vector<Page> remaining_pages_{};  // Those that have not been appended yet.
+    ScriptLines setting_lines_{};
+};
+
+// Writes the run as a script, including what lies ahead of the current position. `insert_index` is
+// valid only for `KeptBranches::kCurrent`.
+Result<ScriptInLines> RunInLines(const Run& run, KeptBranches kept) {
+    const LoadedScript original = OriginalOf(run);
+    const sim::Script& script = original.script;
+    const bool is_linear = CountLines<sim::MakeCluster>(script) < 2 && script.scenes.empty() &&
+                           CountLines<sim::Task, sim::ActionPrompt, sim::PlayAsServer, sim::GoTo,
+                                      sim::GoBack, sim::SwitchBranch>(script) == 0;
+    if (run.document().starts_from_cluster_copy() ||
+        (!is_linear && CountLines<sim::Say, sim::Question>(script) > 0)) {
+        return Error{
+            _("this script has several clusters, branches or tasks, so it can be edited "
+              "only at one of its steps; choose Start over, and go to a step")};
+    }
+    ScriptInLines result;
+    for (const std::string& line : SplitLines(original.source_text)) {
+        if (!line.starts_with('#')) break;
+        result.lines.push_back(line);
+    }
+    const sim::History& history = run.history();
+    ScriptLines remaining_lines = run.document().runner().RemainingLines(history, history.branch());
+    // A side run has no script, but the later pages must stay.
+    if (run.lesson().has_left_page()) {
+        for (const sim::Script::Line& line :
+             std::span(script.lines).subspan(run.lesson().narrator().page_end_line()))
+            remaining_lines.push_back(line.text);
+    }
+    const sim::HistoryCursor end = EndOfRun(history);
+    const bool has_other_branches =
+        std::ranges::count(history.branches(), false, &sim::Branch::is_pruned) > 1;
+    if (has_other_branches) result.kept_branches = kept;
+    const bool writes_tree = has_other_branches && kept == KeptBranches::kAll;
+    PageRestorer restorer(script);
+    restorer.Append(
+        WithExplicitSetup(history, writes_tree ? ScriptToPlayTree(history, end.position, {})
+                                               : ScriptTo(history, history.cursor())),
+        true, result.lines);
+    restorer.AppendSettings(result.lines);
+    result.insert_index = result.lines.size();
+    if (history.IsFutureUndone() ||
+        (remaining_lines.empty() && end.position.action_count == history.position().action_count))
+        return result;
+    if (!writes_tree)
+        restorer.Append(ScriptTo(history, end, {}, history.position()), true, result.lines);
+    restorer.Append(remaining_lines, !run.document().modified(), result.lines);
+    return result;
+}
+
+// Uses the script's own text where that describes the run, which keeps its comments and checks.
+Result<ScriptInLines> EditableLines(const Run& run) {
+    const LoadedScript& script = run.script();
+    const raft::course::Narrator& narrator = run.lesson().narrator();
+    // The number of text lines up to the end of the first `count` commands.
+    const auto text_lines_through = [&](std::size_t count) {
+        return count == 0 ? 0
+                          : static_cast<std::size_t>(script.script.lines[count - 1].line_number);
+    };
+    if (ShowsUnchangedPage(run)) {
+        return ScriptInLines{SplitLines(script.source_text),
+                             text_lines_through(narrator.page_end_line()),
+                             text_lines_through(narrator.page_start_line())};
+    }
+    const bool at_setup = !script.source_text.empty() && !run.document().modified() &&
+                          !narrator.active() && run.history().at_end() &&
+                          run.history().now() == 0 &&
+                          run.document().runner().finished(run.history());
+    // A script with several branches could be edited only at its steps.
+    if (!at_setup) return RunInLines(run, KeptBranches::kCurrent);
+    return ScriptInLines{SplitLines(script.source_text),
+                         text_lines_through(script.script.lines.size())};
+}
+
+// ---- Editing ----
+
+// Applies `edit` to the page on screen. Afterwards, `insert_index` is the end of that page.
+void EditPage(ScriptInLines& script, const views::EditStep& edit) {
+    using Kind = views::EditStep::Kind;
+    const bool has_question = std::ranges::any_of(edit.commands, &sim::Command::Is<sim::Question>);
+    const bool has_annotation =
+        std::ranges::any_of(edit.commands, &sim::Command::Is<sim::Annotation>);
+    const auto begin = script.lines.begin() + static_cast<std::ptrdiff_t>(*script.page_start_index);
+    const auto end = script.lines.begin() + static_cast<std::ptrdiff_t>(script.insert_index);
+    ScriptLines page_lines(begin, end);
+    const auto find = [&](auto matches) {
+        return std::ranges::find_if(
+            page_lines, [&](const std::string& line) { return matches(CommandIn(line)); });
+    };
+    const auto is_text = [](const sim::Command& line_command) {
+        return line_command.Is<sim::Say, sim::Question, sim::Task, sim::ActionPrompt>();
+    };
+    const auto erase = [&](auto matches) {
+        std::erase_if(page_lines,
+                      [&](const std::string& line) { return matches(CommandIn(line)); });
+    };
+    if (edit.kind == Kind::kDelete) {
+        // A next page without a title of its own shows this one's title and points.
+        const auto next = std::ranges::find_if(
+            end, script.lines.end(),
+            [&](const sim::Command& line_command) {
+                return line_command.Is<sim::SlideTitle, sim::SlidePoint>() || is_text(line_command);
+            },
+            CommandIn);
+        const bool is_slide_shared =
+            next != script.lines.end() && !CommandIn(*next).Is<sim::SlideTitle>();
+        erase([&](const sim::Command& line_command) {
+            if (line_command.Is<sim::SlideTitle, sim::SlidePoint>()) return !is_slide_shared;
+            return line_command.Is<sim::Say, sim::Question, sim::Choice, sim::ActionPrompt>() ||
+                   DecoratesPage(line_command);
+        });
+    } else if (has_annotation) {
+        const auto old_annotation = find(std::mem_fn(&sim::Command::Is<sim::Annotation>));
+        if (edit.kind == Kind::kReplace && old_annotation != page_lines.end())
+            page_lines.erase(old_annotation);
+        page_lines.insert(find(is_text), sim::Print(edit.commands.front()));
+    } else {
+        const auto old_title = find(std::mem_fn(&sim::Command::Is<sim::SlideTitle>));
+        const bool has_slide_title = edit.commands.front().Is<sim::SlideTitle>();
+        if (has_slide_title && old_title != page_lines.end()) {
+            *old_title = sim::Print(edit.commands.front());
+        } else if (has_slide_title) {
+            page_lines.insert(find(is_text), sim::Print(edit.commands.front()));
+        } else if (old_title != page_lines.end()) {
+            page_lines.erase(old_title);
+        }
+        erase([&](const sim::Command& line_command) {
+            return line_command.Is<sim::SlidePoint, sim::SpeakerNote>() ||
+                   (has_question ? line_command.Is<sim::Question, sim::Choice>()
+                                 : line_command.Is<sim::Say>());
+        });
+        for (const sim::Command& command :
+             std::span(edit.commands).subspan(has_slide_title ? 1 : 0)) {
+            const bool is_last = command.Is<sim::Question, sim::Choice>();
+            page_lines.insert(is_last ? page_lines.end() : find(is_text), sim::Print(command));
+        }
+    }
+    script.lines.insert(script.lines.erase(begin, end), page_lines.begin(), page_lines.end());
+    script.insert_index = *script.page_start_index + page_lines.size();
+}
+
+void AddPage(ScriptInLines& script, std::vector<sim::Command> commands) {
+    // Only a page can show a note.
+    if (const auto* const note = commands.back().As<sim::Annotation>()) {
+        const sim::Say caption{note->text};
+        commands.emplace_back(caption);
+    }
+    for (const sim::Command& command : commands) {
+        script.lines.insert(
+            script.lines.begin() + static_cast<std::ptrdiff_t>(script.insert_index++),
+            sim::Print(command));
+    }
+}
+
+// Returns the number of the last page that begins within the first `line_count` lines of the text.
+std::size_t LastPageWithin(sim::Script script, std::size_t line_count) {
+    std::erase_if(script.lines, [&](const sim::Script::Line& line) {
+        return static_cast<std::size_t>(line.line_number) > line_count;
+    });
+    return raft::course::Narrator(std::move(script)).CurrentNarration().page_count;
+}
+
+// Adds a title if the script has none. `insert_index` and `page_start_index` move with their lines.
+void EnsureTitle(ScriptInLines& script, const Run& run) {
+    const auto is_title = [](const std::string& line) { return line.starts_with("# title:"); };
+    if (std::ranges::any_of(script.lines, is_title)) return;
+    const ScriptLines header = SplitLines(raft::course::HeaderComments(
+        "title", run.script().path_or_id.empty() ? _("My scenario") : run.script().title));
+    script.lines.insert(script.lines.begin(), header.begin(), header.end());
+    script.insert_index += header.size();
+    if (script.page_start_index) *script.page_start_index += header.size();
+}
+
+// States the default seed if the script has none, so that it gives the same run after another one.
+void EnsureSeed(ScriptLines& lines) {
+    const auto cluster =
+        std::ranges::find_if(lines, &sim::Command::Is<sim::MakeCluster>, CommandIn);
+    if (cluster != lines.end() &&
+        std::ranges::none_of(lines, &sim::Command::Is<sim::SetSeed>, CommandIn))
+        lines.insert(cluster, sim::Print(sim::SetSeed{sim::Cluster().seed()}));
+}
+
+// Returns `lines` as the next version of `original`, with the same file.
+Result<LoadedScript> EditedScript(const ScriptLines& lines, const LoadedScript& original) {
+    auto script = ScriptOf({.embedded_script = JoinLines(lines)});
+    if (!script.ok()) return script;
+    script.value().is_edited_in_app = true;
+    script.value().predecessor = original.predecessor;
+    script.value().user_file =
+        original.user_file ? original.user_file : std::make_shared<UserFile>();
+    return script;
+}
+
+// Returns the script of `run`, for `EditedScript`. Successive edits are one piece of work, and
+// share one autosave file.
+LoadedScript ScriptToEdit(const Document& run) {
+    LoadedScript script = run.script();
+    script.predecessor.document_id = run.id();
+    if (!script.is_edited_in_app || run.modified()) script.predecessor = {};
+    return script;
+}
+
+// Opens `version`, a result of `EditedScript`, at `page`.
+Result<Done> OpenVersion(Workspace& workspace, Result<LoadedScript> version, std::size_t page) {
+    if (!version.ok()) return Error{version.error()};
+    workspace.NarrateLaterScripts();
+    workspace.Open(std::move(version.value()), Placement::kInPlace, page);
+    workspace.FinishWork();
+    return Done{};
+}
+
+// Deletes the page after the question that ends at `script.insert_index`, if that is its answer.
+void DeleteAnswer(ScriptInLines& script, const Run& run) {
+    const sim::Script& parsed = run.script().script;
+    const std::size_t end = run.lesson().narrator().page_end_line();
+    if (run.narration().prompt.empty() || !raft::course::ExplainedNext(parsed, end)) return;
+    const auto later_lines = std::span(parsed.lines).subspan(end);
+    const auto answer = std::ranges::find_if(later_lines, raft::course::SayIn);
+    // A text that shares its page with the next question belongs to that one.
+    if (raft::course::AskedNext(parsed,
+                                end + static_cast<std::size_t>(answer - later_lines.begin()) + 1))
+        return;
+    ScriptInLines answer_page{std::move(script.lines),
+                              static_cast<std::size_t>(answer->line_number), script.insert_index};
+    EditPage(answer_page, {views::EditStep::Kind::kDelete});
+    script.lines = std::move(answer_page.lines);
+}
+
+// ---- The examples of a lecture ----
+
+// The text of a lecture, cut into examples that each state their seed and so can be in any order.
+struct LectureInLines {
+    ScriptLines preamble{};
+    std::vector<ScriptLines> examples{};
+    std::vector<std::size_t> first_slides{};  // Of each example, as the lecture was read.
+
+    // Returns the index of the example that has `slide`; nullopt if that is in the preamble.
+    [[nodiscard]] std::optional<std::size_t> ExampleOf(std::size_t slide) const {
+        const auto next = std::ranges::upper_bound(first_slides, slide);
+        if (next == first_slides.begin()) return std::nullopt;
+        return static_cast<std::size_t>(next - first_slides.begin()) - 1;
+    }
+};
+
+LectureInLines SplitLecture(const LoadedScript& lecture) {
+    const ScriptLines lines = SplitLines(lecture.source_text);
+    // A scene can have `cluster` lines of its own.
+    if (!lecture.script.scenes.empty()) return {lines};
+    const auto is_comment = [](const std::string& line) { return line.starts_with('#'); };
+    const auto header_end = std::ranges::find_if_not(lines, is_comment);
+    const auto seed_in = [&](ScriptLines::const_iterator line) {
+        return line != lines.end() && CommandIn(*line).Is<sim::SetSeed>();
+    };
+    LectureInLines result{{lines.begin(), header_end}};
+    ScriptLines* part = &result.preamble;
+    std::string seed_line = sim::Print(sim::SetSeed{sim::Cluster().seed()});
+    const auto slides_before = [&](ScriptLines::const_iterator line) {
+        return LastPageWithin(lecture.script, static_cast<std::size_t>(line - lines.begin()));
+    };
+    const auto is_cluster = &sim::Command::Is<sim::MakeCluster>;
+    for (auto line = header_end; line != lines.end(); ++line) {
+        if (seed_in(line)) seed_line = *line;
+        // A cluster without slides only checks what the example before it says.
+        if (CommandIn(*line).Is<sim::MakeCluster>() &&
+            slides_before(std::ranges::find_if(line + 1, lines.end(), is_cluster, CommandIn)) >
+                slides_before(line)) {
+            // The seed and the comments just above the `cluster` line go with it.
+            auto first = line;
+            if (first != header_end && seed_in(first - 1)) --first;
+            const bool has_seed = first != line || seed_in(line + 1);
+            while (first != header_end && (is_comment(first[-1]) || first[-1].empty())) --first;
+            part->erase(part->end() - (line - first), part->end());
+            part = &result.examples.emplace_back(first, line);
+            if (!has_seed) part->push_back(seed_line);
+            result.first_slides.push_back(slides_before(line) + 1);
+        }
+        part->push_back(*line);
+    }
+    return result;
+}
+
+// Opens `lecture`, which replaces `original`, at the first slide of the example at `shown_index`.
+Result<Done> OpenLecture(Workspace& workspace, const LoadedScript& original,
+                         const LectureInLines& lecture, std::size_t shown_index) {
+    ScriptLines lines = lecture.preamble;
+    std::size_t earlier_line_count = 0;
+    for (std::size_t i = 0; i < lecture.examples.size(); ++i) {
+        // Without a blank line, the comments of the first example would join the header.
+        if (i == 0 && lecture.examples[i].front().starts_with('#')) lines.emplace_back();
+        if (i <= shown_index) earlier_line_count = lines.size();
+        lines.insert(lines.end(), lecture.examples[i].begin(), lecture.examples[i].end());
+    }
+    auto edited = EditedScript(lines, original);
+    if (!edited.ok()) return Error{edited.error()};
+    const std::size_t slide = LastPageWithin(edited.value().script, earlier_line_count) + 1;
+    return OpenVersion(workspace, std::move(edited), slide);
+}
+
+ScriptLines WithTitle(const LoadedScript& lecture, const raft::LocalizedText& title) {
+    ScriptLines lines = SplitLines(lecture.source_text);
+    std::erase_if(lines, [](const std::string& line) { return line.starts_with("# title"); });
+    return SplitLines(raft::course::HeaderComments("title", title) + JoinLines(lines));
+}
+
+// Returns a copy of a built-in lecture, with a title that tells the two apart.
+LoadedScript CopyOfLecture(const LoadedScript& lecture) {
+    const raft::LocalizedText title =
+        raft::FormatText(_("{title} (copy)"), {{"title", lecture.title}});
+    return LoadScriptText("copy", JoinLines(WithTitle(lecture, title))).value();
+}
+
+// Returns the current branch as an example whose slides have the title `title`.
+Result<ScriptLines> RunAsExample(const Run& run, const raft::LocalizedText& title) {
+    ScriptLines lines;
+    if (CountLines<sim::Say, sim::Question>(OriginalOf(run).script) > 0 ||
+        run.document().starts_from_cluster_copy()) {
+        const auto script = RunInLines(run, KeptBranches::kCurrent);
+        if (!script.ok()) return Error{script.error()};
+        lines = script.value().lines;
+        std::erase_if(lines, [](const std::string& line) { return line.starts_with('#'); });
+    } else {
+        sim::History history = run.history();
+        const std::vector<SummaryStop> stops = SummaryStopsOf(history);
+        std::vector<sim::Position> positions(stops.size());
+        std::ranges::transform(stops, positions.begin(), &SummaryStop::position);
+        lines = WithExplicitSetup(history, ScriptTo(history, EndOfRun(history), positions));
+        auto stop = stops.begin();
+        for (std::string& line : lines) {
+            if (CommandIn(line).Is<sim::PauseHere>()) line = sim::Print(sim::Say{(stop++)->text});
+        }
+    }
+    const auto first_page = std::ranges::find_if(lines, [](const std::string& line) {
+        const sim::Command command = CommandIn(line);
+        return command.Is<sim::Say, sim::Question>() || DecoratesPage(command);
+    });
+    if (first_page != lines.end() && !CommandIn(*first_page).Is<sim::SlideTitle>())
+        lines.insert(first_page, sim::Print(sim::SlideTitle{title}));
+    lines.emplace(lines.begin());
+    return lines;
+}
+
+// ---- Translations ----
+
+// Returns the length of the string in double quotes with which `text` begins, or 0.
+std::size_t QuotedLength(std::string_view text) {
+    for (std::size_t i = 1; text.starts_with('"') && i < text.size(); ++i) {
+        if (text[i] == '"') return i + 1;
+        if (text[i] == '\\') ++i;
+    }
+    return 0;
+}
+
+// Replaces each "TEXT" CODE "TRANSLATION" ... in a command's `line` with one string.
+std::string CommandInLanguage(std::string_view line, raft::Language language) {
+    std::string result;
+    for (std::size_t start = 0; (start = line.find('"')) != line.npos;) {
+        result += line.substr(0, start);
+        line.remove_prefix(start);
+        std::string_view chosen = line.substr(0, std::max<std::size_t>(QuotedLength(line), 1));
+        line.remove_prefix(chosen.size());
+        while ((start = line.find('"')) != line.npos) {
+            const auto written_in =
+                raft::LanguageOf(raft::ToLower(raft::Trim(line.substr(0, start))));
+            const std::string_view translation =
+                line.substr(start, QuotedLength(line.substr(start)));
+            if (!written_in || translation.empty()) break;
+            if (written_in == language && translation != R"("")") chosen = translation;
+            line.remove_prefix(start + translation.size());
+        }
+        result += chosen;
+    }
+    return result.append(line);
+}
+
+// Keeps the fields of `header` in `language`, under their English names. A field such as
+// "# about-zh:" includes the lines that continue it.
+ScriptLines HeaderInLanguage(std::span<const std::string> header, raft::Language language) {
+    const std::string suffix = "-" + std::string(raft::CodeOf(language));
+    ScriptLines kept;
+    bool keeps_field = true;
+    for (std::string line : header) {
+        const std::string name = line.substr(0, line.find(':'));
+        const bool is_field = name != line && name.find(' ', 2) == name.npos;
+        if (is_field && name.ends_with(suffix)) {
+            line.erase(name.size() - suffix.size(), suffix.size());
+            keeps_field = true;
+        } else if (is_field) {
+            keeps_field = !raft::LanguageOf(name.substr(name.rfind('-') + 1)) &&
+                          std::ranges::none_of(header, [&](const std::string& other) {
+                              return other.starts_with(name + suffix + ":");
+                          });
+        } else if (!raft::Trim(line).starts_with("# ")) {
+            keeps_field = true;
+        }
+        if (keeps_field) kept.push_back(std::move(line));
+    }
+    return kept;
+}
+
+}  // namespace
+
+std::string InOneLanguage(std::string_view text, raft::Language language) {
+    const ScriptLines lines = SplitLines(text);
+    const auto is_comment = [](const std::string& line) { return line.starts_with('#'); };
+    const auto header_end = std::ranges::find_if_not(lines, is_comment);
+    ScriptLines result = HeaderInLanguage({lines.begin(), header_end}, language);
+    for (const std::string& line : std::span(header_end, lines.end()))
+        result.push_back(is_comment(line) ? line : CommandInLanguage(line, language));
+    return JoinLines(result);
+}
+
+bool OmitsSteps(std::string_view source, std::string_view saved) {
+    return HasFewer(source, saved,
+                    [](const sim::Command& command) { return command.Is<sim::MakeCluster>(); }) ||
+           HasFewer(source, saved, [](const sim::Command& command) {
+               return EffectOf(command) == sim::CommandEffect::kNarration;
+           });
+}
+
+raft::MsgId WhyAskBeforeSaving(const Document& run, const std::string& path,
+                               std::string_view text) {
+    const UserFile* const file = run.script().user_file.get();
+    const auto old_text = ReadScriptFile(path);
+    if (file == nullptr || file->path != path || file->text_hash == 0)
+        return _("{path} already exists. Replacing it discards its contents.");
+    if (!old_text.ok() || raft::Fnv1a(old_text.value()) != file->text_hash) {
+        return _(
+            "{path} has been changed elsewhere since it was opened or saved here. Replacing it "
+            "discards those changes.");
+    }
+    // What the user has deleted from the script, or given up at an earlier save, is not lost now.
+    const ScriptLines pending = run.runner().RemainingLines(run.history(), run.history().branch());
+    if (OmitsAnything(run.script().source_text, text, pending) &&
+        OmitsAnything(old_text.value(), text, pending))
+        return _(
+            "{path} has comments, checks or steps that this run lacks. Replacing it discards "
+            "them.");
+    return {};
+}
+
+bool HasSlideTitles(const sim::Script& script) {
+    return CountLines<sim::SlideTitle>(script) > 0;
+}
+
+bool HasQuestions(const Run& run) {
+    return CountLines<sim::Question>(OriginalOf(run).script) > 0;
+}
+
+bool HasAuthoredSteps(const Run& run) {
+    const LoadedScript& script = run.script();
+    if (script.saved_session)
+        return script.saved_session->scenario_source.starts_with(kStoryPrefix);
+    return !RecordsAnswers(script.kind) && !script.source_text.empty() &&
+           (script.is_edited_in_app ||
+            CountLines<sim::Question, sim::SlideTitle>(script.script) > 0);
+}
+
+std::vector<sim::Command> StepCommands(const Run& run) {
+    std::vector<sim::Command> commands;
+    if (!ShowsUnchangedPage(run)) return commands;
+    const raft::course::Narrator& narrator = run.lesson().narrator();
+    for (std::size_t i = narrator.page_start_line(); i < narrator.page_end_line(); ++i)
+        commands.push_back(run.script().script.lines[i].command);
+    return commands;
+}
+
+Result<KeptBranches> EditStep(Workspace& workspace, const views::EditStep& edit) {
+    using Kind = views::EditStep::Kind;
+    Run& run = workspace.saved_run();
+    auto script_in_lines = EditableLines(run);
+    if (!script_in_lines.ok()) return Error{script_in_lines.error()};
+    ScriptInLines& script = script_in_lines.value();
+    if (edit.kind == Kind::kDelete && script.page_start_index) DeleteAnswer(script, run);
+    EnsureTitle(script, run);
+    if (script.page_start_index &&
+        (edit.kind != Kind::kAdd || edit.commands.front().Is<sim::Annotation>())) {
+        EditPage(script, edit);
+    } else if (edit.kind == Kind::kAdd) {
+        AddPage(script, edit.commands);
+    } else {
+        return Error{_("there is no step at this moment; go to the step that you want to change")};
+    }
+    const std::shared_ptr<UserFile> file = run.document().EnsureUserFile();
+    auto edited_script = EditedScript(script.lines, ScriptToEdit(run.document()));
+    if (!edited_script.ok()) return Error{edited_script.error()};
+    // Lines that were regenerated from the run may lack something that the file has.
+    if (script.kept_branches != KeptBranches::kAll ||
+        (!script.page_start_index &&
+         OmitsAnything(run.script().source_text, JoinLines(script.lines), {})))
+        file->text_hash = 0;
+    // After a deletion, that is the page before the deleted one.
+    const std::size_t page = LastPageWithin(edited_script.value().script, script.insert_index);
+    workspace.NarrateLaterScripts();
+    workspace.Open(std::move(edited_script.value()), Placement::kInPlace, page);
+    return script.kept_branches;
+}
+
+std::vector<std::size_t> ExampleStarts(const LoadedScript& lecture) {
+    return SplitLecture(lecture).first_slides;
+}
+
+std::vector<LoadedScript> LecturesToExtend(const Workspace& workspace) {
+    std::vector<LoadedScript> lectures;
+    for (const Document* const own : workspace.OwnLectures())
+        lectures.push_back(ScriptToEdit(*own));
+    const auto built_in = std::ranges::find(Course(), 'L', &Topic::code_letter);
+    for (const std::size_t index : built_in->scenario_indexes)
+        lectures.push_back(CopyOfLecture(LoadBuiltin(Scenarios()[index].id).value()));
+    return lectures;
+}
+
+Result<Done> EditLecture(Workspace& workspace, const views::EditLecture& edit) {
+    using Kind = views::EditLecture::Kind;
+    const Document& run = workspace.saved_run().document();
+    const LoadedScript original =
+        FindScenario(run.script().path_or_id) ? CopyOfLecture(run.script()) : ScriptToEdit(run);
+    if (edit.kind == Kind::kCopy || edit.kind == Kind::kRename) {
+        const raft::LocalizedText title =
+            edit.kind == Kind::kCopy ? original.title : raft::LocalizedText(edit.title);
+        return OpenVersion(workspace, EditedScript(WithTitle(original, title), original),
+                           edit.slide);
+    }
+    LectureInLines lecture = SplitLecture(original);
+    std::vector<ScriptLines>& examples = lecture.examples;
+    const auto index = lecture.ExampleOf(edit.slide);
+    if (!index) return Error{_("This slide is not in an example that can be moved or deleted.")};
+    if (examples.size() == 1) return Error{_("This is the only example of the lecture.")};
+    const auto at = [&](std::size_t i) {
+        return examples.begin() + static_cast<std::ptrdiff_t>(i);
+    };
+    const ScriptLines example = examples[*index];
+    examples.erase(at(*index));
+    if (edit.kind == Kind::kDelete) return OpenLecture(workspace, original, lecture, *index);
+    const std::size_t new_index = lecture.ExampleOf(edit.to_slide).value_or(0);
+    examples.insert(at(new_index), example);
+    return OpenLecture(workspace, original, lecture, new_index);
+}
+
+Result<Done> AddToLecture(Workspace& workspace, const views::AddToLecture& request) {
+    const std::vector<LoadedScript> lectures = LecturesToExtend(workspace);
+    // The list may have become shorter since it was shown; it ends with the built-in lectures.
+    const LoadedScript& original = lectures[std::min(request.lecture_index, lectures.size() - 1)];
+    const auto example = RunAsExample(
+        workspace.run(), request.slide_title.empty() ? raft::LocalizedText(_("Demonstration"))
+                                                     : raft::LocalizedText(request.slide_title));
+    if (!example.ok()) return Error{example.error()};
+    LectureInLines lecture = SplitLecture(original);
+    lecture.examples.push_back(example.value());
+    return OpenLecture(workspace, original, lecture, lecture.examples.size() - 1);
+}
+
+Result<std::string> AuthoredScriptText(const Run& run, const std::string& title, bool as_lesson,
+                                       KeptBranches kept) {
+    const LoadedScript& open_script = run.script();
+    const bool is_unchanged = !open_script.source_text.empty() && !run.document().modified() &&
+                              !run.document().has_edited_bookmarks();
+    auto script_in_lines =
+        is_unchanged ? Result<ScriptInLines>(ScriptInLines{SplitLines(open_script.source_text)})
+                     : RunInLines(run, kept);
+    if (!script_in_lines.ok()) return Error{script_in_lines.error()};
+    EnsureTitle(script_in_lines.value(), run);
+    ScriptLines& lines = script_in_lines.value().lines;
+    EnsureSeed(lines);
+    const auto erase_header = [&](std::string_view prefix) {
+        std::erase_if(lines, [&](const std::string& line) { return line.starts_with(prefix); });
+    };
+    if (!as_lesson) {
+        erase_header("# lesson:");
+        erase_header("# exercise:");
+    }
+    if (as_lesson && !RecordsAnswers(open_script.kind))
+        lines.insert(lines.begin(), "# lesson: own");
+    if (!title.empty()) {
+        erase_header("# title:");
+        erase_header("# title-");
+        lines.insert(lines.begin(), "# title: " + title);
+    }
+    return JoinLines(lines);
+}
+
+}  // namespace app::session

@@ -1,0 +1,64 @@
+// Authoring in the window: adds captions, notes and questions to a run, as lines of its script.
+//
+// Each edit produces the text of a whole script, which then replaces the open one. Its source is a
+// link that contains that text, so autosave, Start over and Copy link need no file, and Undo
+// returns to the run before the edit.
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "app/os/result.h"
+#include "app/session/workspace/workspace.h"
+
+namespace app::session {
+
+// Returns whether the script has a `slide` line.
+[[nodiscard]] bool HasSlideTitles(const raft::sim::Script& script);
+
+// Returns whether the script from which the run began has an `ask` line.
+[[nodiscard]] bool HasQuestions(const Run& run);
+// Returns whether a plain replay of the run would lose questions, slide titles or added steps.
+[[nodiscard]] bool HasAuthoredSteps(const Run& run);
+
+// Returns the commands from the end of the previous page to the end of the one on screen. Empty if
+// no page is shown, or the user has acted or moved in time since.
+[[nodiscard]] std::vector<raft::sim::Command> StepCommands(const Run& run);
+
+// Which branches of a run a script has.
+enum class KeptBranches : std::uint8_t { kCurrent, kAll };
+
+// Carries out `edit`, and opens the result at the page that it concerns. Returns which branches of
+// the run that has. Returns an error, and changes nothing, if it would not be a valid script.
+[[nodiscard]] Result<KeptBranches> EditStep(Workspace& workspace, const views::EditStep& edit);
+
+// Returns the number of the first slide of each example of `lecture`, in order. It is empty if the
+// script's text is not available, or has scenes.
+[[nodiscard]] std::vector<std::size_t> ExampleStarts(const LoadedScript& lecture);
+// Returns `Workspace::OwnLectures`, and then a copy of each built-in lecture.
+[[nodiscard]] std::vector<LoadedScript> LecturesToExtend(const Workspace& workspace);
+// These open the edited lecture at the example that they concern. After an error, nothing has
+// changed. A run without captions gets one slide for each step of its summary.
+[[nodiscard]] Result<Done> EditLecture(Workspace& workspace, const views::EditLecture& edit);
+[[nodiscard]] Result<Done> AddToLecture(Workspace& workspace, const views::AddToLecture& request);
+
+// Returns a script for the run, with its captions, notes and questions. An empty `title` keeps the
+// script's own.
+[[nodiscard]] Result<std::string> AuthoredScriptText(const Run& run, const std::string& title,
+                                                     bool as_lesson,
+                                                     KeptBranches kept = KeptBranches::kCurrent);
+
+// Returns whether the script `saved` has fewer clusters or pages than the script `source`.
+[[nodiscard]] bool OmitsSteps(std::string_view source, std::string_view saved);
+// Returns the question to ask before `text`, a script of `run`, replaces the existing file at
+// `path`. It is empty if that is the run's own file, unchanged, and `text` has all that it has.
+[[nodiscard]] raft::MsgId WhyAskBeforeSaving(const Document& run, const std::string& path,
+                                             std::string_view text);
+
+// Returns the script `text` with every text and header field in `language` alone, or in English
+// where it has no such translation. Comments and spacing stay as they are.
+[[nodiscard]] std::string InOneLanguage(std::string_view text, raft::Language language);
+
+}  // namespace app::session

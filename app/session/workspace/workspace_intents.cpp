@@ -1,0 +1,246 @@
+// When and how a `Workspace` carries out each of its intents.
+
+#include <algorithm>
+#include <memory>
+#include <string>
+#include <variant>
+
+#include "app/session/workspace/workspace.h"
+#include "raft/base/check.h"
+#include "raft/sim/script/history_commands.h"
+#include "raft/sim/script/setup_commands.h"
+#include "raft/sim/script/time_commands.h"
+
+namespace app::session {
+
+// Has one overload for each alternative of `views::SessionIntent`.
+struct Workspace::IntentHandler {
+    using Command = raft::sim::Command;
+    using GoTo = raft::sim::GoTo;
+    using Navigation = views::NarratorRequest::Kind;
+
+    Workspace& workspace;
+    Run& run = workspace.run();  // When the intent arrived.
+    Document& document = run.document();
+    LessonPlayer& lesson = run.lesson();
+
+    [[nodiscard]] bool narrating() const { return lesson.narrator().active(); }
+
+    // ---- Commands ----
+
+    void operator()(const views::RunCommandText& typed) const {
+        if (const auto command = run.jobs().Parse(typed.text)) (*this)(*command);
+    }
+    void operator()(const Command& command) const {
+        if (KindOf(command) == raft::sim::CommandKind::kQuestion) return Execute(command);
+        if (command.Is<raft::sim::Undo>() && lesson.narrator().HasTaskActions(run.history()))
+            return run.jobs().UndoInTask();
+        const bool is_redo = command.Is<raft::sim::Redo>();
+        if (command.Is<raft::sim::Undo, raft::sim::Redo>() && workspace.CanSwapRuns(is_redo))
+            return workspace.SwapRuns(is_redo);
+        lesson.FinishWayToSlide();
+        if (lesson.narrator().IsRequestedAction(command, run.cluster())) return lesson.NextPage();
+        if (auto error = lesson.RejectionReason(command); !error.empty())
+            return document.ReportError(std::move(error));
+        if (command.Is<raft::sim::MakeCluster>())
+            return static_cast<void>(workspace.StartCluster(command));
+        switch (lesson.activity()) {
+            case Activity::kOnPage:
+            case Activity::kInScene:
+                return ExecuteInSideRun(command);
+            case Activity::kFree:
+            case Activity::kInSideRun:
+            case Activity::kOnCaption:
+            case Activity::kInTask:
+                return Execute(command);
+        }
+    }
+
+    // Executes a command that the lesson has allowed.
+    void Execute(const Command& command, const JobQueue::OnError& on_error = {}) const {
+        const bool is_redo = command.Is<raft::sim::Redo>();
+        const bool undo_or_redo = is_redo || command.Is<raft::sim::Undo>();
+        const raft::sim::Position position = run.history().position();
+        const auto undone = document.undo_stack().NextUndone(run.history());
+        const bool replaces_undone = IsAction(command) && undone && undone->position == position;
+        if (!undo_or_redo && !replaces_undone &&
+            KindOf(command) != raft::sim::CommandKind::kQuestion)
+            lesson.DiscardUndoneFuture();
+        const auto step = undo_or_redo ? workspace.UndoOrRedoText(is_redo) : raft::LocalizedText();
+        run.jobs().Do(command, on_error);
+        // The picture does not show what happened to an action that lies ahead, or to a bookmark.
+        if (!step.empty() && run.history().position() == position &&
+            document.notice().text.empty()) {
+            document.SetNotice({raft::FormatText(
+                is_redo ? _("Redone: {step}") : _("Undone: {step}"), {{"step", step}})});
+        }
+        if (IsAction(command) && run.history().position().action_count > position.action_count) {
+            workspace.RetireLaterRuns(UndoLabelForOpening(run.script()));
+            // A task depends on its held timers.
+            if (!lesson.ProtectsPages()) document.ReleaseScriptTimers(true);
+        }
+        run.jobs().RunInitialSlices();
+    }
+
+    void ExecuteInSideRun(const Command& command) const {
+        RAFT_CHECK(workspace.Push(run.MakeSideRun()));
+        const IntentHandler side_run{workspace};
+        // A student sees the consequences at once; a presenter steps through them.
+        if (IsAction(command) && HasLessonLayout(run.script().kind)) side_run.document.Play();
+        // Shared, because a long command may fail after this call.
+        const auto refusal = std::make_shared<raft::LocalizedText>();
+        side_run.Execute(command, [refusal](const raft::LocalizedText& why) { *refusal = why; });
+        if (refusal->empty()) return;
+        // A command that was refused leaves the page as it was.
+        workspace.Return();
+        document.ReportError(*refusal);
+    }
+
+    // ---- Playback ----
+
+    void operator()(views::Play /*intent*/) const {
+        // Play runs a slide's cluster.
+        if (!lesson.InLesson() && lesson.ProtectsPages() && lesson.narrator().AllowsSideRun()) {
+            workspace.Push(run.MakeSideRun());
+            return workspace.run().document().Play();
+        }
+        narrating() ? lesson.narrator().SetRunning(true) : document.Play();
+    }
+    void operator()(views::Pause /*intent*/) const {
+        narrating() ? lesson.narrator().SetRunning(false) : document.Pause();
+    }
+    void operator()(views::SetAutoSpeed /*intent*/) const { document.SetAutoSpeed(); }
+    void operator()(const views::SetSpeed& set) const {
+        document.SetSpeed(raft::sim::SpeedFrom(set.speed));
+    }
+    void operator()(const views::StepForward& step) const {
+        lesson.DiscardUndoneFuture();
+        if (narrating()) return lesson.StepForward(step.key_events_only);
+        if (step.key_events_only && document.steps_by_summary())
+            return static_cast<void>(document.PlayToNextStop());
+        document.StepForward(step.key_events_only, [this] { return document.StepOne(); });
+    }
+    void operator()(const views::StepBack& step) const {
+        lesson.DiscardUndoneFuture();
+        if (narrating()) return lesson.StepBack(step.key_events_only);
+        if (step.key_events_only && document.steps_by_summary())
+            return static_cast<void>(document.GoToPreviousStop());
+        document.StepBack(step.key_events_only);
+    }
+    void operator()(const views::StepEvents& step) const {
+        lesson.DiscardUndoneFuture();
+        if (narrating()) return lesson.StepOneEvent();
+        document.Pause();
+        document.MarkNoticeOutdated();
+        int steps_done = 0;
+        while (steps_done < step.count && document.StepOne()) steps_done += 1;
+        if (steps_done > 0)
+            document.SetLastCommand(steps_done == 1 ? "step"
+                                                    : "step " + std::to_string(steps_done));
+    }
+    void operator()(const views::StepToNext& step) const {
+        lesson.DiscardUndoneFuture();
+        if (lesson.ProtectsPages()) return (*this)(Command(raft::sim::StepOnce{step.unit, 1}));
+        document.Pause();
+        document.MarkNoticeOutdated();
+        run.jobs().StepTo(step.unit);
+        run.jobs().RunInitialSlices();
+    }
+    void operator()(const views::GoToTime& seek) const {
+        lesson.DiscardUndoneFuture();
+        if (!lesson.ProtectsPages()) return document.Scrub(seek.at_us);
+        (*this)(Command(GoTo{.at = std::max<raft::sim::Micros>(seek.at_us, 0)}));
+    }
+    void operator()(const views::GoToEvent& seek) const {
+        (*this)(Command(GoTo{.kind = GoTo::Kind::kEvent, .event = seek.event_id}));
+    }
+
+    // ---- Opening ----
+
+    void operator()(const views::OpenScenario& open) const {
+        workspace.Open(open.script_text.empty() ? OpenChosenScript(open.path)
+                                                : OpenScriptText(open.path, open.script_text),
+                       open.is_on_top ? Placement::kOnTop : Placement::kAlone);
+    }
+    void operator()(const views::ResolveDamagedFile& answer) const {
+        auto failure = std::exchange(workspace.load_failure_, std::nullopt);
+        if (!failure || !answer.open_readable_part) return;
+        workspace.Open(std::move(failure->script.valid_prefix));
+        workspace.run().document().Pause();
+    }
+    void operator()(views::Restart /*intent*/) const { workspace.Restart(); }
+    void operator()(views::Return /*intent*/) const { workspace.Return(); }
+    void operator()(const views::ReopenRun& request) const { workspace.Reopen(request.run_id); }
+    void operator()(views::Quit /*intent*/) const { workspace.quit_requested_ = true; }
+
+    // ---- Lessons ----
+
+    void operator()(const views::NarratorRequest& request) const {
+        if (request.kind == Navigation::kBeginSideRun)
+            return static_cast<void>(workspace.Push(run.MakeSideRun()));
+        if (lesson.activity() == Activity::kInSideRun) {
+            if (!run.jobs().done()) run.jobs().Cancel();
+            if (!lesson.StepInSideRun(request)) workspace.Return();
+        } else if (lesson.activity() != Activity::kInScene) {
+            lesson.TurnPage(request);
+        } else if (request.kind == Navigation::kRetry) {
+            run.Begin(run.script());
+        } else if (!lesson.TurnScenePage(request)) {
+            const bool answers_question = run.script().kind != RunKind::kCounterexample;
+            workspace.Return();
+            if (answers_question && request.kind == Navigation::kNext)
+                workspace.run().lesson().ContinueAfterScene();
+        }
+    }
+    void operator()(const views::GoToSlide& jump) const {
+        workspace.ReturnToScript();
+        workspace.LeaveRun();
+        workspace.run().GoToPage(std::max<std::size_t>(jump.number, 1));
+    }
+    void operator()(const views::GiveAnswer& answer) const { lesson.Answer(answer.choice_index); }
+    void operator()(const views::ScrubPage& scrub) const { lesson.Scrub(scrub.fraction); }
+    void operator()(const views::WatchRun& watch) const { workspace.Push(run.MakeScene(watch)); }
+
+    // ---- Jobs ----
+
+    void operator()(views::CancelJob /*intent*/) const {
+        if (std::exchange(workspace.opening_, std::nullopt)) {
+            document.SetNotice({_("Cancelled. Nothing was changed."), raft::sim::Tone::kPlain});
+        } else if (!run.jobs().done()) {
+            workspace.deferred_intents_.clear();
+            run.jobs().Cancel();
+        }
+    }
+};
+
+template <class... Types>
+static bool IsOneOf(const views::SessionIntent& intent) {
+    return (std::holds_alternative<Types>(intent) || ...);
+}
+
+void Workspace::Apply(const views::SessionIntent& intent) {
+    KeepWhatIfRun();
+    if (!IsOneOf<views::ScrubPage>(intent)) run().lesson().EndScrubbing();
+    // These leave the run, or decide what becomes of its jobs.
+    const bool is_immediate =
+        IsOneOf<views::NarratorRequest, views::GoToSlide, views::Return, views::ReopenRun,
+                views::OpenScenario, views::Restart, views::Quit, views::ResolveDamagedFile,
+                views::CancelJob, views::WatchRun>(intent);
+    if (!is_immediate && !run().jobs().done()) return deferred_intents_.push_back(intent);
+    std::visit(IntentHandler{*this}, intent);
+    Push(run().TakeScene());
+}
+
+bool Workspace::AnswerByClick(const raft::course::Target& target) {
+    const bool is_answer = run().lesson().AnswerByClick(target);
+    Push(run().TakeScene());
+    return is_answer;
+}
+
+raft::sim::Status Workspace::Do(const raft::sim::Command& command) {
+    KeepWhatIfRun();
+    return command.Is<raft::sim::MakeCluster>() ? StartCluster(command)
+                                                : run().lesson().Do(command);
+}
+
+}  // namespace app::session
