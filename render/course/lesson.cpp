@@ -427,13 +427,23 @@ void DrawLessonBar(const View& view, const Rect& bar) {
     const float y = bar.center().y;
     const float logo_size = 24 * theme.scale;
     const Vec2 at{bar.min.x + theme.spacing.large, y};
-    if (InvisibleButtonAt("###home", {{at.x - 4, bar.min.y}, {at.x + logo_size + 4, bar.max.y}})) {
-        view.ui.Open(Page::kStart);
+    // A phone has no room for the word, and a picture without controls has no exit.
+    const bool names_exit = view.shows_controls && bar.width() >= 760 * theme.scale;
+    const char* const exit_label = view.Say(SpecOf(Action::kCourse).title);
+    const TextStyle exit_style{theme.accent, theme.font_size.body, FontKind::kSemiBold};
+    float left = at.x + logo_size + theme.spacing.medium;
+    if (names_exit) {
+        canvas.Text({left, y}, exit_label, exit_style);
+        left += canvas.MeasureText(exit_label, exit_style).x + theme.spacing.medium;
+        DrawIcon(canvas, Icon::kCaretRight, {left, y}, 10 * theme.scale, theme.text_muted);
+        left += theme.spacing.medium;
     }
+    if (InvisibleButtonAt("###home",
+                          {{at.x - 4, bar.min.y}, {left - theme.spacing.small, bar.max.y}}))
+        view.ui.Open(Page::kStart);
     TooltipForLastItem(view, view.Say(_("Back to the course")));
     DrawIcon(canvas, Icon::kLogo, at + Vec2{logo_size / 2, 0}, logo_size, theme.accent);
     const std::string title = LessonTitle(view);
-    const float left = at.x + logo_size + theme.spacing.medium;
     const float right = view.shows_controls ? DrawLessonBarControls(view, bar) : bar.max.x;
     TextStyle style{
         theme.text,

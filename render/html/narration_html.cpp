@@ -232,8 +232,10 @@ void WriteNarration(const View& view, HtmlWriter& html) {
 
 void WriteLessonTitle(const View& view, HtmlWriter& html) {
     const char* const home_label = view.Say(_("Back to the course"));
-    if (html.Button("home", "", {{"class", "home"}, {"aria-label", home_label}}))
+    if (html.OpenControl("button", "home", {{"class", "home"}, {"aria-label", home_label}}))
         view.ui.Open(Page::kStart);
+    html.Add("span", view.Say(SpecOf(Action::kCourse).title), {{"class", "wide"}});
+    html.Close();
     html.Add("h1", LessonTitle(view), {{"tabindex", "-1"}});
 }
 
