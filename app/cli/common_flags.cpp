@@ -8,7 +8,8 @@
 
 #include "app/os/files.h"
 #include "app/os/terminal.h"
-#include "app/session/workspace/session_file.h"
+#include "app/session/storage/export_paths.h"
+#include "app/session/workspace/open_script.h"
 #include "raft/sim/script/bug_table.h"
 #include "raft/sim/script/message_commands.h"
 #include "raft/sim/script/profiles.h"

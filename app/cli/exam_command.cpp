@@ -18,6 +18,7 @@
 #include "app/export/own_questions.h"
 #include "app/os/files.h"
 #include "app/os/terminal.h"
+#include "app/session/workspace/open_script.h"
 #include "raft/base/text.h"
 #include "raft/course/exam.h"
 

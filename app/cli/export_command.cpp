@@ -13,11 +13,12 @@
 #include "app/os/subprocess.h"
 #include "app/os/terminal.h"
 #include "app/session/runs/run.h"
+#include "app/session/runs/run_text.h"
 #include "app/session/scripts/link.h"
 #include "app/session/scripts/packed_text.h"
 #include "app/session/workspace/authoring.h"
+#include "app/session/workspace/open_script.h"
 #include "app/session/workspace/package_player.h"
-#include "app/session/workspace/session_file.h"
 #include "raft/base/text.h"
 
 namespace app::cli {

@@ -20,6 +20,7 @@
 #include "app/session/runs/run.h"
 #include "app/session/scripts/json.h"
 #include "app/session/scripts/link.h"
+#include "app/session/workspace/open_script.h"
 #include "raft/base/text.h"
 #include "raft/course/choices.h"
 #include "raft/sim/events/translator.h"

@@ -4,6 +4,7 @@
 #include "app/cli/subcommands.h"
 #include "app/session/scripts/json.h"
 #include "app/session/scripts/link.h"
+#include "app/session/workspace/run_links.h"
 
 namespace app::cli {
 

@@ -13,7 +13,8 @@
 #include "app/export/slide_files.h"
 #include "app/os/files.h"
 #include "app/os/terminal.h"
-#include "app/session/workspace/session_file.h"
+#include "app/session/storage/export_paths.h"
+#include "app/session/workspace/open_script.h"
 #include "render/state/view_kinds.h"
 
 namespace app::cli {

@@ -11,7 +11,7 @@
 
 #include "app/cli/command_line.h"
 #include "app/export/image.h"
-#include "app/session/workspace/session_file.h"
+#include "app/session/workspace/start.h"
 #include "render/widgets/theme.h"
 
 namespace app::cli {

@@ -5,6 +5,7 @@
 #include "app/cli/common_flags.h"
 #include "app/cli/subcommands.h"
 #include "app/os/terminal.h"
+#include "app/session/workspace/start.h"
 
 namespace app::cli {
 

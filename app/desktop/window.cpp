@@ -29,7 +29,9 @@
 #include "app/session/loop/main_loop.h"
 #include "app/session/scripts/scenarios.h"
 #include "app/session/storage/settings.h"
-#include "app/session/workspace/session_file.h"
+#include "app/session/workspace/open_script.h"
+#include "app/session/workspace/run_links.h"
+#include "app/session/workspace/start.h"
 #include "app/session/workspace/workspace.h"
 #include "imgui.h"
 #include "imgui_impl_glfw.h"
@@ -451,45 +453,48 @@ class ScriptReloader {
     // Whether there is a file to poll every `FileWatcher::kPollInterval`.
     [[nodiscard]] bool watches_file() const {
         std::error_code error;
-        return !workspace_.saved_run().script().saved_session &&
-               std::filesystem::is_regular_file(workspace_.saved_run().script().path_or_id, error);
+        return std::filesystem::is_regular_file(workspace_.watched_path(), error);
     }
     // Polls the file. Returns true if a redraw is needed.
     bool PollFile() {
-        const std::string path = workspace_.saved_run().script().saved_session
-                                     ? ""
-                                     : workspace_.saved_run().script().path_or_id;
-        if (!watcher_.Changed(path, clock_.Lap())) return false;
+        // A reload would take the place of whatever is being loaded.
+        if (workspace_.pending_jobs() != nullptr) return false;
+        const std::string path = workspace_.watched_path();
+        const session::Work& work = workspace_.script_work();
+        // The file may have changed while its work was not on screen.
+        const bool is_reopened = std::exchange(work_id_, work.id()) != work.id() &&
+                                 !work.file().path.empty() && watches_file();
+        if (!watcher_.Changed(path, clock_.Lap()) && !is_reopened) return false;
+        if (ui_.toast_text == message_) ui_.toast_text.clear();
         auto loaded = session::LoadScript(path);
-        ui_.toast_text = loaded.ok() ? "" : loaded.error().In(ui_.language);
-        if (loaded.ok()) Show(path, std::move(loaded.value()));
+        message_ = (loaded.ok() ? Reload(path, loaded.value()) : loaded.error()).In(ui_.language);
+        if (!message_.empty()) ui_.toast_text = message_;
         return true;
     }
 
   private:
-    void Show(const std::string& path, session::LoadedScript script) {
-        const auto report = [&](const raft::LocalizedText& message) {
-            ui_.toast_text = message.In(ui_.language);
-        };
-        std::optional<raft::sim::ScriptProblem> problem;
-        if (RecordsAnswers(script.kind)) {
-            problem = raft::sim::CheckScript(script.script, raft::sim::kQuickCheckEvents);
-            if (!problem)
-                problem = raft::sim::CheckScenes(script.script, raft::sim::kQuickCheckEvents);
-        }
-        if (!workspace_.ReloadScript(std::move(script))) {
-            return report(raft::FormatText(
-                _("{file} has changed. Press {keys} to reload it and discard your actions."),
+    // Returns what the user should be told, if anything.
+    raft::LocalizedText Reload(const std::string& path, const session::LoadedScript& script) {
+        const session::FileChange change = workspace_.ReloadScript(script);
+        if (change == session::FileChange::kDeferred) {
+            return raft::FormatText(
+                _("{file} has changed. Press {keys} to reload it; your version stays in Recent "
+                  "work."),
                 {{"file", path},
-                 {"keys", views::ShortcutLabel(views::Action::kRestart, ui_.language)}}));
+                 {"keys", views::ShortcutLabel(views::Action::kRestart, ui_.language)}});
         }
-        if (!problem) return;
-        report(raft::FormatText(_("{file}: {sentence}"),
-                                {{"file", path}, {"sentence", problem->message}}));
+        if (change == session::FileChange::kNone || !RecordsAnswers(script.kind)) return {};
+        auto problem = raft::sim::CheckScript(script.script, raft::sim::kQuickCheckEvents);
+        if (!problem) problem = raft::sim::CheckScenes(script.script, raft::sim::kQuickCheckEvents);
+        if (!problem) return {};
+        return raft::FormatText(_("{file}: {sentence}"),
+                                {{"file", path}, {"sentence", problem->message}});
     }
 
     session::Workspace& workspace_;
     views::UiState& ui_;
+    session::WorkId work_id_ = 0;
+    std::string message_{};  // About the previous change.
     FileWatcher watcher_{};
     session::Stopwatch clock_{};
 };
@@ -578,12 +583,11 @@ void RunLoop(GLFWwindow* window, session::MainLoop& loop, session::Workspace& wo
 static int RunWindow(const cli::WindowOptions& options) {
     CloseOwnConsole();
     const TerminationSignals signals(glfwPostEmptyEvent);
-    const LockedFile locked_file(session::SessionFilePath());
-    session::SessionFile file(locked_file.path());
+    const InstanceLock lock(UserFilePath(UserFolder::kState, "window.lock"));
     // A second window starts a new session.
     session::StartOptions start = options.start;
-    start.new_session = start.new_session || !locked_file.is_first_instance();
-    auto workspace = session::StartWorkspace(start, file);
+    start.new_session = start.new_session || !lock.is_first_instance();
+    auto workspace = session::StartWorkspace(start, session::LastSessionPath());
     const raft::Language output_language = options.language.value_or(LanguageOfLocale());
     const auto fail = [&](const raft::LocalizedText& message) {
         AlertIfUnseen(message.In(output_language));
@@ -617,7 +621,7 @@ static int RunWindow(const cli::WindowOptions& options) {
         return SurfaceOf(glfw_window);
     };
     exports::WindowRecorder recorder;
-    session::MainLoop loop(begin_frame, gui, workspace.value(), ui, file, settings,
+    session::MainLoop loop(begin_frame, gui, workspace.value(), ui, settings,
                            PlatformOf(glfw_window, recorder));
     RunLoop(glfw_window, loop, workspace.value(), ui, recorder, signals);
     ImGui_ImplGlfw_Shutdown();

@@ -15,7 +15,8 @@
 #include "app/export/slide_files.h"
 #include "app/export/video.h"
 #include "app/os/desktop.h"
-#include "app/session/workspace/session_file.h"
+#include "app/session/runs/run_text.h"
+#include "app/session/workspace/workspace.h"
 #include "raft/sim/script/lesson_commands.h"
 
 namespace app::exports {

@@ -9,8 +9,9 @@
 
 #include "app/export/zip_archive.h"
 #include "app/os/files.h"
+#include "app/session/storage/export_paths.h"
 #include "app/session/workspace/package_player.h"
-#include "app/session/workspace/session_file.h"
+#include "app/session/workspace/workspace.h"
 #include "raft/base/text.h"
 #include "render/course/page_content.h"
 #include "render/widgets/svg_canvas.h"

@@ -22,13 +22,6 @@ Error CannotWrite(const std::string& path) {
                                   {{"path", path}, {"why", std::strerror(errno)}})};
 }
 
-std::string Numbered(const std::string& path, int number) {
-    if (number == 1) return path;
-    const files::path full_path(path);
-    const std::string name = full_path.stem().string() + "-" + std::to_string(number);
-    return (full_path.parent_path() / (name + full_path.extension().string())).string();
-}
-
 }  // namespace
 
 // ---- Whole files ----
@@ -117,19 +110,12 @@ bool FileWatcher::Changed(const std::string& path, raft::Micros elapsed) {
 
 // ---- Locking a file ----
 
-LockedFile::LockedFile(const std::string& path) : path_(path) {
+InstanceLock::InstanceLock(const std::string& path) {
     if (path.empty()) return;
     std::error_code error;
     files::create_directories(files::path(path).parent_path(), error);
-    for (int number = 1;; ++number) {
-        const std::string candidate = Numbered(path, number);
-        lock_ = native::TryLock(candidate + ".lock");
-        if (!lock_.ok() && errno == EWOULDBLOCK) continue;
-        if (!lock_.ok()) return;
-        path_ = candidate;
-        is_first_instance_ = number == 1;
-        return;
-    }
+    lock_ = native::TryLock(path);
+    is_first_instance_ = lock_.ok() || errno != EWOULDBLOCK;
 }
 
 }  // namespace app

@@ -130,20 +130,16 @@ class FileWatcher {
 // locking is impossible, the result is not `ok`.
 [[nodiscard]] UniqueFd LockFolder(const std::string& folder);
 
-// Claims a path for this process by locking PATH.lock. The operating system releases the lock
-// however the process ends.
-class LockedFile {
+// Locks the file at `path` for this process. The operating system releases the lock however the
+// process ends.
+class InstanceLock {
   public:
-    // Claims `path` or, if that is taken, the first free one of NAME-2.EXT, NAME-3.EXT and so on.
-    // If locking is impossible, uses `path` unlocked. An empty `path` claims nothing.
-    explicit LockedFile(const std::string& path);
+    explicit InstanceLock(const std::string& path);
 
-    [[nodiscard]] const std::string& path() const { return path_; }
-    // Whether `path` itself was free, that is, no other window holds it.
+    // False only if another process holds the lock.
     [[nodiscard]] bool is_first_instance() const { return is_first_instance_; }
 
   private:
-    std::string path_{};
     bool is_first_instance_ = true;
     UniqueFd lock_{-1};
 };

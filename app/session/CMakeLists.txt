@@ -12,7 +12,9 @@ raftarium_library(app
     scripts/saved_session.cpp
     scripts/scenarios.cpp
     storage/background_save.cpp
+    storage/export_paths.cpp
     storage/settings.cpp
+    storage/work_store.cpp
     runs/analyses.cpp
     runs/comparison.cpp
     runs/document.cpp
@@ -23,18 +25,23 @@ raftarium_library(app
     runs/lesson_player.cpp
     runs/page_scrubber.cpp
     runs/run.cpp
+    runs/run_text.cpp
     runs/time_spec.cpp
     runs/undo_stack.cpp
     workspace/address.cpp
     workspace/authoring.cpp
     workspace/clicker.cpp
     workspace/demo_cluster.cpp
-    workspace/kept_runs.cpp
     workspace/learning.cpp
+    workspace/open_script.cpp
     workspace/package_player.cpp
-    workspace/session_file.cpp
+    workspace/recent_work.cpp
+    workspace/run_links.cpp
+    workspace/start.cpp
+    workspace/work.cpp
     workspace/workspace.cpp
     workspace/workspace_intents.cpp
+    workspace/workspace_opening.cpp
     loop/frame.cpp
     loop/main_loop.cpp
     loop/projector.cpp)

@@ -22,16 +22,21 @@
 #include "app/os/locale.h"
 #include "app/session/loop/main_loop.h"
 #include "app/session/runs/drive.h"
+#include "app/session/runs/run_text.h"
 #include "app/session/scripts/link.h"
+#include "app/session/scripts/parse_values.h"
 #include "app/session/workspace/address.h"
 #include "app/session/workspace/authoring.h"
 #include "app/session/workspace/clicker.h"
 #include "app/session/workspace/package_player.h"
+#include "app/session/workspace/run_links.h"
+#include "app/session/workspace/start.h"
 #include "app/web/browser_glyphs.h"
 #include "app/web/web_platform.h"
 #include "imgui.h"
 #include "imgui_internal.h"
 #include "raft/base/embedded_catalogs.h"
+#include "raft/base/text.h"
 #include "raft/sim/events/translator.h"
 #include "render/actions/actions.h"
 #include "render/state/html_state.h"
@@ -49,6 +54,9 @@ struct LaunchRequest {
     // What the browser reports: "dark", "still" (reduced motion), "touch" (a touch screen),
     // "embedded" (in a frame), "revisit" (see `LinkContext::is_revisit`).
     std::string circumstances{};
+    // The result of `work_ids` before a reload. If it is empty, the last work of any tab is
+    // resumed.
+    std::string work_ids{};
 
     [[nodiscard]] bool Has(const char* word) const {
         return circumstances.find(word) != std::string::npos;
@@ -56,11 +64,17 @@ struct LaunchRequest {
 };
 
 // Returns the autosaved session, unless a link is about to replace it.
-app::session::Workspace FirstWorkspace(const LaunchRequest& request,
-                                       app::session::SessionFile& file) {
-    const bool resumes = request.link.empty() || request.Has("revisit");
+app::session::Workspace FirstWorkspace(const LaunchRequest& request) {
+    app::session::StartOptions options{.new_session =
+                                           !request.link.empty() && !request.Has("revisit")};
+    if (!request.work_ids.empty()) {
+        options.earlier_ids.emplace();
+        for (const std::string_view word : raft::SplitAt(request.work_ids, ' '))
+            options.earlier_ids->push_back(
+                app::session::ParseExactNumber<app::session::WorkId>(word).value_or(0));
+    }
     auto workspace =
-        std::move(app::session::StartWorkspace({.new_session = !resumes}, file).value());
+        std::move(app::session::StartWorkspace(options, app::session::LastSessionPath()).value());
     workspace.Narrate();
     if (!request.link.empty()) workspace.FinishWork();
     return workspace;
@@ -72,7 +86,7 @@ using render::views::Page;
 // The whole application state. It lives as long as the page.
 struct WebApp {
     explicit WebApp(const LaunchRequest& request)
-        : launch(request), ui(Remembered()), workspace(FirstWorkspace(request, file)) {
+        : launch(request), ui(Remembered()), workspace(FirstWorkspace(request)) {
         ui.link_base_url = request.base_url;
         if (ui.show_start_page_at_launch && request.link.empty()) ui.Open(Page::kStart);
         // A tool that an address opens was opened from no run, so it leads back to the start page.
@@ -95,7 +109,6 @@ struct WebApp {
     [[nodiscard]] std::string SuspendView();
 
     LaunchRequest launch;
-    app::session::SessionFile file{app::session::SessionFilePath()};
     app::session::SettingsFile settings{app::session::SettingsPath()};
     render::views::UiState ui{};
     app::session::Workspace workspace;
@@ -329,7 +342,7 @@ void WebApp::Begin() {
     if (HasGpu()) UseWebGl();
     gui = std::make_unique<app::session::Gui>(1.0F, HasGpu() ? nullptr : &DrawInSoftware<false>);
     UseBrowsersClipboard();
-    loop = std::make_unique<app::session::MainLoop>(BeginFrame, *gui, workspace, ui, file, settings,
+    loop = std::make_unique<app::session::MainLoop>(BeginFrame, *gui, workspace, ui, settings,
                                                     std::move(platform));
 }
 
@@ -343,12 +356,12 @@ void WebApp::OpenView(const std::string& address, const std::string& suspended_s
     request.link = address;
     // An instance that draws the still images opens one view after another.
     std::error_code error;
-    std::filesystem::create_directories(std::filesystem::path(file.path()).parent_path(), error);
-    std::filesystem::remove(file.path(), error);
+    const std::filesystem::path last_path = app::session::LastSessionPath();
+    std::filesystem::remove_all(last_path.parent_path(), error);
+    std::filesystem::create_directories(last_path.parent_path(), error);
     if (resumes && state.contains("session")) {
         // Without a link, the autosaved session is opened.
-        if (app::WriteFileAtomically(file.path(), state.value("session", "")).ok())
-            request.link = "";
+        if (app::WriteFileAtomically(last_path, state.value("session", "")).ok()) request.link = "";
     } else if (resumes && link.ok() && state["page"] != state["start-page"]) {
         app::session::Link resumed_link = view_link;
         resumed_link.page = state.value("page", std::size_t{1});
@@ -357,7 +370,7 @@ void WebApp::OpenView(const std::string& address, const std::string& suspended_s
     }
     ui = Remembered();
     ui.link_base_url = request.base_url;
-    workspace = FirstWorkspace(request, file);
+    workspace = FirstWorkspace(request);
     if (!request.link.empty()) OpenLink(request.link, false);
     workspace.FinishWork();
     if (address.empty() && !resumes) ui.Open(Page::kStart);
@@ -649,6 +662,15 @@ EMSCRIPTEN_KEEPALIVE void save_now() {
     web_app->loop->Flush();
 }
 
+// Returns `RecentWork::ids` and a final 0, separated by spaces. Valid until another string is
+// returned.
+EMSCRIPTEN_KEEPALIVE const char* work_ids() {
+    std::string& text = web_app->returned_string;
+    text.clear();
+    for (const auto id : web_app->workspace.recent().ids()) text += std::to_string(id) + " ";
+    return text.append("0").c_str();
+}
+
 // Whether the browser's database currently fails to keep the program's files.
 EMSCRIPTEN_KEEPALIVE void set_storage_fails(bool fails) {
     raft::LocalizedText error;
@@ -724,7 +746,6 @@ EMSCRIPTEN_KEEPALIVE const char* answer(const char* line) {
 
 // The page's URL has changed.
 EMSCRIPTEN_KEEPALIVE void open_link(const char* link, bool is_revisit) {
-    web_app->loop->Flush();  // A lesson is restored from its autosave.
     web_app->OpenLink(link, is_revisit);
     web_app->loop->Wake();
 }
@@ -798,7 +819,7 @@ EMSCRIPTEN_KEEPALIVE void dropped(const char* path) {
 
 int main(int argc, char** argv) {
     const auto argument = [&](int i) { return std::string(i < argc ? argv[i] : ""); };
-    web_app = new WebApp({argument(1), argument(2), argument(3), argument(4)});
+    web_app = new WebApp({argument(1), argument(2), argument(3), argument(4), argument(5)});
     web_app->Begin();
     return 0;
 }

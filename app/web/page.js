@@ -488,8 +488,10 @@ window.addEventListener('storage', ({key}) => key === kProgressKey && isRunning 
 
 // ---- Persistent storage ----
 
+const kHome = '/home/user';
 let store = null;  // Null if nothing is persisted, as in an embedded page.
-let changed = false;
+const changedPaths = new Set();  // Not yet passed to `store`.
+let mirrorFile = null;  // Passes a stored file to the program, once that has a file system.
 let storageFails = false;  // The program shows this on every screen.
 
 function setStorageFails(fails) {
@@ -506,21 +508,35 @@ function reportStorageFailure() {
          '浏览器存储没有响应，新的进度不会保存。之前保存的内容不受影响，可以打开新标签页再试。');
 }
 
-// Returns all files below `folder` as [relative path, bytes].
-function filesIn(folder) {
-  const {FS} = program;
-  return FS.readdir(folder).filter(name => name !== '.' && name !== '..').flatMap(name => {
-    const path = `${folder}/${name}`;
-    if (!FS.isDir(FS.stat(path).mode)) return [[`/${name}`, FS.readFile(path)]];
-    return filesIn(path).map(([below, bytes]) => [`/${name}${below}`, bytes]);
-  });
+// The ids of this tab's work, which a reload must show again whatever other tabs have done since.
+const kWorkKey = 'raftarium work';
+const earlierWorkIds = () =>
+    tryStorage(() => sessionStorage.getItem(kWorkKey)) ?? (store?.hasOtherTabs ? '0' : '');
+const rememberWorkIds = () => tryStorage(() => sessionStorage.setItem(kWorkKey, read('work_ids')));
+
+// Gives the program the stored files, and from now on follows its changes and those of other tabs.
+function mirrorFiles(FS) {
+  const {rename, unlink} = FS;
+  mirrorFile = (path, contents) => {
+    FS.mkdirTree(path.replace(/[^/]*$/, ''));
+    if (contents) FS.writeFile(path, contents);
+    else if (FS.analyzePath(path).exists) unlink(path);
+  };
+  for (const [path, {contents}] of store?.files ?? []) mirrorFile(path, contents);
+  const note = path => path.startsWith(kHome) && changedPaths.add(path);
+  // The program saves a file by renaming a temporary one.
+  FS.rename = (from, to) => { rename(from, to); note(to); };
+  FS.unlink = path => { unlink(path); note(path); };
 }
 
 function persistFiles() {
-  if (!changed || !store) return;
-  changed = false;
-  const files = filesIn(program.ENV.HOME).map(([path, bytes]) => [store.home + path, bytes]);
-  store.write(new Map(files)).then(() => setStorageFails(false), () => {
+  if (changedPaths.size === 0 || !store) return;
+  const paths = [...changedPaths];
+  changedPaths.clear();
+  rememberWorkIds();
+  const {FS} = program;
+  const contentsOf = path => FS.analyzePath(path).exists ? FS.readFile(path) : null;
+  store.write(paths, contentsOf).then(() => setStorageFails(false), () => {
     store?.close();
     reportStorageFailure();
   });
@@ -548,11 +564,15 @@ function leave() {
     for (let i = 0; i < 2 && drawsFrames && !canvas.hidden; ++i) program._draw_only();
     if (program._has_new_progress()) shareProgress();
     program._save_now();
+    if (store) rememberWorkIds();
   }
   persistFiles();
   store?.close();
 }
-document.addEventListener('visibilitychange', () => document.hidden && leave());
+document.addEventListener('visibilitychange', () => {
+  // A tab that the browser has frozen has missed what the others announced.
+  document.hidden ? leave() : store?.refresh().catch(() => {});
+});
 window.addEventListener('pagehide', leave);
 // The browser words this question itself. An embedded page must not hold up the one around it.
 window.addEventListener('beforeunload', event => {
@@ -864,7 +884,7 @@ async function awaitStore(reading) {
 }
 
 function prepare({FS, ENV}, script) {
-  ENV.HOME = store?.home ?? '/home/0';
+  ENV.HOME = kHome;
   ENV.LANG = navigator.language.replace('-', '_') + '.UTF-8';
   FS.mkdirTree(ENV.HOME);
   FS.mkdir(kDownloads);
@@ -872,13 +892,7 @@ function prepare({FS, ENV}, script) {
   if (script) FS.writeFile(kFetched, script);
   if (packageText) openPackage(FS);
   if (sharedProgress()) FS.writeFile(kSharedProgress, sharedProgress());
-  for (const [path, bytes] of store?.files ?? []) {
-    FS.mkdirTree(path.replace(/[^/]*$/, ''));
-    FS.writeFile(path, bytes);
-  }
-  // The program saves a file by renaming a temporary one, so a rename signals a change.
-  const {rename} = FS;
-  FS.rename = (from, to) => { changed = true; rename(from, to); };
+  mirrorFiles(FS);
 }
 
 function instantiate(compiled, script) {
@@ -900,7 +914,7 @@ function drawFirstFrame(module) {
   const own = hosted ? new URL('index.html', location).href : location.href.split('#')[0];
   // The address of a package is on the student's disk or behind a login.
   const base = packageText ? '' : own;
-  module.callMain([base, currentLink(), kFetched, circumstances]);
+  module.callMain([base, currentLink(), kFetched, circumstances, earlierWorkIds()]);
   // The first frame decides the layout, and thereby the size of the canvas.
   for (let i = 0; i < 2; ++i) {
     fit(module);
@@ -933,7 +947,7 @@ async function start(nextPart, requestedTranslations) {
   const catalog = nextPart();
   const compiled = nextPart().then(WebAssembly.compile);
   await takeNewVersion();
-  const reading = embedded || packageText ? null : FileStore.read().catch(() => null);
+  const reading = embedded || packageText ? null : FileStore.read((...file) => store && mirrorFile?.(...file)).catch(() => null);
   const script = fetchedUrl && await fetch(fetchedUrl)
       .then(answer => answer.ok ? answer.text() : '').catch(() => '');
   await compiled;

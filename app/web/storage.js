@@ -1,24 +1,10 @@
-// Persists the program's files in the browser's database between visits.
+// Persists the program's files in the browser's database, which all tabs share.
 //
 // WebKit freezes a page that the user leaves, together with its open transactions, and the next
-// visit then blocks forever. Each transaction is therefore committed immediately.
+// visit then blocks forever. Each transaction is therefore committed immediately, and cannot read a
+// file before it writes it. Instead, a write adds a record under a new key, "PATH STAMP", and deletes
+// the one that this tab knew. If two tabs write at once, both records stay until `refresh` decides.
 'use strict';
-
-// Returns the lowest number that no other tab has locked, so that each tab has its own session.
-async function acquireTabNumber() {
-  if (!navigator.locks) return 1;
-  const take = number => new Promise(resolve => {
-    navigator.locks.request(`raftarium-${number}`, {ifAvailable: true}, lock => {
-      resolve(lock !== null);
-      return new Promise(free => window.addEventListener('pagehide', free));
-    }).catch(() => resolve(true));
-  });
-  for (let number = 1;; ++number) {
-    if (await take(number)) return number;
-    await pause(400);  // After a reload, the previous page may still hold the lock.
-    if (await take(number)) return number;
-  }
-}
 
 const pause = milliseconds => new Promise(resolve => setTimeout(resolve, milliseconds));
 
@@ -27,55 +13,136 @@ const resultOf = request => new Promise((resolve, reject) => {
   request.onerror = () => reject(request.error);
 });
 
-class FileStore {
-  home = '/home/0';
-  files = new Map();  // The database's contents: bytes by path.
-  #database = null;
+// Returns whether the web app is open in another tab, and lets later tabs know of this one.
+async function joinTabs() {
+  if (!navigator.locks) return false;
+  const others = await navigator.locks.query().then(({held}) => held, () => []);
+  navigator.locks.request('raftarium', {mode: 'shared'},
+                          () => new Promise(free => window.addEventListener('pagehide', free))).catch(() => {});
+  return others.some(lock => lock.name === 'raftarium');
+}
 
-  // Reads this tab's files. The promise may be rejected or never settle.
-  static async read() {
+// Stamps sort by time, and fit the 64 bits of a `WorkId`.
+const newStamp = () => Date.now() + String(Math.floor(Math.random() * 1e6)).padStart(6, '0');
+const partsOfKey = key => key.match(/^(.*) (\d+)$/).slice(1);
+
+// Returns `WorkRecord::version` (app/session/storage/work_store.h), or null for another kind of file.
+function versionOf(path, contents) {
+  if (!/\/work\/\d+\.raft$/.test(path)) return null;
+  return new TextDecoder().decode(contents.subarray(0, 200)).match(/"version":(\d+)/)?.[1];
+}
+
+class FileStore {
+  files = new Map();  // What this tab knows of the database: {key, contents} by path.
+  hasOtherTabs = false;  // When this one was opened.
+  #onchange;
+  #database = null;
+  #channel = new BroadcastChannel('raftarium files');
+  #refreshed = Promise.resolve();
+  #unwrittenPaths = new Set();  // The database lacks what the program has last written there.
+
+  // `onchange(path, contents)` is told of each file that another tab has written, or has deleted if
+  // `contents` is undefined. The promise may be rejected or never settle.
+  static async read(onchange) {
     const result = new FileStore();
-    result.home = `/home/${await acquireTabNumber()}`;
-    await result.#open();
-    const store = result.#store('readonly');
-    const asked = [store.getAllKeys(), store.getAll()].map(resultOf);
-    store.transaction.commit();
-    const [paths, files] = await Promise.all(asked);
-    files.forEach(
-        ({contents}, i) => contents && result.files.set(paths[i], new Uint8Array(contents)));
+    result.#onchange = onchange;
+    result.hasOtherTabs = await joinTabs();
+    result.#channel.onmessage = () => result.refresh().catch(() => {});
+    await result.refresh();
     return result;
   }
 
   async #open() {
-    const request = indexedDB.open(this.home);
-    request.onupgradeneeded = () => request.result.createObjectStore('FILE_DATA');
+    const request = indexedDB.open('raftarium');
+    request.onupgradeneeded = () => request.result.createObjectStore('files');
     this.#database = await resultOf(request);
   }
 
-  #store(mode) { return this.#database.transaction('FILE_DATA', mode).objectStore('FILE_DATA'); }
+  // Makes the requests that `use` returns in one transaction, and returns their results.
+  async #transact(mode, use) {
+    if (!this.#database) await this.#open();
+    const transaction = this.#database.transaction('files', mode);
+    const requests = use(transaction.objectStore('files'));
+    transaction.commit();
+    await new Promise((oncomplete, onabort) => Object.assign(transaction, {oncomplete, onabort}));
+    return requests.map(request => request.result);
+  }
 
   close() {
     this.#database?.close();
     this.#database = null;
   }
 
-  // Replaces the database's contents with `files`, writing only those that changed.
-  async write(files) {
-    if (!this.#database) await this.#open();
-    const store = this.#store('readwrite');
-    for (const path of this.files.keys()) {
-      if (!files.has(path)) store.delete(path);
+  // Reads what other tabs have changed.
+  refresh() {
+    return this.#refreshed = this.#refreshed.catch(() => {}).then(() => this.#readChanges());
+  }
+
+  async #readChanges() {
+    let known;
+    const [keys] = await this.#transact('readonly', store => {
+      known = new Map(this.files);
+      return [store.getAllKeys()];
+    });
+    const contentsOf = new Map([...known.values()].map(file => [file.key, file.contents]));
+    const newKeys = keys.filter(key => !contentsOf.has(key));
+    const read = await this.#transact('readonly', store => newKeys.map(key => store.get(key)));
+    if (read.includes(undefined)) return this.#readChanges();  // It was replaced meanwhile.
+    newKeys.forEach((key, i) => contentsOf.set(key, read[i]));
+
+    const found = new Map();
+    const rivals = [];
+    for (const key of keys) {
+      const [path] = partsOfKey(key);
+      const file = {key, contents: contentsOf.get(key)};
+      found.has(path) ? rivals.push(file) : found.set(path, file);
     }
-    for (const [path, contents] of files) {
-      if (indexedDB.cmp(contents, this.files.get(path) ?? '') !== 0) store.put({contents}, path);
+    if (rivals.length > 0 && await this.#separate(rivals, found)) return this.#readChanges();
+    for (const path of new Set([...known.keys(), ...found.keys()])) {
+      const hasNewerWrite = this.files.get(path) !== known.get(path) || this.#unwrittenPaths.has(path);
+      if (hasNewerWrite || found.get(path)?.key === known.get(path)?.key) continue;
+      found.has(path) ? this.files.set(path, found.get(path)) : this.files.delete(path);
+      this.#onchange(path, found.get(path)?.contents);
     }
-    this.files = files;
-    store.transaction.commit();
-    await new Promise(
-        (oncomplete, onabort) => Object.assign(store.transaction, {oncomplete, onabort}))
-        .catch(error => {
-          this.files = new Map();  // Write all files next time.
-          throw error;
-        });
+  }
+
+  // The first writer keeps a path, as on the desktop. Another version of a piece of work gets its
+  // stamp as a new id, so all tabs reach the same result. Returns false if the database refuses.
+  #separate(rivals, firstByPath) {
+    return this.#transact('readwrite', store => rivals.map(({key, contents}) => {
+      const [path, stamp] = partsOfKey(key);
+      if (versionOf(path, contents) !== versionOf(path, firstByPath.get(path).contents))
+        store.put(contents, `${path.replace(/\d+\.raft$/, `${stamp}.raft`)} ${stamp}`);
+      return store.delete(key);
+    })).then(() => true, () => false);
+  }
+
+  // Stores the files at `paths`, and any whose write has failed. `read` returns the contents of one,
+  // or null if it was deleted.
+  async write(paths, read) {
+    const changes = [...new Set([...this.#unwrittenPaths, ...paths])].map(path => [path, read(path)]);
+    // Until a change is in a transaction, a refresh must not replace its file.
+    for (const [path] of changes) this.#unwrittenPaths.add(path);
+    let before = this.files;
+    try {
+      await this.#transact('readwrite', store => {
+        before = new Map(this.files);
+        for (const [path, contents] of changes) {
+          const key = `${path} ${newStamp()}`;
+          if (contents) store.put(contents, key);
+          if (before.has(path)) store.delete(before.get(path).key);
+          contents ? this.files.set(path, {key, contents}) : this.files.delete(path);
+          this.#unwrittenPaths.delete(path);
+        }
+        return [];
+      });
+    } catch (error) {
+      for (const [path] of changes) {
+        this.#unwrittenPaths.add(path);
+        before.has(path) ? this.files.set(path, before.get(path)) : this.files.delete(path);
+      }
+      throw error;
+    }
+    this.#channel.postMessage('changed');
   }
 }

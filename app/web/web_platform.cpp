@@ -15,7 +15,7 @@
 #include "app/export/slides.h"
 #include "app/os/files.h"
 #include "app/session/scripts/assets.h"
-#include "app/session/workspace/session_file.h"
+#include "app/session/storage/export_paths.h"
 
 namespace app::web {
 

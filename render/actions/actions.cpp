@@ -570,8 +570,8 @@ std::vector<ActionSpec> AppearanceActions() {
 // sandbox run for it, starts a new cluster.
 void GoToSandbox(const View& view) {
     view.ui.Open(Page::kSession);
-    if (const std::size_t id = view.app_state.sandbox_run_id; id != 0)
-        return view.PostIntent(ReopenRun{id});
+    if (const std::uint64_t id = view.app_state.sandbox_work_id; id != 0)
+        return view.PostIntent(ReopenWork{id});
     if (view.app_state.script_path_or_id.empty()) return;
     view.Do(sim::MakeCluster{.use_simple_options = true});
     view.PostIntent(Play{});
@@ -597,6 +597,8 @@ std::vector<ActionSpec> ProgramActions() {
                      {Global(kCtrl | ImGuiKey_K), '/'}, Dialog::kPalette, Action::kPalette),
         DialogAction(_("Open file…"), _("Open a script, a saved session or a JSON trace."), {},
                      Dialog::kOpen, Action::kOpen),
+        DialogAction(_("Recent work"), _("Reopen a run, a lecture or a lesson that was closed."),
+                     {}, Dialog::kRecentWork, Action::kRecentWork),
         DialogAction(_("Share"), _("Links, figures, videos and lessons for students."), {},
                      Dialog::kShareMenu, Action::kShare),
         DialogAction(_("Menu"), _("Files, settings and help."), {}, Dialog::kMainMenu,

@@ -60,6 +60,7 @@ enum class Action : std::uint8_t {
     kAuthor,
     kAddToLecture,
     kOpen,
+    kRecentWork,
     kSave,
     kScreenshot,
     kExport,

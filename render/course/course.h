@@ -63,6 +63,8 @@ void DrawMockExamPage(const View& view, const Rect& area);
 void DrawScenariosPage(const View& view, const Rect& area);
 
 void DrawFileBrowser(const View& view, Vec2 screen);
+// Draws the dialog that lists recent work.
+void DrawRecentWork(const View& view, Vec2 screen);
 
 // Returns the numbers of the lessons that the mock exam covers: the core lessons, and those that
 // the student has finished. If an exam has been begun, they are those of that time.

@@ -1,5 +1,5 @@
 // The start page, with a live cluster and the ways into the program, the page of scenarios, and the
-// dialog that lists files.
+// dialogs that list files and recent work.
 #include <algorithm>
 #include <cmath>
 #include <filesystem>
@@ -399,6 +399,50 @@ void DescribeFiles(Form& form) {
     if (!browser.typed_path.empty() && form.Entered()) OpenAndClose(view, {browser.typed_path});
 }
 
+// ---- Recent work ----
+
+void DescribeRecentItem(Form& form, const RecentItem& item, const FormText& tag) {
+    const View& view = form.view;
+    std::string text = view.translator.Say(item.summary);
+    if (!item.file_name.empty()) {
+        text +=
+            " · " + (item.differs_from_file ? view.translator.Say(_("{file}, with unsaved changes"),
+                                                                  {{"file", item.file_name}})
+                                            : item.file_name);
+    } else if (item.is_lecture && item.differs_from_file) {
+        text += std::string(" · ") + view.Say(_("Not saved as a file"));
+    }
+    if (!form.Row({.title = view.translator.Say(item.title),
+                   .text = text,
+                   .tag = tag,
+                   .is_current = item.is_on_screen,
+                   .id = std::to_string(item.work_id)}))
+        return;
+    view.PostIntent(ReopenWork{item.work_id});
+    view.ui.Open(Page::kSession);
+    view.ui.in_present_mode = item.is_lecture;
+}
+
+void DescribeRecentWork(Form& form) {
+    const std::vector<RecentItem> items = form.view.app_state.recent_work();
+    const auto describe = [&](bool is_only_watched) {
+        for (const RecentItem& item : items) {
+            if (item.is_only_watched == is_only_watched)
+                DescribeRecentItem(form, item,
+                                   item.is_on_screen ? FormText(_("Open now")) : item.used_at);
+        }
+    };
+    const auto watched_count = std::ranges::count_if(items, &RecentItem::is_only_watched);
+    if (watched_count == std::ssize(items))
+        form.Paragraph(_("Your runs, lectures and answers will be listed here."), {Ink::kMuted});
+    describe(false);
+    if (watched_count == 0 ||
+        !form.BeginFold({.title = _("Only watched"), .tag = std::to_string(watched_count)}))
+        return;
+    describe(true);
+    form.EndFold();
+}
+
 // ---- The introduction and the course outline ----
 
 // What the main button does.
@@ -449,20 +493,17 @@ void TakeCourseStep(const View& view) {
 // Adds the scenarios of `topic`, after the user's own lectures if it is that of the lectures.
 void DescribeTopic(Form& form, const Topic& topic) {
     const View& view = form.view;
-    for (const OwnLecture& lecture :
-         topic.code_letter == 'L' ? view.app_state.own_lectures() : std::vector<OwnLecture>()) {
-        if (!form.Row({.title = view.translator.Say(lecture.title),
-                       .text = lecture.file_name.empty() ? view.Say(_("Not saved as a file"))
-                                                         : lecture.file_name,
-                       .tag = _("Yours", "a lecture"),
-                       .is_current = lecture.run_id == view.ui.run_id}))
-            continue;
-        view.PostIntent(ReopenRun{lecture.run_id});
-        view.ui.Open(Page::kSession);
-        view.ui.in_present_mode = true;
+    const bool has_lectures = topic.code_letter == 'L';
+    for (const RecentItem& item :
+         has_lectures ? view.app_state.recent_work() : std::vector<RecentItem>()) {
+        if (item.is_lecture) DescribeRecentItem(form, item, _("Yours", "a lecture"));
     }
     for (const std::size_t i : topic.scenario_indexes)
         DescribeScenario(form, view.app_state.scenarios[i]);
+    if (has_lectures && form.Row({.title = _("New: an empty lecture"), .icon = Icon::kPencil})) {
+        view.PostIntent(EditLecture{EditLecture::Kind::kNew});
+        view.ui.Open(Page::kSession);
+    }
 }
 
 void DescribeIntroduction(Form& form) {
@@ -706,6 +747,10 @@ void DrawStartPage(const View& view, const Rect& area) {
 
 void DrawFileBrowser(const View& view, Vec2 /*screen*/) {
     ShowDialog(view, {"###open", _("Open file"), 528, 460}, DescribeFiles);
+}
+
+void DrawRecentWork(const View& view, Vec2 /*screen*/) {
+    ShowDialog(view, {"###recent-work", _("Recent work"), 528, 460}, DescribeRecentWork);
 }
 
 void DrawScenariosPage(const View& view, const Rect& area) {

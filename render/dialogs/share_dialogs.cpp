@@ -28,9 +28,9 @@ struct PackageDialog {
 };
 
 struct AddToLectureDialog {
-    std::vector<raft::LocalizedText> lecture_titles{};
-    std::size_t lecture_index = 0;
-    std::string slide_title{};
+    std::vector<RecentItem> own_lectures{};
+    std::vector<raft::LocalizedText> new_lecture_titles{};
+    AddToLecture request{};
 };
 
 void PostPackage(const View& view, const PackageDialog& dialog, bool is_scorm) {
@@ -79,17 +79,24 @@ void DescribeAddToLectureDialog(Form& form) {
     auto& dialog = form.view.ViewState<AddToLectureDialog>();
     form.Note(
         _("This run becomes the last example of the lecture, with one slide for each of "
-          "its actions or captions. To add it to another lecture of yours, open that first."));
-    for (std::size_t i = 0; i < dialog.lecture_titles.size(); ++i) {
-        if (form.Choice(ChoiceKind::kOneOf, dialog.lecture_titles[i], i == dialog.lecture_index,
+          "its actions or captions."));
+    AddToLecture& request = dialog.request;
+    for (const RecentItem& lecture : dialog.own_lectures) {
+        if (form.Choice(ChoiceKind::kOneOf, lecture.title, lecture.work_id == request.work_id,
+                        {.note = lecture.file_name, .has_own_line = true}))
+            request.work_id = lecture.work_id;
+    }
+    for (std::size_t i = 0; i < dialog.new_lecture_titles.size(); ++i) {
+        if (form.Choice(ChoiceKind::kOneOf, dialog.new_lecture_titles[i],
+                        request.work_id == 0 && i == request.new_lecture_index,
                         {.has_own_line = true}))
-            dialog.lecture_index = i;
+            request = {i, request.slide_title};
     }
     form.Footer();
-    form.Field(_("Slide title (optional)"), dialog.slide_title);
+    form.Field(_("Slide title (optional)"), request.slide_title);
     const auto add = [&] {
-        form.view.PostIntent(
-            AddToLecture{dialog.lecture_index, std::string(raft::Trim(dialog.slide_title))});
+        request.slide_title = std::string(raft::Trim(request.slide_title));
+        form.view.PostIntent(request);
     };
     form.Actions({{"###add", _("Add to the lecture"), add}});
 }
@@ -126,7 +133,10 @@ void DrawPackageDialog(const View& view, Vec2 /*screen*/) {
 }
 
 void OpenAddToLectureDialog(const View& view) {
-    view.ViewState<AddToLectureDialog>() = {view.app_state.lecture_titles()};
+    auto& dialog = view.ViewState<AddToLectureDialog>();
+    dialog = {view.app_state.recent_work(), view.app_state.new_lecture_titles()};
+    std::erase_if(dialog.own_lectures, [](const RecentItem& item) { return !item.is_lecture; });
+    if (!dialog.own_lectures.empty()) dialog.request.work_id = dialog.own_lectures.front().work_id;
     view.ui.Open(Dialog::kAddToLecture);
     if (view.app_state.playing) view.PostIntent(Pause{});
 }

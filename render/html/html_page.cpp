@@ -241,6 +241,20 @@ std::string RootClasses(const View& view) {
            (view.ViewState<HtmlPageState>().shows_text_view ? " shows-text" : "");
 }
 
+constexpr std::string_view kToastOfferKey = "previous-run";
+
+void WriteToast(const View& view, HtmlWriter& html) {
+    const std::optional<ReopenWork> offer = ToastOffer(view);
+    if (!offer) return AddAnnounced(view, html, "p", ToastText(view), "toast");
+    html.Open("p", {{"class", "toast"}});
+    AddAnnounced(view, html, "span", ToastText(view));
+    if (html.Button(kToastOfferKey, view.Say(kToastOfferLabel))) {
+        view.PostIntent(*offer);
+        view.ui.toast_text.clear();
+    }
+    html.Close();
+}
+
 }  // namespace
 
 void BeginHtmlPage(const View& view) {
@@ -252,7 +266,8 @@ void BeginHtmlPage(const View& view) {
     bool& has_input = view.ViewState<HtmlPageState>().has_input;
     has_input = !page.input.key.empty() && page.input.key != kScrubberKey;
     // The answer to the previous input must be announced again if this one gets it too.
-    if (has_input) std::erase(page.texts, std::exchange(ui.toast_text, {}));
+    if (has_input && page.input.key != kToastOfferKey)
+        std::erase(page.texts, std::exchange(ui.toast_text, {}));
     page.previous_texts = std::exchange(page.texts, {});
     page.forms.clear();
     page.parts[HtmlPage::kDialog].clear();
@@ -306,7 +321,7 @@ void WriteHtmlPage(const View& view) {
     if (view.ui.page == Page::kRules) WriteRuleSheet(view, html);
     if (page.layout != HtmlLayout::kDrawn && ImGui::IsMouseClicked(ImGuiMouseButton_Left))
         view.ui.toast_text.clear();
-    AddAnnounced(view, html, "p", ToastText(view), "toast");
+    WriteToast(view, html);
     page.parts[HtmlPage::kContent] = html.Take();
 
     UpdateTextView(view, html, has_input);

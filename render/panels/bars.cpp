@@ -457,7 +457,7 @@ ActionGroups TopMenuGroups(const View& view) {
     const bool is_html = view.ViewState<HtmlPage>().has_dialog;
     if (is_html || !bar.shows_navigation)
         groups.push_back({kSandbox, kCourse, kScenarios, kTools, kPresent, kLanguage});
-    groups.push_back({kOpen});
+    groups.push_back({kOpen, kRecentWork});
     if (shows_run) groups.back().push_back(kSave);
     if ((is_html || !bar.shows_share) && !ShareMenuGroups(view).empty())
         groups.back().push_back(kShare);

@@ -26,6 +26,18 @@ void ExpireToast(const View& view) {
     view.ui.needs_another_frame = true;
 }
 
+// The button has a window of its own, so that a click on it reaches nothing below.
+bool IsOfferPressed(const Rect& button) {
+    ImGui::SetNextWindowPos(ToImgui(button.min));
+    ImGui::SetNextWindowSize(ToImgui(button.max - button.min));
+    ImGui::Begin("###toast", nullptr,
+                 ImGuiWindowFlags_NoDecoration | ImGuiWindowFlags_NoBackground |
+                     ImGuiWindowFlags_NoMove | ImGuiWindowFlags_NoFocusOnAppearing);
+    const bool is_pressed = InvisibleButtonAt("###previous-run", button);
+    ImGui::End();
+    return is_pressed;
+}
+
 }  // namespace
 
 std::string ToastText(const View& view) {
@@ -42,9 +54,18 @@ std::string ToastText(const View& view) {
     return shows_notice ? view.translator.Say(notice.text) : "";
 }
 
+std::optional<ReopenWork> ToastOffer(const View& view) {
+    const auto& [text, work_id] = view.ui.previous_run_offer;
+    if (text.empty() || text != ToastText(view) || !view.shows_controls || !view.ui.dialogs.empty())
+        return std::nullopt;
+    return ReopenWork{work_id, /*is_in_place=*/true};
+}
+
 void DrawToast(const View& view, const Rect& area, bool at_top) {
     if (HtmlLayoutOf(view) != HtmlLayout::kDrawn) return;
-    if (ImGui::IsMouseClicked(ImGuiMouseButton_Left)) view.ui.toast_text.clear();
+    const std::optional<ReopenWork> offer = ToastOffer(view);
+    const bool is_clicked = ImGui::IsMouseClicked(ImGuiMouseButton_Left);
+    if (is_clicked && !offer) view.ui.toast_text.clear();
     ExpireToast(view);
     const std::string text = ToastText(view);
     if (text.empty()) return;
@@ -58,6 +79,13 @@ void DrawToast(const View& view, const Rect& area, bool at_top) {
     for (const std::string_view line : lines)
         half_size.x =
             std::max(half_size.x, canvas.MeasureText(line, style).x / 2 + theme.spacing.medium);
+    const Vec2 button_size{
+        canvas.MeasureText(view.Say(kToastOfferLabel), style).x + 2 * theme.spacing.medium,
+        2.2F * style.size};
+    if (offer) {
+        half_size = {std::max(half_size.x, button_size.x / 2 + theme.spacing.medium),
+                     half_size.y + (button_size.y + style.size / 2) / 2};
+    }
     const float inset = theme.spacing.small + half_size.y;
     Vec2 at{area.center().x, at_top ? area.min.y + inset : area.max.y - inset};
     canvas.FillRect({at - half_size, at + half_size}, theme.corner_radius, theme.tooltip_fill);
@@ -66,6 +94,15 @@ void DrawToast(const View& view, const Rect& area, bool at_top) {
         canvas.Text(at, line, style);
         at.y += style.size;
     }
+    if (!offer) return;
+    at.x -= button_size.x / 2;
+    const Rect button{at, at + button_size};
+    canvas.StrokeRect(button, theme.corner_radius, {style.color, theme.thin_stroke});
+    canvas.Text(button.center(), view.Say(kToastOfferLabel), style);
+    const bool is_pressed = IsOfferPressed(button);
+    if (is_pressed) view.PostIntent(*offer);
+    if (is_pressed || (is_clicked && !button.Contains(FromImgui(ImGui::GetMousePos()))))
+        view.ui.toast_text.clear();
 }
 
 }  // namespace render::views

@@ -340,6 +340,8 @@ DialogFunctions FunctionsOf(Dialog dialog) {
             return {DrawOptionsDialog};
         case Dialog::kOpen:
             return {DrawFileBrowser, OpenFileDialog};
+        case Dialog::kRecentWork:
+            return {DrawRecentWork};
         case Dialog::kSettings:
             return {DrawSettingsDialog};
         case Dialog::kHelp:

@@ -122,11 +122,17 @@ struct ScrubberState {
     bool hides_milestones = false;  // They could answer the page's question.
 };
 
-// A lecture that the user has opened from a file, or has edited.
-struct OwnLecture {
-    std::size_t run_id = 0;  // For `ReopenRun`.
+// A row of the list of recent work.
+struct RecentItem {
+    std::uint64_t work_id = 0;  // For `ReopenWork`.
     raft::LocalizedText title{};
-    std::string file_name{};  // Empty if its latest version is in no file.
+    raft::LocalizedText summary{};
+    std::string used_at{};    // The time if it was today, or else the date.
+    std::string file_name{};  // Empty if it has no file.
+    bool differs_from_file = false;
+    bool is_lecture = false;  // One that the user can edit.
+    bool is_only_watched = false;
+    bool is_on_screen = false;
 };
 
 // The input of all views for one frame. Built in app/session/loop/frame.cpp.
@@ -170,14 +176,12 @@ struct AppState {
     std::function<std::vector<std::size_t>()> example_starts = [] {
         return std::vector<std::size_t>();
     };
-    // Returns the lectures to which a run can be added: the user's, then copies of built-in ones.
-    std::function<std::vector<raft::LocalizedText>()> lecture_titles = [] {
+    // Returns what a new lecture can begin as.
+    std::function<std::vector<raft::LocalizedText>()> new_lecture_titles = [] {
         return std::vector<raft::LocalizedText>();
     };
-    // Returns the user's lectures, the newest first.
-    std::function<std::vector<OwnLecture>()> own_lectures = [] {
-        return std::vector<OwnLecture>();
-    };
+    // Returns the work of all windows, the most recently used first.
+    std::function<std::vector<RecentItem>()> recent_work = [] { return std::vector<RecentItem>(); };
     // Returns why no package can be saved, or an empty text. May be empty itself.
     std::function<raft::LocalizedText()> why_no_package{};
     // Returns the open script as a part of a package, or nullopt if it cannot be one.
@@ -218,7 +222,7 @@ struct AppState {
     raft::LocalizedText undo_text{};
     raft::LocalizedText redo_text{};
     std::optional<RunKind> origin_kind{};  // Of the run that `Return` leads to, if there is one.
-    std::size_t sandbox_run_id = 0;        // Of the sandbox that the user has left; 0 if none.
+    std::uint64_t sandbox_work_id = 0;     // Of the sandbox that the user has left; 0 if none.
     // The error in a damaged file and a description of its readable part. Null unless the user has
     // yet to decide whether to open it.
     const raft::LocalizedText* damaged_file_error = nullptr;

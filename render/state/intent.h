@@ -153,11 +153,12 @@ struct Restart {};
 // none.
 struct Return {};
 
-// Shows a run that the user has left, exactly as it was then.
-struct ReopenRun {
-    std::size_t run_id = 0;  // From `AppState`.
+// Shows recent work as it was left.
+struct ReopenWork {
+    std::uint64_t work_id = 0;  // From `AppState`.
+    bool is_in_place = false;   // It replaces only the script on screen, and not all open runs.
 
-    bool operator==(const ReopenRun&) const = default;
+    bool operator==(const ReopenWork&) const = default;
 };
 
 // Stops the running job and keeps its results so far.
@@ -209,7 +210,7 @@ struct Quit {};
 using SessionIntent =
     std::variant<raft::sim::Command, RunCommandText, Play, Pause, StepForward, StepBack, StepEvents,
                  StepToNext, GoToTime, GoToEvent, ResolveDamagedFile, SetAutoSpeed, SetSpeed,
-                 OpenScenario, Restart, Return, ReopenRun, CancelJob, NarratorRequest, GoToSlide,
+                 OpenScenario, Restart, Return, ReopenWork, CancelJob, NarratorRequest, GoToSlide,
                  GiveAnswer, WatchRun, ScrubPage, Quit>;
 
 // ---- Intents for the analyses (app/session/runs/analyses.cpp) ----
@@ -466,7 +467,7 @@ struct EditStep {
 // Changes the open lecture, and shows the result. A built-in lecture is replaced by a copy. An
 // example has the slides from one `cluster` line to the next.
 struct EditLecture {
-    enum class Kind : std::uint8_t { kCopy, kMove, kDelete, kRename };
+    enum class Kind : std::uint8_t { kCopy, kMove, kDelete, kRename, kNew };
     Kind kind = Kind::kCopy;
     std::size_t slide = 1;     // A slide of the example, from 1.
     std::size_t to_slide = 1;  // For `kMove`: a slide of the example whose place it takes.
@@ -476,8 +477,9 @@ struct EditLecture {
 
 // Appends the current branch to a lecture as an example, and opens that lecture there.
 struct AddToLecture {
-    std::size_t lecture_index = 0;  // Into `AppState::lecture_titles`.
-    std::string slide_title{};      // Empty for the default.
+    std::size_t new_lecture_index = 0;  // Into `AppState::new_lecture_titles`.
+    std::string slide_title{};          // Empty for the default.
+    std::uint64_t work_id = 0;          // A lecture of the user's; 0 for the new one.
     bool operator==(const AddToLecture&) const = default;
 };
 

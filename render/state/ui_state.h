@@ -72,6 +72,7 @@ enum class Dialog : std::uint8_t {
     kRenameBranch,  // The list of branches, with a text field for the current branch's name.
     kBookmark,
     kOpen,
+    kRecentWork,
     kSave,
     kHandIn,
     kExport,
@@ -259,6 +260,11 @@ struct UiState {
     std::uint32_t today = 0;  // Days since 1970, which seed the mock exam. Set by the app.
     std::string palette_initial_text{};  // The text with which the palette opens.
     std::string toast_text{};  // A brief message, such as why a key did nothing; empty if none.
+    // While the toast has this text, it has a button that reopens that work.
+    struct PreviousRunOffer {
+        std::string toast_text{};
+        std::uint64_t work_id = 0;
+    } previous_run_offer{};
     bool needs_another_frame = false;              // Set by `DrawScreen` to request another frame.
     float tooltip_seconds_left = kTooltipSeconds;  // Tooltips are hidden at 0.
 

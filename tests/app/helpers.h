@@ -82,8 +82,7 @@ inline Lines EventsOf(const session::Workspace& workspace) {
 }
 
 inline void SaveRun(const session::Workspace& workspace, const std::string& path) {
-    session::Document& document = workspace.run().document();
-    document.SaveAs(path, document.TextToSave());
+    REQUIRE(workspace.work().SaveAs(path, workspace.run().document().TextToSave()).ok());
 }
 
 }  // namespace app

@@ -46,6 +46,14 @@ class TempDir {
     std::filesystem::path path_{};
 };
 
+// Returns the texts of the autosaves in `folder`, the most recently used first.
+inline Lines AutosavesIn(const TempDir& folder) {
+    const session::WorkStore store(folder.last());
+    Lines texts;
+    for (const auto& record : store.List()) texts.push_back(folder.Read(store.PathOf(record.id)));
+    return texts;
+}
+
 // Returns a session with user commands, a branch, a bookmark and an unfinished scenario.
 inline session::Workspace SessionWithHistory() {
     session::LoadedScript script = ScriptOf("seed 3\nrun 100ms\nrun 100s\ncrash S1\n");

@@ -9,6 +9,7 @@
 
 #include "app/session/loop/frame.h"
 #include "app/session/scripts/scenarios.h"
+#include "app/session/workspace/open_script.h"
 #include "app/session/workspace/workspace.h"
 #include "imgui.h"
 #include "render/state/html_state.h"

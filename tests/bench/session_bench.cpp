@@ -9,7 +9,7 @@
 #include <chrono>
 #include <cstdlib>
 
-#include "app/session/workspace/session_file.h"
+#include "app/session/runs/run_text.h"
 #include "app/session/workspace/workspace.h"
 
 namespace app::session_bench {

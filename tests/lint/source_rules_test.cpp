@@ -69,14 +69,22 @@ bool HasChinese(const std::string& code) {  // UTF-8: the first bytes of U+4000 
 }
 
 // The folders from the bottom up: each includes only itself and those before it.
-constexpr std::string_view kLayers[] = {
-    "raft/base/",       "raft/protocol/",  "raft/sim/cluster/", "raft/sim/verdicts/",
-    "raft/sim/script/", "raft/sim/table/", "raft/sim/history/", "raft/sim/events/",
-    "raft/json_trace/", "raft/verify/",    "raft/course/",      "render/widgets/",
-    "render/state/",    "render/picture/", "render/actions/",   "render/panels/",
-    "render/course/",   "render/dialogs/", "render/pages/",     "render/html/",
-    "render/screen/",   "app/os/",         "app/session/",      "app/export/",
-    "app/lab_tester/",  "app/cli/",        "app/desktop/",      "app/web/"};
+constexpr std::string_view kLayers[] = {"raft/base/",           "raft/protocol/",
+                                        "raft/sim/cluster/",    "raft/sim/verdicts/",
+                                        "raft/sim/script/",     "raft/sim/table/",
+                                        "raft/sim/history/",    "raft/sim/events/",
+                                        "raft/json_trace/",     "raft/verify/",
+                                        "raft/course/",         "render/widgets/",
+                                        "render/state/",        "render/picture/",
+                                        "render/actions/",      "render/panels/",
+                                        "render/course/",       "render/dialogs/",
+                                        "render/pages/",        "render/html/",
+                                        "render/screen/",       "app/os/",
+                                        "app/session/scripts/", "app/session/storage/",
+                                        "app/session/runs/",    "app/session/workspace/",
+                                        "app/session/loop/",    "app/export/",
+                                        "app/lab_tester/",      "app/cli/",
+                                        "app/desktop/",         "app/web/"};
 
 std::size_t LayerOf(std::string_view path) {
     std::size_t layer = std::size(kLayers) - 1;

@@ -134,8 +134,9 @@ TEST_CASE("authoring: the mouse adds a run to a lecture, moves it, deletes it an
     Click(driver, "Undo");
     CHECK(workspace.run().narration().page_count == count);
     for (int i = 0; i < 2; ++i) Click(driver, "Undo");
-    CHECK(
-        (workspace.run().narration().page_count == 0 && ui.dialogs.empty() && !ui.in_present_mode));
+    // Undo ends with the first version of the lecture.
+    CHECK(workspace.run().narration().page == count - 2);
+    CHECK(workspace.undo_text().empty());
 }
 
 TEST_CASE("scenarios: typing searches at once, and an exact title opens that scenario") {

@@ -5,8 +5,9 @@
 #include <string>
 
 #include "app/session/loop/frame.h"
+#include "app/session/runs/run_text.h"
 #include "app/session/scripts/scenarios.h"
-#include "app/session/workspace/session_file.h"
+#include "app/session/workspace/open_script.h"
 #include "raft/sim/history/history_queries.h"
 #include "raft/sim/history/what_if_run.h"
 #include "raft/sim/script/lesson_commands.h"
@@ -106,7 +107,7 @@ TEST_CASE("classroom: a file path appears in the toast, never in the caption") {
     };
     room.workspace.Apply(views::OpenScenario{path});  // It does not exist yet.
     check();
-    room.workspace.saved_run().document().SaveAs(path, "cluster 3\n");
+    room.workspace.Notify({raft::LocalizedText("Saved as " + path), raft::sim::Tone::kGood});
     check();
 }
 
@@ -193,14 +194,13 @@ TEST_CASE("classroom: closing the what-if page keeps its run, as a branch and fo
     CHECK_FALSE(room.workspace.saved_run().cluster().servers()[2].up());
 }
 
-TEST_CASE("classroom: Ctrl+Z returns from a lesson to the sandbox run") {
+TEST_CASE("classroom: one click returns from a lesson to the sandbox run") {
     Classroom room("first-election", 1);
     for (const char* line : {"cluster 3 simple", "crash S2"})
         room.workspace.Apply(views::RunCommandText{line});
     room.workspace.Apply(views::OpenScenario{"lesson-01-leader-election"});
     room.Wait(3);
-    CHECK(Reads("Your previous run is kept"));
-    room.driver.PressWith(ImGuiKey_LeftCtrl, ImGuiKey_Z);
+    room.driver.Click(FindFrameText("Reopenthepreviousrun").value());
     room.Wait(3);
     CHECK(room.workspace.undo_text().english() == "S2 was made to crash.");
 }
@@ -247,7 +247,8 @@ TEST_CASE("classroom: a what-if run is saved if the window closes on its page") 
     room.OpenWhatIf();
     for (const ImGuiKey key : {ImGuiKey_2, ImGuiKey_C}) room.Press(key);
     const TempDir folder;
-    session::SessionFile(folder.last()).Flush(room.workspace);
+    room.workspace.recent().UseStore(folder.last());
+    room.workspace.Flush();
     session::Workspace again(ScriptOf(folder.Read("last.raft")));
     again.Apply(views::RunCommandText{"switch what-if"});
     CHECK_FALSE(again.saved_run().cluster().servers()[1].up());

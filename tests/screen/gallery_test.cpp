@@ -15,6 +15,7 @@
 #include "app/export/offscreen.h"
 #include "app/session/runs/time_spec.h"
 #include "app/session/scripts/scenarios.h"
+#include "app/session/workspace/open_script.h"
 #include "imgui.h"
 #include "raft/sim/script/script.h"
 #include "render/picture/ring_scene.h"

@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "app/session/scripts/scenarios.h"
+#include "app/session/workspace/open_script.h"
 #include "raft/sim/cluster/print.h"
 #include "render/state/html_state.h"
 #include "tests/screen/frame_text.h"

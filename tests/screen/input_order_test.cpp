@@ -8,8 +8,9 @@
 #include <sstream>
 #include <string>
 
+#include "app/session/runs/run_text.h"
 #include "app/session/scripts/scenarios.h"
-#include "app/session/workspace/session_file.h"
+#include "app/session/workspace/open_script.h"
 #include "tests/screen/frame_text.h"
 #include "tests/screen/input_driver.h"
 

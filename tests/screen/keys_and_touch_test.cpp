@@ -11,6 +11,7 @@
 
 #include "app/session/scripts/scenarios.h"
 #include "app/session/workspace/demo_cluster.h"
+#include "app/session/workspace/open_script.h"
 #include "imgui_internal.h"
 #include "raft/base/text.h"
 #include "raft/course/glossary.h"

@@ -19,6 +19,12 @@ start() {
     "$program" --size $size "$@" 2>>"$folder/err" &
     window=$!
 }
+# is_stored FILE : whether the autosave of the work in FILE has at least the commands of FILE.
+is_stored() {
+    local id
+    id=$(sed -n 's/^# work: {"id":\([0-9]*\).*/\1/p' "$1")
+    (($(grep -c '^put x ' "${saved%/*}/work/$id.raft") >= $(grep -c '^put x ' "$1")))
+}
 check() {
     tail -n 1 "$saved" | grep -x '# end' >/dev/null || fail "kill $kill: the file is not whole"
     "$program" run "$saved" >/dev/null 2>"$folder/why" || fail "kill $kill: $(cat "$folder/why")"
@@ -52,7 +58,7 @@ for kill in $(seq "$kills"); do
         xdotool key p
         sleep 0.1
     done
-    [ -z "$fresh" ] || [ ! -e "$folder/last" ] || cmp -s "$folder/last" "${saved%/*}/previous-1.raft" ||
+    [ -z "$fresh" ] || [ ! -e "$folder/last" ] || is_stored "$folder/last" ||
         fail "kill $kill: the session before is lost"
     # Wait for the autosave, then count the commands that follow.
     sleep 1

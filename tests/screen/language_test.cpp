@@ -12,6 +12,7 @@
 
 #include "app/export/offscreen.h"
 #include "app/session/scripts/scenarios.h"
+#include "app/session/workspace/open_script.h"
 #include "raft/sim/script/bug_table.h"
 #include "raft/sim/script/command_table.h"
 #include "raft/sim/script/profiles.h"

@@ -8,6 +8,7 @@
 
 #include "app/export/offscreen.h"
 #include "app/session/scripts/scenarios.h"
+#include "app/session/workspace/open_script.h"
 #include "imgui_internal.h"
 #include "render/picture/picture.h"
 #include "render/picture/ring_scene.h"

@@ -9,6 +9,7 @@
 #include <utility>
 
 #include "app/session/workspace/demo_cluster.h"
+#include "app/session/workspace/open_script.h"
 #include "raft/base/text.h"
 #include "render/actions/context_menu.h"
 #include "render/picture/annotations.h"

@@ -12,6 +12,7 @@
 
 #include "app/export/offscreen.h"
 #include "app/session/scripts/scenarios.h"
+#include "app/session/workspace/open_script.h"
 #include "render/actions/cluster_actions.h"
 #include "render/screen/screen.h"
 #include "render/state/layout.h"

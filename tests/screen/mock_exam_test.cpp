@@ -6,6 +6,7 @@
 #include <string>
 
 #include "app/session/scripts/scenarios.h"
+#include "app/session/workspace/open_script.h"
 #include "render/actions/narration_actions.h"
 #include "tests/screen/frame_text.h"
 #include "tests/screen/input_driver.h"

@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "app/session/workspace/open_script.h"
 #include "raft/sim/script/lesson_commands.h"
 #include "raft/verify/model_check/model_check_job.h"
 #include "tests/screen/frame_text.h"

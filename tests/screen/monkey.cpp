@@ -26,8 +26,9 @@
 #include <variant>
 #include <vector>
 
+#include "app/session/runs/run_text.h"
 #include "app/session/scripts/scenarios.h"
-#include "app/session/workspace/session_file.h"
+#include "app/session/workspace/open_script.h"
 #include "imgui_internal.h"
 #include "raft/base/random.h"
 #include "raft/course/practice.h"
@@ -395,8 +396,7 @@ std::string AnswersOf(const session::Workspace& workspace) {
 void Trial::GoOnAfterClosing() {
     using State = raft::course::Narration::State;
     DrawFrames(6);  // Let pending input take effect first.
-    if (!workspace_.saved_run().document().worth_saving() || workspace_.pending_jobs() != nullptr)
-        return;
+    if (!workspace_.saved_run().has_advanced() || workspace_.pending_jobs() != nullptr) return;
     const raft::course::Narration told = workspace_.saved_run().narration();
     const std::string answers = AnswersOf(workspace_);
     // A scene, an animation or a verdict resumes at the preceding text. A demonstration in which
@@ -407,8 +407,7 @@ void Trial::GoOnAfterClosing() {
                       told.state != State::kInactive && told.feedback.empty();
     OpenAgain();
     while (workspace_.pending_jobs() != nullptr) DrawFrames(1);
-    if (workspace_.load_failure())
-        Fail("damaged: " + workspace_.load_failure()->script.error.english());
+    if (workspace_.load_failure()) Fail("damaged: " + workspace_.load_failure()->error.english());
     const std::string now = AnswersOf(workspace_);
     if (now != answers) Fail("answers were " + answers + "and are " + now);
     const raft::course::Narration again = workspace_.saved_run().narration();

@@ -9,7 +9,7 @@
 
 #include "app/session/workspace/address.h"
 #include "app/session/workspace/authoring.h"
-#include "app/session/workspace/session_file.h"
+#include "app/session/workspace/start.h"
 #include "raft/base/random.h"
 #include "raft/base/text.h"
 #include "raft/course/faq.h"
@@ -36,7 +36,6 @@ class Program {
         Start();
     }
     ~Program() {
-        file_->Finish();
         setenv("XDG_STATE_HOME", previous_state_folder_.c_str(), 1);
         std::filesystem::current_path(previous_folder_);
     }
@@ -45,10 +44,10 @@ class Program {
 
     // Quits, if it is running, and starts again.
     void Start() {
-        if (file_) file_->Flush(*workspace);
+        if (workspace) workspace->Flush();
         driver.reset();
-        file_ = std::make_unique<session::SessionFile>(session::SessionFilePath());
-        workspace.emplace(std::move(session::StartWorkspace({}, *file_).value()));
+        workspace.emplace(
+            std::move(session::StartWorkspace({}, session::LastSessionPath()).value()));
         workspace->Narrate();
         ui = {.reduced_motion = true};
         driver.emplace(*workspace, ui);
@@ -60,7 +59,7 @@ class Program {
             while (run().narration().state == State::kAnimating) run().lesson().NextPage();
             driver->DrawFrame(0);
         }
-        file_->Save(*workspace);
+        workspace->recent().Flush();
     }
     void Do(const views::SessionIntent& intent) {
         workspace->Apply(intent);
@@ -104,7 +103,6 @@ class Program {
     std::filesystem::path previous_folder_ = std::filesystem::current_path();
     std::string previous_state_folder_ =
         std::getenv("XDG_STATE_HOME") != nullptr ? std::getenv("XDG_STATE_HOME") : "";
-    std::unique_ptr<session::SessionFile> file_{};
 };
 
 // Returns all that the user could lose in a run: the page, the answers, the branches and the
@@ -286,7 +284,41 @@ TEST_CASE("places: at random, each return and each restart comes back to the sam
     CHECK(restart_count > 5);
 }
 
-TEST_CASE("places: a question during a lecture has a named way back, and Undo and Redo follow it") {
+TEST_CASE("places: Start over offers the previous run, and Recent work has it after a restart") {
+    Program program;
+    for (const char* line : {"cluster 3", "run 1s", "crash S2"})
+        program.Do(views::RunCommandText{line});
+    const std::string state = StateOf(program.run().cluster());
+    program.Do(views::Restart{});
+    REQUIRE(StateOf(program.run().cluster()) != state);
+    program.Click("Reopen the previous run");
+    CHECK(StateOf(program.run().cluster()) == state);
+
+    program.Do(views::OpenScenario{"leader-crash"});
+    program.Do(views::NarratorRequest{});
+    program.Start();
+    for (const char* label : {"Menu", "Recent work", "crash S2"}) program.Click(label);
+    CHECK(StateOf(program.run().cluster()) == state);
+}
+
+TEST_CASE("places: an empty lecture has only the examples that are added to it") {
+    Program program;
+    program.ui.Open(Page::kStart);
+    program.Settle();
+    for (const char* label : {"Lectures", "an empty lecture"}) program.Click(label);
+    REQUIRE(IsOwnLecture(program.run().script()));
+    const session::WorkId id = program.workspace->work().id();
+    program.ui.dialogs.clear();
+    program.ui.in_present_mode = false;
+    program.Do(views::OpenScenario{"leader-crash"});
+    const std::size_t page_count = program.run().narration().page_count;
+    program.Search("Add to a lecture");
+    program.Click("Add to the lecture");
+    CHECK(program.workspace->work().id() == id);
+    CHECK(program.run().narration().page_count == page_count);
+}
+
+TEST_CASE("places: a question during a lecture has a named way back, which Undo does not take") {
     Program program;
     program.Do(views::OpenScenario{"lecture-1"});
     program.Do(views::GoToSlide{12});
@@ -298,8 +330,6 @@ TEST_CASE("places: a question during a lecture has a named way back, and Undo an
         const std::string visited = ContentOf(program.run());
         REQUIRE(visited != slide);
         program.Do(views::RunCommandText{"undo"});
-        CHECK(ContentOf(program.run()) == slide);
-        program.Do(views::RunCommandText{"redo"});
         CHECK(ContentOf(program.run()) == visited);
         program.Click("Back to the slide");
         CHECK(ContentOf(program.run()) == slide);
@@ -415,13 +445,14 @@ TEST_CASE("own lecture: it is renamed, loses a slide, is reworded, and is listed
     program.ui.dialogs.clear();
     program.Do(views::OpenScenario{"lesson-03-terms"});
     program.Do(views::NarratorRequest{});
-    program.Start();
     CHECK(session::QuestionBeforeQuit(*program.workspace, program.ui).has_value() != is_saved);
+    program.Start();
     program.ui.Open(Page::kStart);
     program.Settle();
     program.Click("Lectures");
     CHECK(FindFrameText(is_saved ? "raftarium-week-7-1.raft" : "Notsavedasafile"));
     program.Click("Week 7");
+    CHECK(session::QuestionBeforeQuit(*program.workspace, program.ui).has_value() != is_saved);
     CHECK(program.run().narration().page_count == slide_count);
     CHECK(program.ui.in_present_mode);
 

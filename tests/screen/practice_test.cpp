@@ -6,6 +6,7 @@
 #include <variant>
 
 #include "app/session/scripts/scenarios.h"
+#include "app/session/workspace/open_script.h"
 #include "raft/course/exercise_scheduler.h"
 #include "raft/course/practice.h"
 #include "raft/sim/script/lesson_commands.h"

@@ -7,6 +7,7 @@
 #include "app/export/headless_imgui.h"
 #include "app/session/loop/main_loop.h"
 #include "app/session/scripts/link.h"
+#include "app/session/workspace/run_links.h"
 #include "tests/screen/frame_text.h"
 
 namespace app::presenter_view_test {
@@ -85,10 +86,9 @@ struct TwoScreens {
     std::string class_text{};
     session::Workspace workspace{session::LoadScriptText("talk.raft", kTalk).value()};
     views::UiState ui{};
-    session::SessionFile file{""};
     session::SettingsFile settings{""};
     session::Gui gui{1, Reader(lecturer_text)};
-    session::MainLoop loop{[this] { return BeginFrame(); }, gui, workspace, ui, file, settings,
+    session::MainLoop loop{[this] { return BeginFrame(); }, gui, workspace, ui, settings,
                            exports::DesktopPlatform()};
     session::Projector projector{Reader(class_text)};
 };

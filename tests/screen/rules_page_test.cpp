@@ -7,6 +7,7 @@
 #include "app/export/exam_drawing.h"
 #include "app/export/offscreen.h"
 #include "app/export/own_questions.h"
+#include "app/session/workspace/open_script.h"
 #include "raft/base/text.h"
 #include "raft/course/practice.h"
 #include "raft/sim/script/bug_table.h"

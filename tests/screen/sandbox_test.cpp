@@ -5,6 +5,7 @@
 
 #include "app/export/offscreen.h"
 #include "app/session/scripts/scenarios.h"
+#include "app/session/workspace/open_script.h"
 #include "render/state/view_kinds.h"
 #include "tests/app/helpers.h"
 #include "tests/screen/frame_text.h"

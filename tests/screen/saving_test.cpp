@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "app/session/scripts/scenarios.h"
+#include "app/session/workspace/open_script.h"
 #include "render/state/html_state.h"
 #include "tests/app/session_fixtures.h"
 #include "tests/screen/frame_text.h"
@@ -93,6 +94,9 @@ TEST_CASE("saving: a run replaces its own file without a question, and no other"
     window.Save();
     CHECK(window.ui.dialogs.empty());
     CHECK(window.FileHas("demo.raft", "crash S1"));
+    CHECK(window.workspace.ReloadScript(session::LoadScript("demo.raft").value()) ==
+          session::FileChange::kNone);
+    const session::WorkId first_id = window.workspace.work().id();
 
     SUBCASE("a new cluster") {
         window.Do("cluster 7");
@@ -123,8 +127,11 @@ TEST_CASE("saving: a run replaces its own file without a question, and no other"
     const std::string second = window.folder.Read("demo.raft");
     CHECK(second != first);
 
-    // The first run has lost the file.
-    window.Do("undo");
+    // The first run has lost the file, but does not become the second when that is read.
+    window.workspace.Apply(views::ReopenWork{first_id});
+    CHECK(window.workspace.ReloadScript(session::LoadScript("demo.raft").value()) ==
+          session::FileChange::kDeferred);
+    window.Settle();
     REQUIRE_FALSE(window.workspace.run().cluster().servers()[0].up());
     window.Save();
     CHECK(window.asks());

@@ -8,6 +8,7 @@
 #include "app/cli/render_command.h"
 #include "app/export/export_setup.h"
 #include "app/session/loop/frame.h"
+#include "app/session/workspace/open_script.h"
 #include "render/screen/screen.h"
 #include "render/state/view_kinds.h"
 #include "tests/null_backend.h"

@@ -12,6 +12,7 @@
 #include <vector>
 
 #include "app/session/scripts/scenarios.h"
+#include "app/session/workspace/open_script.h"
 #include "imgui.h"
 #include "raft/sim/cluster/print.h"
 #include "render/course/course.h"

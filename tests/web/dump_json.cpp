@@ -5,6 +5,7 @@
 
 #include "app/session/scripts/json.h"
 #include "app/session/scripts/scenarios.h"
+#include "app/session/workspace/open_script.h"
 #include "raft/sim/history/history.h"
 #include "raft/sim/history/script_runner.h"
 

@@ -158,10 +158,10 @@ const pixels = (...part) => run((x, y, wide, tall) => {
 }, ...part);
 
 const stored = () => run(() => new Promise(resolve => {
-  indexedDB.open('/home/1').onsuccess = ({target: {result: database}}) => {
-    database.transaction('FILE_DATA').objectStore('FILE_DATA').getAll().onsuccess = ({target}) => {
+  indexedDB.open('raftarium').onsuccess = ({target: {result: database}}) => {
+    database.transaction('files').objectStore('files').getAll().onsuccess = ({target}) => {
       database.close();
-      resolve(target.result.map(file => new TextDecoder().decode(file.contents)).join());
+      resolve(target.result.map(file => new TextDecoder().decode(file)).join());
     };
   };
 }));
@@ -595,6 +595,51 @@ testAll('an unresponsive database neither blocks startup nor is overwritten', as
   await run(() => { program._save_now(); draw(); });
   assert.match(before, /precious/);
   assert.equal(await stored(), before);
+});
+
+// Opens `address` in a new tab, and returns the handle of the previous one.
+async function openTab(address) {
+  const previous = await browser.send('/window');
+  await switchTo((await browser.send('/window/new', {type: 'tab'})).handle);
+  await browser.go(address);
+  await waitForStart();
+  return previous;
+}
+
+if (name === 'chromium') {
+  testAll("a reload shows the run of its tab, and each tab has the other's work", async () => {
+    const {url} = await site({});
+    await browser.go(url + kMoment);
+    await waitForStart();
+    await command('bookmark "first tab"');
+    await waitUntilStored('first tab');
+    const firstTab = await openTab(url + kMoment);
+    await command('bookmark "second tab"');
+    await waitUntilStored('second tab');
+    await closeWindow();
+    await switchTo(firstTab);
+    await waitInPage("the other tab's work", () => {
+      const folder = `${kHome}/.local/state/raftarium/work/`;
+      return program.FS.readdir(folder).some(file => file.endsWith('.raft') &&
+          program.FS.readFile(folder + file, {encoding: 'utf8'}).includes('second tab'));
+    });
+    await reload();
+    assert.match(await ask('branches'), /first tab/);
+  });
+}
+
+testAll('two tabs that write the same work at once keep both versions', async () => {
+  await visit(kMoment);
+  const texts = await run(async () => {
+    const tabs = [await FileStore.read(() => {}), await FileStore.read(() => {})];
+    const write = (tab, id, version) =>
+        tab.write([`/test/work/${id}.raft`], () => new TextEncoder().encode(`"version":${version}`));
+    await Promise.all([write(tabs[0], 1, 10), write(tabs[1], 1, 11), ...tabs.map(tab => write(tab, 2, 20))]);
+    await Promise.all(tabs.map(tab => tab.refresh()));
+    return tabs.map(tab => [...tab.files].filter(([path]) => path.startsWith('/test/'))
+        .map(([, {contents}]) => new TextDecoder().decode(contents).slice(-2)).sort().join());
+  });
+  assert.deepEqual(texts, ['10,11,20', '10,11,20']);
 });
 
 testAll('a lesson resumes after a reload', async () => {

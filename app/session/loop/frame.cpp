@@ -23,20 +23,24 @@
 #endif
 
 #include "app/os/files.h"
+#include "app/os/system.h"
 #include "app/os/terminal.h"
 #include "app/session/runs/analyses.h"
 #include "app/session/runs/export_script.h"
+#include "app/session/runs/run_text.h"
 #include "app/session/runs/time_spec.h"
 #include "app/session/scripts/assets.h"
 #include "app/session/scripts/json.h"
 #include "app/session/scripts/link.h"
 #include "app/session/scripts/scenarios.h"
+#include "app/session/storage/export_paths.h"
 #include "app/session/workspace/address.h"
 #include "app/session/workspace/authoring.h"
 #include "app/session/workspace/demo_cluster.h"
 #include "app/session/workspace/learning.h"
+#include "app/session/workspace/open_script.h"
 #include "app/session/workspace/package_player.h"
-#include "app/session/workspace/session_file.h"
+#include "app/session/workspace/run_links.h"
 #include "imgui.h"
 #include "imgui_impl_opengl3.h"
 #include "raft/sim/script/fault_commands.h"
@@ -99,8 +103,8 @@ void MergeChinese(float size, float line_height, bool bold) {
             size * kChineseLineHeight / line_height, true);
 }
 
-// Says that a lesson was resumed, or how to return to the run that the new one has replaced.
-void ShowOpeningToast(const Workspace& workspace, views::UiState& ui, bool opened_by_user) {
+// Says that a lesson was resumed.
+void ShowOpeningToast(const Workspace& workspace, views::UiState& ui) {
     const Document& document = workspace.saved_run().document();
     // The start page has its own message for this.
     if (RecordsAnswers(document.script().kind) && document.was_resumed() &&
@@ -114,15 +118,28 @@ void ShowOpeningToast(const Workspace& workspace, views::UiState& ui, bool opene
                 {{"key", key}})
                 .In(ui.language);
     }
-    // Moving from one lesson to the next needs no reminder.
-    if (opened_by_user && ui.toast_text.empty() && workspace.undo_restores_work() &&
-        !ui.in_present_mode && !ui.is_touch_input && !document.script().path_or_id.empty() &&
-        !document.was_resumed()) {
-        ui.toast_text =
-            raft::FormatText(_("Your previous run is kept. Press {key} to return to it."),
-                             {{"key", views::ShortcutLabel(views::Action::kUndo, ui.language)}})
-                .In(ui.language);
+}
+
+struct ShownWork {
+    const Work* work = nullptr;  // Only compared. Its id changes after a conflict.
+};
+
+// Offers the way back to work that has just been replaced, unless there is more to say.
+void ShowWorkToast(Workspace& workspace, views::UiState& ui) {
+    const Work& work = workspace.script_work();
+    const bool is_new = std::exchange(ui.view_state.Of<ShownWork>().work, &work) != &work;
+    const WorkId previous_id = workspace.TakePreviousWork();
+    if (ui.slide || ui.page != views::Page::kSession || !ui.dialogs.empty()) return;
+    if (is_new && ui.toast_text.empty() && !ui.in_present_mode && work.has_unsaved_edit() &&
+        !work.file().path.empty()) {
+        ui.toast_text = raft::FormatText(_("This has edits that are not yet saved in {file}."),
+                                         {{"file", views::WithoutFolder(work.file().path)}})
+                            .In(ui.language);
     }
+    if (previous_id == 0) return;
+    if (ui.toast_text.empty())
+        ui.toast_text = _("Your previous run is in Menu > Recent work.").In(ui.language);
+    ui.previous_run_offer = {ui.toast_text, previous_id};
 }
 
 struct ShownProfileNotice {
@@ -185,7 +202,7 @@ void IntroduceScript(const Workspace& workspace, views::UiState& ui, bool opened
         view && *view != ui.stage_view) {
         ui.dock_view = *view;
     }
-    ShowOpeningToast(workspace, ui, opened_by_user);
+    ShowOpeningToast(workspace, ui);
 }
 
 // A presentation resumes with the slide as written, whatever was tried among the panels.
@@ -207,6 +224,7 @@ void FollowWorkspace(Workspace& workspace, views::UiState& ui) {
         ResetForScript(workspace, ui);
         if (!has_returned) IntroduceScript(workspace, ui, /*opened_by_user=*/previous_id != 0);
     }
+    ShowWorkToast(workspace, ui);
     NoteRestarts(workspace.saved_run(), ui);
     NoteProgress(workspace, ui);
     FollowSideRun(workspace, ui);
@@ -278,25 +296,41 @@ raft::course::Narration NarrationOf(const Run& run, const views::PackageSummary*
     return narration;
 }
 
-std::vector<raft::LocalizedText> LectureTitles(const Workspace& workspace) {
+std::vector<raft::LocalizedText> NewLectureTitles() {
     std::vector<raft::LocalizedText> titles;
-    for (const LoadedScript& lecture : LecturesToExtend(workspace)) {
-        const bool is_new = titles.size() >= workspace.OwnLectures().size();
-        titles.push_back(is_new ? raft::FormatText(_("New: {title}"), {{"title", lecture.title}})
-                                : lecture.title);
-    }
+    for (const LoadedScript& lecture : NewLectures())
+        titles.push_back(raft::FormatText(_("New: {title}"), {{"title", lecture.title}}));
+    titles.back() = _("New: an empty lecture");
     return titles;
 }
 
-std::vector<views::OwnLecture> OwnLecturesOf(const Workspace& workspace) {
-    std::vector<views::OwnLecture> lectures;
-    for (const Document* const lecture : workspace.OwnLectures()) {
-        const LoadedScript& script = lecture->script();
-        const std::filesystem::path path =
-            script.user_file && !HasUnsavedEdit(script) ? script.user_file->path : "";
-        lectures.push_back({lecture->id(), script.title, path.filename().string()});
+// The list of recent work, which is read again each second for the changes of other windows.
+struct RecentItems {
+    std::optional<double> read_at_seconds{};
+    std::vector<views::RecentItem> items{};
+};
+
+std::vector<views::RecentItem> RecentItemsOf(const Workspace& workspace, views::UiState& ui) {
+    RecentItems& cache = ui.view_state.Of<RecentItems>();
+    if (cache.read_at_seconds && ImGui::GetTime() < *cache.read_at_seconds + 1) return cache.items;
+    cache = {ImGui::GetTime()};
+    for (const WorkRecord& record : workspace.recent().List()) {
+        const std::int64_t used_at =
+            ToLocalTime(static_cast<std::int64_t>(record.used_at_ms / 1000));
+        cache.items.push_back(
+            {.work_id = record.id,
+             .title = record.title,
+             .summary = record.summary,
+             .used_at = FormatUtc(used_at, used_at / 86'400 == Today() ? "%H:%M" : "%Y-%m-%d"),
+             .file_name = views::WithoutFolder(record.file.path),
+             .differs_from_file = record.kind == WorkRecord::Kind::kLesson
+                                      ? record.effort == Effort::kUnsavedEdit
+                                      : record.has_unsaved_changes,
+             .is_lecture = record.kind == WorkRecord::Kind::kOwnLecture,
+             .is_only_watched = record.effort == Effort::kNone,
+             .is_on_screen = record.id == workspace.work().id()});
     }
-    return lectures;
+    return cache.items;
 }
 
 // Builds the views' interface to `run`.
@@ -315,8 +349,6 @@ views::AppState AppStateOf(Run& run, const views::UiState& ui, const Platform& p
         .open_documentation = platform.open_documentation,
         .json_fields_of =
             [&run](const raft::course::Target& target) { return FieldsOf(JsonOf(run, target)); },
-        .default_save_path =
-            [&](const std::string& suffix) { return document.SuggestedPath(suffix); },
         .render_figure = [&](const views::ExportRequest& request) -> views::FigurePreview {
             if (!platform.preview_figure) return {};
             return platform.preview_figure(run, ui, request);
@@ -404,16 +436,17 @@ views::AppState AppStateOf(Workspace& workspace, views::UiState& ui, views::UiSt
     state.undo_text = workspace.undo_text();
     state.redo_text = workspace.redo_text();
     if (const Run* const origin = workspace.origin()) state.origin_kind = origin->script().kind;
-    state.sandbox_run_id = workspace.FindRun([&](const Document& other) {
-        // A kept run that is not modified is from an earlier visit, or has nothing to return to.
-        return other.script().kind == RunKind::kSandbox && !other.starts_from_cluster_copy() &&
-               (other.modified() || workspace.IsOpen(other.id()));
-    });
+    state.sandbox_work_id =
+        workspace.recent().FindBySource([](std::string_view source) { return source.empty(); });
+    state.default_save_path = [&](const std::string& extension) {
+        return extension == ".raft" ? workspace.work().SuggestedPath()
+                                    : workspace.run().document().SuggestedPath(extension);
+    };
     state.analyses = workspace.analyses().jobs();
     state.what_if = workspace.comparison().runs();
     if (const auto& failure = workspace.load_failure()) {
-        state.damaged_file_error = &failure->script.error;
-        state.readable_part_description = &failure->script.valid_prefix_text;
+        state.damaged_file_error = &failure->error;
+        state.readable_part_description = &failure->valid_prefix_text;
     }
     if (const JobQueue* const jobs = workspace.pending_jobs()) {
         state.job_cluster = &jobs->document().cluster();
@@ -423,8 +456,8 @@ views::AppState AppStateOf(Workspace& workspace, views::UiState& ui, views::UiSt
     Run& run = workspace.saved_run();
     state.is_own_lecture = IsOwnLecture(run.script());
     state.example_starts = [&] { return ExampleStarts(run.script()); };
-    state.lecture_titles = [&] { return LectureTitles(workspace); };
-    state.own_lectures = [&] { return OwnLecturesOf(workspace); };
+    state.new_lecture_titles = NewLectureTitles;
+    state.recent_work = [&] { return RecentItemsOf(workspace, ui); };
     if (!platform.slide_picture) return state;
     state.slide_picture = [&] { return platform.slide_picture(run, slides_ui); };
     state.slide_at = [&](std::size_t number) { return platform.slide_at(run, slides_ui, number); };
@@ -521,7 +554,7 @@ struct Dispatcher {
             return Open(ForStudent(*request, ui));
         workspace.Apply(intent);
         // The run itself is wanted, and not a tool that was open above it.
-        if (std::holds_alternative<views::ReopenRun>(intent) && FollowOpenRuns(workspace, ui))
+        if (std::holds_alternative<views::ReopenWork>(intent) && FollowOpenRuns(workspace, ui))
             ui.Open(views::Page::kSession);
     }
     void operator()(const views::AnalysisIntent& intent) const {
@@ -589,12 +622,22 @@ struct Dispatcher {
                  .intent = intent});
         return false;
     }
-    // Saves `text`, a script of `run`, if it may. Returns whether it has.
-    [[nodiscard]] bool Save(Document& run, const std::string& typed_path, const std::string& text,
+    // Saves `text`, a script of `work`, if it may. Returns whether it has, and a notice says so.
+    [[nodiscard]] bool Save(Work& work, const std::string& typed_path, const std::string& text,
                             const views::Intent& intent) const {
         const std::string path = FullPath(typed_path, ".raft");
-        return MayWrite(path, intent, WhyAskBeforeSaving(run, path, text)) &&
-               run.SaveAs(path, text);
+        if (!MayWrite(path, intent, WhyAskBeforeSaving(work, path, text))) return false;
+        if (const Result<Done> saved = work.SaveAs(path, text); !saved.ok()) {
+            workspace.Notify({saved.error(), raft::sim::Tone::kBad});
+            return false;
+        }
+        const raft::MsgId message =
+            OmitsSteps(work.run().script().source_text, text)
+                ? _("Saved as {path}. It has this run, but not all steps of the script.")
+                : _("Saved as {path}. To show it again, choose Open file.");
+        workspace.Notify({raft::FormatText(message, {{"path", raft::LocalizedText(path)}}),
+                          raft::sim::Tone::kGood});
+        return true;
     }
 
     void Handle(views::Confirm /*intent*/) const {
@@ -612,7 +655,8 @@ struct Dispatcher {
                 _("this replay starts in the middle of a run and cannot be saved; return to the "
                   "run and save that"));
         }
-        if (Save(run, save.path, run.TextToSave(), save)) ui.Close(views::Dialog::kSave);
+        if (Save(workspace.work(), save.path, run.TextToSave(), save))
+            ui.Close(views::Dialog::kSave);
     }
     void Handle(const views::HandIn& hand_in) const {
         HandInAs(workspace.saved_run(), ui, hand_in.student_name);
@@ -708,8 +752,7 @@ struct Dispatcher {
         const raft::LocalizedText message =
             !kept.ok() ? kept.error()
             : kept.value() == KeptBranches::kCurrent
-                ? _("The edited script has only this branch. Undo returns to the run with all "
-                    "branches.")
+                ? _("The edited script has only this branch. The previous run keeps all branches.")
             : edit.kind == views::EditStep::Kind::kDelete
                 ? _("The step was deleted.")
                 : _("To keep or share your steps, choose Menu > Save as a script.");
@@ -730,13 +773,13 @@ struct Dispatcher {
         if (share.only_language) text = InOneLanguage(text.value(), *share.only_language);
         if (is_link) return ShareScriptLink(text.value(), 0, LinkMedium::kClipboard, ui);
         Document& run = shared_run.document();
-        const bool is_saved = Save(run, share.path, text.value(), share);
-        ui.toast_text = run.notice().text.In(ui.language);
+        const bool is_saved = Save(workspace.saved_work(), share.path, text.value(), share);
+        ui.toast_text = workspace.run().document().notice().text.In(ui.language);
         if (!is_saved) return;
         ui.Close(views::Dialog::kAuthoring);
         // Later edits are meant for the copy, and not for the built-in lecture.
         if (run.script().kind == RunKind::kLecture && FindScenario(run.script().path_or_id))
-            workspace.Open(OpenScript(run.script().user_file->path), Placement::kInPlace,
+            workspace.Open(OpenScript(workspace.saved_work().file().path), Placement::kInPlace,
                            workspace.saved_run().narration().page);
     }
     void Handle(const views::SteerWhatIf& request) const { workspace.comparison().Steer(request); }
@@ -752,11 +795,12 @@ std::optional<views::Confirmation> QuestionBeforeQuit(const Workspace& workspace
     std::vector<raft::LocalizedText>& reasons = question.paragraphs;
     if (ui.clip_progress)
         reasons.emplace_back(_("A clip is still being exported. Quitting cancels the export."));
-    if (const Document* const run = workspace.RunWithUnsavedEdit()) {
+    if (const Work* const work =
+            workspace.recent().FindIf([](const Work& one) { return one.has_unsaved_edit(); })) {
         reasons.push_back(raft::FormatText(
             _("Your changes to the steps of \"{title}\" are not saved as a script."),
-            {{"title", run->script().title}}));
-        question.offers_save = run == &workspace.run().document();
+            {{"title", work->run().script().title}}));
+        question.offers_save = work == &workspace.work();
     }
     if (!workspace.save_error().empty() && workspace.HasWork()) {
         reasons.push_back(
@@ -882,6 +926,7 @@ void RunFrame(Workspace& workspace, views::UiState& ui, const render::UiFonts& f
     if (workspace.pending_jobs() == nullptr) undo_stack.EndGesture();
     if (std::ranges::count_if(intents, &views::Intent::Is<raft::sim::Command>) > 1)
         undo_stack.BeginGesture();
+    if (!intents.empty()) ui.view_state.Of<RecentItems>() = {};
     // Intents are applied after drawing, so that each frame shows a consistent state.
     for (const views::AnyIntent& intent : intents)
         std::visit(Dispatcher{workspace, ui, platform}, intent);

@@ -145,12 +145,11 @@ Micros Stopwatch::SinceLap() const {
 }
 
 MainLoop::MainLoop(BeginFrame begin_frame, Gui& gui, Workspace& workspace, views::UiState& ui,
-                   SessionFile& file, SettingsFile& settings, Platform platform)
+                   SettingsFile& settings, Platform platform)
     : begin_frame_(std::move(begin_frame)),
       gui_(gui),
       workspace_(workspace),
       ui_(ui),
-      session_file_(file),
       settings_(settings),
       platform_(std::move(platform)),
       input_sequencer_([this](float seconds) { Frame(0, seconds); }),
@@ -181,7 +180,7 @@ std::optional<double> MainLoop::seconds_until_frame() const {
     constexpr double kRecorderPollSeconds = 0.25;
     if (ui_.recording_state != views::Recording::kOff) return kRecorderPollSeconds;
     if (ImGui::GetIO().WantTextInput) return kCursorBlinkSeconds;
-    if (session_file_.has_unsaved_changes(workspace_) || settings_.has_unsaved_changes(ui_)) {
+    if (workspace_.recent().has_unsaved_changes() || settings_.has_unsaved_changes(ui_)) {
         return workspace_.save_error().empty() ? kSaveDelaySeconds : kSaveRetrySeconds;
     }
     constexpr double kClockSeconds = 0.5;
@@ -198,19 +197,20 @@ bool MainLoop::is_frame_due() const {
 
 void MainLoop::Save() {
     const Micros elapsed = save_stopwatch_.Lap();
-    const bool moved_aside = MoveDamagedSessionAside(workspace_, session_file_);
-    session_file_.SaveIfDue(workspace_, elapsed);
+    workspace_.recent().SaveIfDue(elapsed);
+    const raft::LocalizedText conflict = workspace_.recent().TakeConflict();
+    if (!conflict.empty()) ui_.toast_text = conflict.In(ui_.language);
     settings_.SaveIfDue(ui_, elapsed);
-    raft::LocalizedText save_error = session_file_.last_error();
+    raft::LocalizedText save_error = workspace_.recent().save_error();
     if (save_error.empty()) save_error = settings_.last_error();
     if (save_error.empty()) save_error = storage_error_;
     // Redraw to show the message.
-    if (moved_aside || save_error != workspace_.save_error()) Wake();
+    if (!conflict.empty() || save_error != workspace_.save_error()) Wake();
     workspace_.SetSaveError(save_error);
 }
 
 void MainLoop::Flush() {
-    session_file_.Flush(workspace_);
+    workspace_.Flush();
     settings_.Flush(ui_);
 }
 

@@ -9,7 +9,6 @@
 #include "app/session/loop/frame.h"
 #include "app/session/loop/projector.h"
 #include "app/session/storage/settings.h"
-#include "app/session/workspace/session_file.h"
 #include "app/session/workspace/workspace.h"
 #include "render/widgets/geometry.h"
 
@@ -108,7 +107,7 @@ class MainLoop {
     using BeginFrame = std::function<Surface()>;
     // REQUIRES: all references outlive this object.
     MainLoop(BeginFrame begin_frame, Gui& gui, Workspace& workspace, views::UiState& ui,
-             SessionFile& file, SettingsFile& settings, Platform platform);
+             SettingsFile& settings, Platform platform);
 
     // Whether something is animating, so that the next frame is due at the next screen refresh.
     [[nodiscard]] bool is_animating() const;
@@ -147,7 +146,6 @@ class MainLoop {
     Gui& gui_;
     Workspace& workspace_;
     views::UiState& ui_;
-    SessionFile& session_file_;
     SettingsFile& settings_;
     Platform platform_;
     Stopwatch stopwatch_{};

@@ -5,9 +5,8 @@
 #include <algorithm>
 #include <utility>
 
-#include "app/os/files.h"
-#include "app/session/workspace/authoring.h"
-#include "app/session/workspace/session_file.h"
+#include "app/session/runs/run_text.h"
+#include "app/session/storage/export_paths.h"
 #include "raft/base/text.h"
 #include "raft/course/narrator.h"
 #include "raft/sim/script/history_commands.h"
@@ -34,6 +33,8 @@ Document::Document(raft::sim::HistoryLimits limits,
 void Document::Reset(LoadedScript script, bool same_id) {
     if (!same_id) id_ = NextDocumentId();
     script_ = std::move(script);
+    text_hash_ = TextHashOf(script_);
+    change_count_ = 0;
     history_ =
         raft::sim::History(initial_cluster_ ? *initial_cluster_ : raft::sim::Cluster(), limits_);
     runner_ = raft::sim::ScriptRunner(script_.script);
@@ -47,9 +48,7 @@ void Document::Reset(LoadedScript script, bool same_id) {
 Document Document::CopyForSideRun() const {
     Document copy = *this;
     copy.id_ = NextDocumentId();
-    copy.script_.predecessor = {};
-    // A side run must not be saved over the file of its page.
-    copy.script_.user_file.reset();
+    copy.change_count_ = 0;
     copy.playback_.Pause();
     copy.undo_stack_.Clear();
     copy.modified_ = false;
@@ -62,7 +61,7 @@ void Document::Detach() {
                .title = script_.title,
                .kind = script_.kind == RunKind::kSandbox ? RunKind::kSandbox : RunKind::kScenario,
                .script = script_.script,
-               .user_file = script_.user_file};
+               .is_edited_in_app = script_.is_edited_in_app};
     playback_.Pause();
     runner_.Abandon(history_.branch());
     notice_ = {};
@@ -411,8 +410,6 @@ void Document::RestoreSavedPosition() {
     user_controls_timers_ = modified_;  // The first action has released those of the script.
     playback_.Pause();
     const bool replay_succeeded = !script_problem_.has_value();
-    // Part of a run must not take the place of its file.
-    if (!replay_succeeded) script_.predecessor = {};
     runner_ = raft::sim::ScriptRunner();
     for (const PendingScript& pending_branch : script_.saved_session->pending_scripts) {
         const auto branch = history_.Find(pending_branch.branch_name);
@@ -423,7 +420,7 @@ void Document::RestoreSavedPosition() {
     feed_.MarkInSync(history_);
     feed_.Rebuild(history_, notice_);
     if (replay_succeeded) {
-        notice_ = {raft::FormatText(_("Resumed your last session at {time}."),
+        notice_ = {raft::FormatText(_("Resumed the saved session at {time}."),
                                     {{"time", raft::sim::TimeText(history_.now())}}),
                    raft::sim::Tone::kPlain};
     }
@@ -447,11 +444,6 @@ bool Document::at_end() const {
     return runner_.finished(history_) && !history_.NextDue().has_value();
 }
 
-bool Document::worth_saving() const {
-    return modified_ || script_.is_edited_in_app || history_.branches().size() > 1 ||
-           history_.branches().front().end_position.at > 0;
-}
-
 // ---- Commands ----
 
 void Document::OnCommand(const Command& command) {
@@ -460,7 +452,12 @@ void Document::OnCommand(const Command& command) {
     transition_.reset();
     if (EffectOf(command) == raft::sim::CommandEffect::kJump) playback_.Pause();
     const bool advances_time = KindOf(command) == raft::sim::CommandKind::kTime;
-    if (IsAction(command) || (advances_time && history_.at_end())) {
+    const bool acts = IsAction(command) || (advances_time && history_.at_end());
+    if (acts || command.Is<raft::sim::SetBookmark, raft::sim::RemoveBookmark, raft::sim::MakeBranch,
+                           raft::sim::RenameBranch, raft::sim::PruneBranch, raft::sim::Undo,
+                           raft::sim::Redo>())
+        change_count_ += 1;
+    if (acts) {
         modified_ = true;
         runner_.IgnoreFailures(history_.branch());
     }
@@ -485,7 +482,8 @@ void Document::ReleaseScriptTimers(bool after_action) {
 void Document::OnNewCluster(const Command& command) {
     id_ = NextDocumentId();
     initial_cluster_.reset();
-    script_ = {.title = _("Sandbox"), .kind = RunKind::kSandbox, .dock_view_id = "logs"};
+    script_ = SandboxScript();
+    text_hash_ = TextHashOf(script_);
     for (const Command& line : {Command{raft::sim::SetSeed{cluster().seed()}}, command}) {
         script_.script.lines.push_back({0, raft::sim::Print(line), line});
     }
@@ -503,6 +501,7 @@ void Document::OnBranchAdded(raft::sim::BranchId branch) {
     // The branch already has the script's later actions.
     runner_.Follow(history_, std::nullopt);
     runner_.Abandon(branch);
+    change_count_ += 1;
     modified_ = true;
     Sync();
 }
@@ -536,37 +535,12 @@ void Document::ReportFileError(raft::LocalizedText sentence) {
 }
 
 std::string Document::SuggestedPath(const std::string& extension) const {
-    const UserFile* const file = script_.user_file.get();
-    if (extension == ".raft" && file != nullptr && !file->path.empty()) return file->path;
     return UnusedPath(script_.title.english(), ExportFolder(), extension);
-}
-
-const std::shared_ptr<UserFile>& Document::EnsureUserFile() {
-    if (script_.user_file == nullptr) script_.user_file = std::make_shared<UserFile>();
-    return script_.user_file;
 }
 
 std::string Document::TextToSave() const {
     // The rest of the script may no longer fit a run that the user has changed.
     return SavedScriptText(*this, /*keeps_rest=*/!modified_ && !RecordsAnswers(script_.kind));
-}
-
-bool Document::SaveAs(const std::string& path, const std::string& text) {
-    if (const auto written = WriteFileAtomically(path, text); !written.ok()) {
-        ReportFileError(written.error());
-        return false;
-    }
-    *EnsureUserFile() = {.path = path,
-                         .text_hash = raft::Fnv1a(text),
-                         .saved_version_hash = raft::Fnv1a(script_.source_text)};
-    notice_ = {raft::FormatText(
-                   OmitsSteps(script_.source_text, text)
-                       ? _("Saved as {path}. It has this run, but not all steps of the script.")
-                       : _("Saved as {path}. To show it again, choose Open file."),
-                   {{"path", raft::LocalizedText(path)}}),
-               raft::sim::Tone::kGood};
-    notice_.is_user_response = notice_.may_contain_path = true;
-    return true;
 }
 
 }  // namespace app::session

@@ -32,11 +32,6 @@ class Document {
     void Reset(LoadedScript script, bool same_id = false);
     // Returns a paused copy with a new id, in which the user has not yet acted.
     [[nodiscard]] Document CopyForSideRun() const;
-    // Declares that this run continues the one with `id`, which is no longer kept.
-    void Supersede(std::size_t id) { script_.predecessor.document_id = id; }
-    // Whether the next start of the program opens this run on top of its origin again.
-    [[nodiscard]] bool resumes_with_origin() const { return resumes_with_origin_; }
-    void ResumeAlone() { resumes_with_origin_ = false; }
     // Turns a side run that has ended into a run of its own, without pages.
     void Detach();
     // Whether the run begins with a copy of another cluster, so that no script can reproduce it.
@@ -141,15 +136,10 @@ class Document {
     // The user's last action, as a command: "crash S3".
     [[nodiscard]] const std::string& last_command() const { return last_command_; }
     void SetLastCommand(std::string text) { last_command_ = std::move(text); }
-    // The default path for saving this run, with the file extension `extension`.
-    [[nodiscard]] std::string SuggestedPath(const std::string& extension = ".raft") const;
-    // Returns `script().user_file`, which is created if it is null.
-    const std::shared_ptr<UserFile>& EnsureUserFile();
+    // An unused path for exporting this run, with the file extension `extension`.
+    [[nodiscard]] std::string SuggestedPath(const std::string& extension) const;
     // The run with all its branches, as a script. REQUIRES: not `starts_from_cluster_copy()`.
     [[nodiscard]] std::string TextToSave() const;
-    // Saves `text`, a script of this run, at the absolute `path`. Returns whether it has, and the
-    // notice says so. It replaces any file, so ask `WhyAskBeforeSaving` first.
-    bool SaveAs(const std::string& path, const std::string& text);
 
     // ---- Accessors ----
 
@@ -185,8 +175,10 @@ class Document {
     void SetResumed(bool resumed) { was_resumed_ = resumed; }
     // Whether the script has finished and no simulation event is scheduled.
     [[nodiscard]] bool at_end() const;
-    // Whether there is anything to keep: the user has acted, or time has passed.
-    [[nodiscard]] bool worth_saving() const;
+    // See `TextHashOf`.
+    [[nodiscard]] std::uint64_t text_hash() const { return text_hash_; }
+    // How often the user has changed the actions, branches or bookmarks since the script began.
+    [[nodiscard]] std::uint64_t change_count() const { return change_count_; }
     // The script line that was rejected or whose expectation failed, if any.
     [[nodiscard]] const std::optional<raft::sim::ScriptProblem>& script_problem() const {
         return script_problem_;
@@ -250,11 +242,12 @@ class Document {
     raft::sim::Speed default_speed_when_set_ = raft::sim::kSpeedDefault;
     bool stops_at_pauses_ = true;  // Whether playback stops at the script's pauses.
 
+    std::uint64_t text_hash_ = 0;
+    std::uint64_t change_count_ = 0;
     bool has_edited_bookmarks_ = false;
     bool modified_ = false;
     bool user_controls_timers_ = false;
     bool was_resumed_ = false;
-    bool resumes_with_origin_ = true;
     raft::sim::Notice notice_{};
     std::string last_command_{};
 };

@@ -4,10 +4,10 @@
 
 #include <algorithm>
 #include <chrono>
-#include <random>
 #include <utility>
 #include <variant>
 
+#include "app/session/storage/work_store.h"
 #include "raft/sim/history/history_queries.h"
 #include "raft/sim/script/history_commands.h"
 #include "raft/sim/script/script.h"
@@ -50,12 +50,6 @@ raft::MsgId NoFurther(StepUnit unit) {
 }
 
 // Returns a random nonzero id for a piece of homework.
-std::uint64_t RandomHomeworkId() {
-    std::random_device device;
-    const std::uint64_t high = device();
-    return std::max<std::uint64_t>(high << 32U | device(), 1);
-}
-
 std::size_t BookmarkCount(const raft::sim::History& history) {
     return history.branches()[history.branch()].bookmarks.size();
 }
@@ -342,7 +336,7 @@ void JobQueue::ResumeLesson() {
     }
     Homework saved = std::exchange(homework, {.lesson_text = homework.lesson_text});
     homework.restart_count = saved.restart_count;
-    homework.session_id = saved.session_id == 0 ? RandomHomeworkId() : saved.session_id;
+    homework.session_id = saved.session_id == 0 ? RandomId() : saved.session_id;
     if (saved.page < 2 && saved.pending_commands.empty()) return;
     AppendAction([this, saved_answers = std::move(saved.answers)] {
         lesson_.narrator().SetAnswers(saved_answers);

@@ -156,23 +156,44 @@ Revision Run::revision() const {
             .history_change_count = history().change_count(),
             .page = narration().page,
             .answer_count = lesson_.narrator().answers().size(),
-            .saved_text_hash = script().user_file ? script().user_file->text_hash : 0,
+            .user_change_count = document_.change_count(),
             .script_failed = document_.script_problem().has_value()};
 }
 
-bool Run::worth_saving() const {
-    return document_.worth_saving() || IsOwnLecture(script()) || narration().page > 1 ||
-           !lesson_.narrator().answers().empty();
+bool Run::is_attempt() const {
+    return !script().homework.lesson_text.empty() && !lesson_.has_origin();
 }
 
-Work Run::work() const {
-    // A side run takes only a click, so it must not push out runs that took work.
-    if (lesson_.has_origin()) return document_.modified() ? Work::kFewClicks : Work::kNone;
-    const bool has_user_work = document_.modified() || script().is_edited_in_app ||
-                               document_.has_edited_bookmarks() ||
-                               !lesson_.narrator().answers().empty();
-    if (!has_user_work || is_unchanged_since_link()) return Work::kNone;
-    return lesson_.InLesson() ? Work::kLesson : Work::kOwnRun;
+Content Run::content() const {
+    if (!is_attempt()) return {document_.text_hash(), document_.change_count()};
+    // The script holds the saved answers until the narration begins.
+    return {.text_hash = document_.text_hash(),
+            .answer_count =
+                std::max(lesson_.narrator().answers().size(), script().homework.answers.size())};
+}
+
+bool Run::has_actions() const {
+    return !is_attempt() && (document_.modified() || document_.change_count() > 0);
+}
+
+bool Run::has_given_answers() const {
+    return is_attempt() &&
+           std::ranges::any_of(lesson_.narrator().answers(), [](const AnswerRecord& answer) {
+               return answer.is_correct || answer.choice_index.has_value();
+           });
+}
+
+bool Run::has_advanced() const {
+    return document_.modified() || history().branches().size() > 1 ||
+           history().branches().front().end_position.at > 0 || narration().page > 1;
+}
+
+Effort Run::effort() const {
+    if (lesson_.has_origin()) return has_actions() ? Effort::kFewClicks : Effort::kNone;
+    if (content().answer_count > 0)
+        return script().kind == RunKind::kExercise ? Effort::kFewClicks : Effort::kAnswers;
+    const bool is_own = has_actions() || script().is_edited_in_app || IsOwnLecture(script());
+    return is_own ? Effort::kOwnRun : Effort::kNone;
 }
 
 }  // namespace app::session

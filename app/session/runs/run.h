@@ -9,6 +9,7 @@
 #include "app/session/runs/document.h"
 #include "app/session/runs/job_queue.h"
 #include "app/session/runs/lesson_player.h"
+#include "app/session/storage/work_store.h"
 
 namespace app::session {
 
@@ -21,10 +22,19 @@ struct Revision {
     std::uint64_t history_change_count = 0;
     std::size_t page = 0;
     std::size_t answer_count = 0;
-    std::uint64_t saved_text_hash = 0;  // Of the user's file.
-    bool script_failed = false;         // The script has stopped early.
+    std::uint64_t user_change_count = 0;
+    bool script_failed = false;  // The script has stopped early.
 
     bool operator==(const Revision&) const = default;
+};
+
+// What the user has made of a run. Unlike a `Revision`, it ignores the page and the time.
+struct Content {
+    std::uint64_t text_hash = 0;
+    std::uint64_t change_count = 0;  // As in `Document`; 0 in a lesson.
+    std::uint64_t answer_count = 0;  // 0 outside a lesson.
+
+    bool operator==(const Content&) const = default;
 };
 
 // A run knows no other run: those that it creates belong to the caller, normally a `Workspace`. It
@@ -82,15 +92,22 @@ class Run {
     // ---- Changes ----
 
     [[nodiscard]] Revision revision() const;
-    // Whether there is anything to come back to: work, time that has passed, or a later page.
-    [[nodiscard]] bool worth_saving() const;
-    // What the user would lose with this run.
-    [[nodiscard]] Work work() const;
+    [[nodiscard]] Content content() const;
+    // Whether the user has changed its actions, branches or bookmarks. A lesson's task is no
+    // change.
+    [[nodiscard]] bool has_actions() const;
+    // Whether a question of a lesson has been answered, and not only skipped.
+    [[nodiscard]] bool has_given_answers() const;
+    // Whether it has left its start: time has passed, or a page was turned.
+    [[nodiscard]] bool has_advanced() const;
+    // What the user would lose with this run. Only its `Work` knows whether an edit is saved.
+    [[nodiscard]] Effort effort() const;
     // Whether nothing has changed since `MarkAsLinked`, which is called when a link has opened it.
     [[nodiscard]] bool is_unchanged_since_link() const { return linked_revision_ == revision(); }
     void MarkAsLinked() { linked_revision_ = revision(); }
 
   private:
+    [[nodiscard]] bool is_attempt() const;  // At a lesson, and not a side run of it.
     [[nodiscard]] std::unique_ptr<Run> MakeScene(LessonPlayer::Scene scene,
                                                  bool copies_cluster) const;
 

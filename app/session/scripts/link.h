@@ -18,12 +18,13 @@
 
 #include "app/os/result.h"
 #include "app/session/scripts/scenarios.h"
-#include "app/session/workspace/workspace.h"
 #include "raft/base/i18n.h"
 #include "raft/sim/cluster/time.h"
 #include "render/state/ui_state.h"
 
 namespace app::session {
+
+namespace views = render::views;
 
 // The value of `Link::page` for "page=end": a page number after the last page.
 inline constexpr std::size_t kLinkLastPage = 1'000'000;
@@ -80,40 +81,21 @@ inline constexpr std::size_t kLinkLengthMax = 8000;
 
 // Whether `text` is meant as a link: it starts with "#", "http://", "https://" or "file://".
 [[nodiscard]] bool IsLink(std::string_view text);
+// Whether `text` starts with "http://" or "https://".
+[[nodiscard]] bool IsAddress(std::string_view text);
+// Parses a number in a link, which is at most 99,999.
+[[nodiscard]] std::optional<std::size_t> CountIn(std::string_view text);
 // Parses a link. `text` is untrusted; the error quotes the part that is invalid.
 [[nodiscard]] Result<Link> ParseLink(std::string_view text);
 // The inverse of `ParseLink`.
 [[nodiscard]] std::string FormatLink(const Link& link);
 
-// Opens `script`, paused at the link's target; see `Workspace::Open`.
-Result<Done> FollowLink(Workspace& workspace, const Link& link, LoadedScript script,
-                        Placement placement = Placement::kAlone);
-// The same in a new workspace, at once. Returns an error if the target is unreachable.
-[[nodiscard]] Result<Workspace> WorkspaceAt(const Link& link, LoadedScript script);
-// Returns a link, without display settings, that reproduces the current cluster state exactly.
-// Returns an error if there is none.
-[[nodiscard]] Result<Link> LinkToCurrentState(Run& run);
-
 // Loads the script that `link` names, for `FollowLink`. Returns an error for `src` links: a
 // caller that can fetch the URL uses `LoadScriptText` instead.
 [[nodiscard]] Result<LoadedScript> ScriptOf(const Link& link);
-// For the CLI: returns the link's script or, if the link names a point in the run, a script that
-// replays the run up to that point.
-[[nodiscard]] Result<LoadedScript> ScriptFromLink(std::string_view link);
-// Returns a link that embeds the whole file or scenario `source`, or an error if it is too long.
-[[nodiscard]] Result<std::string> EmbeddedScriptLink(const std::string& source,
-                                                     const std::string& base);
-// Applies the link's language, theme, main view, layout, base URL and experiment to `ui`.
-void ApplyLinkAppearance(const Link& link, views::UiState& ui);
 
-// Returns the address with which shared links begin; empty if there is none.
-[[nodiscard]] std::string LinkBaseUrl(const views::UiState& ui);
-enum class LinkMedium : std::uint8_t { kClipboard, kQrCode };
-// Puts a link to the current state and display settings on the clipboard or in `UiState::qr_code`.
-// A confirmation or an error goes to `UiState::toast_text`.
-void ShareLink(Run& run, LinkMedium medium, views::UiState& ui);
-// Likewise for a link that contains `script` and opens it at `page`, or at the start if that is 0.
-void ShareScriptLink(const std::string& script, std::size_t page, LinkMedium medium,
-                     views::UiState& ui);
+// Returns the path, id or link from which a run of `script` began: "" for the sandbox, and
+// `kStoryPrefix` alone for a script that was edited in the window or fits in no link.
+[[nodiscard]] std::string_view SourceOf(const LoadedScript& script);
 
 }  // namespace app::session

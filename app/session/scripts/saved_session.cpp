@@ -22,8 +22,6 @@ constexpr std::string_view kActedLine = "# acted: yes";
 constexpr std::string_view kPagePrefix = "# page: ";  // The current page of a scenario.
 constexpr std::string_view kBranchPrefix = "# branch: ";
 constexpr std::string_view kThenPrefix = "# then: ";
-constexpr std::string_view kOriginPrefix = "# origin: ";
-constexpr std::string_view kFilePrefix = "# file: ";
 constexpr std::string_view kEndLine = "# end";
 
 // Removes the first line from `text` and returns it without its line ending.
@@ -75,10 +73,6 @@ std::string ScenarioOf(const LoadedScript& script) {
     return ResolvePath(script.path_or_id);
 }
 
-std::uint64_t TakeHash(std::string_view& text) {
-    return ParseExactNumber<std::uint64_t>(raft::TakeUpTo(text, ' ')).value_or(0);
-}
-
 struct SessionParser {
     SavedSession saved{};
     bool saw_end_line = false;
@@ -103,11 +97,6 @@ struct SessionParser {
             TakeThen(rest, line_number);
         } else if (StripPrefix(line, kPagePrefix, rest)) {
             saved.homework.page = ParseExactNumber<std::size_t>(rest).value_or(0);
-        } else if (StripPrefix(line, kOriginPrefix, rest)) {
-            saved.origin_hash = TakeHash(rest);
-        } else if (StripPrefix(line, kFilePrefix, rest)) {
-            saved.user_file = {.text_hash = TakeHash(rest), .saved_version_hash = TakeHash(rest)};
-            saved.user_file.path = rest;
         } else if (raft::course::ParseHomeworkLine(line, saved.homework)) {
             return;
         } else if (!line.empty() && line.front() != '#') {
@@ -166,7 +155,7 @@ std::optional<SavedSession> ParsePartialSession(std::string_view text) {
 std::string WriteSession(const LoadedScript& script, bool user_acted,
                          const std::vector<std::string>& lines,
                          const std::vector<PendingLines>& pending, const Homework& homework,
-                         const raft::LocalizedText& error) {
+                         const raft::LocalizedText& error, const std::string& source) {
     std::size_t size = 1000;
     for (const std::string& line : lines) size += line.size() + 1;
     std::string text;
@@ -176,7 +165,8 @@ std::string WriteSession(const LoadedScript& script, bool user_acted,
     text.append(FieldLines("title", script.title));
     if (script.use_student_names) text.append(kNamesLine).append("\n");
     if (script.opens_complete) text.append(raft::course::kOpensCompleteLine).append("\n");
-    if (const std::string scenario = ScenarioOf(script); !scenario.empty()) {
+    if (const std::string scenario = source.empty() ? ScenarioOf(script) : source;
+        !scenario.empty()) {
         text.append(kScenarioPrefix).append(scenario).append("\n");
     }
     if (user_acted) text.append(kActedLine).append("\n");
@@ -194,17 +184,6 @@ std::string WriteSession(const LoadedScript& script, bool user_acted,
         text.append(kPagePrefix).append(std::to_string(homework.page)).append("\n");
     }
     return text.append(kEndLine).append("\n");
-}
-
-void AddAutosaveFields(std::string& text, std::uint64_t origin_hash, const UserFile* file) {
-    std::string lines;
-    if (origin_hash != 0) lines.append(kOriginPrefix).append(std::to_string(origin_hash) + "\n");
-    if (file != nullptr && !file->path.empty()) {
-        lines.append(kFilePrefix)
-            .append(std::to_string(file->text_hash) + " " +
-                    std::to_string(file->saved_version_hash) + " " + OneLine(file->path) + "\n");
-    }
-    text.insert(text.rfind(kEndLine), lines);
 }
 
 }  // namespace app::session

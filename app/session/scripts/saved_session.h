@@ -1,6 +1,7 @@
 // The saved-session format: a script whose comment lines hold the rest of the session.
 //
 //     # raftarium session
+//     # work: {...}            only in an autosave: see `WorkRecord`
 //     # format: 1
 //     # title: A leader crashes
 //     # title-zh: 领导者崩溃
@@ -13,8 +14,6 @@
 //
 //     # branch: main
 //     # then: run 2s           a script line not yet executed on that branch
-//     # origin: HASH           only in an autosave: see `SavedSession`
-//     # file: HASH HASH PATH   the same
 //     # end
 #pragma once
 
@@ -41,17 +40,6 @@ struct PendingScript {
     raft::sim::Script script{};
 };
 
-// The file from which a run was opened, or to which the user has saved it.
-// Editing a step keeps it, as editing a text does.
-struct UserFile {
-    std::string path{};  // Absolute; empty if there is none yet.
-    // `Fnv1a` of the text that the run has last read or written there. 0 if the file may have
-    // something that the run lacks.
-    std::uint64_t text_hash = 0;
-    // `Fnv1a` of the `source_text` of the version that was saved last; 0 if none was.
-    std::uint64_t saved_version_hash = 0;
-};
-
 // The metadata of a saved session, which is stored in its comment lines.
 struct SavedSession {
     std::string scenario_source{};  // The scenario or file that it started from; empty: unknown.
@@ -59,14 +47,7 @@ struct SavedSession {
     raft::LocalizedText script_error{};  // Why the script stopped early; empty if it did not.
     std::vector<PendingScript> pending_scripts{};
     Homework homework{};  // Progress in a lesson. For other scenarios, only the current page.
-    // `Fnv1a` of the autosave of the run from which this one was opened; 0 if there is none.
-    std::uint64_t origin_hash = 0;
-    UserFile user_file{};
 };
-
-// What the user would lose with a run, in ascending order. A side run and an exercise take only a
-// few clicks.
-enum class Work : std::uint8_t { kNone, kFewClicks, kLesson, kOwnRun };
 
 // Parses the metadata of a saved session. Returns nullopt if `text` is not a saved session, and an
 // error if it is a damaged one.
@@ -81,13 +62,12 @@ struct PendingLines {
     std::vector<std::string> lines{};
 };
 // Returns the text of a saved session. `lines` are the commands that rebuild all its branches.
+// `source` is written as its scenario; empty for that of `script`.
 [[nodiscard]] std::string WriteSession(const LoadedScript& script, bool user_acted,
                                        const std::vector<std::string>& lines,
                                        const std::vector<PendingLines>& pending,
                                        const Homework& homework = {},
-                                       const raft::LocalizedText& error = {});
-// Adds the last two fields of `SavedSession` to `text`, a result of `WriteSession`. `file` may be
-// null. They are for this computer alone, so a submission does not have them.
-void AddAutosaveFields(std::string& text, std::uint64_t origin_hash, const UserFile* file);
+                                       const raft::LocalizedText& error = {},
+                                       const std::string& source = {});
 
 }  // namespace app::session

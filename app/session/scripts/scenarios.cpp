@@ -12,8 +12,6 @@
 #include "app/os/files.h"
 #include "app/session/scripts/assets.h"
 #include "app/session/scripts/input_files.h"
-#include "app/session/scripts/link.h"
-#include "app/session/scripts/packed_text.h"
 #include "raft/base/text.h"
 #include "raft/course/practice.h"
 #include "raft/course/systems_guide.h"
@@ -68,9 +66,13 @@ bool IsOwnLecture(const LoadedScript& script) {
            !FindScenario(script.path_or_id);
 }
 
-bool HasUnsavedEdit(const LoadedScript& script) {
-    return script.is_edited_in_app && script.user_file &&
-           script.user_file->saved_version_hash != raft::Fnv1a(script.source_text);
+std::uint64_t TextHashOf(const LoadedScript& script) {
+    const std::string& lesson_text = script.homework.lesson_text;  // It has uniform line endings.
+    return raft::Fnv1a(lesson_text.empty() ? script.source_text : lesson_text);
+}
+
+LoadedScript SandboxScript() {
+    return {.title = _("Sandbox"), .kind = RunKind::kSandbox, .dock_view_id = "logs"};
 }
 
 std::size_t FirstNonTextLine(std::string_view text) {
@@ -86,6 +88,11 @@ std::size_t FirstNonTextLine(std::string_view text) {
 
 Result<std::string> ReadScriptFile(const std::string& path) {
     return ReadAsScript({path});
+}
+
+std::optional<SavedSession> SavedSessionIn(const std::string& path) {
+    const auto text = ReadScriptFile(path);
+    return text.ok() ? ParsePartialSession(text.value()) : std::nullopt;
 }
 
 void OverrideSeed(raft::sim::Script& script, std::uint64_t seed) {
@@ -161,7 +168,6 @@ Result<LoadedScript> LoadScriptText(const std::string& source, std::string_view 
                              ? RunKind::kSandbox
                              : RunKindOf(metadata, std::get<raft::sim::Script>(parsed));
     const bool is_lesson = RecordsAnswers(kind) && !saved.value();
-    const std::uint64_t text_hash = saved.value() ? raft::Fnv1a(text) : 0;
     const bool keeps_text = !saved.value();
     return LoadedScript{
         .path_or_id = source,
@@ -181,8 +187,7 @@ Result<LoadedScript> LoadScriptText(const std::string& source, std::string_view 
         .saved_session = std::move(saved.value()),
         .homework = {.lesson_text =
                          is_lesson ? raft::course::NormalizeLineEndings(text) : std::string()},
-        .source_text = keeps_text ? std::string(text) : std::string(),
-        .predecessor = {.text_hash = text_hash}};
+        .source_text = keeps_text ? std::string(text) : std::string()};
 }
 
 OpenedScript OpenScriptText(const std::string& source, std::string_view text) {
@@ -212,11 +217,10 @@ OpenedScript OpenScriptText(const std::string& source, std::string_view text) {
             command_count, syntax_error == nullptr || IsCutOff(text, *syntax_error))};
 }
 
-// ", did you mean "figure-8"?", or nothing.
-static raft::LocalizedText NearestTo(const std::string& source) {
+raft::LocalizedText NearestScenarioTo(const std::string& name) {
     std::vector<const char*> ids;
     for (const Scenario& scenario : Scenarios()) ids.push_back(scenario.id.c_str());
-    return raft::sim::DidYouMean(raft::sim::ClosestMatch(ids, source));
+    return raft::sim::DidYouMean(raft::sim::ClosestMatch(ids, name));
 }
 
 std::string ScenarioIdOf(const std::string& name) {
@@ -243,57 +247,7 @@ Result<LoadedScript> LoadBuiltin(const std::string& name) {
     }
     return Error{raft::FormatText(
         _("there is no scenario \"{id}\"{hint}; run \"raftarium list\" to see all scenarios"),
-        {{"id", id}, {"hint", NearestTo(id)}})};
-}
-
-OpenedScript OpenScript(const std::string& source) {
-    std::error_code error;
-    // A folder such as "1" may hold the submissions or the slides of that lesson.
-    if (std::filesystem::exists(source, error) &&
-        !(std::filesystem::is_directory(source, error) && ScenarioIdOf(source) != source)) {
-        const auto text = ReadScriptFile(source);
-        if (!text.ok()) return Error{text.error()};
-        OpenedScript opened = OpenScriptText(source, text.value());
-#ifndef __EMSCRIPTEN__  // A browser has only a copy of the file.
-        if (auto* script = std::get_if<LoadedScript>(&opened);
-            script != nullptr && !script->saved_session && source.ends_with(".raft")) {
-            const std::uint64_t hash = raft::Fnv1a(text.value());
-            script->user_file =
-                std::make_shared<UserFile>(UserFile{ResolvePath(source), hash, hash});
-        }
-#endif
-        return opened;
-    }
-    if (IsLink(source)) {
-        auto linked = ScriptFromLink(source);
-        if (!linked.ok()) return Error{linked.error()};
-        return std::move(linked.value());
-    }
-    auto builtin = LoadBuiltin(source);
-    if (builtin.ok()) return std::move(builtin.value());
-    if (source.starts_with(raft::course::kProfileScenarioPrefix)) return Error{builtin.error()};
-    return Error{raft::FormatText(_("there is no file or scenario \"{source}\"{hint}; run "
-                                    "\"raftarium list\" to see all scenarios"),
-                                  {{"source", source}, {"hint", NearestTo(source)}})};
-}
-
-OpenedScript OpenChosenScript(const std::string& source) {
-    constexpr std::size_t kEditedTextMax = std::size_t{64} << 20U;
-    if (source.starts_with(kStoryPrefix) && source.find('&') == source.npos) {
-        const auto text =
-            UnpackText(std::string_view(source).substr(kStoryPrefix.size()), kEditedTextMax);
-        if (auto script = ScriptOf({.embedded_script = text.value_or("")}); text && script.ok())
-            return std::move(script.value());
-    }
-    const auto builtin_text = FindScenario(source);
-    return builtin_text ? OpenScriptText(source, *builtin_text) : OpenScript(source);
-}
-
-Result<LoadedScript> LoadScript(const std::string& source) {
-    OpenedScript opened = OpenScript(source);
-    if (auto* loaded = std::get_if<LoadedScript>(&opened)) return std::move(*loaded);
-    if (const auto* error = std::get_if<Error>(&opened)) return *error;
-    return Error{std::get<DamagedScript>(opened).error};
+        {{"id", id}, {"hint", NearestScenarioTo(id)}})};
 }
 
 DamagedScript TruncateBeforeLine(LoadedScript script, int line, const raft::LocalizedText& error) {
@@ -303,7 +257,7 @@ DamagedScript TruncateBeforeLine(LoadedScript script, int line, const raft::Loca
     });
     lines.erase(first, lines.end());
     script.source_text.clear();
-    script.predecessor = {};
+    script.user_file = {};
     if (script.saved_session) script.saved_session->pending_scripts.clear();
     const raft::LocalizedText prefix_text = ValidPrefixText(lines.size(), false);
     return {.error = error, .valid_prefix = std::move(script), .valid_prefix_text = prefix_text};

@@ -3,7 +3,6 @@
 
 #include <cstddef>
 #include <cstdint>
-#include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -36,10 +35,14 @@ constexpr const char* kDefaultScenario = "first-election";
 // topic that it covers.
 [[nodiscard]] const std::vector<Topic>& Course();
 
-// The earlier state that a run continues. The run takes over the autosave file of that state.
-struct Predecessor {
-    std::uint64_t text_hash = 0;  // `Fnv1a` of the saved session that was loaded; 0 if none.
-    std::size_t document_id = 0;  // The `Document::id` of a run that it supersedes; 0 if none.
+// A script file of the user's.
+struct UserFile {
+    std::string path{};           // Absolute; empty if there is none.
+    std::uint64_t text_hash = 0;  // `Fnv1a` of the text that was last read or written there.
+    // That text may have something that the work lacks, although the user has not deleted it.
+    bool may_have_more = false;
+
+    bool operator==(const UserFile&) const = default;
 };
 
 // A parsed script with its metadata.
@@ -64,16 +67,16 @@ struct LoadedScript {
     Homework homework{};
     // The source text, unless it is a saved session.
     std::string source_text{};
-    bool is_edited_in_app = false;  // Steps were added in the window, so the text is in no file.
-    Predecessor predecessor{};
-    // Shared by the versions of a script that differ by edited steps. May be null.
-    std::shared_ptr<UserFile> user_file{};
+    bool is_edited_in_app = false;  // Steps were added in the window.
+    UserFile user_file{};           // As it was read. Only `Work::file` follows a Save.
 };
 
 // Whether `script` is a lecture whose text the user can change: not a built-in one.
 [[nodiscard]] bool IsOwnLecture(const LoadedScript& script);
-// Whether `script` has edited steps that are in no file of the user's.
-[[nodiscard]] bool HasUnsavedEdit(const LoadedScript& script);
+// Returns a hash of the script's text. All saved sessions have the same.
+[[nodiscard]] std::uint64_t TextHashOf(const LoadedScript& script);
+// Returns the empty script of the sandbox.
+[[nodiscard]] LoadedScript SandboxScript();
 
 // Parses `text`, which is untrusted. A syntax error names `source`, the line and the column.
 [[nodiscard]] Result<LoadedScript> LoadScriptText(const std::string& source, std::string_view text);
@@ -85,8 +88,8 @@ struct LoadedScript {
 // no file.
 [[nodiscard]] Result<LoadedScript> LoadBuiltin(const std::string& name);
 
-// Loads `source` as a file if one exists, otherwise as a link or a built-in id.
-[[nodiscard]] Result<LoadedScript> LoadScript(const std::string& source);
+// Returns ', did you mean "figure-8"?' for a misspelled id, or nothing.
+[[nodiscard]] raft::LocalizedText NearestScenarioTo(const std::string& name);
 
 // Returns the first line (from 1) with invalid UTF-8 or an ASCII control character other than tab,
 // CR and LF; 0 if there is none.
@@ -95,6 +98,9 @@ struct LoadedScript {
 // Reads a script file as UTF-8, converting UTF-16 that has a byte order mark. Returns an error if
 // the file is unreadable, empty or binary. For a JSON trace, returns the script that replays it.
 [[nodiscard]] Result<std::string> ReadScriptFile(const std::string& path);
+
+// Returns the metadata of the saved session at `path`; nullopt if it is unreadable or none.
+[[nodiscard]] std::optional<SavedSession> SavedSessionIn(const std::string& path);
 
 // Makes `script` use `seed`: replaces its `seed` commands, or inserts one if it has none.
 void OverrideSeed(raft::sim::Script& script, std::uint64_t seed);
@@ -111,12 +117,8 @@ struct DamagedScript {
 // The outcome of opening a script: fully loaded, partly loaded, or failed.
 using OpenedScript = std::variant<LoadedScript, DamagedScript, Error>;
 
-// Like `LoadScript` and `LoadScriptText`, but these recover the valid prefix of a damaged script.
-[[nodiscard]] OpenedScript OpenScript(const std::string& source);
+// Like `LoadScriptText`, but recovers the valid prefix of a damaged script.
 [[nodiscard]] OpenedScript OpenScriptText(const std::string& source, std::string_view text);
-// Like `OpenScript`, for the `path_or_id` of a script that has been open. A built-in scenario takes
-// precedence over a file of that name, and an edited script may be larger than a link.
-[[nodiscard]] OpenedScript OpenChosenScript(const std::string& source);
 
 // Cuts `script` off before `line`, which failed at run time with the error `error`.
 [[nodiscard]] DamagedScript TruncateBeforeLine(LoadedScript script, int line,

@@ -23,18 +23,13 @@ bool BackgroundSave::Due(raft::Micros elapsed) {
 }
 
 void BackgroundSave::Begin(Save save) {
-    save_ = std::move(save);
-    Retry();
-}
-
-void BackgroundSave::Retry() {
     // Without a thread, the save runs inside `Finish`.
 #ifdef __EMSCRIPTEN__
     constexpr auto kLaunchPolicy = std::launch::deferred;
 #else
     constexpr auto kLaunchPolicy = std::launch::async | std::launch::deferred;
 #endif
-    pending_result_ = std::async(kLaunchPolicy, [this] { return save_(); });
+    pending_result_ = std::async(kLaunchPolicy, std::move(save));
 }
 
 void BackgroundSave::Finish() {
@@ -43,7 +38,6 @@ void BackgroundSave::Finish() {
     const raft::LocalizedText error = result.ok() ? raft::LocalizedText() : result.error();
     if (error != last_error_ && !result.ok()) LogWarning(error.english());
     last_error_ = error;
-    if (result.ok()) save_ = nullptr;
 }
 
 }  // namespace app::session

@@ -9,8 +9,7 @@
 
 namespace app::session {
 
-// Runs one save at a time on another thread (in the web build, inside `Finish`). A failed save is
-// retained, so that the owner can retry it until it succeeds.
+// Runs one save at a time on another thread (in the web build, inside `Finish`).
 class BackgroundSave {
   public:
     using Save = std::function<Result<Done>()>;
@@ -23,8 +22,6 @@ class BackgroundSave {
     [[nodiscard]] bool Due(raft::Micros elapsed);
     // Starts `save`. REQUIRES: `Due` returned true, or `Finish` was called.
     void Begin(Save save);
-    // Retries the last save. REQUIRES: as for `Begin`, and that save failed.
-    void Retry();
     // Waits for the save in progress, if any, records its result and logs a new error.
     void Finish();
 
@@ -36,7 +33,6 @@ class BackgroundSave {
     [[nodiscard]] const raft::LocalizedText& last_error() const { return last_error_; }
 
   private:
-    Save save_{};
     raft::LocalizedText last_error_{};
     raft::Micros time_since_save_ = kSaveInterval;
     std::future<Result<Done>> pending_result_{};  // Declared last, so that it is joined first.

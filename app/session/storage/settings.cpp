@@ -11,10 +11,10 @@
 #include <system_error>
 #include <utility>
 
+#include "app/os/files.h"
 #include "app/os/system.h"
 #include "app/os/terminal.h"
 #include "app/session/scripts/json.h"
-#include "app/session/workspace/session_file.h"
 #include "render/state/view_kinds.h"
 
 namespace app::session {

@@ -7,10 +7,9 @@
 
 #include "app/os/files.h"
 #include "app/session/scripts/link.h"
-#include "app/session/scripts/packed_text.h"
 #include "app/session/workspace/clicker.h"
 #include "app/session/workspace/learning.h"
-#include "app/session/workspace/session_file.h"
+#include "app/session/workspace/run_links.h"
 #include "raft/base/text.h"
 #include "raft/course/grading.h"
 #include "raft/course/systems_guide.h"
@@ -19,17 +18,15 @@ namespace app::session {
 
 namespace {
 
-// Returns the part of an address that names `script`. A file and the sandbox share one.
-std::string AddressOfScript(const LoadedScript& script, const PackagePlayer* package) {
-    const std::string& source =
-        script.saved_session ? script.saved_session->scenario_source : script.path_or_id;
+// Returns the part of an address that names the script with this `SourceOf`. A file, an edited
+// script and the sandbox share one, so that Back never leads to an earlier version of a script.
+std::string AddressOfSource(std::string_view script_source, const PackagePlayer* package) {
+    const std::string source(script_source);
     if (FindScenario(source) || source.starts_with(kPracticePrefix) ||
         source.starts_with(raft::course::kProfileScenarioPrefix) ||
         (package != nullptr && package->Find(source) != nullptr))
         return FormatLink({.scenario_id = source});
-    if (source.starts_with(kStoryPrefix) && source.size() < kLinkLengthMax &&
-        script.source_text.size() <= kPackedTextMax)
-        return source;
+    if (source.starts_with(kStoryPrefix) && source != kStoryPrefix) return source;
     if (source.starts_with("http") && IsLink(source)) return FormatLink({.script_url = source});
     return FormatLink({.opened_page = views::Page::kSession});
 }
@@ -52,11 +49,11 @@ bool ReturnToTarget(Workspace& workspace, const Link& link, const LoadedScript& 
     if (link.HasTargetPosition() || link.in_side_run || context.is_on_top ||
         workspace.pending_jobs() != nullptr)
         return false;
-    const auto is_wanted = [&, address =
-                                   AddressOfScript(script, context.package)](const Document& run) {
-        return AddressOfScript(run.script(), context.package) == address;
+    const std::string address = AddressOfSource(SourceOf(script), context.package);
+    const auto is_wanted = [&](std::string_view source) {
+        return AddressOfSource(source, context.package) == address;
     };
-    const bool is_open = is_wanted(workspace.saved_run().document());
+    const bool is_open = is_wanted(SourceOf(workspace.saved_run().script()));
     if (is_open && CurrentStop(workspace.saved_run()).page > 0) {
         if (link.page > 0) return workspace.ReturnToPage(link.page);
         // A lesson or lecture from a file has the address of the sandbox.
@@ -64,22 +61,13 @@ bool ReturnToTarget(Workspace& workspace, const Link& link, const LoadedScript& 
     }
     if (!context.is_revisit || RecordsAnswers(script.kind)) return false;
     if (is_open) return link.page == 0 || workspace.saved_run().document().modified();
-    const std::size_t run_id = link.page == 0 ? workspace.FindRun(is_wanted) : 0;
-    if (run_id != 0) workspace.Apply(views::ReopenRun{run_id});
-    return run_id != 0;
+    const WorkId id = link.page == 0 ? workspace.recent().FindBySource(is_wanted) : 0;
+    if (id != 0) workspace.Apply(views::ReopenWork{id});
+    return id != 0;
 }
 
-// Gives the lesson `script` the student's latest attempt at it in this window, and the answers that
-// they have given only in others.
-void RestoreAnswers(LoadedScript& script, const Workspace& workspace,
-                    const raft::course::StudentProgress& progress) {
-    Homework& homework = script.homework;
-    if (workspace.saved_run().script().homework.lesson_text == homework.lesson_text) {
-        homework = workspace.saved_run().lesson().homework();
-        script.predecessor = {.document_id = workspace.script_id()};
-    } else {
-        RestoreAutosavedHomework(script);
-    }
+// Adds the answers that the student has given only in other attempts, as in another window.
+void AddFirstAnswers(Homework& homework, const raft::course::StudentProgress& progress) {
     // The first attempts do not belong to a lesson that the student has started over.
     if (homework.restart_count > 0) return;
     const std::uint64_t text_hash = raft::Fnv1a(homework.lesson_text);
@@ -117,8 +105,8 @@ Result<Done> OpenTarget(Workspace& workspace, views::UiState& ui, Link link,
     auto loaded = LinkedScript(link, context);
     if (!loaded.ok()) return Error{loaded.error()};
     LoadedScript& script = loaded.value();
-    const Placement placement = context.is_on_top ? Placement::kOnTop : Placement::kAlone;
-    if (!context.is_for_student) return FollowLink(workspace, link, std::move(script), placement);
+    Destination destination{context.is_on_top ? Placement::kOnTop : Placement::kAlone};
+    if (!context.is_for_student) return FollowLink(workspace, link, std::move(script), destination);
     const bool is_lesson = !script.homework.lesson_text.empty();
     const bool is_packaged =
         context.package != nullptr && context.package->Find(link.scenario_id) != nullptr;
@@ -135,7 +123,10 @@ Result<Done> OpenTarget(Workspace& workspace, views::UiState& ui, Link link,
         NoteJump(ui);
         return Done{};
     }
-    if (is_lesson && !is_packaged) RestoreAnswers(script, workspace, ui.progress);
+    if (is_lesson && !is_packaged) {
+        destination.work = workspace.RestoreAttempt(script);
+        AddFirstAnswers(script.homework, ui.progress);
+    }
     // A link without a page resumes an unfinished lesson.
     const bool resumes = link.page == 0 ? !ui.progress.completed_ids.contains(link.scenario_id)
                                         : link.page == script.homework.page;
@@ -143,7 +134,7 @@ Result<Done> OpenTarget(Workspace& workspace, views::UiState& ui, Link link,
         script.homework.page = 0;
         script.homework.pending_commands.clear();
     }
-    return FollowLink(workspace, link, std::move(script), placement);
+    return FollowLink(workspace, link, std::move(script), destination);
 }
 
 }  // namespace
@@ -158,8 +149,7 @@ bool FollowOpenRuns(const Workspace& workspace, views::UiState& ui) {
         const auto is_start_page = [&](const views::Origin& origin) {
             return origin.run_id == ui.run_id && origin.page == views::Page::kStart;
         };
-        if (std::ranges::any_of(ui.origins, is_start_page))
-            workspace.run().document().ResumeAlone();
+        if (std::ranges::any_of(ui.origins, is_start_page)) workspace.work().SetOrigin(0);
         ui.run_id = run_id;
         return false;
     }
@@ -200,7 +190,7 @@ std::string AddressOf(const Workspace& workspace, const views::UiState& ui,
         workspace.run().script().kind == RunKind::kCounterexample &&
         std::ranges::count(ui.origins, views::Page::kRules, &views::Origin::page) > 0;
     const Run& run = is_run_of_rules ? workspace.run() : workspace.saved_run();
-    std::string address = AddressOfScript(run.script(), package);
+    std::string address = AddressOfSource(SourceOf(run.script()), package);
     if (is_run_of_rules)
         address = address.starts_with(kStoryPrefix) ? address + "&" + rules.substr(1) : rules;
     const std::size_t page = CurrentStop(run).page;

@@ -10,8 +10,9 @@
 #include <utility>
 #include <variant>
 
+#include "app/session/runs/run_text.h"
 #include "app/session/scripts/link.h"
-#include "app/session/workspace/session_file.h"
+#include "app/session/workspace/open_script.h"
 #include "raft/base/text.h"
 #include "raft/course/script_pages.h"
 #include "raft/sim/events/describe.h"
@@ -51,16 +52,6 @@ ScriptLines SplitLines(std::string_view text) {
     ScriptLines lines;
     while (!text.empty()) lines.emplace_back(raft::Trim(raft::TakeUpTo(text, '\n'), "\r"));
     return lines;
-}
-
-// Returns the script from which the run began. A saved session only names it.
-LoadedScript OriginalOf(const Run& run) {
-    const LoadedScript& open_script = run.script();
-    if (!open_script.saved_session || open_script.saved_session->scenario_source.empty())
-        return open_script;
-    const OpenedScript opened = OpenChosenScript(open_script.saved_session->scenario_source);
-    const auto* const original = std::get_if<LoadedScript>(&opened);
-    return original != nullptr && !original->saved_session ? *original : open_script;
 }
 
 // Returns whether `command` belongs to the next page, and is not its text or one of its choices.
@@ -194,7 +185,7 @@ class PageRestorer {
 // Writes the run as a script, including what lies ahead of the current position. `insert_index` is
 // valid only for `KeptBranches::kCurrent`.
 Result<ScriptInLines> RunInLines(const Run& run, KeptBranches kept) {
-    const LoadedScript original = OriginalOf(run);
+    const LoadedScript original = OriginalOf(run.script());
     const sim::Script& script = original.script;
     const bool is_linear = CountLines<sim::MakeCluster>(script) < 2 && script.scenes.empty() &&
                            CountLines<sim::Task, sim::ActionPrompt, sim::PlayAsServer, sim::GoTo,
@@ -371,31 +362,23 @@ void EnsureSeed(ScriptLines& lines) {
         lines.insert(cluster, sim::Print(sim::SetSeed{sim::Cluster().seed()}));
 }
 
-// Returns `lines` as the next version of `original`, with the same file.
-Result<LoadedScript> EditedScript(const ScriptLines& lines, const LoadedScript& original) {
+Result<LoadedScript> EditedScript(const ScriptLines& lines) {
     auto script = ScriptOf({.embedded_script = JoinLines(lines)});
-    if (!script.ok()) return script;
-    script.value().is_edited_in_app = true;
-    script.value().predecessor = original.predecessor;
-    script.value().user_file =
-        original.user_file ? original.user_file : std::make_shared<UserFile>();
+    if (script.ok()) script.value().is_edited_in_app = true;
     return script;
 }
 
-// Returns the script of `run`, for `EditedScript`. Successive edits are one piece of work, and
-// share one autosave file.
-LoadedScript ScriptToEdit(const Document& run) {
-    LoadedScript script = run.script();
-    script.predecessor.document_id = run.id();
-    if (!script.is_edited_in_app || run.modified()) script.predecessor = {};
-    return script;
-}
-
-// Opens `version`, a result of `EditedScript`, at `page`.
-Result<Done> OpenVersion(Workspace& workspace, Result<LoadedScript> version, std::size_t page) {
-    if (!version.ok()) return Error{version.error()};
+// Shows `lecture`, a result of `EditedScript`, at `slide`. It is an edit of the script on screen,
+// which `step` describes, or new work if `step` is empty.
+Result<Done> ShowLecture(Workspace& workspace, Result<LoadedScript> lecture, std::size_t slide,
+                         const raft::MsgId& step) {
+    if (!lecture.ok()) return Error{lecture.error()};
     workspace.NarrateLaterScripts();
-    workspace.Open(std::move(version.value()), Placement::kInPlace, page);
+    if (step.empty()) {
+        workspace.Open(std::move(lecture.value()), Placement::kInPlace, slide);
+    } else {
+        workspace.Edit(std::move(lecture.value()), slide, step);
+    }
     workspace.FinishWork();
     return Done{};
 }
@@ -470,9 +453,9 @@ LectureInLines SplitLecture(const LoadedScript& lecture) {
     return result;
 }
 
-// Opens `lecture`, which replaces `original`, at the first slide of the example at `shown_index`.
-Result<Done> OpenLecture(Workspace& workspace, const LoadedScript& original,
-                         const LectureInLines& lecture, std::size_t shown_index) {
+// Like `ShowLecture`, at the first slide of the example at `shown_index`.
+Result<Done> ShowExample(Workspace& workspace, const LectureInLines& lecture,
+                         std::size_t shown_index, const raft::MsgId& step) {
     ScriptLines lines = lecture.preamble;
     std::size_t earlier_line_count = 0;
     for (std::size_t i = 0; i < lecture.examples.size(); ++i) {
@@ -481,10 +464,10 @@ Result<Done> OpenLecture(Workspace& workspace, const LoadedScript& original,
         if (i <= shown_index) earlier_line_count = lines.size();
         lines.insert(lines.end(), lecture.examples[i].begin(), lecture.examples[i].end());
     }
-    auto edited = EditedScript(lines, original);
+    auto edited = EditedScript(lines);
     if (!edited.ok()) return Error{edited.error()};
     const std::size_t slide = LastPageWithin(edited.value().script, earlier_line_count) + 1;
-    return OpenVersion(workspace, std::move(edited), slide);
+    return ShowLecture(workspace, std::move(edited), slide, step);
 }
 
 ScriptLines WithTitle(const LoadedScript& lecture, const raft::LocalizedText& title) {
@@ -500,10 +483,20 @@ LoadedScript CopyOfLecture(const LoadedScript& lecture) {
     return LoadScriptText("copy", JoinLines(WithTitle(lecture, title))).value();
 }
 
+// A script without a slide is no lecture, so this has one that the first example replaces.
+LoadedScript EmptyLecture() {
+    const sim::SlideTitle title{_("No examples yet")};
+    const sim::Say advice{_("Stage a run in the sandbox, and choose Menu > Add to a lecture.")};
+    return LoadScriptText("new", raft::course::HeaderComments("title", _("My lecture")) +
+                                     JoinLines(ScriptLines{"seed 1", "cluster 5", sim::Print(title),
+                                                           sim::Print(advice)}))
+        .value();
+}
+
 // Returns the current branch as an example whose slides have the title `title`.
 Result<ScriptLines> RunAsExample(const Run& run, const raft::LocalizedText& title) {
     ScriptLines lines;
-    if (CountLines<sim::Say, sim::Question>(OriginalOf(run).script) > 0 ||
+    if (CountLines<sim::Say, sim::Question>(OriginalOf(run.script()).script) > 0 ||
         run.document().starts_from_cluster_copy()) {
         const auto script = RunInLines(run, KeptBranches::kCurrent);
         if (!script.ok()) return Error{script.error()};
@@ -608,20 +601,20 @@ bool OmitsSteps(std::string_view source, std::string_view saved) {
            });
 }
 
-raft::MsgId WhyAskBeforeSaving(const Document& run, const std::string& path,
-                               std::string_view text) {
-    const UserFile* const file = run.script().user_file.get();
+raft::MsgId WhyAskBeforeSaving(const Work& work, const std::string& path, std::string_view text) {
+    const Document& run = work.run().document();
+    const UserFile& file = work.file();
     const auto old_text = ReadScriptFile(path);
-    if (file == nullptr || file->path != path || file->text_hash == 0)
+    if (file.path != path || file.may_have_more)
         return _("{path} already exists. Replacing it discards its contents.");
-    if (!old_text.ok() || raft::Fnv1a(old_text.value()) != file->text_hash) {
+    if (!old_text.ok() || raft::Fnv1a(old_text.value()) != file.text_hash) {
         return _(
             "{path} has been changed elsewhere since it was opened or saved here. Replacing it "
             "discards those changes.");
     }
     // What the user has deleted from the script, or given up at an earlier save, is not lost now.
     const ScriptLines pending = run.runner().RemainingLines(run.history(), run.history().branch());
-    if (OmitsAnything(run.script().source_text, text, pending) &&
+    if (OmitsAnything(OriginalOf(run.script()).source_text, text, pending) &&
         OmitsAnything(old_text.value(), text, pending))
         return _(
             "{path} has comments, checks or steps that this run lacks. Replacing it discards "
@@ -634,7 +627,7 @@ bool HasSlideTitles(const sim::Script& script) {
 }
 
 bool HasQuestions(const Run& run) {
-    return CountLines<sim::Question>(OriginalOf(run).script) > 0;
+    return CountLines<sim::Question>(OriginalOf(run.script()).script) > 0;
 }
 
 bool HasAuthoredSteps(const Run& run) {
@@ -671,18 +664,30 @@ Result<KeptBranches> EditStep(Workspace& workspace, const views::EditStep& edit)
     } else {
         return Error{_("there is no step at this moment; go to the step that you want to change")};
     }
-    const std::shared_ptr<UserFile> file = run.document().EnsureUserFile();
-    auto edited_script = EditedScript(script.lines, ScriptToEdit(run.document()));
-    if (!edited_script.ok()) return Error{edited_script.error()};
-    // Lines that were regenerated from the run may lack something that the file has.
-    if (script.kept_branches != KeptBranches::kAll ||
-        (!script.page_start_index &&
-         OmitsAnything(run.script().source_text, JoinLines(script.lines), {})))
-        file->text_hash = 0;
+    auto edited = EditedScript(script.lines);
+    if (!edited.ok()) return Error{edited.error()};
     // After a deletion, that is the page before the deleted one.
-    const std::size_t page = LastPageWithin(edited_script.value().script, script.insert_index);
-    workspace.NarrateLaterScripts();
-    workspace.Open(std::move(edited_script.value()), Placement::kInPlace, page);
+    const std::size_t page = LastPageWithin(edited.value().script, script.insert_index);
+    Work& work = workspace.script_work();
+    // Lines that were regenerated from the run may lack something that the file has.
+    const bool drops_branches = script.kept_branches != KeptBranches::kAll;
+    const bool may_lack_lines =
+        drops_branches ||
+        (!script.page_start_index &&
+         OmitsAnything(OriginalOf(run.script()).source_text, JoinLines(script.lines), {}));
+    // Undo ends with the window, so it must not be the only way to branches or answers.
+    if (drops_branches || work.run().has_given_answers()) {
+        UserFile& file = edited.value().user_file = work.file();
+        file.may_have_more = file.may_have_more || may_lack_lines;
+        workspace.NarrateLaterScripts();
+        workspace.Open(std::move(edited.value()), Placement::kInPlace, page);
+    } else {
+        if (may_lack_lines) work.NoteThatFileMayHaveMore();
+        workspace.Edit(std::move(edited.value()), page,
+                       edit.kind == Kind::kAdd      ? _("A step was added.")
+                       : edit.kind == Kind::kDelete ? _("A step was deleted.")
+                                                    : _("A step was edited."));
+    }
     return script.kept_branches;
 }
 
@@ -690,26 +695,30 @@ std::vector<std::size_t> ExampleStarts(const LoadedScript& lecture) {
     return SplitLecture(lecture).first_slides;
 }
 
-std::vector<LoadedScript> LecturesToExtend(const Workspace& workspace) {
+std::vector<LoadedScript> NewLectures() {
     std::vector<LoadedScript> lectures;
-    for (const Document* const own : workspace.OwnLectures())
-        lectures.push_back(ScriptToEdit(*own));
     const auto built_in = std::ranges::find(Course(), 'L', &Topic::code_letter);
     for (const std::size_t index : built_in->scenario_indexes)
         lectures.push_back(CopyOfLecture(LoadBuiltin(Scenarios()[index].id).value()));
+    lectures.push_back(EmptyLecture());
     return lectures;
 }
 
 Result<Done> EditLecture(Workspace& workspace, const views::EditLecture& edit) {
     using Kind = views::EditLecture::Kind;
-    const Document& run = workspace.saved_run().document();
-    const LoadedScript original =
-        FindScenario(run.script().path_or_id) ? CopyOfLecture(run.script()) : ScriptToEdit(run);
+    if (edit.kind == Kind::kNew)
+        return ShowLecture(workspace, EditedScript(SplitLines(EmptyLecture().source_text)), 1, {});
+    LoadedScript original = OriginalOf(workspace.script_work().run().script());
+    const bool is_copy = FindScenario(original.path_or_id).has_value();
+    if (is_copy) original = CopyOfLecture(original);
+    const raft::MsgId step = is_copy || edit.kind == Kind::kCopy ? raft::MsgId()
+                             : edit.kind == Kind::kRename        ? _("The lecture was renamed.")
+                             : edit.kind == Kind::kMove          ? _("An example was moved.")
+                                                                 : _("An example was deleted.");
     if (edit.kind == Kind::kCopy || edit.kind == Kind::kRename) {
         const raft::LocalizedText title =
             edit.kind == Kind::kCopy ? original.title : raft::LocalizedText(edit.title);
-        return OpenVersion(workspace, EditedScript(WithTitle(original, title), original),
-                           edit.slide);
+        return ShowLecture(workspace, EditedScript(WithTitle(original, title)), edit.slide, step);
     }
     LectureInLines lecture = SplitLecture(original);
     std::vector<ScriptLines>& examples = lecture.examples;
@@ -721,23 +730,31 @@ Result<Done> EditLecture(Workspace& workspace, const views::EditLecture& edit) {
     };
     const ScriptLines example = examples[*index];
     examples.erase(at(*index));
-    if (edit.kind == Kind::kDelete) return OpenLecture(workspace, original, lecture, *index);
+    if (edit.kind == Kind::kDelete) return ShowExample(workspace, lecture, *index, step);
     const std::size_t new_index = lecture.ExampleOf(edit.to_slide).value_or(0);
     examples.insert(at(new_index), example);
-    return OpenLecture(workspace, original, lecture, new_index);
+    return ShowExample(workspace, lecture, new_index, step);
 }
 
 Result<Done> AddToLecture(Workspace& workspace, const views::AddToLecture& request) {
-    const std::vector<LoadedScript> lectures = LecturesToExtend(workspace);
-    // The list may have become shorter since it was shown; it ends with the built-in lectures.
-    const LoadedScript& original = lectures[std::min(request.lecture_index, lectures.size() - 1)];
     const auto example = RunAsExample(
         workspace.run(), request.slide_title.empty() ? raft::LocalizedText(_("Demonstration"))
                                                      : raft::LocalizedText(request.slide_title));
     if (!example.ok()) return Error{example.error()};
-    LectureInLines lecture = SplitLecture(original);
+    const bool is_new = request.work_id == 0;
+    if (!is_new) {
+        workspace.NarrateLaterScripts();
+        workspace.Reopen(request.work_id, Placement::kInPlace);
+        workspace.FinishWork();
+        if (workspace.work().id() != request.work_id || !IsOwnLecture(workspace.run().script()))
+            return Error{_("This lecture can no longer be opened.")};
+    }
+    LectureInLines lecture = SplitLecture(is_new ? NewLectures().at(request.new_lecture_index)
+                                                 : workspace.run().script());
+    if (lecture.examples == SplitLecture(EmptyLecture()).examples) lecture.examples.clear();
     lecture.examples.push_back(example.value());
-    return OpenLecture(workspace, original, lecture, lecture.examples.size() - 1);
+    return ShowExample(workspace, lecture, lecture.examples.size() - 1,
+                       is_new ? raft::MsgId() : _("An example was added."));
 }
 
 Result<std::string> AuthoredScriptText(const Run& run, const std::string& title, bool as_lesson,

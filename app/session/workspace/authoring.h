@@ -1,8 +1,7 @@
 // Authoring in the window: adds captions, notes and questions to a run, as lines of its script.
 //
 // Each edit produces the text of a whole script, which then replaces the open one. Its source is a
-// link that contains that text, so autosave, Start over and Copy link need no file, and Undo
-// returns to the run before the edit.
+// link that contains that text, so autosave, Start over and Copy link need no file.
 #pragma once
 
 #include <cstdint>
@@ -31,14 +30,15 @@ namespace app::session {
 enum class KeptBranches : std::uint8_t { kCurrent, kAll };
 
 // Carries out `edit`, and opens the result at the page that it concerns. Returns which branches of
-// the run that has. Returns an error, and changes nothing, if it would not be a valid script.
+// the run that has. If it lacks a branch or an answer, it is new work, and the run stays as it is.
+// Returns an error, and changes nothing, if it would not be a valid script.
 [[nodiscard]] Result<KeptBranches> EditStep(Workspace& workspace, const views::EditStep& edit);
 
 // Returns the number of the first slide of each example of `lecture`, in order. It is empty if the
 // script's text is not available, or has scenes.
 [[nodiscard]] std::vector<std::size_t> ExampleStarts(const LoadedScript& lecture);
-// Returns `Workspace::OwnLectures`, and then a copy of each built-in lecture.
-[[nodiscard]] std::vector<LoadedScript> LecturesToExtend(const Workspace& workspace);
+// Returns what a new lecture can begin as: a copy of each built-in one, and then an empty one.
+[[nodiscard]] std::vector<LoadedScript> NewLectures();
 // These open the edited lecture at the example that they concern. After an error, nothing has
 // changed. A run without captions gets one slide for each step of its summary.
 [[nodiscard]] Result<Done> EditLecture(Workspace& workspace, const views::EditLecture& edit);
@@ -52,9 +52,9 @@ enum class KeptBranches : std::uint8_t { kCurrent, kAll };
 
 // Returns whether the script `saved` has fewer clusters or pages than the script `source`.
 [[nodiscard]] bool OmitsSteps(std::string_view source, std::string_view saved);
-// Returns the question to ask before `text`, a script of `run`, replaces the existing file at
-// `path`. It is empty if that is the run's own file, unchanged, and `text` has all that it has.
-[[nodiscard]] raft::MsgId WhyAskBeforeSaving(const Document& run, const std::string& path,
+// Returns the question to ask before `text`, a script of `work`, replaces the existing file at
+// `path`. It is empty if that is the work's own file, unchanged, and `text` has all that it has.
+[[nodiscard]] raft::MsgId WhyAskBeforeSaving(const Work& work, const std::string& path,
                                              std::string_view text);
 
 // Returns the script `text` with every text and header field in `language` alone, or in English

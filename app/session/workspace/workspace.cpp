@@ -1,19 +1,18 @@
-// The stack of open runs, the jobs between frames, and opening scripts.
+// The stack of open work, and the jobs between frames.
 
 #include "app/session/workspace/workspace.h"
 
 #include <algorithm>
-#include <variant>
+#include <span>
 
-#include "app/session/scripts/input_files.h"
-#include "app/session/workspace/session_file.h"
-#include "raft/base/text.h"
-#include "raft/sim/events/describe.h"
+#include "app/session/scripts/link.h"
+#include "raft/sim/history/what_if_run.h"
 
 namespace app::session {
 
 Workspace::Workspace(LoadedScript script, raft::sim::HistoryLimits limits) {
-    open_runs_.push_back(std::make_unique<Run>(std::move(script), std::move(limits)));
+    auto first = std::make_unique<Run>(std::move(script), std::move(limits));
+    stack_.push_back(&recent_->Add(std::make_unique<Work>(std::move(first))));
 }
 
 // Defined here so that they are compiled only once.
@@ -23,108 +22,126 @@ Workspace::~Workspace() = default;
 
 // ---- The stack ----
 
-Run& Workspace::saved_run() const {
-    return **std::find_if(open_runs_.rbegin(), open_runs_.rend(),
-                          [](const auto& open) { return !open->lesson().is_scene(); });
+Work& Workspace::saved_work() const {
+    return **std::find_if(stack_.rbegin(), stack_.rend(),
+                          [](const Work* open) { return !open->run().lesson().is_scene(); });
 }
 
-Run& Workspace::script_run() const {
-    return **std::find_if(open_runs_.rbegin(), open_runs_.rend(),
-                          [](const auto& open) { return !open->lesson().has_origin(); });
+static bool IsScript(const Work* work) {
+    return !work->run().lesson().has_origin();
+}
+
+Work& Workspace::script_work() const {
+    return **std::find_if(stack_.rbegin(), stack_.rend(), IsScript);
 }
 
 const Run* Workspace::OpenRunBelow(const Run& above) const {
-    const auto found = std::ranges::find(open_runs_, &above, &std::unique_ptr<Run>::get);
-    return found == open_runs_.begin() ? nullptr : found[-1].get();
+    const auto found =
+        std::ranges::find_if(stack_, [&](const Work* open) { return &open->run() == &above; });
+    return found == stack_.begin() ? nullptr : &found[-1]->run();
 }
 
 bool Workspace::IsOpen(std::size_t run_id) const {
-    return std::ranges::any_of(open_runs_,
-                               [&](const auto& open) { return open->document().id() == run_id; });
+    return std::ranges::any_of(
+        stack_, [&](const Work* open) { return open->run().document().id() == run_id; });
 }
 
-std::size_t Workspace::depth() const {
-    const auto is_script = [](const auto& open) { return !open->lesson().has_origin(); };
-    return static_cast<std::size_t>(std::ranges::count_if(open_runs_, is_script)) - 1;
+bool Workspace::IsOpen(const Work& wanted) const {
+    return std::ranges::count(stack_, &wanted) > 0;
 }
 
 void Workspace::LeaveRun() {
     KeepWhatIfRun();
     comparison_.Discard();
     deferred_intents_.clear();
-    if (save_) save_(*this);
+}
+
+void Workspace::MarkTopUsed() {
+    // The next start resumes the stored work that was used last, which should be an open one.
+    const auto stored =
+        std::find_if(stack_.rbegin(), stack_.rend(), std::mem_fn(&Work::is_storable));
+    if (stored != stack_.rend()) recent_->MarkUsed(**stored);
+    recent_->MarkUsed(work());
+}
+
+// Whether the user may have replaced `closed` by mistake, and so is offered the way back.
+static bool MayBeMissed(const Work& closed, const Work& next) {
+    if (!closed.is_storable()) return false;
+    const LoadedScript& script = closed.run().script();
+    if (SourceOf(script) == SourceOf(next.run().script())) return true;  // As after Start over.
+    // Moving on from one lesson to the next is no mistake.
+    return closed.effort() >=
+           (RecordsAnswers(next.run().script().kind) ? Effort::kOwnRun : Effort::kAnswers);
+}
+
+void Workspace::Show(Work& next, Placement placement) {
+    constexpr std::ptrdiff_t kScriptsMax = 9;  // Beyond it, the script on screen is replaced.
+    ReturnTo(next);
+    if (&work() != &next) next.run().document().CopySpeedFrom(run().document());
+    const bool has_room = !IsScript(&next) || std::ranges::count_if(stack_, IsScript) < kScriptsMax;
+    if (placement == Placement::kOnTop && has_room && &work() != &next) {
+        run().document().Pause();
+        run().lesson().narrator().SetRunning(false);
+        // A side run is resumed through its page, even if that is the first.
+        if (!IsScript(&next) && IsScript(&work())) work().Keep();
+        next.SetOrigin(work().is_storable() ? work().id() : work().origin_id());
+    } else {
+        if (&work() != &next) ReturnToScript();
+        opening_.reset();
+        load_failure_.reset();
+        next.SetOrigin(placement == Placement::kAlone ? 0 : work().origin_id());
+        const auto first = placement == Placement::kAlone ? stack_.begin() : stack_.end() - 1;
+        for (Work* const closed : std::span(first, stack_.end())) {
+            if (closed == &next) continue;
+            closed->Close();
+            if (MayBeMissed(*closed, next)) previous_work_id_ = closed->id();
+        }
+        stack_.erase(first, stack_.end());
+    }
+    stack_.push_back(&next);
+    MarkTopUsed();
+    recent_->Trim(stack_);
 }
 
 bool Workspace::Push(std::unique_ptr<Run> next) {
     if (next == nullptr) return false;
     LeaveRun();
-    run().document().Pause();
-    run().lesson().narrator().SetRunning(false);
-    next->document().CopySpeedFrom(run().document());
-    open_runs_.push_back(std::move(next));
+    Show(recent_->Add(std::make_unique<Work>(std::move(next))), Placement::kOnTop);
     return true;
-}
-
-std::unique_ptr<Run> Workspace::Pop() {
-    if (!run().jobs().done()) run().jobs().Cancel();
-    LeaveRun();
-    std::unique_ptr<Run> closed = std::move(open_runs_.back());
-    open_runs_.pop_back();
-    run().document().OnReturnFrom(closed->document());
-    return closed;
 }
 
 void Workspace::Return() {
     if (origin() == nullptr) return;
-    std::unique_ptr<Run> closed = Pop();
-    const LessonPlayer& lesson = closed->lesson();
+    if (!run().jobs().done()) run().jobs().Cancel();
+    LeaveRun();
+    // An edit that is being loaded must not reach the script below.
+    if (opening_ && opening_->destination.change != Destination::Change::kNone && IsScript(&work()))
+        opening_.reset();
+    Work& closed = work();
+    stack_.pop_back();
+    run().document().OnReturnFrom(closed.run().document());
+    const LessonPlayer& lesson = closed.run().lesson();
     // A counterexample has its own cluster, so no time is taken back in this one.
     if (lesson.is_scene() && !lesson.has_left_page() &&
-        closed->script().kind != RunKind::kCounterexample &&
-        closed->cluster().last_event() != run().cluster().last_event())
+        closed.run().script().kind != RunKind::kCounterexample &&
+        closed.run().cluster().last_event() != run().cluster().last_event())
         run().lesson().narrator().MarkReturn();
-    const raft::LocalizedText step = UndoLabelForOpening(script_run().script());
-    if (!lesson.has_origin()) RetireLaterRuns(step);
-    Keep(std::move(closed), step, /*is_wanted=*/false);
+    closed.Close();
+    MarkTopUsed();
 }
 
-void Workspace::ReturnToScript() {
-    while (run().lesson().has_origin()) Return();
-}
-
-void Workspace::Replace(std::unique_ptr<Run> next, Placement placement,
-                        const raft::LocalizedText& step) {
-    ReturnToScript();
-    LeaveRun();
-    opening_.reset();
-    load_failure_.reset();
-    next->document().CopySpeedFrom(run().document());
-    std::unique_ptr<Run> closed = std::exchange(open_runs_.back(), std::move(next));
-    const raft::LocalizedText label = step.empty() ? UndoLabelForOpening(run().script()) : step;
-    std::vector<std::unique_ptr<Run>> below;
-    if (placement == Placement::kAlone) {
-        below.swap(open_runs_);
-        open_runs_.push_back(std::move(below.back()));
-        below.pop_back();
-    }
-    RetireLaterRuns(label);
-    for (std::unique_ptr<Run>& other : below) {
-        const bool is_wanted = other->worth_saving();
-        Keep(std::move(other), label, is_wanted);
-    }
-    // What an edit has replaced is always kept, so that Undo takes the edit back.
-    const bool is_wanted =
-        !step.empty() || closed->worth_saving() || run().script().is_edited_in_app;
-    Keep(std::move(closed), label, is_wanted);
-    DropOlderCopies();
+void Workspace::ReturnTo(const Work& wanted) {
+    while (IsOpen(wanted) && &work() != &wanted) Return();
 }
 
 raft::sim::Status Workspace::StartCluster(const raft::sim::Command& command) {
     // The run object itself becomes the sandbox, because `drive` has a reference to its history.
-    std::unique_ptr<Run> unchanged = run().Copy();
-    RAFT_RETURN_IF_ERROR(run().lesson().Do(command));
-    Replace(std::exchange(open_runs_.back(), std::move(unchanged)), Placement::kInPlace,
-            raft::sim::SentenceOf(command));
+    std::unique_ptr<Run> sandbox = work().ExchangeRun(run().Copy());
+    if (raft::sim::Status status = sandbox->lesson().Do(command); !status.ok()) {
+        work().ExchangeRun(std::move(sandbox));
+        return status;
+    }
+    ShowLoaded(std::move(sandbox), {Placement::kInPlace});
     return raft::sim::Status::Ok();
 }
 
@@ -167,8 +184,8 @@ void Workspace::Narrate() {
     if (load_failure_) return;
     ReturnToScript();
     LeaveRun();
-    for (const auto& open : open_runs_) {
-        if (!open->lesson().has_origin()) open->Narrate();
+    for (const Work* const open : stack_) {
+        if (IsScript(open)) open->run().Narrate();
     }
 }
 
@@ -185,120 +202,20 @@ void Workspace::Notify(const raft::sim::Notice& notice) const {
                                 .may_contain_path = true});
 }
 
-// ---- Opening ----
+// ---- Saving ----
 
-Result<Done> Workspace::Open(Opening opening) {
-    opening_ = std::move(opening);
-    return StepOpening(&JobQueue::RunInitialSlices);
+void Workspace::Flush() {
+    KeepWhatIfRun();
+    recent_->Flush();
 }
 
-Result<Done> Workspace::StepOpening(const std::function<void(JobQueue&)>& step) {
-    JobQueue& jobs = opening_->top().jobs();
-    step(jobs);
-    if (!jobs.done()) return Done{};
-    if (opening_->load_side_run && !jobs.failure()) {
-        opening_->side_run = opening_->run->MakeSideRun();
-        std::exchange(opening_->load_side_run, {})(opening_->top());
-        return StepOpening(step);
-    }
-    Opening loaded = *std::exchange(opening_, std::nullopt);
-    if (jobs.failure()) return Error{*jobs.failure()};
-    const Document& document = loaded.run->document();
-    if (const auto& problem = document.script_problem();
-        problem && document.script().saved_session && !loaded.run->is_unchanged_since_link()) {
-        const raft::LocalizedText sentence = raft::FormatText(
-            _("{source}: {sentence}"),
-            {{"source", document.script().path_or_id}, {"sentence", problem->message}});
-        Open(TruncateBeforeLine(document.script(), problem->line_number, sentence));
-        load_failure_->run_id = document.id();
-        return Done{};
-    }
-    constexpr std::size_t kDepthMax = 8;  // Beyond it, only the script on screen is replaced.
-    loaded.run->lesson().SetNarrates(run().lesson().narrates());
-    if (loaded.placement == Placement::kOnTop && depth() < kDepthMax) {
-        RetireLaterRuns(UndoLabelForOpening(document.script()));
-        Push(std::move(loaded.run));
-    } else {
-        Replace(std::move(loaded.run), loaded.placement);
-    }
-    Push(std::move(loaded.side_run));
-    return Done{};
-}
-
-void Workspace::LoadInBackground(LoadedScript script, Placement placement, std::size_t page) {
-    auto next = std::make_unique<Run>(Document({}, nullptr), script_run().lesson().narrates());
-    if (!script.saved_session) next->document().Play();  // The script may pause playback again.
-    next->Begin(std::move(script));
-    if (page > 1) next->jobs().SeekPage(page);
-    (void)Open(Opening{std::move(next), placement});  // Only the jobs of a link can fail.
-}
-
-void Workspace::Open(OpenedScript opened, Placement placement, std::size_t page) {
-    if (const auto* error = std::get_if<Error>(&opened))
-        return run().document().ReportFileError(error->message);
-    if (auto* damaged = std::get_if<DamagedScript>(&opened)) {
-        run().document().Pause();
-        load_failure_ = {std::move(*damaged)};
-        return;
-    }
-    auto& script = std::get<LoadedScript>(opened);
-    RestoreProgress(script);
-    // A line may still fail when it is executed.
-    LoadInBackground(std::move(script), placement, page);
-}
-
-void Workspace::OpenDropped(const std::vector<std::string>& paths) {
-    if (paths.size() == 1 || paths[0].ends_with(".raft"))
-        return Apply(views::OpenScenario{paths[0]});
-    const auto script = ReadAsScript(paths);
-    if (!script.ok()) return run().document().ReportFileError(script.error());
-    Apply(views::OpenScenario{.path = "trace.raft", .script_text = script.value()});
-}
-
-bool Workspace::ReloadScript(LoadedScript script) {
-    const auto& answers = script_run().lesson().narrator().answers();
-    const auto is_given = [](const AnswerRecord& answer) {
-        return answer.is_correct || answer.choice_index.has_value();
-    };
-    if (script_run().document().modified() || run().document().modified() ||
-        std::ranges::any_of(answers, is_given)) {
-        deferred_reload_ = std::move(script);
-        return false;
-    }
-    deferred_reload_.reset();
-    LoadInBackground(std::move(script), Placement::kInPlace, script_run().narration().page);
-    return true;
-}
-
-void Workspace::Restart() {
-    Run& current = script_run();
-    const LoadedScript& script = current.script();
-    if (deferred_reload_ && deferred_reload_->path_or_id == script.path_or_id) {
-        return LoadInBackground(*std::exchange(deferred_reload_, std::nullopt), Placement::kInPlace,
-                                current.narration().page);
-    }
-    if (!script.saved_session && !current.document().starts_from_cluster_copy()) {
-        LoadedScript copy = script;
-        copy.homework.session_id = 0;
-        copy.predecessor = {};
-        // Actions do not survive a restart, so a file that has any is another run's.
-        if (copy.user_file && copy.user_file->text_hash != raft::Fnv1a(copy.source_text)) {
-            if (current.document().modified()) copy.user_file->text_hash = 0;
-            if (!copy.is_edited_in_app) copy.user_file.reset();
-        }
-        return LoadInBackground(std::move(copy), Placement::kInPlace);
-    }
-    // Reopen the original scenario if it is known; otherwise rewind.
-    if (script.saved_session && !script.saved_session->scenario_source.empty())
-        return Open(OpenChosenScript(script.saved_session->scenario_source), Placement::kInPlace);
-    if (const auto rewind = current.jobs().Parse("goto start")) current.jobs().Do(*rewind);
-}
-
-void Workspace::AppendToError(const raft::LocalizedText& suffix) {
-    raft::sim::Notice notice = run().document().notice();
-    raft::LocalizedText& sentence = load_failure_ ? load_failure_->script.error : notice.text;
-    sentence = raft::FormatText(_("{sentence}{more}"), {{"sentence", sentence}, {"more", suffix}});
-    run().document().SetNotice(std::move(notice));
+bool Workspace::HasWork() const {
+    const raft::sim::WhatIfRun* const what_if = comparison_.runs();
+    return recent_->FindIf([](const Work& one) {
+        return one.effort() != Effort::kNone &&
+               (one.has_unsaved_changes() || one.run().has_actions());
+    }) != nullptr ||
+           (what_if != nullptr && what_if->has_unkept_run());
 }
 
 }  // namespace app::session

@@ -1,4 +1,4 @@
-// `Workspace`: the owner of all runs, which carries out the user's intents on the one on screen.
+// `Workspace`: the stack of open work, which carries out the user's intents on the run on screen.
 #pragma once
 
 #include <cstddef>
@@ -12,16 +12,10 @@
 
 #include "app/session/runs/analyses.h"
 #include "app/session/runs/comparison.h"
-#include "app/session/runs/run.h"
+#include "app/session/workspace/recent_work.h"
 #include "render/state/intent.h"
 
 namespace app::session {
-
-// A file that could be loaded only in part.
-struct LoadFailure {
-    DamagedScript script{};
-    std::size_t run_id = 0;  // The run whose replay failed; 0: the file did not parse.
-};
 
 // Where a script goes in the stack of open runs.
 enum class Placement : std::uint8_t {
@@ -30,10 +24,29 @@ enum class Placement : std::uint8_t {
     kOnTop,    // The open runs stay: a search result, a scenario, or the run of a tool.
 };
 
+// What becomes of a run once it is loaded.
+struct Destination {
+    enum class Change : std::uint8_t { kNone, kEdit, kReload, kStartOver };  // See `Work`.
+
+    Placement placement = Placement::kAlone;
+    // The work that it continues. If there is none, `change` applies to the script on screen, and
+    // without a change the run is new work.
+    std::optional<WorkRecord> work{};
+    Change change = Change::kNone;
+    raft::LocalizedText edit_text{};  // For `kEdit`: the sentence that Undo shows.
+};
+
+// The outcome of `Workspace::ReloadScript`.
+enum class FileChange : std::uint8_t {
+    kNone,  // The file has what was last read or written there.
+    kReloaded,
+    kDeferred,  // There are unsaved changes, so it waits for Start over.
+};
+
 // A run that is being loaded. It is shown once its jobs are done, unless one fails or is canceled.
 struct Opening {
     std::unique_ptr<Run> run{};
-    Placement placement = Placement::kAlone;
+    Destination destination{};
     // If set, a side run is opened on top of `run`, and this queues the jobs that load it.
     std::function<void(Run&)> load_side_run{};
     std::unique_ptr<Run> side_run{};
@@ -42,7 +55,8 @@ struct Opening {
 };
 
 // The open runs are a stack. The top one is on screen, and those below stand still. The stack
-// changes in three ways: `Push`, `Replace` and `Return`. A run that leaves it is kept for Undo.
+// only refers to work that `recent()` owns, each piece at most once. It changes in two ways: `Show`
+// and `Return`.
 //
 // A reference to a run is valid until the next call of a method that is not const.
 class Workspace {
@@ -54,10 +68,15 @@ class Workspace {
     ~Workspace();
 
     // The run on screen.
-    [[nodiscard]] Run& run() const { return *open_runs_.back(); }
+    [[nodiscard]] Run& run() const { return work().run(); }
+    [[nodiscard]] Work& work() const { return *stack_.back(); }
     // The run that is saved, shared and scored. That is `run()`, unless it is a scene, which no
     // script can reproduce: then it is the run that has started the scene.
-    [[nodiscard]] Run& saved_run() const;
+    [[nodiscard]] Run& saved_run() const { return saved_work().run(); }
+    [[nodiscard]] Work& saved_work() const;
+    // The topmost open work that is neither a side run nor a scene.
+    [[nodiscard]] Work& script_work() const;
+    [[nodiscard]] RecentWork& recent() const { return *recent_; }
     // Identifies the script on screen. It does not change with a side run or a scene.
     [[nodiscard]] std::size_t script_id() const { return script_run().document().id(); }
     // The run that `Return` leads to, or null.
@@ -74,9 +93,11 @@ class Workspace {
     // Carries out a user intent. One that changes `run()` waits until the jobs of that are done.
     //
     // Undo takes back the last action: in a task by replaying the task without it, and elsewhere
-    // with the document's `UndoStack`. If there is none, it takes back the opening of the script,
-    // except in a side run, in a scene, and in a task that is not the first page.
+    // with the document's `UndoStack`. If there is none, it takes back the last edit of `work()`.
     void Apply(const views::SessionIntent& intent);
+    // What Undo and Redo would affect, as a sentence; empty if nothing.
+    [[nodiscard]] raft::LocalizedText undo_text() const { return UndoOrRedoText(false); }
+    [[nodiscard]] raft::LocalizedText redo_text() const { return UndoOrRedoText(true); }
     // Submits a clicked object as the answer to the current question. Returns false if it is none.
     bool AnswerByClick(const raft::course::Target& target);
     // Executes one command in `run()`, immediately and on any page. If it is rejected, returns the
@@ -100,51 +121,48 @@ class Workspace {
     void Notify(const raft::sim::Notice& notice) const;
     [[nodiscard]] bool quit_requested() const { return quit_requested_; }
 
-    // ---- Opening ----
+    // ---- Opening (workspace_opening.cpp) ----
 
     // Loads a run in slices, and then opens it. Returns an error if a job
     // fails at once; a later failure becomes the notice.
     Result<Done> Open(Opening opening);
     // The same for `script`, at `page` if that is above 1. For a damaged script it offers the valid
-    // prefix; an error becomes the notice.
+    // prefix; an error becomes the notice. It continues `WorkWithScript`, and a teacher's lesson
+    // resumes where it was left.
     void Open(OpenedScript script, Placement placement = Placement::kAlone, std::size_t page = 0);
     // Opens dropped files: a script, or a JSON trace, which may have one file per server. REQUIRES:
     // `paths` is not empty.
     void OpenDropped(const std::vector<std::string>& paths);
-    // Call when the script's file has changed. Loads `script` at the same page and returns true. If
-    // that would discard the user's work, returns false and defers the reload to the next restart.
-    bool ReloadScript(LoadedScript script);
+    // Shows the newest version of recent work. If it is open, returns to it.
+    void Reopen(WorkId id, Placement placement = Placement::kAlone);
+    // Replaces the script of `script_work()` by `script`, at `page`. `step` is a sentence for Undo.
+    void Edit(LoadedScript script, std::size_t page, raft::LocalizedText step);
+    // The file to watch for `ReloadScript`, if one exists at this path.
+    [[nodiscard]] std::string watched_path() const;
+    // Call with the contents of that file when it may have changed. Loads them at the same page.
+    FileChange ReloadScript(LoadedScript script);
     // Set until the user decides whether to open the valid prefix.
-    [[nodiscard]] const std::optional<LoadFailure>& load_failure() const { return load_failure_; }
-    // Appends to the message about a damaged file, or else to the notice.
-    void AppendToError(const raft::LocalizedText& suffix);
+    [[nodiscard]] const std::optional<DamagedScript>& load_failure() const { return load_failure_; }
+    // Returns, once, the work that was replaced last, if the user may want it back; otherwise 0.
+    [[nodiscard]] WorkId TakePreviousWork() { return std::exchange(previous_work_id_, 0); }
 
-    // ---- Kept runs (kept_runs.cpp) ----
-
-    // What Undo and Redo would affect, as a sentence; empty if nothing.
-    [[nodiscard]] raft::LocalizedText undo_text() const { return UndoOrRedoText(false); }
-    [[nodiscard]] raft::LocalizedText redo_text() const { return UndoOrRedoText(true); }
-    // Whether Undo would return to a run outside a lesson in which the user has just acted.
-    [[nodiscard]] bool undo_restores_work() const;
-    // Returns the `Document::id` of the topmost open script that `is_wanted` accepts, or else of
-    // the newest such kept run; 0 if there is none. `views::ReopenRun` takes it.
-    [[nodiscard]] std::size_t FindRun(const std::function<bool(const Document&)>& is_wanted) const;
-    // Lets Undo reach `saved`, after all other runs. It is replayed only then.
-    void AddOldestRun(LoadedScript saved, Work work);
-    // The newest run with a step that has been edited and is in no file of the user's, or null.
-    [[nodiscard]] const Document* RunWithUnsavedEdit() const;
-    // The newest version of each lecture of the user's among the open and kept runs, newest first.
-    [[nodiscard]] std::vector<const Document*> OwnLectures() const;
-    // Whether the user has acted or answered in an open or kept run.
-    [[nodiscard]] bool HasWork() const;
+    // Returns the recent work of which `script` is the file, unless that has unsaved actions, or
+    // the file no longer continues it. For a lecture without a file, returns the one with the same
+    // text.
+    [[nodiscard]] std::optional<WorkRecord> WorkWithScript(const LoadedScript& script) const;
+    // Gives `lesson` the progress of the latest attempt at it, and returns that work. Of several
+    // copies of the attempt, it takes the one with the most answers.
+    [[nodiscard]] std::optional<WorkRecord> RestoreAttempt(LoadedScript& lesson) const;
 
     // ---- Saving ----
 
     // Adds the run of the what-if page to the history of `run()` as a branch, if it is not there
     // yet, and returns its name; "" if nothing was added. Every change of `run()` does this first.
     std::string KeepWhatIfRun() { return comparison_.Keep(run().document()); }
-    // `save` is called whenever `run()` is about to leave the screen.
-    void SetSaveCallback(std::function<void(const Workspace&)> save) { save_ = std::move(save); }
+    // Autosaves all changes, including the run of an open what-if page, and waits for the writes.
+    void Flush();
+    // Whether the user has acted, answered or edited in this window.
+    [[nodiscard]] bool HasWork() const;
     // Why autosave currently fails; empty: it works.
     [[nodiscard]] const raft::LocalizedText& save_error() const { return save_error_; }
     void SetSaveError(raft::LocalizedText error) { save_error_ = std::move(error); }
@@ -152,84 +170,51 @@ class Workspace {
   private:
     struct IntentHandler;  // In workspace_intents.cpp.
 
-    struct KeptRun {
-        std::unique_ptr<Run> run{};
-        Work unsaved_work = Work::kNone;
-        // The step between it and the next run in the direction of the open ones.
-        raft::LocalizedText undo_label{};
-        std::size_t depth = 0;  // The `depth()` at which Undo or Redo shows it.
-    };
+    [[nodiscard]] Run& script_run() const { return script_work().run(); }
+    [[nodiscard]] bool IsOpen(const Work& wanted) const;
 
-    // The topmost open run that is neither a side run nor a scene.
-    [[nodiscard]] Run& script_run() const;
-    // The number of open scripts below that one.
-    [[nodiscard]] std::size_t depth() const;
+    // ---- The stack ----
 
-    // ---- The three changes of the stack ----
-
-    // Opens `next` on top of `run()`. Returns false, and does nothing, if it is null.
+    // Puts `next` on screen. If it is open, closes what is above it. REQUIRES: `LeaveRun` was
+    // called.
+    void Show(Work& next, Placement placement);
+    // Shows a side run or a scene on top. Returns false, and does nothing, if `next` is null.
     bool Push(std::unique_ptr<Run> next);
-    // Closes the script on screen or, for `Placement::kAlone`, all open runs, and opens `next`. If
-    // `step` is given, it tells Undo what has happened, and even an untouched script is kept.
-    void Replace(std::unique_ptr<Run> next, Placement placement,
-                 const raft::LocalizedText& step = {});
     // Closes `run()`, and shows the one below it as it was left. Does nothing if there is none.
     void Return();
-    // Like `Return`, but hands the closed run to the caller. REQUIRES: there is an `origin()`.
-    std::unique_ptr<Run> Pop();
-    // Returns until `script_run()` is on screen.
-    void ReturnToScript();
-    // Call before `run()` leaves the screen. Saves it, and drops what was waiting for it.
+    // Returns until `wanted` is on screen, if it is open.
+    void ReturnTo(const Work& wanted);
+    void ReturnToScript() { ReturnTo(script_work()); }
+    // Call before `run()` leaves the screen. Keeps its what-if run, and drops what was waiting.
     void LeaveRun();
+    void MarkTopUsed();
 
     // Executes a `cluster` command, which makes a sandbox that replaces the script on screen.
     raft::sim::Status StartCluster(const raft::sim::Command& command);
     // Steps the jobs of `opening_`, and shows its runs when they are done.
     Result<Done> StepOpening(const std::function<void(JobQueue&)>& step);
     void StepJobs(const raft::ShouldYield& should_yield);
-    void LoadInBackground(LoadedScript script, Placement placement, std::size_t page = 0);
+    void Load(LoadedScript script, Destination destination, std::size_t page = 0);
+    void ShowLoaded(std::unique_ptr<Run> next, const Destination& to);
     // Reloads the script, or its deferred new contents at the current page. For a saved session,
     // reopens its scenario or, if that is unknown, seeks to the start.
     void Restart();
 
-    // Makes `closed` the newest earlier run, if it has work or `is_wanted`. `step` has closed it.
-    void Keep(std::unique_ptr<Run> closed, const raft::LocalizedText& step, bool is_wanted);
-    void Reopen(std::size_t run_id);
-    // Call after `step`, which cannot be followed by a redo. Later runs with work become earlier
-    // ones.
-    void RetireLaterRuns(const raft::LocalizedText& step);
-    // Drops the earlier runs that are the same attempt at a lesson as `run()`, and have no answer,
-    // page or command in a task that it lacks.
-    void DropOlderCopies();
-    // Drops the least valuable earlier runs until the rest fit the limits.
-    void TrimEarlierRuns();
-    // The open scripts from the top, and then the earlier runs from the newest.
-    [[nodiscard]] std::vector<const Document*> DocumentsByAge() const;
-    // The same without the earlier versions of each script.
-    [[nodiscard]] std::vector<const Document*> NewestVersions() const;
-    // Whether the next Undo (or Redo, if `redo` is set) goes to another run.
-    [[nodiscard]] bool CanSwapRuns(bool redo) const;
-    // Whether that is the origin, because nothing was replaced since the script was opened on top.
-    [[nodiscard]] bool UndoReturns() const;
+    // Whether the next Undo (or Redo, if `redo` is set) affects an edit, and not an action.
+    [[nodiscard]] bool StepsThroughEdits(bool redo) const;
     [[nodiscard]] raft::LocalizedText UndoOrRedoText(bool redo) const;
-    void SwapRuns(bool redo);
 
-    std::vector<std::unique_ptr<Run>> open_runs_{};  // From the bottom; never empty.
+    // Its address is stable, because its thread refers to it.
+    std::unique_ptr<RecentWork> recent_ = std::make_unique<RecentWork>();
+    std::vector<Work*> stack_{};  // From the bottom; never empty.
     std::optional<Opening> opening_{};
-    // The runs that Undo and Redo lead to; in both, the nearest is last.
-    std::vector<KeptRun> earlier_runs_{};
-    std::vector<KeptRun> later_runs_{};
+    WorkId previous_work_id_ = 0;
     Comparison comparison_{};
     Analyses analyses_{};
     std::deque<views::SessionIntent> deferred_intents_{};
-    std::optional<LoadFailure> load_failure_{};
-    std::optional<LoadedScript> deferred_reload_{};  // New contents of the script's file.
-    std::function<void(const Workspace&)> save_{};
+    std::optional<DamagedScript> load_failure_{};
     raft::LocalizedText save_error_{};
     bool quit_requested_ = false;
 };
-
-// Returns how Undo and Redo describe the step of opening `script`.
-[[nodiscard]] raft::LocalizedText UndoLabelForOpening(const LoadedScript& script);
 
 }  // namespace app::session

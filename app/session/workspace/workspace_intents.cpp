@@ -5,6 +5,7 @@
 #include <string>
 #include <variant>
 
+#include "app/session/workspace/open_script.h"
 #include "app/session/workspace/workspace.h"
 #include "raft/base/check.h"
 #include "raft/sim/script/history_commands.h"
@@ -12,6 +13,23 @@
 #include "raft/sim/script/time_commands.h"
 
 namespace app::session {
+
+// Whether the document's own undo stack has a step, and the lesson allows it on this page.
+static bool CanStepWithin(Run& run, bool redo) {
+    const UndoStack& steps = run.document().undo_stack();
+    return (redo ? steps.can_redo() : steps.can_undo()) &&
+           run.lesson().RejectionReason(raft::sim::Undo{}).empty();
+}
+
+bool Workspace::StepsThroughEdits(bool redo) const {
+    return !work().edit_text(redo).empty() && !CanStepWithin(run(), redo);
+}
+
+raft::LocalizedText Workspace::UndoOrRedoText(bool redo) const {
+    if (!CanStepWithin(run(), redo)) return work().edit_text(redo);
+    const UndoStack& steps = run().document().undo_stack();
+    return redo ? steps.redo_text() : steps.undo_text();
+}
 
 // Has one overload for each alternative of `views::SessionIntent`.
 struct Workspace::IntentHandler {
@@ -36,8 +54,11 @@ struct Workspace::IntentHandler {
         if (command.Is<raft::sim::Undo>() && lesson.narrator().HasTaskActions(run.history()))
             return run.jobs().UndoInTask();
         const bool is_redo = command.Is<raft::sim::Redo>();
-        if (command.Is<raft::sim::Undo, raft::sim::Redo>() && workspace.CanSwapRuns(is_redo))
-            return workspace.SwapRuns(is_redo);
+        if (command.Is<raft::sim::Undo, raft::sim::Redo>() &&
+            workspace.StepsThroughEdits(is_redo)) {
+            workspace.LeaveRun();
+            return workspace.work().UndoOrRedoEdit(is_redo);
+        }
         lesson.FinishWayToSlide();
         if (lesson.narrator().IsRequestedAction(command, run.cluster())) return lesson.NextPage();
         if (auto error = lesson.RejectionReason(command); !error.empty())
@@ -67,7 +88,9 @@ struct Workspace::IntentHandler {
             KindOf(command) != raft::sim::CommandKind::kQuestion)
             lesson.DiscardUndoneFuture();
         const auto step = undo_or_redo ? workspace.UndoOrRedoText(is_redo) : raft::LocalizedText();
+        const Content content = run.content();
         run.jobs().Do(command, on_error);
+        if (!undo_or_redo && run.content() != content) workspace.work().ForgetUndoneEdits();
         // The picture does not show what happened to an action that lies ahead, or to a bookmark.
         if (!step.empty() && run.history().position() == position &&
             document.notice().text.empty()) {
@@ -75,7 +98,6 @@ struct Workspace::IntentHandler {
                 is_redo ? _("Redone: {step}") : _("Undone: {step}"), {{"step", step}})});
         }
         if (IsAction(command) && run.history().position().action_count > position.action_count) {
-            workspace.RetireLaterRuns(UndoLabelForOpening(run.script()));
             // A task depends on its held timers.
             if (!lesson.ProtectsPages()) document.ReleaseScriptTimers(true);
         }
@@ -165,12 +187,15 @@ struct Workspace::IntentHandler {
     void operator()(const views::ResolveDamagedFile& answer) const {
         auto failure = std::exchange(workspace.load_failure_, std::nullopt);
         if (!failure || !answer.open_readable_part) return;
-        workspace.Open(std::move(failure->script.valid_prefix));
+        workspace.Open(std::move(failure->valid_prefix));
         workspace.run().document().Pause();
     }
     void operator()(views::Restart /*intent*/) const { workspace.Restart(); }
     void operator()(views::Return /*intent*/) const { workspace.Return(); }
-    void operator()(const views::ReopenRun& request) const { workspace.Reopen(request.run_id); }
+    void operator()(const views::ReopenWork& request) const {
+        workspace.Reopen(request.work_id,
+                         request.is_in_place ? Placement::kInPlace : Placement::kAlone);
+    }
     void operator()(views::Quit /*intent*/) const { workspace.quit_requested_ = true; }
 
     // ---- Lessons ----
@@ -223,7 +248,7 @@ void Workspace::Apply(const views::SessionIntent& intent) {
     if (!IsOneOf<views::ScrubPage>(intent)) run().lesson().EndScrubbing();
     // These leave the run, or decide what becomes of its jobs.
     const bool is_immediate =
-        IsOneOf<views::NarratorRequest, views::GoToSlide, views::Return, views::ReopenRun,
+        IsOneOf<views::NarratorRequest, views::GoToSlide, views::Return, views::ReopenWork,
                 views::OpenScenario, views::Restart, views::Quit, views::ResolveDamagedFile,
                 views::CancelJob, views::WatchRun>(intent);
     if (!is_immediate && !run().jobs().done()) return deferred_intents_.push_back(intent);

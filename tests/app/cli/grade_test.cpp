@@ -11,7 +11,7 @@
 
 #include "app/cli/grade.h"
 #include "app/cli/subcommands.h"
-#include "app/session/workspace/session_file.h"
+#include "app/session/runs/run_text.h"
 #include "tests/app/session_fixtures.h"
 
 namespace app::grade_test {
@@ -33,7 +33,7 @@ session::Workspace LessonOf(const std::string& text) {
 
 // Returns the submission of a student who has only started the lesson.
 std::string WorkOf(const std::string& name, const std::string& text = kHead + kQuestion) {
-    return session::SessionText(LessonOf(text).run(), name, "2026-12-23T08:18:29Z");
+    return session::SessionText(LessonOf(text).run(), {name, "2026-12-23T08:18:29Z"});
 }
 
 Result<cli::ClassGrades> TryToGrade(const std::vector<std::string>& files,

@@ -6,6 +6,7 @@
 
 #include "app/cli/render_command.h"
 #include "app/cli/subcommands.h"
+#include "app/session/workspace/start.h"
 #include "raft/base/text.h"
 #include "render/state/view_kinds.h"
 #include "tests/translation_checks.h"

@@ -13,6 +13,7 @@
 #include "app/session/loop/frame.h"
 #include "app/session/loop/main_loop.h"
 #include "app/session/scripts/scenarios.h"
+#include "app/session/workspace/open_script.h"
 #include "imgui.h"
 #include "tests/translation_checks.h"
 

@@ -12,6 +12,7 @@
 
 #include "app/export/video.h"
 #include "app/session/scripts/scenarios.h"
+#include "app/session/workspace/open_script.h"
 #include "raft/sim/script/lesson_commands.h"
 #include "tests/app/helpers.h"
 

@@ -39,12 +39,12 @@ TEST_CASE("os: errors name their cause") {
 TEST_CASE("os: a locked file is taken until its owner is destroyed") {
     const TempDir folder;
     {
-        const LockedFile first(folder.last());
-        const LockedFile second(folder.last());
+        const InstanceLock first(folder.last());
+        const InstanceLock second(folder.last());
         CHECK(first.is_first_instance());
-        CHECK(second.path() == folder.At("last-2.raft"));
+        CHECK_FALSE(second.is_first_instance());
     }
-    CHECK(LockedFile(folder.last()).is_first_instance());
+    CHECK(InstanceLock(folder.last()).is_first_instance());
 }
 
 TEST_CASE("os: timestamps are parsed strictly") {

@@ -6,8 +6,10 @@
 #include <string>
 #include <vector>
 
+#include "app/session/runs/run_text.h"
 #include "app/session/scripts/link.h"
-#include "app/session/workspace/session_file.h"
+#include "app/session/workspace/open_script.h"
+#include "app/session/workspace/run_links.h"
 #include "tests/app/helpers.h"
 
 namespace app::authoring_test {
@@ -92,9 +94,9 @@ TEST_CASE("authoring: a question survives as a lesson, in a link and in the auto
     const auto linked = session::WorkspaceAt(link, session::ScriptOf(link).value());
     CHECK(linked.value().run().narration().is_multi_select);
 
-    CHECK(workspace.run().document().worth_saving());
+    CHECK(workspace.work().is_storable());
     session::LoadedScript resumed = ScriptOf(session::SessionText(workspace.run()));
-    session::RestoreProgress(resumed);
+    session::ResumeSession(resumed, false);
     CHECK(resumed.source_text == workspace.run().script().source_text);
 }
 

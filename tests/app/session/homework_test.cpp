@@ -12,10 +12,11 @@
 #include <vector>
 
 #include "app/cli/grade.h"
+#include "app/session/runs/run_text.h"
 #include "app/session/scripts/link.h"
 #include "app/session/storage/settings.h"
 #include "app/session/workspace/learning.h"
-#include "app/session/workspace/session_file.h"
+#include "app/session/workspace/start.h"
 #include "raft/sim/script/history_commands.h"
 #include "tests/app/session_fixtures.h"
 
@@ -105,8 +106,7 @@ std::string NotesOn(const raft::course::GradedSubmission& graded) {
 
 TEST_CASE("homework: a resumed lesson keeps its answers and its position") {
     const TempDir folder;
-    session::SessionFile file(folder.last());
-    auto begun = session::StartWorkspace({.new_session = true}, file);
+    auto begun = session::StartWorkspace({.new_session = true}, folder.last());
     REQUIRE(begun.ok());
     session::Workspace& workspace = begun.value();
     workspace.Narrate();
@@ -116,10 +116,9 @@ TEST_CASE("homework: a resumed lesson keeps its answers and its position") {
     ReadOn(workspace, State::kTask);
     workspace.Apply(views::RunCommandText{"pause S3"});
     PlayFor(workspace, kSecond / 10);
-    file.Flush(workspace);
+    workspace.Flush();
 
-    session::SessionFile again(folder.last());
-    auto opened = session::StartWorkspace({}, again);
+    auto opened = session::StartWorkspace({}, folder.last());
     REQUIRE(opened.ok());
     opened.value().Narrate();
     CHECK(opened.value().saved_run().narration().prompt.english() == "Make S1 the leader again.");
@@ -132,8 +131,8 @@ TEST_CASE("homework: a resumed lesson keeps its answers and its position") {
     opened.value().Apply(views::RunCommandText{"timeout S1"});
     PlayFor(opened.value(), 5 * kSecond);
     CHECK(opened.value().saved_run().narration().state == State::kTaskDone);
-    again.Flush(opened.value());
-    CHECK_FALSE(std::filesystem::exists(folder.At("previous-1.raft")));
+    opened.value().Flush();
+    CHECK(AutosavesIn(folder).size() == 1);
 
     opened.value().Apply(views::Restart{});
     CHECK(opened.value().saved_run().lesson().narrator().answers().empty());
@@ -149,8 +148,7 @@ TEST_CASE("homework: leaving a lesson for the sandbox saves both the run and the
     workspace.Apply(NarratorRequest{NarratorRequest::Kind::kBeginSideRun});
     workspace.Apply(views::RunCommandText{"crash S3"});
     folder.Write("last.raft", session::SessionText(workspace.saved_run()));
-    session::SessionFile file(folder.last());
-    auto opened = session::StartWorkspace({}, file);
+    auto opened = session::StartWorkspace({}, folder.last());
     REQUIRE(opened.ok());
     opened.value().Narrate();
     CHECK(StateOf(opened.value().saved_run().cluster()) == StateOf(workspace.run().cluster()));
@@ -159,11 +157,11 @@ TEST_CASE("homework: leaving a lesson for the sandbox saves both the run and the
 
 TEST_CASE("homework: first answers and own actions count, and shown solutions are marked") {
     const TempDir folder;
-    folder.Write("a.raft", session::SessionText(Read(1, kWay).run(), "张伟"));
+    folder.Write("a.raft", session::SessionText(Read(1, kWay).run(), {"张伟"}));
     folder.Write("b.raft", session::SessionText(
-                               Read(0, {"pause S3", "timeout S1", "resume S3"}).run(), "=B"));
-    folder.Write("c.raft", session::SessionText(Read(1, {}).run(), "Li, Na"));
-    folder.Write("d.raft", session::SessionText(Told().run(), "D"));
+                               Read(0, {"pause S3", "timeout S1", "resume S3"}).run(), {"=B"}));
+    folder.Write("c.raft", session::SessionText(Read(1, {}).run(), {"Li, Na"}));
+    folder.Write("d.raft", session::SessionText(Told().run(), {"D"}));
     const std::vector<raft::course::GradedSubmission> all = Grade({folder.At("")});
     REQUIRE(all.size() == 4);
     const auto marks = [&](std::size_t i) {
@@ -245,7 +243,8 @@ TEST_CASE("homework: every way of starting over is counted, and resuming is not"
     workspace.Apply(views::Restart{});
     CHECK(restarts() == 1);
     CHECK(answer() == 2);
-    workspace.Apply(raft::sim::Command(raft::sim::Undo{}));  // Back to the previous attempt.
+    workspace.Apply(
+        views::ReopenWork{workspace.TakePreviousWork()});  // Back to the previous attempt.
     CHECK(restarts() == 3);
 
     // The program is started again, and the lesson is opened without its autosave.
@@ -255,7 +254,7 @@ TEST_CASE("homework: every way of starting over is counted, and resuming is not"
     CHECK(answer() == 4);
     ui = {};  // The student continues on another computer.
     CHECK(open(session::SessionText(workspace.saved_run())) == 4);
-    folder.Write("a.raft", session::SessionText(workspace.saved_run(), "A"));
+    folder.Write("a.raft", session::SessionText(workspace.saved_run(), {"A"}));
     CHECK(NotesOn(Grade({folder.At("a.raft")}).at(0)) == "started over (restarts: 4)\n");
 }
 
@@ -273,14 +272,14 @@ TEST_CASE("homework: resubmitting overwrites the student's own file and no other
     CHECK(hand_in(workspace, "Zhang Wei") == "hw-Zhang Wei.raft");
     CHECK(hand_in(Told(), "Zhang Wei") == "hw-Zhang Wei-2.raft");
     CHECK(hand_in(workspace, "../张/伟") == "hw--张-伟.raft");
-    CHECK_FALSE(session::WriteSubmission(SessionWithHistory().run(), "A").ok());
+    CHECK_FALSE(session::WriteSubmission(SessionWithHistory().run(), {"A"}).ok());
     CHECK(Grade({"."}).size() == 3);
     std::filesystem::current_path(before);
 }
 
 TEST_CASE("homework: a suspicious file is flagged, and the others are graded") {
     const TempDir folder;
-    const std::string good = session::SessionText(Read(0, {"pause S3", "timeout S1"}).run(), "A");
+    const std::string good = session::SessionText(Read(0, {"pause S3", "timeout S1"}).run(), {"A"});
     const auto changed = [&](const std::string& from, const std::string& to) {
         std::string text = good;
         REQUIRE(text.find(from) != std::string::npos);
@@ -291,7 +290,7 @@ TEST_CASE("homework: a suspicious file is flagged, and the others are graded") {
         mailed.insert(at, "\r");
     }
     folder.Write("good.raft", mailed);
-    folder.Write("copy.raft", session::SessionText(Told().run(), "B"));
+    folder.Write("copy.raft", session::SessionText(Told().run(), {"B"}));
     folder.Write("copy-2.raft", folder.Read("copy.raft"));
     folder.Write("answer.raft", changed(" wrong 0 ", " right 1 "));
     folder.Write("way.raft", changed("# did: timeout S1", "# did: timeout S2"));
@@ -300,7 +299,7 @@ TEST_CASE("homework: a suspicious file is flagged, and the others are graded") {
     folder.Write("foreign.raft", "crash S1\n");
     folder.Write("lesson.raft", kLesson);
     folder.Write("other.raft",
-                 session::SessionText(Told(std::string(kLesson) + "say \"More.\"\n").run(), "C"));
+                 session::SessionText(Told(std::string(kLesson) + "say \"More.\"\n").run(), {"C"}));
     const auto check = [&](const char* name, const char* says) {
         INFO(name);
         const auto all = Grade({folder.At("good.raft"), folder.At("copy.raft"), folder.At(name)});
@@ -325,7 +324,7 @@ TEST_CASE("homework: identical unusual timings are flagged, identical obvious so
         return session::SessionText(Read(0, {"pause S3", std::string("run ") + moment, "resume S3",
                                              std::string("run ") + moment, "timeout S1"})
                                         .run(),
-                                    "A");
+                                    {"A"});
     };
     const auto notes = [&](const std::string& one, const std::string& other) {
         folder.Write("a.raft", one);
@@ -334,8 +333,8 @@ TEST_CASE("homework: identical unusual timings are flagged, identical obvious so
     };
     CHECK(notes(done("1.237ms"), done("1.237ms")).find("same times") != std::string::npos);
     CHECK(notes(done("1.237ms"), done("1.238ms")).empty());
-    CHECK(notes(session::SessionText(Read(1, kWay).run(), "A"),
-                session::SessionText(Read(1, kWay).run(), "B"))
+    CHECK(notes(session::SessionText(Read(1, kWay).run(), {"A"}),
+                session::SessionText(Read(1, kWay).run(), {"B"}))
               .empty());
 }
 
@@ -345,11 +344,11 @@ TEST_CASE("homework: an edited lesson is reloaded in place, unless the student h
     ReadOn(workspace, State::kQuestion);
     std::string text = kLesson;
     text.replace(text.find("Who leads"), 9, "Who is it");
-    CHECK(workspace.ReloadScript(ScriptOf(text)));
+    CHECK(workspace.ReloadScript(ScriptOf(text)) == session::FileChange::kReloaded);
     CHECK(workspace.saved_run().narration().prompt.english() ==
           "S1 will be back soon. Who is it then?");
     workspace.Apply(views::GiveAnswer{0});
-    CHECK_FALSE(workspace.ReloadScript(ScriptOf(kLesson)));
+    CHECK(workspace.ReloadScript(ScriptOf(kLesson)) == session::FileChange::kDeferred);
     CHECK(workspace.saved_run().lesson().narrator().answers().size() == 1);
     workspace.Apply(views::Restart{});
     CHECK(workspace.saved_run().narration().prompt.english() ==

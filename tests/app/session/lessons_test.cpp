@@ -10,6 +10,7 @@
 #include <string>
 #include <vector>
 
+#include "app/session/workspace/open_script.h"
 #include "raft/base/random.h"
 #include "raft/base/text.h"
 #include "raft/course/grading.h"

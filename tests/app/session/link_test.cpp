@@ -11,6 +11,7 @@
 
 #include "app/session/scripts/link.h"
 #include "app/session/workspace/clicker.h"
+#include "app/session/workspace/run_links.h"
 #include "raft/base/random.h"
 #include "tests/app/helpers.h"
 #include "tests/seeds.h"

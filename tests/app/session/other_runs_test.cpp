@@ -1,13 +1,14 @@
-// Tests that no navigation loses a run: undo returns to it, and redo leaves it again.
+// Tests that no navigation loses a run: it is offered, and stays among the recent work.
 #include <doctest/doctest.h>
 
 #include <functional>
 #include <string>
 #include <vector>
 
+#include "app/session/runs/run_text.h"
 #include "app/session/scripts/link.h"
 #include "app/session/workspace/address.h"
-#include "app/session/workspace/session_file.h"
+#include "app/session/workspace/start.h"
 #include "tests/app/session_fixtures.h"
 #include "tests/translation_checks.h"
 
@@ -33,18 +34,17 @@ void WorkInSandbox(session::Workspace& workspace) {
         Type(workspace, line);
 }
 
-// Returns the id of the sandbox run that the user has left, or 0.
-std::size_t LeftSandbox(const session::Workspace& workspace) {
-    return workspace.FindRun([&](const session::Document& run) {
-        return run.script().kind == raft::course::RunKind::kSandbox && !workspace.IsOpen(run.id());
-    });
+void Reopen(session::Workspace& workspace, session::WorkId id) {
+    REQUIRE(std::ranges::count(workspace.recent().List(), id, &session::WorkRecord::id) == 1);
+    workspace.Apply(views::ReopenWork{id});
+    workspace.FinishWork();
 }
 
 constexpr const char* kLesson = "lesson-01-leader-election";
 
 }  // namespace
 
-TEST_CASE("other runs: undo returns from every kind of navigation, and redo repeats it") {
+TEST_CASE("other runs: every kind of navigation keeps the run, with what Undo needs") {
     using session::Workspace;
     const TempDir folder;
     folder.Write("own.raft", "cluster 7\n");
@@ -72,16 +72,16 @@ TEST_CASE("other runs: undo returns from every kind of navigation, and redo repe
         Workspace workspace(ScriptOf("cluster 5\n"));
         WorkInSandbox(workspace);
         const std::string before = session::SessionText(workspace.saved_run());
+        const session::WorkId id = workspace.work().id();
         ways[way](workspace);
         workspace.FinishWork();
         const std::string after = session::SessionText(workspace.saved_run());
         REQUIRE(after != before);
-        CHECK_FALSE(workspace.undo_text().empty());
-        Type(workspace, "undo");
+        CHECK(workspace.undo_text().empty());
+        CHECK(workspace.TakePreviousWork() == (workspace.origin() != nullptr ? 0 : id));
+        Reopen(workspace, id);
         CHECK(session::SessionText(workspace.saved_run()) == before);
         CHECK(workspace.undo_text().english() == "S2 was made to crash.");
-        Type(workspace, "redo");
-        CHECK(session::SessionText(workspace.saved_run()) == after);
     }
 }
 
@@ -89,59 +89,41 @@ TEST_CASE("other runs: the sandbox outlasts any number of lessons, and a lesson 
     session::Workspace workspace(ScriptOf("cluster 5\n"));
     WorkInSandbox(workspace);
     const std::string before = session::SessionText(workspace.saved_run());
-    CHECK_FALSE(LeftSandbox(workspace) != 0);
+    const session::WorkId id = workspace.work().id();
     for (int i = 0; i < 60; ++i) Open(workspace, "#first-election&at=1ms");
     Open(workspace, kLesson);
     for (int i = 0; i < 4; ++i) workspace.Apply(views::NarratorRequest{});
     const std::size_t page = workspace.saved_run().narration().page;
     REQUIRE(page > 1);
-    REQUIRE(LeftSandbox(workspace) != 0);
-    workspace.Apply(views::ReopenRun{LeftSandbox(workspace)});
+    const session::WorkId lesson_id = workspace.work().id();
+    Reopen(workspace, id);
     CHECK(session::SessionText(workspace.saved_run()) == before);
-    Type(workspace, "undo");  // The crash.
-    Type(workspace, "undo");
+    Reopen(workspace, lesson_id);
     CHECK(workspace.saved_run().lesson().InLesson());
     CHECK(workspace.saved_run().narration().page == page);
 }
 
-TEST_CASE("other runs: a run that redo can no longer reach is kept for undo") {
-    session::Workspace workspace(ScriptOf("cluster 5\n"));
-    WorkInSandbox(workspace);
-    Open(workspace, "first-election");
-    Type(workspace, "crash S4");
-    const std::string scenario = session::SessionText(workspace.saved_run());
-    workspace.Apply(views::ReopenRun{LeftSandbox(workspace)});
-    for (const char* line : {"undo", "undo"}) Type(workspace, line);
-    REQUIRE(session::SessionText(workspace.saved_run()) == scenario);
-    Type(workspace, "crash S5");
-    CHECK(workspace.redo_text().empty());
-    CHECK(LeftSandbox(workspace) != 0);
-}
-
-TEST_CASE("other runs: links do not displace the saved run, and undo reaches it after a restart") {
+TEST_CASE("other runs: links do not displace the saved run, which is recent work after a restart") {
     const TempDir folder;
-    session::SessionFile file(folder.last());
-    auto first = session::StartWorkspace({}, file);
+    auto first = session::StartWorkspace({}, folder.last());
     WorkInSandbox(first.value());
     const std::string before = StateOf(first.value().saved_run().cluster());
     for (int i = 0; i < 7; ++i) {
         Open(first.value(), "#do=crash+S1;10ms");
-        file.Flush(first.value());
+        first.value().Flush();
     }
     CHECK(folder.Read("last.raft").find("crash S2") != std::string::npos);
     Type(first.value(), "crash S5");
-    file.Flush(first.value());
+    first.value().Flush();
     CHECK(folder.Read("last.raft").find("crash S5") != std::string::npos);
 
-    session::SessionFile again(folder.last());
-    auto second = session::StartWorkspace({}, again);
+    auto second = session::StartWorkspace({}, folder.last());
     second.value().FinishWork();
-    Type(second.value(), "undo");
+    Reopen(second.value(), second.value().recent().List().at(1).id);
     CHECK(StateOf(second.value().saved_run().cluster()) == before);
-    again.Finish();
 }
 
-TEST_CASE("other runs: undo returns to the actions in a scene, however the scene ends") {
+TEST_CASE("other runs: the actions in a scene are recent work, however the scene ends") {
     using session::Workspace;
     using Navigation = views::NarratorRequest::Kind;
     const std::vector<std::function<void(Workspace&)>> ways{
@@ -169,16 +151,16 @@ TEST_CASE("other runs: undo returns to the actions in a scene, however the scene
         Type(workspace, "crash S2");
         REQUIRE_FALSE(workspace.run().cluster().servers()[1].up());
         const std::string acted = StateOf(workspace.run().cluster());
+        const session::WorkId id = workspace.work().id();
         ways[way](workspace);
         workspace.FinishWork();
         REQUIRE(workspace.origin() == nullptr);
-        for (int i = 0; i < 2 && StateOf(workspace.saved_run().cluster()) != acted; ++i)
-            Type(workspace, "undo");
+        Reopen(workspace, id);
         CHECK(StateOf(workspace.saved_run().cluster()) == acted);
-        // No script reproduces this run, so it must not replace the saved session.
-        session::SessionFile file(folder.last());
-        file.Flush(workspace);
-        CHECK(folder.Read("last.raft").empty());
+        // No script reproduces this run, so it has no autosave.
+        workspace.recent().UseStore(folder.last());
+        workspace.Flush();
+        CHECK_FALSE(workspace.recent().store()->Find(id));
         workspace.Apply(views::Restart{});
         CHECK(workspace.saved_run().cluster().now() == 400 * raft::sim::kMillisecond);
     }

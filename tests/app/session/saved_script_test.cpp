@@ -4,8 +4,9 @@
 #include <string>
 #include <vector>
 
+#include "app/session/runs/run_text.h"
 #include "app/session/workspace/authoring.h"
-#include "app/session/workspace/session_file.h"
+#include "app/session/workspace/open_script.h"
 #include "raft/sim/events/describe.h"
 #include "tests/app/session_fixtures.h"
 #include "tests/raft/sim/command_generator.h"

@@ -1,17 +1,16 @@
-// Tests the rotation of autosaved sessions.
-//
-// A saved session may be overwritten only by itself, and is evicted only when no slot is free.
+// Tests that each piece of work has one autosave, which only work of its own kind can evict.
 #include <doctest/doctest.h>
 
-#include <cstdlib>
 #include <filesystem>
 #include <memory>
 #include <optional>
 #include <string>
 #include <vector>
 
-#include "app/os/system.h"
-#include "app/session/workspace/session_file.h"
+#include "app/os/files.h"
+#include "app/session/runs/run_text.h"
+#include "app/session/workspace/authoring.h"
+#include "app/session/workspace/start.h"
 #include "raft/base/random.h"
 #include "tests/app/session_fixtures.h"
 #include "tests/seeds.h"
@@ -25,87 +24,63 @@ using raft::sim::kMillisecond;
 
 }  // namespace
 
-TEST_CASE("saved sessions: a new session shifts the previous ones, and 20 are kept") {
+TEST_CASE("saved sessions: the latest 100 runs are kept, and evict no edit") {
     const TempDir folder;
-    session::SessionFile file(folder.last());
     session::Workspace workspace = SessionWithHistory();
-    file.Flush(workspace);
-    const std::string first = folder.Read("last.raft");
-    workspace.Apply(views::OpenScenario{"leader-crash"});
-    file.Flush(workspace);
-    CHECK(folder.Read("last.raft") == first);  // Nothing has happened in the new one yet.
-    PlayFor(workspace, 100 * kMillisecond);
-    file.Flush(workspace);
-    CHECK(folder.Read("previous-1.raft") == first);
-    CHECK(folder.Read("last.raft") == session::SessionText(workspace.saved_run()));
-    for (std::size_t i = 0; i <= session::kPreviousRunsMax; ++i) {
-        workspace.Apply(views::RunCommandText{"cluster 3"});
+    workspace.recent().UseStore(folder.last());
+    REQUIRE(EditLecture(workspace, {views::EditLecture::Kind::kNew}).ok());
+    for (std::size_t i = 0; i < 103; ++i) {
+        workspace.Apply(ScriptOf("cluster 3").script.lines[0].command);
         workspace.Apply(views::RunCommandText{"put run " + std::to_string(i) + "th"});
-        file.Flush(workspace);
+        workspace.Flush();
     }
-    CHECK(folder.Read("previous-1.raft").find("put run 19th") != std::string::npos);
-    CHECK(folder.Read("previous-20.raft").find("put run 0th") != std::string::npos);
-    CHECK_FALSE(files::exists(folder.At("previous-21.raft")));
+    for (std::size_t i = 0; i < 23; ++i) {
+        workspace.Open(ScriptOf("cluster 3\n"));
+        PlayFor(workspace, 100 * kMillisecond);
+        workspace.Flush();
+    }
+    const Lines texts = AutosavesIn(folder);
+    REQUIRE(texts.size() == 20 + 100 + 1);
+    CHECK(texts[20].find("put run 102th") != std::string::npos);
+    CHECK(texts[119].find("put run 3th") != std::string::npos);
+    CHECK(texts[120].find("My lecture") != std::string::npos);
 
-    session::SessionFile again(folder.last());
-    auto fresh = session::StartWorkspace({.new_session = true}, again);
+    auto fresh = session::StartWorkspace({.new_session = true}, folder.last());
     REQUIRE(fresh.ok());
     CHECK(fresh.value().saved_run().script().path_or_id == session::kDefaultScenario);
 }
 
+TEST_CASE("saved sessions: work that was closed while saving failed is saved once it works") {
+    const TempDir folder;
+    folder.Write("work", "A file in the place of the folder.");
+    auto opened = session::StartWorkspace({}, folder.last());
+    for (const char* line : {"cluster 3", "cluster 5", "cluster 7"}) {
+        opened.value().Apply(views::RunCommandText{line});
+        opened.value().Flush();
+        CHECK_FALSE(opened.value().recent().save_error().empty());
+    }
+    files::remove(folder.At("work"));
+    opened.value().Flush();
+    CHECK(opened.value().recent().save_error().empty());
+    CHECK(AutosavesIn(folder).size() == 3);
+}
+
 TEST_CASE("saved sessions: unsaved changes are written when a session is replaced") {
     const TempDir folder;
-    session::SessionFile file(folder.last());
-    auto opened = session::StartWorkspace({}, file);
+    auto opened = session::StartWorkspace({}, folder.last());
     REQUIRE(opened.ok());
     session::Workspace& workspace = opened.value();
     workspace.Apply(views::RunCommandText{"crash S1"});
-    file.Flush(workspace);
+    workspace.Flush();
     workspace.Apply(views::RunCommandText{"crash S2"});
     workspace.Apply(views::OpenScenario{"leader-crash"});
     workspace.Apply(views::RunCommandText{"crash S4"});
     workspace.Apply(views::Restart{});
     workspace.Apply(views::RunCommandText{"crash S5"});
-    file.Flush(workspace);
-    CHECK(folder.Read("previous-2.raft").find("crash S2") != std::string::npos);
-    CHECK(folder.Read("previous-1.raft").find("crash S4") != std::string::npos);
+    workspace.Flush();
+    CHECK(AutosavesIn(folder).at(2).find("crash S2") != std::string::npos);
+    CHECK(AutosavesIn(folder).at(1).find("crash S4") != std::string::npos);
     CHECK(folder.Read("last.raft").find("crash S5") != std::string::npos);
-}
-
-TEST_CASE("saved sessions: eviction needs full slots, and prefers sessions without actions") {
-    const TempDir folder;
-    const auto previous = [&](int number) {
-        return folder.Read("previous-" + std::to_string(number) + ".raft");
-    };
-    const auto write = [&](const std::string& name, const std::string& head) {
-        folder.Write(name + ".raft", "# raftarium session\n" + head + "# " + name + "\n# end\n");
-        return folder.Read(name + ".raft");
-    };
-    std::vector<std::string> texts;
-    for (int number = 1; number <= 20; ++number) {
-        if (number == 3) continue;
-        const std::string head = number == 2 ? "" : "# acted: yes\n";
-        texts.push_back(write("previous-" + std::to_string(number), head));
-    }
-    const std::string last = write("last", "# acted: yes\n");
-    session::Workspace workspace = SessionWithHistory();
-    {
-        session::SessionFile file(folder.last());
-        file.Flush(workspace);
-        CHECK(previous(1) == last);
-        CHECK(previous(2) == texts[0]);
-        CHECK(previous(3) == texts[1]);
-        CHECK(previous(4) == texts[2]);
-        CHECK(previous(5) == texts[3]);
-    }
-    session::SessionFile file(folder.last());
-    workspace.Apply(views::RunCommandText{"put x 2"});
-    file.Flush(workspace);
-    CHECK(previous(2) == last);
-    CHECK(previous(3) == texts[0]);
-    CHECK(previous(4).empty());
-    CHECK(previous(5) == texts[2]);
-    CHECK(previous(21) == texts.back());
 }
 
 TEST_CASE("saved sessions: a session file cannot make Restart open an arbitrary path") {
@@ -114,8 +89,7 @@ TEST_CASE("saved sessions: a session file cannot make Restart open an arbitrary 
     const std::string head = "# raftarium session\n# title: Mine\n# scenario: ";
     folder.Write("path.raft", head + folder.At("other.raft") + "\nrun 1ms\n# end\n");
     folder.Write("lesson.raft", head + "leader-crash\nrun 1ms\n# end\n");
-    session::SessionFile file(folder.last());
-    auto opened = session::StartWorkspace({.file = folder.At("path.raft")}, file);
+    auto opened = session::StartWorkspace({.file = folder.At("path.raft")}, folder.last());
     REQUIRE(opened.ok());
     opened.value().Apply(views::Restart{});
     CHECK(opened.value().saved_run().script().title.english() == "Mine");
@@ -125,56 +99,55 @@ TEST_CASE("saved sessions: a session file cannot make Restart open an arbitrary 
     CHECK(opened.value().saved_run().script().path_or_id == "leader-crash");
 }
 
-TEST_CASE("saved sessions: a run keeps one file, however often undo and redo switch to it") {
+TEST_CASE("saved sessions: a run keeps one file, however often it is reopened") {
     const TempDir folder;
-    session::SessionFile file(folder.last());
-    auto opened = session::StartWorkspace({}, file);
+    auto opened = session::StartWorkspace({}, folder.last());
     for (const char* line : {"cluster 3", "cluster 5"})
         opened.value().Apply(views::RunCommandText{line});
     for (int i = 0; i < 8; ++i) {
-        opened.value().Apply(views::RunCommandText{i % 2 == 0 ? "undo" : "redo"});
-        file.Flush(opened.value());
+        opened.value().Apply(views::ReopenWork{opened.value().recent().List().at(1).id});
+        opened.value().Flush();
     }
-    CHECK(ScriptsIn(folder.At("")).size() == 2);
+    CHECK(AutosavesIn(folder).size() == 2);
 }
 
 TEST_CASE("saved sessions: part of a run never takes the place of its file") {
     for (const char* middle : {"run 300s\n", "restart S2\n"}) {
         INFO(middle);
         const TempDir folder;
-        const std::string text = std::string("# raftarium session\n# acted: yes\nrun 1ms\n") +
-                                 middle + "crash S1\n# end\n";
-        folder.Write("previous-1.raft", text);
-        session::SessionFile file(folder.last());
-        auto opened = session::StartWorkspace({}, file);
-        opened.value().Apply(views::RunCommandText{"undo"});
-        REQUIRE(opened.value().saved_run().script().saved_session);
-        file.Flush(opened.value());
-        CHECK(folder.Read("previous-1.raft") == text);
+        const session::WorkStore store(folder.last());
+        REQUIRE(store
+                    .Write({{.id = 7, .version = 1},
+                            std::string("# raftarium session\n# acted: yes\nrun 1ms\n") + middle +
+                                "crash S1\n# end\n"})
+                    .ok());
+        const std::string text = folder.Read(store.PathOf(7));
+        auto opened = session::StartWorkspace({}, folder.last());
+        opened.value().Apply(views::ReopenWork{7});
+        REQUIRE((opened.value().pending_jobs() != nullptr || opened.value().load_failure()));
+        opened.value().Flush();
+        CHECK(folder.Read(store.PathOf(7)) == text);
     }
 }
 
-TEST_CASE("saved sessions: undo reaches a slide's side run after a restart") {
+TEST_CASE("saved sessions: a slide's side run is recent work after a restart") {
     const TempDir folder;
-    session::SessionFile file(folder.last());
-    auto first = session::StartWorkspace({.file = "lecture-1"}, file);
+    auto first = session::StartWorkspace({.file = "lecture-1"}, folder.last());
     first.value().Narrate();
     for (std::size_t page = 1; !first.value().run().narration().allows_side_run; ++page)
         first.value().run().GoToPage(page);
     first.value().Apply(views::RunCommandText{"put mine 1"});
-    file.Flush(first.value());
+    first.value().Flush();
     const std::string state = StateOf(first.value().run().cluster());
-    session::SessionFile again(folder.last());
-    auto second = session::StartWorkspace({}, again);
+    auto second = session::StartWorkspace({}, folder.last());
     second.value().Narrate();
     second.value().FinishWork();
-    second.value().Apply(views::RunCommandText{"undo"});
+    CHECK(second.value().run().narration().page == first.value().run().narration().page);
+    second.value().Apply(views::ReopenWork{first.value().work().id()});
     second.value().FinishWork();
     CHECK(StateOf(second.value().saved_run().cluster()) == state);
-    again.Finish();
 }
 
-#ifndef _WIN32  // Needs setenv.
 namespace {
 
 // A user at the window, who makes things that can be told apart. The first question is at time 0.
@@ -183,7 +156,6 @@ class User {
     static constexpr std::size_t kQuestionCount = 12;
 
     User() {
-        setenv("XDG_STATE_HOME", folder_.At("").c_str(), 1);
         std::string lesson = "# lesson: X\ncluster 3\n";
         for (std::size_t i = 0; i < kQuestionCount; ++i) {
             lesson += "say \"Look.\"\nask \"Question " + std::to_string(i) +
@@ -191,10 +163,6 @@ class User {
         }
         folder_.Write("hw.raft", lesson + "say \"Done.\"\n");
         StartAgain({});
-    }
-    ~User() {
-        file_->Finish();
-        setenv("XDG_STATE_HOME", old_state_folder_.c_str(), 1);
     }
 
     void Type(const std::string& line) {
@@ -225,17 +193,16 @@ class User {
         CHECK(workspace_->saved_run().lesson().narrator().answers().size() == answer_count_);
     }
     void StartAgain(const session::StartOptions& options) {
-        if (workspace_) file_->Flush(*workspace_);
-        file_ = std::make_unique<session::SessionFile>(session::SessionFilePath());
-        workspace_.emplace(std::move(session::StartWorkspace(options, *file_).value()));
+        if (workspace_) workspace_->Flush();
+        workspace_.emplace(std::move(session::StartWorkspace(options, folder_.last()).value()));
         workspace_->Narrate();
         Wait();
     }
     // Checks that each run is in exactly one file, and that no answer has been lost.
     void CheckFiles() {
         std::string texts;
-        for (const std::string& path : ScriptsIn(folder_.At("raftarium")))
-            texts += ReadWholeFile(path).value();
+        for (const std::string& text : AutosavesIn(folder_))
+            texts += text.substr(text.find("\n# format"));
         for (const std::string& value : values_) {
             INFO(value);
             CHECK(texts.find(value) != std::string::npos);
@@ -255,14 +222,12 @@ class User {
     // Lets the second pass in which the window saves.
     void Wait() {
         workspace_->FinishWork();
-        file_->Flush(*workspace_);
+        workspace_->Flush();
         answer_count_ =
             std::max(answer_count_, workspace_->saved_run().lesson().narrator().answers().size());
     }
 
     TempDir folder_{};
-    std::string old_state_folder_ = Environment("XDG_STATE_HOME");
-    std::unique_ptr<session::SessionFile> file_{};
     std::optional<session::Workspace> workspace_{};
     Lines values_{};
     std::size_t answer_count_ = 0;
@@ -274,7 +239,7 @@ TEST_CASE("saved sessions: no number of other runs evicts an answer") {
     User user;
     user.OpenHomework();
     while (user.answer_count() == 0) user.AnswerOrReadOn();
-    for (std::size_t i = 0; i < session::kPreviousRunsMax + 3; ++i) user.MakeRun();
+    for (std::size_t i = 0; i < StoredWorkMax(session::Effort::kOwnRun) + 3; ++i) user.MakeRun();
     user.StartAgain({});
     user.ForgetRuns();
     user.CheckFiles();
@@ -305,6 +270,5 @@ TEST_CASE("saved sessions: random acting, opening, undo, redo and restarting los
         user.CheckFiles();
     }
 }
-#endif
 
 }  // namespace app::saved_sessions_test

@@ -10,8 +10,9 @@
 #include <string_view>
 #include <vector>
 
+#include "app/session/runs/run_text.h"
 #include "app/session/scripts/scenarios.h"
-#include "app/session/workspace/session_file.h"
+#include "app/session/workspace/open_script.h"
 #include "raft/base/text.h"
 #include "raft/sim/script/lesson_commands.h"
 #include "tests/app/helpers.h"

@@ -15,6 +15,7 @@
 #include <string>
 #include <vector>
 
+#include "app/session/workspace/open_script.h"
 #include "raft/sim/events/rules.h"
 #include "raft/sim/script/bug_table.h"
 #include "raft/sim/script/expect_commands.h"

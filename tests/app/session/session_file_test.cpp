@@ -1,8 +1,7 @@
-// Tests session files: autosave, reopening, rotation and recovery.
+// Tests session files: autosave, reopening and recovery.
 //
 // After a kill, truncation or corruption the session must either open, or report the problem and
 // offer the valid prefix.
-#include "app/session/workspace/session_file.h"
 
 #include <doctest/doctest.h>
 #ifndef _WIN32
@@ -19,6 +18,12 @@
 #include <string>
 
 #include "app/os/files.h"
+#include "app/session/runs/run_text.h"
+#include "app/session/scripts/link.h"
+#include "app/session/storage/export_paths.h"
+#include "app/session/workspace/open_script.h"
+#include "app/session/workspace/run_links.h"
+#include "app/session/workspace/start.h"
 #include "raft/sim/events/translator.h"
 #include "tests/app/session_fixtures.h"
 
@@ -46,65 +51,50 @@ std::string SentenceOf(const std::string& source) {
 
 }  // namespace
 
-TEST_CASE("session file: two windows never write into one, and a killed one leaves its place") {
-    const TempDir folder;
-    const std::string path = folder.At("last.raft");
-    auto first = std::make_unique<LockedFile>(path);
-    CHECK(first->path() == path);
-    CHECK(first->is_first_instance());
-    const LockedFile second(path);
-    CHECK(second.path() == folder.At("last-2.raft"));
-    CHECK(!second.is_first_instance());
-    first.reset();
-    const LockedFile third(path);
-    CHECK(third.path() == path);
-    CHECK(LockedFile("").path().empty());
-}
-
 TEST_CASE("session file: it is written once a second, whole, and opens where one was") {
     const TempDir folder;
-    session::SessionFile file(folder.last());
     session::Workspace workspace = SessionWithHistory();
-    CHECK(file.has_unsaved_changes(workspace));
-    file.SaveIfDue(workspace, kFrame);
-    file.Finish();
-    CHECK_FALSE(file.has_unsaved_changes(workspace));
+    workspace.recent().UseStore(folder.last());
+    CHECK(workspace.recent().has_unsaved_changes());
+    workspace.recent().SaveIfDue(kFrame);
+    workspace.recent().Finish();
+    CHECK_FALSE(workspace.recent().has_unsaved_changes());
     const std::string first = folder.Read("last.raft");
-    CHECK(first == session::SessionText(workspace.run()));
+    const std::string text = session::SessionText(workspace.run());
+    CHECK(first.ends_with(text.substr(text.find('\n'))));
 
     workspace.Apply(views::RunCommandText{"run 10ms"});
-    file.SaveIfDue(workspace, session::BackgroundSave::kSaveInterval - 1);
-    file.Finish();
+    workspace.recent().SaveIfDue(session::BackgroundSave::kSaveInterval - 1);
+    workspace.recent().Finish();
     CHECK(folder.Read("last.raft") == first);
-    CHECK(file.has_unsaved_changes(workspace));
-    file.SaveIfDue(workspace, 1);
-    file.Finish();
+    CHECK(workspace.recent().has_unsaved_changes());
+    workspace.recent().SaveIfDue(1);
+    workspace.recent().Finish();
     CHECK(folder.Read("last.raft") != first);
     CHECK_FALSE(files::exists(folder.At("last.raft.new")));
 
-    session::SessionFile again(folder.last());
-    auto opened = session::StartWorkspace({}, again);
+    auto opened = session::StartWorkspace({}, folder.last());
     REQUIRE(opened.ok());
     CHECK(StateOf(opened.value().run().cluster()) == StateOf(workspace.run().cluster()));
     CHECK(EndsOf(opened.value().run().history()) == EndsOf(workspace.run().history()));
     CHECK(session::SessionText(opened.value().run()) == session::SessionText(workspace.run()));
     CHECK_FALSE(opened.value().run().document().playback().playing());
     CHECK(opened.value().run().document().notice().text.english() ==
-          "Resumed your last session at " + raft::sim::TimeText(workspace.run().cluster().now()) +
+          "Resumed the saved session at " + raft::sim::TimeText(workspace.run().cluster().now()) +
               ".");
     opened.value().Apply(views::RunCommandText{"crash S3"});
-    again.Flush(opened.value());
+    opened.value().Flush();
     CHECK(folder.Read("last.raft").find("crash S3") != std::string::npos);
-    CHECK_FALSE(files::exists(folder.At("previous-1.raft")));
+    CHECK(AutosavesIn(folder).size() == 1);
 }
 
 TEST_CASE("session file: a session in which nothing happened is not kept") {
     const TempDir folder;
-    session::SessionFile file(folder.last());
     session::Workspace workspace(ScriptOf("run 1s\n"));
-    file.Flush(workspace);
+    workspace.recent().UseStore(folder.last());
+    workspace.Flush();
     CHECK_FALSE(files::exists(folder.last()));
-    auto opened = session::StartWorkspace({}, file);
+    auto opened = session::StartWorkspace({}, folder.last());
     REQUIRE(opened.ok());
     CHECK(opened.value().run().script().path_or_id == session::kDefaultScenario);
     CHECK(opened.value().run().document().playback().playing());
@@ -128,15 +118,15 @@ TEST_CASE("session file: killed at any moment, the session is there again, a sec
         REQUIRE(child >= 0);
         if (child == 0) {
             session::Workspace workspace = SessionWithHistory();
-            session::SessionFile file(folder.last());
+            workspace.recent().UseStore(folder.last());
             workspace.run().document().Play();
             for (std::size_t i = 0; i < kFrames; ++i) {
                 workspace.Advance(kFrame);
                 if (i % 40 == 0) workspace.Apply(views::RunCommandText{"put x 2"});
                 shared->hashes[i] =
                     HashOf(workspace);  // It may die as soon as the file is written.
-                file.SaveIfDue(workspace, kFrame);
-                file.Finish();
+                workspace.recent().SaveIfDue(kFrame);
+                workspace.recent().Finish();
                 shared->frame = i + 1;
                 usleep(200);
             }
@@ -147,8 +137,7 @@ TEST_CASE("session file: killed at any moment, the session is there again, a sec
         kill(child, SIGKILL);
         waitpid(child, nullptr, 0);
 
-        session::SessionFile file(folder.last());
-        auto opened = session::StartWorkspace({}, file);
+        auto opened = session::StartWorkspace({}, folder.last());
         REQUIRE(opened.ok());
         CHECK_FALSE(opened.value().load_failure().has_value());
         const std::size_t hash = HashOf(opened.value());
@@ -213,58 +202,54 @@ TEST_CASE("session file: a session that ends early is told from one that is wron
     CHECK(SentenceOf(folder.At("wrong.raft")).find("no server S9") != std::string::npos);
 }
 
-TEST_CASE("session file: a damaged last session is moved aside, and its good part is offered") {
-    const TempDir folder;
-    session::Workspace workspace = SessionWithHistory();
-    std::string text = session::SessionText(workspace.run());
+TEST_CASE("session file: a damaged autosave is left as it is, and its good part is offered") {
     for (const bool refused : {false, true}) {
         INFO(refused);
-        std::string spoiled = text;
+        const TempDir folder;
+        session::Workspace workspace = SessionWithHistory();
+        workspace.recent().UseStore(folder.last());
+        workspace.Flush();
+        const std::string path = workspace.recent().store()->PathOf(workspace.work().id());
+        std::string spoiled = folder.Read(path);
         // Not understood, or understood and refused: S2 runs by then.
-        spoiled.replace(spoiled.find("crash S2"), 8, refused ? "restart S2" : "crash S9");
-        folder.Write("last.raft", spoiled);
-        session::SessionFile file(folder.last());
-        auto opened = session::StartWorkspace({}, file);
+        spoiled.replace(spoiled.find("\ncrash S2") + 1, 8, refused ? "restart S2" : "crash S9");
+        folder.Write(path, spoiled);
+        auto opened = session::StartWorkspace({}, folder.last());
         REQUIRE(opened.ok());
         const auto& damaged = opened.value().load_failure();
         REQUIRE(damaged.has_value());
-        const std::string aside = folder.At(refused ? "damaged-2.raft" : "damaged-1.raft");
-        INFO(damaged->script.error.english());
-        CHECK(damaged->script.error.english().ends_with("; the file was moved to " + aside));
-        CHECK(damaged->script.error.english().find(refused ? "S2" : "no server S9") !=
-              std::string::npos);
-        CHECK(damaged->script.valid_prefix_text.english().find("valid") != std::string::npos);
-        CHECK_FALSE(files::exists(folder.last()));
-        CHECK(files::exists(aside));
+        INFO(damaged->error.english());
+        CHECK(damaged->error.english().starts_with(path));
+        CHECK(damaged->error.english().find(refused ? "S2" : "no server S9") != std::string::npos);
+        CHECK(damaged->valid_prefix_text.english().find("valid") != std::string::npos);
 
         opened.value().Apply(views::ResolveDamagedFile{true});
         CHECK_FALSE(opened.value().load_failure().has_value());
         CHECK(opened.value().run().cluster().now() == 300 * kMillisecond);
         CHECK(opened.value().run().cluster().servers()[1].up());
-        file.Flush(opened.value());
-        CHECK(files::exists(folder.last()));
+        opened.value().Flush();
+        CHECK(AutosavesIn(folder).size() == 2);
+        CHECK(folder.Read(path) == spoiled);
     }
+    const TempDir folder;
     folder.Write("last.raft", "");
-    session::SessionFile file(folder.last());
-    auto opened = session::StartWorkspace({}, file);
+    auto opened = session::StartWorkspace({}, folder.last());
     REQUIRE(opened.ok());
     CHECK_FALSE(opened.value().load_failure().has_value());
-    CHECK(opened.value().run().document().notice().text.english().find("is empty; ") !=
+    CHECK(opened.value().run().document().notice().text.english().find("is empty") !=
           std::string::npos);
-    CHECK(files::exists(folder.At("damaged-3.raft")));
 }
 
 TEST_CASE("session file: the good part is left alone when nobody wants it") {
     const TempDir folder;
     folder.Write("x.raft", "crash S1\ncrsh S2\n");
-    session::SessionFile file(folder.last());
-    auto opened = session::StartWorkspace({.file = folder.At("x.raft")}, file);
+    auto opened = session::StartWorkspace({.file = folder.At("x.raft")}, folder.last());
     REQUIRE(opened.ok());
     REQUIRE(opened.value().load_failure().has_value());
     opened.value().Apply(views::ResolveDamagedFile{false});
     CHECK_FALSE(opened.value().load_failure().has_value());
     CHECK(opened.value().run().script().path_or_id == session::kDefaultScenario);
-    CHECK_FALSE(session::StartWorkspace({.file = folder.At("none.raft")}, file).ok());
+    CHECK_FALSE(session::StartWorkspace({.file = folder.At("none.raft")}, folder.last()).ok());
 }
 
 TEST_CASE("session file: the name proposed for a figure is free in every format") {
@@ -277,10 +262,9 @@ TEST_CASE("session file: the name proposed for a figure is free in every format"
 TEST_CASE("session file: saved as a script, a run is there again, and begins at its beginning") {
     const TempDir folder;
     session::Workspace workspace = SessionWithHistory();
-    CHECK(workspace.run().document().SuggestedPath().ends_with("-1.raft"));
+    CHECK(workspace.work().SuggestedPath().ends_with("-1.raft"));
     SaveRun(workspace, folder.At("mine.raft"));
-    REQUIRE(workspace.run().document().notice().tone == raft::sim::Tone::kGood);
-    CHECK(workspace.run().document().SuggestedPath() == folder.At("mine.raft"));
+    CHECK(workspace.work().SuggestedPath() == folder.At("mine.raft"));
     session::Workspace again(ScriptOf(folder.Read("mine.raft")));
     CHECK_FALSE(again.run().document().was_resumed());
     CHECK(again.run().history().now() == 0);
@@ -288,8 +272,8 @@ TEST_CASE("session file: saved as a script, a run is there again, and begins at 
     CHECK_FALSE(again.run().document().script_problem().has_value());
     CHECK(StateOf(again.run().cluster()) == StateOf(workspace.run().cluster()));
     CHECK(EndsOf(again.run().history()) == EndsOf(workspace.run().history()));
-    SaveRun(workspace, folder.At("no/such/folder"));
-    CHECK(workspace.run().document().notice().text.english().starts_with("cannot write"));
+    const auto saved = workspace.work().SaveAs(folder.At("no/such/folder"), "");
+    CHECK(saved.error().english().starts_with("cannot write"));
 }
 
 TEST_CASE("session file: a script has the whole run, wherever the playhead is") {

@@ -6,7 +6,7 @@
 
 #include <string>
 
-#include "app/session/workspace/session_file.h"
+#include "app/session/runs/run_text.h"
 #include "tests/app/helpers.h"
 
 namespace app::session_history_test {
@@ -447,22 +447,21 @@ TEST_CASE("session: who reads on where nothing is told changes nothing") {
     CHECK(workspace.saved_run().cluster().now() == 0);
 }
 
-TEST_CASE("session: undo returns to the run that a new cluster replaced") {
+TEST_CASE("session: a new cluster and the run that it replaced each have their own undo") {
     session::Workspace workspace = PlayedToEnd("cluster 5\nrun 100ms\n");
     Type(workspace, "crash S5");
     Type(workspace, "cluster 3 simple");
     Type(workspace, "crash S1");
     Type(workspace, "undo");
-    CHECK(workspace.undo_text().english() == "A new cluster was started.");
-    Type(workspace, "undo");
+    CHECK(workspace.undo_text().empty());
+    workspace.Apply(views::ReopenWork{workspace.TakePreviousWork()});
     REQUIRE(workspace.saved_run().cluster().servers().size() == 5);
     CHECK_FALSE(workspace.saved_run().cluster().servers()[4].up());
     CHECK(workspace.undo_text().english() == "S5 was made to crash.");
-    Type(workspace, "redo");
+    workspace.Apply(views::ReopenWork{workspace.TakePreviousWork()});
     CHECK(workspace.saved_run().cluster().servers().size() == 3);
     CHECK(workspace.redo_text().english() == "S1 was made to crash.");
-    Type(workspace, "undo");
-    Type(workspace, "crash S4");
+    Type(workspace, "crash S2");
     CHECK(workspace.redo_text().empty());
 }
 

@@ -7,9 +7,10 @@
 #include <filesystem>
 #include <fstream>
 
+#include "app/session/runs/run_text.h"
 #include "app/session/scripts/link.h"
 #include "app/session/workspace/address.h"
-#include "app/session/workspace/session_file.h"
+#include "app/session/workspace/run_links.h"
 #include "tests/app/helpers.h"
 
 namespace app::session_jobs_test {

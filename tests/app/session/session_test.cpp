@@ -8,8 +8,8 @@
 #include <map>
 #include <string>
 
+#include "app/session/runs/run_text.h"
 #include "app/session/workspace/demo_cluster.h"
-#include "app/session/workspace/session_file.h"
 #include "raft/sim/script/fault_commands.h"
 #include "tests/app/helpers.h"
 

@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "app/session/runs/time_spec.h"
+#include "app/session/workspace/open_script.h"
 #include "raft/base/random.h"
 #include "raft/base/text.h"
 #include "raft/sim/script/script.h"
@@ -264,9 +265,9 @@ TEST_CASE("side run: it has running timers and nothing of the page, which return
     CHECK(PageOf(workspace) == page);
     CHECK(workspace.run().cluster().has_held_timers());
     CHECK_FALSE(workspace.run().document().modified());
-    Type(workspace, "undo");
+    workspace.Apply(views::ReopenWork{workspace.recent().List().at(1).id});
     CHECK(StateOf(workspace.run().cluster()) == own_state);
-    Type(workspace, "redo");
+    workspace.Apply(views::ReopenWork{workspace.recent().List().at(1).id});
     CHECK(PageOf(workspace) == page);
 }
 
@@ -371,15 +372,15 @@ TEST_CASE("side run: the actions before a counterexample can still be undone aft
     CHECK(workspace.saved_run().cluster().servers()[0].up());
 }
 
-TEST_CASE("side run: a new cluster ends it and its lesson, and undo returns to both") {
+TEST_CASE("side run: a new cluster ends it and its lesson, and both are recent work") {
     Workspace workspace = LessonOf("say \"S1 leads.\"\n");
     Type(workspace, "crash S1");
     Type(workspace, "cluster 5");
     CHECK(workspace.origin() == nullptr);
     CHECK(workspace.saved_run().script().kind == raft::course::RunKind::kSandbox);
-    Type(workspace, "undo");
+    workspace.Apply(views::ReopenWork{workspace.recent().List().at(1).id});
     CHECK(workspace.saved_run().narration().text.english() == "S1 leads.");
-    Type(workspace, "undo");
+    workspace.Apply(views::ReopenWork{workspace.recent().List().at(2).id});
     CHECK_FALSE(workspace.saved_run().cluster().servers()[0].up());
 }
 

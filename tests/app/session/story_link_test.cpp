@@ -10,6 +10,8 @@
 #include "app/session/runs/drive.h"
 #include "app/session/scripts/link.h"
 #include "app/session/scripts/packed_text.h"
+#include "app/session/workspace/open_script.h"
+#include "app/session/workspace/run_links.h"
 #include "raft/base/random.h"
 #include "raft/base/text.h"
 #include "raft/sim/events/why_not.h"

@@ -9,6 +9,7 @@
 #include <set>
 
 #include "app/session/scripts/link.h"
+#include "app/session/workspace/open_script.h"
 #include "raft/course/systems_guide.h"
 #include "raft/sim/script/bug_table.h"
 #include "raft/sim/script/profiles.h"

@@ -1,6 +1,7 @@
 // Tests that a session opens the files of a JSON trace like a script.
 #include <fstream>
 
+#include "app/session/workspace/open_script.h"
 #include "app/session/workspace/workspace.h"
 #include "tests/app/helpers.h"
 #include "tests/app/session_fixtures.h"

@@ -6,6 +6,7 @@
 #include <optional>
 #include <vector>
 
+#include "app/session/workspace/open_script.h"
 #include "raft/sim/cluster/command.h"
 #include "raft/sim/script/bug_table.h"
 #include "raft/sim/script/lesson_commands.h"

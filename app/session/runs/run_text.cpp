@@ -1,0 +1,151 @@
+// Writes runs as saved sessions and scripts, and finds the stops of their summaries.
+
+#include "app/session/runs/run_text.h"
+
+#include <algorithm>
+#include <ctime>
+#include <filesystem>
+#include <system_error>
+
+#include "app/os/files.h"
+#include "app/os/system.h"
+#include "app/session/storage/export_paths.h"
+#include "raft/base/text.h"
+#include "raft/sim/cluster/print.h"
+#include "raft/sim/events/situation_sentence.h"
+#include "raft/sim/events/summary.h"
+#include "raft/sim/history/history_script.h"
+
+namespace app::session {
+
+namespace files = std::filesystem;
+
+std::string SessionText(const Run& run, const SessionHeader& header) {
+    const raft::sim::History& history = run.history();
+    Homework homework = run.lesson().homework();
+    homework.student_name = header.student_name;
+    homework.submitted_at = header.submitted_at;
+    std::vector<PendingLines> pending;
+    for (raft::sim::BranchId id = 0; id < history.branches().size(); ++id) {
+        const auto& branch = history.branches()[id];
+        if (!branch.is_pruned)
+            pending.push_back({branch.name, run.document().runner().RemainingLines(history, id)});
+    }
+    return WriteSession(run.script(), run.document().modified(), raft::sim::ScriptForTree(history),
+                        pending, homework, run.document().script_error(), header.source);
+}
+
+namespace {
+
+// Replaces characters that some file systems forbid, and limits the length.
+std::string AllowedInFileName(const std::string& name) {
+    constexpr std::size_t kBytesMax = 80;
+    std::string sanitized;
+    for (const char c : name) {
+        const bool is_forbidden = static_cast<unsigned char>(c) < ' ' || c == '\x7F' ||
+                                  std::string_view("/\\:*?\"<>|").find(c) != std::string_view::npos;
+        if (raft::IsUtf8LeadByte(c) && sanitized.size() >= kBytesMax) break;
+        sanitized += is_forbidden ? '-' : c;
+    }
+    return std::string(raft::Trim(sanitized, " ."));
+}
+
+// The start of a submission's file name: "lesson-10", or the stem of the teacher's file.
+std::string NameOfLesson(const LoadedScript& script) {
+    if (FindScenario(script.path_or_id)) return "lesson-" + script.lesson_number;
+    if (script.kind == RunKind::kExercise) return "practice";
+    const std::string stem = AllowedInFileName(files::path(script.path_or_id).stem().string());
+    return stem.empty() ? "lesson" : stem;
+}
+
+bool HoldsHomework(const std::string& path, std::uint64_t homework_id) {
+    if (homework_id == 0) return false;
+    const auto saved = SavedSessionIn(path);
+    return saved && saved->homework.session_id == homework_id;
+}
+
+}  // namespace
+
+Result<std::string> WriteSubmission(const Run& run, const std::string& name) {
+    const std::uint64_t homework_id = run.lesson().homework().session_id;
+    if (homework_id == 0) return Error{_("only a lesson can be handed in")};
+    const std::string stem = NameOfLesson(run.script()) + "-" + AllowedInFileName(name);
+    std::string path = FullPath(stem, ".raft");
+    std::error_code error;
+    // Overwrite an earlier submission of the same homework, but never another file.
+    for (int copy_number = 2; files::exists(path, error) && !HoldsHomework(path, homework_id);
+         ++copy_number) {
+        path = FullPath(stem + "-" + std::to_string(copy_number), ".raft");
+    }
+    const auto written =
+        WriteFileAtomically(path, SessionText(run, {name, FormatUtc(std::time(nullptr))}));
+    return written.ok() ? Result<std::string>(path) : Error{written.error()};
+}
+
+raft::sim::HistoryCursor EndOfRun(const raft::sim::History& history) {
+    if (history.IsFutureUndone()) return history.cursor();
+    return {history.branch(), history.branches()[history.branch()].end_position};
+}
+
+std::vector<SummaryStop> SummaryStopsOf(raft::sim::History& history) {
+    const raft::sim::HistoryCursor end = EndOfRun(history);
+    const raft::sim::Cluster last_state = history.At(end);
+    std::vector<SummaryStop> stops;
+    for (const raft::sim::SummaryStep& step : Summarize(history, 0, last_state.last_event())) {
+        const raft::sim::Position position =
+            std::max(history.CursorOf(end.branch, step.last_event).value_or(end).position,
+                     history.StartOf(end.branch));
+        if (stops.empty() || stops.back().position != position) stops.push_back({position});
+        stops.back().text = raft::sim::JoinSentences(stops.back().text, step.text);
+    }
+    if (stops.empty() || stops.back().position != end.position)
+        stops.push_back({end.position, DescribeSituation(last_state)});
+    return stops;
+}
+
+// Returns the position after the commands of time 0, but at most `limit`.
+static raft::sim::Position EndOfSetup(const raft::sim::History& history,
+                                      const raft::sim::Position& limit) {
+    raft::sim::Position end{};
+    for (const auto& action : history.branches().front().actions) {
+        if (action.position_after.at > 0 || action.position_after.step_count > 0 ||
+            action.position_after > limit)
+            break;
+        end = action.position_after;
+    }
+    return end;
+}
+
+std::string ReplayScriptText(const raft::sim::History& history,
+                             const raft::sim::HistoryCursor& cursor, const std::string& title,
+                             const raft::sim::ScriptRunner& runner) {
+    const raft::sim::Position beginning = EndOfSetup(history, cursor.position);
+    std::vector<raft::sim::Position> pauses = runner.PausePositions(history, cursor);
+    std::erase(pauses, beginning);
+    pauses.push_back(beginning);
+    std::string text = "# title: " + title + "\n";
+    for (const std::string& line : raft::sim::ScriptTo(history, cursor, pauses))
+        text += line + "\n";
+    return text;
+}
+
+std::string SavedScriptText(const Document& run, bool keeps_rest) {
+    const raft::sim::History& history = run.history();
+    std::vector<raft::sim::HistoryCursor> pauses;
+    for (const raft::sim::Position& position :
+         run.runner().PausePositions(history, EndOfRun(history)))
+        pauses.push_back({history.branch(), position});
+    std::vector<std::string> rest;
+    if (keeps_rest) rest = run.runner().RemainingLines(history, history.branch());
+    const raft::sim::HistoryCursor last =
+        rest.empty() ? EndOfRun(history) : run.runner().ScriptCursor(history);
+    std::string text = "# title: " + run.script().title.english() + "\n";
+    text.append(raft::course::kOpensCompleteLine).append("\n");
+    for (const std::string& line :
+         WithExplicitSetup(history, ScriptToPlayTree(history, last.position, pauses)))
+        text += line + "\n";
+    for (const std::string& line : rest) text += line + "\n";
+    return text;
+}
+
+}  // namespace app::session

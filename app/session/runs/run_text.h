@@ -1,0 +1,46 @@
+// A run as text: a saved session, a submission, or a plain script.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "app/os/result.h"
+#include "app/session/runs/run.h"
+
+namespace app::session {
+
+struct SessionHeader {
+    std::string student_name{};  // This and the timestamp are for a submission.
+    std::string submitted_at{};
+    std::string source{};  // Unless empty, it replaces the script's own as the scenario.
+};
+// Serializes all branches, the unexecuted script lines of each, and the progress in a lesson.
+[[nodiscard]] std::string SessionText(const Run& run, const SessionHeader& header = {});
+
+// Writes the student's work on a lesson as a submission for `raftarium grade`. Returns its path.
+[[nodiscard]] Result<std::string> WriteSubmission(const Run& run, const std::string& name);
+
+// Returns the end of the current branch, or the cursor if the rest of the branch was undone.
+[[nodiscard]] raft::sim::HistoryCursor EndOfRun(const raft::sim::History& history);
+// A step of the short form of a run, and the position that shows it.
+struct SummaryStop {
+    raft::sim::Position position{};
+    raft::LocalizedText text{};
+};
+// Returns the short form of the current branch, at increasing positions. The last is that of
+// `EndOfRun`, with the situation if no step ends there. It replays the whole run.
+[[nodiscard]] std::vector<SummaryStop> SummaryStopsOf(raft::sim::History& history);
+
+// Returns a plain script that replays `history` up to `cursor`. It has a `pause-here` after the
+// setup and wherever the script of `runner` had one.
+[[nodiscard]] std::string ReplayScriptText(const raft::sim::History& history,
+                                           const raft::sim::HistoryCursor& cursor,
+                                           const std::string& title,
+                                           const raft::sim::ScriptRunner& runner);
+
+// Returns a script for a file that the user keeps, which opens complete. It states the cluster and
+// the seed, builds each branch in turn, and ends on the current one. With `keeps_rest`, the lines
+// of the open script that have not run yet follow.
+[[nodiscard]] std::string SavedScriptText(const Document& run, bool keeps_rest);
+
+}  // namespace app::session

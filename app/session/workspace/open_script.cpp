@@ -1,0 +1,131 @@
+// Finds the script that a name or a saved session stands for.
+
+#include "app/session/workspace/open_script.h"
+
+#include <algorithm>
+#include <filesystem>
+#include <system_error>
+#include <utility>
+#include <variant>
+
+#include "app/os/files.h"
+#include "app/session/scripts/packed_text.h"
+#include "app/session/workspace/run_links.h"
+#include "raft/base/text.h"
+#include "raft/course/systems_guide.h"
+
+namespace app::session {
+
+OpenedScript OpenScript(const std::string& source) {
+    std::error_code error;
+    // A folder such as "1" may hold the submissions or the slides of that lesson.
+    if (std::filesystem::exists(source, error) &&
+        !(std::filesystem::is_directory(source, error) && ScenarioIdOf(source) != source)) {
+        const auto text = ReadScriptFile(source);
+        if (!text.ok()) return Error{text.error()};
+        OpenedScript opened = OpenScriptText(source, text.value());
+#ifndef __EMSCRIPTEN__  // A browser has only a copy of the file.
+        if (auto* script = std::get_if<LoadedScript>(&opened);
+            script != nullptr && !script->saved_session && source.ends_with(".raft")) {
+            script->user_file = {ResolvePath(source), raft::Fnv1a(text.value())};
+        }
+#endif
+        return opened;
+    }
+    if (IsLink(source)) {
+        auto linked = ScriptFromLink(source);
+        if (!linked.ok()) return Error{linked.error()};
+        return std::move(linked.value());
+    }
+    auto builtin = LoadBuiltin(source);
+    if (builtin.ok()) return std::move(builtin.value());
+    if (source.starts_with(raft::course::kProfileScenarioPrefix)) return Error{builtin.error()};
+    return Error{raft::FormatText(_("there is no file or scenario \"{source}\"{hint}; run "
+                                    "\"raftarium list\" to see all scenarios"),
+                                  {{"source", source}, {"hint", NearestScenarioTo(source)}})};
+}
+
+OpenedScript OpenChosenScript(const std::string& source) {
+    constexpr std::size_t kEditedTextMax = std::size_t{64} << 20U;
+    if (source.starts_with(kStoryPrefix) && source.find('&') == source.npos) {
+        const auto text =
+            UnpackText(std::string_view(source).substr(kStoryPrefix.size()), kEditedTextMax);
+        if (auto script = ScriptOf({.embedded_script = text.value_or("")}); text && script.ok())
+            return std::move(script.value());
+    }
+    const auto builtin_text = FindScenario(source);
+    return builtin_text ? OpenScriptText(source, *builtin_text) : OpenScript(source);
+}
+
+Result<LoadedScript> LoadScript(const std::string& source) {
+    OpenedScript opened = OpenScript(source);
+    if (auto* loaded = std::get_if<LoadedScript>(&opened)) return std::move(*loaded);
+    if (const auto* error = std::get_if<Error>(&opened)) return *error;
+    return Error{std::get<DamagedScript>(opened).error};
+}
+
+LoadedScript OriginalOf(const LoadedScript& script) {
+    if (!script.saved_session || script.saved_session->scenario_source.empty()) return script;
+    OpenedScript opened = OpenChosenScript(script.saved_session->scenario_source);
+    auto* const original = std::get_if<LoadedScript>(&opened);
+    if (original == nullptr || original->saved_session) return script;
+    original->is_edited_in_app = script.is_edited_in_app;
+    return std::move(*original);
+}
+
+// ---- Saved sessions ----
+
+// Turns a saved session of a lesson back into that lesson, with the student's progress. If the
+// student had switched to the sandbox, leaves it as it is. A built-in lesson whose text has changed
+// since starts from its first page.
+static void LeadBackToLesson(LoadedScript& script, bool is_trusted) {
+    Homework& homework = script.saved_session->homework;
+    const std::string& scenario = script.saved_session->scenario_source;
+    if (homework.lesson_text.empty() && homework.page > 0) {
+        // A saved session from elsewhere must not lead to a file.
+        if (!is_trusted && !scenario.starts_with(kStoryPrefix) && !LoadBuiltin(scenario).ok())
+            return;
+        const std::size_t page = homework.page;
+        script = OriginalOf(script);
+        if (!script.saved_session) script.homework.page = page;
+        return;
+    }
+    if (homework.lesson_text.empty() || homework.in_side_run) return;
+    auto builtin = LoadBuiltin(scenario);
+    if (builtin.ok() && builtin.value().homework.lesson_text != homework.lesson_text) {
+        script = std::move(builtin.value());  // The page and the answers fit only the saved text.
+        return;
+    }
+    auto lesson = LoadScriptText(
+        builtin.ok() ? scenario : std::filesystem::path(scenario).filename().string(),
+        homework.lesson_text);
+    if (!lesson.ok()) return;
+    lesson.value().homework = std::move(homework);
+    script = std::move(lesson.value());
+}
+
+void ResumeSession(LoadedScript& script, bool is_trusted) {
+    LeadBackToLesson(script, is_trusted);
+    if (!script.saved_session || is_trusted) return;
+    std::string& scenario = script.saved_session->scenario_source;
+    if (FindScenario(scenario)) return;
+    scenario.clear();
+    if (script.kind == RunKind::kScenario) script.kind = RunKind::kSandbox;
+}
+
+void ResumeWork(LoadedScript& script, const WorkRecord& record) {
+    using enum WorkRecord::Kind;
+    Homework& homework = script.saved_session->homework;
+    // The actions of a side run are wanted, and not the page from which it began.
+    if (record.kind == kSideRun || record.kind == kSideRunOfSlide) homework = {};
+    if (record.kind == kOwnLecture) homework.page = std::max<std::size_t>(homework.page, 1);
+    const std::string scenario = script.saved_session->scenario_source;
+    ResumeSession(script, /*is_trusted=*/true);
+    script.is_edited_in_app = record.source == kStoryPrefix;
+    if (!script.saved_session && !script.user_file.path.empty()) return;
+    if (!script.saved_session)
+        script.path_or_id = script.is_edited_in_app ? scenario : record.source;
+    if (raft::Fnv1a(script.source_text) == record.file.text_hash) script.user_file = record.file;
+}
+
+}  // namespace app::session

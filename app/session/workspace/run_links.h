@@ -1,0 +1,42 @@
+// From a link to a run, and from a run to a link.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <string>
+#include <string_view>
+
+#include "app/session/scripts/link.h"
+#include "app/session/workspace/workspace.h"
+
+namespace app::session {
+
+// Opens `script`, paused at the link's target; see `Workspace::Open`.
+Result<Done> FollowLink(Workspace& workspace, const Link& link, LoadedScript script,
+                        Destination destination = {});
+// The same in a new workspace, at once. Returns an error if the target is unreachable.
+[[nodiscard]] Result<Workspace> WorkspaceAt(const Link& link, LoadedScript script);
+// Returns a link, without display settings, that reproduces the current cluster state exactly.
+// Returns an error if there is none.
+[[nodiscard]] Result<Link> LinkToCurrentState(Run& run);
+
+// For the CLI: returns the link's script or, if the link names a point in the run, a script that
+// replays the run up to that point.
+[[nodiscard]] Result<LoadedScript> ScriptFromLink(std::string_view link);
+// Returns a link that embeds the whole file or scenario `source`, or an error if it is too long.
+[[nodiscard]] Result<std::string> EmbeddedScriptLink(const std::string& source,
+                                                     const std::string& base);
+// Applies the link's language, theme, main view, layout, base URL and experiment to `ui`.
+void ApplyLinkAppearance(const Link& link, views::UiState& ui);
+
+// Returns the address with which shared links begin; empty if there is none.
+[[nodiscard]] std::string LinkBaseUrl(const views::UiState& ui);
+enum class LinkMedium : std::uint8_t { kClipboard, kQrCode };
+// Puts a link to the current state and display settings on the clipboard or in `UiState::qr_code`.
+// A confirmation or an error goes to `UiState::toast_text`.
+void ShareLink(Run& run, LinkMedium medium, views::UiState& ui);
+// Likewise for a link that contains `script` and opens it at `page`, or at the start if that is 0.
+void ShareScriptLink(const std::string& script, std::size_t page, LinkMedium medium,
+                     views::UiState& ui);
+
+}  // namespace app::session

@@ -1,0 +1,271 @@
+// The edit history, the file and the versions of one piece of work.
+
+#include "app/session/workspace/work.h"
+
+#include <algorithm>
+
+#include "app/os/files.h"
+#include "app/session/runs/run_text.h"
+#include "app/session/scripts/link.h"
+#include "raft/base/text.h"
+#include "raft/sim/events/translator.h"
+#include "raft/sim/history/history_script.h"
+#include "raft/sim/script/message_commands.h"
+
+namespace app::session {
+
+namespace {
+
+// Returns "Slide 2 of 11", or "A run of 1.2 s, ending with: put x 1; crash S2".
+raft::LocalizedText SummaryOfWork(const Run& run) {
+    constexpr std::size_t kActionsMax = 3;
+    constexpr std::size_t kActionBytesMax = 40;
+    const raft::course::Narration narration = run.narration();
+    if (narration.page > 0 && !run.has_actions()) {
+        return raft::FormatText(run.script().kind == RunKind::kLecture ? _("Slide {n} of {all}")
+                                                                       : _("Page {n} of {all}"),
+                                {{"n", narration.page}, {"all", narration.page_count}});
+    }
+    const raft::sim::HistoryCursor end = EndOfRun(run.history());
+    const auto actions = ActionsTo(run.history(), end);
+    std::vector<std::string> lines;
+    for (auto action = actions.rbegin(); action != actions.rend() && lines.size() < kActionsMax;
+         ++action) {
+        const raft::sim::Command& command = (*action)->command;
+        if (!IsAction(command) || command.Is<raft::sim::ReleaseTimers>()) continue;
+        std::string line = raft::sim::Print(command);
+        if (line.size() > kActionBytesMax) line = line.substr(0, line.find(' ')) + " …";
+        lines.insert(lines.begin(), std::move(line));
+    }
+    return raft::FormatText(
+        lines.empty() ? _("A run of {time}") : _("A run of {time}, ending with: {commands}"),
+        {{"time", raft::sim::TimeText(end.position.at)}, {"commands", raft::Join(lines, "; ")}});
+}
+
+}  // namespace
+
+WorkRecord::Kind RecordKindOf(const Run& run) {
+    using enum WorkRecord::Kind;
+    const bool is_lesson = !run.script().homework.lesson_text.empty();
+    if (run.lesson().has_origin()) return is_lesson ? kSideRun : kSideRunOfSlide;
+    if (is_lesson) return kLesson;
+    return IsOwnLecture(run.script()) && !run.has_actions() ? kOwnLecture : kRun;
+}
+
+Work::Work(std::unique_ptr<Run> run) : id_(RandomId()), run_(std::move(run)) {
+    // A side run has the script of its page, but must not be saved over that one's file.
+    if (run_->lesson().has_origin()) {
+        MarkSaved({});
+    } else if (run_->script().is_edited_in_app) {
+        file_ = run_->script().user_file;
+    } else {
+        MarkSaved(run_->script().user_file);
+    }
+}
+
+Work::Work(std::unique_ptr<Run> run, const WorkRecord& stored)
+    : id_(stored.id),
+      run_(std::move(run)),
+      known_effort_({run_->content(), std::min(stored.effort, Effort::kOwnRun)}),
+      is_kept_(true),
+      version_(stored.version),
+      base_version_(stored.version),
+      version_content_(run_->content()),
+      version_file_(stored.file),
+      loaded_answer_count_(run_->content().answer_count) {
+    MarkSaved(stored.file);
+    if (stored.has_unsaved_changes) saved_content_.reset();
+    if (stored.effort == Effort::kUnsavedEdit) saved_text_hash_ = 0;
+}
+
+Effort Work::effort() const {
+    if (has_unsaved_edit()) return Effort::kUnsavedEdit;
+    const Effort least = file_.path.empty() ? Effort::kNone : Effort::kFewClicks;
+    if (known_effort_ && known_effort_->first == run_->content())
+        return std::max(least, known_effort_->second);
+    // What a link brings is not the user's, unless the link has led back to their work.
+    if (run_->is_unchanged_since_link() && !is_kept_) return least;
+    return std::max(least, run_->effort());
+}
+
+WorkRecord Work::Record() const {
+    return {.id = id_,
+            .version = version_,
+            .used_at_ms = used_at_ms_,
+            .origin_id = origin_id_,
+            .kind = RecordKindOf(*run_),
+            .effort = effort(),
+            .title = run_->script().title,
+            .summary = SummaryOfWork(*run_),
+            .source = std::string(SourceOf(run_->script())),
+            .text_hash = run_->content().text_hash,
+            .attempt_id = run_->script().homework.session_id,
+            .answer_count = run_->content().answer_count,
+            .file = file_,
+            .has_unsaved_changes = has_unsaved_changes()};
+}
+
+void Work::MarkUsed(std::uint64_t now_ms) {
+    used_at_ms_ = now_ms;
+    stored_revision_.reset();
+}
+
+void Work::SetOrigin(WorkId id) {
+    if (std::exchange(origin_id_, id) != id) stored_revision_.reset();
+}
+
+void Work::Close() {
+    SetOrigin(0);
+    run_->document().Pause();
+    if (!run_->lesson().has_origin()) return;
+    // A side run or a scene without actions has nothing to return to.
+    if (effort() == Effort::kNone) return;
+    known_effort_ = {run_->content(), effort()};
+    run_->lesson().Detach();
+}
+
+// ---- Changing the run ----
+
+std::unique_ptr<Run> Work::ExchangeRun(std::unique_ptr<Run> next) {
+    next->document().CopySpeedFrom(run_->document());
+    is_kept_ = is_kept_ || is_storable();
+    if (next->document().id() != run_->document().id())
+        loaded_answer_count_ = next->content().answer_count;
+    return std::exchange(run_, std::move(next));
+}
+
+void Work::Edit(std::unique_ptr<Run> next, raft::LocalizedText step) {
+    constexpr std::size_t kEditsMax = 100;
+    if (edits_.size() == kEditsMax) edits_.erase(edits_.begin());
+    edits_.push_back({ExchangeRun(std::move(next)), std::move(step)});
+    undone_edits_.clear();
+}
+
+void Work::Reload(std::unique_ptr<Run> next) {
+    if (next->content() == run_->content()) {
+        ExchangeRun(std::move(next));
+    } else {
+        Edit(std::move(next), _("The file was reloaded."));
+    }
+    MarkSaved(run_->script().user_file);
+}
+
+std::unique_ptr<Work> Work::StartOver(std::unique_ptr<Run> next) {
+    const bool had_unsaved_edit = has_unsaved_edit();
+    std::unique_ptr<Run> old = ExchangeRun(std::move(next));
+    if (!had_unsaved_edit) MarkSaved(file_);
+    if (!old->has_actions() && old->content().answer_count == 0) return nullptr;
+    if (old->has_actions() && run_->content().text_hash != file_.text_hash)
+        NoteThatFileMayHaveMore();
+    auto previous = std::make_unique<Work>(std::move(old));
+    previous->MarkSaved({});
+    previous->Close();
+    return previous;
+}
+
+raft::LocalizedText Work::edit_text(bool redo) const {
+    const std::vector<UndoStep>& steps = redo ? undone_edits_ : edits_;
+    // Answers are never taken back, and fit only the text for which they were given.
+    if (steps.empty() || run_->has_given_answers()) return {};
+    return steps.back().text;
+}
+
+void Work::UndoOrRedoEdit(bool redo) {
+    std::vector<UndoStep>& steps = redo ? undone_edits_ : edits_;
+    UndoStep step = std::move(steps.back());
+    steps.pop_back();
+    step.run = ExchangeRun(std::move(step.run));
+    (redo ? edits_ : undone_edits_).push_back(std::move(step));
+    run_->document().Pause();
+    run_->jobs().RunInitialSlices();
+}
+
+void Work::AllowUndoTo(LoadedScript saved) {
+    if (saved_text_hash_ != 0) return;
+    auto run = std::make_unique<Run>(Document({}, nullptr), /*narrates=*/true);
+    run->Begin(std::move(saved));
+    saved_content_ = run->content();
+    saved_text_hash_ = saved_content_->text_hash;
+    edits_.insert(edits_.begin(), {std::move(run), _("The steps in the file were edited.")});
+}
+
+// ---- The user's file ----
+
+void Work::MarkSaved(UserFile file) {
+    file_ = std::move(file);
+    saved_content_ = run_->content();
+    saved_text_hash_ = saved_content_->text_hash;
+    deferred_reload_.reset();
+    stored_revision_.reset();
+}
+
+bool Work::has_unsaved_edit() const {
+    return saved_text_hash_ != run_->content().text_hash;
+}
+
+bool Work::has_unsaved_changes() const {
+    return saved_content_ != run_->content() || run_->content().answer_count > 0;
+}
+
+std::string Work::SuggestedPath() const {
+    return file_.path.empty() ? run_->document().SuggestedPath(".raft") : file_.path;
+}
+
+Result<Done> Work::SaveAs(const std::string& path, const std::string& text) {
+    Result<Done> written = WriteFileAtomically(path, text);
+    if (written.ok()) MarkSaved({path, raft::Fnv1a(text)});
+    return written;
+}
+
+// ---- Autosave ----
+
+bool Work::is_storable() const {
+    const Document& document = run_->document();
+    if (document.starts_from_cluster_copy()) return false;
+    // A lesson gets its answers back only when it has reached its page again.
+    if (run_->content().answer_count < loaded_answer_count_) return false;
+    if (is_kept_ || effort() != Effort::kNone) return true;
+    // Any web site can open links, and must not displace the last session in that way.
+    return run_->has_advanced() && !run_->lesson().has_origin() && !run_->is_unchanged_since_link();
+}
+
+bool Work::needs_autosave() const {
+    return stored_revision_ != run_->revision() && is_storable();
+}
+
+bool Work::has_changed_since_version() const {
+    return version_ == 0 || version_content_ != run_->content() || version_file_ != file_;
+}
+
+bool Work::IsSupersededBy(const WorkRecord& stored) const {
+    return stored.version != version_ && version_ == base_version_ && !has_changed_since_version();
+}
+
+WorkWrite Work::BeginAutosave() {
+    const bool matches_file = !file_.path.empty() && !has_unsaved_changes();
+    // Two windows that have read the same text from the file agree on its version.
+    if (has_changed_since_version()) version_ = matches_file ? file_.text_hash : RandomId();
+    version_content_ = run_->content();
+    version_file_ = file_;
+    stored_revision_ = run_->revision();
+    is_kept_ = true;
+    const LoadedScript& script = run_->script();
+    const bool is_read_from_file = matches_file && script.user_file == file_;
+    // A lecture outlasts its file, of which a browser has only a temporary copy.
+    const bool embeds_script = IsOwnLecture(script) && !script.path_or_id.starts_with(kStoryPrefix);
+    return {
+        .record = Record(),
+        .session_text = SessionText(
+            *run_,
+            {.source = embeds_script ? FormatLink({.embedded_script = script.source_text}) : ""}),
+        .base_version = base_version_,
+        .has_own_changes = version_ != base_version_ && !is_read_from_file};
+}
+
+void Work::EndAutosave(const Result<WorkId>& result) {
+    if (!result.ok()) return stored_revision_.reset();
+    id_ = result.value();
+    base_version_ = version_;
+}
+
+}  // namespace app::session

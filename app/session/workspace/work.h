@@ -1,0 +1,124 @@
+// `Work`: one piece of the user's work, such as a lecture, a sandbox run or an attempt at a lesson.
+#pragma once
+
+#include <cstdint>
+#include <memory>
+#include <optional>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "app/session/runs/run.h"
+#include "app/session/storage/work_store.h"
+
+namespace app::session {
+
+[[nodiscard]] WorkRecord::Kind RecordKindOf(const Run& run);
+
+// It has an identity, one current run, one history of edits and at most one file. Save, Quit,
+// autosave and the file watcher all ask this object, so none of them can see an older version.
+class Work {
+  public:
+    // New work, with the file of the run's script.
+    explicit Work(std::unique_ptr<Run> run);
+    // Stored work, from which `run` was loaded.
+    Work(std::unique_ptr<Run> run, const WorkRecord& stored);
+
+    // It changes only if two windows have changed the work; see `WorkStore::Write`.
+    [[nodiscard]] WorkId id() const { return id_; }
+    [[nodiscard]] Run& run() const { return *run_; }
+    [[nodiscard]] Effort effort() const;
+    [[nodiscard]] WorkRecord Record() const;
+
+    // Call when it comes on screen. `now_ms` is the time since 1970.
+    void MarkUsed(std::uint64_t now_ms);
+    // The work below it, which the next start of the program opens too; 0 if there is none.
+    [[nodiscard]] WorkId origin_id() const { return origin_id_; }
+    void SetOrigin(WorkId id);
+    // Call when it leaves the stack. A side run becomes a run of its own.
+    void Close();
+
+    // ---- Changing the run ----
+
+    // Replaces the run by one with the same content, as at another page. Returns the old one.
+    std::unique_ptr<Run> ExchangeRun(std::unique_ptr<Run> next);
+    // Replaces the run by that of an edited script. `step` is a sentence for Undo.
+    void Edit(std::unique_ptr<Run> next, raft::LocalizedText step);
+    // Replaces the run by one that has just been read from the file. Undo takes that back.
+    void Reload(std::unique_ptr<Run> next);
+    // Replaces the run by one of the same script. Returns the old one as work of its own, without
+    // the file, if it has actions or answers; otherwise null.
+    [[nodiscard]] std::unique_ptr<Work> StartOver(std::unique_ptr<Run> next);
+    // The edit that Undo, or Redo if `redo` is set, would affect; empty if there is none.
+    [[nodiscard]] raft::LocalizedText edit_text(bool redo) const;
+    // REQUIRES: `edit_text(redo)` is not empty.
+    void UndoOrRedoEdit(bool redo);
+    // Call after an action, which Redo would discard.
+    void ForgetUndoneEdits() { undone_edits_.clear(); }
+    // Lets Undo return to `saved`, the script in the file, if the edits since are no longer known.
+    void AllowUndoTo(LoadedScript saved);
+
+    // ---- The user's file ----
+
+    [[nodiscard]] const UserFile& file() const { return file_; }
+    // Whether the script's text has changed since it was opened or saved.
+    [[nodiscard]] bool has_unsaved_edit() const;
+    // Whether that or the actions have changed, or there are answers, which no script holds.
+    [[nodiscard]] bool has_unsaved_changes() const;
+    // Declares that `file` has the current content.
+    void MarkSaved(UserFile file);
+    // Makes the next Save ask; see `UserFile::may_have_more`.
+    void NoteThatFileMayHaveMore() { file_.may_have_more = true; }
+    // The file's path, or else an unused one.
+    [[nodiscard]] std::string SuggestedPath() const;
+    // Writes `text`, a script of the run, to the absolute `path`, which becomes the work's file. It
+    // replaces any file, so ask `WhyAskBeforeSaving` first.
+    Result<Done> SaveAs(const std::string& path, const std::string& text);
+    // New contents of the file, which wait for Start over because there are unsaved changes.
+    [[nodiscard]] std::optional<LoadedScript>& deferred_reload() { return deferred_reload_; }
+
+    // ---- Autosave ----
+
+    // Whether it belongs in the store: a script can reproduce it, and something has happened.
+    [[nodiscard]] bool is_storable() const;
+    // Stores it even if nothing has happened.
+    void Keep() { is_kept_ = true; }
+    [[nodiscard]] bool needs_autosave() const;
+    // Whether another window has stored a newer version, and this one has nothing of its own.
+    [[nodiscard]] bool IsSupersededBy(const WorkRecord& stored) const;
+    [[nodiscard]] WorkWrite BeginAutosave();
+    // Takes the result of that write. After an error, the work needs an autosave again.
+    void EndAutosave(const Result<WorkId>& result);
+
+  private:
+    struct UndoStep {
+        std::unique_ptr<Run> run{};  // What Undo or Redo shows.
+        raft::LocalizedText text{};
+    };
+
+    [[nodiscard]] bool has_changed_since_version() const;
+
+    WorkId id_;
+    WorkId origin_id_ = 0;
+    std::uint64_t used_at_ms_ = 0;
+    std::unique_ptr<Run> run_;
+    std::vector<UndoStep> edits_{};  // In both, the nearest is last.
+    std::vector<UndoStep> undone_edits_{};
+    // The effort that this content took, where the run no longer shows it.
+    std::optional<std::pair<Content, Effort>> known_effort_{};
+
+    UserFile file_{};
+    std::optional<Content> saved_content_{};  // As opened or saved; nullopt if it is unknown.
+    std::uint64_t saved_text_hash_ = 0;       // The same for its text; 0 if it is unknown.
+    std::optional<LoadedScript> deferred_reload_{};
+
+    bool is_kept_ = false;
+    std::uint64_t version_ = 0;       // Of the last write that was begun.
+    std::uint64_t base_version_ = 0;  // Of the last write that has succeeded.
+    Content version_content_{};       // What `version_` stands for, with `version_file_`.
+    UserFile version_file_{};
+    std::uint64_t loaded_answer_count_ = 0;
+    std::optional<Revision> stored_revision_{};
+};
+
+}  // namespace app::session

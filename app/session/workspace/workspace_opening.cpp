@@ -1,0 +1,267 @@
+// How a `Workspace` loads a script, and which piece of work that script continues.
+
+#include <algorithm>
+#include <variant>
+
+#include "app/session/scripts/input_files.h"
+#include "app/session/scripts/link.h"
+#include "app/session/workspace/open_script.h"
+#include "app/session/workspace/workspace.h"
+#include "raft/base/text.h"
+
+namespace app::session {
+
+// ---- Loading ----
+
+Result<Done> Workspace::Open(Opening opening) {
+    opening_ = std::move(opening);
+    return StepOpening(&JobQueue::RunInitialSlices);
+}
+
+Result<Done> Workspace::StepOpening(const std::function<void(JobQueue&)>& step) {
+    JobQueue& jobs = opening_->top().jobs();
+    step(jobs);
+    if (!jobs.done()) return Done{};
+    if (opening_->load_side_run && !jobs.failure()) {
+        opening_->side_run = opening_->run->MakeSideRun();
+        std::exchange(opening_->load_side_run, {})(opening_->top());
+        return StepOpening(step);
+    }
+    Opening loaded = *std::exchange(opening_, std::nullopt);
+    if (jobs.failure()) return Error{*jobs.failure()};
+    const Document& document = loaded.run->document();
+    if (const auto& problem = document.script_problem();
+        problem && document.script().saved_session && !loaded.run->is_unchanged_since_link()) {
+        const raft::LocalizedText sentence = raft::FormatText(
+            _("{source}: {sentence}"),
+            {{"source", document.script().path_or_id}, {"sentence", problem->message}});
+        // The valid part becomes new work, so it never takes the place of the whole.
+        Open(TruncateBeforeLine(document.script(), problem->line_number, sentence));
+        return Done{};
+    }
+    loaded.run->lesson().SetNarrates(run().lesson().narrates());
+    ShowLoaded(std::move(loaded.run), loaded.destination);
+    Push(std::move(loaded.side_run));
+    return Done{};
+}
+
+void Workspace::ShowLoaded(std::unique_ptr<Run> next, const Destination& to) {
+    using enum Destination::Change;
+    LeaveRun();
+    if (!to.work && to.change == kNone)
+        return Show(recent_->Add(std::make_unique<Work>(std::move(next))), to.placement);
+    Work* const target = to.work ? recent_->Find(to.work->id) : &script_work();
+    if (target != nullptr) ReturnTo(*target);
+    // The record is from the store, and not from this window's memory.
+    if (target == nullptr || (to.work && recent_->FindCurrent(to.work->id) == nullptr)) {
+        auto stored = std::make_unique<Work>(std::move(next), *to.work);
+        if (to.change == kReload) stored->MarkSaved(stored->run().script().user_file);
+        return Show(recent_->Add(std::move(stored)), to.placement);
+    }
+    WorkId previous_id = 0;
+    switch (to.change) {
+        case kNone:
+            target->ExchangeRun(std::move(next));
+            break;
+        case kEdit:
+            target->Edit(std::move(next), to.edit_text);
+            break;
+        case kReload:
+            target->Reload(std::move(next));
+            break;
+        case kStartOver:
+            if (auto previous = target->StartOver(std::move(next)))
+                previous_id = recent_->Add(std::move(previous)).id();
+            break;
+    }
+    Show(*target, to.placement);
+    if (previous_id != 0) previous_work_id_ = previous_id;
+}
+
+void Workspace::Load(LoadedScript script, Destination destination, std::size_t page) {
+    auto next = std::make_unique<Run>(Document({}, nullptr), script_run().lesson().narrates());
+    if (!script.saved_session) next->document().Play();  // The script may pause playback again.
+    next->Begin(std::move(script));
+    if (page > 1) next->jobs().SeekPage(page);
+    // Only the jobs of a link can fail.
+    (void)Open(Opening{std::move(next), std::move(destination)});
+}
+
+// ---- Which work a script continues ----
+
+// Whether `script`, the changed file of `work`, may take its place. What was made in the window
+// stays if other work seems to have been saved over its file.
+static bool MayReload(const WorkRecord& work, const LoadedScript& script) {
+    if (work.has_unsaved_changes) return false;
+    if (work.source == kStoryPrefix) return work.title.english() == script.title.english();
+    return work.effort < Effort::kOwnRun || work.kind == WorkRecord::Kind::kOwnLecture;
+}
+
+std::optional<WorkRecord> Workspace::WorkWithScript(const LoadedScript& script) const {
+    const UserFile& file = script.user_file;
+    if (script.is_edited_in_app || (file.path.empty() && !IsOwnLecture(script)))
+        return std::nullopt;
+    const std::uint64_t text_hash = TextHashOf(script);
+    for (const WorkRecord& record : recent_->List()) {
+        if (file.path.empty()) {
+            if (record.kind == WorkRecord::Kind::kOwnLecture && record.text_hash == text_hash)
+                return record;
+        } else if (record.file.path == file.path) {
+            if (record.file.text_hash != file.text_hash
+                    ? MayReload(record, script)
+                    : !record.has_unsaved_changes || record.effort == Effort::kUnsavedEdit)
+                return record;
+        }
+    }
+    return std::nullopt;
+}
+
+std::optional<WorkRecord> Workspace::RestoreAttempt(LoadedScript& lesson) const {
+    if (lesson.homework.lesson_text.empty()) return std::nullopt;
+    const std::uint64_t text_hash = TextHashOf(lesson);
+    std::optional<WorkRecord> best;
+    for (const WorkRecord& record : recent_->List()) {
+        if (record.kind != WorkRecord::Kind::kLesson || record.text_hash != text_hash) continue;
+        if (!best ||
+            (record.attempt_id == best->attempt_id && record.answer_count > best->answer_count))
+            best = record;
+    }
+    if (!best) return std::nullopt;
+    if (const Work* const current = recent_->FindCurrent(best->id);
+        current != nullptr && current->is_storable()) {
+        lesson.homework = current->run().lesson().homework();
+        return best;
+    }
+    const auto saved =
+        recent_->store() ? SavedSessionIn(recent_->store()->PathOf(best->id)) : std::nullopt;
+    if (!saved || saved->homework.lesson_text != lesson.homework.lesson_text) return std::nullopt;
+    lesson.homework = saved->homework;
+    return best;
+}
+
+// ---- Opening ----
+
+void Workspace::Open(OpenedScript opened, Placement placement, std::size_t page) {
+    if (const auto* error = std::get_if<Error>(&opened))
+        return run().document().ReportFileError(error->message);
+    if (auto* damaged = std::get_if<DamagedScript>(&opened)) {
+        run().document().Pause();
+        load_failure_ = std::move(*damaged);
+        return;
+    }
+    auto& script = std::get<LoadedScript>(opened);
+    if (script.saved_session) {
+        const auto& store = recent_->store();
+        const bool is_autosave = store && store->Contains(script.path_or_id);
+        ResumeSession(script, is_autosave);
+        return Load(std::move(script), {placement}, page);
+    }
+    Destination to{placement, WorkWithScript(script)};
+    const bool has_file = !script.user_file.path.empty() && !script.is_edited_in_app;
+    if (has_file && to.work && to.work->has_unsaved_changes) {
+        Reopen(to.work->id, placement);
+        FinishWork();
+        if (work().id() == to.work->id) return work().AllowUndoTo(std::move(script));
+        to.work.reset();  // Its autosave is damaged, which must not keep the file from opening.
+    }
+    // Reopening a teacher's lesson resumes it.
+    if (!FindScenario(script.path_or_id) && script.kind != RunKind::kExercise &&
+        script.homework.session_id == 0 && !script.is_edited_in_app) {
+        if (auto attempt = RestoreAttempt(script)) to.work = std::move(attempt);
+    }
+    if (has_file && to.work) to.change = Destination::Change::kReload;
+    Load(std::move(script), std::move(to), page);
+}
+
+void Workspace::OpenDropped(const std::vector<std::string>& paths) {
+    if (paths.size() == 1 || paths[0].ends_with(".raft"))
+        return Apply(views::OpenScenario{paths[0]});
+    const auto script = ReadAsScript(paths);
+    if (!script.ok()) return run().document().ReportFileError(script.error());
+    Apply(views::OpenScenario{.path = "trace.raft", .script_text = script.value()});
+}
+
+void Workspace::Reopen(WorkId id, Placement placement) {
+    if (Work* const current = recent_->FindCurrent(id)) {
+        LeaveRun();
+        return Show(*current, IsOpen(*current) ? Placement::kInPlace : placement);
+    }
+    // The record is read first. If the text is newer, the next change makes a copy; the other order
+    // would let an older text replace it.
+    std::optional<WorkRecord> record = recent_->store() ? recent_->store()->Find(id) : std::nullopt;
+    if (!record) return run().document().ReportError(_("This work is no longer stored."));
+    OpenedScript opened = OpenScript(recent_->store()->PathOf(id));
+    auto* const script = std::get_if<LoadedScript>(&opened);
+    if (script == nullptr || !script->saved_session) return Open(std::move(opened), placement);
+    ResumeWork(*script, *record);
+    // A built-in lesson whose text has changed starts over. The old answers stay in their autosave.
+    if (record->kind == WorkRecord::Kind::kLesson && record->text_hash != TextHashOf(*script))
+        record.reset();
+    Load(std::move(*script), {placement, std::move(record)});
+}
+
+void Workspace::Edit(LoadedScript script, std::size_t page, raft::LocalizedText step) {
+    NarrateLaterScripts();
+    Load(std::move(script),
+         {.placement = Placement::kInPlace,
+          .change = Destination::Change::kEdit,
+          .edit_text = std::move(step)},
+         page);
+}
+
+std::string Workspace::watched_path() const {
+    if (const std::string& path = script_work().file().path; !path.empty()) return path;
+    // A trace is watched too, although Save does not write to it.
+    const LoadedScript& script = script_run().script();
+    const bool is_trace = !script.saved_session && !script.path_or_id.ends_with(".raft");
+    return is_trace ? script.path_or_id : "";
+}
+
+FileChange Workspace::ReloadScript(LoadedScript script) {
+    Work& current = script_work();
+    current.deferred_reload().reset();
+    if (current.file().path.empty() ? script.source_text == current.run().script().source_text
+                                    : script.user_file.text_hash == current.file().text_hash)
+        return FileChange::kNone;
+    if (script.saved_session) ResumeSession(script, /*is_trusted=*/false);
+    // An author who pages through a lesson only skips its questions.
+    const bool has_changes = RecordsAnswers(current.run().script().kind)
+                                 ? current.has_unsaved_edit() ||
+                                       current.run().has_given_answers() ||
+                                       current.run().document().modified()
+                                 : !MayReload(current.Record(), script);
+    if (has_changes || (&work() != &current && run().has_actions())) {
+        current.deferred_reload() = std::move(script);
+        return FileChange::kDeferred;
+    }
+    Load(std::move(script),
+         {.placement = Placement::kInPlace, .change = Destination::Change::kReload},
+         current.run().narration().page);
+    return FileChange::kReloaded;
+}
+
+void Workspace::Restart() {
+    Work& current = script_work();
+    const std::size_t page = current.run().narration().page;
+    if (auto changed = std::exchange(current.deferred_reload(), std::nullopt))
+        return Open(std::move(*changed), Placement::kInPlace, page);
+    LoadedScript script = OriginalOf(current.run().script());
+    // Without the original script, the run can only be rewound.
+    if (script.saved_session || current.run().document().starts_from_cluster_copy()) {
+        JobQueue& jobs = current.run().jobs();
+        if (const auto rewind = jobs.Parse("goto start")) jobs.Do(*rewind);
+        return;
+    }
+    script.homework = {.lesson_text = script.homework.lesson_text};
+    // The user's own script keeps its identity, and its actions or answers become other work. A
+    // file to which actions were saved stays with those.
+    const bool has_own_file = !script.user_file.path.empty() && script.user_file == current.file();
+    if (script.is_edited_in_app || IsOwnLecture(script) || has_own_file) {
+        return Load(std::move(script),
+                    {.placement = Placement::kInPlace, .change = Destination::Change::kStartOver});
+    }
+    if (!current.run().script().saved_session) script.user_file = {};
+    Load(std::move(script), {Placement::kInPlace});
+}
+
+}  // namespace app::session

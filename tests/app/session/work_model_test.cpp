@@ -1,0 +1,245 @@
+// Two windows edit, save, open, return, reload and are killed at random. After each step, every
+// file, every recent item and the screen are compared with a model that knows only lists of words.
+#include <doctest/doctest.h>
+
+#include <array>
+#include <filesystem>
+#include <map>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "app/session/runs/run_text.h"
+#include "app/session/workspace/authoring.h"
+#include "app/session/workspace/open_script.h"
+#include "app/session/workspace/start.h"
+#include "raft/base/random.h"
+#include "tests/app/session_fixtures.h"
+#include "tests/seeds.h"
+
+namespace app::work_model_test {
+
+namespace {
+
+using session::WorkId;
+
+// Each edit adds a word such as "w107w": the title of a slide, or the value of a write.
+using Words = std::string;
+
+Words WordsIn(const std::string& text) {
+    Words words;
+    for (std::size_t at = 0; (at = text.find("w1", at)) != std::string::npos; at += 2) {
+        if (text.compare(at + 4, 1, "w") == 0) words += text.substr(at, 5);
+    }
+    return words;
+}
+
+Words WordsOf(const session::Run& run) {
+    return WordsIn(IsOwnLecture(run.script()) ? run.script().source_text : SessionText(run));
+}
+
+struct Item {
+    bool is_lecture = false;
+    Words words{};
+    std::string file{};
+    Words file_words{};  // As it has last read or written them.
+    int change = 0;      // Tells apart two changes that lead to the same words.
+
+    [[nodiscard]] bool is_saved() const { return !file.empty() && words == file_words; }
+    bool operator==(const Item&) const = default;
+};
+
+struct Window {
+    std::optional<session::Workspace> workspace{};
+    WorkId id = 0;  // On screen; 0 for none of the model's items.
+    Item item{};
+    std::vector<Words> undo{};  // Only what was edited since it came on screen.
+};
+
+class Model {
+  public:
+    explicit Model(std::uint64_t seed) : random_(seed) {
+        for (Window& window : windows_) Start(window);
+    }
+
+    void Step() {
+        Window& window = windows_[random_.Below(2)];
+        const std::uint64_t choice = random_.Below(window.id == 0 ? 3 : 16);
+        INFO("window ", &window - windows_.data(), ", choice ", choice);
+        if (choice == 0 || items_.empty()) {
+            Create(window);
+        } else if (choice < 3) {
+            Reopen(window);
+        } else if (choice < 7) {
+            Edit(window);
+        } else if (choice == 7) {
+            Start(window);
+        } else if (choice == 8) {
+            AddWord(window, "w100w");  // It is killed before the autosave.
+            Start(window);
+        } else if (choice == 9) {
+            window.workspace->Apply(views::Return{});
+        } else if (window.item.is_lecture) {
+            if (choice == 10) Undo(window);
+            if (choice == 11 || choice == 12) Save(window);
+            if (choice == 13) OpenFile(window);
+            if (choice == 14) PollFile(window);
+            if (choice == 15) window.workspace->Apply(views::Restart{});
+        }
+        window.workspace->FinishWork();
+        window.workspace->Flush();
+        Check(window);
+    }
+
+  private:
+    // As a tab that is reloaded.
+    void Start(Window& window) {
+        window.workspace.reset();
+        window.workspace = WindowWith(window.id);
+        if (window.id != 0) Shows(window, window.id);
+    }
+    session::Workspace WindowWith(WorkId id) {
+        auto started = session::StartWorkspace({.earlier_ids = std::vector{id}}, folder_.last());
+        started.value().FinishWork();
+        started.value().Narrate();
+        started.value().FinishWork();
+        return std::move(started.value());
+    }
+    void Shows(Window& window, WorkId id) {
+        window.id = id;
+        window.item = items_.at(id);
+        window.undo.clear();
+    }
+
+    // A change to what another window has changed since makes a copy, and says so.
+    void Changes(Window& window, Item item) {
+        item.change = item.is_saved() ? 0 : ++counter_;
+        const Item& stored = items_.at(window.id);
+        const bool conflicts = stored != window.item && stored != item && item != window.item;
+        window.workspace->FinishWork();
+        window.workspace->Flush();
+        REQUIRE(window.workspace->recent().TakeConflict().empty() != conflicts);
+        if (conflicts) window.id = window.workspace->work().id();
+        if (item != window.item) items_[window.id] = window.item = item;
+    }
+
+    void Create(Window& window) {
+        const bool is_lecture = random_.Below(3) > 0;
+        if (is_lecture) {
+            REQUIRE(EditLecture(*window.workspace, {views::EditLecture::Kind::kNew}).ok());
+        } else {
+            window.workspace->Apply(ScriptOf("cluster 3").script.lines[0].command);
+        }
+        REQUIRE(items_.emplace(window.workspace->work().id(), Item{is_lecture}).second);
+        Shows(window, window.workspace->work().id());
+    }
+    void Reopen(Window& window) {
+        const auto offset = static_cast<std::ptrdiff_t>(random_.Below(items_.size()));
+        const WorkId id = std::next(items_.begin(), offset)->first;
+        window.workspace->Apply(views::ReopenWork{id});
+        Shows(window, id);
+    }
+    // A lecture gets a script that was looked up on top of it.
+    static void AddWord(Window& window, const Words& word) {
+        session::Workspace& workspace = *window.workspace;
+        if (!window.item.is_lecture) return workspace.Apply(views::RunCommandText{"put k " + word});
+        workspace.Open(ScriptOf("cluster 1\nsay \"Look.\"\n"), session::Placement::kOnTop);
+        workspace.FinishWork();
+        REQUIRE(AddToLecture(workspace, {.slide_title = word, .work_id = window.id}).ok());
+    }
+    void Edit(Window& window) {
+        // Adding to a lecture takes its newest version.
+        if (window.item.is_lecture && items_.at(window.id) != window.item) Shows(window, window.id);
+        const Words word = "w" + std::to_string(++word_count_) + "w";
+        AddWord(window, word);
+        Item item = window.item;
+        window.undo.push_back(std::exchange(item.words, item.words + word));
+        Changes(window, item);
+    }
+    void Undo(Window& window) {
+        if (window.undo.empty()) return;
+        Item item = window.item;
+        item.words = window.undo.back();
+        window.undo.pop_back();
+        window.workspace->Apply(views::RunCommandText{"undo"});
+        Changes(window, item);
+    }
+    // The user answers No if Save asks.
+    void Save(Window& window) {
+        session::Work& work = window.workspace->work();
+        Item item = window.item;
+        const std::string text = AuthoredScriptText(work.run(), "", false).value();
+        if (item.file.empty()) {
+            item.file = std::to_string(++counter_) + ".raft";
+        } else {
+            REQUIRE(work.SuggestedPath() == folder_.At(item.file));
+            const bool asks = !WhyAskBeforeSaving(work, work.SuggestedPath(), text).empty();
+            REQUIRE(asks == (files_.at(item.file) != item.file_words));
+            if (asks) return;
+        }
+        REQUIRE(work.SaveAs(folder_.At(item.file), text).ok());
+        files_[item.file] = item.file_words = item.words;
+        Changes(window, item);
+    }
+    // Opening a file shows its work, also with unsaved edits.
+    void OpenFile(Window& window) {
+        const Item& stored = items_.at(window.id);
+        const auto has_file = [&](const auto& other) { return other.second.file == stored.file; };
+        if (stored.file.empty() || std::ranges::count_if(items_, has_file) > 1) return;
+        window.workspace->Apply(views::OpenScenario{folder_.At(stored.file)});
+        Shows(window, window.id);
+    }
+    void PollFile(Window& window) {
+        Item& item = window.item;
+        if (!item.is_saved()) return;
+        const auto script = session::LoadScript(window.workspace->watched_path());
+        const bool is_reloaded =
+            window.workspace->ReloadScript(script.value()) == session::FileChange::kReloaded;
+        REQUIRE(is_reloaded == (files_.at(item.file) != item.words));
+        if (!is_reloaded) return;
+        const bool is_newest = items_.at(window.id) == item;
+        window.undo.push_back(item.words);
+        item.words = item.file_words = files_.at(item.file);
+        if (is_newest) items_[window.id] = item;
+    }
+
+    void Check(const Window& window) {
+        REQUIRE(window.workspace->work().id() == window.id);
+        REQUIRE(WordsOf(window.workspace->run()) == window.item.words);
+        for (const auto& [name, words] : files_) REQUIRE(WordsIn(folder_.Read(name)) == words);
+        std::size_t count = 0;
+        for (const session::WorkRecord& record : window.workspace->recent().List()) {
+            if (record.effort == session::Effort::kNone) continue;
+            count += 1;
+            REQUIRE(items_.contains(record.id));
+            const Item& item = items_.at(record.id);
+            REQUIRE(std::filesystem::path(record.file.path).filename().string() == item.file);
+            const session::Workspace third = WindowWith(record.id);
+            REQUIRE(WordsOf(third.run()) == item.words);
+            REQUIRE(third.work().has_unsaved_edit() == (item.is_lecture && !item.is_saved()));
+        }
+        REQUIRE(count == items_.size());
+    }
+
+    raft::Rng random_;
+    TempDir folder_{};
+    std::array<Window, 2> windows_{};
+    std::map<WorkId, Item> items_{};
+    std::map<std::string, Words> files_{};
+    int counter_ = 0;
+    int word_count_ = 100;
+};
+
+}  // namespace
+
+TEST_CASE("work: two windows keep every file and every recent item as a simple model does") {
+    for (std::uint64_t seed = 1; seed <= 5 + Scaled(25); ++seed) {
+        Model model(seed);
+        for (int step = 0; step < 60; ++step) {
+            INFO("seed ", seed, ", step ", step);
+            model.Step();
+        }
+    }
+}
+
+}  // namespace app::work_model_test
