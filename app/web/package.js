@@ -98,13 +98,13 @@ class PlatformPage {
 }
 
 class ScormProgress {
-  static kRepeatMilliseconds = 30000;
+  static kRetryMilliseconds = 30000;
 
   #api;
   #page;
   #isOpen = false;          // From a successful `read` until LMSFinish, or until the page is stale.
   #report = null;           // The latest one.
-  #repeatTimer = 0;         // Not 0 while the platform may lack the latest report.
+  #retryTimer = 0;          // Not 0 if the last commit has failed.
   #committedProgress = '';  // Of the last commit that the platform accepted, with its suffix.
   #knownProgress = null;    // As last read or committed, without the suffix.
   #showsError = false;
@@ -114,7 +114,7 @@ class ScormProgress {
     if (!host) return;
     this.#api = host.API;
     this.#page = new PlatformPage(host, json);
-    window.addEventListener('online', () => this.#repeatTimer && this.#send(true));
+    window.addEventListener('online', () => this.#retryTimer && this.#send());
     window.addEventListener('pagehide', () => this.#finish());
     window.addEventListener('pageshow', ({persisted}) => {
       if (persisted) this.#page.markStale();
@@ -172,9 +172,22 @@ class ScormProgress {
     }
   }
 
+  // The first report only repeats what was read, so its progress and its score are not written.
   write(report) {
+    const previous = this.#report;
     this.#report = report;
-    this.#send(true);
+    if (previous) return this.#send();
+    try {
+      // Without a status, LMSFinish would make Moodle record the activity as completed.
+      if (this.#isOpen) this.#setStatus();
+    } catch (error) {
+      this.#showError(error);
+    }
+  }
+
+  #setStatus() {
+    this.#call('LMSSetValue', 'cmi.core.lesson_status', this.#report.complete ? 'completed' : 'incomplete');
+    this.#call('LMSSetValue', 'cmi.core.exit', 'suspend');
   }
 
   // Sets `progress` with a suffix that makes it new to the platform, and returns the result. Moodle
@@ -200,42 +213,39 @@ class ScormProgress {
     const rounded = Number(score.toFixed(2));
     this.#call('LMSSetValue', 'cmi.core.score.min', '0');
     this.#call('LMSSetValue', 'cmi.core.score.max', '100');
-    if (parseFloat(this.#call('LMSGetValue', kElement)) === rounded) {
+    // A failed commit may have left that other score behind.
+    if (Math.abs(parseFloat(this.#call('LMSGetValue', kElement)) - rounded) < 1e-5) {
       this.#call('LMSSetValue', kElement, (rounded + (rounded < 100 ? 1e-6 : -1e-6)).toFixed(6));
       this.#commit();
     }
     this.#call('LMSSetValue', kElement, rounded.toFixed(2));
   }
 
-  // A commit can be lost without an error. With `repeats`, it is sent once more after a while.
-  #send(repeats) {
+  // Only a commit that has failed is repeated, because the student may continue on another device.
+  #send() {
     if (!this.#isOpen || this.#stopIfStale()) return;
-    clearTimeout(this.#repeatTimer);
-    const {progress, score, complete} = this.#report;
-    let hasFailed = false;
+    clearTimeout(this.#retryTimer);
+    this.#retryTimer = 0;
+    const {progress, score} = this.#report;
     try {
       if (!navigator.onLine) throw new Error('The browser is offline.');
       const spelling = this.#setProgress(progress);
-      this.#call('LMSSetValue', 'cmi.core.lesson_status', complete ? 'completed' : 'incomplete');
-      this.#call('LMSSetValue', 'cmi.core.exit', 'suspend');
+      this.#setStatus();
       if (score !== null) this.#setScore(score);
       this.#commit();
       this.#committedProgress = spelling;
       if (this.#showsError) aside.hidden = true;
       this.#showsError = false;
     } catch (error) {
-      hasFailed = true;
       this.#showError(error);
+      this.#retryTimer = setTimeout(() => this.#send(), ScormProgress.kRetryMilliseconds);
     }
-    this.#repeatTimer = (repeats || hasFailed) &&
-        setTimeout(() => this.#send(hasFailed), ScormProgress.kRepeatMilliseconds);
   }
 
   #finish() {
     if (!this.#isOpen || this.#stopIfStale()) return;
-    // An idle page sends nothing, because the student may have continued on another device.
-    if (this.#repeatTimer) this.#send(false);
-    clearTimeout(this.#repeatTimer);
+    if (this.#retryTimer) this.#send();
+    clearTimeout(this.#retryTimer);
     this.#isOpen = false;
     this.#api.LMSFinish('');
   }

@@ -1131,7 +1131,6 @@ testAll('a SCORM package reports one score of first answers, and resumes elsewhe
   await launch(page, database);
   const historyOf = () => run(() => `${history.length} ${location.href} ${parent.location.href}`);
   const history = await historyOf();
-  await waitForScore(database, 0);
   assert.ok(await run(() => {
     const {top, bottom} = frameElement.getBoundingClientRect();
     return top >= 0 && bottom <= parent.innerHeight + 1;
@@ -1154,7 +1153,6 @@ testAll('a SCORM package reports one score of first answers, and resumes elsewhe
   // The score is recomputed, whatever the platform has.
   database['cmi.core.score.raw'] = '5';
   await launch(page, database);
-  await waitForScore(database, 33.33);
   await press('Enter');
   await at('Has an election begun?', '2');
   await waitForScore(database, 66.67);
@@ -1164,6 +1162,25 @@ testAll('a SCORM package reports one score of first answers, and resumes elsewhe
   await closePackage();
   assert.equal(scoreIn(database), 66.67);
   assert.equal(database['cmi.core.lesson_status'], 'completed');
+});
+
+testAll('a SCORM package writes answers and a score only when the student makes progress', async () => {
+  const page = pageInZip(exportLessons('lessons.zip'));
+  const database = {};
+  await launch(page, database);
+  await closePackage();
+  assert.deepEqual(database, {'cmi.core.lesson_status': 'incomplete', 'cmi.core.exit': 'suspend'});
+
+  await launch(page, database);
+  await run(() => { longer[30000] = 500; });
+  await press('Enter');
+  await readToQuestion();
+  await waitForScore(database, 0);
+  Object.assign(database, {'cmi.core.score.raw': '50', 'cmi.suspend_data': 'from another device'});
+  const before = {...database};
+  await run(() => new Promise(resolve => setTimeout(resolve, 1000)));
+  await closePackage();
+  assert.deepEqual(database, before);
 });
 
 testAll("a SCORM package repairs a lost commit, and shows the platform's errors", async () => {
@@ -1279,12 +1296,10 @@ if (name === 'chromium') {
 
     for (const key in database) delete database[key];
     const url = await launch(page, database, '?bfcache');
-    await waitForScore(database, 0);
-    const onOpening = database['cmi.suspend_data'];
     await run(() => { parent.isKept = true; });
     await browser.send('/frame', {id: null});
     await browser.go(`${url}home.html`);
-    await until('the commit on leaving', () => database['cmi.suspend_data'] !== onOpening);
+    await until('the commit on leaving', () => database['cmi.core.exit']);
     Object.assign(database, onOtherDevice);
     await browser.send('/back', {});
     assert.ok(await run(() => window.isKept), 'the page was not in the back-forward cache');
@@ -1324,7 +1339,8 @@ if (name === 'chromium') {
     const {url} = await platformSite(pageInZip(exportLessons('lessons.zip')), database, {language: 'zh-CN'});
     await browser.go(`${url}course.html`);
     await enterFrame();
-    await at('开始课程');
+    await at('开始课程', 'Enter');
+    await at('S1');
     await waitForScore(database, 0);
     const waitMinutes = minutes => run(milliseconds => {
       const {now} = Date;

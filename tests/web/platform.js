@@ -2,8 +2,9 @@
 //
 // It adds what was observed in Moodle: the frame's size and position, that the page contains the
 // student's values and is cached, that only changed values are sent to the server, that scores are
-// compared as numbers, and that a commit can be lost without an error. scorm-again accepts calls
-// that the standard forbids, so those are collected in `violations`.
+// compared as numbers, and that a commit can be lost without an error. As in Moodle's source,
+// LMSFinish commits, and completes an activity that has no status. scorm-again accepts calls that
+// the standard forbids, so those are collected in `violations`.
 'use strict';
 const {readFileSync} = require('fs');
 const {json} = require('stream/consumers');
@@ -66,7 +67,8 @@ function hostPackage(values) {
       if (name === 'LMSSetValue') {
         uncommitted[element] = element === 'cmi.core.score.raw' ? String(Number(value)) : value;
       }
-      if (name === 'LMSCommit') {
+      if (name === 'LMSFinish') uncommitted['cmi.core.lesson_status'] ??= sent['cmi.core.lesson_status'] ?? 'completed';
+      if (name === 'LMSCommit' || name === 'LMSFinish') {
         const changes = Object.entries(uncommitted).filter(([key, text]) => sent[key] !== text);
         if (fault !== 'lose') post(Object.fromEntries(changes));
         Object.assign(sent, uncommitted);
