@@ -39,11 +39,21 @@ class BrowserProgress {
 class PlatformPage {
   static kIdleMillisecondsMax = 30 * 60 * 1000;
 
-  #key;    // In localStorage, of the time and the hash of this browser's latest commit.
-  #state;  // A property of the platform's window, so that it survives a reload of the package alone.
+  #host;     // The window that has the API.
+  #key;      // In localStorage, of the time and the hash of this browser's latest commit.
+  #channel;  // Carries the same to the open tabs, in case the browser denies storage.
+  #state;    // A property of `#host`, so that it survives a reload of the package alone.
+
+  // Resolves to the page that hosts the package `json`, or to null.
+  static async find(json) {
+    const host = PlatformPage.#findWindow();
+    if (!host) return null;
+    host.raftariumPage ??= await PlatformPage.#initialState(host);
+    return new PlatformPage(host, json);
+  }
 
   // Returns the window that has the API, which is around this page or around its opener, or null.
-  static findWindow() {
+  static #findWindow() {
     for (const start of [window, window.top.opener]) {
       for (let at = start; at; at = at.parent === at ? null : at.parent) {
         try {
@@ -56,26 +66,64 @@ class PlatformPage {
     return null;
   }
 
-  constructor(host, json) {
-    this.#key = `raftarium commit ${hashOf(json)}`;
+  // The page's values include all commits before the time `currentAt`.
+  static async #initialState(host) {
     // Not `timeOrigin`, whose clock may have stopped while the computer was asleep.
     const loadedAt = Date.now() - host.performance.now();
-    // The browser's history may take a page from the HTTP cache, however old it is.
-    const isFromHistory = host.performance.getEntriesByType('navigation')[0]?.type === 'back_forward';
-    this.#state = host.raftariumPage ??= {loadedAt, usedAt: loadedAt, isStale: isFromHistory};
+    const {type, transferSize, name: url} = host.performance.getEntriesByType('navigation')[0] ?? {};
+    // A reload is always trusted, so that the button of a stopped page cannot lead to the same stop.
+    const isCached = transferSize === 0 && type !== 'reload';
+    // The browser's history may take a page from the cache, however old it is. Chromium gives the
+    // type "navigate" to a restored tab that was the result of a POST.
+    const isStale = type === 'back_forward' || (isCached && !await PlatformPage.#isStatic(url));
+    return {currentAt: isCached ? 0 : loadedAt, usedAt: loadedAt, isStale, heardCommit: null};
+  }
+
+  // Resolves to whether the platform lets the cache answer an ordinary visit to `url`. Such a page
+  // should get the student's values separately.
+  static async #isStatic(url) {
+    const copy = await fetch(url, {cache: 'only-if-cached', mode: 'same-origin'}).catch(() => null);
+    return Boolean(copy?.ok) && !/no-cache|no-store|max-age=0/i.test(copy.headers.get('Cache-Control') ?? '');
+  }
+
+  constructor(host, json) {
+    this.#host = host;
+    this.#state = host.raftariumPage;
+    this.#key = `raftarium commit ${hashOf(json)}`;
+    try {
+      this.#channel = new BroadcastChannel(this.#key);
+      this.#channel.onmessage = ({data}) => { this.#state.heardCommit = data; };
+    } catch {
+      // A browser may deny this too.
+    }
+  }
+
+  get api() { return this.#host.API; }
+
+  // Gets the page, with the student's current values, from the platform's server.
+  reload() {
+    const isInPopup = this.#host.top !== window.top;
+    try {
+      this.#host.location.reload();
+    } finally {
+      if (isInPopup) window.top.close();  // Its session belongs to the old page.
+    }
   }
 
   noteUse() { this.#state.usedAt = Date.now(); }
   markStale() { this.#state.isStale = true; }
 
-  // Tells the other tabs. Without storage, they cannot learn of this commit.
+  // Tells the other tabs.
   noteCommit(progress) {
+    const commit = {time: Date.now(), hash: hashOf(progress)};
+    this.#state.currentAt = commit.time;
+    this.#channel?.postMessage(commit);
     try {
-      localStorage.setItem(this.#key, JSON.stringify({time: Date.now(), hash: hashOf(progress)}));
+      localStorage.setItem(this.#key, JSON.stringify(commit));
     } catch {}
   }
 
-  #latestCommit() {
+  #storedCommit() {
     try {
       return JSON.parse(localStorage.getItem(this.#key));
     } catch {
@@ -86,15 +134,33 @@ class PlatformPage {
   // Returns whether the server may have newer progress than this page, which has `progress`, or
   // null if that has not been read yet. Once true, the result stays true.
   isStale(progress) {
-    const now = Date.now(), commit = progress !== null && this.#latestCommit();
+    const now = Date.now();
     // A commit in the future was made before the clock was set back.
-    const isOvertaken = commit && commit.time > this.#state.loadedAt && commit.time <= now &&
-        commit.hash !== hashOf(progress);
+    const isOvertaken = progress !== null && [this.#storedCommit(), this.#state.heardCommit].some(commit =>
+        commit && commit.time > this.#state.currentAt && commit.time <= now && commit.hash !== hashOf(progress));
     // Commits on another device cannot be detected, but a long pause makes them likely.
     const isAbandoned = now - this.#state.usedAt > PlatformPage.kIdleMillisecondsMax;
     if (isOvertaken || isAbandoned) this.markStale();
     return this.#state.isStale;
   }
+}
+
+// Replaces the lessons, so that no question can be tried without a record, with a button that
+// reloads `platformPage`.
+function showStop(platformPage) {
+  if (canvas.hidden) return;
+  fatal('This page may not have your latest answers, so it has stopped. Your recorded answers are ' +
+            'unchanged. Reload to continue, and confirm if the browser asks. You can also open the ' +
+            'activity again from the course page.',
+        '此页面可能没有你最新的答案，因此已停止运行。已记录的答案不受影响。刷新后即可继续；' +
+            '如果浏览器询问，请确认。也可以从课程页面重新打开此活动。');
+  splash.append(Object.assign(document.createElement('button'), {
+    className: 'primary',
+    textContent: chinese ? '刷新并继续' : 'Reload and continue',
+    onclick: () => platformPage.reload(),
+  }));
+  // The program must not take the keys that reach and press the button.
+  window.addEventListener('keydown', event => event.stopPropagation(), {capture: true});
 }
 
 class ScormProgress {
@@ -109,11 +175,11 @@ class ScormProgress {
   #knownProgress = null;    // As last read or committed, without the suffix.
   #showsError = false;
 
-  constructor(json) {
-    const host = PlatformPage.findWindow();
-    if (!host) return;
-    this.#api = host.API;
-    this.#page = new PlatformPage(host, json);
+  // `page` is the result of `PlatformPage.find`.
+  constructor(page) {
+    if (!page) return;
+    this.#api = page.api;
+    this.#page = page;
     window.addEventListener('online', () => this.#retryTimer && this.#send());
     window.addEventListener('pagehide', () => this.#finish());
     window.addEventListener('pageshow', ({persisted}) => {
@@ -128,15 +194,11 @@ class ScormProgress {
   }
 
   // Returns whether the platform's page is stale, and then makes no further call, because even
-  // LMSFinish may commit. The lessons are hidden, so that no question can be tried without a record.
+  // LMSFinish may commit.
   #stopIfStale() {
     if (!this.#page.isStale(this.#knownProgress)) return false;
     this.#isOpen = false;
-    fatal('This page may not have your latest answers, so it has stopped. To continue, open the ' +
-              'activity again from the course page, without using Back or Forward. Your recorded ' +
-              'answers are unchanged. If this message appears again, reload the course page first.',
-          '此页面可能没有你最新的答案，因此已停止运行。要继续学习，请从课程页面重新打开此活动，' +
-              '不要使用浏览器的“后退”或“前进”。已记录的答案不受影响。如果再次出现此消息，请先刷新课程页面。');
+    showStop(this.#page);
     return true;
   }
 

@@ -530,8 +530,6 @@ let progressStore = null;  // In an exported package; see package.js.
 
 // Passes the package and the student's earlier progress to the program.
 function openPackage(FS) {
-  const contents = JSON.parse(packageText);
-  progressStore = contents.scorm ? new ScormProgress(packageText) : new BrowserProgress(packageText);
   FS.writeFile('/tmp/package.json', packageText);
   FS.writeFile('/tmp/progress.txt', progressStore.read());
 }
@@ -941,6 +939,8 @@ async function start(nextPart, requestedTranslations) {
   // A returning visitor has all files cached, and may have chosen another language.
   const known = store?.files.size > 0 || sharedProgress() !== '';
   translations = isStandalone ? catalog : requestedTranslations ?? (known ? fetchTranslations() : null);
+  if (isScorm) progressStore = new ScormProgress(await PlatformPage.find(packageText));
+  else if (packageText) progressStore = new BrowserProgress(packageText);
   const module = await instantiate(await compiled, script);
   installTranslations(module, await translations ?? await catalog);
   drawFirstFrame(module);

@@ -1286,6 +1286,78 @@ if (name === 'chromium') {
     });
   }
 
+  // Presses the button of a stopped package with the keyboard, and waits for the new page.
+  async function continueAfterStop() {
+    await run(() => { parent.isOld = true; focus(); });
+    await press('Tab');
+    assert.equal(await run(() => document.activeElement.textContent), 'Reload and continue');
+    await browser.send('/frame', {id: null});
+    await browser.press('Enter');
+    await waitInPage('the reload', () => !window.isOld);
+    await enterFrame();
+    await at(kContents);
+  }
+
+  testAll('a SCORM package stops in a restored tab that came from a POST, and its button continues', async () => {
+    const database = {};
+    // WebDriver cannot restore a tab. Back takes the same copy from the cache, but has another type.
+    const also = `() => {
+      (${kWithoutStorage.also})();
+      const [entry] = parent.performance.getEntriesByType('navigation');
+      if (entry.type === 'back_forward') Object.defineProperty(parent.entry = entry, 'type', {value: 'navigate'});
+    }`;
+    const {url} = await platformSite(pageInZip(exportLessons('lessons.zip')), database, {also});
+    await browser.go(`${url}post.html`);
+    await click('mouse', 'Enter');
+    await enterFrame();
+    await at(kContents);
+    const record = await answerFirstQuestion(database, '2');
+    await leaveAndReturn(url);
+    await enterFrame();
+    await expectStop(database, record);
+    await continueAfterStop();
+    await at('Your score: 33%');
+    await closePackage();
+  });
+
+  testAll("a SCORM package runs in a static page from the cache, also after the teacher's reset", async () => {
+    const database = {};
+    const url = await launch(pageInZip(exportLessons('lessons.zip')), database, '?static');
+    const revisit = async () => {
+      await closePackage();
+      await browser.go(`${url}home.html`);
+      await browser.go(`${url}course.html?static`);
+      assert.equal(await run(() => performance.getEntriesByType('navigation')[0].transferSize), 0);
+      await enterFrame();
+    };
+    await answerFirstQuestion(database, '2');
+    await revisit();
+    await at('Your score: 33%');
+    assert.ok(await run(() => splash.hidden));
+    for (const key in database) delete database[key];
+    await revisit();
+    await waitForText(kStale);
+    await continueAfterStop();
+    await answerFirstQuestion(database, '3');
+    await closePackage();
+  });
+
+  testAll('a SCORM package learns of progress in another tab without storage', async () => {
+    const database = {};
+    const {url} = await platformSite(pageInZip(exportLessons('lessons.zip')), database, kWithoutStorage);
+    await openActivity(`${url}course.html`);
+    const firstTab = await browser.send('/window');
+    await switchTo((await browser.send('/window/new', {type: 'tab'})).handle);
+    await openActivity(`${url}course.html`);
+    const record = await answerFirstQuestion(database, '2');
+    await browser.send('/window', undefined, 'DELETE');
+    await switchTo(firstTab);
+    await enterFrame();
+    await press('Enter');
+    await expectStop(database, record);
+    await browser.send('/frame', {id: null});
+  });
+
   testAll('a SCORM package from the back-forward cache keeps the answers of another device', async () => {
     const page = pageInZip(exportLessons('lessons.zip'));
     const database = {};
@@ -1355,7 +1427,7 @@ if (name === 'chromium') {
     const record = recordIn(database);
     await waitMinutes(31);
     await press('Enter');
-    await expectStop(database, record, '请从课程页面重新打开此活动');
+    await expectStop(database, record, '刷新并继续');
     await browser.send('/frame', {id: null});
   });
 
@@ -1364,10 +1436,13 @@ if (name === 'chromium') {
     const {url} = await platformSite(pageInZip(exportLessons('lessons.zip')), database, kWithoutStorage);
     await browser.go(`${url}course.html?popup`);
     const opener = await browser.send('/window');
-    const inPopup = async body => {
+    const openPopup = async () => {
       await browser.click('mouse', [100, 100]);
       await switchTo(await until('the pop-up', async () =>
           (await browser.send('/window/handles')).find(handle => handle !== opener)));
+    };
+    const inPopup = async body => {
+      await openPopup();
       const result = await body();
       await browser.send('/window', undefined, 'DELETE');
       await switchTo(opener);
@@ -1375,7 +1450,13 @@ if (name === 'chromium') {
     };
     const record = await inPopup(() => at(kContents).then(() => answerFirstQuestion(database, '2')));
     await leaveAndReturn(url);
-    await inPopup(() => expectStop(database, record));
+    await openPopup();
+    await expectStop(database, record);
+    await run(() => { setTimeout(() => splash.querySelector('button').click(), 100); });
+    await switchTo(opener);
+    await waitInPage('the reload', () => window.onclick && !window.raftariumPage);
+    await until('the pop-up to close', async () => (await browser.send('/window/handles')).length === 1);
+    await inPopup(() => at('Your score: 33%'));
   });
 }
 

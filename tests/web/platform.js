@@ -78,19 +78,29 @@ function hostPackage(values) {
   }
 }
 
+const startScript = database => `(${hostPackage})(${JSON.stringify(database)})`;
+
 // Returns the files that the platform serves beside the package's index.html. Commits change
 // `database`. With "?popup", the page has no frame, and a click opens the package in a window.
+// post.html opens the page with a POST, as Moodle does by default. With "?static", the page may be
+// cached for an hour, and gets the values separately.
 const platformFiles = database => ({
   'scorm12.js': readFileSync('build/third_party/web_tests/node_modules/scorm-again/dist/scorm12.min.js'),
   'home.html': '<!doctype html>The course',
+  'post.html': '<!doctype html><form method="post" action="course.html"><button name="id">Enter</button></form>',
+  'values.js'(response) {
+    response.writeHead(200, {'Content-Type': 'text/javascript', 'Cache-Control': 'no-store'});
+    response.end(startScript(database));
+  },
   'course.html'(response) {
+    const isStatic = response.req.url.endsWith('?static');
     const launcher = response.req.url.endsWith('?popup')
         ? `<script>onclick = () => open('index.html', 'package', 'width=900,height=666')</script>`
         : '<iframe src="index.html" style="width: 900px; height: 666px; border: 0" allowfullscreen></iframe>';
     // A link asks the server again, but Back and Forward use the browser's copy.
-    response.writeHead(200, {'Content-Type': 'text/html', 'Cache-Control': 'private, max-age=0'});
+    response.writeHead(200, {'Content-Type': 'text/html', 'Cache-Control': `private, max-age=${isStatic ? 3600 : 0}`});
     response.end(`<!doctype html><body style="margin: 254px 0 100px"><script src="scorm12.js"></script>
-        <script>(${hostPackage})(${JSON.stringify(database)})</script>${launcher}`);
+        ${isStatic ? '<script src="values.js">' : `<script>${startScript(database)}`}</script>${launcher}`);
   },
   async commit(response) {
     Object.assign(database, await json(response.req));
