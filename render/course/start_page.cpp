@@ -577,6 +577,11 @@ void DescribePackage(Form& form, const PackageSummary& package) {
                     "score goes to your teacher as evidence of practice.")
                 : _("Only your first answer to each question counts, even if you start over. At "
                     "the end of a lesson, Hand in saves a file for your teacher."));
+        if (package.reports_score) {
+            form.Note(
+                _("Close this activity before you continue on another device or in another "
+                  "browser. A page that stays open can overwrite your newer answers."));
+        }
     }
     const auto next = std::ranges::find(package.rows, false, &PackageSummary::Row::is_complete);
     const bool has_begun =

@@ -55,7 +55,8 @@ void DescribePackageDialog(Form& form) {
     form.Note(
         _("Select lessons in the order in which students should take them. To add your "
           "own, open it first. An HTML file opens anywhere, even offline. A SCORM "
-          "package reports one score to a learning platform."));
+          "package reports one score to a learning platform. Students must close it before they "
+          "change devices, or they can lose answers."));
     std::vector<std::string>& ids = dialog.selected_ids;
     for (const auto& [script, title, lesson_number] : dialog.candidates) {
         std::string label = NumberedTitle(lesson_number, title.In(view.ui.language));

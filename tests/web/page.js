@@ -1131,6 +1131,7 @@ testAll('a SCORM package reports one score of first answers, and resumes elsewhe
   await launch(page, database);
   const historyOf = () => run(() => `${history.length} ${location.href} ${parent.location.href}`);
   const history = await historyOf();
+  await at('Close this activity before you continue on another device');
   assert.ok(await run(() => {
     const {top, bottom} = frameElement.getBoundingClientRect();
     return top >= 0 && bottom <= parent.innerHeight + 1;
