@@ -88,12 +88,12 @@ Result<int> WritePackage(const CommandLine& args, render::views::Package package
         if (!script.ok()) return Error{script.error()};
         package.scripts.push_back(std::move(script.value()));
     }
-    const auto bytes = exports::EncodePackage(package, exports::WebAppPathFor(ExecutablePath()));
-    if (!bytes.ok()) return Error{bytes.error()};
-    auto status = WriteOutput(output_path, bytes.value(), inputs,
+    const auto encoded = exports::EncodePackage(package, exports::WebAppPathFor(ExecutablePath()));
+    if (!encoded.ok()) return Error{encoded.error()};
+    auto status = WriteOutput(output_path, encoded.value().bytes, inputs,
                               package.is_scorm ? "lessons.zip" : "lessons.html");
     if (!status.ok()) return status;
-    if (const auto warning = exports::UploadLimitWarning(output_path, bytes.value().size()))
+    if (const auto warning = exports::PackageWarning(encoded.value(), output_path))
         ReportError(*warning, args.language());
     return status;
 }

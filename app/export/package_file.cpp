@@ -12,6 +12,7 @@
 #include "app/session/package_player.h"
 #include "app/session/session_file.h"
 #include "raft/base/text.h"
+#include "raft/sim/cluster/print.h"
 #include "render/course/page_content.h"
 #include "render/widgets/svg_canvas.h"
 
@@ -102,12 +103,12 @@ Result<std::string> ReadWebApp(const std::string& web_app_path) {
     return page;
 }
 
-Result<std::string> EncodePackage(const render::views::Package& package,
-                                  const std::string& web_app_path) {
+Result<EncodedPackage> EncodePackage(const render::views::Package& package,
+                                     const std::string& web_app_path) {
     const auto player = session::PackagePlayer::Load(package);
     if (!player.ok()) return Error{player.error()};
     auto page = ReadWebApp(web_app_path);
-    if (!page.ok()) return page;
+    if (!page.ok()) return Error{page.error()};
     std::string json;
     // A script's text could otherwise end the element.
     for (const char c : session::PackageAsJson(package))
@@ -115,31 +116,43 @@ Result<std::string> EncodePackage(const render::views::Package& package,
     page.value().insert(page.value().find(kPackageStartTag) + kPackageStartTag.size(), json);
     if (const std::size_t at = page.value().find(kContentStartTag); at != std::string::npos)
         page.value().insert(at + kContentStartTag.size(), FirstPage(player.value().summary()));
-    if (!package.is_scorm) return page;
+    if (!package.is_scorm)
+        return EncodedPackage{std::move(page.value()), player.value().UnscoredScripts()};
     const std::string title =
         package.title.empty() ? player.value().summary().Title().english() : package.title;
-    return EncodeZip(std::array{ZipEntry{"imsmanifest.xml", ScormManifest(title)},
-                                ZipEntry{"index.html", std::move(page.value())}});
+    std::string archive = EncodeZip(std::array{ZipEntry{"imsmanifest.xml", ScormManifest(title)},
+                                               ZipEntry{"index.html", std::move(page.value())}});
+    return EncodedPackage{std::move(archive), player.value().UnscoredScripts()};
 }
 
-std::optional<raft::LocalizedText> UploadLimitWarning(const std::string& path, std::size_t size) {
+std::optional<raft::LocalizedText> PackageWarning(const EncodedPackage& package,
+                                                  const std::string& path) {
     // Moodle inherits it from PHP's upload_max_filesize.
     constexpr std::size_t kUploadBytesMax = std::size_t{2} * 1024 * 1024;
-    if (size <= kUploadBytesMax) return std::nullopt;
-    return raft::FormatText(
-        _("Saved as {path}. It exceeds Moodle's default upload limit of 2 MiB."), {{"path", path}});
+    raft::LocalizedText warning;
+    if (package.bytes.size() > kUploadBytesMax)
+        warning = _("It exceeds Moodle's default upload limit of 2 MiB.");
+    for (const std::string& id : package.unscored_ids) {
+        warning = raft::sim::JoinSentences(
+            warning, raft::FormatText(_("The questions and tasks in {source} earn no score, "
+                                        "because it has no line such as \"# lesson: A\"."),
+                                      {{"source", id}}));
+    }
+    if (warning.empty()) return std::nullopt;
+    return raft::FormatText(_("Saved as {path}. {warning}"),
+                            {{"path", path}, {"warning", warning}});
 }
 
 void SavePackage(session::Workspace& workspace, const render::views::Package& package,
                  const std::string& web_app_path) {
-    const auto bytes = EncodePackage(package, web_app_path);
-    if (!bytes.ok()) return workspace.Notify({bytes.error(), raft::sim::Tone::kBad});
+    const auto encoded = EncodePackage(package, web_app_path);
+    if (!encoded.ok()) return workspace.Notify({encoded.error(), raft::sim::Tone::kBad});
     const std::string path =
         session::UnusedPath(package.title.empty() ? "lessons" : package.title,
                             session::ExportFolder(), package.is_scorm ? ".zip" : ".html");
-    const auto written = WriteFileAtomically(path, bytes.value());
+    const auto written = WriteFileAtomically(path, encoded.value().bytes);
     if (!written.ok()) return workspace.Notify({written.error(), raft::sim::Tone::kBad});
-    if (const auto warning = UploadLimitWarning(path, bytes.value().size()))
+    if (const auto warning = PackageWarning(encoded.value(), path))
         return workspace.Notify({*warning, raft::sim::Tone::kNotable});
     workspace.Notify(
         {raft::FormatText(_("Saved as {path}"), {{"path", path}}), raft::sim::Tone::kGood});

@@ -1,9 +1,9 @@
 // Exports lessons for students: one HTML file that contains the web app, or a SCORM 1.2 package.
 #pragma once
 
-#include <cstddef>
 #include <optional>
 #include <string>
+#include <vector>
 
 #include "app/os/result.h"
 #include "app/session/workspace.h"
@@ -15,15 +15,20 @@ namespace app::exports {
 // it, if it is missing or was built from other sources than this program.
 [[nodiscard]] Result<std::string> ReadWebApp(const std::string& web_app_path);
 
+struct EncodedPackage {
+    std::string bytes{};
+    std::vector<std::string> unscored_ids{};  // See `PackagePlayer::UnscoredScripts`.
+};
+
 // Returns the HTML file or, if `package.is_scorm`, the ZIP archive. Returns an error if
 // `ReadWebApp` fails, or if `PackagePlayer::Load` rejects the package.
-[[nodiscard]] Result<std::string> EncodePackage(const render::views::Package& package,
-                                                const std::string& web_app_path);
+[[nodiscard]] Result<EncodedPackage> EncodePackage(const render::views::Package& package,
+                                                   const std::string& web_app_path);
 
-// Returns a warning if Moodle, with its default settings, would refuse the upload of the exported
-// file `path`, which has `size` bytes.
-[[nodiscard]] std::optional<raft::LocalizedText> UploadLimitWarning(const std::string& path,
-                                                                    std::size_t size);
+// Returns a warning about `package`, which was saved as `path`, if it has questions that earn
+// nothing, or if Moodle with its default settings would refuse the upload.
+[[nodiscard]] std::optional<raft::LocalizedText> PackageWarning(const EncodedPackage& package,
+                                                                const std::string& path);
 
 // Writes the result of `EncodePackage` under an unused name in the export folder, and reports the
 // outcome as the session's notice.

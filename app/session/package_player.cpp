@@ -20,6 +20,7 @@
 #include "app/session/parse_values.h"
 #include "raft/base/text.h"
 #include "raft/course/grading.h"
+#include "raft/sim/script/lesson_commands.h"
 
 namespace app::session {
 
@@ -134,6 +135,18 @@ Result<PackagePlayer> PackagePlayer::Load(const views::Package& package) {
     }
     player.Summarize();
     return player;
+}
+
+std::vector<std::string> PackagePlayer::UnscoredScripts() const {
+    const auto asks = [](const raft::sim::Script::Line& line) {
+        return line.command.Is<raft::sim::Question, raft::sim::Task>();
+    };
+    std::vector<std::string> ids;
+    for (const Part& part : parts_) {
+        if (part.fingerprint.empty() && std::ranges::any_of(part.script.script.lines, asks))
+            ids.push_back(part.script.path_or_id);
+    }
+    return ids;
 }
 
 // ---- Playing ----

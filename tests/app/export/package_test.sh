@@ -59,6 +59,12 @@ warns() {
         fail "export ${*:2}: $(cat warning)"
 }
 
+grep -v '^# lesson:' "$lesson" >quiz.raft
+warns 'quiz.raft earn no score' 1 quiz.raft -o quiz.zip
+warns 'quiz.raft earn no score' quiz.raft -o quiz.html
+warns 不计分 lecture-1 --lang zh -o lecture.zip
+[ -z "$(bin/raftarium export own.raft figure-8 -o scored.zip 2>&1)" ] || fail "a needless warning"
+
 upload_limit=$((2 * 1024 * 1024))
 bin/raftarium export 1 -o small.html
 head -c $((upload_limit - $(wc -c <small.html))) /dev/zero >>share/raftarium/standalone.html
