@@ -85,7 +85,7 @@ std::string LetterOf(std::size_t panel) {
 
 // Expands "bookmarks" to one entry per bookmark of the script.
 Result<std::vector<session::TimeSpec>> ExpandBookmarks(
-    const raft::sim::Script& script, const std::vector<session::TimeSpec>& requested_times) {
+    const session::LoadedScript& script, const std::vector<session::TimeSpec>& requested_times) {
     std::vector<session::TimeSpec> times;
     for (const session::TimeSpec& time : requested_times) {
         if (time != session::TimeSpec{.kind = session::TimeSpec::Kind::kBookmark}) {
@@ -93,10 +93,8 @@ Result<std::vector<session::TimeSpec>> ExpandBookmarks(
             continue;
         }
         const std::size_t count_before = times.size();
-        for (const auto& line : script.lines) {
-            const std::string* const name = session::BookmarkIn(line);
-            if (name != nullptr) times.push_back({.kind = time.kind, .bookmark_name = *name});
-        }
+        for (const session::ScriptBookmark& bookmark : session::LastingBookmarks(script))
+            times.push_back({.kind = time.kind, .bookmark_name = bookmark.name});
         if (times.size() > count_before) continue;
         return Error{
             _("this script has no bookmarks; add one with a line such as bookmark \"S1 elected\"")};
@@ -137,7 +135,7 @@ const raft::sim::Cluster* EarlierClusterOf(session::Run& run, const std::vector<
 Result<std::vector<Shot>> ShotsOf(session::Run& run, const FigureOptions& options,
                                   raft::Language language, std::deque<session::Run>& runs) {
     const raft::sim::Script& script = run.script().script;
-    const auto times = ExpandBookmarks(script, options.times);
+    const auto times = ExpandBookmarks(run.script(), options.times);
     if (!times.ok()) return Error{times.error()};
     std::vector<Shot> shots;
     for (const session::TimeSpec& time : times.value()) {

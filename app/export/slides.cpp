@@ -47,7 +47,7 @@ constexpr double kSlideMillimetresPerPixel = 254.0 / 1280;    // Slides are 10 i
 // The steps that a script has.
 struct StepList {
     bool has_pages = false;
-    std::vector<std::size_t> bookmark_lines{};  // If there are no pages: their lines' indexes.
+    std::vector<session::ScriptBookmark> bookmarks{};  // Empty if there are pages.
     std::size_t count = 1;
 };
 
@@ -97,11 +97,8 @@ Result<StepList> ListSteps(const session::LoadedScript& script) {
     if (!list.has_pages) run.document().FinishScript();
     if (const auto& problem = run.document().script_problem())
         return ErrorIn(script, problem->message);
-    for (std::size_t i = 0; i < script.script.lines.size() && !list.has_pages; ++i) {
-        if (session::BookmarkIn(script.script.lines[i]) != nullptr)
-            list.bookmark_lines.push_back(i);
-    }
-    list.count = std::max({page_count, list.bookmark_lines.size(), std::size_t{1}});
+    if (!list.has_pages) list.bookmarks = session::LastingBookmarks(script);
+    list.count = std::max({page_count, list.bookmarks.size(), std::size_t{1}});
     return list;
 }
 
@@ -131,10 +128,11 @@ Result<SlideStep> GoToStep(session::LoadedScript script, const StepList& step_li
     raft::sim::HistoryLimits limits;
     limits.max_bytes /= run_count;
     SlideStep step{.end_line = script.script.lines.size()};
-    if (!step_list.bookmark_lines.empty()) {
-        step.first_line = step_number > 1 ? step_list.bookmark_lines[step_number - 2] : 0;
-        step.end_line = step_list.bookmark_lines[step_number - 1];
-        step.text = *session::BookmarkIn(script.script.lines[step.end_line]);
+    if (!step_list.bookmarks.empty()) {
+        const session::ScriptBookmark& bookmark = step_list.bookmarks[step_number - 1];
+        step.first_line = bookmark.first_line;
+        step.end_line = bookmark.line;
+        step.text = bookmark.name;
         script.script.lines.resize(step.end_line);
     }
     step.run = std::make_shared<session::Run>(std::move(script), limits);

@@ -24,8 +24,10 @@ Run::Run(LoadedScript script, raft::sim::HistoryLimits limits)
 // Returns the command that seeks the first fault, if `script` is the replay of a failing trace.
 static std::optional<raft::sim::GoTo> FirstFaultOf(const LoadedScript& script) {
     const std::string name = raft::json_trace::kFirstFaultBookmark.english();
-    const raft::sim::Command mark = raft::sim::SetBookmark{name};
-    if (std::ranges::count(script.script.lines, mark, &raft::sim::Script::Line::command) == 0)
+    const auto count = [&](const raft::sim::Command& command) {
+        return std::ranges::count(script.script.lines, command, &raft::sim::Script::Line::command);
+    };
+    if (count(raft::sim::SetBookmark{name}) <= count(raft::sim::RemoveBookmark{name}))
         return std::nullopt;
     return raft::sim::GoTo{.kind = raft::sim::GoTo::Kind::kBookmark, .bookmark = name};
 }

@@ -86,20 +86,60 @@ bool BeginsCluster(const raft::sim::Script::Line& line) {
 bool EndsNotesOfPage(const raft::sim::Script::Line& line) {
     using enum raft::sim::CommandKind;
     if (line.command.Is<raft::sim::Annotation>()) return true;
-    return BookmarkIn(line) == nullptr && KindOf(line.command) != kLesson &&
-           KindOf(line.command) != kQuestion;
+    return !line.command.Is<raft::sim::SetBookmark, raft::sim::RemoveBookmark>() &&
+           KindOf(line.command) != kLesson && KindOf(line.command) != kQuestion;
+}
+
+// Returns the bookmarks of `script` that no `unmark` deletes, in the order of their lines.
+std::vector<ScriptBookmark> BookmarksWithoutUnmark(const raft::sim::Script& script) {
+    std::vector<ScriptBookmark> bookmarks;
+    for (std::size_t i = 0; i < script.lines.size(); ++i) {
+        const raft::sim::Command& command = script.lines[i].command;
+        if (const auto* const set = command.As<raft::sim::SetBookmark>()) {
+            bookmarks.push_back({.name = set->name, .line = i});
+        } else if (const auto* const remove = command.As<raft::sim::RemoveBookmark>()) {
+            // An earlier cluster may have a bookmark of the same name.
+            const auto latest = std::ranges::find(bookmarks.rbegin(), bookmarks.rend(),
+                                                  remove->name, &ScriptBookmark::name);
+            if (latest != bookmarks.rend()) bookmarks.erase(std::prev(latest.base()));
+        }
+    }
+    for (std::size_t i = 1; i < bookmarks.size(); ++i)
+        bookmarks[i].first_line = bookmarks[i - 1].line;
+    return bookmarks;
+}
+
+// Returns the index of the first `cluster` command after `line`, or else the number of lines.
+std::size_t EndOfCluster(const raft::sim::Script& script, std::size_t line) {
+    while (line < script.lines.size() && !BeginsCluster(script.lines[line])) line += 1;
+    return line;
+}
+
+// Runs the first `line_count` lines of `script`, and returns the names of the run's bookmarks.
+// Returns nullopt if a line fails.
+std::optional<std::vector<std::string>> BookmarkNamesAfter(LoadedScript script,
+                                                           std::size_t line_count) {
+    script.script.lines.resize(line_count);
+    Run run(std::move(script));
+    if (!run.script().saved_session) run.document().FinishScript();
+    if (run.document().script_problem()) return std::nullopt;
+    std::vector<std::string> names;
+    for (const auto& branch : run.history().branches()) {
+        if (branch.is_pruned) continue;
+        for (const auto& bookmark : branch.bookmarks) names.push_back(bookmark.name);
+    }
+    return names;
 }
 
 // Truncates the script before any later `cluster` command, which would discard this bookmark.
-void EndWithClusterOf(Run& run, const std::string& bookmark) {
+void EndWithClusterOf(Run& run, const std::string& name) {
+    const std::vector<ScriptBookmark> bookmarks = LastingBookmarks(run.script());
+    const auto bookmark = std::ranges::find(bookmarks, name, &ScriptBookmark::name);
+    if (bookmark == bookmarks.end()) return;
     LoadedScript script = run.script();
-    auto& lines = script.script.lines;
-    const auto bookmark_line = std::ranges::find_if(lines, [&](const auto& line) {
-        return BookmarkIn(line) != nullptr && *BookmarkIn(line) == bookmark;
-    });
-    const auto next_cluster_line = std::find_if(bookmark_line, lines.end(), BeginsCluster);
-    if (next_cluster_line == lines.end()) return;
-    lines.erase(next_cluster_line, lines.end());
+    const std::size_t end = EndOfCluster(script.script, bookmark->line);
+    if (end == script.script.lines.size()) return;
+    script.script.lines.resize(end);
     run.Begin(std::move(script));
     run.jobs().Finish();
 }
@@ -136,17 +176,24 @@ AnnotationLines AnnotationsBefore(const raft::sim::Script& script, const std::st
     AnnotationLines annotations;
     bool previous_was_render = false;
     bool belong_to_page = false;
+    std::optional<AnnotationLines> found;
+    const std::vector<ScriptBookmark> bookmarks = BookmarksWithoutUnmark(script);
+    auto next = bookmarks.begin();
     for (const auto& line : script.lines) {
+        if (found && BeginsCluster(line)) break;
         if (EndsNotesOfPage(line) && std::exchange(belong_to_page, false)) annotations.clear();
         if (EffectOf(line.command) == raft::sim::CommandEffect::kNarration) belong_to_page = true;
         const bool is_render = line.command.Is<raft::sim::RenderCommand>();
         if (std::exchange(previous_was_render, is_render) && !is_render) annotations.clear();
-        const std::string* const name = BookmarkIn(line);
-        if (name != nullptr && !bookmark.empty() && *name == bookmark) return annotations;
-        if (name != nullptr) annotations.clear();
+        if (next != bookmarks.end() && &line == &script.lines[next->line]) {
+            // If a cluster has a name twice, the first bookmark was pruned with its branch.
+            if (next->name == bookmark) found = annotations;
+            annotations.clear();
+            ++next;
+        }
         if (line.command.Is<raft::sim::Annotation>()) annotations.push_back(&line);
     }
-    return bookmark.empty() ? annotations : AnnotationLines();
+    return bookmark.empty() ? annotations : found.value_or(AnnotationLines());
 }
 
 AnnotationLines WithoutPageAnnotations(const raft::sim::Script& script,
@@ -165,12 +212,12 @@ std::size_t SettingsLineCount(Run& run) {
     const auto& lines = run.script().script.lines;
     // Before the first `cluster` has run, there is nothing else to show.
     const auto first_cluster = std::ranges::find_if(lines, BeginsCluster);
-    std::size_t end = line > 0 ? line
-                               : std::max<std::size_t>(
-                                     run.document().runner().next_line_index(run.history()),
-                                     static_cast<std::size_t>(first_cluster - lines.begin()) + 1);
-    while (end < lines.size() && !BeginsCluster(lines[end])) end += 1;
-    return std::min(end, lines.size());
+    const std::size_t end =
+        line > 0
+            ? line
+            : std::max<std::size_t>(run.document().runner().next_line_index(run.history()),
+                                    static_cast<std::size_t>(first_cluster - lines.begin()) + 1);
+    return std::min(EndOfCluster(run.script().script, end), lines.size());
 }
 
 render::views::FigureSettings FigureSettingsHere(Run& run, raft::Language language) {
@@ -209,9 +256,22 @@ AnnotationLines AnnotationsHere(Run& run) {
     return found;
 }
 
-const std::string* BookmarkIn(const raft::sim::Script::Line& line) {
-    const auto* const mark = line.command.As<raft::sim::SetBookmark>();
-    return mark == nullptr ? nullptr : &mark->name;
+std::vector<ScriptBookmark> LastingBookmarks(const LoadedScript& script) {
+    std::vector<ScriptBookmark> bookmarks = BookmarksWithoutUnmark(script.script);
+    const auto prunes = [](const raft::sim::Script::Line& line) {
+        return line.command.Is<raft::sim::PruneBranch>();
+    };
+    if (std::ranges::none_of(script.script.lines, prunes)) return bookmarks;
+    // Only a run shows which branch owns a bookmark. Of equal names in a cluster, the last counts.
+    std::size_t cluster_end = 0;
+    std::optional<std::vector<std::string>> names;
+    for (std::size_t i = bookmarks.size(); i-- > 0;) {
+        const std::size_t end = EndOfCluster(script.script, bookmarks[i].line);
+        if (std::exchange(cluster_end, end) != end) names = BookmarkNamesAfter(script, end);
+        if (names && std::erase(*names, bookmarks[i].name) == 0)
+            bookmarks.erase(bookmarks.begin() + static_cast<std::ptrdiff_t>(i));
+    }
+    return bookmarks;
 }
 
 Result<Done> GoToTime(Run& run, const TimeSpec& spec, Edge edge) {

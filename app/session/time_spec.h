@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <vector>
 
 #include "app/os/result.h"
 #include "raft/sim/cluster/time.h"
@@ -39,8 +40,14 @@ using AnnotationLines = std::vector<const raft::sim::Script::Line*>;
 // there, or of the end of its script.
 [[nodiscard]] AnnotationLines AnnotationsHere(Run& run);
 
-// Returns the name of the bookmark that `line` sets, or null if it sets none.
-[[nodiscard]] const std::string* BookmarkIn(const raft::sim::Script::Line& line);
+struct ScriptBookmark {
+    std::string name{};
+    std::size_t first_line = 0;  // The index of the line at which its annotations may begin.
+    std::size_t line = 0;        // The index of the line that sets it.
+};
+// Returns the bookmarks that `script` sets and does not delete with `unmark` or `prune`, in the
+// order of their lines. Runs the script if it has a `prune`.
+[[nodiscard]] std::vector<ScriptBookmark> LastingBookmarks(const LoadedScript& script);
 
 // Which end of an election is meant. It lasts from the first candidacy until a server wins or the
 // next election starts.
