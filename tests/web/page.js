@@ -1176,7 +1176,7 @@ testAll('a SCORM package reports one score of first answers, and resumes elsewhe
   await launch(page, database);
   const historyOf = () => run(() => `${history.length} ${location.href} ${parent.location.href}`);
   const history = await historyOf();
-  await waitForScore(database, 0);
+  await at('Close this activity before you continue on another device');
   assert.ok(await run(() => {
     const {top, bottom} = frameElement.getBoundingClientRect();
     return top >= 0 && bottom <= parent.innerHeight + 1;
@@ -1199,7 +1199,6 @@ testAll('a SCORM package reports one score of first answers, and resumes elsewhe
   // The score is recomputed, whatever the platform has.
   database['cmi.core.score.raw'] = '5';
   await launch(page, database);
-  await waitForScore(database, 33.33);
   await press('Enter');
   await at('Has an election begun?', '2');
   await waitForScore(database, 66.67);
@@ -1209,6 +1208,25 @@ testAll('a SCORM package reports one score of first answers, and resumes elsewhe
   await closePackage();
   assert.equal(scoreIn(database), 66.67);
   assert.equal(database['cmi.core.lesson_status'], 'completed');
+});
+
+testAll('a SCORM package writes answers and a score only when the student makes progress', async () => {
+  const page = pageInZip(exportLessons('lessons.zip'));
+  const database = {};
+  await launch(page, database);
+  await closePackage();
+  assert.deepEqual(database, {'cmi.core.lesson_status': 'incomplete', 'cmi.core.exit': 'suspend'});
+
+  await launch(page, database);
+  await run(() => { longer[30000] = 500; });
+  await press('Enter');
+  await readToQuestion();
+  await waitForScore(database, 0);
+  Object.assign(database, {'cmi.core.score.raw': '50', 'cmi.suspend_data': 'from another device'});
+  const before = {...database};
+  await run(() => new Promise(resolve => setTimeout(resolve, 1000)));
+  await closePackage();
+  assert.deepEqual(database, before);
 });
 
 testAll("a SCORM package repairs a lost commit, and shows the platform's errors", async () => {
@@ -1314,6 +1332,78 @@ if (name === 'chromium') {
     });
   }
 
+  // Presses the button of a stopped package with the keyboard, and waits for the new page.
+  async function continueAfterStop() {
+    await run(() => { parent.isOld = true; focus(); });
+    await press('Tab');
+    assert.equal(await run(() => document.activeElement.textContent), 'Reload and continue');
+    await browser.send('/frame', {id: null});
+    await browser.press('Enter');
+    await waitInPage('the reload', () => !window.isOld);
+    await enterFrame();
+    await at(kContents);
+  }
+
+  testAll('a SCORM package stops in a restored tab that came from a POST, and its button continues', async () => {
+    const database = {};
+    // WebDriver cannot restore a tab. Back takes the same copy from the cache, but has another type.
+    const also = `() => {
+      (${kWithoutStorage.also})();
+      const [entry] = parent.performance.getEntriesByType('navigation');
+      if (entry.type === 'back_forward') Object.defineProperty(parent.entry = entry, 'type', {value: 'navigate'});
+    }`;
+    const {url} = await platformSite(pageInZip(exportLessons('lessons.zip')), database, {also});
+    await browser.go(`${url}post.html`);
+    await click('mouse', 'Enter');
+    await enterFrame();
+    await at(kContents);
+    const record = await answerFirstQuestion(database, '2');
+    await leaveAndReturn(url);
+    await enterFrame();
+    await expectStop(database, record);
+    await continueAfterStop();
+    await at('Your score: 33%');
+    await closePackage();
+  });
+
+  testAll("a SCORM package runs in a static page from the cache, also after the teacher's reset", async () => {
+    const database = {};
+    const url = await launch(pageInZip(exportLessons('lessons.zip')), database, '?static');
+    const revisit = async () => {
+      await closePackage();
+      await browser.go(`${url}home.html`);
+      await browser.go(`${url}course.html?static`);
+      assert.equal(await run(() => performance.getEntriesByType('navigation')[0].transferSize), 0);
+      await enterFrame();
+    };
+    await answerFirstQuestion(database, '2');
+    await revisit();
+    await at('Your score: 33%');
+    assert.ok(await run(() => splash.hidden));
+    for (const key in database) delete database[key];
+    await revisit();
+    await waitForText(kStale);
+    await continueAfterStop();
+    await answerFirstQuestion(database, '3');
+    await closePackage();
+  });
+
+  testAll('a SCORM package learns of progress in another tab without storage', async () => {
+    const database = {};
+    const {url} = await platformSite(pageInZip(exportLessons('lessons.zip')), database, kWithoutStorage);
+    await openActivity(`${url}course.html`);
+    const firstTab = await browser.send('/window');
+    await switchTo((await browser.send('/window/new', {type: 'tab'})).handle);
+    await openActivity(`${url}course.html`);
+    const record = await answerFirstQuestion(database, '2');
+    await browser.send('/window', undefined, 'DELETE');
+    await switchTo(firstTab);
+    await enterFrame();
+    await press('Enter');
+    await expectStop(database, record);
+    await browser.send('/frame', {id: null});
+  });
+
   testAll('a SCORM package from the back-forward cache keeps the answers of another device', async () => {
     const page = pageInZip(exportLessons('lessons.zip'));
     const database = {};
@@ -1324,12 +1414,10 @@ if (name === 'chromium') {
 
     for (const key in database) delete database[key];
     const url = await launch(page, database, '?bfcache');
-    await waitForScore(database, 0);
-    const onOpening = database['cmi.suspend_data'];
     await run(() => { parent.isKept = true; });
     await browser.send('/frame', {id: null});
     await browser.go(`${url}home.html`);
-    await until('the commit on leaving', () => database['cmi.suspend_data'] !== onOpening);
+    await until('the commit on leaving', () => database['cmi.core.exit']);
     Object.assign(database, onOtherDevice);
     await browser.send('/back', {});
     assert.ok(await run(() => window.isKept), 'the page was not in the back-forward cache');
@@ -1369,7 +1457,8 @@ if (name === 'chromium') {
     const {url} = await platformSite(pageInZip(exportLessons('lessons.zip')), database, {language: 'zh-CN'});
     await browser.go(`${url}course.html`);
     await enterFrame();
-    await at('开始课程');
+    await at('开始课程', 'Enter');
+    await at('S1');
     await waitForScore(database, 0);
     const waitMinutes = minutes => run(milliseconds => {
       const {now} = Date;
@@ -1384,7 +1473,7 @@ if (name === 'chromium') {
     const record = recordIn(database);
     await waitMinutes(31);
     await press('Enter');
-    await expectStop(database, record, '请从课程页面重新打开此活动');
+    await expectStop(database, record, '刷新并继续');
     await browser.send('/frame', {id: null});
   });
 
@@ -1393,10 +1482,13 @@ if (name === 'chromium') {
     const {url} = await platformSite(pageInZip(exportLessons('lessons.zip')), database, kWithoutStorage);
     await browser.go(`${url}course.html?popup`);
     const opener = await browser.send('/window');
-    const inPopup = async body => {
+    const openPopup = async () => {
       await browser.click('mouse', [100, 100]);
       await switchTo(await until('the pop-up', async () =>
           (await browser.send('/window/handles')).find(handle => handle !== opener)));
+    };
+    const inPopup = async body => {
+      await openPopup();
       const result = await body();
       await browser.send('/window', undefined, 'DELETE');
       await switchTo(opener);
@@ -1404,7 +1496,13 @@ if (name === 'chromium') {
     };
     const record = await inPopup(() => at(kContents).then(() => answerFirstQuestion(database, '2')));
     await leaveAndReturn(url);
-    await inPopup(() => expectStop(database, record));
+    await openPopup();
+    await expectStop(database, record);
+    await run(() => { setTimeout(() => splash.querySelector('button').click(), 100); });
+    await switchTo(opener);
+    await waitInPage('the reload', () => window.onclick && !window.raftariumPage);
+    await until('the pop-up to close', async () => (await browser.send('/window/handles')).length === 1);
+    await inPopup(() => at('Your score: 33%'));
   });
 }
 

@@ -2,8 +2,9 @@
 //
 // It adds what was observed in Moodle: the frame's size and position, that the page contains the
 // student's values and is cached, that only changed values are sent to the server, that scores are
-// compared as numbers, and that a commit can be lost without an error. scorm-again accepts calls
-// that the standard forbids, so those are collected in `violations`.
+// compared as numbers, and that a commit can be lost without an error. As in Moodle's source,
+// LMSFinish commits, and completes an activity that has no status. scorm-again accepts calls that
+// the standard forbids, so those are collected in `violations`.
 'use strict';
 const {readFileSync} = require('fs');
 const {json} = require('stream/consumers');
@@ -66,7 +67,8 @@ function hostPackage(values) {
       if (name === 'LMSSetValue') {
         uncommitted[element] = element === 'cmi.core.score.raw' ? String(Number(value)) : value;
       }
-      if (name === 'LMSCommit') {
+      if (name === 'LMSFinish') uncommitted['cmi.core.lesson_status'] ??= sent['cmi.core.lesson_status'] ?? 'completed';
+      if (name === 'LMSCommit' || name === 'LMSFinish') {
         const changes = Object.entries(uncommitted).filter(([key, text]) => sent[key] !== text);
         if (fault !== 'lose') post(Object.fromEntries(changes));
         Object.assign(sent, uncommitted);
@@ -76,19 +78,29 @@ function hostPackage(values) {
   }
 }
 
+const startScript = database => `(${hostPackage})(${JSON.stringify(database)})`;
+
 // Returns the files that the platform serves beside the package's index.html. Commits change
 // `database`. With "?popup", the page has no frame, and a click opens the package in a window.
+// post.html opens the page with a POST, as Moodle does by default. With "?static", the page may be
+// cached for an hour, and gets the values separately.
 const platformFiles = database => ({
   'scorm12.js': readFileSync('build/third_party/web_tests/node_modules/scorm-again/dist/scorm12.min.js'),
   'home.html': '<!doctype html>The course',
+  'post.html': '<!doctype html><form method="post" action="course.html"><button name="id">Enter</button></form>',
+  'values.js'(response) {
+    response.writeHead(200, {'Content-Type': 'text/javascript', 'Cache-Control': 'no-store'});
+    response.end(startScript(database));
+  },
   'course.html'(response) {
+    const isStatic = response.req.url.endsWith('?static');
     const launcher = response.req.url.endsWith('?popup')
         ? `<script>onclick = () => open('index.html', 'package', 'width=900,height=666')</script>`
         : '<iframe src="index.html" style="width: 900px; height: 666px; border: 0" allowfullscreen></iframe>';
     // A link asks the server again, but Back and Forward use the browser's copy.
-    response.writeHead(200, {'Content-Type': 'text/html', 'Cache-Control': 'private, max-age=0'});
+    response.writeHead(200, {'Content-Type': 'text/html', 'Cache-Control': `private, max-age=${isStatic ? 3600 : 0}`});
     response.end(`<!doctype html><body style="margin: 254px 0 100px"><script src="scorm12.js"></script>
-        <script>(${hostPackage})(${JSON.stringify(database)})</script>${launcher}`);
+        ${isStatic ? '<script src="values.js">' : `<script>${startScript(database)}`}</script>${launcher}`);
   },
   async commit(response) {
     Object.assign(database, await json(response.req));
