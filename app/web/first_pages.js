@@ -41,12 +41,14 @@ function reachFirstPage(program, name) {
 }
 
 async function save(name, language, locale) {
-  const [link, layout] = name === 'start' ? ['', 'start'] : [`#${name}`, 'lesson'];
+  const layout = name === 'start' ? 'start' : 'lesson';
   const appearances = ['light', 'dark'];
   // With reduced motion, the start page's cluster begins at the end of its tour.
   if (name === 'start') appearances.push('light-still', 'dark-still');
+  else appearances.push('projector');  // Only a link selects this theme on a first visit.
   let page;
   for (const appearance of appearances) {
+    const link = name === 'start' ? '' : `#${name}&theme=${appearance}`;
     for (const screen of kScreens) {
       // A new instance for each size, because after a resize the servers take time to move.
       const program = await startProgram(build, compiled, {locale, link, circumstances: appearance});

@@ -154,7 +154,8 @@ function fitText() {
 }
 
 // The id of the built-in lesson whose beginning the URL names, or undefined.
-const linkedLesson = /^#(lesson-[\w-]+)(&(lang|theme)=\w+)*$/.exec(location.hash)?.[1];
+const linkedLesson =
+    /^#(lesson-[\w-]+)(&lang=(en|zh)|&theme=(light|dark|projector))*$/.exec(location.hash)?.[1];
 
 // Shows the picture whose size is nearest to that of the canvas, until the program draws there.
 async function showStillPicture(stem, sizes) {

@@ -1539,6 +1539,7 @@ function tileMeans(values, width) {
 
 for (const [title, link, options] of [['the start page', '', {}],
                                       ['the start page with reduced motion', '', {still: true}],
+                                      ['a lesson for a projector', `${kLesson}&theme=projector`, {}],
                                       ['a dark Chinese lesson', `${kLesson}&lang=zh&theme=dark`, {}]]) {
   testAll(`while ${title} loads, it shows the progress and a still picture of its first frame`, async () => {
     const stopClock = () => { performance.now = () => 0; };
@@ -1562,6 +1563,17 @@ for (const [title, link, options] of [['the start page', '', {}],
     assert.ok(differing < used / 4, `${differing} tiles differ, and ${used} are not empty`);
   });
 }
+
+testAll('while another link loads, it shows only the progress', async () => {
+  for (const link of ['#open=sandbox', `${kLesson}&page=3`, `${kLesson}&theme=unknown`]) {
+    const {url, sendProgram} = await siteWithSlowProgram();
+    await browser.go(url + link);
+    await waitInPage('the progress', () => !progressBar.hidden && progressBar.position > 0.1);
+    assert.equal((await pageText()).trim(), 'Raftarium', link);
+    sendProgram();
+    await waitForStart();
+  }
+});
 
 testAll('a first visit downloads at most 2 MB', async () => {
   for (const [language, button, text] of [['en-US', kStartCourse, 'Three servers keep copies'],
