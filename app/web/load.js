@@ -81,6 +81,15 @@ function showProgress(value) {
   if (label.textContent !== text) label.textContent = text;
 }
 
+// The decompressor is twice as large as this script. As a file of its own, it does not delay the
+// first page.
+async function loadDecompressor() {
+  if (!isStandalone) await runScript('xz.js').catch(() => {});
+  if (window['xz-decompress']) return;
+  reportMissingFile('xz.js');
+  throw new Error('xz.js did not load');
+}
+
 // Yields the parts that pack.py concatenated, each as soon as it is complete.
 async function* programParts() {
   try {
@@ -203,7 +212,9 @@ async function load() {
   showProgress(progressBar.value);
   const translations = chinese && !isStandalone ? fetchTranslations() : null;
   if (!await canRun()) return;
+  const decompressorLoaded = loadDecompressor();
   webgl = requestGpu();  // While the program downloads.
+  await decompressorLoaded;
   const parts = programParts();
   const nextPart = async () => (await parts.next()).value;
   await runScript(URL.createObjectURL(new Blob([await nextPart()], {type: 'text/javascript'})));

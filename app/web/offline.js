@@ -4,7 +4,7 @@
 // Other copies of the app may be published on the same origin.
 const kPrefix = `raftarium ${self.registration.scope} `;
 const kCache = `${kPrefix}@VERSION@`;
-const kFiles = ['./', 'load.js', 'program.bin', 'chinese.bin', 'icon.svg', 'embed.js']
+const kFiles = ['./', 'load.js', 'xz.js', 'program.bin', 'chinese.bin', 'icon.svg', 'embed.js']
     .map(file => new URL(file, location).href);
 
 self.addEventListener('install', event => {

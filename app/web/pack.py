@@ -56,7 +56,7 @@ def script():
 def program(catalog):
     """Returns program.bin: the number of parts, their lengths and the parts, xz-compressed."""
     parts = [script(), catalog, (build / "raftarium.wasm").read_bytes()]
-    # xz needs a decompressor in load.js, but its output is a fifth smaller than gzip's.
+    # xz needs a decompressor, xz.js, but its output is a fifth smaller than gzip's.
     how = {"id": lzma.FILTER_LZMA2, "preset": 9 | lzma.PRESET_EXTREME,
            "dict_size": 1 << 23, "lc": 4, "pb": 0}
     table = struct.pack(f"<{1 + len(parts)}I", len(parts), *map(len, parts))
@@ -95,12 +95,13 @@ def standalone(files, whole_program):
     # The browser runs each piece when it arrives, which moves the progress bar.
     pieces = b"".join(b"<script>inlinedProgram += '%s'; bar.value = %d;</script>\n"
                       % (inlined[at:at + step], at) for at in range(0, len(inlined), step))
-    assert not re.search(rb"</script|<!--", files["load.js"] + files["LICENSES.txt"], re.I)
+    loader = b"'use strict';" + files["xz.js"] + b"\n" + files["load.js"]
+    assert not re.search(rb"</script|<!--", loader + files["LICENSES.txt"], re.I)
     scripts = (b"<!-- Sources: %s -->\n"
                b'<script id="package" type="application/json"></script>\n'
                b"<script>var inlinedProgram = '', bar = document.querySelector('progress');\n"
                b"bar.hidden = false; bar.max = %d;</script>\n%s<script>%s</script>"
-               % ((build / "source_digest.txt").read_bytes(), len(inlined), pieces, files["load.js"]))
+               % ((build / "source_digest.txt").read_bytes(), len(inlined), pieces, loader))
     html = files["index.html"].replace(
         b"icon.svg", b"data:image/svg+xml;base64," + base64.b64encode(files["icon.svg"]))
     for pattern, replacement in (
@@ -124,8 +125,8 @@ files = {"program.bin": program(language_name()), "index.html": index_page(),
          "chinese.bin": gzip.compress(catalog, 9, mtime=0)}
 for name in "offline.js", "embed.js", "example.html":
     files[name] = (sources / name).read_bytes()
-xz = xz_package / "dist/package/xz-decompress.min.js"
-files["load.js"] = b"'use strict';" + xz.read_bytes() + b"\n" + our_script("load")
+files["xz.js"] = (xz_package / "dist/package/xz-decompress.min.js").read_bytes()
+files["load.js"] = our_script("load")
 files["icon.svg"] = (root / "app/packaging/raftarium.svg").read_bytes()
 files["LICENSES.txt"] = licenses.collect(root, emscripten, xz_package, license_files).encode()
 # The catalog repeats the program's English messages, so it is half as large in the same stream.

@@ -1459,6 +1459,7 @@ testExtended('under a strict CSP, the error suggests a policy that works', async
 testExtended('a missing file is named', async () => {
   for (const [file, language, sentence] of [
     ['load.js', 'en', 'load.js is missing'], ['program.bin', 'en', 'program.bin did not load'],
+    ['xz.js', 'en', 'xz.js did not load'],
     ['program.bin', 'zh', 'program.bin 未能'], ['chinese.bin', 'zh', '（chinese.bin）加载失败']]) {
     await browser.go((await site({language, files: {[file]: null}})).url);
     await waitForText(sentence);
@@ -1510,6 +1511,18 @@ testExtended("the start page's text is requested once, before load.js has arrive
     there.close();
     assert.equal(requestCount, 1);
   }
+});
+
+testAll('the text and the still picture do not wait for the decompressor', async () => {
+  const there = await site({files: {'xz.js'() {}, 'frame.html': '<body>'}});
+  await browser.go(`${there.url}frame.html`);
+  // In an iframe, because the driver would wait for the page's scripts.
+  await run(() => { document.body.innerHTML = '<iframe src="./" width=360 height=560></iframe>'; });
+  await waitInPage('the picture', () => frames[0].document.querySelector('#still img').src);
+  assert.match(await run(() => frames[0].document.body.innerText), /Start the course/);
+  assert.equal(await run(() => 'xz-decompress' in frames[0]), false);
+  await run(() => document.body.replaceChildren());
+  there.close();
 });
 
 // Runs in the page. Returns the red channel of the still picture.
