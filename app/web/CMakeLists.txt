@@ -46,7 +46,8 @@ if(RAFTARIUM_FONTS MATCHES "Mono-Regular")
     endif()
 endif()
 
-file(GLOB page_sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_LIST_DIR}/*)
+file(GLOB page_sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_LIST_DIR}/*
+    ${PROJECT_SOURCE_DIR}/third_party/notices/*)
 set(page ${PROJECT_SOURCE_DIR}/build/page)
 add_custom_command(OUTPUT ${page}/index.html VERBATIM
     DEPENDS program ${page_sources} ${CMAKE_BINARY_DIR}/assets/zh.mo

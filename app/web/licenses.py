@@ -13,12 +13,6 @@ RUNTIME_LICENSES = {
     "compiler-rt": "system/lib/compiler-rt/LICENSE.TXT",
 }
 
-# Debian 12's copyright file names another license than the font itself does.
-JETBRAINS_MONO_NOTE = """
-The font file states: Copyright 2020 The JetBrains Mono Project Authors. It names the SIL Open Font
-License, Version 1.1, whose text is in the section on Inter.
-"""
-
 
 def read(path):
     """Returns a license file or, of a C or JavaScript file, the first comment. Exits if it is missing."""
@@ -46,7 +40,7 @@ def collect(root, emscripten, xz_package, files):
     for name, path in files.items():
         texts[name] = read(pathlib.Path(path))
     if "JetBrains Mono" in texts:
-        texts["JetBrains Mono"] += JETBRAINS_MONO_NOTE
+        texts["JetBrains Mono"] += read(root / "third_party/notices/fonts-jetbrains-mono.txt")
     for name, path in RUNTIME_LICENSES.items():
         texts[name] = read(emscripten / path)
     texts["xz-decompress"] = xz_decompress(xz_package, texts["Raftarium"])

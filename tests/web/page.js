@@ -1065,6 +1065,7 @@ testAll('the web app, an exported HTML file and a SCORM package have the full li
                            'libc++', 'libc++abi', 'compiler-rt', 'xz-decompress']) {
     assert.match(sections.find(one => one.startsWith(`${component}\n`)) ?? '', /warrant/i, component);
   }
+  assert.match(licenses, /The JetBrains Mono Project Authors/);
   assert.ok(readFileSync(exportLessons('lessons.html')).includes(licenses));
   assert.ok(pageInZip(exportLessons('lessons.zip')).includes(licenses));
 });

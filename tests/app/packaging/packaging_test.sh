@@ -45,7 +45,8 @@ for command in $commands; do
     grep -q "^.SH \"RAFTARIUM ${command^^}\"" page || fail "the manual page lacks $command"
 done
 grep -q 'fB\\-\\-figure' page || fail "the manual page lacks options"
-for needed in "Omar Cornut" "Tristan Grimmer" "Camilla L" "Cairo" "Nayuki" "Open Font License"; do
+for needed in "Omar Cornut" "Tristan Grimmer" "Camilla L" "Cairo" "Nayuki" "Open Font License" \
+    "The JetBrains Mono Project Authors" "2014-2021 Adobe"; do
     grep -qi "$needed" deb/usr/share/doc/raftarium/copyright || fail "no licence of $needed"
 done
 desktop-file-validate deb/usr/share/applications/raftarium.desktop || fail "no menu takes that"
