@@ -9,8 +9,9 @@ skip() {
 }
 
 # require_static PROGRAM : skips the test unless PROGRAM's build links as the Linux package does.
+# REQUIRES: the working directory is the root of the source tree.
 require_static() {
-    grep -qE '^RAFTARIUM_STATIC:BOOL=(ON|TRUE|1)$' "$(dirname "$1")/CMakeCache.txt" ||
+    app/packaging/is_static "$(dirname "$1")" ||
         skip "this build links shared libraries, unlike the package and the build of .ci/run"
 }
 
