@@ -41,5 +41,9 @@ commit
 expect 0 "checked 51 of 51"
 expect 0 "checked 1 of 51"
 
+# A base that was written by hand ends with a newline.
+git rev-parse HEAD >build/clang-tidy-base
+expect 0 "checked 1 of 51"
+
 touch raft/elsewhere.cpp
 expect 0 "NOTE: did not check raft/elsewhere.cpp"
