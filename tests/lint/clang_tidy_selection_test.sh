@@ -45,5 +45,13 @@ expect 0 "checked 1 of 51"
 git rev-parse HEAD >build/clang-tidy-base
 expect 0 "checked 1 of 51"
 
+# A commit that is made during a run is checked by the next run.
+mkdir bin
+printf '%s\n' '#!/bin/bash' "$(declare -f commit)" "echo 'int* pointer = 0;' >raft/58.cpp" commit >bin/clang-tidy-14
+chmod +x bin/clang-tidy-14
+PATH=$PWD/bin:$PATH expect 0 "checked 1 of 51"
+expect 1 raft/58.cpp
+: >raft/58.cpp
+
 touch raft/elsewhere.cpp
 expect 0 "NOTE: did not check raft/elsewhere.cpp"
