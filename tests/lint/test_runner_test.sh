@@ -50,6 +50,11 @@ expect "ci: raftarium; web: page; 0" .ci/run slow -R chromium
 expect "release: base_tests; 0" tests/run tests/web tests/raft/base
 grep -q "Left out without --slow: web/chromium" output || { cat output && status=1; }
 expect 0 tests/run -N
+mv output quick_tests
+for whole in tests ./tests/; do
+    expect 0 tests/run -N $whole tests/raft/base
+    diff quick_tests output || status=1
+done
 
 expect 2 tests/run -R no-such-test
 expect 2 tests/run tests/no-such-folder
