@@ -28,7 +28,7 @@ jobs:
       - name: Select the base commit for clang-tidy
         env:
           BASE: ${{ github.event.pull_request.base.sha || github.event.before }}
-        # A new branch or a force push has no usable base; tests/run then uses the parent commit.
+        # A new branch or a force push has no usable base; tests/lint/clang_tidy then chooses one.
         run: |
           if git cat-file -e "$BASE^{commit}" 2>/dev/null; then
             echo "RAFTARIUM_BASE=$BASE" >>"$GITHUB_ENV"
