@@ -259,6 +259,8 @@ testAll("every button in a lesson's header is visible, also under the pointer", 
   await visit(kLesson, {size: null, still: true});
   await waitForIdle();
   const looksOf = async button => {
+    // WebKit's driver returns a blank screenshot of an element.
+    if (name === 'webkit') return browser.send('/screenshot');
     const [id] = Object.values(button);
     return browser.send(`/element/${id}/screenshot`);
   };
