@@ -81,6 +81,15 @@ function showProgress(value) {
   if (label.textContent !== text) label.textContent = text;
 }
 
+// The decompressor is twice as large as this script. As a file of its own, it does not delay the
+// first page.
+async function loadDecompressor() {
+  if (!isStandalone) await runScript('xz.js').catch(() => {});
+  if (window['xz-decompress']) return;
+  reportMissingFile('xz.js');
+  throw new Error('xz.js did not load');
+}
+
 // Yields the parts that pack.py concatenated, each as soon as it is complete.
 async function* programParts() {
   try {
@@ -154,7 +163,8 @@ function fitText() {
 }
 
 // The id of the built-in lesson whose beginning the URL names, or undefined.
-const linkedLesson = /^#(lesson-[\w-]+)(&(lang|theme)=\w+)*$/.exec(location.hash)?.[1];
+const linkedLesson =
+    /^#(lesson-[\w-]+)(&lang=(en|zh)|&theme=(light|dark|projector))*$/.exec(location.hash)?.[1];
 
 // Shows the picture whose size is nearest to that of the canvas, until the program draws there.
 async function showStillPicture(stem, sizes) {
@@ -202,7 +212,9 @@ async function load() {
   showProgress(progressBar.value);
   const translations = chinese && !isStandalone ? fetchTranslations() : null;
   if (!await canRun()) return;
+  const decompressorLoaded = loadDecompressor();
   webgl = requestGpu();  // While the program downloads.
+  await decompressorLoaded;
   const parts = programParts();
   const nextPart = async () => (await parts.next()).value;
   await runScript(URL.createObjectURL(new Blob([await nextPart()], {type: 'text/javascript'})));

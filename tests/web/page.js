@@ -259,6 +259,8 @@ testAll("every button in a lesson's header is visible, also under the pointer", 
   await visit(kLesson, {size: null, still: true});
   await waitForIdle();
   const looksOf = async button => {
+    // WebKit's driver returns a blank screenshot of an element.
+    if (name === 'webkit') return browser.send('/screenshot');
     const [id] = Object.values(button);
     return browser.send(`/element/${id}/screenshot`);
   };
@@ -1110,6 +1112,7 @@ testAll('the web app, an exported HTML file and a SCORM package have the full li
                            'libc++', 'libc++abi', 'compiler-rt', 'xz-decompress']) {
     assert.match(sections.find(one => one.startsWith(`${component}\n`)) ?? '', /warrant/i, component);
   }
+  assert.match(licenses, /The JetBrains Mono Project Authors/);
   assert.ok(readFileSync(exportLessons('lessons.html')).includes(licenses));
   assert.ok(pageInZip(exportLessons('lessons.zip')).includes(licenses));
 });
@@ -1602,6 +1605,7 @@ testExtended('under a strict CSP, the error suggests a policy that works', async
 testExtended('a missing file is named', async () => {
   for (const [file, language, sentence] of [
     ['load.js', 'en', 'load.js is missing'], ['program.bin', 'en', 'program.bin did not load'],
+    ['xz.js', 'en', 'xz.js did not load'],
     ['program.bin', 'zh', 'program.bin 未能'], ['chinese.bin', 'zh', '（chinese.bin）加载失败']]) {
     await browser.go((await site({language, files: {[file]: null}})).url);
     await waitForText(sentence);
@@ -1655,6 +1659,18 @@ testExtended("the start page's text is requested once, before load.js has arrive
   }
 });
 
+testAll('the text and the still picture do not wait for the decompressor', async () => {
+  const there = await site({files: {'xz.js'() {}, 'frame.html': '<body>'}});
+  await browser.go(`${there.url}frame.html`);
+  // In an iframe, because the driver would wait for the page's scripts.
+  await run(() => { document.body.innerHTML = '<iframe src="./" width=360 height=560></iframe>'; });
+  await waitInPage('the picture', () => frames[0].document.querySelector('#still img').src);
+  assert.match(await run(() => frames[0].document.body.innerText), /Start the course/);
+  assert.equal(await run(() => 'xz-decompress' in frames[0]), false);
+  await run(() => document.body.replaceChildren());
+  there.close();
+});
+
 // Runs in the page. Returns the red channel of the still picture.
 function stillPixels(width, height) {
   const copy = Object.assign(document.createElement('canvas'), {width, height}).getContext('2d');
@@ -1682,6 +1698,7 @@ function tileMeans(values, width) {
 
 for (const [title, link, options] of [['the start page', '', {}],
                                       ['the start page with reduced motion', '', {still: true}],
+                                      ['a lesson for a projector', `${kLesson}&theme=projector`, {}],
                                       ['a dark Chinese lesson', `${kLesson}&lang=zh&theme=dark`, {}]]) {
   testAll(`while ${title} loads, it shows the progress and a still picture of its first frame`, async () => {
     const stopClock = () => { performance.now = () => 0; };
@@ -1705,6 +1722,17 @@ for (const [title, link, options] of [['the start page', '', {}],
     assert.ok(differing < used / 4, `${differing} tiles differ, and ${used} are not empty`);
   });
 }
+
+testAll('while another link loads, it shows only the progress', async () => {
+  for (const link of ['#open=sandbox', `${kLesson}&page=3`, `${kLesson}&theme=unknown`]) {
+    const {url, sendProgram} = await siteWithSlowProgram();
+    await browser.go(url + link);
+    await waitInPage('the progress', () => !progressBar.hidden && progressBar.position > 0.1);
+    assert.equal((await pageText()).trim(), 'Raftarium', link);
+    sendProgram();
+    await waitForStart();
+  }
+});
 
 testAll('a first visit downloads at most 2 MB', async () => {
   for (const [language, button, text] of [['en-US', kStartCourse, 'Three servers keep copies'],
