@@ -24,12 +24,13 @@ async function joinTabs() {
 
 // Stamps sort by time, and fit the 64 bits of a `WorkId`.
 const newStamp = () => Date.now() + String(Math.floor(Math.random() * 1e6)).padStart(6, '0');
-const partsOfKey = key => key.match(/^(.*) (\d+)$/).slice(1);
 
-// Returns `WorkRecord::version` (app/session/storage/work_store.h), or null for another kind of file.
-function versionOf(path, contents) {
-  if (!/\/work\/\d+\.raft$/.test(path)) return null;
-  return new TextDecoder().decode(contents.subarray(0, 200)).match(/"version":(\d+)/)?.[1];
+// Whether `file` has all that `other` has, by the versions in their `WorkRecord`s
+// (app/session/storage/work_store.h). Of two files without a record, either may stay.
+function supersedes(file, other) {
+  const versionsOf = ({contents}) =>
+      new TextDecoder().decode(contents.subarray(0, 200)).match(/"version":(\d+),"base":(\d+)/)?.slice(1) ?? [''];
+  return versionsOf(file).includes(versionsOf(other)[0]);
 }
 
 class FileStore {
@@ -91,13 +92,12 @@ class FileStore {
     newKeys.forEach((key, i) => contentsOf.set(key, read[i]));
 
     const found = new Map();
-    const rivals = [];
     for (const key of keys) {
-      const [path] = partsOfKey(key);
+      const path = key.slice(0, key.lastIndexOf(' '));
       const file = {key, contents: contentsOf.get(key)};
-      found.has(path) ? rivals.push(file) : found.set(path, file);
+      if (!found.has(path)) found.set(path, file);
+      else if (await this.#separate(found.get(path), file)) return this.#readChanges();
     }
-    if (rivals.length > 0 && await this.#separate(rivals, found)) return this.#readChanges();
     for (const path of new Set([...known.keys(), ...found.keys()])) {
       const hasNewerWrite = this.files.get(path) !== known.get(path) || this.#unwrittenPaths.has(path);
       if (hasNewerWrite || found.get(path)?.key === known.get(path)?.key) continue;
@@ -106,15 +106,15 @@ class FileStore {
     }
   }
 
-  // The first writer keeps a path, as on the desktop. Another version of a piece of work gets its
+  // If both have changes, the first writer keeps the path, as on the desktop. The second gets its
   // stamp as a new id, so all tabs reach the same result. Returns false if the database refuses.
-  #separate(rivals, firstByPath) {
-    return this.#transact('readwrite', store => rivals.map(({key, contents}) => {
-      const [path, stamp] = partsOfKey(key);
-      if (versionOf(path, contents) !== versionOf(path, firstByPath.get(path).contents))
-        store.put(contents, `${path.replace(/\d+\.raft$/, `${stamp}.raft`)} ${stamp}`);
-      return store.delete(key);
-    })).then(() => true, () => false);
+  #separate(first, second) {
+    return this.#transact('readwrite', store => {
+      if (supersedes(first, second)) return [store.delete(second.key)];
+      if (supersedes(second, first)) return [store.delete(first.key)];
+      const newKey = second.key.replace(/\d+\.raft (\d+)$/, '$1.raft $1');
+      return [store.put(second.contents, newKey), store.delete(second.key)];
+    }).then(() => true, () => false);
   }
 
   // Stores the files at `paths`, and any whose write has failed. `read` returns the contents of one,

@@ -442,6 +442,8 @@ void OpenAuthoringDialog(const View& view) {
     state.is_focus_pending = true;
     state.step_commands = view.app_state.step_commands();
     state.title.Set(view.app_state.title, view.ui.language);
+    state.as_lesson = RecordsAnswers(view.app_state.narration.kind);
+    state.in_one_language = false;
     state.path = view.app_state.default_save_path(".raft");
     // From the overview of a lecture, the dialog is opened to reword the slide.
     if (view.ui.IsOpen(Dialog::kEditSlides)) {

@@ -241,15 +241,15 @@ std::string RootClasses(const View& view) {
            (view.ViewState<HtmlPageState>().shows_text_view ? " shows-text" : "");
 }
 
-constexpr std::string_view kToastOfferKey = "previous-run";
+constexpr std::string_view kToastOfferKey = "toast-button";
 
 void WriteToast(const View& view, HtmlWriter& html) {
-    const std::optional<ReopenWork> offer = ToastOffer(view);
-    if (!offer) return AddAnnounced(view, html, "p", ToastText(view), "toast");
+    const ToastButton* const offer = ToastButtonOf(view);
+    if (offer == nullptr) return AddAnnounced(view, html, "p", ToastText(view), "toast");
     html.Open("p", {{"class", "toast"}});
     AddAnnounced(view, html, "span", ToastText(view));
-    if (html.Button(kToastOfferKey, view.Say(kToastOfferLabel))) {
-        view.PostIntent(*offer);
+    if (html.Button(kToastOfferKey, view.Say(offer->label))) {
+        view.PostIntent(offer->intent);
         view.ui.toast_text.clear();
     }
     html.Close();

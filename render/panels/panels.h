@@ -92,8 +92,7 @@ void DrawFocusedMessage(const View& view, const Rect& area);
 void DrawToast(const View& view, const Rect& area, bool at_top = false);
 // Returns the text that `DrawToast` shows, or "".
 [[nodiscard]] std::string ToastText(const View& view);
-// Returns what the toast's button does, if it has one, and the label of that button.
-[[nodiscard]] std::optional<ReopenWork> ToastOffer(const View& view);
-inline constexpr MsgId kToastOfferLabel = _("Reopen the previous run");
+// Returns the toast's button, or null if it has none.
+[[nodiscard]] const ToastButton* ToastButtonOf(const View& view);
 
 }  // namespace render::views

@@ -33,7 +33,7 @@ bool IsOfferPressed(const Rect& button) {
     ImGui::Begin("###toast", nullptr,
                  ImGuiWindowFlags_NoDecoration | ImGuiWindowFlags_NoBackground |
                      ImGuiWindowFlags_NoMove | ImGuiWindowFlags_NoFocusOnAppearing);
-    const bool is_pressed = InvisibleButtonAt("###previous-run", button);
+    const bool is_pressed = InvisibleButtonAt("###toast-button", button);
     ImGui::End();
     return is_pressed;
 }
@@ -54,18 +54,18 @@ std::string ToastText(const View& view) {
     return shows_notice ? view.translator.Say(notice.text) : "";
 }
 
-std::optional<ReopenWork> ToastOffer(const View& view) {
-    const auto& [text, work_id] = view.ui.previous_run_offer;
-    if (text.empty() || text != ToastText(view) || !view.shows_controls || !view.ui.dialogs.empty())
-        return std::nullopt;
-    return ReopenWork{work_id, /*is_in_place=*/true};
+const ToastButton* ToastButtonOf(const View& view) {
+    const std::string& text = view.ui.toast_button.toast_text;
+    const bool is_shown =
+        !text.empty() && text == ToastText(view) && view.shows_controls && view.ui.dialogs.empty();
+    return is_shown ? &view.ui.toast_button : nullptr;
 }
 
 void DrawToast(const View& view, const Rect& area, bool at_top) {
     if (HtmlLayoutOf(view) != HtmlLayout::kDrawn) return;
-    const std::optional<ReopenWork> offer = ToastOffer(view);
+    const ToastButton* const offer = ToastButtonOf(view);
     const bool is_clicked = ImGui::IsMouseClicked(ImGuiMouseButton_Left);
-    if (is_clicked && !offer) view.ui.toast_text.clear();
+    if (is_clicked && offer == nullptr) view.ui.toast_text.clear();
     ExpireToast(view);
     const std::string text = ToastText(view);
     if (text.empty()) return;
@@ -79,10 +79,10 @@ void DrawToast(const View& view, const Rect& area, bool at_top) {
     for (const std::string_view line : lines)
         half_size.x =
             std::max(half_size.x, canvas.MeasureText(line, style).x / 2 + theme.spacing.medium);
-    const Vec2 button_size{
-        canvas.MeasureText(view.Say(kToastOfferLabel), style).x + 2 * theme.spacing.medium,
-        2.2F * style.size};
-    if (offer) {
+    const char* const label = offer != nullptr ? view.Say(offer->label) : "";
+    const Vec2 button_size{canvas.MeasureText(label, style).x + 2 * theme.spacing.medium,
+                           2.2F * style.size};
+    if (offer != nullptr) {
         half_size = {std::max(half_size.x, button_size.x / 2 + theme.spacing.medium),
                      half_size.y + (button_size.y + style.size / 2) / 2};
     }
@@ -94,13 +94,13 @@ void DrawToast(const View& view, const Rect& area, bool at_top) {
         canvas.Text(at, line, style);
         at.y += style.size;
     }
-    if (!offer) return;
+    if (offer == nullptr) return;
     at.x -= button_size.x / 2;
     const Rect button{at, at + button_size};
     canvas.StrokeRect(button, theme.corner_radius, {style.color, theme.thin_stroke});
-    canvas.Text(button.center(), view.Say(kToastOfferLabel), style);
+    canvas.Text(button.center(), label, style);
     const bool is_pressed = IsOfferPressed(button);
-    if (is_pressed) view.PostIntent(*offer);
+    if (is_pressed) view.PostIntent(offer->intent);
     if (is_pressed || (is_clicked && !button.Contains(FromImgui(ImGui::GetMousePos()))))
         view.ui.toast_text.clear();
 }

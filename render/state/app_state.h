@@ -222,7 +222,7 @@ struct AppState {
     raft::LocalizedText undo_text{};
     raft::LocalizedText redo_text{};
     std::optional<RunKind> origin_kind{};  // Of the run that `Return` leads to, if there is one.
-    std::uint64_t sandbox_work_id = 0;     // Of the sandbox that the user has left; 0 if none.
+    std::uint64_t sandbox_work_id = 0;     // Of the latest sandbox of this window; 0 if none.
     // The error in a damaged file and a description of its readable part. Null unless the user has
     // yet to decide whether to open it.
     const raft::LocalizedText* damaged_file_error = nullptr;

@@ -153,6 +153,9 @@ struct Restart {};
 // none.
 struct Return {};
 
+// Shows the file of the script on screen. Its unsaved changes stay among the recent work.
+struct OpenSavedVersion {};
+
 // Shows recent work as it was left.
 struct ReopenWork {
     std::uint64_t work_id = 0;  // From `AppState`.
@@ -210,8 +213,8 @@ struct Quit {};
 using SessionIntent =
     std::variant<raft::sim::Command, RunCommandText, Play, Pause, StepForward, StepBack, StepEvents,
                  StepToNext, GoToTime, GoToEvent, ResolveDamagedFile, SetAutoSpeed, SetSpeed,
-                 OpenScenario, Restart, Return, ReopenWork, CancelJob, NarratorRequest, GoToSlide,
-                 GiveAnswer, WatchRun, ScrubPage, Quit>;
+                 OpenScenario, Restart, Return, ReopenWork, OpenSavedVersion, CancelJob,
+                 NarratorRequest, GoToSlide, GiveAnswer, WatchRun, ScrubPage, Quit>;
 
 // ---- Intents for the analyses (app/session/runs/analyses.cpp) ----
 

@@ -161,6 +161,13 @@ struct Confirmation {
     bool offers_save = false;  // Another button leads to saving the edited script.
 };
 
+// A button that the toast has for as long as its text is `toast_text`.
+struct ToastButton {
+    std::string toast_text{};
+    raft::MsgId label{};
+    Intent intent{};
+};
+
 // Why there is no link or QR code, if `UiState::link_base_url` and its default are empty.
 inline constexpr raft::MsgId kNoSiteAddress{
     raft::_("Enter the address of a Raftarium site in Settings first.")};
@@ -260,11 +267,7 @@ struct UiState {
     std::uint32_t today = 0;  // Days since 1970, which seed the mock exam. Set by the app.
     std::string palette_initial_text{};  // The text with which the palette opens.
     std::string toast_text{};  // A brief message, such as why a key did nothing; empty if none.
-    // While the toast has this text, it has a button that reopens that work.
-    struct PreviousRunOffer {
-        std::string toast_text{};
-        std::uint64_t work_id = 0;
-    } previous_run_offer{};
+    ToastButton toast_button{};
     bool needs_another_frame = false;              // Set by `DrawScreen` to request another frame.
     float tooltip_seconds_left = kTooltipSeconds;  // Tooltips are hidden at 0.
 

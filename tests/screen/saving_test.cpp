@@ -274,6 +274,51 @@ TEST_CASE("quitting: the question about an edit leads to saving it") {
     CHECK(window.Quit());
 }
 
+TEST_CASE("saving: the title and the kind that were saved stay for the next Save") {
+    Window window;
+    window.AddCaption("Start");
+    window.driver.PressWith(ImGuiKey_LeftCtrl, ImGuiKey_S);
+    window.Settle();
+    window.driver.PressWith(ImGuiKey_LeftCtrl, ImGuiKey_A);
+    window.driver.Type("Homework");
+    for (const char* const label : {"Lesson", "Save"}) window.Click(label);
+    const std::string path = window.workspace.work().file().path;
+    window.ui.view_state = {};
+    window.Save();
+    CHECK(window.ui.dialogs.empty());
+    CHECK(window.FileHas(path, "# title: Homework"));
+    CHECK(window.FileHas(path, "# lesson:"));
+    CHECK(window.Quit());
+}
+
+TEST_CASE("saving: neither one language nor the saved version takes the place of edits") {
+    Window window;
+    window.folder.Write("a.raft", "cluster 3\nsay \"One.\" zh \"Yi.\"\n");
+    window.workspace.Apply(views::OpenScenario{"a.raft"});
+    window.AddCaption("Two");
+    const session::WorkId id = window.workspace.work().id();
+    SUBCASE("one language") {
+        window.driver.PressWith(ImGuiKey_LeftCtrl, ImGuiKey_S);
+        window.Settle();
+        for (const char* const label : {"Englishonly", "Save"}) window.Click(label);
+        REQUIRE(window.asks());
+        window.Click("Replace");
+    }
+    SUBCASE("the saved version") {
+        for (const char* const path : {"figure-8", "a.raft"}) {
+            window.ui.toast_text.clear();
+            window.workspace.Apply(views::OpenScenario{path});
+            window.Settle();
+        }
+        CHECK(window.workspace.work().id() == id);
+        window.Click("Openthesavedversion");
+        CHECK(window.workspace.run().script().source_text == window.folder.Read("a.raft"));
+        window.Click("Reopenthepreviousrun");
+    }
+    CHECK(window.workspace.work().id() == id);
+    CHECK(window.workspace.work().has_unsaved_edit());
+}
+
 TEST_CASE("saving: a failure shows on every screen") {
     const auto check = [](Window& window) {
         for (const bool fails : {false, true}) {

@@ -635,13 +635,15 @@ testAll('two tabs that write the same work at once keep both versions', async ()
   const texts = await run(async () => {
     const tabs = [await FileStore.read(() => {}), await FileStore.read(() => {})];
     const write = (tab, id, version) =>
-        tab.write([`/test/work/${id}.raft`], () => new TextEncoder().encode(`"version":${version}`));
-    await Promise.all([write(tabs[0], 1, 10), write(tabs[1], 1, 11), ...tabs.map(tab => write(tab, 2, 20))]);
+        tab.write([`/test/work/${id}.raft`], () => new TextEncoder().encode(`"version":${version},"base":${id}0`));
+    // Both tabs change the first work, only one the next two, and none the last.
+    const versions = [[11, 12], [20, 21], [31, 30], [40, 40]];
+    await Promise.all(versions.flatMap((pair, i) => tabs.map((tab, j) => write(tab, i + 1, pair[j]))));
     await Promise.all(tabs.map(tab => tab.refresh()));
     return tabs.map(tab => [...tab.files].filter(([path]) => path.startsWith('/test/'))
-        .map(([, {contents}]) => new TextDecoder().decode(contents).slice(-2)).sort().join());
+        .map(([, {contents}]) => new TextDecoder().decode(contents).match(/\d+/)[0]).sort().join());
   });
-  assert.deepEqual(texts, ['10,11,20', '10,11,20']);
+  assert.deepEqual(texts, Array(2).fill('11,12,21,31,40'));
 });
 
 testAll('a lesson resumes after a reload', async () => {

@@ -124,22 +124,25 @@ struct ShownWork {
     const Work* work = nullptr;  // Only compared. Its id changes after a conflict.
 };
 
-// Offers the way back to work that has just been replaced, unless there is more to say.
-void ShowWorkToast(Workspace& workspace, views::UiState& ui) {
+// Says that reopened work differs from its file. Offers work that has just been replaced.
+void ShowWorkToast(Workspace& workspace, views::UiState& ui, bool has_returned) {
     const Work& work = workspace.script_work();
     const bool is_new = std::exchange(ui.view_state.Of<ShownWork>().work, &work) != &work;
     const WorkId previous_id = workspace.TakePreviousWork();
     if (ui.slide || ui.page != views::Page::kSession || !ui.dialogs.empty()) return;
-    if (is_new && ui.toast_text.empty() && !ui.in_present_mode && work.has_unsaved_edit() &&
-        !work.file().path.empty()) {
+    if (std::error_code error; is_new && !has_returned && ui.toast_text.empty() &&
+                               work.has_unsaved_edit() &&
+                               std::filesystem::exists(work.file().path, error)) {
         ui.toast_text = raft::FormatText(_("This has edits that are not yet saved in {file}."),
                                          {{"file", views::WithoutFolder(work.file().path)}})
                             .In(ui.language);
+        ui.toast_button = {ui.toast_text, _("Open the saved version"), views::OpenSavedVersion{}};
     }
     if (previous_id == 0) return;
     if (ui.toast_text.empty())
         ui.toast_text = _("Your previous run is in Menu > Recent work.").In(ui.language);
-    ui.previous_run_offer = {ui.toast_text, previous_id};
+    ui.toast_button = {ui.toast_text, _("Reopen the previous run"),
+                       views::ReopenWork{previous_id, /*is_in_place=*/true}};
 }
 
 struct ShownProfileNotice {
@@ -224,7 +227,7 @@ void FollowWorkspace(Workspace& workspace, views::UiState& ui) {
         ResetForScript(workspace, ui);
         if (!has_returned) IntroduceScript(workspace, ui, /*opened_by_user=*/previous_id != 0);
     }
-    ShowWorkToast(workspace, ui);
+    ShowWorkToast(workspace, ui, has_returned);
     NoteRestarts(workspace.saved_run(), ui);
     NoteProgress(workspace, ui);
     FollowSideRun(workspace, ui);
@@ -553,6 +556,8 @@ struct Dispatcher {
         if (const auto* const request = std::get_if<views::OpenScenario>(&intent))
             return Open(ForStudent(*request, ui));
         workspace.Apply(intent);
+        // The overview of the slides shows what Undo has done.
+        if (ui.IsOpen(views::Dialog::kEditSlides)) workspace.run().document().MarkNoticeOutdated();
         // The run itself is wanted, and not a tool that was open above it.
         if (std::holds_alternative<views::ReopenWork>(intent) && FollowOpenRuns(workspace, ui))
             ui.Open(views::Page::kSession);
@@ -631,6 +636,8 @@ struct Dispatcher {
             workspace.Notify({saved.error(), raft::sim::Tone::kBad});
             return false;
         }
+        // Another window that watches the file must see whose text it has.
+        workspace.recent().Flush();
         const raft::MsgId message =
             OmitsSteps(work.run().script().source_text, text)
                 ? _("Saved as {path}. It has this run, but not all steps of the script.")
@@ -638,6 +645,15 @@ struct Dispatcher {
         workspace.Notify({raft::FormatText(message, {{"path", raft::LocalizedText(path)}}),
                           raft::sim::Tone::kGood});
         return true;
+    }
+    // The same for a file that belongs to no work.
+    [[nodiscard]] bool SaveCopy(const std::string& typed_path, const std::string& text,
+                                const views::Intent& intent) const {
+        const std::string path = FullPath(typed_path, ".raft");
+        if (!MayWrite(path, intent)) return false;
+        const Result<Done> written = WriteFileAtomically(path, text);
+        ReportExport(workspace, ui, path, written);
+        return written.ok();
     }
 
     void Handle(views::Confirm /*intent*/) const {
@@ -770,17 +786,27 @@ struct Dispatcher {
             ui.toast_text = text.error().In(ui.language);
             return;
         }
-        if (share.only_language) text = InOneLanguage(text.value(), *share.only_language);
-        if (is_link) return ShareScriptLink(text.value(), 0, LinkMedium::kClipboard, ui);
-        Document& run = shared_run.document();
-        const bool is_saved = Save(workspace.saved_work(), share.path, text.value(), share);
+        const std::string shared_text =
+            share.only_language ? InOneLanguage(text.value(), *share.only_language) : text.value();
+        if (is_link) return ShareScriptLink(shared_text, 0, LinkMedium::kClipboard, ui);
+        const LoadedScript& script = shared_run.script();
+        const bool copies_lecture =
+            script.kind == RunKind::kLecture && FindScenario(script.path_or_id);
+        // A copy that lacks a language does not become the file of the user's script.
+        const bool is_export = shared_text != text.value() && !copies_lecture;
+        const bool is_saved = is_export
+                                  ? SaveCopy(share.path, shared_text, share)
+                                  : Save(workspace.saved_work(), share.path, shared_text, share);
         ui.toast_text = workspace.run().document().notice().text.In(ui.language);
         if (!is_saved) return;
         ui.Close(views::Dialog::kAuthoring);
-        // Later edits are meant for the copy, and not for the built-in lecture.
-        if (run.script().kind == RunKind::kLecture && FindScenario(run.script().path_or_id))
+        if (copies_lecture) {
+            // Later edits are meant for the copy, and not for the built-in lecture.
             workspace.Open(OpenScript(workspace.saved_work().file().path), Placement::kInPlace,
                            workspace.saved_run().narration().page);
+        } else if (!is_export) {
+            AdoptSavedHeader(workspace, shared_text);
+        }
     }
     void Handle(const views::SteerWhatIf& request) const { workspace.comparison().Steer(request); }
     void Handle(const views::ActOnDemo& act) const { DemoOf(ui)->Act(act.command); }

@@ -39,7 +39,7 @@ void Document::Reset(LoadedScript script, bool same_id) {
         raft::sim::History(initial_cluster_ ? *initial_cluster_ : raft::sim::Cluster(), limits_);
     runner_ = raft::sim::ScriptRunner(script_.script);
     ClearEventsAndUndo();
-    modified_ = has_edited_bookmarks_ = user_controls_timers_ = was_resumed_ = false;
+    modified_ = user_controls_timers_ = was_resumed_ = false;
     notice_ = {};
     script_problem_.reset();
     last_command_.clear();
@@ -461,8 +461,6 @@ void Document::OnCommand(const Command& command) {
         modified_ = true;
         runner_.IgnoreFailures(history_.branch());
     }
-    if (command.Is<raft::sim::SetBookmark, raft::sim::RemoveBookmark>())
-        has_edited_bookmarks_ = true;
     if (Unscheduled(command).Is<raft::sim::HoldTimers, raft::sim::ReleaseTimers>())
         user_controls_timers_ = true;
     Sync();

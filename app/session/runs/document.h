@@ -166,8 +166,6 @@ class Document {
     [[nodiscard]] const raft::sim::Event* FocusedEvent(bool paused);
     // A nonzero id, unique within the process. Opening a script or restarting assigns a new one.
     [[nodiscard]] std::size_t id() const { return id_; }
-    // Whether the user has set or removed a bookmark since the script began.
-    [[nodiscard]] bool has_edited_bookmarks() const { return has_edited_bookmarks_; }
     // Whether the user has acted on the cluster since the script began.
     [[nodiscard]] bool modified() const { return modified_; }
     // Whether this document was resumed from a saved session.
@@ -244,7 +242,6 @@ class Document {
 
     std::uint64_t text_hash_ = 0;
     std::uint64_t change_count_ = 0;
-    bool has_edited_bookmarks_ = false;
     bool modified_ = false;
     bool user_controls_timers_ = false;
     bool was_resumed_ = false;

@@ -23,11 +23,12 @@ namespace files = std::filesystem;
 
 constexpr std::string_view kRecordPrefix = "# work: ";
 
-// Calls `visit(name, field)` for each field. app/web/storage.js also reads "version".
+// Calls `visit(name, field)` for each field. app/web/storage.js also reads "version" and "base".
 template <class Record, class Visit>
 void VisitRecord(Record& record, const Visit& visit) {
     visit("id", record.id);
     visit("version", record.version);
+    visit("base", record.base_version);
     visit("used_at_ms", record.used_at_ms);
     visit("origin", record.origin_id);
     visit("kind", record.kind);
@@ -155,7 +156,7 @@ Result<WorkId> WorkStore::Write(WorkWrite write) const {
     WorkRecord& record = write.record;
     const std::optional<WorkRecord> stored = Find(record.id);
     const bool conflicts =
-        stored && stored->version != write.base_version && stored->version != record.version;
+        stored && stored->version != record.base_version && stored->version != record.version;
     if (conflicts && write.has_own_changes) record.id = RandomId();
     const std::string text = WithRecord(std::move(write.session_text), record);
     if (!conflicts || write.has_own_changes) {

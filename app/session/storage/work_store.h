@@ -43,8 +43,9 @@ struct WorkRecord {
     WorkId id = 0;
     // Changes with what the user has made, but not with the page or the time. It has no order.
     std::uint64_t version = 0;
-    std::uint64_t used_at_ms = 0;  // When it was last on screen, since 1970.
-    WorkId origin_id = 0;          // The work on top of which it is open.
+    std::uint64_t base_version = 0;  // What its window had last read or written.
+    std::uint64_t used_at_ms = 0;    // When it was last on screen, since 1970.
+    WorkId origin_id = 0;            // The work on top of which it is open.
     Kind kind = Kind::kRun;
     Effort effort = Effort::kNone;
     raft::LocalizedText title{};
@@ -63,9 +64,8 @@ struct WorkRecord {
 struct WorkWrite {
     WorkRecord record{};
     std::string session_text{};
-    std::uint64_t base_version = 0;  // The version from which this one was made.
-    bool has_own_changes = false;    // It has something that is neither in that nor in a file.
-    bool is_last = false;            // It is also written to last.raft.
+    bool has_own_changes = false;  // It has something that is neither in its base nor in a file.
+    bool is_last = false;          // It is also written to last.raft.
 };
 
 // The methods may be called from any thread and process.
@@ -82,8 +82,8 @@ class WorkStore {
     // Returns all records, the most recently used first.
     [[nodiscard]] std::vector<WorkRecord> List() const;
 
-    // Replaces the stored version if that is `write.base_version`. Otherwise another window has
-    // changed the work, and its version stays: a write with changes of its own then gets a new
+    // Replaces the stored version if that is the record's `base_version`. Otherwise another window
+    // has changed the work, and its version stays: a write with changes of its own then gets a new
     // id, and any other is skipped. Returns the id that the work has from now on.
     [[nodiscard]] Result<WorkId> Write(WorkWrite write) const;
 

@@ -634,7 +634,10 @@ bool HasAuthoredSteps(const Run& run) {
     const LoadedScript& script = run.script();
     if (script.saved_session)
         return script.saved_session->scenario_source.starts_with(kStoryPrefix);
-    return !RecordsAnswers(script.kind) && !script.source_text.empty() &&
+    if (RecordsAnswers(script.kind))
+        return !run.lesson().has_origin() &&
+               (script.is_edited_in_app || !script.user_file.path.empty());
+    return !script.source_text.empty() &&
            (script.is_edited_in_app ||
             CountLines<sim::Question, sim::SlideTitle>(script.script) > 0);
 }
@@ -746,6 +749,10 @@ Result<Done> AddToLecture(Workspace& workspace, const views::AddToLecture& reque
         workspace.NarrateLaterScripts();
         workspace.Reopen(request.work_id, Placement::kInPlace);
         workspace.FinishWork();
+        // Its file may have changed while it was closed.
+        if (auto file = LoadScript(workspace.work().file().path); file.ok())
+            workspace.ReloadScript(std::move(file.value()));
+        workspace.FinishWork();
         if (workspace.work().id() != request.work_id || !IsOwnLecture(workspace.run().script()))
             return Error{_("This lecture can no longer be opened.")};
     }
@@ -757,11 +764,25 @@ Result<Done> AddToLecture(Workspace& workspace, const views::AddToLecture& reque
                        is_new ? raft::MsgId() : _("An example was added."));
 }
 
+void AdoptSavedHeader(Workspace& workspace, const std::string& text) {
+    Work& work = workspace.saved_work();
+    const LoadedScript& script = work.run().script();
+    auto saved = EditedScript(SplitLines(text));
+    if (!saved.ok() || (saved.value().title.english() == script.title.english() &&
+                        RecordsAnswers(saved.value().kind) == RecordsAnswers(script.kind)))
+        return;
+    if (&work != &workspace.script_work() || work.run().has_given_answers())
+        return work.NoteThatFileMayHaveMore();
+    workspace.Edit(std::move(saved.value()), work.run().narration().page,
+                   _("The title or the kind of the script was changed."));
+    workspace.FinishWork();
+    work.MarkSaved(work.file());
+}
+
 Result<std::string> AuthoredScriptText(const Run& run, const std::string& title, bool as_lesson,
                                        KeptBranches kept) {
     const LoadedScript& open_script = run.script();
-    const bool is_unchanged = !open_script.source_text.empty() && !run.document().modified() &&
-                              !run.document().has_edited_bookmarks();
+    const bool is_unchanged = !open_script.source_text.empty() && !run.has_actions();
     auto script_in_lines =
         is_unchanged ? Result<ScriptInLines>(ScriptInLines{SplitLines(open_script.source_text)})
                      : RunInLines(run, kept);

@@ -122,10 +122,14 @@ void ResumeWork(LoadedScript& script, const WorkRecord& record) {
     const std::string scenario = script.saved_session->scenario_source;
     ResumeSession(script, /*is_trusted=*/true);
     script.is_edited_in_app = record.source == kStoryPrefix;
-    if (!script.saved_session && !script.user_file.path.empty()) return;
-    if (!script.saved_session)
-        script.path_or_id = script.is_edited_in_app ? scenario : record.source;
-    if (raft::Fnv1a(script.source_text) == record.file.text_hash) script.user_file = record.file;
+    if (script.saved_session) return;
+    script.path_or_id = script.is_edited_in_app ? scenario : record.source;
+    if (raft::Fnv1a(script.source_text) != record.file.text_hash) return;
+    script.user_file = record.file;
+    // The source may be relative to another working directory.
+    if (std::error_code error; !script.is_edited_in_app && !FindScenario(record.source) &&
+                               std::filesystem::exists(record.file.path, error))
+        script.path_or_id = record.file.path;
 }
 
 }  // namespace app::session

@@ -70,6 +70,8 @@ void RecentWork::Trim(const std::vector<Work*>& open) {
     for (const Work* const work : dropped) {
         if (work->needs_autosave() || std::ranges::count(pending_, work, &PendingWrite::work) > 0)
             Flush();
+        // While saving fails, memory is the only place that has it.
+        if (store_ && work->needs_autosave() && work->effort() != Effort::kNone) continue;
         works_.erase(std::ranges::find(works_, work, &std::unique_ptr<Work>::get));
     }
 }
@@ -146,13 +148,12 @@ void RecentWork::BeginSave() {
         pending_.back().write.is_last = *work == *last;
     }
     if (pending_.empty()) return;
-    background_save_.Begin([this] {
-        Result<Done> all = Done{};
+    background_save_.Begin([this]() -> Result<Done> {
         for (PendingWrite& pending : pending_) {
             pending.result = store_->Write(std::move(pending.write));
-            if (!pending.result.ok()) all = Error{pending.result.error()};
+            if (!pending.result.ok()) return Error{pending.result.error()};
         }
-        return all;
+        return Done{};
     });
 }
 

@@ -202,6 +202,11 @@ Result<Done> FollowLink(Workspace& workspace, const Link& link, LoadedScript scr
         jobs.SetStatus({.description = _("Opening the link")});
     };
     const bool stops_at_page = link.page > 0 || !link.HasTargetPosition();
+    // Without its pages, a lesson is an ordinary run, which must not replace the user's attempt.
+    if (!stops_at_page) {
+        destination.work.reset();
+        script.homework = {};
+    }
     Opening opening{std::make_unique<Run>(Document({}, nullptr), stops_at_page),
                     std::move(destination)};
     Run& run = *opening.run;

@@ -91,6 +91,7 @@ Effort Work::effort() const {
 WorkRecord Work::Record() const {
     return {.id = id_,
             .version = version_,
+            .base_version = base_version_,
             .used_at_ms = used_at_ms_,
             .origin_id = origin_id_,
             .kind = RecordKindOf(*run_),
@@ -175,18 +176,13 @@ void Work::UndoOrRedoEdit(bool redo) {
     UndoStep step = std::move(steps.back());
     steps.pop_back();
     step.run = ExchangeRun(std::move(step.run));
+    // The edit may be on another page than the one on screen.
+    run_->document().SetNotice(
+        {.text = raft::FormatText(redo ? _("Redone: {step}") : _("Undone: {step}"),
+                                  {{"step", step.text}}),
+         .is_user_response = true});
     (redo ? edits_ : undone_edits_).push_back(std::move(step));
     run_->document().Pause();
-    run_->jobs().RunInitialSlices();
-}
-
-void Work::AllowUndoTo(LoadedScript saved) {
-    if (saved_text_hash_ != 0) return;
-    auto run = std::make_unique<Run>(Document({}, nullptr), /*narrates=*/true);
-    run->Begin(std::move(saved));
-    saved_content_ = run->content();
-    saved_text_hash_ = saved_content_->text_hash;
-    edits_.insert(edits_.begin(), {std::move(run), _("The steps in the file were edited.")});
 }
 
 // ---- The user's file ----
@@ -244,21 +240,24 @@ bool Work::IsSupersededBy(const WorkRecord& stored) const {
 WorkWrite Work::BeginAutosave() {
     const bool matches_file = !file_.path.empty() && !has_unsaved_changes();
     // Two windows that have read the same text from the file agree on its version.
-    if (has_changed_since_version()) version_ = matches_file ? file_.text_hash : RandomId();
+    if (has_changed_since_version())
+        version_ = matches_file ? file_.text_hash ^ raft::Fnv1a(file_.path) : RandomId();
     version_content_ = run_->content();
     version_file_ = file_;
     stored_revision_ = run_->revision();
     is_kept_ = true;
     const LoadedScript& script = run_->script();
     const bool is_read_from_file = matches_file && script.user_file == file_;
-    // A lecture outlasts its file, of which a browser has only a temporary copy.
-    const bool embeds_script = IsOwnLecture(script) && !script.path_or_id.starts_with(kStoryPrefix);
+    // A run on a page is resumed from its script, whose file may have changed or be gone by then.
+    const bool is_on_page = IsOwnLecture(script) || run_->lesson().homework().page > 0;
+    const bool embeds_script = is_on_page && !RecordsAnswers(script.kind) &&
+                               !script.source_text.empty() && !FindScenario(script.path_or_id) &&
+                               !script.path_or_id.starts_with(kStoryPrefix);
     return {
         .record = Record(),
         .session_text = SessionText(
             *run_,
             {.source = embeds_script ? FormatLink({.embedded_script = script.source_text}) : ""}),
-        .base_version = base_version_,
         .has_own_changes = version_ != base_version_ && !is_read_from_file};
 }
 

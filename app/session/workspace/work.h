@@ -55,8 +55,6 @@ class Work {
     void UndoOrRedoEdit(bool redo);
     // Call after an action, which Redo would discard.
     void ForgetUndoneEdits() { undone_edits_.clear(); }
-    // Lets Undo return to `saved`, the script in the file, if the edits since are no longer known.
-    void AllowUndoTo(LoadedScript saved);
 
     // ---- The user's file ----
 

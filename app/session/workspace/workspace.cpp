@@ -83,7 +83,8 @@ void Workspace::Show(Work& next, Placement placement) {
         run().document().Pause();
         run().lesson().narrator().SetRunning(false);
         // A side run is resumed through its page, even if that is the first.
-        if (!IsScript(&next) && IsScript(&work())) work().Keep();
+        if (!IsScript(&next) && IsScript(&work()) && !run().is_unchanged_since_link())
+            work().Keep();
         next.SetOrigin(work().is_storable() ? work().id() : work().origin_id());
     } else {
         if (&work() != &next) ReturnToScript();

@@ -191,6 +191,7 @@ struct Workspace::IntentHandler {
         workspace.run().document().Pause();
     }
     void operator()(views::Restart /*intent*/) const { workspace.Restart(); }
+    void operator()(views::OpenSavedVersion /*intent*/) const { workspace.OpenSavedVersion(); }
     void operator()(views::Return /*intent*/) const { workspace.Return(); }
     void operator()(const views::ReopenWork& request) const {
         workspace.Reopen(request.work_id,

@@ -48,8 +48,17 @@ Result<Done> Workspace::StepOpening(const std::function<void(JobQueue&)>& step) 
 void Workspace::ShowLoaded(std::unique_ptr<Run> next, const Destination& to) {
     using enum Destination::Change;
     LeaveRun();
-    if (!to.work && to.change == kNone)
-        return Show(recent_->Add(std::make_unique<Work>(std::move(next))), to.placement);
+    if (!to.work && to.change == kNone) {
+        Show(recent_->Add(std::make_unique<Work>(std::move(next))), to.placement);
+        if (work().file().path.empty()) return;
+        // The user may have expected the unsaved changes to this file.
+        const std::vector<WorkRecord> all = recent_->List();
+        const auto other = std::ranges::find_if(all, [&](const WorkRecord& record) {
+            return record.id != work().id() && record.file.path == work().file().path;
+        });
+        if (other != all.end() && other->has_unsaved_changes) previous_work_id_ = other->id;
+        return;
+    }
     Work* const target = to.work ? recent_->Find(to.work->id) : &script_work();
     if (target != nullptr) ReturnTo(*target);
     // The record is from the store, and not from this window's memory.
@@ -89,12 +98,20 @@ void Workspace::Load(LoadedScript script, Destination destination, std::size_t p
 
 // ---- Which work a script continues ----
 
-// Whether `script`, the changed file of `work`, may take its place. What was made in the window
-// stays if other work seems to have been saved over its file.
-static bool MayReload(const WorkRecord& work, const LoadedScript& script) {
+static bool HasText(const WorkRecord& work, const UserFile& file) {
+    return work.file.path == file.path && work.file.text_hash == file.text_hash;
+}
+
+// Whether `file`, the changed file of `work`, may take its place. A recorded run is never replaced,
+// and a script is not if other work has been saved over its file.
+static bool MayReload(const WorkRecord& work, const UserFile& file,
+                      const std::vector<WorkRecord>& all) {
     if (work.has_unsaved_changes) return false;
-    if (work.source == kStoryPrefix) return work.title.english() == script.title.english();
-    return work.effort < Effort::kOwnRun || work.kind == WorkRecord::Kind::kOwnLecture;
+    if (work.effort < Effort::kOwnRun) return true;
+    return (work.kind == WorkRecord::Kind::kOwnLecture || work.source == kStoryPrefix) &&
+           std::ranges::none_of(all, [&](const WorkRecord& other) {
+               return other.id != work.id && HasText(other, file);
+           });
 }
 
 std::optional<WorkRecord> Workspace::WorkWithScript(const LoadedScript& script) const {
@@ -102,18 +119,15 @@ std::optional<WorkRecord> Workspace::WorkWithScript(const LoadedScript& script) 
     if (script.is_edited_in_app || (file.path.empty() && !IsOwnLecture(script)))
         return std::nullopt;
     const std::uint64_t text_hash = TextHashOf(script);
-    for (const WorkRecord& record : recent_->List()) {
-        if (file.path.empty()) {
-            if (record.kind == WorkRecord::Kind::kOwnLecture && record.text_hash == text_hash)
-                return record;
-        } else if (record.file.path == file.path) {
-            if (record.file.text_hash != file.text_hash
-                    ? MayReload(record, script)
-                    : !record.has_unsaved_changes || record.effort == Effort::kUnsavedEdit)
-                return record;
-        }
-    }
-    return std::nullopt;
+    const std::vector<WorkRecord> all = recent_->List();
+    const auto found = std::ranges::find_if(all, [&](const WorkRecord& record) {
+        if (file.path.empty())
+            return record.kind == WorkRecord::Kind::kOwnLecture && record.text_hash == text_hash;
+        if (HasText(record, file))
+            return !record.has_unsaved_changes || record.effort == Effort::kUnsavedEdit;
+        return record.file.path == file.path && MayReload(record, file, all);
+    });
+    return found == all.end() ? std::nullopt : std::optional(*found);
 }
 
 std::optional<WorkRecord> Workspace::RestoreAttempt(LoadedScript& lesson) const {
@@ -161,7 +175,7 @@ void Workspace::Open(OpenedScript opened, Placement placement, std::size_t page)
     if (has_file && to.work && to.work->has_unsaved_changes) {
         Reopen(to.work->id, placement);
         FinishWork();
-        if (work().id() == to.work->id) return work().AllowUndoTo(std::move(script));
+        if (work().id() == to.work->id) return;
         to.work.reset();  // Its autosave is damaged, which must not keep the file from opening.
     }
     // Reopening a teacher's lesson resumes it.
@@ -200,6 +214,13 @@ void Workspace::Reopen(WorkId id, Placement placement) {
     Load(std::move(*script), {placement, std::move(record)});
 }
 
+void Workspace::OpenSavedVersion() {
+    OpenedScript opened = OpenScript(script_work().file().path);
+    auto* const script = std::get_if<LoadedScript>(&opened);
+    if (script == nullptr || script->saved_session) return Open(std::move(opened));
+    Load(std::move(*script), {Placement::kInPlace});
+}
+
 void Workspace::Edit(LoadedScript script, std::size_t page, raft::LocalizedText step) {
     NarrateLaterScripts();
     Load(std::move(script),
@@ -229,7 +250,7 @@ FileChange Workspace::ReloadScript(LoadedScript script) {
                                  ? current.has_unsaved_edit() ||
                                        current.run().has_given_answers() ||
                                        current.run().document().modified()
-                                 : !MayReload(current.Record(), script);
+                                 : !MayReload(current.Record(), script.user_file, recent_->List());
     if (has_changes || (&work() != &current && run().has_actions())) {
         current.deferred_reload() = std::move(script);
         return FileChange::kDeferred;
@@ -252,7 +273,9 @@ void Workspace::Restart() {
         if (const auto rewind = jobs.Parse("goto start")) jobs.Do(*rewind);
         return;
     }
-    script.homework = {.lesson_text = script.homework.lesson_text};
+    script.homework = {};
+    if (RecordsAnswers(script.kind))
+        script.homework.lesson_text = raft::course::NormalizeLineEndings(script.source_text);
     // The user's own script keeps its identity, and its actions or answers become other work. A
     // file to which actions were saved stays with those.
     const bool has_own_file = !script.user_file.path.empty() && script.user_file == current.file();

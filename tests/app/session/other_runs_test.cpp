@@ -166,6 +166,39 @@ TEST_CASE("other runs: the actions in a scene are recent work, however the scene
     }
 }
 
+TEST_CASE("other runs: a script resumes with its own text, whatever has become of its first file") {
+    const TempDir folder;
+    const std::string text = "cluster 3\nsay \"Mine.\"\n";
+    folder.Write("a.raft", text);
+    auto first = session::StartWorkspace({.file = folder.At("a.raft")}, folder.last());
+    first.value().Narrate();
+    REQUIRE(first.value().work().SaveAs(folder.At("b.raft"), text).ok());
+    first.value().Flush();
+    folder.Write("a.raft", "cluster 5\nsay \"Other.\"\n");
+    CHECK(session::StartWorkspace({}, folder.last()).value().run().script().source_text == text);
+}
+
+TEST_CASE("other runs: a link neither replaces an attempt at a lesson nor counts as work") {
+    session::Workspace workspace(ScriptOf("cluster 5\n"));
+    Open(workspace, std::string("#") + kLesson + "&page=end");
+    workspace.Apply(views::NarratorRequest{views::NarratorRequest::Kind::kBack});
+    const session::WorkId id = workspace.work().id();
+    const auto answer_count = workspace.run().lesson().homework().answers.size();
+    REQUIRE(answer_count > 0);
+    views::UiState ui;
+    OpenLink(workspace, ui, std::string("#") + kLesson + "&at=100ms", {.is_for_student = true});
+    Type(workspace, "put mine 1");
+    CHECK(workspace.work().effort() == session::Effort::kOwnRun);
+    Reopen(workspace, id);
+    CHECK(workspace.run().lesson().homework().answers.size() == answer_count);
+
+    Open(workspace,
+         session::FormatLink(
+             {.embedded_script = "slide \"A\"\nsay \"B\"\n", .page = 1, .in_side_run = true}));
+    REQUIRE(workspace.origin() != nullptr);
+    CHECK_FALSE(workspace.script_work().is_storable());
+}
+
 TEST_CASE("other runs: a saved session remembers why its script stopped early") {
     session::Workspace workspace(ScriptOf("run 20ms\nexpect leader S3\nrun 1s\n"));
     workspace.saved_run().document().FinishScript();

@@ -64,7 +64,7 @@ class Model {
 
     void Step() {
         Window& window = windows_[random_.Below(2)];
-        const std::uint64_t choice = random_.Below(window.id == 0 ? 3 : 16);
+        const std::uint64_t choice = random_.Below(window.id == 0 ? 3 : 17);
         INFO("window ", &window - windows_.data(), ", choice ", choice);
         if (choice == 0 || items_.empty()) {
             Create(window);
@@ -84,7 +84,9 @@ class Model {
             if (choice == 11 || choice == 12) Save(window);
             if (choice == 13) OpenFile(window);
             if (choice == 14) PollFile(window);
-            if (choice == 15) window.workspace->Apply(views::Restart{});
+            if (choice == 15 && !window.workspace->work().deferred_reload())
+                window.workspace->Apply(views::Restart{});
+            if (choice == 16) ChangeFileElsewhere(window.item.file);
         }
         window.workspace->FinishWork();
         window.workspace->Flush();
@@ -150,6 +152,7 @@ class Model {
     void Edit(Window& window) {
         // Adding to a lecture takes its newest version.
         if (window.item.is_lecture && items_.at(window.id) != window.item) Shows(window, window.id);
+        if (FollowsFile(window)) Reloads(window);
         const Words word = "w" + std::to_string(++word_count_) + "w";
         AddWord(window, word);
         Item item = window.item;
@@ -169,7 +172,7 @@ class Model {
         session::Work& work = window.workspace->work();
         Item item = window.item;
         const std::string text = AuthoredScriptText(work.run(), "", false).value();
-        if (item.file.empty()) {
+        if (item.file.empty() || random_.Below(6) == 0) {
             item.file = std::to_string(++counter_) + ".raft";
         } else {
             REQUIRE(work.SuggestedPath() == folder_.At(item.file));
@@ -181,11 +184,19 @@ class Model {
         files_[item.file] = item.file_words = item.words;
         Changes(window, item);
     }
+    void ChangeFileElsewhere(const std::string& file) {
+        if (file.empty()) return;
+        const Words word = "w" + std::to_string(++word_count_) + "w";
+        folder_.Write(file, folder_.Read(file) + "say \"" + word + "\"\n");
+        files_.at(file) += word;
+    }
     // Opening a file shows its work, also with unsaved edits.
     void OpenFile(Window& window) {
         const Item& stored = items_.at(window.id);
         const auto has_file = [&](const auto& other) { return other.second.file == stored.file; };
-        if (stored.file.empty() || std::ranges::count_if(items_, has_file) > 1) return;
+        if (stored.file.empty() || std::ranges::count_if(items_, has_file) > 1 ||
+            files_.at(stored.file) != stored.file_words)
+            return;
         window.workspace->Apply(views::OpenScenario{folder_.At(stored.file)});
         Shows(window, window.id);
     }
@@ -195,8 +206,20 @@ class Model {
         const auto script = session::LoadScript(window.workspace->watched_path());
         const bool is_reloaded =
             window.workspace->ReloadScript(script.value()) == session::FileChange::kReloaded;
-        REQUIRE(is_reloaded == (files_.at(item.file) != item.words));
-        if (!is_reloaded) return;
+        REQUIRE(is_reloaded == FollowsFile(window));
+        if (is_reloaded) Reloads(window);
+    }
+    // A lecture follows its file, unless another item has been saved over that.
+    [[nodiscard]] bool FollowsFile(const Window& window) const {
+        const Item& item = window.item;
+        return item.is_saved() && files_.at(item.file) != item.words &&
+               std::ranges::none_of(items_, [&](const auto& other) {
+                   return other.first != window.id && other.second.file == item.file &&
+                          other.second.file_words == files_.at(item.file);
+               });
+    }
+    void Reloads(Window& window) {
+        Item& item = window.item;
         const bool is_newest = items_.at(window.id) == item;
         window.undo.push_back(item.words);
         item.words = item.file_words = files_.at(item.file);
