@@ -32,7 +32,9 @@ raft::LocalizedText SummaryOfWork(const Run& run) {
     for (auto action = actions.rbegin(); action != actions.rend() && lines.size() < kActionsMax;
          ++action) {
         const raft::sim::Command& command = (*action)->command;
-        if (!IsAction(command) || command.Is<raft::sim::ReleaseTimers>()) continue;
+        if (KindOf(command) != raft::sim::CommandKind::kAction ||
+            command.Is<raft::sim::HoldTimers, raft::sim::ReleaseTimers>())
+            continue;
         std::string line = raft::sim::Print(command);
         if (line.size() > kActionBytesMax) line = line.substr(0, line.find(' ')) + " …";
         lines.insert(lines.begin(), std::move(line));
