@@ -65,8 +65,10 @@ class FileStore {
     const transaction = this.#database.transaction('files', mode);
     const requests = use(transaction.objectStore('files'));
     transaction.commit();
-    await new Promise((oncomplete, onabort) => Object.assign(transaction, {oncomplete, onabort}));
-    return requests.map(request => request.result);
+    const completed = new Promise((oncomplete, onabort) => Object.assign(transaction, {oncomplete, onabort}));
+    // Chromium 156 completes a committed transaction before it has read a large value.
+    const [, ...results] = await Promise.all([completed, ...requests.map(resultOf)]);
+    return results;
   }
 
   close() {

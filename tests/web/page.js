@@ -630,6 +630,14 @@ if (name === 'chromium') {
   });
 }
 
+testAll('a large stored file is read again', async () => {
+  await visit(kMoment);
+  assert.equal(await run(async () => {
+    await store.write(['/test/large'], () => new Uint8Array(500_000).map(() => Math.random() * 256));
+    return (await FileStore.read(() => {})).files.get('/test/large').contents.length;
+  }), 500_000);
+});
+
 testAll('two tabs that write the same work at once keep both versions', async () => {
   await visit(kMoment);
   const texts = await run(async () => {
