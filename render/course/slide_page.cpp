@@ -327,6 +327,11 @@ void DrawEditButtons(const View& view, OverviewState& state, Rect& area) {
     };
     const auto undo = [&] { Perform(view, Action::kUndo); };
     if (ImGui::IsKeyChordPressed(ImGuiMod_Ctrl | ImGuiKey_Z)) undo();
+    if (ImGui::IsKeyChordPressed(ImGuiMod_Ctrl | ImGuiKey_Y) ||
+        ImGui::IsKeyChordPressed(ImGuiMod_Ctrl | ImGuiMod_Shift | ImGuiKey_Z))
+        Perform(view, Action::kRedo);
+    const auto save = [&] { view.PostIntent(ShareScript{app_state.default_save_path(".raft")}); };
+    if (ImGui::IsKeyChordPressed(ImGuiMod_Ctrl | ImGuiKey_S)) save();
     const bool is_narrow = IsPhoneWidth(WindowSize().x, view.theme.scale);
     DrawButtonRow(view, _("The shaded slides are one example. Drag it to move it."),
                   {{"###earlier", _("Earlier"), edit(Kind::kMove, state.example_begin - 1),
@@ -336,8 +341,7 @@ void DrawEditButtons(const View& view, OverviewState& state, Rect& area) {
                    {"###delete", is_narrow ? _("Delete") : _("Delete example"),
                     edit(Kind::kDelete, 0), has_example && starts.size() > 1},
                    {"###undo", _("Undo"), undo, !app_state.undo_text.empty()},
-                   {"###save", _("Save"),
-                    [&] { view.PostIntent(ShareScript{app_state.default_save_path(".raft")}); }}},
+                   {"###save", _("Save"), save}},
                   area);
     DrawSlideButtons(view, slide, area);
 }

@@ -83,8 +83,11 @@ void DescribeAddToLectureDialog(Form& form) {
           "its actions or captions."));
     AddToLecture& request = dialog.request;
     for (const RecentItem& lecture : dialog.own_lectures) {
-        if (form.Choice(ChoiceKind::kOneOf, lecture.title, lecture.work_id == request.work_id,
-                        {.note = lecture.file_name, .has_own_line = true}))
+        if (form.Choice(
+                ChoiceKind::kOneOf, lecture.title, lecture.work_id == request.work_id,
+                {.note = form.view.translator.Say(lecture.summary) + " · " + lecture.used_at +
+                         (lecture.file_name.empty() ? "" : " · " + lecture.file_name),
+                 .has_own_line = true}))
             request.work_id = lecture.work_id;
     }
     for (std::size_t i = 0; i < dialog.new_lecture_titles.size(); ++i) {

@@ -137,6 +137,8 @@ TEST_CASE("authoring: the mouse adds a run to a lecture, moves it, deletes it an
     // Undo ends with the first version of the lecture.
     CHECK(workspace.run().narration().page == count - 2);
     CHECK(workspace.undo_text().empty());
+    driver.PressWith(ImGuiKey_LeftCtrl, ImGuiKey_Y);
+    CHECK(workspace.undo_text().english() == "An example was moved.");
 }
 
 TEST_CASE("scenarios: typing searches at once, and an exact title opens that scenario") {

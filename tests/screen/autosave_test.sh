@@ -7,7 +7,7 @@ set -uo pipefail
 program=$1
 . "$(dirname "$0")/window.sh"
 state=$folder/state/raftarium
-mkdir -p "$state"
+mkdir -p "$state/work"
 echo '{"start-page": false}' >"$settings"
 
 # press X : clicks at every height where a centered dialog can have a button at X.
@@ -16,11 +16,16 @@ press() {
         xdotool mousemove "$1" "$y" sleep 0.08 click 1 sleep 0.08
     done
 }
-# kept_as FILE ORIGINAL : the saved file exists and equals the original.
-kept_as() { cmp -s "$state/$1" "$folder/$2"; }
-is_kept() {
-    for file in "$state"/*.raft; do cmp -s "$file" "$folder/$1" && return; done
-    false
+# store FILE : makes it the autosave of the work 7, and the last session.
+store() { tee "$saved" <"$folder/$1" >"$state/work/7.raft"; }
+is_kept() { cmp -s "$state/work/7.raft" "$folder/$1"; }
+has_new_work() { grep -q "$1" "$state"/work/??*.raft; }
+# Whether the program uses no CPU time for half a second, as while it waits for an answer.
+is_idle() {
+    local before
+    before=$(cut -d' ' -f14,15 "/proc/$window/stat")
+    sleep 0.5
+    [ "$(cut -d' ' -f14,15 "/proc/$window/stat")" = "$before" ]
 }
 # Opens a scenario, and crashes a server in it.
 play_lesson() {
@@ -31,6 +36,7 @@ play_lesson() {
 # long SECONDS : prints a session that is slow to replay, without the end marker.
 long() {
     echo "# raftarium session"
+    echo '# work: {"id":7,"version":1}'
     echo "# title: Long"
     echo "cluster 7"
     echo "load 200/s"
@@ -39,30 +45,30 @@ long() {
 
 # A replay that is cancelled, and a lesson after it.
 { long 2000; echo "# end"; } >"$folder/long"
-cp "$folder/long" "$saved"
+store long
 open_window
 press 990
 play_lesson
 is_kept long || fail "the session whose replay was cancelled is lost"
 end_by TERM
-rm "$state"/*.raft
+rm "$state"/work/*.raft
 
 # A replay that fails near its end: the file is preserved, and the user can keep the valid part.
 { long 20; echo "crash S2"; echo "crash S2"; echo "# end"; } >"$folder/damaged"
-cp "$folder/damaged" "$saved"
+store damaged
 open_window
-wait_for "damaged-1.raft" kept_as damaged-1.raft damaged
+wait_for "the replay to fail" is_idle
 say Escape
 play_lesson
 end_by HUP
 cp "$folder/damaged" "$saved"
 open_window
-wait_for "damaged-2.raft" kept_as damaged-2.raft damaged
+wait_for "the replay to fail" is_idle
 press 990
-wait_for "the good part" kept '^load 200/s$'
+wait_for "the good part" has_new_work '^load 200/s$'
 say 3 c
 wait_for "the good part to go on" kept '^crash S3$'
 kept '^load 200/s$' || fail "what goes on is not the good part"
-kept_as damaged-1.raft damaged || fail "damaged-1.raft is lost"
+is_kept damaged || fail "the damaged autosave is lost"
 kill_window
 exit 0

@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "app/session/scripts/scenarios.h"
+#include "app/session/workspace/authoring.h"
 #include "app/session/workspace/open_script.h"
 #include "render/state/html_state.h"
 #include "tests/app/session_fixtures.h"
@@ -317,6 +318,38 @@ TEST_CASE("saving: neither one language nor the saved version takes the place of
     }
     CHECK(window.workspace.work().id() == id);
     CHECK(window.workspace.work().has_unsaved_edit());
+}
+
+TEST_CASE("saving: a scenario that the user has changed and captioned runs to its end") {
+    for (const char* const id : {"first-election", "leader-crash", "figure-8"}) {
+        CAPTURE(id);
+        Window window(id);
+        for (const char* const line : {"timeout S1", "crash S3"}) window.Do(line);
+        window.AddCaption("Mine");
+        window.Save();
+        (void)PlayedToEnd(window.folder.Read(window.workspace.work().file().path));
+    }
+}
+
+TEST_CASE("saving: it asks if rewording has dropped a comment") {
+    Window window;
+    window.folder.Write("a.raft", "cluster 3\nsay \"One.\" # Slowly.\n");
+    window.workspace.Apply(views::OpenScenario{"a.raft"});
+    REQUIRE(EditStep(window.workspace, {views::EditStep::Kind::kReplace,
+                                        {raft::sim::Say{raft::LocalizedText("Two.")}}})
+                .ok());
+    window.Settle();
+    window.Save();
+    CHECK(window.asks());
+}
+
+TEST_CASE("saving: a run on a slide is saved beside its lecture") {
+    Window window("lecture-1");
+    for (std::size_t page = 1; !window.workspace.run().narration().allows_side_run; ++page)
+        window.workspace.Apply(views::GoToSlide{page});
+    window.Do("put mine 1");
+    window.Save("side");
+    CHECK(window.FileHas("side.raft", "put mine 1"));
 }
 
 TEST_CASE("saving: a failure shows on every screen") {

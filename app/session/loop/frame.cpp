@@ -165,7 +165,7 @@ bool OpensInPresentMode(const LoadedScript& script) {
     const auto is_title = [](const raft::sim::Script::Line& line) {
         return line.command.Is<raft::sim::SlideTitle>();
     };
-    return script.kind == RunKind::kLecture && !script.is_edited_in_app &&
+    return script.kind == RunKind::kLecture &&
            std::ranges::count_if(script.script.lines, is_title) > 1;
 }
 
@@ -195,8 +195,11 @@ void IntroduceScript(const Workspace& workspace, views::UiState& ui, bool opened
         FindScenario(script.path_or_id) &&
         ui.progress.completed_ids.insert(script.path_or_id).second)
         ui.progress.Tick();
-    const bool is_presented = OpensInPresentMode(script);
-    ui.shows_title_slide = is_presented && !ui.is_screenshot;
+    // An edit leaves the mode as it is.
+    const bool is_edit =
+        script.is_edited_in_app && ui.view_state.Of<ShownWork>().work == &workspace.script_work();
+    const bool is_presented = OpensInPresentMode(script) && !is_edit;
+    ui.shows_title_slide = is_presented && !script.is_edited_in_app && !ui.is_screenshot;
     if (ui.slide) return;
     if (is_presented && !IsCoursePage(ui.page)) ui.in_present_mode = true;
     // A lesson selects the default tab, so that the sandbox looks the same afterwards.

@@ -97,6 +97,13 @@ bool OmitsAnything(std::string_view source, std::string_view saved, const Script
     return OmitsSteps(source, saved) || std::ranges::any_of(SplitLines(source), is_lost);
 }
 
+// Returns how many commands are followed by a comment. Rewording a line drops that.
+std::ptrdiff_t TrailingCommentCount(const ScriptLines& lines) {
+    return std::ranges::count_if(lines, [](const std::string& line) {
+        return !line.starts_with('#') && line.find('#', line.rfind('"') + 1) != line.npos;
+    });
+}
+
 // ---- The run as lines ----
 
 // The lines of a script, and the current position among them.
@@ -182,6 +189,20 @@ class PageRestorer {
     ScriptLines setting_lines_{};
 };
 
+// Removes the lines that fail, from the index `first` on. The window skips such lines of a script
+// once the user has acted, but a saved script would stop there.
+void DropFailingLines(ScriptLines& lines, std::size_t first) {
+    // Enough for a `run until` to give up.
+    constexpr sim::EventId kEventsMax = 1'000'000;
+    while (first < lines.size()) {
+        const auto parsed = sim::ParseScript(JoinLines(lines));
+        const auto* const script = std::get_if<sim::Script>(&parsed);
+        const auto problem = script != nullptr ? CheckScript(*script, kEventsMax) : std::nullopt;
+        if (!problem || static_cast<std::size_t>(problem->line_number) <= first) return;
+        lines.erase(lines.begin() + problem->line_number - 1);
+    }
+}
+
 // Writes the run as a script, including what lies ahead of the current position. `insert_index` is
 // valid only for `KeptBranches::kCurrent`.
 Result<ScriptInLines> RunInLines(const Run& run, KeptBranches kept) {
@@ -226,7 +247,9 @@ Result<ScriptInLines> RunInLines(const Run& run, KeptBranches kept) {
         return result;
     if (!writes_tree)
         restorer.Append(ScriptTo(history, end, {}, history.position()), true, result.lines);
+    const std::size_t recorded_count = result.lines.size();
     restorer.Append(remaining_lines, !run.document().modified(), result.lines);
+    if (run.document().modified()) DropFailingLines(result.lines, recorded_count);
     return result;
 }
 
@@ -605,13 +628,16 @@ raft::MsgId WhyAskBeforeSaving(const Work& work, const std::string& path, std::s
     const Document& run = work.run().document();
     const UserFile& file = work.file();
     const auto old_text = ReadScriptFile(path);
-    if (file.path != path || file.may_have_more)
-        return _("{path} already exists. Replacing it discards its contents.");
+    if (file.path != path) return _("{path} already exists. Replacing it discards its contents.");
     if (!old_text.ok() || raft::Fnv1a(old_text.value()) != file.text_hash) {
         return _(
             "{path} has been changed elsewhere since it was opened or saved here. Replacing it "
             "discards those changes.");
     }
+    if (file.may_have_more)
+        return _(
+            "{path} may have actions, branches or comments that this version lacks. Replacing it "
+            "discards them.");
     // What the user has deleted from the script, or given up at an earlier save, is not lost now.
     const ScriptLines pending = run.runner().RemainingLines(run.history(), run.history().branch());
     if (OmitsAnything(OriginalOf(run.script()).source_text, text, pending) &&
@@ -634,6 +660,10 @@ bool HasAuthoredSteps(const Run& run) {
     const LoadedScript& script = run.script();
     if (script.saved_session)
         return script.saved_session->scenario_source.starts_with(kStoryPrefix);
+    // The slides of other examples cannot be combined with a side run.
+    if (run.lesson().has_left_page() && run.has_actions() &&
+        CountLines<sim::MakeCluster>(script.script) > 1)
+        return false;
     if (RecordsAnswers(script.kind))
         return !run.lesson().has_origin() &&
                (script.is_edited_in_app || !script.user_file.path.empty());
@@ -676,6 +706,9 @@ Result<KeptBranches> EditStep(Workspace& workspace, const views::EditStep& edit)
     const bool drops_branches = script.kept_branches != KeptBranches::kAll;
     const bool may_lack_lines =
         drops_branches ||
+        (edit.kind == Kind::kReplace &&
+         TrailingCommentCount(script.lines) <
+             TrailingCommentCount(SplitLines(run.script().source_text))) ||
         (!script.page_start_index &&
          OmitsAnything(OriginalOf(run.script()).source_text, JoinLines(script.lines), {}));
     // Undo ends with the window, so it must not be the only way to branches or answers.
