@@ -389,6 +389,10 @@ async function copy(text) {
   wake();
 }
 
+// A tap on the canvas may open an HTML dialog under the finger. The browser would send its click
+// to that dialog.
+canvas.addEventListener('touchend', event => event.cancelable && event.preventDefault());
+
 // ---- The address and the history ----
 //
 // The address names what is on screen (app/session/workspace/address.h). Each page of a lesson has an entry

@@ -609,6 +609,19 @@ async function openTab(address) {
 }
 
 if (name === 'chromium') {
+  testAll('a tap on the canvas does not also press the HTML that it opens', async () => {
+    await visit(kMoment);
+    await run(() => canvas.addEventListener('pointerup', () => {
+      const button = document.body.appendChild(document.createElement('div'));
+      button.style = 'position: fixed; inset: 0; z-index: 9';
+      button.onclick = () => { window.pressed = true; };
+      setTimeout(() => { window.pressed ??= false; }, 600);
+    }));
+    await click('touch', [20, 200]);
+    await waitInPage('the tap', () => 'pressed' in window);
+    assert.equal(await run(() => pressed), false);
+  });
+
   testAll("a reload shows the run of its tab, and each tab has the other's work", async () => {
     const {url} = await site({});
     await browser.go(url + kMoment);
