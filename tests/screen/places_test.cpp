@@ -299,6 +299,22 @@ TEST_CASE("places: Start over offers the previous run, and Recent work has it af
     program.Start();
     for (const char* label : {"Menu", "Recent work", "crash S2"}) program.Click(label);
     CHECK(StateOf(program.run().cluster()) == state);
+    program.Do(views::Restart{});
+    program.Do(views::RunCommandText{"run 2s"});
+    REQUIRE(program.run().cluster().servers().size() == 3);
+    CHECK(program.run().cluster().servers()[1].up());
+}
+
+TEST_CASE("places: a what-if on a slide is work of its own, and the lecture stays a lecture") {
+    Program program;
+    program.folder.Write("own.raft", "cluster 3\nrun 1s\nslide \"One\"\nsay \"First.\"\n");
+    program.Do(views::OpenScenario{"own.raft"});
+    for (const ImGuiKey key : {ImGuiKey_W, ImGuiKey_2, ImGuiKey_C}) program.Press(key);
+    REQUIRE(program.ui.page == Page::kWhatIf);
+    program.Start();
+    CHECK(IsOwnLecture(program.run().script()));
+    program.Do(views::ReopenWork{program.workspace->recent().List().at(1).id});
+    CHECK(program.run().history().Find("what-if"));
 }
 
 TEST_CASE("places: an empty lecture has only the examples that are added to it") {
@@ -306,10 +322,8 @@ TEST_CASE("places: an empty lecture has only the examples that are added to it")
     program.ui.Open(Page::kStart);
     program.Settle();
     for (const char* label : {"Lectures", "an empty lecture"}) program.Click(label);
-    REQUIRE(IsOwnLecture(program.run().script()));
-    const session::WorkId id = program.workspace->work().id();
-    program.ui.dialogs.clear();
-    program.ui.in_present_mode = false;
+    CHECK(program.run().script().kind == RunKind::kSandbox);
+    const session::WorkId id = program.workspace->recent().List().at(1).id;
     program.Do(views::OpenScenario{"leader-crash"});
     const std::size_t page_count = program.run().narration().page_count;
     program.Search("Add to a lecture");

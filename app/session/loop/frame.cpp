@@ -129,6 +129,10 @@ void ShowWorkToast(Workspace& workspace, views::UiState& ui, bool has_returned) 
     const Work& work = workspace.script_work();
     const bool is_new = std::exchange(ui.view_state.Of<ShownWork>().work, &work) != &work;
     const WorkId previous_id = workspace.TakePreviousWork();
+    if (is_new || previous_id != 0) {
+        // The button was for the work that has left the screen.
+        if (std::exchange(ui.toast_button, {}).toast_text == ui.toast_text) ui.toast_text.clear();
+    }
     if (ui.slide || ui.page != views::Page::kSession || !ui.dialogs.empty()) return;
     if (std::error_code error; is_new && !has_returned && ui.toast_text.empty() &&
                                work.has_unsaved_edit() &&
@@ -138,9 +142,19 @@ void ShowWorkToast(Workspace& workspace, views::UiState& ui, bool has_returned) 
                             .In(ui.language);
         ui.toast_button = {ui.toast_text, _("Open the saved version"), views::OpenSavedVersion{}};
     }
-    if (previous_id == 0) return;
-    if (ui.toast_text.empty())
-        ui.toast_text = _("Your previous run is in Menu > Recent work.").In(ui.language);
+    const Work* const previous = workspace.recent().Find(previous_id);
+    // A class should not see it, unless the lecture has been started over.
+    const bool is_unrelated =
+        previous != nullptr &&
+        SourceOf(previous->run().script()) != SourceOf(work.run().script()) &&
+        (work.file().path.empty() || previous->file().path != work.file().path);
+    if (previous_id == 0 || (ui.in_present_mode && is_unrelated)) return;
+    const raft::LocalizedText sentence =
+        is_unrelated
+            ? raft::FormatText(_("Your previous run, \"{title}\", is kept in Recent work."),
+                               {{"title", previous->run().script().title}})
+            : _("Your previous run is kept in Recent work.");
+    ui.toast_text += (ui.toast_text.empty() ? "" : " ") + sentence.In(ui.language);
     ui.toast_button = {ui.toast_text, _("Reopen the previous run"),
                        views::ReopenWork{previous_id, /*is_in_place=*/true}};
 }
@@ -238,12 +252,10 @@ void FollowWorkspace(Workspace& workspace, views::UiState& ui) {
 
 // Keeps the run of the what-if page, which has been closed, and says where to find it.
 void KeepWhatIfRun(Workspace& workspace, views::UiState& ui) {
-    const std::string branch = workspace.KeepWhatIfRun();
+    const raft::LocalizedText sentence = workspace.KeepWhatIfRun();
     // A lesson does not show its branches.
-    if (branch.empty() || workspace.run().lesson().InLesson()) return;
-    ui.toast_text =
-        raft::FormatText(_("The what-if run is kept as the branch {name}."), {{"name", branch}})
-            .In(ui.language);
+    if (!sentence.empty() && !workspace.run().lesson().InLesson())
+        ui.toast_text = sentence.In(ui.language);
 }
 
 void HandInAs(const Run& run, views::UiState& ui, const std::string& name) {
@@ -310,6 +322,18 @@ std::vector<raft::LocalizedText> NewLectureTitles() {
     return titles;
 }
 
+raft::LocalizedText SummaryText(const WorkSummary& summary) {
+    if (summary.page > 0) {
+        return raft::FormatText(
+            summary.has_slides ? _("Slide {n} of {all}") : _("Page {n} of {all}"),
+            {{"n", summary.page}, {"all", summary.page_count}});
+    }
+    return raft::FormatText(
+        summary.last_actions.empty() ? _("A run of {time}")
+                                     : _("A run of {time}, ending with: {commands}"),
+        {{"time", raft::sim::TimeText(summary.duration)}, {"commands", summary.last_actions}});
+}
+
 // The list of recent work, which is read again each second for the changes of other windows.
 struct RecentItems {
     std::optional<double> read_at_seconds{};
@@ -326,7 +350,7 @@ std::vector<views::RecentItem> RecentItemsOf(const Workspace& workspace, views::
         cache.items.push_back(
             {.work_id = record.id,
              .title = record.title,
-             .summary = record.summary,
+             .summary = SummaryText(record.summary),
              .used_at = FormatUtc(used_at, used_at / 86'400 == Today() ? "%H:%M" : "%Y-%m-%d"),
              .file_name = views::WithoutFolder(record.file.path),
              .differs_from_file = record.kind == WorkRecord::Kind::kLesson
@@ -559,6 +583,10 @@ struct Dispatcher {
         if (const auto* const request = std::get_if<views::OpenScenario>(&intent))
             return Open(ForStudent(*request, ui));
         workspace.Apply(intent);
+        // Accepting the offer of the previous run must not lead to another offer.
+        if (const auto* const reopen = std::get_if<views::ReopenWork>(&intent);
+            reopen != nullptr && reopen->is_in_place)
+            (void)workspace.TakePreviousWork();
         // The overview of the slides shows what Undo has done.
         if (ui.IsOpen(views::Dialog::kEditSlides)) workspace.run().document().MarkNoticeOutdated();
         // The run itself is wanted, and not a tool that was open above it.
@@ -755,7 +783,14 @@ struct Dispatcher {
         if (!open.starts_playback) workspace.Apply(views::Pause{});
     }
     void Handle(const views::EditLecture& edit) const {
-        ShowEditedLecture(EditLecture(workspace, edit));
+        const Result<Done> result = EditLecture(workspace, edit);
+        if (edit.kind != views::EditLecture::Kind::kNew) return ShowEditedLecture(result);
+        // An empty lecture has nothing to show. Its examples come from the sandbox.
+        (void)workspace.Do(raft::sim::MakeCluster{.use_simple_options = true});
+        (void)workspace.TakePreviousWork();
+        ui.toast_text = _("Your lecture was created. Stage its first example here, and choose Menu "
+                          "> Add to a lecture.")
+                            .In(ui.language);
     }
     void Handle(const views::AddToLecture& request) const {
         ShowEditedLecture(AddToLecture(workspace, request));

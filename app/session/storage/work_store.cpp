@@ -34,7 +34,11 @@ void VisitRecord(Record& record, const Visit& visit) {
     visit("kind", record.kind);
     visit("effort", record.effort);
     visit("title", record.title);
-    visit("summary", record.summary);
+    visit("page", record.summary.page);
+    visit("page_count", record.summary.page_count);
+    visit("has_slides", record.summary.has_slides);
+    visit("duration", record.summary.duration);
+    visit("last_actions", record.summary.last_actions);
     visit("source", record.source);
     visit("text_hash", record.text_hash);
     visit("attempt", record.attempt_id);

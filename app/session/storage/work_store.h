@@ -36,6 +36,15 @@ enum class Effort : std::uint8_t {
     return effort == Effort::kNone ? 20 : 100;
 }
 
+// Tells a piece of work from others with the same title. It is worded only when it is shown.
+struct WorkSummary {
+    std::size_t page = 0;  // From 1. If it is 0, the last two fields apply instead.
+    std::size_t page_count = 0;
+    bool has_slides = false;
+    raft::Micros duration = 0;
+    std::string last_actions{};  // As commands.
+};
+
 // What is known of a piece of work without replaying it.
 struct WorkRecord {
     enum class Kind : std::uint8_t { kRun, kOwnLecture, kLesson, kSideRun, kSideRunOfSlide };
@@ -49,10 +58,10 @@ struct WorkRecord {
     Kind kind = Kind::kRun;
     Effort effort = Effort::kNone;
     raft::LocalizedText title{};
-    raft::LocalizedText summary{};  // Tells it from work with the same title.
-    std::string source{};           // See `SourceOf`.
-    std::uint64_t text_hash = 0;    // See `TextHashOf`.
-    std::uint64_t attempt_id = 0;   // `Homework::session_id`.
+    WorkSummary summary{};
+    std::string source{};          // See `SourceOf`.
+    std::uint64_t text_hash = 0;   // See `TextHashOf`.
+    std::uint64_t attempt_id = 0;  // `Homework::session_id`.
     std::uint64_t answer_count = 0;
     UserFile file{};
     bool has_unsaved_changes = false;  // Since it was opened, or saved to `file`.

@@ -509,7 +509,8 @@ LoadedScript CopyOfLecture(const LoadedScript& lecture) {
 // A script without a slide is no lecture, so this has one that the first example replaces.
 LoadedScript EmptyLecture() {
     const sim::SlideTitle title{_("No examples yet")};
-    const sim::Say advice{_("Stage a run in the sandbox, and choose Menu > Add to a lecture.")};
+    const sim::Say advice{
+        _("Choose Sandbox, stage a run there, and choose Menu > Add to a lecture.")};
     return LoadScriptText("new", raft::course::HeaderComments("title", _("My lecture")) +
                                      JoinLines(ScriptLines{"seed 1", "cluster 5", sim::Print(title),
                                                            sim::Print(advice)}))

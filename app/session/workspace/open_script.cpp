@@ -13,6 +13,7 @@
 #include "app/session/workspace/run_links.h"
 #include "raft/base/text.h"
 #include "raft/course/systems_guide.h"
+#include "raft/sim/script/setup_commands.h"
 
 namespace app::session {
 
@@ -65,7 +66,17 @@ Result<LoadedScript> LoadScript(const std::string& source) {
 }
 
 LoadedScript OriginalOf(const LoadedScript& script) {
-    if (!script.saved_session || script.saved_session->scenario_source.empty()) return script;
+    if (!script.saved_session) return script;
+    if (script.path_or_id.empty()) {
+        // A sandbox began with its seed and its cluster.
+        LoadedScript sandbox = SandboxScript();
+        for (const raft::sim::Script::Line& line : script.script.lines) {
+            if (!line.command.Is<raft::sim::SetSeed, raft::sim::MakeCluster>()) break;
+            sandbox.script.lines.push_back(line);
+        }
+        return sandbox;
+    }
+    if (script.saved_session->scenario_source.empty()) return script;
     OpenedScript opened = OpenChosenScript(script.saved_session->scenario_source);
     auto* const original = std::get_if<LoadedScript>(&opened);
     if (original == nullptr || original->saved_session) return script;
@@ -122,6 +133,7 @@ void ResumeWork(LoadedScript& script, const WorkRecord& record) {
     const std::string scenario = script.saved_session->scenario_source;
     ResumeSession(script, /*is_trusted=*/true);
     script.is_edited_in_app = record.source == kStoryPrefix;
+    if (record.source.empty()) script.path_or_id.clear();  // The sandbox has none.
     if (script.saved_session) return;
     script.path_or_id = script.is_edited_in_app ? scenario : record.source;
     if (raft::Fnv1a(script.source_text) != record.file.text_hash) return;

@@ -11,13 +11,12 @@ namespace app::session {
 
 constexpr std::size_t kClosedWorkMax = 50;
 
-void RecentWork::UseStore(const std::string& last_path, const std::vector<WorkId>& earlier_ids) {
-    if (last_path.empty()) return;
-    store_.emplace(last_path);
-    for (const WorkId id : earlier_ids) {
-        if (auto record = store_->Find(id); record && earlier_records_.size() < kClosedWorkMax)
-            earlier_records_.push_back(std::move(*record));
-    }
+void RecentWork::UseStore(const std::string& last_path) {
+    if (!last_path.empty()) store_.emplace(last_path);
+}
+
+void RecentWork::AddEarlier(WorkRecord record) {
+    if (earlier_records_.size() < kClosedWorkMax) earlier_records_.push_back(std::move(record));
 }
 
 // ---- Work in memory ----

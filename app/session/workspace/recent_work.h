@@ -19,8 +19,10 @@ namespace app::session {
 class RecentWork {
   public:
     // Starts saving to the `WorkStore` at `last_path`. If that is empty, `save_error()` says so.
-    // `earlier_ids` is what `ids()` returned before this window was reloaded.
-    void UseStore(const std::string& last_path, const std::vector<WorkId>& earlier_ids = {});
+    void UseStore(const std::string& last_path);
+    // Counts `record` as work of this window, older than all other: it was before a restart or
+    // reload.
+    void AddEarlier(WorkRecord record);
     [[nodiscard]] const std::optional<WorkStore>& store() const { return store_; }
 
     // ---- Work in memory ----
@@ -71,7 +73,7 @@ class RecentWork {
     void BeginSave();
 
     std::vector<std::unique_ptr<Work>> works_{};  // The most recently used first.
-    std::vector<WorkRecord> earlier_records_{};   // Those of `earlier_ids`.
+    std::vector<WorkRecord> earlier_records_{};   // From `AddEarlier`.
     std::uint64_t clock_ms_ = 0;
     std::optional<WorkStore> store_{};
     raft::LocalizedText conflict_{};

@@ -57,6 +57,7 @@ void ResumeLastSession(Workspace& workspace, const StartOptions& options) {
         return;
     }
     if (std::error_code error; !std::filesystem::exists(store->last_path(), error)) return;
+    for (WorkRecord& record : store->List()) workspace.recent().AddEarlier(std::move(record));
     const auto last = ReadWorkRecord(store->last_path());
     if (!last || !ResumeStack(workspace, *store, last->id))
         workspace.Open(OpenScript(store->last_path()));
@@ -69,7 +70,11 @@ Result<Workspace> StartWorkspace(const StartOptions& options, const std::string&
     if (!first.ok()) return Error{first.error()};
     if (options.seed) OverrideSeed(first.value().script, *options.seed);
     Workspace started(std::move(first.value()));
-    started.recent().UseStore(last_path, options.earlier_ids.value_or(std::vector<WorkId>()));
+    started.recent().UseStore(last_path);
+    for (const WorkId id : options.earlier_ids.value_or(std::vector<WorkId>())) {
+        if (auto record = WorkStore(last_path).Find(id))
+            started.recent().AddEarlier(std::move(*record));
+    }
     std::error_code error;
     const bool wants_last_session =
         options.file.empty() ? !options.new_session

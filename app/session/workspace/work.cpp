@@ -8,7 +8,6 @@
 #include "app/session/runs/run_text.h"
 #include "app/session/scripts/link.h"
 #include "raft/base/text.h"
-#include "raft/sim/events/translator.h"
 #include "raft/sim/history/history_script.h"
 #include "raft/sim/script/message_commands.h"
 
@@ -16,16 +15,12 @@ namespace app::session {
 
 namespace {
 
-// Returns "Slide 2 of 11", or "A run of 1.2 s, ending with: put x 1; crash S2".
-raft::LocalizedText SummaryOfWork(const Run& run) {
+WorkSummary SummaryOfWork(const Run& run) {
     constexpr std::size_t kActionsMax = 3;
     constexpr std::size_t kActionBytesMax = 40;
     const raft::course::Narration narration = run.narration();
-    if (narration.page > 0 && !run.has_actions()) {
-        return raft::FormatText(run.script().kind == RunKind::kLecture ? _("Slide {n} of {all}")
-                                                                       : _("Page {n} of {all}"),
-                                {{"n", narration.page}, {"all", narration.page_count}});
-    }
+    if (narration.page > 0 && !run.has_actions())
+        return {narration.page, narration.page_count, run.script().kind == RunKind::kLecture};
     const raft::sim::HistoryCursor end = EndOfRun(run.history());
     const auto actions = ActionsTo(run.history(), end);
     std::vector<std::string> lines;
@@ -39,9 +34,7 @@ raft::LocalizedText SummaryOfWork(const Run& run) {
         if (line.size() > kActionBytesMax) line = line.substr(0, line.find(' ')) + " …";
         lines.insert(lines.begin(), std::move(line));
     }
-    return raft::FormatText(
-        lines.empty() ? _("A run of {time}") : _("A run of {time}, ending with: {commands}"),
-        {{"time", raft::sim::TimeText(end.position.at)}, {"commands", raft::Join(lines, "; ")}});
+    return {.duration = end.position.at, .last_actions = raft::Join(lines, "; ")};
 }
 
 }  // namespace
@@ -131,6 +124,7 @@ void Work::Close() {
 
 std::unique_ptr<Run> Work::ExchangeRun(std::unique_ptr<Run> next) {
     next->document().CopySpeedFrom(run_->document());
+    is_reloaded_ = false;
     is_kept_ = is_kept_ || is_storable();
     if (next->document().id() != run_->document().id())
         loaded_answer_count_ = next->content().answer_count;
@@ -151,6 +145,7 @@ void Work::Reload(std::unique_ptr<Run> next) {
         Edit(std::move(next), _("The file was reloaded."));
     }
     MarkSaved(run_->script().user_file);
+    is_reloaded_ = true;
 }
 
 std::unique_ptr<Work> Work::StartOver(std::unique_ptr<Run> next) {
@@ -194,6 +189,7 @@ void Work::MarkSaved(UserFile file) {
     saved_content_ = run_->content();
     saved_text_hash_ = saved_content_->text_hash;
     deferred_reload_.reset();
+    is_reloaded_ = false;
     stored_revision_.reset();
 }
 
@@ -249,7 +245,7 @@ WorkWrite Work::BeginAutosave() {
     stored_revision_ = run_->revision();
     is_kept_ = true;
     const LoadedScript& script = run_->script();
-    const bool is_read_from_file = matches_file && script.user_file == file_;
+    const bool is_read_from_file = matches_file && is_reloaded_;
     // A run on a page is resumed from its script, whose file may have changed or be gone by then.
     const bool is_on_page = IsOwnLecture(script) || run_->lesson().homework().page > 0;
     const bool embeds_script = is_on_page && !RecordsAnswers(script.kind) &&

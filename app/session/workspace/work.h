@@ -111,6 +111,7 @@ class Work {
     std::optional<LoadedScript> deferred_reload_{};
 
     bool is_kept_ = false;
+    bool is_reloaded_ = false;        // The last change came from the file, and not from the user.
     std::uint64_t version_ = 0;       // Of the last write that was begun.
     std::uint64_t base_version_ = 0;  // Of the last write that has succeeded.
     Content version_content_{};       // What `version_` stands for, with `version_file_`.

@@ -7,6 +7,7 @@
 
 #include "app/session/scripts/link.h"
 #include "raft/sim/history/what_if_run.h"
+#include "raft/sim/script/history_commands.h"
 
 namespace app::session {
 
@@ -204,6 +205,23 @@ void Workspace::Notify(const raft::sim::Notice& notice) const {
 }
 
 // ---- Saving ----
+
+raft::LocalizedText Workspace::KeepWhatIfRun() {
+    const raft::sim::WhatIfRun* const what_if = comparison_.runs();
+    if (what_if == nullptr || !what_if->has_unkept_run() || !what_if->Matches(run().history()))
+        return {};
+    if (run().script().kind != RunKind::kLecture || run().script().saved_session ||
+        !IsScript(&work())) {
+        return raft::FormatText(_("The what-if run is kept as the branch {name}."),
+                                {{"name", comparison_.Keep(run().document())}});
+    }
+    auto copy = std::make_unique<Run>(run().document().CopyForSideRun(), /*narrates=*/true);
+    copy->document().Detach();
+    (void)copy->lesson().Do(raft::sim::SwitchBranch{comparison_.Keep(copy->document())});
+    recent_->Add(std::make_unique<Work>(std::move(copy))).MarkSaved({});
+    MarkTopUsed();
+    return _("The what-if run is kept in Recent work.");
+}
 
 void Workspace::Flush() {
     KeepWhatIfRun();

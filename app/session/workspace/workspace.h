@@ -157,8 +157,10 @@ class Workspace {
     // ---- Saving ----
 
     // Adds the run of the what-if page to the history of `run()` as a branch, if it is not there
-    // yet, and returns its name; "" if nothing was added. Every change of `run()` does this first.
-    std::string KeepWhatIfRun() { return comparison_.Keep(run().document()); }
+    // yet. On a slide, that is a closed copy of `run()`, so the lecture stays as written. Returns a
+    // sentence that says where it is; empty if nothing was added. Every change of `run()` does this
+    // first.
+    raft::LocalizedText KeepWhatIfRun();
     // Autosaves all changes, including the run of an open what-if page, and waits for the writes.
     void Flush();
     // Whether the user has acted, answered or edited in this window.

@@ -32,9 +32,11 @@ Result<Done> Workspace::StepOpening(const std::function<void(JobQueue&)>& step) 
     const Document& document = loaded.run->document();
     if (const auto& problem = document.script_problem();
         problem && document.script().saved_session && !loaded.run->is_unchanged_since_link()) {
+        const auto& stored = loaded.destination.work;
+        const std::string source =
+            stored ? recent_->store()->PathOf(stored->id) : document.script().path_or_id;
         const raft::LocalizedText sentence = raft::FormatText(
-            _("{source}: {sentence}"),
-            {{"source", document.script().path_or_id}, {"sentence", problem->message}});
+            _("{source}: {sentence}"), {{"source", source}, {"sentence", problem->message}});
         // The valid part becomes new work, so it never takes the place of the whole.
         Open(TruncateBeforeLine(document.script(), problem->line_number, sentence));
         return Done{};

@@ -90,6 +90,7 @@ class Model {
         }
         window.workspace->FinishWork();
         window.workspace->Flush();
+        if (std::ranges::count(ids_, window.id) == 0) ids_.push_back(window.id);
         Check(window);
     }
 
@@ -136,8 +137,7 @@ class Model {
         Shows(window, window.workspace->work().id());
     }
     void Reopen(Window& window) {
-        const auto offset = static_cast<std::ptrdiff_t>(random_.Below(items_.size()));
-        const WorkId id = std::next(items_.begin(), offset)->first;
+        const WorkId id = ids_[random_.Below(ids_.size())];
         window.workspace->Apply(views::ReopenWork{id});
         Shows(window, id);
     }
@@ -248,6 +248,7 @@ class Model {
     TempDir folder_{};
     std::array<Window, 2> windows_{};
     std::map<WorkId, Item> items_{};
+    std::vector<WorkId> ids_{};  // In the order of creation, since their values are random.
     std::map<std::string, Words> files_{};
     int counter_ = 0;
     int word_count_ = 100;
