@@ -21,7 +21,7 @@ namespace {
 // Returns the part of an address that names the script with this `SourceOf`. A file, an edited
 // script and the sandbox share one, so that Back never leads to an earlier version of a script.
 std::string AddressOfSource(std::string_view script_source, const PackagePlayer* package) {
-    const std::string source(script_source);
+    std::string source(script_source);
     if (FindScenario(source) || source.starts_with(kPracticePrefix) ||
         source.starts_with(raft::course::kProfileScenarioPrefix) ||
         (package != nullptr && package->Find(source) != nullptr))
