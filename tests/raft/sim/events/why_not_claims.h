@@ -9,6 +9,7 @@
 
 #include "raft/sim/cluster/enum_names.h"
 #include "raft/sim/cluster/print.h"
+#include "raft/sim/events/translator.h"
 #include "raft/sim/events/why_not.h"
 #include "raft/sim/script/bug_table.h"
 #include "tests/raft/sim/events/why_not_probes.h"
