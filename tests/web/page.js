@@ -647,6 +647,8 @@ testAll('a large stored file is read again', async () => {
   await visit(kMoment);
   assert.equal(await run(async () => {
     await store.write(['/test/large'], () => new Uint8Array(500_000).map(() => Math.random() * 256));
+    // Whether the transaction completes before the read is a race.
+    for (let i = 0; i < 20; ++i) await FileStore.read(() => {});
     return (await FileStore.read(() => {})).files.get('/test/large').contents.length;
   }), 500_000);
 });
