@@ -331,6 +331,23 @@ TEST_CASE("saving: a scenario that the user has changed and captioned runs to it
     }
 }
 
+TEST_CASE("saving: an older copy of the file does not take the place of saved edits") {
+    Window window;
+    const std::string old_text = "cluster 3\nsay \"One.\"\n";
+    window.folder.Write("a.raft", old_text);
+    window.workspace.Apply(views::OpenScenario{"a.raft"});
+    window.AddCaption("Two");
+    window.Save();
+    window.folder.Write("a.raft", old_text);
+    CHECK(window.workspace.ReloadScript(session::LoadScript("a.raft").value()) ==
+          session::FileChange::kDeferred);
+    window.workspace.Apply(views::OpenScenario{"a.raft"});
+    window.Settle();
+    CHECK(window.workspace.run().script().source_text == old_text);
+    window.Click("Reopenthepreviousrun");
+    CHECK(window.workspace.run().script().source_text.find("Two") != std::string::npos);
+}
+
 TEST_CASE("saving: it asks if rewording has dropped a comment") {
     Window window;
     window.folder.Write("a.raft", "cluster 3\nsay \"One.\" # Slowly.\n");

@@ -53,12 +53,13 @@ void Workspace::ShowLoaded(std::unique_ptr<Run> next, const Destination& to) {
     if (!to.work && to.change == kNone) {
         Show(recent_->Add(std::make_unique<Work>(std::move(next))), to.placement);
         if (work().file().path.empty()) return;
-        // The user may have expected the unsaved changes to this file.
+        // The user may have expected what they have last made of this file.
         const std::vector<WorkRecord> all = recent_->List();
         const auto other = std::ranges::find_if(all, [&](const WorkRecord& record) {
             return record.id != work().id() && record.file.path == work().file().path;
         });
-        if (other != all.end() && other->has_unsaved_changes) previous_work_id_ = other->id;
+        if (other != all.end() && (other->has_unsaved_changes || other->effort >= Effort::kOwnRun))
+            previous_work_id_ = other->id;
         return;
     }
     Work* const target = to.work ? recent_->Find(to.work->id) : &script_work();
@@ -104,16 +105,20 @@ static bool HasText(const WorkRecord& work, const UserFile& file) {
     return work.file.path == file.path && work.file.text_hash == file.text_hash;
 }
 
-// Whether `file`, the changed file of `work`, may take its place. A recorded run is never replaced,
-// and a script is not if other work has been saved over its file.
+// Whether `file`, the changed file of `work`, may take its place. What was made in the window
+// stays, because the file may be an older copy, unless another window has saved the same work
+// there. A lecture that was only read also stays if other work has been saved over its file.
 static bool MayReload(const WorkRecord& work, const UserFile& file,
                       const std::vector<WorkRecord>& all) {
     if (work.has_unsaved_changes) return false;
     if (work.effort < Effort::kOwnRun) return true;
-    return (work.kind == WorkRecord::Kind::kOwnLecture || work.source == kStoryPrefix) &&
-           std::ranges::none_of(all, [&](const WorkRecord& other) {
-               return other.id != work.id && HasText(other, file);
-           });
+    bool is_own_text = false;
+    for (const WorkRecord& other : all) {
+        if (!HasText(other, file)) continue;
+        if (other.id != work.id) return false;
+        is_own_text = true;
+    }
+    return work.source == kStoryPrefix ? is_own_text : work.kind == WorkRecord::Kind::kOwnLecture;
 }
 
 std::optional<WorkRecord> Workspace::WorkWithScript(const LoadedScript& script) const {

@@ -152,7 +152,9 @@ class Model {
     void Edit(Window& window) {
         // Adding to a lecture takes its newest version.
         if (window.item.is_lecture && items_.at(window.id) != window.item) Shows(window, window.id);
-        if (FollowsFile(window)) Reloads(window);
+        const auto records = window.workspace->recent().List();
+        const auto record = std::ranges::find(records, window.id, &session::WorkRecord::id);
+        if (FollowsFile(window, record->source == session::kStoryPrefix)) Reloads(window);
         const Words word = "w" + std::to_string(++word_count_) + "w";
         AddWord(window, word);
         Item item = window.item;
@@ -204,14 +206,20 @@ class Model {
         Item& item = window.item;
         if (!item.is_saved()) return;
         const auto script = session::LoadScript(window.workspace->watched_path());
+        const bool follows = FollowsFile(window, window.workspace->run().script().is_edited_in_app);
         const bool is_reloaded =
             window.workspace->ReloadScript(script.value()) == session::FileChange::kReloaded;
-        REQUIRE(is_reloaded == FollowsFile(window));
+        REQUIRE(is_reloaded == follows);
         if (is_reloaded) Reloads(window);
     }
-    // A lecture follows its file, unless another item has been saved over that.
-    [[nodiscard]] bool FollowsFile(const Window& window) const {
+    // A lecture follows its file, unless another item has been saved over that. If it was made in
+    // the window, it follows only its own Save in the other window.
+    [[nodiscard]] bool FollowsFile(const Window& window, bool is_made_here) const {
         const Item& item = window.item;
+        const Item& stored = items_.at(window.id);
+        if (item.is_saved() && is_made_here &&
+            (stored.file != item.file || stored.file_words != files_.at(item.file)))
+            return false;
         return item.is_saved() && files_.at(item.file) != item.words &&
                std::ranges::none_of(items_, [&](const auto& other) {
                    return other.first != window.id && other.second.file == item.file &&
