@@ -457,8 +457,9 @@ class ScriptReloader {
     }
     // Polls the file. Returns true if a redraw is needed.
     bool PollFile() {
-        // A reload would take the place of whatever is being loaded.
-        if (workspace_.pending_jobs() != nullptr) return false;
+        // A reload would take the place of whatever is being loaded, and discard a typed step.
+        if (workspace_.pending_jobs() != nullptr || ui_.IsOpen(views::Dialog::kAuthoring))
+            return false;
         const std::string path = workspace_.watched_path();
         const session::Work& work = workspace_.script_work();
         // The file may have changed while its work was not on screen.

@@ -348,6 +348,19 @@ TEST_CASE("saving: an older copy of the file does not take the place of saved ed
     CHECK(window.workspace.run().script().source_text.find("Two") != std::string::npos);
 }
 
+TEST_CASE("saving: it asks if Undo has taken back what another program wrote") {
+    Window window;
+    const std::string text = "cluster 3\nslide \"A\"\nsay \"One.\"\n";
+    window.folder.Write("a.raft", text);
+    window.workspace.Apply(views::OpenScenario{"a.raft"});
+    window.folder.Write("a.raft", text + "say \"Two.\"\n");
+    REQUIRE(window.workspace.ReloadScript(session::LoadScript("a.raft").value()) ==
+            session::FileChange::kReloaded);
+    window.Do("undo");
+    window.Save();
+    CHECK(window.asks());
+}
+
 TEST_CASE("saving: it asks if rewording has dropped a comment") {
     Window window;
     window.folder.Write("a.raft", "cluster 3\nsay \"One.\" # Slowly.\n");

@@ -637,7 +637,7 @@ raft::MsgId WhyAskBeforeSaving(const Work& work, const std::string& path, std::s
     }
     if (file.may_have_more)
         return _(
-            "{path} may have actions, branches or comments that this version lacks. Replacing it "
+            "{path} may have steps, branches or comments that this version lacks. Replacing it "
             "discards them.");
     // What the user has deleted from the script, or given up at an earlier save, is not lost now.
     const ScriptLines pending = run.runner().RemainingLines(run.history(), run.history().branch());

@@ -143,6 +143,7 @@ void Work::Reload(std::unique_ptr<Run> next) {
         ExchangeRun(std::move(next));
     } else {
         Edit(std::move(next), _("The file was reloaded."));
+        edits_.back().is_reload = true;
     }
     MarkSaved(run_->script().user_file);
     is_reloaded_ = true;
@@ -172,6 +173,8 @@ void Work::UndoOrRedoEdit(bool redo) {
     std::vector<UndoStep>& steps = redo ? undone_edits_ : edits_;
     UndoStep step = std::move(steps.back());
     steps.pop_back();
+    // The user may have meant an edit of their own, and not what was changed elsewhere.
+    if (step.is_reload && !redo) NoteThatFileMayHaveMore();
     step.run = ExchangeRun(std::move(step.run));
     // The edit may be on another page than the one on screen.
     run_->document().SetNotice(

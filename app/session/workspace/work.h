@@ -92,6 +92,7 @@ class Work {
     struct UndoStep {
         std::unique_ptr<Run> run{};  // What Undo or Redo shows.
         raft::LocalizedText text{};
+        bool is_reload = false;
     };
 
     [[nodiscard]] bool has_changed_since_version() const;

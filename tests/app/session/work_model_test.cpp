@@ -53,7 +53,7 @@ struct Window {
     std::optional<session::Workspace> workspace{};
     WorkId id = 0;  // On screen; 0 for none of the model's items.
     Item item{};
-    std::vector<Words> undo{};  // Only what was edited since it came on screen.
+    std::vector<Words> undo{};  // Only what was edited since it was shown or reloaded.
 };
 
 class Model {
@@ -229,7 +229,7 @@ class Model {
     void Reloads(Window& window) {
         Item& item = window.item;
         const bool is_newest = items_.at(window.id) == item;
-        window.undo.push_back(item.words);
+        window.undo.clear();
         item.words = item.file_words = files_.at(item.file);
         if (is_newest) items_[window.id] = item;
     }
