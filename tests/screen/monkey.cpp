@@ -472,8 +472,11 @@ void Trial::Rest() {
     }
     driver_.PressWith(ImGuiKey_LeftCtrl, ImGuiKey_R);
     DrawFrames(6);
+    // Not "/", because the random input may have turned single-key shortcuts off.
+    driver_.PressWith(ImGuiKey_LeftCtrl, ImGuiKey_K);
+    DrawFrames(6);
     const std::clock_t before = std::clock();
-    driver_.Type("/put monkey 1\n");
+    driver_.Type("put monkey 1\n");
     constexpr int kPictures = 20;
     DrawFrames(kPictures);
     const double each = static_cast<double>(std::clock() - before) / CLOCKS_PER_SEC / kPictures;
