@@ -404,7 +404,10 @@ void DescribeFiles(Form& form) {
 void DescribeRecentItem(Form& form, const RecentItem& item, const FormText& tag) {
     const View& view = form.view;
     std::string text = view.translator.Say(item.summary);
-    if (!item.file_name.empty()) {
+    if (item.has_file_changed) {
+        text += " · " + view.translator.Say(_("{file} now holds another version"),
+                                            {{"file", item.file_name}});
+    } else if (!item.file_name.empty()) {
         text +=
             " · " + (item.differs_from_file ? view.translator.Say(_("{file}, with unsaved changes"),
                                                                   {{"file", item.file_name}})

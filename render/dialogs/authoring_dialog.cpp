@@ -74,6 +74,7 @@ struct AuthoringState {
     enum class Tab : std::uint8_t { kCaption, kNote, kQuestion, kSave };
 
     Tab tab = Tab::kCaption;
+    Tab step_tab = Tab::kCaption;   // The last that was open, other than kSave.
     bool is_focus_pending = false;  // The tab's first field is yet to be focused.
     // `AppState::step_commands` when the dialog opened.
     std::vector<raft::sim::Command> step_commands{};
@@ -99,6 +100,7 @@ class AuthoringDialog {
     }
 
     void Describe(Form& form) {
+        if (state_.tab != Tab::kSave) state_.step_tab = state_.tab;
         AddTabs(form);
         if (state_.tab == Tab::kCaption) AddCaptionTab(form);
         if (state_.tab == Tab::kNote) AddNoteTab(form);
@@ -121,7 +123,7 @@ class AuthoringDialog {
                                         std::pair(Tab::kQuestion, _("Question")),
                                         std::pair(Tab::kSave, _("Save and share"))}) {
             if (!form.Button(name, {.is_on = state_.tab == tab})) continue;
-            if (state_.tab != tab) draft_.DetachFromPage();
+            if (tab != Tab::kSave && tab != state_.step_tab) draft_.DetachFromPage();
             state_.tab = tab;
             state_.is_focus_pending = true;
         }
@@ -431,22 +433,23 @@ class AuthoringDialog {
 void OpenAuthoringDialog(const View& view) {
     AuthoringState& state = view.ViewState<AuthoringState>();
     AuthoringDraft& draft = view.SessionViewState<AuthoringDraft>();
-    if (draft.replaces_page) draft = {};  // It may be about another page.
-    if (state.tab == AuthoringState::Tab::kSave) state.tab = AuthoringState::Tab::kCaption;
+    // From the overview of a lecture, the dialog is opened to reword the slide.
+    const bool is_rewording = view.ui.IsOpen(Dialog::kEditSlides);
+    const auto previous_step = std::exchange(state.step_commands, view.app_state.step_commands());
+    if (draft.replaces_page && !(is_rewording && previous_step == state.step_commands)) draft = {};
+    state.tab = state.step_tab;
     const Target& selected = view.ui.selected_target;
     draft.note_targets = {};
-    if (selected.kind == TargetKind::kEntry) {
+    if (selected.kind == TargetKind::kEntry && !is_rewording) {
         draft.note_targets.entries = {{NodeAt(selected.id), selected.secondary_id}};
         state.tab = AuthoringState::Tab::kNote;
     }
     state.is_focus_pending = true;
-    state.step_commands = view.app_state.step_commands();
     state.title.Set(view.app_state.title, view.ui.language);
-    state.as_lesson = RecordsAnswers(view.app_state.narration.kind);
+    state.as_lesson = view.app_state.is_saved_as_lesson();
     state.in_one_language = false;
     state.path = view.app_state.default_save_path(".raft");
-    // From the overview of a lecture, the dialog is opened to reword the slide.
-    if (view.ui.IsOpen(Dialog::kEditSlides)) {
+    if (is_rewording && !draft.replaces_page) {
         state.tab = AuthoringState::Tab::kCaption;
         AuthoringDialog(view).EditStepOnScreen();
     }

@@ -130,7 +130,8 @@ struct RecentItem {
     std::string used_at{};    // The time if it was today, or else the date.
     std::string file_name{};  // Empty if it has no file.
     bool differs_from_file = false;
-    bool is_lecture = false;  // One that the user can edit.
+    bool has_file_changed = false;  // Since this work was read from it or saved to it.
+    bool is_lecture = false;        // One that the user can edit.
     bool is_only_watched = false;
     bool is_on_screen = false;
 };
@@ -168,6 +169,8 @@ struct AppState {
     std::function<std::shared_ptr<const SlideContent>(std::size_t)> slide_at = [](std::size_t) {
         return nullptr;
     };
+    // Reads the file of the work on screen.
+    std::function<bool()> is_saved_as_lesson = [] { return false; };
     // Returns the commands of the page on screen; empty if there is none that can be edited.
     std::function<std::vector<raft::sim::Command>()> step_commands = [] {
         return std::vector<raft::sim::Command>();

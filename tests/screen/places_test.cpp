@@ -442,7 +442,13 @@ TEST_CASE("own lecture: it is renamed, loses a slide, is reworded, and is listed
     CHECK(program.run().narration().page_count == slide_count - 1);
     program.Click("Reword slide");
     program.driver->PressWith(ImGuiKey_LeftCtrl, ImGuiKey_A);
-    program.driver->Type("My words\n");
+    program.driver->Type("My words");
+    // The text survives a look at another tab, and closing the dialog.
+    program.Click("Save and share");
+    program.ui.Close(views::Dialog::kAuthoring);
+    program.Settle();
+    program.Click("Reword slide");
+    program.Click("Replace");
     program.Settle();
     CHECK(program.run().narration().text.english() == "My words");
     CHECK(program.run().narration().page_count == slide_count - 1);

@@ -57,6 +57,7 @@ struct Window {
     void Save(const std::string& name = "") {
         driver.PressWith(ImGuiKey_LeftCtrl, ImGuiKey_S);
         Settle();
+        REQUIRE_FALSE(ui.dialogs.empty());
         if (ui.IsOpen(Dialog::kAuthoring)) return Click("Save");
         driver.Type(name + "\n");
         Settle();
@@ -285,7 +286,9 @@ TEST_CASE("saving: the title and the kind that were saved stay for the next Save
     for (const char* const label : {"Lesson", "Save"}) window.Click(label);
     const std::string path = window.workspace.work().file().path;
     window.ui.view_state = {};
+    window.AddCaption("Second");
     window.Save();
+    CHECK(window.FileHas(path, "Second"));
     CHECK(window.ui.dialogs.empty());
     CHECK(window.FileHas(path, "# title: Homework"));
     CHECK(window.FileHas(path, "# lesson:"));
@@ -361,16 +364,28 @@ TEST_CASE("saving: it asks if Undo has taken back what another program wrote") {
     CHECK(window.asks());
 }
 
-TEST_CASE("saving: it asks if rewording has dropped a comment") {
+TEST_CASE("saving: rewording keeps the comment at the end of a line") {
     Window window;
-    window.folder.Write("a.raft", "cluster 3\nsay \"One.\" # Slowly.\n");
+    window.folder.Write("a.raft", "cluster 3\nsay \"No. #1.\" # Say \"one\".\n");
     window.workspace.Apply(views::OpenScenario{"a.raft"});
     REQUIRE(EditStep(window.workspace, {views::EditStep::Kind::kReplace,
                                         {raft::sim::Say{raft::LocalizedText("Two.")}}})
                 .ok());
     window.Settle();
     window.Save();
+    CHECK(window.FileHas("a.raft", "\n# Say \"one\".\nsay \"Two.\""));
+}
+
+TEST_CASE("saving: it asks if later lines fail after the user's actions, and keeps them") {
+    Window window;
+    window.folder.Write("a.raft", "cluster 3\nsay \"One.\"\nrun 1s\ncrash S1\nsay \"Two.\"\n");
+    window.workspace.Apply(views::OpenScenario{"a.raft"});
+    window.Settle();
+    window.Do("crash S1");
+    window.AddCaption("Mine");
+    window.Save();
     CHECK(window.asks());
+    CHECK(window.workspace.run().script().source_text.find("run: crash S1") != std::string::npos);
 }
 
 TEST_CASE("saving: a run on a slide is saved beside its lecture") {

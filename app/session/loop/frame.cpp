@@ -254,7 +254,8 @@ void FollowWorkspace(Workspace& workspace, views::UiState& ui) {
 void KeepWhatIfRun(Workspace& workspace, views::UiState& ui) {
     const raft::LocalizedText sentence = workspace.KeepWhatIfRun();
     // A lesson does not show its branches.
-    if (!sentence.empty() && !workspace.run().lesson().InLesson())
+    const bool is_lecture = workspace.run().script().kind == RunKind::kLecture;
+    if (!sentence.empty() && (is_lecture || !workspace.run().lesson().InLesson()))
         ui.toast_text = sentence.In(ui.language);
 }
 
@@ -324,14 +325,23 @@ std::vector<raft::LocalizedText> NewLectureTitles() {
 
 raft::LocalizedText SummaryText(const WorkSummary& summary) {
     if (summary.page > 0) {
-        return raft::FormatText(
-            summary.has_slides ? _("Slide {n} of {all}") : _("Page {n} of {all}"),
-            {{"n", summary.page}, {"all", summary.page_count}});
+        const raft::LocalizedText page =
+            raft::FormatText(summary.has_slides ? _("Slide {n} of {all}") : _("Page {n} of {all}"),
+                             {{"n", summary.page}, {"all", summary.page_count}});
+        if (summary.page_text.empty()) return page;
+        return raft::FormatText(_("{source}: {sentence}"),
+                                {{"source", page}, {"sentence", summary.page_text}});
     }
     return raft::FormatText(
         summary.last_actions.empty() ? _("A run of {time}")
                                      : _("A run of {time}, ending with: {commands}"),
         {{"time", raft::sim::TimeText(summary.duration)}, {"commands", summary.last_actions}});
+}
+
+bool HasChangedElsewhere(const UserFile& file) {
+    if (std::error_code error; !std::filesystem::is_regular_file(file.path, error)) return false;
+    const auto text = ReadScriptFile(file.path);
+    return text.ok() && raft::Fnv1a(text.value()) != file.text_hash;
 }
 
 // The list of recent work, which is read again each second for the changes of other windows.
@@ -356,6 +366,7 @@ std::vector<views::RecentItem> RecentItemsOf(const Workspace& workspace, views::
              .differs_from_file = record.kind == WorkRecord::Kind::kLesson
                                       ? record.effort == Effort::kUnsavedEdit
                                       : record.has_unsaved_changes,
+             .has_file_changed = HasChangedElsewhere(record.file),
              .is_lecture = record.kind == WorkRecord::Kind::kOwnLecture,
              .is_only_watched = record.effort == Effort::kNone,
              .is_on_screen = record.id == workspace.work().id()});
@@ -466,6 +477,7 @@ views::AppState AppStateOf(Workspace& workspace, views::UiState& ui, views::UiSt
     state.undo_text = workspace.undo_text();
     state.redo_text = workspace.redo_text();
     if (const Run* const origin = workspace.origin()) state.origin_kind = origin->script().kind;
+    state.is_saved_as_lesson = [&workspace] { return IsSavedAsLesson(workspace.saved_work()); };
     state.sandbox_work_id =
         workspace.recent().FindBySource([](std::string_view source) { return source.empty(); });
     state.default_save_path = [&](const std::string& extension) {
@@ -843,7 +855,7 @@ struct Dispatcher {
             workspace.Open(OpenScript(workspace.saved_work().file().path), Placement::kInPlace,
                            workspace.saved_run().narration().page);
         } else if (!is_export) {
-            AdoptSavedHeader(workspace, shared_text);
+            AdoptSavedTitle(workspace, shared_text);
         }
     }
     void Handle(const views::SteerWhatIf& request) const { workspace.comparison().Steer(request); }

@@ -37,6 +37,7 @@ void VisitRecord(Record& record, const Visit& visit) {
     visit("page", record.summary.page);
     visit("page_count", record.summary.page_count);
     visit("has_slides", record.summary.has_slides);
+    visit("page_text", record.summary.page_text);
     visit("duration", record.summary.duration);
     visit("last_actions", record.summary.last_actions);
     visit("source", record.source);

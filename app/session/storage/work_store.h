@@ -41,6 +41,8 @@ struct WorkSummary {
     std::size_t page = 0;  // From 1. If it is 0, the last two fields apply instead.
     std::size_t page_count = 0;
     bool has_slides = false;
+    // How the page begins, if the user has edited the script. Two versions usually differ there.
+    std::string page_text{};
     raft::Micros duration = 0;
     std::string last_actions{};  // As commands.
 };

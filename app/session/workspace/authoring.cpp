@@ -97,13 +97,6 @@ bool OmitsAnything(std::string_view source, std::string_view saved, const Script
     return OmitsSteps(source, saved) || std::ranges::any_of(SplitLines(source), is_lost);
 }
 
-// Returns how many commands are followed by a comment. Rewording a line drops that.
-std::ptrdiff_t TrailingCommentCount(const ScriptLines& lines) {
-    return std::ranges::count_if(lines, [](const std::string& line) {
-        return !line.starts_with('#') && line.find('#', line.rfind('"') + 1) != line.npos;
-    });
-}
-
 // ---- The run as lines ----
 
 // The lines of a script, and the current position among them.
@@ -189,9 +182,11 @@ class PageRestorer {
     ScriptLines setting_lines_{};
 };
 
-// Removes the lines that fail, from the index `first` on. The window skips such lines of a script
-// once the user has acted, but a saved script would stop there.
-void DropFailingLines(ScriptLines& lines, std::size_t first) {
+constexpr std::string_view kFailingLinePrefix = "# Fails in the changed run: ";
+
+// Turns the lines that fail, from the index `first` on, into comments. The window skips such lines
+// of a script once the user has acted, but a saved script would stop there.
+void CommentOutFailingLines(ScriptLines& lines, std::size_t first) {
     // Enough for a `run until` to give up.
     constexpr sim::EventId kEventsMax = 1'000'000;
     while (first < lines.size()) {
@@ -199,7 +194,8 @@ void DropFailingLines(ScriptLines& lines, std::size_t first) {
         const auto* const script = std::get_if<sim::Script>(&parsed);
         const auto problem = script != nullptr ? CheckScript(*script, kEventsMax) : std::nullopt;
         if (!problem || static_cast<std::size_t>(problem->line_number) <= first) return;
-        lines.erase(lines.begin() + problem->line_number - 1);
+        first = static_cast<std::size_t>(problem->line_number);
+        lines[first - 1].insert(0, kFailingLinePrefix);
     }
 }
 
@@ -249,7 +245,7 @@ Result<ScriptInLines> RunInLines(const Run& run, KeptBranches kept) {
         restorer.Append(ScriptTo(history, end, {}, history.position()), true, result.lines);
     const std::size_t recorded_count = result.lines.size();
     restorer.Append(remaining_lines, !run.document().modified(), result.lines);
-    if (run.document().modified()) DropFailingLines(result.lines, recorded_count);
+    if (run.document().modified()) CommentOutFailingLines(result.lines, recorded_count);
     return result;
 }
 
@@ -278,6 +274,29 @@ Result<ScriptInLines> EditableLines(const Run& run) {
 }
 
 // ---- Editing ----
+
+// Returns the comment at the end of a command's `line`, from its "#" on; empty if it has none.
+std::string_view TrailingComment(std::string_view line) {
+    const sim::Command command = CommandIn(line);
+    for (std::size_t at = line.find('#'); at != line.npos; at = line.find('#', at + 1)) {
+        if (CommandIn(line.substr(0, at)) == command) return line.substr(at);
+    }
+    return {};
+}
+
+// Gives `page` the comments that ended `old_lines`. That of a changed line gets a line of its own.
+void KeepTrailingComments(std::span<const std::string> old_lines, ScriptLines& page) {
+    for (const std::string& old_line : old_lines) {
+        const std::string_view comment = TrailingComment(old_line);
+        if (comment.empty() || std::ranges::count(page, old_line) > 0) continue;
+        const auto unchanged = std::ranges::find(page, sim::Print(CommandIn(old_line)));
+        if (unchanged != page.end()) {
+            *unchanged = old_line;
+        } else {
+            page.emplace(page.end() - 1, comment);
+        }
+    }
+}
 
 // Applies `edit` to the page on screen. Afterwards, `insert_index` is the end of that page.
 void EditPage(ScriptInLines& script, const views::EditStep& edit) {
@@ -340,6 +359,7 @@ void EditPage(ScriptInLines& script, const views::EditStep& edit) {
             page_lines.insert(is_last ? page_lines.end() : find(is_text), sim::Print(command));
         }
     }
+    if (edit.kind != Kind::kDelete) KeepTrailingComments({begin, end}, page_lines);
     script.lines.insert(script.lines.erase(begin, end), page_lines.begin(), page_lines.end());
     script.insert_index = *script.page_start_index + page_lines.size();
 }
@@ -635,6 +655,15 @@ raft::MsgId WhyAskBeforeSaving(const Work& work, const std::string& path, std::s
             "{path} has been changed elsewhere since it was opened or saved here. Replacing it "
             "discards those changes.");
     }
+    const auto failing_count = [](std::string_view script) {
+        return std::ranges::count_if(SplitLines(script), [](const std::string& line) {
+            return line.starts_with(kFailingLinePrefix);
+        });
+    };
+    if (failing_count(text) > failing_count(old_text.value()))
+        return _(
+            "Some later lines of {path} fail after your actions. Replacing it turns them into "
+            "comments, and later captions may no longer be true.");
     if (file.may_have_more)
         return _(
             "{path} may have steps, branches or comments that this version lacks. Replacing it "
@@ -707,9 +736,6 @@ Result<KeptBranches> EditStep(Workspace& workspace, const views::EditStep& edit)
     const bool drops_branches = script.kept_branches != KeptBranches::kAll;
     const bool may_lack_lines =
         drops_branches ||
-        (edit.kind == Kind::kReplace &&
-         TrailingCommentCount(script.lines) <
-             TrailingCommentCount(SplitLines(run.script().source_text))) ||
         (!script.page_start_index &&
          OmitsAnything(OriginalOf(run.script()).source_text, JoinLines(script.lines), {}));
     // Undo ends with the window, so it must not be the only way to branches or answers.
@@ -798,17 +824,23 @@ Result<Done> AddToLecture(Workspace& workspace, const views::AddToLecture& reque
                        is_new ? raft::MsgId() : _("An example was added."));
 }
 
-void AdoptSavedHeader(Workspace& workspace, const std::string& text) {
+bool IsSavedAsLesson(const Work& work) {
+    const auto file = LoadScript(work.file().path);
+    return RecordsAnswers(file.ok() ? file.value().kind : work.run().script().kind);
+}
+
+void AdoptSavedTitle(Workspace& workspace, const std::string& text) {
     Work& work = workspace.saved_work();
     const LoadedScript& script = work.run().script();
-    auto saved = EditedScript(SplitLines(text));
-    if (!saved.ok() || (saved.value().title.english() == script.title.english() &&
-                        RecordsAnswers(saved.value().kind) == RecordsAnswers(script.kind)))
-        return;
+    // As a lesson, the work would have the student's layout, in which it cannot be edited.
+    ScriptLines lines = SplitLines(text);
+    std::erase(lines, "# lesson: own");
+    auto saved = EditedScript(lines);
+    if (!saved.ok() || saved.value().title.english() == script.title.english()) return;
     if (&work != &workspace.script_work() || work.run().has_given_answers())
         return work.NoteThatFileMayHaveMore();
     workspace.Edit(std::move(saved.value()), work.run().narration().page,
-                   _("The title or the kind of the script was changed."));
+                   _("The title was changed."));
     workspace.FinishWork();
     work.MarkSaved(work.file());
 }

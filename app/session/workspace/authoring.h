@@ -50,10 +50,12 @@ enum class KeptBranches : std::uint8_t { kCurrent, kAll };
                                                      bool as_lesson,
                                                      KeptBranches kept = KeptBranches::kCurrent);
 
-// Call after `text`, a result of `AuthoredScriptText`, has been saved. Gives the work the title and
-// the kind that were chosen for it, so that the next Save keeps them. Where that is impossible, as
-// in a side run, the next Save asks.
-void AdoptSavedHeader(Workspace& workspace, const std::string& text);
+// Returns whether the file of `work` is a lesson; without a readable file, whether its script is.
+[[nodiscard]] bool IsSavedAsLesson(const Work& work);
+// Call after `text`, a result of `AuthoredScriptText`, has been saved. Gives the work the title
+// that was chosen for it, so that the next Save keeps that. Where this is impossible, as in a side
+// run, the next Save asks.
+void AdoptSavedTitle(Workspace& workspace, const std::string& text);
 
 // Returns whether the script `saved` has fewer clusters or pages than the script `source`.
 [[nodiscard]] bool OmitsSteps(std::string_view source, std::string_view saved);

@@ -148,11 +148,18 @@ void RecentWork::BeginSave() {
     }
     if (pending_.empty()) return;
     background_save_.Begin([this]() -> Result<Done> {
+        Result<Done> result = Done{};
+        // After Start over, a script's autosave has the old actions until their own is written.
+        std::vector<std::uint64_t> failed_text_hashes;
         for (PendingWrite& pending : pending_) {
+            const std::uint64_t text_hash = pending.write.record.text_hash;
+            if (std::ranges::count(failed_text_hashes, text_hash) > 0) continue;
             pending.result = store_->Write(std::move(pending.write));
-            if (!pending.result.ok()) return Error{pending.result.error()};
+            if (pending.result.ok()) continue;
+            failed_text_hashes.push_back(text_hash);
+            result = Error{pending.result.error()};
         }
-        return Done{};
+        return result;
     });
 }
 

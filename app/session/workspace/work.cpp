@@ -16,11 +16,16 @@ namespace app::session {
 namespace {
 
 WorkSummary SummaryOfWork(const Run& run) {
+    constexpr std::size_t kPageBytesMax = 60;
     constexpr std::size_t kActionsMax = 3;
     constexpr std::size_t kActionBytesMax = 40;
     const raft::course::Narration narration = run.narration();
-    if (narration.page > 0 && !run.has_actions())
-        return {narration.page, narration.page_count, run.script().kind == RunKind::kLecture};
+    if (narration.page > 0 && !run.has_actions()) {
+        const std::string text(run.script().is_edited_in_app ? narration.text.english() : "");
+        const std::string start(raft::TruncateUtf8(text, kPageBytesMax));
+        return {narration.page, narration.page_count, run.script().kind == RunKind::kLecture,
+                start == text ? start : start + "…"};
+    }
     const raft::sim::HistoryCursor end = EndOfRun(run.history());
     const auto actions = ActionsTo(run.history(), end);
     std::vector<std::string> lines;

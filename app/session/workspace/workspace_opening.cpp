@@ -127,11 +127,15 @@ std::optional<WorkRecord> Workspace::WorkWithScript(const LoadedScript& script) 
         return std::nullopt;
     const std::uint64_t text_hash = TextHashOf(script);
     const std::vector<WorkRecord> all = recent_->List();
+    // Unsaved edits come first, even if the saved version has been looked at since.
+    for (const WorkRecord& record : all) {
+        if (!file.path.empty() && HasText(record, file) && record.effort == Effort::kUnsavedEdit)
+            return record;
+    }
     const auto found = std::ranges::find_if(all, [&](const WorkRecord& record) {
         if (file.path.empty())
             return record.kind == WorkRecord::Kind::kOwnLecture && record.text_hash == text_hash;
-        if (HasText(record, file))
-            return !record.has_unsaved_changes || record.effort == Effort::kUnsavedEdit;
+        if (HasText(record, file)) return !record.has_unsaved_changes;
         return record.file.path == file.path && MayReload(record, file, all);
     });
     return found == all.end() ? std::nullopt : std::optional(*found);
