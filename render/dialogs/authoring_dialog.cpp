@@ -34,6 +34,13 @@ struct AuthoredText {
         return trimmed() == raft::Trim(original.In(language)) ? original
                                                               : raft::LocalizedText(trimmed());
     }
+    [[nodiscard]] bool LosesTranslation(Language language) const {
+        for (std::size_t i = 0; i < raft::Languages().size(); ++i) {
+            if (original.In(static_cast<Language>(i)) != original.In(language))
+                return Result(language) != original;
+        }
+        return false;
+    }
 };
 
 struct AuthoredChoice {
@@ -54,6 +61,15 @@ struct AuthoringDraft {
     std::vector<AuthoredChoice> choices = std::vector<AuthoredChoice>(2);
     bool is_multi_select = false;
     bool replaces_page = false;  // The draft was filled from the page on screen.
+
+    [[nodiscard]] bool LosesTranslation(Language language) const {
+        const auto loses = [&](const AuthoredText& text) {
+            return text.LosesTranslation(language);
+        };
+        return loses(slide_title) || loses(caption) || loses(note) || loses(question) ||
+               std::ranges::any_of(points, loses) || std::ranges::any_of(speaker_notes, loses) ||
+               std::ranges::any_of(choices, loses, &AuthoredChoice::text);
+    }
 
     // Makes the draft a new step: keeps the typed texts, but not the translations and feedback of
     // the page that it was filled from.
@@ -129,10 +145,10 @@ class AuthoringDialog {
         }
     }
 
-    void AddFirstField(Form& form, const MsgId& label, AuthoredText& text) {
+    void AddFirstField(Form& form, const MsgId& label, std::string& text) {
         const bool takes_focus = state_.is_focus_pending && !ImGui::IsAnyMouseDown();
         if (takes_focus) state_.is_focus_pending = false;
-        form.Field(label, text.typed, {.takes_focus = takes_focus});
+        form.Field(label, text, {.takes_focus = takes_focus});
     }
 
     // Adds one field for each of `texts`, and an empty one for the next.
@@ -153,7 +169,7 @@ class AuthoringDialog {
     }
 
     void AddCaptionTab(Form& form) {
-        AddFirstField(form, _("Caption"), draft_.caption);
+        AddFirstField(form, _("Caption"), draft_.caption.typed);
         form.Note(
             _("Playback stops at this moment and shows the caption. After a question, a caption "
               "explains its answer."));
@@ -162,7 +178,7 @@ class AuthoringDialog {
 
     void AddNoteTab(Form& form) {
         constexpr raft::Index kEntriesMax = 14;
-        AddFirstField(form, _("The note"), draft_.note);
+        AddFirstField(form, _("The note"), draft_.note.typed);
         form.Note(_("Click the entries or servers that it points at. Each entry shows its term."));
         const auto toggle = [&](const std::string& id, const std::string& text, auto& list,
                                 auto item) {
@@ -193,7 +209,7 @@ class AuthoringDialog {
     }
 
     void AddQuestionTab(Form& form) {
-        AddFirstField(form, _("The question"), draft_.question);
+        AddFirstField(form, _("The question"), draft_.question.typed);
         form.Note(_("The choices. Click Right beside each right one."));
         for (std::size_t i = 0; i < draft_.choices.size(); ++i) {
             AuthoredChoice& choice = draft_.choices[i];
@@ -219,7 +235,8 @@ class AuthoringDialog {
     }
 
     void AddSaveTab(Form& form) {
-        AddFirstField(form, _("Title"), state_.title);
+        AddFirstField(form, _("File"), state_.path);
+        form.Field(_("Title"), state_.title.typed);
         form.Group(_("Save as"));
         if (form.Choice(ChoiceKind::kOneOf, _("Scenario"), !state_.as_lesson,
                         {.note = _("A scenario shows its steps in the sandbox, with all panels.")}))
@@ -233,7 +250,6 @@ class AuthoringDialog {
             _("English only", "the interface's language"), state_.in_one_language,
             {.note = state_.in_one_language ? _("The copy omits the script's other languages.")
                                             : _("The copy keeps all of the script's languages.")});
-        form.Field(_("File"), state_.path);
     }
 
     // ---- The result ----
@@ -386,7 +402,9 @@ class AuthoringDialog {
     void AddStepButtons(Form& form) {
         using Kind = EditStep::Kind;
         const MsgId incomplete_reason = WhyIncomplete();
-        form.Note(incomplete_reason);
+        const bool warns = incomplete_reason.empty() && draft_.LosesTranslation(view_.ui.language);
+        form.Note(warns ? _("A text that you have changed loses its translations.")
+                        : incomplete_reason);
         const auto submit = [&] {
             view_.PostIntent(
                 EditStep{draft_.replaces_page ? Kind::kReplace : Kind::kAdd, Commands()});
@@ -417,6 +435,8 @@ class AuthoringDialog {
         const auto share = [&](const std::string& to) {
             view_.PostIntent(ShareScript{to, title, state_.as_lesson, only_language});
         };
+        if (!title.empty() && state_.title.LosesTranslation(view_.ui.language))
+            form.Note(_("A text that you have changed loses its translations."));
         form.Actions({{"###copy-link", _("Copy link"), [&] { share(""); }},
                       {"###save", _("Save"), [&] { share(path); }, !path.empty()}});
         if (form.Entered() && !path.empty()) share(path);

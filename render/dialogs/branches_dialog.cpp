@@ -343,7 +343,8 @@ void DrawPrompt(const View& view, Vec2 /*screen*/) {
         if (AskForLine(view, {_("Save as a script"), _("File")}, text))
             view.PostIntent(SaveScript{text});
     } else if (view.ui.top_dialog() == Dialog::kRenameLecture) {
-        if (AskForLine(view, {_("Rename the lecture"), _("Title"), _("Rename")}, text)) {
+        if (AskForLine(view, {_("Rename the lecture"), _("Title (for all languages)"), _("Rename")},
+                       text)) {
             view.PostIntent(EditLecture{.kind = EditLecture::Kind::kRename,
                                         .slide = view.app_state.narration.page,
                                         .title = std::string(raft::Trim(text))});

@@ -88,8 +88,11 @@ void KeyboardFocus::EndFrame(const Theme& theme) {
     const ImGuiPlatformImeData& caret = ImGui::GetCurrentContext()->PlatformImeData;
     const Vec2 caret_center = FromImgui(caret.InputPos) + Vec2{1, caret.InputLineHeight / 2};
     for (const Stop& stop : stops_) {
+        // The caret of a long selected text lies beyond the right edge. Of several fields in a row,
+        // the last that begins before the caret has it.
+        const Vec2 clamped{std::min(caret_center.x, stop.bounds.max.x - 1), caret_center.y};
         if (enabled_ && !tab_pressed_ && caret.WantVisible && stop.is_field &&
-            stop.bounds.Contains(caret_center)) {
+            stop.bounds.Contains(clamped)) {
             focused_id_ = stop.id;
             focused_bounds_ = stop.bounds.Inset(theme.normal_stroke);
         }

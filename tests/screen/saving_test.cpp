@@ -6,9 +6,12 @@
 #include <string>
 #include <utility>
 
+#include "app/session/runs/run_text.h"
 #include "app/session/scripts/scenarios.h"
 #include "app/session/workspace/authoring.h"
 #include "app/session/workspace/open_script.h"
+#include "raft/base/text.h"
+#include "raft/sim/script/fault_commands.h"
 #include "render/state/html_state.h"
 #include "tests/app/session_fixtures.h"
 #include "tests/screen/frame_text.h"
@@ -58,7 +61,7 @@ struct Window {
         driver.PressWith(ImGuiKey_LeftCtrl, ImGuiKey_S);
         Settle();
         REQUIRE_FALSE(ui.dialogs.empty());
-        if (ui.IsOpen(Dialog::kAuthoring)) return Click("Save");
+        if (ui.IsOpen(Dialog::kAuthoring) && name.empty()) return Click("Save");
         driver.Type(name + "\n");
         Settle();
     }
@@ -68,6 +71,30 @@ struct Window {
         for (const char* const label : {"Menu", "Addacaption"}) Click(label);
         driver.Type(text + "\n");
         Settle();
+    }
+    // Opens `text` as the file a.raft.
+    void Open(const std::string& text) {
+        folder.Write("a.raft", text);
+        workspace.Apply(views::OpenScenario{"a.raft"});
+        Settle();
+    }
+    void NextPage() {
+        do {
+            workspace.Apply(views::NarratorRequest{views::NarratorRequest::Kind::kNext});
+        } while (workspace.run().lesson().narrator().animation_end_position());
+        Settle();
+    }
+    // Returns how many pieces of recent work have `text` in their autosave.
+    [[nodiscard]] int CountWorkWith(const std::string& text) const {
+        int count = 0;
+        for (const session::WorkId id : workspace.recent().ids())
+            count +=
+                raft::HasSubstring(SessionText(workspace.recent().Find(id)->run()), text) ? 1 : 0;
+        return count;
+    }
+    [[nodiscard]] bool reports_missing_steps() const {
+        return workspace.run().document().notice().text.english().ends_with(
+            "not all steps of the script.");
     }
     // Returns whether Ctrl+Q has quit at once.
     bool Quit() {
@@ -86,6 +113,9 @@ struct Window {
     views::UiState ui{.reduced_motion = true};
     InputDriver driver{workspace, ui};
 };
+
+const std::string kQuestion = "ask \"Who?\"\nchoice \"A\" right\nchoice \"B\" wrong\n";
+const std::string kTwoBranches = "cluster 3\nrun 20ms\ngoto 10ms\ncrash S1\n" + kQuestion;
 
 }  // namespace
 
@@ -281,6 +311,7 @@ TEST_CASE("saving: the title and the kind that were saved stay for the next Save
     window.AddCaption("Start");
     window.driver.PressWith(ImGuiKey_LeftCtrl, ImGuiKey_S);
     window.Settle();
+    window.Press(ImGuiKey_Tab);
     window.driver.PressWith(ImGuiKey_LeftCtrl, ImGuiKey_A);
     window.driver.Type("Homework");
     for (const char* const label : {"Lesson", "Save"}) window.Click(label);
@@ -395,6 +426,196 @@ TEST_CASE("saving: a run on a slide is saved beside its lecture") {
     window.Do("put mine 1");
     window.Save("side");
     CHECK(window.FileHas("side.raft", "put mine 1"));
+}
+
+TEST_CASE("saving: changing a translated text or title shows a warning") {
+    Window window;
+    window.Open("# title: T\n# title-zh: Ti\ncluster 3\nsay \"One\" zh \"Yi\"\n" + kQuestion);
+    SUBCASE("a caption") {
+        for (const char* const label : {"Menu", "Addacaption", "Editthisstep"}) window.Click(label);
+    }
+    SUBCASE("the title") {
+        window.driver.PressWith(ImGuiKey_LeftCtrl, ImGuiKey_S);
+        window.Settle();
+        window.Press(ImGuiKey_Tab);
+    }
+    CHECK_FALSE(FindFrameText("losesitstranslations"));
+    window.driver.Type("x");
+    window.Settle();
+    CHECK(FindFrameText("losesitstranslations"));
+}
+
+TEST_CASE("saving: what is typed after Ctrl+S names the file, also with questions") {
+    Window window;
+    const std::string text = "# title: Mine\ncluster 3\n" + kQuestion;
+    window.Open(text);
+    window.Save("b");
+    CHECK(window.FileHas("b.raft", "# title: Mine\n"));
+    CHECK(window.folder.Read("a.raft") == text);
+}
+
+TEST_CASE("saving: Undo of an edit keeps a later what-if run, once") {
+    Window window;
+    window.AddCaption("Wrong");
+    window.ui.Open(Page::kWhatIf);
+    window.Settle();
+    window.workspace.comparison().Steer(
+        {.kind = views::SteerWhatIf::Kind::kDo, .command = raft::sim::Crash{raft::NodeId{2}}});
+    window.ui.Open(Page::kSession);
+    for (const char* const line : {"undo", "redo", "undo"}) window.Do(line);
+    window.AddCaption("Right");
+    CHECK(window.CountWorkWith("crash S2") == 1);
+}
+
+TEST_CASE("saving: Undo of an edit makes no copy for the script's own branches") {
+    Window window;
+    window.Open(kTwoBranches);
+    window.AddCaption("Wrong");
+    for (const char* const line : {"crash S2", "undo", "undo"}) window.Do(line);
+    CHECK(window.workspace.run().script().source_text == kTwoBranches);
+    CHECK(window.CountWorkWith("crash S1") == 1);
+}
+
+TEST_CASE("saving: an edit keeps new bookmarks and later steps") {
+    using Kind = views::EditStep::Kind;
+    for (const Kind kind : {Kind::kAdd, Kind::kReplace, Kind::kDelete}) {
+        Window window;
+        window.Open("cluster 3\nrun 10ms\nsay \"One\"\nrun 10ms\n" + kQuestion);
+        window.Do("bookmark \"mine\"");
+        REQUIRE(
+            EditStep(window.workspace, {kind, {raft::sim::Say{raft::LocalizedText("New")}}}).ok());
+        window.Settle();
+        window.Save("b");
+        CHECK(window.FileHas("b.raft", "bookmark \"mine\""));
+        CHECK(window.FileHas("b.raft", kQuestion));
+        CHECK(window.FileHas("b.raft", "One") == (kind == Kind::kAdd));
+    }
+}
+
+TEST_CASE("saving: a caption keeps a bookmark that lies ahead") {
+    Window window;
+    for (const char* const line : {"run 20ms", "bookmark \"mine\"", "goto 10ms"}) window.Do(line);
+    window.AddCaption("Early");
+    window.Save("b");
+    CHECK(window.FileHas("b.raft", "bookmark \"mine\""));
+}
+
+TEST_CASE("saving: a bookmark on the way to a page keeps that page") {
+    Window window;
+    window.Open("cluster 3\nsay \"One\"\nrun 1s\n" + kQuestion);
+    window.workspace.Apply(views::NarratorRequest{views::NarratorRequest::Kind::kNext});
+    window.Do("bookmark \"mine\"");
+    window.Save("b");
+    CHECK(window.FileHas("b.raft", kQuestion));
+}
+
+TEST_CASE("saving: a bookmark that the script cannot take stays in recent work") {
+    Window window;
+    window.Open(kTwoBranches + "slide \"Last\"\nsay \"End\"\n");
+    window.Do("bookmark \"mine\"");
+    SUBCASE("a caption") {
+        window.AddCaption("New");
+    }
+    SUBCASE("an edit of the lecture") {
+        REQUIRE(EditLecture(window.workspace,
+                            {.kind = views::EditLecture::Kind::kRename, .title = "New"})
+                    .ok());
+    }
+    SUBCASE("a jump to a slide") {
+        window.workspace.Apply(views::GoToSlide{2});
+    }
+    CHECK(window.CountWorkWith("bookmark \"mine\"") == 1);
+}
+
+TEST_CASE("saving: each branch keeps its questions, even two with the same text") {
+    Window window;
+    const std::string second = raft::ReplaceAll(kQuestion, "A", "C");
+    window.Open("cluster 3\nrun 20ms\n" + kQuestion + "run 20ms\n" + second);
+    for (const char* const line : {"goto 10ms", "crash S2"}) window.Do(line);
+    SUBCASE("before they are reached") {}
+    SUBCASE("afterwards") {
+        window.workspace.run().document().FinishScript();
+    }
+    window.Save("b");
+    const std::string text = window.folder.Read("b.raft");
+    CHECK(text.find(kQuestion) < text.find("crash S2"));
+    CHECK(text.find(second, text.find(kQuestion, text.find("crash S2"))) != text.npos);
+}
+
+TEST_CASE("saving: an undone action is in no file, and can still be redone") {
+    for (const std::string& rest :
+         {std::string("pause-here\n"), "say \"One\"\nrun 1s\n" + kQuestion}) {
+        for (const char* const seek : {"goto 5ms", "goto end"}) {
+            CAPTURE(rest);
+            CAPTURE(std::string(seek));
+            Window window;
+            window.Open("cluster 3\n" + rest);
+            for (const char* const line :
+                 {"run 10ms", "crash S1", "run 10ms", "crash S2", "run 10ms", seek, "undo"})
+                window.Do(line);
+            window.Save("b");
+            CHECK(window.FileHas("b.raft", "crash S1"));
+            CHECK_FALSE(window.FileHas("b.raft", "crash S2"));
+            CHECK(window.FileHas("b.raft", kQuestion) == rest.ends_with(kQuestion));
+            CHECK(window.CountWorkWith("crash S2") == 0);
+            window.Do("redo");
+            CHECK(window.CountWorkWith("crash S2") == 1);
+        }
+    }
+}
+
+TEST_CASE("saving: a script's next cluster discards neither the actions nor their file") {
+    for (const bool is_narrated : {true, false}) {
+        CAPTURE(is_narrated);
+        Window window;
+        const std::string stop = is_narrated ? "say \"Look\"\n" : "pause-here\n";
+        window.Open("cluster 3\n" + stop + "run 1ms\ncluster 5\n" + stop);
+        window.Do("crash S2");
+        window.Save("b");
+        is_narrated ? window.NextPage() : window.workspace.Apply(views::Play{});
+        for (int i = 0; i < 10; ++i) window.workspace.Advance(raft::sim::kSecond);
+        window.Settle();
+        REQUIRE(window.workspace.run().cluster().servers().size() == 5);
+        CHECK(window.CountWorkWith("crash S2") == 1);
+        CHECK(FindFrameText("Reopenthepreviousrun"));
+        window.Save();
+        CHECK(window.asks());
+    }
+}
+
+TEST_CASE("saving: a changed script with branches and questions is saved as a plain run") {
+    Window window;
+    window.Open(kTwoBranches);
+    window.Do("crash S2");
+    window.Save();
+    REQUIRE(window.asks());
+    window.Click("Replace");
+    CHECK(window.reports_missing_steps());
+    CHECK_FALSE(PlayedToEnd(window.folder.Read("a.raft")).run().cluster().servers()[1].up());
+}
+
+TEST_CASE("saving: after a restart, a copy has all steps of the file, or says that it has not") {
+    for (const bool has_question : {true, false}) {
+        CAPTURE(has_question);
+        Window window;
+        const std::string store = window.folder.At("state/last.raft");
+        window.workspace.recent().UseStore(store);
+        window.Open("cluster 3\n" + (has_question ? kQuestion : "say \"One\"\n") +
+                    "run 1s\nsay \"Later\"\n");
+        window.Do("crash S2");
+        window.workspace.Flush();
+        const session::WorkId id = window.workspace.work().id();
+        window.workspace = session::Workspace(ScriptOf("cluster 3\n"));
+        window.workspace.recent().UseStore(store);
+        window.workspace.Narrate();
+        window.workspace.Reopen(id);
+        window.Settle();
+        window.Save("b");
+        CHECK(window.FileHas("b.raft", "crash S2"));
+        CHECK(window.FileHas("b.raft", kQuestion) == has_question);
+        CHECK(window.FileHas("b.raft", "Later") == has_question);
+        CHECK(window.reports_missing_steps() != has_question);
+    }
 }
 
 TEST_CASE("saving: a failure shows on every screen") {

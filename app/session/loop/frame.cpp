@@ -675,6 +675,8 @@ struct Dispatcher {
                             const views::Intent& intent) const {
         const std::string path = FullPath(typed_path, ".raft");
         if (!MayWrite(path, intent, WhyAskBeforeSaving(work, path, text))) return false;
+        // The original of a resumed session may be the file that is about to be replaced.
+        const bool omits_steps = OmitsSteps(OriginalOf(work.run().script()).source_text, text);
         if (const Result<Done> saved = work.SaveAs(path, text); !saved.ok()) {
             workspace.Notify({saved.error(), raft::sim::Tone::kBad});
             return false;
@@ -682,9 +684,8 @@ struct Dispatcher {
         // Another window that watches the file must see whose text it has.
         workspace.recent().Flush();
         const raft::MsgId message =
-            OmitsSteps(work.run().script().source_text, text)
-                ? _("Saved as {path}. It has this run, but not all steps of the script.")
-                : _("Saved as {path}. To show it again, choose Open file.");
+            omits_steps ? _("Saved as {path}. It has this run, but not all steps of the script.")
+                        : _("Saved as {path}. To show it again, choose Open file.");
         workspace.Notify({raft::FormatText(message, {{"path", raft::LocalizedText(path)}}),
                           raft::sim::Tone::kGood});
         return true;
@@ -714,8 +715,8 @@ struct Dispatcher {
                 _("this replay starts in the middle of a run and cannot be saved; return to the "
                   "run and save that"));
         }
-        if (Save(workspace.work(), save.path, run.TextToSave(), save))
-            ui.Close(views::Dialog::kSave);
+        const std::string text = workspace.run().CopyForSaving()->document().TextToSave();
+        if (Save(workspace.work(), save.path, text, save)) ui.Close(views::Dialog::kSave);
     }
     void Handle(const views::HandIn& hand_in) const {
         HandInAs(workspace.saved_run(), ui, hand_in.student_name);

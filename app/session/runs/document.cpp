@@ -39,7 +39,7 @@ void Document::Reset(LoadedScript script, bool same_id) {
         raft::sim::History(initial_cluster_ ? *initial_cluster_ : raft::sim::Cluster(), limits_);
     runner_ = raft::sim::ScriptRunner(script_.script);
     ClearEventsAndUndo();
-    modified_ = user_controls_timers_ = was_resumed_ = false;
+    modified_ = has_added_branch_ = user_controls_timers_ = was_resumed_ = false;
     notice_ = {};
     script_problem_.reset();
     last_command_.clear();
@@ -54,6 +54,10 @@ Document Document::CopyForSideRun() const {
     copy.modified_ = false;
     copy.notice_ = {};
     return copy;
+}
+
+void Document::AssignNewId() {
+    id_ = NextDocumentId();
 }
 
 void Document::Detach() {
@@ -499,6 +503,7 @@ void Document::OnBranchAdded(raft::sim::BranchId branch) {
     // The branch already has the script's later actions.
     runner_.Follow(history_, std::nullopt);
     runner_.Abandon(branch);
+    has_added_branch_ = true;
     change_count_ += 1;
     modified_ = true;
     Sync();

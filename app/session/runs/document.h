@@ -7,6 +7,7 @@
 #include <memory>
 #include <optional>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "app/session/runs/event_feed.h"
@@ -32,6 +33,8 @@ class Document {
     void Reset(LoadedScript script, bool same_id = false);
     // Returns a paused copy with a new id, in which the user has not yet acted.
     [[nodiscard]] Document CopyForSideRun() const;
+    // Tells a copy apart from its original.
+    void AssignNewId();
     // Turns a side run that has ended into a run of its own, without pages.
     void Detach();
     // Whether the run begins with a copy of another cluster, so that no script can reproduce it.
@@ -118,6 +121,8 @@ class Document {
     void OnNewCluster(const raft::sim::Command& command);
     // Call when the user's what-if run was added to the history as `branch`.
     void OnBranchAdded(raft::sim::BranchId branch);
+    // Returns whether that has happened since the last call.
+    [[nodiscard]] bool TakeBranchAdded() { return std::exchange(has_added_branch_, false); }
     // Call when this run is shown again, instead of `side_run`.
     void OnReturnFrom(const Document& side_run);
     // Call when the history was swapped for that of another cluster.
@@ -152,6 +157,7 @@ class Document {
     [[nodiscard]] raft::sim::ScriptRunner& runner() { return runner_; }
     [[nodiscard]] const raft::sim::ScriptRunner& runner() const { return runner_; }
     [[nodiscard]] UndoStack& undo_stack() { return undo_stack_; }
+    [[nodiscard]] const UndoStack& undo_stack() const { return undo_stack_; }
     [[nodiscard]] EventFeed& feed() { return feed_; }
     [[nodiscard]] raft::sim::RecentEvents& recent_events() { return feed_.recent_events(); }
     [[nodiscard]] const raft::sim::RecentEvents& recent_events() const {
@@ -243,6 +249,7 @@ class Document {
     std::uint64_t text_hash_ = 0;
     std::uint64_t change_count_ = 0;
     bool modified_ = false;
+    bool has_added_branch_ = false;
     bool user_controls_timers_ = false;
     bool was_resumed_ = false;
     raft::sim::Notice notice_{};

@@ -148,6 +148,14 @@ std::unique_ptr<Run> Run::Copy() const {
     return copy;
 }
 
+std::unique_ptr<Run> Run::CopyForSaving() const {
+    std::unique_ptr<Run> copy = Copy();
+    copy->lesson_.DiscardUndoneFuture();
+    // The narrator marks its look-ahead as undone, but later pages must stay. A seek ends the mark.
+    if (lesson_.narrator().active()) copy->history().Go(copy->history().cursor());
+    return copy;
+}
+
 // ---- Changes ----
 
 Revision Run::revision() const {

@@ -88,6 +88,8 @@ class Run {
     [[nodiscard]] std::unique_ptr<Run> MakeScene(const views::WatchRun& watch) const;
     // Returns a copy with the same id, without the pending work.
     [[nodiscard]] std::unique_ptr<Run> Copy() const;
+    // The same without the undone actions that the history keeps for Redo. Write this as text.
+    [[nodiscard]] std::unique_ptr<Run> CopyForSaving() const;
 
     // ---- Changes ----
 

@@ -21,7 +21,11 @@ namespace app::session {
 namespace files = std::filesystem;
 
 std::string SessionText(const Run& run, const SessionHeader& header) {
-    const raft::sim::History& history = run.history();
+    // Autosave calls this every second, so the run is copied only if necessary.
+    const auto copy =
+        run.document().undo_stack().NextUndone(run.history()) ? run.CopyForSaving() : nullptr;
+    const Document& document = copy ? copy->document() : run.document();
+    const raft::sim::History& history = document.history();
     Homework homework = run.lesson().homework();
     homework.student_name = header.student_name;
     homework.submitted_at = header.submitted_at;
@@ -29,7 +33,7 @@ std::string SessionText(const Run& run, const SessionHeader& header) {
     for (raft::sim::BranchId id = 0; id < history.branches().size(); ++id) {
         const auto& branch = history.branches()[id];
         if (!branch.is_pruned)
-            pending.push_back({branch.name, run.document().runner().RemainingLines(history, id)});
+            pending.push_back({branch.name, document.runner().RemainingLines(history, id)});
     }
     return WriteSession(run.script(), run.document().modified(), raft::sim::ScriptForTree(history),
                         pending, homework, run.document().script_error(), header.source);
@@ -139,7 +143,9 @@ std::string SavedScriptText(const Document& run, bool keeps_rest) {
     if (keeps_rest) rest = run.runner().RemainingLines(history, history.branch());
     const raft::sim::HistoryCursor last =
         rest.empty() ? EndOfRun(history) : run.runner().ScriptCursor(history);
-    std::string text = "# title: " + run.script().title.english() + "\n";
+    std::string text = run.script().user_file.path.empty()
+                           ? "# title: " + run.script().title.english() + "\n"
+                           : raft::course::HeaderComments("title", run.script().title);
     text.append(raft::course::kOpensCompleteLine).append("\n");
     for (const std::string& line :
          WithExplicitSetup(history, ScriptToPlayTree(history, last.position, pauses)))

@@ -47,6 +47,8 @@ struct SavedSession {
     raft::LocalizedText script_error{};  // Why the script stopped early; empty if it did not.
     std::vector<PendingScript> pending_scripts{};
     Homework homework{};  // Progress in a lesson. For other scenarios, only the current page.
+    // Its scenario has questions or slide titles, which the commands lack. `ResumeWork` sets it.
+    bool has_authored_steps = false;
 };
 
 // Parses the metadata of a saved session. Returns nullopt if `text` is not a saved session, and an

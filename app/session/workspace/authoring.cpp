@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <functional>
 #include <iterator>
+#include <memory>
 #include <optional>
 #include <span>
 #include <utility>
@@ -112,7 +113,8 @@ struct ScriptInLines {
 // A history records a page only as a `say`. This restores the lines that belonged to it.
 class PageRestorer {
   public:
-    explicit PageRestorer(const sim::Script& original) : original_script_(original) {
+    PageRestorer(const sim::Script& original, const sim::History& history)
+        : original_script_(original), history_(history) {
         ScriptLines pending_lines;
         for (const sim::Script::Line& line : original.lines) {
             const sim::Command& command = line.command;
@@ -132,6 +134,19 @@ class PageRestorer {
             return CommandIn(line).Is<sim::Annotation>();
         });
         std::ranges::move(pending_lines, std::back_inserter(setting_lines_));
+        all_pages_ = remaining_pages_;
+    }
+
+    // Continues with the pages that are not on the path to `cursor`. Several branches can have the
+    // same page, and several pages the same text.
+    void ContinueFrom(const sim::HistoryCursor& cursor) {
+        remaining_pages_ = all_pages_;
+        for (const sim::HistoryAction* const action : ActionsTo(history_, cursor)) {
+            const auto text = TextOf(action->command);
+            if (!text) continue;
+            const auto page = std::ranges::find(remaining_pages_, *text, &Page::text);
+            if (page != remaining_pages_.end()) remaining_pages_.erase(page);
+        }
     }
 
     // Appends `replay_lines` to `lines`. Without `keep_checks`, omits `expect` and other queries.
@@ -149,6 +164,9 @@ class PageRestorer {
                 remaining_pages_.erase(page);
                 continue;
             }
+            const auto* const fork = command.As<sim::MakeBranch>();
+            if (const auto id = fork != nullptr ? history_.Find(fork->name) : std::nullopt)
+                ContinueFrom({*id, history_.branches()[*id].fork_position});
             const bool is_restored = KindOf(command) == sim::CommandKind::kLesson &&
                                      std::ranges::count(original_script_.lines, command,
                                                         &sim::Script::Line::command) > 0;
@@ -178,6 +196,8 @@ class PageRestorer {
     }
 
     const sim::Script& original_script_;
+    const sim::History& history_;
+    std::vector<Page> all_pages_{};
     std::vector<Page> remaining_pages_{};  // Those that have not been appended yet.
     ScriptLines setting_lines_{};
 };
@@ -201,7 +221,9 @@ void CommentOutFailingLines(ScriptLines& lines, std::size_t first) {
 
 // Writes the run as a script, including what lies ahead of the current position. `insert_index` is
 // valid only for `KeptBranches::kCurrent`.
-Result<ScriptInLines> RunInLines(const Run& run, KeptBranches kept) {
+Result<ScriptInLines> RunInLines(const Run& shown, KeptBranches kept) {
+    const std::unique_ptr<Run> copy = shown.CopyForSaving();
+    const Run& run = *copy;
     const LoadedScript original = OriginalOf(run.script());
     const sim::Script& script = original.script;
     const bool is_linear = CountLines<sim::MakeCluster>(script) < 2 && script.scenes.empty() &&
@@ -231,18 +253,19 @@ Result<ScriptInLines> RunInLines(const Run& run, KeptBranches kept) {
         std::ranges::count(history.branches(), false, &sim::Branch::is_pruned) > 1;
     if (has_other_branches) result.kept_branches = kept;
     const bool writes_tree = has_other_branches && kept == KeptBranches::kAll;
-    PageRestorer restorer(script);
+    PageRestorer restorer(script, history);
     restorer.Append(
         WithExplicitSetup(history, writes_tree ? ScriptToPlayTree(history, end.position, {})
                                                : ScriptTo(history, history.cursor())),
         true, result.lines);
     restorer.AppendSettings(result.lines);
     result.insert_index = result.lines.size();
-    if (history.IsFutureUndone() ||
-        (remaining_lines.empty() && end.position.action_count == history.position().action_count))
+    const ScriptLines ahead = ScriptTo(history, end, {}, history.position());
+    if (remaining_lines.empty() && end.position.action_count == history.position().action_count &&
+        std::ranges::none_of(ahead, &sim::Command::Is<sim::SetBookmark>, CommandIn))
         return result;
-    if (!writes_tree)
-        restorer.Append(ScriptTo(history, end, {}, history.position()), true, result.lines);
+    if (!writes_tree) restorer.Append(ahead, true, result.lines);
+    restorer.ContinueFrom(end);
     const std::size_t recorded_count = result.lines.size();
     restorer.Append(remaining_lines, !run.document().modified(), result.lines);
     if (run.document().modified()) CommentOutFailingLines(result.lines, recorded_count);
@@ -263,9 +286,8 @@ Result<ScriptInLines> EditableLines(const Run& run) {
                              text_lines_through(narrator.page_end_line()),
                              text_lines_through(narrator.page_start_line())};
     }
-    const bool at_setup = !script.source_text.empty() && !run.document().modified() &&
-                          !narrator.active() && run.history().at_end() &&
-                          run.history().now() == 0 &&
+    const bool at_setup = !script.source_text.empty() && !run.has_actions() && !narrator.active() &&
+                          run.history().at_end() && run.history().now() == 0 &&
                           run.document().runner().finished(run.history());
     // A script with several branches could be edited only at its steps.
     if (!at_setup) return RunInLines(run, KeptBranches::kCurrent);
@@ -411,6 +433,27 @@ Result<LoadedScript> EditedScript(const ScriptLines& lines) {
     return script;
 }
 
+// Bookmarks leave a page unchanged, but the script's text lacks them. Returns a run at the same
+// page whose text has them; null if that is unnecessary or impossible.
+std::unique_ptr<Run> WithBookmarksInText(const Run& run) {
+    if (!run.has_actions() || !ShowsUnchangedPage(run)) return nullptr;
+    const auto written = RunInLines(run, KeptBranches::kCurrent);
+    if (!written.ok() || written.value().kept_branches != KeptBranches::kAll) return nullptr;
+    auto script = EditedScript(written.value().lines);
+    if (!script.ok()) return nullptr;
+    auto rewritten = std::make_unique<Run>(std::move(script.value()));
+    rewritten->GoToPage(run.narration().page);
+    return rewritten;
+}
+
+// Call before an edit of the script's own text, which lacks the user's actions and bookmarks.
+void KeepActions(Workspace& workspace) {
+    Work& work = workspace.script_work();
+    if (!work.run().has_actions()) return;
+    workspace.KeepAsPrevious(work.run().Copy());
+    work.NoteThatFileMayHaveMore();
+}
+
 // Shows `lecture`, a result of `EditedScript`, at `slide`. It is an edit of the script on screen,
 // which `step` describes, or new work if `step` is empty.
 Result<Done> ShowLecture(Workspace& workspace, Result<LoadedScript> lecture, std::size_t slide,
@@ -420,6 +463,7 @@ Result<Done> ShowLecture(Workspace& workspace, Result<LoadedScript> lecture, std
     if (step.empty()) {
         workspace.Open(std::move(lecture.value()), Placement::kInPlace, slide);
     } else {
+        KeepActions(workspace);
         workspace.Edit(std::move(lecture.value()), slide, step);
     }
     workspace.FinishWork();
@@ -547,7 +591,7 @@ Result<ScriptLines> RunAsExample(const Run& run, const raft::LocalizedText& titl
         lines = script.value().lines;
         std::erase_if(lines, [](const std::string& line) { return line.starts_with('#'); });
     } else {
-        sim::History history = run.history();
+        sim::History history = run.CopyForSaving()->history();
         const std::vector<SummaryStop> stops = SummaryStopsOf(history);
         std::vector<sim::Position> positions(stops.size());
         std::ranges::transform(stops, positions.begin(), &SummaryStop::position);
@@ -640,6 +684,10 @@ std::string InOneLanguage(std::string_view text, raft::Language language) {
 bool OmitsSteps(std::string_view source, std::string_view saved) {
     return HasFewer(source, saved,
                     [](const sim::Command& command) { return command.Is<sim::MakeCluster>(); }) ||
+           HasFewer(source, saved,
+                    [](const sim::Command& command) {
+                        return command.Is<sim::Choice, sim::Annotation, sim::SpeakerNote>();
+                    }) ||
            HasFewer(source, saved, [](const sim::Command& command) {
                return EffectOf(command) == sim::CommandEffect::kNarration;
            });
@@ -689,7 +737,8 @@ bool HasQuestions(const Run& run) {
 bool HasAuthoredSteps(const Run& run) {
     const LoadedScript& script = run.script();
     if (script.saved_session)
-        return script.saved_session->scenario_source.starts_with(kStoryPrefix);
+        return script.saved_session->has_authored_steps ||
+               script.saved_session->scenario_source.starts_with(kStoryPrefix);
     // The slides of other examples cannot be combined with a side run.
     if (run.lesson().has_left_page() && run.has_actions() &&
         CountLines<sim::MakeCluster>(script.script) > 1)
@@ -714,10 +763,12 @@ std::vector<sim::Command> StepCommands(const Run& run) {
 Result<KeptBranches> EditStep(Workspace& workspace, const views::EditStep& edit) {
     using Kind = views::EditStep::Kind;
     Run& run = workspace.saved_run();
-    auto script_in_lines = EditableLines(run);
+    const std::unique_ptr<Run> rewritten = WithBookmarksInText(run);
+    const Run& source = rewritten ? *rewritten : run;
+    auto script_in_lines = EditableLines(source);
     if (!script_in_lines.ok()) return Error{script_in_lines.error()};
     ScriptInLines& script = script_in_lines.value();
-    if (edit.kind == Kind::kDelete && script.page_start_index) DeleteAnswer(script, run);
+    if (edit.kind == Kind::kDelete && script.page_start_index) DeleteAnswer(script, source);
     EnsureTitle(script, run);
     if (script.page_start_index &&
         (edit.kind != Kind::kAdd || edit.commands.front().Is<sim::Annotation>())) {
@@ -736,6 +787,7 @@ Result<KeptBranches> EditStep(Workspace& workspace, const views::EditStep& edit)
     const bool drops_branches = script.kept_branches != KeptBranches::kAll;
     const bool may_lack_lines =
         drops_branches ||
+        (rewritten && OmitsAnything(run.script().source_text, source.script().source_text, {})) ||
         (!script.page_start_index &&
          OmitsAnything(OriginalOf(run.script()).source_text, JoinLines(script.lines), {}));
     // Undo ends with the window, so it must not be the only way to branches or answers.
@@ -745,6 +797,7 @@ Result<KeptBranches> EditStep(Workspace& workspace, const views::EditStep& edit)
         workspace.NarrateLaterScripts();
         workspace.Open(std::move(edited.value()), Placement::kInPlace, page);
     } else {
+        if (script.page_start_index && !rewritten) KeepActions(workspace);
         if (may_lack_lines) work.NoteThatFileMayHaveMore();
         workspace.Edit(std::move(edited.value()), page,
                        edit.kind == Kind::kAdd      ? _("A step was added.")
@@ -837,7 +890,8 @@ void AdoptSavedTitle(Workspace& workspace, const std::string& text) {
     std::erase(lines, "# lesson: own");
     auto saved = EditedScript(lines);
     if (!saved.ok() || saved.value().title.english() == script.title.english()) return;
-    if (&work != &workspace.script_work() || work.run().has_given_answers())
+    if (&work != &workspace.script_work() || work.run().has_given_answers() ||
+        OmitsSteps(OriginalOf(script).source_text, text))
         return work.NoteThatFileMayHaveMore();
     workspace.Edit(std::move(saved.value()), work.run().narration().page,
                    _("The title was changed."));
@@ -852,6 +906,9 @@ Result<std::string> AuthoredScriptText(const Run& run, const std::string& title,
     auto script_in_lines =
         is_unchanged ? Result<ScriptInLines>(ScriptInLines{SplitLines(open_script.source_text)})
                      : RunInLines(run, kept);
+    if (!script_in_lines.ok() && kept == KeptBranches::kAll &&
+        !run.document().starts_from_cluster_copy())
+        script_in_lines = ScriptInLines{SplitLines(run.CopyForSaving()->document().TextToSave())};
     if (!script_in_lines.ok()) return Error{script_in_lines.error()};
     EnsureTitle(script_in_lines.value(), run);
     ScriptLines& lines = script_in_lines.value().lines;

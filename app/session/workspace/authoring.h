@@ -45,7 +45,7 @@ enum class KeptBranches : std::uint8_t { kCurrent, kAll };
 [[nodiscard]] Result<Done> AddToLecture(Workspace& workspace, const views::AddToLecture& request);
 
 // Returns a script for the run, with its captions, notes and questions. An empty `title` keeps the
-// script's own.
+// script's own. With `kAll`, a run whose steps cannot be restored is written as a plain saved run.
 [[nodiscard]] Result<std::string> AuthoredScriptText(const Run& run, const std::string& title,
                                                      bool as_lesson,
                                                      KeptBranches kept = KeptBranches::kCurrent);
@@ -57,7 +57,7 @@ enum class KeptBranches : std::uint8_t { kCurrent, kAll };
 // run, the next Save asks.
 void AdoptSavedTitle(Workspace& workspace, const std::string& text);
 
-// Returns whether the script `saved` has fewer clusters or pages than the script `source`.
+// Returns whether the script `saved` has fewer clusters, pages, choices or notes than `source`.
 [[nodiscard]] bool OmitsSteps(std::string_view source, std::string_view saved);
 // Returns the question to ask before `text`, a script of `work`, replaces the existing file at
 // `path`. It is empty if that is the work's own file, unchanged, and `text` has all that it has.

@@ -13,6 +13,8 @@
 #include "app/session/workspace/run_links.h"
 #include "raft/base/text.h"
 #include "raft/course/systems_guide.h"
+#include "raft/sim/script/figure_commands.h"
+#include "raft/sim/script/lesson_commands.h"
 #include "raft/sim/script/setup_commands.h"
 
 namespace app::session {
@@ -134,7 +136,16 @@ void ResumeWork(LoadedScript& script, const WorkRecord& record) {
     ResumeSession(script, /*is_trusted=*/true);
     script.is_edited_in_app = record.source == kStoryPrefix;
     if (record.source.empty()) script.path_or_id.clear();  // The sandbox has none.
-    if (script.saved_session) return;
+    if (script.saved_session) {
+        if (record.kind != kRun || script.path_or_id.empty()) return;
+        const LoadedScript original = OriginalOf(script);
+        script.saved_session->has_authored_steps =
+            !RecordsAnswers(original.kind) &&
+            std::ranges::any_of(original.script.lines, [](const raft::sim::Script::Line& line) {
+                return line.command.Is<raft::sim::Question, raft::sim::SlideTitle>();
+            });
+        return;
+    }
     script.path_or_id = script.is_edited_in_app ? scenario : record.source;
     if (raft::Fnv1a(script.source_text) != record.file.text_hash) return;
     script.user_file = record.file;

@@ -10,6 +10,7 @@
 #include "raft/base/text.h"
 #include "raft/sim/history/history_script.h"
 #include "raft/sim/script/message_commands.h"
+#include "raft/sim/script/setup_commands.h"
 
 namespace app::session {
 
@@ -40,6 +41,23 @@ WorkSummary SummaryOfWork(const Run& run) {
         lines.insert(lines.begin(), std::move(line));
     }
     return {.duration = end.position.at, .last_actions = raft::Join(lines, "; ")};
+}
+
+// Returns whether `script` has a `cluster` line other than the one with which it begins.
+bool HasLaterCluster(const LoadedScript& script) {
+    using Line = raft::sim::Script::Line;
+    const auto is_cluster = [](const Line& line) {
+        return line.command.Is<raft::sim::MakeCluster>();
+    };
+    if (script.saved_session) {
+        return std::ranges::any_of(script.saved_session->pending_scripts, [&](const auto& rest) {
+            return std::ranges::any_of(rest.script.lines, is_cluster);
+        });
+    }
+    const std::vector<Line>& lines = script.script.lines;
+    const auto first = std::ranges::find_if_not(lines, &raft::sim::Command::Is<raft::sim::SetSeed>,
+                                                &Line::command);
+    return first != lines.end() && std::any_of(first + 1, lines.end(), is_cluster);
 }
 
 }  // namespace
@@ -130,6 +148,7 @@ void Work::Close() {
 std::unique_ptr<Run> Work::ExchangeRun(std::unique_ptr<Run> next) {
     next->document().CopySpeedFrom(run_->document());
     is_reloaded_ = false;
+    example_.reset();
     is_kept_ = is_kept_ || is_storable();
     if (next->document().id() != run_->document().id())
         loaded_answer_count_ = next->content().answer_count;
@@ -188,6 +207,25 @@ void Work::UndoOrRedoEdit(bool redo) {
          .is_user_response = true});
     (redo ? edits_ : undone_edits_).push_back(std::move(step));
     run_->document().Pause();
+}
+
+std::unique_ptr<Run> Work::TakeReplacedExample() {
+    if (!run_->has_actions() || run_->lesson().has_origin() || !HasLaterCluster(run_->script())) {
+        example_.reset();
+    } else if (example_ && example_->history().restart_count() != run_->history().restart_count()) {
+        NoteThatFileMayHaveMore();
+        std::unique_ptr<Run> replaced = std::exchange(example_, run_->Copy());
+        if (std::exchange(example_has_actions_, false)) return replaced;
+    } else if (!example_ || example_->content() != run_->content()) {
+        example_ = run_->Copy();
+        example_has_actions_ = true;
+    }
+    return nullptr;
+}
+
+void Work::OnReturnFrom(const Run& above) {
+    run_->document().OnReturnFrom(above.document());
+    if (example_) example_ = run_->Copy();  // The restart count has changed, but not the cluster.
 }
 
 // ---- The user's file ----

@@ -56,6 +56,13 @@ class Work {
     // Call after an action, which Redo would discard.
     void ForgetUndoneEdits() { undone_edits_.clear(); }
 
+    // A script with several examples replaces its cluster, and the user's actions with it. Call
+    // this between any two changes of the run. After such a replacement it returns, once, the run
+    // as it was after the last of those actions; otherwise null.
+    [[nodiscard]] std::unique_ptr<Run> TakeReplacedExample();
+    // See `Document::OnReturnFrom`.
+    void OnReturnFrom(const Run& above);
+
     // ---- The user's file ----
 
     [[nodiscard]] const UserFile& file() const { return file_; }
@@ -103,6 +110,8 @@ class Work {
     std::unique_ptr<Run> run_;
     std::vector<UndoStep> edits_{};  // In both, the nearest is last.
     std::vector<UndoStep> undone_edits_{};
+    std::unique_ptr<Run> example_{};  // The copy for `TakeReplacedExample`.
+    bool example_has_actions_ = false;
     // The effort that this content took, where the run no longer shows it.
     std::optional<std::pair<Content, Effort>> known_effort_{};
 

@@ -121,7 +121,7 @@ void Workspace::Return() {
         opening_.reset();
     Work& closed = work();
     stack_.pop_back();
-    run().document().OnReturnFrom(closed.run().document());
+    work().OnReturnFrom(closed.run());
     const LessonPlayer& lesson = closed.run().lesson();
     // A counterexample has its own cluster, so no time is taken back in this one.
     if (lesson.is_scene() && !lesson.has_left_page() &&
@@ -155,6 +155,7 @@ const JobQueue* Workspace::pending_jobs() const {
 }
 
 void Workspace::Advance(raft::sim::Micros elapsed) {
+    KeepAsPrevious(work().TakeReplacedExample());
     if (pending_jobs() != nullptr || !deferred_intents_.empty()) return StepJobs(FrameDeadline());
     run().Advance(elapsed);
 }
@@ -223,7 +224,18 @@ raft::LocalizedText Workspace::KeepWhatIfRun() {
     return _("The what-if run is kept in Recent work.");
 }
 
+void Workspace::KeepAsPrevious(std::unique_ptr<Run> copy) {
+    if (copy == nullptr) return;
+    copy->document().AssignNewId();
+    Work& kept = recent_->Add(std::make_unique<Work>(std::move(copy)));
+    kept.MarkSaved({});
+    kept.Close();
+    previous_work_id_ = kept.id();
+    MarkTopUsed();
+}
+
 void Workspace::Flush() {
+    KeepAsPrevious(work().TakeReplacedExample());
     KeepWhatIfRun();
     recent_->Flush();
 }

@@ -34,6 +34,7 @@ struct Destination {
     std::optional<WorkRecord> work{};
     Change change = Change::kNone;
     raft::LocalizedText edit_text{};  // For `kEdit`: the sentence that Undo shows.
+    bool is_paused = false;
 };
 
 // The outcome of `Workspace::ReloadScript`.
@@ -161,6 +162,9 @@ class Workspace {
     // sentence that says where it is; empty if nothing was added. Every change of `run()` does this
     // first.
     raft::LocalizedText KeepWhatIfRun();
+    // Adds `copy`, a run whose actions are leaving the screen, to the recent work, and offers it
+    // back. Does nothing if it is null.
+    void KeepAsPrevious(std::unique_ptr<Run> copy);
     // Autosaves all changes, including the run of an open what-if page, and waits for the writes.
     void Flush();
     // Whether the user has acted, answered or edited in this window.

@@ -57,6 +57,8 @@ struct Workspace::IntentHandler {
         if (command.Is<raft::sim::Undo, raft::sim::Redo>() &&
             workspace.StepsThroughEdits(is_redo)) {
             workspace.LeaveRun();
+            // Undo does not take back a what-if run, which would leave the screen with the edit.
+            if (document.TakeBranchAdded()) workspace.KeepAsPrevious(run.Copy());
             return workspace.work().UndoOrRedoEdit(is_redo);
         }
         lesson.FinishWayToSlide();
@@ -221,6 +223,11 @@ struct Workspace::IntentHandler {
     void operator()(const views::GoToSlide& jump) const {
         workspace.ReturnToScript();
         workspace.LeaveRun();
+        // The script starts over, without the user's actions.
+        if (workspace.run().has_actions() && !workspace.run().script().saved_session) {
+            workspace.KeepAsPrevious(workspace.run().Copy());
+            workspace.work().NoteThatFileMayHaveMore();
+        }
         workspace.run().GoToPage(std::max<std::size_t>(jump.number, 1));
     }
     void operator()(const views::GiveAnswer& answer) const { lesson.Answer(answer.choice_index); }
@@ -246,6 +253,7 @@ static bool IsOneOf(const views::SessionIntent& intent) {
 
 void Workspace::Apply(const views::SessionIntent& intent) {
     KeepWhatIfRun();
+    KeepAsPrevious(work().TakeReplacedExample());
     if (!IsOneOf<views::ScrubPage>(intent)) run().lesson().EndScrubbing();
     // These leave the run, or decide what becomes of its jobs.
     const bool is_immediate =
@@ -254,6 +262,7 @@ void Workspace::Apply(const views::SessionIntent& intent) {
                 views::CancelJob, views::WatchRun>(intent);
     if (!is_immediate && !run().jobs().done()) return deferred_intents_.push_back(intent);
     std::visit(IntentHandler{*this}, intent);
+    KeepAsPrevious(work().TakeReplacedExample());
     Push(run().TakeScene());
 }
 
