@@ -463,22 +463,13 @@ void AskAboutAppend(const Handled& handled, const AppendJudged& judged,
         case AppendVerdict::kStaleTerm:
             AskAboutRefusal(handled, judged, questions);
             return AskAboutTimer(handled, questions);
-        case AppendVerdict::kBelowCommit: {
-            // This implementation defers new entries to the next message, unlike the paper's. That
-            // is also correct, but not a fair question.
-            const auto& entries = std::get<AppendEntries>(handled.message.body).entries;
-            const Log& log = handled.node_before.log();
-            const bool all_known =
-                entries.empty() || log.Matches({entries[entries.size() - 1].term,
-                                                judged.prev_log.index + entries.size()});
-            if (all_known) AskAboutLog(handled, judged, questions);
-            return;
-        }
+        case AppendVerdict::kBelowSnapshot:  // The paper has no rule for it.
         case AppendVerdict::kUnchecked:
         case AppendVerdict::kCommitted:
+        case AppendVerdict::kReplacesCommitted:
         case AppendVerdict::kInvalidRequest:
         case AppendVerdict::kFromOwnTerm:
-            return;  // Arises only from injected messages or with a rule broken.
+            return;  // The others arise only from injected messages or with a rule broken.
     }
 }
 

@@ -219,11 +219,13 @@ bool IsUnderWay(const sim::Cluster& cluster) {
                (request.entry_id.index == 0 || request.entry_id.term == leader.current_term());
     };
     // A server that can reach the leader is about to step down, or to have its log repaired.
+    // Entries beyond the leader's last one stay until the next write.
     const auto is_repaired = [&](const sim::Server& server) {
         const Node& node = server.node();
         return leader.configuration().IsMember(server.id()) &&
                sim::AreConnected(cluster.simulation(), leader.id(), server.id()) &&
-               node.log().last() != leader.log().last();
+               (node.current_term() < leader.current_term() ||
+                !node.log().Matches(leader.log().last()));
     };
     return std::ranges::any_of(cluster.requests(), is_in_flight) ||
            std::ranges::any_of(cluster.servers(), is_repaired);
@@ -241,13 +243,16 @@ std::optional<Suggestion> Suggest(const sim::Cluster& cluster,
     const bool has_leader = HasWorkingLeader(cluster);
     if (has_leader && IsUnderWay(cluster)) return std::nullopt;
     for (SuggestedStep& step : has_leader ? TourSteps(cluster, milestones) : RepairSteps(cluster)) {
-        if (!Works(step, cluster)) continue;
         // A server with a failing disk would stop again at its next write.
         const auto* const restart = step.suggestion.command.As<sim::Restart>();
-        if (restart == nullptr || !cluster.server(restart->server).disk().fails_next_write())
-            return std::move(step.suggestion);
-        return SuggestionFor(_("Repair {server}'s disk"), restart->server,
-                             sim::SetDiskFault{restart->server, sim::DiskFault::kOk});
+        if (restart == nullptr || !cluster.server(restart->server).disk().fails_next_write()) {
+            if (Works(step, cluster)) return std::move(step.suggestion);
+            continue;
+        }
+        const sim::SetDiskFault repair{restart->server, sim::DiskFault::kOk};
+        sim::Cluster repaired = cluster;
+        if (repaired.Do(repair).ok() && Works(step, std::move(repaired)))
+            return SuggestionFor(_("Repair {server}'s disk"), restart->server, repair);
     }
     return std::nullopt;
 }

@@ -38,9 +38,9 @@ void Node::HandleAppendEntries(const Message& message, const AppendEntries& requ
     // The sender is the current leader, whether or not the logs match (§5.2).
     RecognizeLeader(message.from);
 
-    // Not in Figure 2: the logs are known to match up to commitIndex, which may be compacted.
-    if (request.prev_log.index < commit_index_) {
-        Emit(trace::Append(*this, message, request, AppendVerdict::kBelowCommit));
+    // Not in Figure 2: a compacted entry cannot be checked, but the logs match up to commitIndex.
+    if (request.prev_log.index < log_.base().index) {
+        Emit(trace::Append(*this, message, request, AppendVerdict::kBelowSnapshot));
         return ReplyTrue(message, request, commit_index_);
     }
 
@@ -50,7 +50,8 @@ void Node::HandleAppendEntries(const Message& message, const AppendEntries& requ
 
     // 3. Truncate the log at the first entry whose term differs from the request's (§5.3).
     //    Without a conflict nothing is deleted: this may be a delayed, shorter request.
-    const std::optional<Index> conflict_index = FindConflict(request);
+    const std::optional<Index> conflict_index =
+        HasBug(Bug::kAlwaysTruncate) ? FirstDroppedIndex(request) : FindConflict(request);
     Emit(trace::Append(*this, message, request,
                        matches ? AppendVerdict::kAccepted : AppendVerdict::kUnchecked,
                        conflict_index));
@@ -81,18 +82,20 @@ std::optional<AppendVerdict> Node::JudgeInvalidAppend(const Message& message,
     // Under the bug forget-term, terms along a log do decrease.
     const bool in_order = TermsInOrder(message, request) || HasBug(Bug::kForgetTerm);
     if (!in_order) return AppendVerdict::kInvalidRequest;
-    if (SkipsConsistencyCheck(request)) return std::nullopt;
-    // A rejection would make the sender back off and overwrite a committed entry.
-    const bool conflicts_with_committed =
-        request.prev_log.index == commit_index_ && !log_.Matches(request.prev_log);
-    if (conflicts_with_committed) return AppendVerdict::kCommitted;
+    // The leader has every committed entry (Leader Completeness), so it cannot contradict one.
+    const Index prev_index = request.prev_log.index;
+    if (prev_index < log_.base().index || prev_index > commit_index_) return std::nullopt;
+    if (!log_.Matches(request.prev_log) && !SkipsConsistencyCheck(request))
+        return AppendVerdict::kCommitted;
+    if (const auto conflict_index = FindConflict(request);
+        conflict_index && *conflict_index <= commit_index_)
+        return AppendVerdict::kReplacesCommitted;
     return std::nullopt;
 }
 
 // Returns the first index at which the log and `request` both have an entry, with different terms.
 std::optional<Index> Node::FindConflict(const AppendEntries& request) const {
     Index index = request.prev_log.index;
-    if (HasBug(Bug::kAlwaysTruncate) && index < log_.last_index()) return index + 1;
     for (const Entry& entry : request.entries) {
         index += 1;
         if (index > log_.last_index()) break;

@@ -197,6 +197,12 @@ bool Node::SkipsConsistencyCheck(const AppendEntries& request) const {
            (HasBug(Bug::kHeartbeatWithoutCheck) && request.entries.empty());
 }
 
+// always-truncate: step 3 deletes all uncommitted entries after prevLogIndex.
+std::optional<Index> Node::FirstDroppedIndex(const AppendEntries& request) const {
+    const Index kept_index = std::max(request.prev_log.index, commit_index_);
+    return kept_index < log_.last_index() ? std::optional(kept_index + 1) : std::nullopt;
+}
+
 // keep-after-conflict: steps 3 and 4 overwrite the conflicting entries but keep those that follow
 // the request's last entry, which violates Log Matching.
 bool Node::OverwriteInPlace(const AppendEntries& request, Index conflict_index) {

@@ -42,4 +42,28 @@ bool Node::CommittedOwnTerm() const {
     return log_.TermAt(commit_index_) == current_term_;
 }
 
+// ---- The no-op on demand (not in Figure 2) ----
+//
+// Reads, leases and membership changes wait until the leader has committed an entry of its term. A
+// leader that appended no no-op when it was elected therefore appends one for them. It appends none
+// merely for the entries of earlier terms, which wait for the next write, as in Figure 8.
+
+void Node::AppendNoopIfNeeded() {
+    if (!leader_state().pending_reads.empty()) {
+        AppendNoopFor(LogReason::kNoopForRead);
+    } else if (configuration_pending() || configuration().joint()) {
+        AppendNoopFor(LogReason::kNoopForChange);  // An earlier leader began the change.
+    } else if (options_.follower_lease_duration != 0 && options_.HasLeases()) {
+        AppendNoopFor(LogReason::kNoopForLeases);
+    }
+}
+
+void Node::AppendNoopFor(LogReason reason) {
+    if (leading() == nullptr || log_.last().term == current_term_) return;
+    // The target of a transfer must be able to catch up (dissertation §3.10).
+    if (leader_state().transfer.has_value() || HasBug(Bug::kNoopAsHeartbeat)) return;
+    leader_state().noop_reason = reason;
+    AppendAndSend({current_term_, nullptr}, reason);
+}
+
 }  // namespace raft

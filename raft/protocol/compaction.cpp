@@ -187,11 +187,14 @@ void Node::SendChunk(Progress& progress, ProgressReason reason) {
     InstallSnapshot chunk =
         sender.NextChunk(options_.snapshot_chunk_size, leader_state().heartbeat_round);
     chunk.leader_commit = commit_index_;
+    progress.request_sent_at = clock_;
     Send(progress.id, std::move(chunk));
 }
 
 void Node::HeartbeatDuringSnapshot(Progress& progress) {
-    const bool should_resend = progress.snapshot_sender->OnHeartbeat();
+    // Without pipelining, each heartbeat is a retry, as it is for entries.
+    const bool should_resend =
+        progress.snapshot_sender->OnHeartbeat() || !options_.UsesPipelining();
     if (should_resend) return SendChunk(progress, ProgressReason::kChunkResent);
     // prevLogIndex is 0, where the consistency check cannot fail.
     Send(progress.id, AppendEntries{.round = leader_state().heartbeat_round});

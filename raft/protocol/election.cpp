@@ -66,6 +66,8 @@ void Node::CountVote(NodeId voter, bool granted) {
 
 CountVerdict Node::RecordVote(VoteReplies& votes, NodeId voter, bool granted) const {
     if (!IsVoter(voter)) return CountVerdict::kNotAVoter;
+    // A rejection carries the voter's term, so it may have answered the request of an earlier term.
+    if (granted) std::erase(votes.rejected_by, voter);
     // The network can duplicate a reply.
     if (votes.ResponseOf(voter) != VoteResponse::kNone) return CountVerdict::kRepeated;
     votes.Add(voter, granted);
@@ -78,7 +80,13 @@ void Node::BecomeLeader() {
     InitLeaderState();
     Emit(trace::ElectionWon(*this));
     SetLeader(id_);
-    if (!options_.append_noop || HasBug(Bug::kNoopAsHeartbeat)) return Heartbeat();
+    if (!options_.append_noop || HasBug(Bug::kNoopAsHeartbeat)) {
+        const Index last_index = log_.last_index();
+        AppendNoopIfNeeded();
+        // A no-op announces the leadership too, unless it waits for the disk.
+        if (LastSendableIndex() <= last_index) Heartbeat();
+        return;
+    }
 
     // Entries from earlier terms are committed only along with one from this term (§5.4.2). A no-op
     // provides that entry without waiting for a client (§8; dissertation §6.4).

@@ -142,15 +142,16 @@ struct TimerRestarted {
 
 // The outcome of an AppendEntries. The steps are those of Figure 2.
 enum class AppendVerdict : std::uint8_t {
-    kAccepted,        // Success: the logs match at prevLogIndex, and steps 3 to 5 run.
-    kStaleTerm,       // Rejected in step 1: term < currentTerm.
-    kTooShort,        // Rejected in step 2: the log ends before prevLogIndex.
-    kConflict,        // Rejected in step 2: the entry at prevLogIndex has a different term.
-    kBelowCommit,     // Success up to commitIndex, with no change: prevLogIndex < commitIndex.
-    kUnchecked,       // Bug heartbeat-without-check: success although the logs do not match.
-    kCommitted,       // Dropped: prevLogTerm contradicts the entry at commitIndex.
-    kInvalidRequest,  // Dropped: the request is malformed.
-    kFromOwnTerm,     // Dropped: the receiver is itself the leader.
+    kAccepted,           // Success: the logs match at prevLogIndex, and steps 3 to 5 run.
+    kStaleTerm,          // Rejected in step 1: term < currentTerm.
+    kTooShort,           // Rejected in step 2: the log ends before prevLogIndex.
+    kConflict,           // Rejected in step 2: the entry at prevLogIndex has a different term.
+    kBelowSnapshot,      // Success up to commitIndex, with no change: prevLogIndex is compacted.
+    kUnchecked,          // Bug heartbeat-without-check: success although the logs do not match.
+    kCommitted,          // Dropped: prevLogTerm contradicts a committed entry.
+    kReplacesCommitted,  // Dropped: step 3 would delete a committed entry.
+    kInvalidRequest,     // Dropped: the request is malformed.
+    kFromOwnTerm,        // Dropped: the receiver is itself the leader.
 };
 
 // An AppendEntries was decided.
@@ -170,8 +171,11 @@ struct AppendJudged {
 };
 
 enum class LogReason : std::uint8_t {
-    kProposed,       // The leader appended a client's command.
-    kNoop,           // A new leader appended its no-op (§8).
+    kProposed,     // The leader appended a client's command.
+    kNoop,         // A new leader appended its no-op (§8).
+    kNoopForRead,  // This and the next two: it appended the no-op only when that needed it.
+    kNoopForChange,
+    kNoopForLeases,
     kReplicated,     // A follower appended the leader's entries.
     kConflict,       // A follower deleted entries that conflict with the leader's (§5.3).
     kDropped,        // Bug always-truncate: it deleted entries without checking for a conflict.
@@ -182,6 +186,11 @@ enum class LogReason : std::uint8_t {
     kInstalled,      // A snapshot replaced the entire log (§7).
     kRolledBack,     // Bug continue-after-failed-write: the leader deleted what it failed to write.
 };
+
+[[nodiscard]] constexpr bool IsNoopOnDemand(LogReason reason) {
+    return reason == LogReason::kNoopForRead || reason == LogReason::kNoopForChange ||
+           reason == LogReason::kNoopForLeases;
+}
 
 // The entries [first_changed_index, last_changed_index] were removed (kConflict, kDropped,
 // kCompacted, kInstalled, kRolledBack) or added (all other reasons). The range is empty if

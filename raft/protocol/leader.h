@@ -40,7 +40,8 @@ struct Leader {
     LeaseBarrier lease_barrier{};
 
     // Only for events and views.
-    std::vector<NodeId> elected_by{};  // The servers that elected it, in order of arrival.
+    std::vector<NodeId> elected_by{};        // The servers that elected it, in order of arrival.
+    std::optional<LogReason> noop_reason{};  // Set if it has appended a no-op on demand.
     Index last_held_back_index = 0;  // The index in the last CommitHeldBack, to avoid repeating it.
 
     // Returns the Progress of `follower`, or null if it is the leader itself or not a member.

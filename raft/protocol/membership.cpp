@@ -148,9 +148,10 @@ void Node::AfterConfigurationAppend() {
 void Node::AfterConfigurationChange(ConfigurationReason reason) {
     Emit(trace::ConfigurationChange(*this, reason));
     if (leading() == nullptr) return;
-    // A new member is first probed with the last entry. Its rejection shows where its log ends.
-    leader_state().TrackMembers(configuration(), id_, std::max<Index>(log_.last_index(), 1),
-                                clock_);
+    // With fast backoff, one rejection shows where a new member's log ends. Without it, the leader
+    // assumes an empty log, to which it would otherwise step back one entry at a time.
+    const Index next_index = options_.backoff == Backoff::kFast ? log_.last_index() : 1;
+    leader_state().TrackMembers(configuration(), id_, std::max<Index>(next_index, 1), clock_);
 }
 
 }  // namespace raft

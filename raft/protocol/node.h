@@ -126,6 +126,9 @@ class Node {
     void Read(ReadMode mode, std::uint64_t read_id);
     // Starts a membership change (§6; dissertation chapter 4) if the verdict is kAccepted.
     ChangeVerdict ChangeMembership(const MembershipChange& change);
+    // Announces a change that would be refused with kNoOwnCommit. A leader without an entry of its
+    // term appends a no-op; the caller requests the change once that is committed.
+    void PrepareChange() { AppendNoopFor(LogReason::kNoopForChange); }
     // Returns the verdict of ChangeMembership without changing anything.
     [[nodiscard]] ChangeVerdict JudgeChange(const MembershipChange& change) const;
     // Starts a leadership transfer (dissertation §3.10) if the result is kStarted.
@@ -390,8 +393,11 @@ class Node {
     void ReplyTrue(const Message& message, const AppendEntries& request, Index match_index);
 
     // replication.cpp: rules for leaders.
-    void InitLeaderState();  // Switches the role to leader, without an event.
+    void InitLeaderState();                 // Switches the role to leader, without an event.
+    void SendHeartbeats(bool is_periodic);  // Starts a round.
+    [[nodiscard]] bool RequestReplacesHeartbeat(const Progress& progress) const;
     void SendHeartbeat(Progress& progress);
+    [[nodiscard]] Index LastSendableIndex() const;
     void AppendAndSend(Entry entry, LogReason reason);
     void SendPending(Progress& progress);  // Sends unsent entries, as flow control allows.
     // A `count` of 0 is a heartbeat. Calls SendSnapshot instead if prevLogTerm was compacted away.
@@ -406,6 +412,8 @@ class Node {
 
     // commit.cpp: the commit rule.
     void MaybeCommit();  // May also start deferred reads, append a configuration or step down.
+    void AppendNoopIfNeeded();             // REQUIRES: leading().
+    void AppendNoopFor(LogReason reason);  // Does nothing once the log has an entry of this term.
 
     // compaction.cpp: snapshots, and both sides of InstallSnapshot.
     void HandleInstallSnapshot(const Message& message, const InstallSnapshot& request);
@@ -421,7 +429,7 @@ class Node {
     void ResetStateMachine();
     void SendSnapshot(Progress& progress);  // Sends the first chunk. No-op in kSnapshot.
     void SendChunk(Progress& progress, ProgressReason reason);
-    // Resends the current chunk instead if none was sent since the last heartbeat.
+    // Resends the current chunk; with pipelining, only if none was sent since the last heartbeat.
     void HeartbeatDuringSnapshot(Progress& progress);
     void HandleInstallSnapshotReply(const Message& message, const InstallSnapshotReply& reply);
 
@@ -482,6 +490,7 @@ class Node {
     [[nodiscard]] bool SkipsConsistencyCheck(const AppendEntries& request) const;
     // Returns false, and does nothing, unless entries follow the last one of `request`.
     bool OverwriteInPlace(const AppendEntries& request, Index conflict_index);
+    [[nodiscard]] std::optional<Index> FirstDroppedIndex(const AppendEntries& request) const;
     void DropUncommittedEntries();
     [[nodiscard]] std::shared_ptr<const Snapshot> WithOwnConfiguration(Snapshot snapshot) const;
     void CommitBeyond(Index last_new_index, Index leader_commit);

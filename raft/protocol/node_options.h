@@ -41,16 +41,17 @@ enum class LeaderDisk : std::uint8_t {
     kBlocks,    // The entries being written are sent; later AppendEntries wait for the write.
 };
 
-// Durations are on the server's local clock. Where a rule says "an election timeout", it means
-// election_timeout_min.
+// The defaults are Figure 2. Durations are on the server's local clock. Where a rule says "an
+// election timeout", it means election_timeout_min.
 struct NodeOptions {
     Micros election_timeout_min = 150 * kMillisecond;
     Micros election_timeout_max = 300 * kMillisecond;
     Micros heartbeat_interval = 50 * kMillisecond;  // The interval between heartbeat rounds.
-    bool append_noop = true;                        // A new leader appends a no-op entry (§8).
-    Backoff backoff = Backoff::kFast;
+    // Each new leader appends a no-op entry (§8). Otherwise see Node::AppendNoopIfNeeded.
+    bool append_noop = false;
+    Backoff backoff = Backoff::kNaive;
     std::uint32_t max_entries_per_append = 0;  // Entries per AppendEntries; 0 is unlimited.
-    std::uint32_t max_inflight = 0;  // Unacknowledged AppendEntries per follower; 0 is unlimited.
+    std::uint32_t max_inflight = 1;  // Unacknowledged AppendEntries per follower; 0 is unlimited.
     PreVote prevote = PreVote::kOff;
     // Enables two rules that depend on each other: a leader steps down after an election timeout
     // without replies from a majority (dissertation §6.2), and servers disregard RequestVote while
@@ -106,6 +107,15 @@ struct NodeOptions {
     }
     bool operator==(const NodeOptions&) const = default;
 };
+
+// Returns `options` with the three extensions that change the leader's rules in Figure 2: the
+// no-op, fast backoff and pipelining.
+[[nodiscard]] constexpr NodeOptions Extended(NodeOptions options = {}) {
+    options.append_noop = true;
+    options.backoff = Backoff::kFast;
+    options.max_inflight = 0;
+    return options;
+}
 
 // Marks a test for a variant, and returns its result, which is false with the default options. Like
 // Node::HasBug, it tells a reader that the code that it guards is not part of Raft.

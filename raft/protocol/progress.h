@@ -39,8 +39,9 @@ struct Progress {
     std::uint64_t data_loss_round = 0;
 
     // Without pipelining: the last index of the one unacknowledged request, or 0 if there is none.
-    // Each heartbeat repeats that request, and no other entries are sent.
+    // Until its reply, only a heartbeat sends entries.
     Index unacked_last_index = 0;
+    Micros request_sent_at = 0;  // When that request, or the latest snapshot chunk, was sent.
 
     std::vector<Index> inflight{};  // The last index of each unacknowledged pipelined request.
     // kReplicate: an in-flight request was rejected, and match_index has not risen since.

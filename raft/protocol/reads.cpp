@@ -52,8 +52,10 @@ void Node::ReadAsLeader(ReadMode mode, std::uint64_t read_id, NodeId from) {
 
     // 1. Wait for an entry of this term to commit. Until then commitIndex may be out of date.
     if (!CommittedOwnTerm()) {
-        if (!HasBug(Bug::kReadBeforeCommit))
-            return leader_state().pending_reads.Defer(pending_read, outbox());
+        if (!HasBug(Bug::kReadBeforeCommit)) {
+            leader_state().pending_reads.Defer(pending_read, outbox());
+            return AppendNoopFor(LogReason::kNoopForRead);
+        }
         Emit(pending_read.Event(id_, ReadReason::kTooEarly));
     }
 

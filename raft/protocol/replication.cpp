@@ -27,18 +27,45 @@ void Node::InitLeaderState() {
 // ---- Sending ----
 
 // Figure 2, Leaders: periodic heartbeats keep the followers' election timers from expiring (§5.2).
-void Node::Heartbeat() {
-    if (leading() == nullptr) return;
+void Node::SendHeartbeats(bool is_periodic) {
     Leader& leader = leader_state();
     leader.heartbeat_elapsed = 0;
     leader.StartRound(clock_);
     AbortSlowCatchUp();
-    for (Progress& progress : leader.progress) SendHeartbeat(progress);
+    for (Progress& progress : leader.progress) {
+        if (!is_periodic || !RequestReplacesHeartbeat(progress)) SendHeartbeat(progress);
+    }
+}
+
+void Node::Heartbeat() {
+    if (leading() != nullptr) SendHeartbeats(/*is_periodic=*/false);
+}
+
+// Whether a request that has just left for this follower, and has had no reply, makes a periodic
+// heartbeat unnecessary. The heartbeat would only repeat it.
+bool Node::RequestReplacesHeartbeat(const Progress& progress) const {
+    const bool awaits_reply =
+        progress.unacked_last_index != 0 || progress.state == ProgressState::kSnapshot;
+    if (options_.UsesPipelining() || !awaits_reply) return false;
+    // Reads and leases count the replies to each round, and the request belongs to the previous
+    // one.
+    if (options_.check_quorum || !leader_state().pending_reads.empty()) return false;
+    // The follower then hears nothing until the next round, which must come well before its
+    // timeout.
+    const Micros age = clock_ - progress.request_sent_at;
+    return age < options_.heartbeat_interval &&
+           age + options_.heartbeat_interval <= options_.election_timeout_min / 2;
 }
 
 void Node::SendEmptyHeartbeats() {
     if (leading() == nullptr) return;
-    for (Progress& follower : leader_state().progress) SendAppendEntries(follower, /*count=*/0);
+    for (Progress& follower : leader_state().progress) {
+        if (follower.next_index > log_.base().index) {
+            SendAppendEntries(follower, /*count=*/0);
+        } else {
+            Send(follower.id, AppendEntries{.round = leader_state().heartbeat_round});
+        }
+    }
 }
 
 // A heartbeat also repeats whatever may have been lost on the way to this follower.
@@ -52,8 +79,14 @@ void Node::SendHeartbeat(Progress& progress) {
         SendAppendEntries(progress, 0);
         SendPending(progress);
     } else if (progress.unacked_last_index != 0) {
-        // Without pipelining, the heartbeat retries the request that has had no reply (§5.3).
-        SendAppendEntries(progress, BatchSize(progress, progress.unacked_last_index));
+        // Without pipelining, the heartbeat retries the request that has had no reply (§5.3), with
+        // the entries that were appended since. The requests to a server that stays down stop
+        // growing.
+        constexpr Index kGrownSizeMax = 100;
+        const Index last_index =
+            std::max(progress.unacked_last_index,
+                     std::min(LastSendableIndex(), progress.next_index - 1 + kGrownSizeMax));
+        SendAppendEntries(progress, BatchSize(progress, last_index));
     } else {
         SendAppendEntries(progress, 0);
         SendPending(progress);  // Entries that were held back by an option that has since changed.
@@ -90,12 +123,16 @@ void Node::AppendAndSend(Entry entry, LogReason reason) {
 
 // Figure 2, Leaders: if last log index >= nextIndex, send the entries starting at nextIndex.
 void Node::SendPending(Progress& progress) {
-    Index last_index = log_.last_index();
-    if (HasVariant(options_.leader_disk_mode == LeaderDisk::kFirst)) last_index = saved_index_;
+    const Index last_index = LastSendableIndex();
     while (last_index >= progress.next_index && progress.MaySend(options_.max_inflight)) {
         SendAppendEntries(progress, BatchSize(progress, last_index));
         if (progress.state != ProgressState::kReplicate) return;  // Only then can it pipeline.
     }
+}
+
+Index Node::LastSendableIndex() const {
+    return HasVariant(options_.leader_disk_mode == LeaderDisk::kFirst) ? saved_index_
+                                                                       : log_.last_index();
 }
 
 // Returns how many of the entries from nextIndex through `last_index` fit into one request.
@@ -131,6 +168,7 @@ void Node::SendAppendEntries(Progress& progress, std::size_t count) {
         progress.OnSent(prev_index + count);
     } else if (count > 0) {
         progress.unacked_last_index = prev_index + count;
+        progress.request_sent_at = clock_;
     }
     if (HasBug(Bug::kMatchWhenSent) && count > 0) progress.OnAccepted(prev_index + count);
 

@@ -26,7 +26,9 @@ void Node::TickLeader(Micros elapsed) {
         MaybeCommit();
         if (leading() == nullptr) return;
     }
-    if (leader.heartbeat_elapsed >= options_.heartbeat_interval) Heartbeat();
+    if (leader.heartbeat_elapsed < options_.heartbeat_interval) return;
+    SendHeartbeats(/*is_periodic=*/true);
+    AppendNoopIfNeeded();  // A transfer may have ended, or an option changed.
 }
 
 // A leader that cannot reach a majority steps down, so that its clients try another server

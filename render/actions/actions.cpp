@@ -253,7 +253,8 @@ std::vector<ActionSpec> HistoryActions() {
         WithId(Action::kUndo, std::move(undo)),
         WithId(Action::kRedo, std::move(redo)),
         WithId(Action::kRestart,
-               MakeAction(_("Start over"), _("Reload the scenario or lesson without your actions."),
+               MakeAction(_("Start over"),
+                          _("Begin again without your actions. The sandbox keeps its options."),
                           {DesktopOrWebKey(kCtrl, kShift) | ImGuiKey_R}, PostsIntent(Restart{}))),
         WithScope(
             ActionScope::kSandbox,
@@ -573,7 +574,7 @@ void GoToSandbox(const View& view) {
     if (const std::uint64_t id = view.app_state.sandbox_work_id; id != 0)
         return view.PostIntent(ReopenWork{id});
     if (view.app_state.script_path_or_id.empty()) return;
-    view.Do(sim::MakeCluster{.use_simple_options = true});
+    view.PostIntent(NewSandbox{});
     view.PostIntent(Play{});
 }
 

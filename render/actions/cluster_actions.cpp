@@ -431,22 +431,6 @@ raft::MembershipChange RemoveChange(const View& view) {
     return {raft::ChangeKind::kRemove, id, {}};
 }
 
-// A lesson that has not introduced sessions must not get their entries in its logs.
-static bool LessonUsesSessions(const View& view) {
-    const auto has_session = [](const sim::Server& server) {
-        const raft::Log& log = server.node().log();
-        for (raft::Index index = log.first_index(); index <= log.last_index(); ++index) {
-            if (log.At(index).open_session() != nullptr) return true;
-        }
-        return false;
-    };
-    const auto opens_session = [](const sim::Command& command) {
-        return command.Is<sim::ClientCommand>() && !command.As<sim::ClientCommand>()->no_session;
-    };
-    return std::ranges::any_of(view.cluster.servers(), has_session) ||
-           std::ranges::any_of(view.app_state.narration.solution, opens_session);
-}
-
 void DoClusterCommand(const View& view, sim::Command command) {
     const auto* const change_members = command.As<sim::ChangeMembers>();
     const bool waits = change_members != nullptr && ShowsWaitingChanges(view) &&
@@ -458,7 +442,6 @@ void DoClusterCommand(const View& view, sim::Command command) {
     if (write != nullptr) {
         sim::ClientCommand own_write = *write;
         own_write.at_once |= is_at_once;
-        own_write.no_session |= view.InLesson() && !LessonUsesSessions(view);
         command = own_write;
     }
     view.Do(command);
@@ -489,7 +472,12 @@ MsgId WhyNoSnapshot(const sim::Server& server) {
     if (node.CanCompact(applied_index)) return WhyNotRunning(server);
     if (applied_index > node.log().base().index)
         return _("Wait until this new server has applied a configuration: a snapshot needs one.");
-    if (server.up() && (node.log().last_index() == 0 || node.log().last_index() > applied_index))
+    const bool waits_for_write = node.log().last_index() > node.commit_index() &&
+                                 node.log().last().term != node.current_term() &&
+                                 !node.options().append_noop;
+    if (server.up() && waits_for_write)
+        return _("Propose a command first: entries of earlier terms are applied along with it.");
+    if (server.up() && node.log().last_index() > applied_index)
         return _("Wait until an entry is committed and applied: only those can be compacted.");
     return _("There are no applied entries to compact.");
 }

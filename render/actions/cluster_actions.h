@@ -70,6 +70,7 @@ enum class MenuPage : std::uint8_t {
     // The tabs of the Options dialog.
     kClusterOptions,
     kProtocolOptions,
+    kProfiles,  // A page of the previous tab.
     kClientOptions
 };
 

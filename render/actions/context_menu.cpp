@@ -525,7 +525,11 @@ void PerformMenuRow(const View& view, const MenuRow& row) {
     } else {
         view.PostIntent(row.intent);
     }
-    if (command != nullptr && command->Is<sim::MakeCluster>()) view.PostIntent(Play{});
+    if (command == nullptr || !command->Is<sim::MakeCluster>()) return;
+    for (const sim::Command& setting : sim::CommandsToReach(
+             view.cluster.options(), command->As<sim::MakeCluster>()->initial_membership))
+        view.Do(setting);
+    view.PostIntent(Play{});
 }
 
 void DrawMenu(const View& view) {

@@ -542,13 +542,12 @@ std::vector<sim::SetOption> RangeSteps(sim::OptionName name,
 void AddSizeAndTimerRows(const sim::Cluster& cluster, MenuBuilder& menu) {
     using enum sim::OptionName;
     MenuRow& size_row = menu.Add(menu.Say(_("Servers")), Intent());
-    size_row.note = _("A new cluster replaces this run and resets its options.");
+    size_row.note = _("A new cluster replaces this run and keeps its options.");
     const std::size_t voter_count = PlannedConfiguration(cluster).voters.size();
     for (const std::uint32_t size : {3U, 5U, 7U, 9U}) {
-        size_row.values.push_back(
-            {.label = std::to_string(size),
-             .intent = sim::Command(sim::MakeCluster{{.voter_count = size}, true}),
-             .checked = size == voter_count});
+        size_row.values.push_back({.label = std::to_string(size),
+                                   .intent = sim::Command(sim::MakeCluster{{.voter_count = size}}),
+                                   .checked = size == voter_count});
     }
     // An end that is moved past the other one takes that along.
     const sim::Range current = sim::ValueOf(cluster.options(), kElectionTimeout).range;
@@ -584,7 +583,8 @@ void AddNetworkRows(const sim::ClusterOptions& options, MenuBuilder& menu) {
         losses.push_back({.name = kLoss, .fraction = sim::kRatioOne / 100 * percent});
     menu.Head(_("Network")).AddSlider(_("Message loss"), losses);
     const auto latencies = RangeSteps(
-        kLatency, {{1, 2}, {2, 6}, {5, 15}, {10, 30}, {20, 60}, {50, 150}, {100, 300}, {250, 750}});
+        kLatency,
+        {{1, 2}, {2, 6}, {6, 8}, {5, 15}, {10, 30}, {20, 60}, {50, 150}, {100, 300}, {250, 750}});
     menu.AddSlider(_("Latency"), latencies);
     menu.AddSwitch(_("Reordering"), _("A message can overtake an earlier one on the same link."),
                    kReorder);
@@ -622,40 +622,70 @@ void AddReadModeRows(const sim::ClusterOptions& options, MenuBuilder& menu) {
 }
 
 void AddClientOptionRows(const sim::Cluster& cluster, MenuBuilder& menu) {
-    using enum sim::OptionName;
-    menu.AddSwitch(_("Client retries"), _("Clients follow redirects and resend after a timeout."),
-                   kClientRetry);
-    menu.AddSwitch(_("Client sessions"),
-                   _("Clients register first, so a retried write is applied only once."),
-                   kClientSessions);
     const bool has_load = cluster.load().commands_per_second != 0;
     menu.AddOption(_("Continuous writes"), _("Turning this on sends 20 writes per second."),
                    has_load, sim::Load{has_load ? 0U : 20U});
     AddReadModeRows(cluster.options(), menu.Separate());
 }
 
+// An addition to Figure 2 that has a switch.
+struct Extension {
+    const char* setting;  // The arguments of `set` that turn it on. The option's default is off.
+    MsgId name;           // Within a list.
+    MsgId title;
+    MsgId description;
+    const char* lesson_id;  // The lesson or the scenario that teaches it.
+};
+
+constexpr Extension kExtensions[] = {
+    {"noop on", _("no-op", "an extension"), _("No-op entry"),
+     _("A new leader appends an empty entry of its own term."), "lesson-11-no-op-entry"},
+    {"fsync 1ms", _("disk delay", "an extension"), _("Disk delay"),
+     _("A disk write takes time, and a crash before it ends loses it."),
+     "lesson-14-persistent-state"},
+    {"backoff fast", _("fast backoff", "an extension"), _("Fast backoff"),
+     _("A rejection can lower nextIndex by a whole term."), "log-repair-fast"},
+    {"inflight 0", _("pipelining", "an extension"), _("Pipelining"),
+     _("The leader sends new entries without waiting for replies."), "replicator"},
+    {"prevote on", _("pre-vote", "an extension"), _("Pre-vote"),
+     _("A server checks that it could win before raising its term."), "lesson-23-pre-vote"},
+    {"checkquorum on", _("CheckQuorum", "an extension"), _("CheckQuorum"),
+     _("A leader steps down if it does not hear from a majority."), "lesson-23-pre-vote"},
+    {"client-sessions on", _("sessions", "an extension"), _("Client sessions"),
+     _("Clients register first, so a retried write is applied only once."),
+     "lesson-15-client-sessions"},
+    {"client-retry on", _("retries", "an extension"), _("Client retries"),
+     _("Clients follow redirects and resend; this turns sessions on too."),
+     "lesson-15-client-sessions"},
+};
+
 void AddProtocolOptionRows(const sim::ClusterOptions& options, MenuBuilder& menu) {
     using enum sim::OptionName;
-    const bool pipelining = options.node.UsesPipelining();
-    menu.Add(menu.Say(_("Change a rule…")), ShowRules{options.node.bugs});
-    menu.AddOption(_("Pipelining"), _("The leader sends new entries without waiting for replies."),
-                   pipelining, sim::SetOption{.name = kInflight, .count = pipelining ? 1U : 0U});
-    const bool prevote = options.node.prevote != raft::PreVote::kOff;
-    menu.AddOption(_("Pre-vote"), _("A server checks that it could win before raising its term."),
-                   prevote, sim::SetOption{.name = kPreVote, .count = prevote ? 0U : 1U});
-    menu.AddSwitch(_("CheckQuorum"), _("A leader steps down if it does not hear from a majority."),
-                   kCheckQuorum);
-    menu.AddSwitch(_("No-op entry"), _("A new leader appends an empty entry of its own term."),
-                   kNoop);
+    menu.Head(_("Extensions of Figure 2"));
+    for (const Extension& extension : kExtensions) {
+        const sim::SetOption on = sim::ParseSetting(extension.setting);
+        const sim::SetOption off = sim::ValueOf({}, on.name);
+        const bool is_on = ValueOf(options, on.name) != off;
+        MenuRow& row =
+            menu.AddOption(extension.title, extension.description, is_on, is_on ? off : on);
+        row.lesson_id = extension.lesson_id;
+        // Without sessions, a retried write can take effect twice.
+        if (on.name == kClientRetry && !is_on && !options.clients_use_sessions)
+            row.prerequisite_commands = {sim::SetOption{.name = kClientSessions, .is_on = true}};
+    }
+    menu.Head(_("Other variants"));
     menu.AddSwitch(_("Joint consensus for every change"),
                    _("When off, adding or removing one voter skips the joint phase."), kMembership);
+    menu.Add(menu.Say(_("Change a rule…")), ShowRules{options.node.bugs});
+    menu.AddPage(_("Imitate a real system…"), MenuPage::kProfiles);
 }
 
 void AddProfileRows(const sim::ClusterOptions& options, MenuBuilder& menu) {
     menu.Head(_("Profiles of real systems"));
     for (std::uint8_t i = 0; i < sim::Profiles().size(); ++i) {
-        MenuRow& row = menu.Add(i == 0 ? menu.Say(_("Raft paper")) : sim::Profiles()[i].Release(),
-                                sim::Command(sim::UseProfile{i}));
+        MenuRow& row =
+            menu.Add(i == 0 ? menu.Say(_("None: Figure 2")) : sim::Profiles()[i].Release(),
+                     sim::Command(sim::UseProfile{i}));
         row.checked = i == options.profile_index;
         row.is_radio_button = true;
     }
@@ -690,6 +720,8 @@ Menu ClusterMenuOf(const View& view, const MenuPlace& place) {
             break;
         case MenuPage::kProtocolOptions:
             AddProtocolOptionRows(cluster.options(), builder);
+            break;
+        case MenuPage::kProfiles:
             AddProfileRows(cluster.options(), builder);
             break;
         case MenuPage::kClientOptions:
@@ -715,6 +747,48 @@ void KeepRowsOf(const View& view, MenuPage page, Menu& menu) {
 }
 
 }  // namespace
+
+ProtocolLabel ProtocolLabelOf(const sim::ClusterOptions& options) {
+    using enum sim::OptionName;
+    const sim::ClusterOptions base = sim::OptionsLike(options.profile_index);
+    const auto differs = [&](sim::OptionName name) {
+        return ValueOf(options, name) != ValueOf(base, name);
+    };
+    raft::LocalizedText names;
+    raft::LocalizedText short_names;
+    const auto add = [&](const raft::LocalizedText& name) {
+        constexpr std::size_t kShortBytesMax = 12;
+        const bool is_short = names.empty() && name.english().size() <= kShortBytesMax;
+        short_names = is_short ? name : raft::LocalizedText("…");
+        names = names.empty()
+                    ? name
+                    : raft::FormatText(_("{first}, {last}"), {{"first", names}, {"last", name}});
+    };
+    for (const Extension& extension : kExtensions) {
+        if (differs(sim::ParseSetting(extension.setting).name)) add(extension.name);
+    }
+    if (!options.node.bugs.empty()) add(_("bug", "an extension"));
+    // These have no switch here, so they go by the names that scripts use.
+    for (const sim::OptionSpec& spec : sim::kOptions) {
+        const bool is_protocol = spec.id >= kTrust || spec.id == kLease || spec.id == kMaxEntries ||
+                                 spec.id == kSnapshotEvery;
+        if (is_protocol && differs(spec.id))
+            add(raft::LocalizedText(std::string(spec.name) + " " +
+                                    PrintOptionValue(ValueOf(options, spec.id))));
+    }
+    if (options.profile_index != 0) {
+        const raft::LocalizedText release(sim::Profiles()[options.profile_index].Release());
+        const raft::LocalizedText text =
+            names.empty() ? release
+                          : raft::FormatText(_("{system}, modified"), {{"system", release}});
+        return {text, text};
+    }
+    constexpr MsgId kFigure2 = _("Figure 2", "the protocol in use");
+    if (names.empty()) return {kFigure2, kFigure2};
+    constexpr MsgId kExtended = _("Figure 2 + {extensions}");
+    return {raft::FormatText(kExtended, {{"extensions", names}}),
+            raft::FormatText(kExtended, {{"extensions", short_names}})};
+}
 
 Menu MenuOf(const View& view, const Target& target, const MenuPlace& place) {
     const sim::Cluster& cluster = view.cluster;

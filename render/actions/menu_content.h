@@ -30,6 +30,7 @@ struct MenuRow {
     bool has_separator = false;   // Has a line above it.
     bool is_rare_fault = false;   // Listed on `MenuPage::kFaults` instead of the main page.
     MsgId heading{};              // Of the group that begins with this row, in the Options dialog.
+    std::string lesson_id{};  // The lesson or the scenario that teaches the option; may be empty.
     // If not empty, the row is a setting with these values, each with its label and intent.
     std::vector<MenuRow> values{};
     std::size_t nearest_value = 0;  // The current value may lie between two of them.
@@ -59,6 +60,13 @@ inline constexpr std::array<std::pair<MenuPage, MsgId>, 3> kOptionsTabs{{
     {MenuPage::kProtocolOptions, _("Protocol")},
     {MenuPage::kClientOptions, _("Clients")},
 }};
+
+// Says which Raft runs. Timing and the network are not part of it.
+struct ProtocolLabel {
+    raft::LocalizedText text{};        // "Figure 2", "Figure 2 + no-op, pre-vote" or "etcd 3.5.30".
+    raft::LocalizedText short_text{};  // With "…" in place of a list.
+};
+[[nodiscard]] ProtocolLabel ProtocolLabelOf(const raft::sim::ClusterOptions& options);
 
 // Returns a menu without rows if `target` no longer exists.
 [[nodiscard]] Menu MenuOf(const View& view, const Target& target, const MenuPlace& place);

@@ -1,4 +1,5 @@
 // The Options dialog: the cluster's size and timers, the network, the protocol and clients.
+#include <algorithm>
 #include <string>
 
 #include "render/actions/menu_content.h"
@@ -27,6 +28,17 @@ void DescribeOptionSlider(Form& form, const MenuRow& row) {
         PerformMenuRow(form.view, row.values[move->step]);
 }
 
+void DescribeLessonLink(Form& form, const MenuRow& row) {
+    const auto& scenarios = form.view.app_state.scenarios;
+    const auto lesson = std::ranges::find(scenarios, row.lesson_id, &Scenario::id);
+    if (lesson == scenarios.end()) return;
+    const raft::LocalizedText label = raft::FormatText(
+        lesson->InCourse() ? _("Lesson {n}") : _("Scenario"), {{"n", lesson->lesson_number}});
+    if (!form.Button(label, {.is_link = true, .id = "lesson of " + row.label})) return;
+    form.view.ui.Close(Dialog::kOptions);
+    form.view.PostIntent(OpenScenario{.path = lesson->id, .is_on_top = true});
+}
+
 void DescribeOption(Form& form, const MenuRow& row) {
     const View& view = form.view;
     const auto perform_if = [&](bool is_operated, const MenuRow& chosen) {
@@ -36,13 +48,19 @@ void DescribeOption(Form& form, const MenuRow& row) {
     const std::string note =
         is_enabled ? view.translator.Say(row.note) : view.Say(row.disabled_reason);
     if (!row.heading.empty()) form.Heading(row.heading);
-    if (row.checked) {
+    if (row.checked && row.lesson_id.empty()) {
         return perform_if(
             form.Choice(row.is_radio_button ? ChoiceKind::kOneOf : ChoiceKind::kOnOff, row.label,
                         *row.checked, {.note = note, .is_enabled = is_enabled}),
             row);
     }
-    if (row.values.empty()) {
+    if (row.checked) {
+        perform_if(form.Choice(ChoiceKind::kOnOff, row.label, *row.checked), row);
+        DescribeLessonLink(form, row);
+    } else if (row.submenu_page) {
+        if (form.Button(row.label))
+            view.ViewState<ClusterMenuRequest>().options_tab = *row.submenu_page;
+    } else if (row.values.empty()) {
         perform_if(form.Button(row.label, {.is_enabled = is_enabled}), row);
     } else if (row.slider_text.empty()) {
         form.Group(row.label);
@@ -60,7 +78,9 @@ void DescribeOptions(Form& form) {
     if (form.is_new()) view.ViewState<DraggedSlider>() = {};
     MenuPage& current_tab = view.ViewState<ClusterMenuRequest>().options_tab;
     for (const auto& [page, name] : kOptionsTabs) {
-        if (form.Button(name, {.is_on = page == current_tab})) current_tab = page;
+        const bool is_on =
+            page == (current_tab == MenuPage::kProfiles ? MenuPage::kProtocolOptions : current_tab);
+        if (form.Button(name, {.is_on = is_on})) current_tab = page;
     }
     form.NewLine();
     for (const MenuRow& row : MenuOf(view, {TargetKind::kRing}, {.page = current_tab}).rows)

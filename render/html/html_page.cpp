@@ -163,7 +163,7 @@ std::string PageTitle(const View& view) {
     if (view.ui.page == Page::kScenarios) return view.Say(_("Scenarios"));
     if (view.ui.page != Page::kSession) return view.Say(ToolTitle(view.ui.page));
     if (view.InLesson()) return LessonTitle(view);
-    const std::string title = TitleWithSystem(view);
+    const std::string title = RunTitle(view);
     return title.empty() ? view.Say(_("Sandbox")) : title;
 }
 

@@ -280,7 +280,7 @@ void UseRulesInSandbox(const View& view) {
         }
         return;
     }
-    std::string script = "cluster 5 simple\n";
+    std::string script = "cluster 5\n";
     for (const raft::Bug bug : bugs.List()) script += Print(raft::sim::SetBug{bug, true}) + "\n";
     view.PostIntent(OpenState{.script_text = script, .starts_playback = true});
 }

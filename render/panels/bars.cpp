@@ -44,7 +44,8 @@ struct StatusPill {
     std::string tooltip{};
     Tone tone = Tone::kBad;
     std::optional<raft::Property> property{};       // A click opens the evidence for this property,
-    std::optional<raft::sim::Goal> overdue_goal{};  // or the "why not?" card for this goal.
+    std::optional<raft::sim::Goal> overdue_goal{};  // or the "why not?" card for this goal,
+    bool opens_options = false;                     // or the options of the protocol.
 };
 
 // A bug can make a server lead a term without an election, which the safety monitor does not
@@ -152,8 +153,8 @@ StatusPill SafetyPill(const View& view) {
     return NoViolationPill(view);
 }
 
-// Returns the pills from right to left: the safety badge, an error in the script, injected bugs and
-// a failure to save.
+// Returns the pills from right to left: the safety badge, an error in the script, injected bugs, a
+// failure to save, and which Raft runs.
 std::vector<StatusPill> StatusPills(const View& view) {
     std::vector<StatusPill> pills;
     const bool shows_run = view.ui.page == Page::kSession;
@@ -173,6 +174,18 @@ std::vector<StatusPill> StatusPills(const View& view) {
     if (!view.app_state.save_error.empty()) {
         pills.push_back({"###unsaved", view.Say(_("Not saved")), "",
                          view.translator.Say(view.app_state.save_error)});
+    }
+    if (shows_run && !view.cluster.is_read_only()) {
+        const ProtocolLabel label = ProtocolLabelOf(view.cluster.options());
+        const std::string text = view.translator.Say(label.text);
+        pills.push_back({.id = "###protocol",
+                         .text = text,
+                         .short_text = view.translator.Say(label.short_text),
+                         .tooltip = view.translator.Say(
+                             _("The Raft that runs here: {protocol}. Click to change it."),
+                             {{"protocol", text}}),
+                         .tone = Tone::kPlain,
+                         .opens_options = true});
     }
     return pills;
 }
@@ -223,8 +236,7 @@ class TopBar {
         view_.ViewState<TopBarState>().shows_navigation = shows_navigation;
         view_.ViewState<TopBarState>().shows_share = shows_share;
         const bool shows_run = view_.ui.page == Page::kSession;
-        const std::string title =
-            shows_run ? TitleWithSystem(view_) : view_.Say(ToolTitle(view_.ui.page));
+        const std::string title = shows_run ? RunTitle(view_) : view_.Say(ToolTitle(view_.ui.page));
         canvas_.Line({rect_.min.x, rect_.max.y - 1}, {rect_.max.x, rect_.max.y - 1},
                      {theme_.border, theme_.thin_stroke});
         if (view_.ui.in_present_mode) {
@@ -371,13 +383,25 @@ class TopBar {
             return available >= 0;
         };
         const float available = right_ - left_;
-        for (std::size_t i = pills.size(); i-- > 0 && !fits(available - title_width);) {
-            pills[i].text = pills[i].short_text;
-        }
-        // Only the badge's icon is unambiguous without a label, so it loses its label first.
-        for (std::size_t i = 0; i < pills.size() && !fits(available - (i == 0 ? title_width : 0));
-             ++i) {
-            pills[i].text.clear();
+        const auto shorten = [&] {
+            for (std::size_t i = pills.size(); i-- > 0 && !fits(available - title_width);) {
+                pills[i].text = pills[i].short_text;
+            }
+            // Only the badge's icon is unambiguous without a label, so it loses its label first.
+            for (std::size_t i = 0;
+                 i < pills.size() && !fits(available - (i == 0 ? title_width : 0)); ++i) {
+                pills[i].text.clear();
+            }
+        };
+        const std::vector<StatusPill> whole_pills = pills;
+        shorten();
+        // A warning matters more than the name of the protocol.
+        const auto is_unreadable = [](const StatusPill& pill) {
+            return pill.text.empty() && pill.tone != Tone::kGood;
+        };
+        if (std::ranges::any_of(pills, is_unreadable) && pills.back().opens_options) {
+            pills.assign(whole_pills.begin(), whole_pills.end() - 1);
+            shorten();
         }
         for (const StatusPill& pill : pills) DrawPill(pill, Right(width(pill)), style);
     }
@@ -385,10 +409,14 @@ class TopBar {
     void DrawPill(const StatusPill& pill, const Rect& slot, TextStyle style) {
         UiState& ui = view_.ui;
         if (InvisibleButtonAt(pill.id, slot)) {
-            const bool should_open = !ui.IsOpen(Dialog::kEvidence);
+            const bool should_open =
+                !ui.IsOpen(pill.opens_options ? Dialog::kOptions : Dialog::kEvidence);
             ui.dialogs.clear();
             if (pill.overdue_goal) {
                 OpenWhyNot(view_, *pill.overdue_goal);
+            } else if (pill.opens_options) {
+                view_.ViewState<ClusterMenuRequest>().options_tab = MenuPage::kProtocolOptions;
+                if (should_open) ui.Open(Dialog::kOptions);
             } else if (!pill.property) {
                 ui.toast_text = pill.tooltip;  // A touch screen has no tooltips.
             } else if (should_open) {
@@ -405,7 +433,8 @@ class TopBar {
         if (ImGui::IsItemHovered())
             canvas_.StrokeRect(box, half_size.y, {style.color, theme_.thin_stroke});
         const Vec2 icon_center{box.min.x + 14 * theme_.scale, box.center().y};
-        DrawIcon(canvas_, look.icon, icon_center, 12 * theme_.scale, style.color);
+        DrawIcon(canvas_, pill.opens_options ? Icon::kCaretDown : look.icon, icon_center,
+                 12 * theme_.scale, style.color);
         canvas_.Text(icon_center + Vec2{11 * theme_.scale, 0}, pill.text, style);
     }
 
@@ -620,18 +649,13 @@ class PlaybackRow {
 
 }  // namespace
 
-// An imitated system is named first, so that viewers know that this is not the paper's Raft.
-std::string TitleWithSystem(const View& view) {
+std::string RunTitle(const View& view) {
     const Narration& narration = view.app_state.narration;
     if (!narration.slide.title.empty()) return view.translator.Say(narration.slide.title);
     // A title such as "Replicated is not committed" would answer the question.
     if (narration.is_open_question) return view.Say(_("Question"));
-    std::string title =
-        view.app_state.script_path_or_id.empty() ? "" : view.app_state.title.In(view.ui.language);
-    const std::uint8_t profile_index = view.cluster.options().profile_index;
-    const std::string system = raft::sim::Profiles()[profile_index].Release();
-    if (profile_index == 0 || title.find(system) != title.npos) return title;
-    return title.empty() ? system : system + " · " + title;
+    return view.app_state.script_path_or_id.empty() ? ""
+                                                    : view.app_state.title.In(view.ui.language);
 }
 
 Action CurrentSection(const View& view) {

@@ -23,7 +23,7 @@ void DrawTopBar(const View& view, const Rect& rect);
 // Shows `AppState::save_error` above any screen that has no top bar. Call it after the screen.
 void DrawSaveFailure(const View& view, Vec2 screen);
 // Return the top bar's title, which is empty in the plain sandbox, and the texts of its badges.
-[[nodiscard]] std::string TitleWithSystem(const View& view);
+[[nodiscard]] std::string RunTitle(const View& view);
 [[nodiscard]] std::vector<std::string> StatusTexts(const View& view);
 // Draws Back, Play, Step, the time, the speed, Undo, the timeline and Branches.
 void DrawTransportBar(const View& view, const Rect& rect);

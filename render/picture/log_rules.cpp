@@ -65,9 +65,9 @@ MsgId AppendOutcome(const raft::AppendJudged& append, const raft::Log& log) {
             if (previous.index == 0) return _("the start of a log always matches");
             return previous.index <= log.base().index ? _("{server}'s snapshot matches")
                                                       : _("{server}'s entry {index} matches");
-        case kBelowCommit:
+        case kBelowSnapshot:
             if (!StillHas(log, previous)) return {};
-            return _("below {server}'s commitIndex, so it matches");
+            return _("within {server}'s snapshot, so it matches");
         case kTooShort:
             return log.last_index() < previous.index ? _("{server} has no entry {index}") : MsgId();
         case kConflict:
@@ -77,6 +77,7 @@ MsgId AppendOutcome(const raft::AppendJudged& append, const raft::Log& log) {
         case kUnchecked:
             return _("{server} skips the check");
         case kStaleTerm:
+        case kReplacesCommitted:
         case kInvalidRequest:
         case kFromOwnTerm:
             return {};
@@ -108,7 +109,7 @@ std::optional<LogComparison> ComparisonOf(const View& view, const Server& follow
                                           std::span<const Event* const> events) {
     using enum raft::AppendVerdict;
     const raft::Log& log = follower.node().log();
-    const bool passed = append.verdict == kAccepted || append.verdict == kBelowCommit;
+    const bool passed = append.verdict == kAccepted || append.verdict == kBelowSnapshot;
     const MsgId outcome = AppendOutcome(append, log);
     if (outcome.empty()) return std::nullopt;
     const Placeholders values{{"server", view.translator.Server(follower.id())},

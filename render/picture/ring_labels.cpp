@@ -122,7 +122,12 @@ void AddLeaderLines(const View& view, const raft::Node& node, RingLabel& label) 
             [&](raft::NodeId id) { return AnswerOf(node, id); }, label);
     }
     const std::vector<raft::NodeId>& votes = node.leading()->elected_by;
-    const bool is_settled = last_is_own_term && node.commit_index() == last_index;
+    // The votes stay until the election's no-op is committed, or else until the second heartbeat.
+    // The election itself counts as round 1.
+    const raft::Leader& leader = *node.leading();
+    const bool is_settled = last_is_own_term
+                                ? leader.noop_reason || node.commit_index() == last_index
+                                : leader.heartbeat_round > 2;
     // The old votes of a leader that has lost its majority would suggest that it still has one.
     const bool reaches_majority = ReachesMajority(view.cluster.simulation(), node.id());
     if (!only_noop || is_settled || !reaches_majority || votes.size() < 2) return;

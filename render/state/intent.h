@@ -149,6 +149,9 @@ struct OpenScenario {
 // Restarts the current scenario from the beginning.
 struct Restart {};
 
+// Replaces the script on screen, even a lesson, with the default cluster.
+struct NewSandbox {};
+
 // Closes the run on screen, and shows the one from which it was opened. Does nothing if there is
 // none.
 struct Return {};
@@ -213,7 +216,7 @@ struct Quit {};
 using SessionIntent =
     std::variant<raft::sim::Command, RunCommandText, Play, Pause, StepForward, StepBack, StepEvents,
                  StepToNext, GoToTime, GoToEvent, ResolveDamagedFile, SetAutoSpeed, SetSpeed,
-                 OpenScenario, Restart, Return, ReopenWork, OpenSavedVersion, CancelJob,
+                 OpenScenario, Restart, NewSandbox, Return, ReopenWork, OpenSavedVersion, CancelJob,
                  NarratorRequest, GoToSlide, GiveAnswer, WatchRun, ScrubPage, Quit>;
 
 // ---- Intents for the analyses (app/session/runs/analyses.cpp) ----

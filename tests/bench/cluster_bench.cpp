@@ -8,6 +8,7 @@
 
 #include "raft/sim/cluster/cluster.h"
 #include "raft/sim/script/client_commands.h"
+#include "tests/raft/sim/extended_cluster.h"
 
 namespace {
 
@@ -17,7 +18,7 @@ using raft::sim::ClusterShape;
 Cluster WithLeader(std::uint32_t servers) {
     ClusterShape shape;
     shape.voter_count = servers;
-    Cluster cluster(shape, 1);
+    Cluster cluster = raft::sim::ExtendedCluster(shape, 1);
     cluster.SetRecording(false);
     cluster.RunUntil(2 * raft::kSecond);
     return cluster;

@@ -13,7 +13,8 @@ namespace {
 
 void JumpForward(benchmark::State& state) {
     session::JsonDriver drive;
-    for (const char* const line : {"run until leader", "load 300/s", "run 10s", "run 10s"}) {
+    for (const char* const line :
+         {"cluster 5 extended", "run until leader", "load 300/s", "run 10s", "run 10s"}) {
         (void)drive.Answer(line);
     }
     std::size_t bytes = 0;

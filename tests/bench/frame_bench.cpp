@@ -18,9 +18,9 @@
 namespace {
 
 // The scripts of the measured clusters.
-const char* const kFive = "run until leader\nload 50/s\nrun 1s\n";
+const char* const kFive = "cluster 5 extended\nrun until leader\nload 50/s\nrun 1s\n";
 const char* const kCrowd =
-    "cluster 51\nset latency 50ms..70ms\nset election-timeout 2s..3s\n"
+    "cluster 51 extended\nset latency 50ms..70ms\nset election-timeout 2s..3s\n"
     "run until leader\nload 150/s\nrun 1s\n";
 
 void Frames(benchmark::State& state, const char* script, render::views::UiState ui) {

@@ -20,6 +20,7 @@
 #include "raft/sim/script/client_commands.h"
 #include "raft/sim/script/fault_commands.h"
 #include "raft/sim/script/history_commands.h"
+#include "tests/raft/sim/extended_cluster.h"
 
 namespace {
 
@@ -29,7 +30,7 @@ using raft::sim::kSecond;
 using raft::sim::Micros;
 
 struct LongRun {
-    History history{};
+    History history{raft::sim::ExtendedCluster()};
     double megabytes = 0;
 };
 
@@ -120,7 +121,7 @@ BENCHMARK(StepBack)->ArgName("events")->Arg(1'000'000)->Arg(6'000'000)->Iteratio
     benchmark::kMillisecond);
 
 void Live(benchmark::State& state) {
-    History history;
+    History history{raft::sim::ExtendedCluster()};
     raft::sim::Load load;
     load.commands_per_second = 200;
     (void)history.Do(load);

@@ -26,7 +26,7 @@ class BareCluster {
         for (std::uint32_t n = 1; n <= servers; ++n) configuration.voters.push_back(NodeId{n});
         const auto shared = std::make_shared<const Configuration>(configuration);
         for (const NodeId id : configuration.voters) {
-            nodes_.emplace_back(id, shared, raft::NodeOptions{}, Number(id));
+            nodes_.emplace_back(id, shared, raft::Extended(), Number(id));
         }
         nodes_[0].Campaign(raft::RoleReason::kElectionTimeout);
         Settle();

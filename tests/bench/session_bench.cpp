@@ -42,7 +42,7 @@ void OpenForHours(benchmark::State& state) {
     const int hours = asked == nullptr ? 1 : std::atoi(asked);
     const double before = Megabytes();
     for (auto _ : state) {
-        auto loaded = session::LoadScriptText("bench.raft", "load 20/s\n");
+        auto loaded = session::LoadScriptText("bench.raft", "cluster 5 extended\nload 20/s\n");
         session::Workspace workspace(std::move(loaded.value()));
         workspace.run().document().SkipTo(hours * 3600 * raft::sim::kSecond);
         state.counters["events"] = static_cast<double>(workspace.run().cluster().last_event());

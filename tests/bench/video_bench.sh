@@ -14,7 +14,7 @@ python3 - "$1" "$2" "${3:-3}" <<'END'
 import os, statistics, subprocess, sys, tempfile
 programs, runs = sys.argv[1:3], int(sys.argv[3])
 # Six seconds of video: a leader crashes, another is elected, and it commits a command.
-script = 'seed 9\ncluster 5\nrun until leader\nrun 100ms\ncrash S1\nrun until leader\nput x 2 no-session\nrun 1s\n'
+script = 'seed 9\ncluster 5 extended\nrun until leader\nrun 100ms\ncrash S1\nrun until leader\nput x 2 no-session\nrun 1s\n'
 options = ['--from', '250ms', '--to', '550ms', '--speed', '1/20', '--size', '1600x900']
 
 def cost(command):

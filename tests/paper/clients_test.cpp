@@ -74,7 +74,7 @@ TEST_CASE("paper 8, §6.2: after a leader crash, followers redirect clients to t
 
 TEST_CASE("§6.2: a leader without replies from a majority steps down after an election timeout") {
     for (const bool check : {false, true}) {
-        NodeOptions options;
+        NodeOptions options = Extended();
         options.check_quorum = check;
         Network network(5, options);
         network.Elect(S1);
@@ -93,7 +93,7 @@ TEST_CASE("§6.2: a leader without replies from a majority steps down after an e
 }
 
 TEST_CASE("§6.2: a leader with replies from a majority remains leader") {
-    NodeOptions options;
+    NodeOptions options = Extended();
     options.check_quorum = true;
     Network network(5, options);
     network.Elect(S1);

@@ -24,7 +24,7 @@ const std::vector<Terms> kLogs = {
 };
 
 Network FigureSeven(Term term, Role leader_role, Backoff backoff) {
-    Network network(7, {.append_noop = false, .backoff = backoff});
+    Network network(7, {.backoff = backoff});
     for (std::size_t i = 0; i < kLogs.size(); ++i) {
         GivenState given;
         given.disk = {{term, std::nullopt}, LogOf(kLogs[i])};

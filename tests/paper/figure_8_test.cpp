@@ -11,7 +11,7 @@ namespace {
 
 // (a) S1 leads term 2 and has replicated the entry at index 2 to S2 only.
 Network StepA() {
-    Network network(5, {.append_noop = false});
+    Network network(5, NodeOptions());
     for (Server& server : network.servers()) {
         GivenState given;
         given.disk.hard_state = {2, S1};

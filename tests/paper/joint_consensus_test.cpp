@@ -41,7 +41,7 @@ void PutIntoCommandOnly(Server& server) {
 
 // Returns S1 to S5, all in C_old,new.
 Network Joint() {
-    Network network(3, {}, 2);
+    Network network(3, Extended(), 2);
     PutInto(network, kAll, {kNew, kOld, {}});
     return network;
 }
@@ -105,7 +105,7 @@ void ElectOnBothSides(Network& network) {
 // ---- Fig. 10: switching directly is unsafe ----
 
 TEST_CASE("paper 6, Fig. 10, §4, Fig. 4.2: a direct switch lets two majorities elect two leaders") {
-    NodeOptions options;
+    NodeOptions options = Extended();
     options.bugs.Set(Bug::kSwitchAtOnce, true);
     Network network = FigureTen(options);
     CHECK(network[S3].node.configuration().voters == kAll);
@@ -122,7 +122,7 @@ TEST_CASE("paper 6, Fig. 10, §4, Fig. 4.2: a direct switch lets two majorities 
 }
 
 TEST_CASE("paper 6, Fig. 10, §4.3: with joint consensus only one of the two sides can elect") {
-    Network network = FigureTen({});
+    Network network = FigureTen(Extended());
     CHECK(network[S3].node.configuration().voters == kAll);
     CHECK(network[S3].node.configuration().outgoing_voters == kOld);
 
@@ -227,7 +227,7 @@ TEST_CASE("paper 6, §4.1: a server uses the latest configuration in its log, co
 // ---- Fig. 11: the timeline ----
 
 TEST_CASE("paper 6, Fig. 11, §4.3, Fig. 4.8: C_old,new is logged, committed, then C_new likewise") {
-    Network network(3, {}, 2);
+    Network network(3, Extended(), 2);
     network.Elect(S1);
     for (const NodeId id : {S4, S5}) {
         network[S1].Change({ChangeKind::kAddLearner, id});
@@ -260,7 +260,7 @@ TEST_CASE("paper 6, Fig. 11, §4.3, Fig. 4.8: C_old,new is logged, committed, th
 
 TEST_CASE(
     "paper 6, Fig. 11, §4.3: while C_old,new is not committed, C_old can still decide alone") {
-    Network network(3, {}, 2);
+    Network network(3, Extended(), 2);
     PutInto(network, {S3, S4, S5}, {kNew, kOld, {}});
     for (const NodeId id : {S1, S2}) PutIntoCommandOnly(network[id]);
 
@@ -282,7 +282,7 @@ TEST_CASE(
 }
 
 TEST_CASE("paper 6, Fig. 11, §4.3: once C_old,new is committed, only a server with it can win") {
-    Network network(3, {}, 2);
+    Network network(3, Extended(), 2);
     // On a majority of the old (S2, S3) and of the new (S3, S4); S1 and S5 missed it.
     PutInto(network, {S2, S3, S4}, {kNew, kOld, {}});
     for (const NodeId id : {S1, S5}) PutIntoCommandOnly(network[id]);
@@ -332,7 +332,7 @@ TEST_CASE("paper 6, Fig. 11, §4.3: under C_new the new voters decide without th
 }
 
 TEST_CASE("paper 6, §4.3: clients are served throughout a change") {
-    Network network(3, {}, 2);
+    Network network(3, Extended(), 2);
     network.Elect(S1);
     int value = 0;
     const auto serve = [&] {

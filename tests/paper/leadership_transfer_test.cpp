@@ -48,7 +48,7 @@ TEST_CASE("§3.10 (3): the target wins the next term, and the old leader follows
 }
 
 TEST_CASE("§3.10: a transfer is aborted after an election timeout") {
-    const NodeOptions options;
+    const NodeOptions options = Extended();
     Network network = UnderS1(options);
     network.cut_off = {S2};
     network[S1].Transfer(S2);
@@ -90,7 +90,7 @@ TEST_CASE("§3.10: a target that loses its election does not affect safety") {
 }
 
 TEST_CASE("§3.10, §4.2.3: a transfer overrides leader stickiness") {
-    NodeOptions options;
+    NodeOptions options = Extended();
     options.check_quorum = true;
     Network network = UnderS1(options);
     network.Elect(S2);
@@ -104,7 +104,7 @@ TEST_CASE("§3.10, §4.2.3: a transfer overrides leader stickiness") {
 }
 
 TEST_CASE("§3.10, §9.6: the target skips the pre-vote") {
-    NodeOptions options;
+    NodeOptions options = Extended();
     options.prevote = PreVote::kOn;
     Network network = UnderS1(options);
 

@@ -7,11 +7,11 @@ namespace raft {
 
 // Options for single-server membership changes.
 inline NodeOptions OneByOne() {
-    return {.membership_method = Membership::kSingle};
+    return Extended({.membership_method = Membership::kSingle});
 }
 
 // S1 leads three servers and has committed x = 1, which all have applied.
-inline Network UnderS1(const NodeOptions& options = {}) {
+inline Network UnderS1(const NodeOptions& options = Extended()) {
     Network network(3, options);
     network.Elect(S1);
     network.Propose(S1, "x", "1");

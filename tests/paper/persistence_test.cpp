@@ -22,7 +22,7 @@ TEST_CASE("paper Fig. 2, §3.8: a server that restarts does not vote twice in on
 }
 
 TEST_CASE("paper Fig. 2, §3.8: a server that does not persist its vote votes twice in a term") {
-    NodeOptions options;
+    NodeOptions options = Extended();
     options.bugs.Set(Bug::kForgetVote, true);
     Server server({.options = options, .term = 1});
     server.Step(VoteRequest({S2, S1, 2}, {}));

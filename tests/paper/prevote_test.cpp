@@ -10,7 +10,7 @@ namespace raft::prevote_test {
 namespace {
 
 NodeOptions PreVoteOptions() {
-    NodeOptions options;
+    NodeOptions options = Extended();
     options.prevote = PreVote::kOn;
     return options;
 }
@@ -153,7 +153,7 @@ TEST_CASE("§4.2.3: pre-votes that look at the log alone do not stop a disruptiv
     // S4 leads and has just appended the change that removes S1; no other log holds it yet, so S1's
     // is as up-to-date as those of S2 and S3, which hear S4 well.
     for (const bool log_only : {true, false}) {
-        NodeOptions options;
+        NodeOptions options = Extended();
         options.prevote = log_only ? PreVote::kLogOnly : PreVote::kOn;
         options.membership_method = Membership::kSingle;
         Network network(4, options);

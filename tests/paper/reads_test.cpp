@@ -112,7 +112,7 @@ TEST_CASE("paper 8, §6.4 (3): a deposed leader cannot confirm its leadership, s
 }
 
 TEST_CASE("paper 8, §6.4 (3): without that confirmation, a deposed leader serves a stale read") {
-    NodeOptions options;
+    NodeOptions options = Extended();
     options.bugs.Set(Bug::kReadOwnState, true);
     Network network = UnderS1(options);
     network.cut_off = {S1};
@@ -185,7 +185,7 @@ TEST_CASE("§6.4: a follower serves a read at the read index that it gets from t
 // ---- §6.4.1: leases ----
 
 TEST_CASE("paper 8, §6.4.1: a leader serves reads locally, but only while its lease is valid") {
-    NodeOptions options;
+    NodeOptions options = Extended();
     options.check_quorum = true;
     options.heartbeat_interval = kSecond;
     Network network = UnderS1(options);
@@ -204,7 +204,7 @@ TEST_CASE("paper 8, §6.4.1: a leader serves reads locally, but only while its l
 }
 
 TEST_CASE("§6.4.1: no other leader is elected during a lease, if clock drift is bounded") {
-    NodeOptions options;
+    NodeOptions options = Extended();
     options.check_quorum = true;
     options.heartbeat_interval = kSecond;
     const Micros lease = options.election_timeout_min * kRatioOne / options.clock_drift_bound;
@@ -226,7 +226,7 @@ TEST_CASE("§6.4.1: no other leader is elected during a lease, if clock drift is
 }
 
 TEST_CASE("§6.4.1, §3.10: a leadership transfer revokes the lease") {
-    NodeOptions options;
+    NodeOptions options = Extended();
     options.check_quorum = true;
     Network network = UnderS1(options);
     REQUIRE(network[S1].node.LeaseLeft().has_value());

@@ -15,6 +15,7 @@
 #include "raft/base/random.h"
 #include "raft/sim/script/fault_commands.h"
 #include "raft/sim/script/profiles.h"
+#include "tests/raft/sim/extended_cluster.h"
 #include "tests/raft/sim/helpers.h"
 
 namespace raft::sim::real_systems_test {
@@ -75,7 +76,7 @@ TEST_CASE("real systems: the `like` profiles reproduce the measured facts") {
         const std::size_t colon = line.find(':');
         int held = 0;
         for (int seed = 1; seed <= 5; ++seed) {
-            Cluster cluster;
+            Cluster cluster = ExtendedCluster();
             cluster.SetRecording(false);
             if (Holds(cluster, "seed " + std::to_string(seed) + ";" + line.substr(colon + 1)))
                 ++held;

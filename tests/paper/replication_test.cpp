@@ -162,7 +162,9 @@ TEST_CASE("paper 5.3, §3.5: a leader overwrites conflicting follower entries, n
 TEST_CASE("paper 5.3, §3.5: logs converge despite lost, reordered and duplicated messages") {
     Rng random(17);
     for (int run = 0; run < 60; ++run) {
-        Network network(3, {.backoff = run % 2 == 0 ? Backoff::kFast : Backoff::kNaive});
+        Network network(3, {.append_noop = true,
+                            .backoff = run % 2 == 0 ? Backoff::kFast : Backoff::kNaive,
+                            .max_inflight = run % 3 == 0 ? 1U : 0U});
         for (int step = 0; step < 250; ++step) {
             const NodeId id{static_cast<std::uint32_t>(1 + random.Next() % 3)};
             const std::uint64_t what = random.Next() % 20;
@@ -185,6 +187,7 @@ TEST_CASE("paper 5.3, §3.5: logs converge despite lost, reordered and duplicate
         }
         // Once the network is reliable, one leader makes all logs converge.
         network.Drop();
+        network.Heartbeat(S1);  // If S1 leads an old term, it steps down.
         while (network[S1].node.role() != Role::kLeader) {
             network.Elect(S1);
             if (network[S1].node.role() != Role::kLeader) network.Elect(S2);

@@ -74,7 +74,7 @@ TEST_CASE("paper 5.4.1, §3.6.1: the later last term is more up-to-date, then th
 
 TEST_CASE(
     "paper 5.4.2, §3.6.2: an entry of an earlier term is committed with one of the leader's own") {
-    Network network(5, {.append_noop = false});
+    Network network(5, NodeOptions());
     network.Elect(S1);
     network.cut_off = {S3, S4, S5};
     network.Propose(S1, "x", "1");

@@ -23,7 +23,7 @@ InstallSnapshotReply ReplyOf(const Server& server) {
 }
 
 // S1 leads three servers and has committed its no-op and three commands; S3 missed the commands.
-Network WithSlowFollower(const NodeOptions& options = {}) {
+Network WithSlowFollower(const NodeOptions& options = Extended()) {
     Network network(3, options);
     network.Elect(S1);
     network.cut_off = {S3};
@@ -100,7 +100,7 @@ TEST_CASE("paper 7, 5.4.1, §5.1: the election restriction still applies to a co
 }
 
 TEST_CASE("paper 7, §5.1: a snapshot includes the latest configuration") {
-    Network network(3, {}, 1);
+    Network network(3, Extended(), 1);
     network.Elect(S1);
     network.cut_off = {S4};
     REQUIRE(network[S1].Change({ChangeKind::kAddLearner, S4}) == ChangeVerdict::kAccepted);

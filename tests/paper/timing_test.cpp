@@ -22,7 +22,7 @@ constexpr Micros kForever = 10 * kSecond;
 constexpr std::size_t kRuns = 100;
 
 ClusterOptions OptionsFor(Range timeout) {
-    ClusterOptions options;
+    ClusterOptions options = ExtendedOptions();
     options.node.election_timeout_min = timeout.low * kMillisecond;
     options.node.election_timeout_max = timeout.high * kMillisecond;
     options.node.heartbeat_interval = options.node.election_timeout_min / 2;

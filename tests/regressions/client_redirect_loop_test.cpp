@@ -8,13 +8,14 @@
 
 #include "raft/sim/cluster/cluster.h"
 #include "raft/sim/script/script.h"
+#include "tests/raft/sim/extended_cluster.h"
 
 namespace raft::sim::client_sent_round_test {
 
 TEST_CASE("clients: the leader is found even if redirects form a cycle") {
-    Cluster cluster;
+    Cluster cluster = ExtendedCluster();
     for (const char* line :
-         {"cluster 3 learners 1", "set checkquorum on", "run 1s", "remove S4", "run 1s",
+         {"cluster 3 learners 1 extended", "set checkquorum on", "run 1s", "remove S4", "run 1s",
           "change {S1}", "crash S1", "run 1s", "set latency 3ms", "restart S1", "put probe yes",
           "run 7s", "expect leader S1", "expect state S1 probe=yes"}) {
         CAPTURE(line);

@@ -7,12 +7,13 @@
 #include <doctest/doctest.h>
 
 #include "raft/sim/cluster/print.h"
+#include "tests/raft/sim/extended_cluster.h"
 #include "tests/raft/sim/helpers.h"
 
 namespace raft::sim::late_copy_test {
 
 TEST_CASE("sessions: a delayed duplicate is not executed in its client's next session") {
-    Cluster cluster({.voter_count = 3});
+    Cluster cluster = ExtendedCluster({.voter_count = 3});
     // Request 1 is the increment, and request 2 registers C1.
     DoAll(cluster,
           "set sessions 1; timeout S1; run 200ms; increment n 1; run 200ms; register C2; "
@@ -24,7 +25,7 @@ TEST_CASE("sessions: a delayed duplicate is not executed in its client's next se
 }
 
 TEST_CASE("sessions: a client's next command waits for the one that it is retrying") {
-    Cluster cluster;
+    Cluster cluster = ExtendedCluster();
     for (const char* line :
          {"put x 2 as C3", "run 1s", "delete x to S2 as C2", "crash S1", "restart S1", "retry C2",
           "run 200ms", "put y 9 as C2", "run 1s", "get x as C1", "run 1s", "expect read C1 x=none",

@@ -9,6 +9,7 @@
 
 #include "raft/sim/cluster/cluster.h"
 #include "raft/sim/script/script.h"
+#include "tests/raft/sim/extended_cluster.h"
 
 namespace raft::sim::early_snapshot_test {
 
@@ -30,8 +31,8 @@ void RunAll(Cluster& cluster, std::initializer_list<const char*> lines) {
 // S2 is isolated with the uncommitted configuration {S2}. S4 has applied two entries, but the
 // entry that adds it is not committed.
 Cluster WithJoiningServer(const char* snapshot_option) {
-    Cluster cluster;
-    RunAll(cluster, {"cluster 3 spare 1", "set election-timeout 100s..200s", "timeout S2",
+    Cluster cluster = ExtendedCluster();
+    RunAll(cluster, {"cluster 3 spare 1 extended", "set election-timeout 100s..200s", "timeout S2",
                      "run 500ms", "isolate S2", "change {S2} via S2", "timeout S1", "run 500ms",
                      snapshot_option, "partition {S1 S4}", "add S4 now", "run 500ms"});
     REQUIRE(cluster.server(NodeId{4}).node().last_applied() == 2);
@@ -60,8 +61,8 @@ TEST_CASE("snapshots: an automatic one does not let a follower keep an uncommitt
 }
 
 TEST_CASE("snapshots: a given snapshot on a spare server has the cluster's configuration") {
-    Cluster cluster;
-    RunAll(cluster, {"cluster 3 spare 1", "given S4 term 1 log [1 1] snapshot 1"});
+    Cluster cluster = ExtendedCluster();
+    RunAll(cluster, {"cluster 3 spare 1 extended", "given S4 term 1 log [1 1] snapshot 1"});
 
     CHECK(cluster.server(NodeId{4}).node().snapshot()->configuration->voters.size() == 3);
 }

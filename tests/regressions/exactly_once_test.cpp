@@ -7,6 +7,7 @@
 #include <map>
 
 #include "raft/base/random.h"
+#include "tests/raft/sim/extended_cluster.h"
 #include "tests/raft/sim/helpers.h"
 #include "tests/seeds.h"
 
@@ -15,7 +16,7 @@ namespace raft::sim::exactly_once_test {
 namespace {
 
 Cluster WithLeader(const std::string& options) {
-    Cluster cluster({.voter_count = 3});
+    Cluster cluster = ExtendedCluster({.voter_count = 3});
     DoAll(cluster, options + "; timeout S1; run 200ms");
     return cluster;
 }
@@ -98,7 +99,7 @@ TEST_CASE("sessions: the limit cannot change once there is a session") {
 
     for (const char* line :
          {"given S1 term 1 log [1:session@C1]", "given S1 term 1 log [1:session@C1] snapshot 1"}) {
-        Cluster given({.voter_count = 3});
+        Cluster given = ExtendedCluster({.voter_count = 3});
         Do(given, {line});
         CHECK(ErrorFrom(given, "set sessions 1").starts_with(kError));
     }

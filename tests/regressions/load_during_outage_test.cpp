@@ -10,6 +10,7 @@
 #include "raft/sim/history/history.h"
 #include "raft/sim/script/script.h"
 #include "tests/harness.h"
+#include "tests/raft/sim/extended_cluster.h"
 #include "tests/raft/sim/helpers.h"
 
 namespace raft::sim::load_during_outage_test {
@@ -43,7 +44,7 @@ void Play(Runner& runner, const std::string& text) {
     for (const auto& line : std::get<Script>(script).lines) REQUIRE(runner.Do(line.command).ok());
 }
 
-const std::string kLeader = "cluster 3\ntimeout S1\nrun 100ms\n";
+const std::string kLeader = "cluster 3 extended\ntimeout S1\nrun 100ms\n";
 
 }  // namespace
 
@@ -51,7 +52,7 @@ TEST_CASE("load during an outage: costs little, and every request is answered af
     for (const Outage& outage : kOutages) {
         const std::string fault = outage.fault;
         CAPTURE(fault);
-        Cluster cluster;
+        Cluster cluster = ExtendedCluster();
         Play(cluster, kLeader + fault + "\nload 100/s\nrun 20s");
         CHECK(cluster.last_event() < 15'000);
         CHECK(BacklogBytes(cluster.simulation()) < 500'000);
@@ -75,7 +76,7 @@ TEST_CASE("load during an outage: costs little, and every request is answered af
 }
 
 TEST_CASE("load during an outage: the user's own request keeps retrying, and is appended again") {
-    Cluster cluster;
+    Cluster cluster = ExtendedCluster();
     Play(cluster, kLeader + "disk S2 hung\ndisk S3 hung\nload 100/s\nrun 2s\nput x 1 no-session");
     Play(cluster, "run 3s");
     const Log& log = cluster.server(kS1).node().log();
@@ -91,7 +92,7 @@ TEST_CASE("load during an outage: retries do not swamp a cluster that commits sl
     for (const std::string fault : {"fsync S2 1s\nfsync S3 1s", "fsync S2 400ms\nfsync S3 400ms",
                                     "fsync S2 3s\nfsync S3 3s"}) {
         CAPTURE(fault);
-        Cluster cluster;
+        Cluster cluster = ExtendedCluster();
         Play(cluster, kLeader + fault + "\nload 100/s\nrun 20s");
         const Node& leader = cluster.server(kS1).node();
         CHECK(cluster.load().sent_count > 300);
@@ -115,7 +116,7 @@ TEST_CASE("load during an outage: retries in sessions stop growing the log, and 
     for (const Outage& outage : kLeaderRemains) {
         const std::string fault = outage.fault;
         CAPTURE(fault);
-        Cluster cluster;
+        Cluster cluster = ExtendedCluster();
         Play(cluster, kLeader + puts + "run 200ms\n" + fault);
         const Index last_index = cluster.server(kS1).node().log().last_index();
         Play(cluster, puts + "run 20s");
@@ -132,9 +133,9 @@ TEST_CASE("load during an outage: retries in sessions stop growing the log, and 
 
 TEST_CASE("load during an outage: a history need not hold the events that nobody reads") {
     const std::string script = kLeader + "disk S2 hung\ndisk S3 hung\nload 100/s\nrun 5s";
-    History keeping;
+    History keeping{ExtendedCluster()};
     Play(keeping, script);
-    History discarding;
+    History discarding{ExtendedCluster()};
     discarding.SetDiscardsEvents(true);
     Play(discarding, script);
     CHECK(discarding.cluster().events().empty());
@@ -147,7 +148,8 @@ TEST_CASE("load during an outage: a history need not hold the events that nobody
 }
 
 TEST_CASE("load during an outage: checkpoints of a growing backlog take linear memory") {
-    History history(Cluster(), {.max_checkpoint_bytes = std::size_t{1} << 30U});  // Evict none.
+    History history(ExtendedCluster(),
+                    {.max_checkpoint_bytes = std::size_t{1} << 30U});  // Evict none.
     Play(history, kLeader + "set heartbeat 5ms\npause S2\npause S3\nload 100/s\nrun 200s");
     std::size_t bytes = 0;
     for (const Checkpoint& checkpoint : history.branches().front().checkpoints)

@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "raft/sim/events/describe.h"
+#include "tests/raft/sim/extended_cluster.h"
 #include "tests/raft/sim/helpers.h"
 
 namespace raft::sim::lost_disk_test {
@@ -21,7 +22,7 @@ std::size_t TimesLost(const Cluster& cluster) {
 // S1 leads three servers, which all hold three entries.
 Cluster ReplicatedCluster(std::string_view option = "set backoff fast") {
     Cluster cluster;
-    Do(cluster, {"seed 16", "cluster 3", option, "timeout S1", "run until leader S1",
+    Do(cluster, {"seed 16", "cluster 3 extended", option, "timeout S1", "run until leader S1",
                  "put x 1 no-session", "put y 2 no-session", "run 200ms", "expect S3 applied 3"});
     return cluster;
 }
@@ -72,11 +73,12 @@ TEST_CASE("lost disk: a wiped server can be removed and added again") {
 TEST_CASE("lost disk: delayed and duplicate replies are never mistaken for a lost disk") {
     for (std::uint64_t seed = 1; seed <= 8; ++seed) {
         CAPTURE(seed);
-        Cluster cluster;
+        Cluster cluster = ExtendedCluster();
         const std::string line = "seed " + std::to_string(seed);
-        Do(cluster, {line, "cluster 5", "set reorder on", "set duplicate 30%", "set loss 10%",
-                     "set latency 1ms..60ms", "set max-entries 1", "load 50/s for 1s", "run 400ms",
-                     "crash S1", "run 300ms", "restart S1", "crash S2", "restart S2", "run 1s"});
+        Do(cluster,
+           {line, "cluster 5 extended", "set reorder on", "set duplicate 30%", "set loss 10%",
+            "set latency 1ms..60ms", "set max-entries 1", "load 50/s for 1s", "run 400ms",
+            "crash S1", "run 300ms", "restart S1", "crash S2", "restart S2", "run 1s"});
         CHECK(TimesLost(cluster) == 0);
     }
 }

@@ -12,8 +12,8 @@ namespace raft::sim::many_waiting_snapshots_test {
 
 TEST_CASE("many waiting snapshots: the disk still computes its last index") {
     Cluster cluster;
-    Do(cluster,
-       {"cluster 3", "timeout S1", "run 100ms", "load 100/s for 700ms", "run 1s", "fsync S1 60s"});
+    Do(cluster, {"cluster 3 extended", "timeout S1", "run 100ms", "load 100/s for 700ms", "run 1s",
+                 "fsync S1 60s"});
     for (int index = 1; index <= 60; ++index) Do(cluster, {"snapshot S1 " + std::to_string(index)});
 
     const Server& leader = cluster.server(kS1);

@@ -6,9 +6,9 @@
 
 namespace raft::sim::next_index_on_send_test {
 
-TEST_CASE("simple: nextIndex stays until the follower acknowledges the entry") {
+TEST_CASE("regression: by default, nextIndex stays until the follower acknowledges the entry") {
     Cluster cluster;
-    Do(cluster, {"cluster 3 simple", "timeout S1", "run until commit 1", "run 100ms"});
+    Do(cluster, {"cluster 3", "timeout S1", "put x 0", "run 100ms"});
     SUBCASE("the request is lost") {
         Do(cluster, {"cut S1 S2"});
     }

@@ -2,12 +2,13 @@
 // leases that followers still held, and those served stale reads.
 #include <doctest/doctest.h>
 
+#include "tests/raft/sim/extended_cluster.h"
 #include "tests/raft/sim/helpers.h"
 
 namespace raft::sim::option_change_test {
 
 TEST_CASE("regression: a follower serves no stale read after the lease is shortened") {
-    Cluster cluster({3});
+    Cluster cluster = ExtendedCluster({3});
     Do(cluster, {"set checkquorum on", "set latency 5ms", "timeout S1", "run until leader",
                  "set lease 2s", "run 600ms"});
     REQUIRE(cluster.server(kS3).node().LeaseLeft().has_value());

@@ -5,6 +5,7 @@
 #include <string>
 
 #include "raft/sim/cluster/property_verdict.h"
+#include "tests/raft/sim/extended_cluster.h"
 #include "tests/raft/sim/helpers.h"
 
 namespace raft::sim::permitted_anomalies_test {
@@ -13,7 +14,7 @@ namespace {
 
 // Returns the detail of the verdict on linearizability after `script`, in which S1 leads at first.
 std::string VerdictAfter(const std::string& script) {
-    Cluster cluster({.voter_count = 3});
+    Cluster cluster = ExtendedCluster({.voter_count = 3});
     DoAll(cluster, "timeout S1; run 100ms; " + script + "; run 1s; expect not violation");
     const PropertyVerdict verdict = VerdictOf(cluster, Property::kLinearizability);
     return verdict.kind == PropertyVerdict::Kind::kHolds ? "holds" : verdict.detail.english();

@@ -7,13 +7,14 @@
 // complete.
 #include <doctest/doctest.h>
 
+#include "tests/raft/sim/extended_cluster.h"
 #include "tests/raft/sim/helpers.h"
 
 namespace raft::sim::prevote_standoff_test {
 
 TEST_CASE(
     "pre-votes: a leader is elected with longer logs on one side, a higher term on the other") {
-    Cluster cluster({.voter_count = 6, .learner_count = 0, .spare_count = 0}, 5);
+    Cluster cluster = ExtendedCluster({.voter_count = 6, .learner_count = 0, .spare_count = 0}, 5);
     Do(cluster, {"set prevote on"});
     for (const char* const server : {"S1", "S2", "S3"}) {
         Do(cluster, {std::string("given ") + server +

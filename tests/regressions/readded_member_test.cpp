@@ -6,12 +6,13 @@
 // the entries after it, and ignores every rejection as stale.
 #include <doctest/doctest.h>
 
+#include "tests/raft/sim/extended_cluster.h"
 #include "tests/raft/sim/helpers.h"
 
 namespace raft::sim::member_again_test {
 
 TEST_CASE("membership: a reply sent before a server left is ignored after it rejoins") {
-    Cluster cluster({.voter_count = 3, .learner_count = 0, .spare_count = 0}, 5);
+    Cluster cluster = ExtendedCluster({.voter_count = 3, .learner_count = 0, .spare_count = 0}, 5);
     Do(cluster, {"set prevote on",
                  "set checkquorum on",
                  "timeout S1",

@@ -7,11 +7,12 @@
 #include "raft/sim/cluster/cluster.h"
 #include "raft/sim/script/client_commands.h"
 #include "raft/sim/script/setup_commands.h"
+#include "tests/raft/sim/extended_cluster.h"
 
 namespace raft::sim::overtaken_appends_test {
 
 TEST_CASE("pipelining: commands commit under constant reordering") {
-    Cluster cluster(ClusterShape{}, 1);
+    Cluster cluster = ExtendedCluster(ClusterShape{}, 1);
     cluster.SetRecording(false);
     SetOption reorder;
     reorder.name = OptionName::kReorder;

@@ -7,13 +7,15 @@
 
 #include "raft/sim/cluster/cluster.h"
 #include "raft/sim/script/script.h"
+#include "tests/raft/sim/extended_cluster.h"
 
 namespace raft::sim::session_opened_twice_test {
 
 TEST_CASE("sessions: a retry does not reopen a session that may have expired") {
-    Cluster cluster;
+    Cluster cluster = ExtendedCluster();
     for (const char* line :
-         {"cluster 3", "seed 1", "set sessions 1", "timeout S1", "run until leader S1", "run 100ms",
+         {"cluster 3 extended", "seed 1", "set sessions 1", "timeout S1", "run until leader S1",
+          "run 100ms",
           // Committed, but the reply is never sent.
           "increment n 8 to S1 as C1", "run 10ms", "crash S1 at apply", "run 3s", "restart S1",
           // C2's session evicts C1's.

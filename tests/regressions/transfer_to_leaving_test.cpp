@@ -6,12 +6,13 @@
 // election timeout.
 #include <doctest/doctest.h>
 
+#include "tests/raft/sim/extended_cluster.h"
 #include "tests/raft/sim/helpers.h"
 
 namespace raft::sim::transfer_to_leaving_test {
 
 TEST_CASE("transfer: a server that is being demoted cannot be the target") {
-    Cluster cluster({.voter_count = 3, .learner_count = 0, .spare_count = 0}, 5);
+    Cluster cluster = ExtendedCluster({.voter_count = 3, .learner_count = 0, .spare_count = 0}, 5);
     Do(cluster, {"timeout S1", "run until leader S1", "run until commit 1", "demote S3", "run 1ms",
                  "expect members S1 {S1 S2 S3}->{S1 S2}+{S3}"});
     CHECK(ErrorFrom(cluster, "transfer S3") ==

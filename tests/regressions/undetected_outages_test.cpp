@@ -6,6 +6,7 @@
 // stall, however long the timeouts are.
 #include <doctest/doctest.h>
 
+#include "tests/raft/sim/extended_cluster.h"
 #include "tests/raft/sim/helpers.h"
 
 namespace raft::sim::outages_unseen_test {
@@ -13,7 +14,7 @@ namespace raft::sim::outages_unseen_test {
 TEST_CASE("outage: a leader that can send but not receive, without CheckQuorum") {
     for (const char* asked : {"put x 1", "put x 1 to S1 no-session", "get x", "remove S3"}) {
         CAPTURE(asked);
-        Cluster cluster({.voter_count = 3, .learner_count = 0, .spare_count = 0});
+        Cluster cluster = ExtendedCluster({.voter_count = 3, .learner_count = 0, .spare_count = 0});
         Do(cluster,
            {"timeout S1", "run until leader S1", "run until commit 1", "cut S2 -> S1",
             "cut S3 -> S1", "run 10s", "expect not violation \"Liveness\"", asked, "run 5s",
@@ -30,7 +31,7 @@ TEST_CASE("outage: a leader that can send but not receive, without CheckQuorum")
 TEST_CASE("outage: with pre-vote only, an old leader keeps a follower that the majority needs") {
     for (const char* timeouts : {"150ms..300ms", "1s..2s"}) {
         CAPTURE(timeouts);
-        Cluster cluster;
+        Cluster cluster = ExtendedCluster();
         Do(cluster,
            {std::string("set election-timeout ") + timeouts, "set prevote on", "timeout S4",
             "run until leader S4", "run until commit 1", "partition {S1 S2 S3} {S4} {S5}",
@@ -50,7 +51,8 @@ TEST_CASE("outage: with pre-vote only, an old leader keeps a follower that the m
 TEST_CASE("outage: a server that cannot receive deposes one leader after another") {
     for (std::uint64_t seed = 1; seed <= 20; ++seed) {
         CAPTURE(seed);
-        Cluster cluster({.voter_count = 3, .learner_count = 0, .spare_count = 0}, seed);
+        Cluster cluster =
+            ExtendedCluster({.voter_count = 3, .learner_count = 0, .spare_count = 0}, seed);
         Do(cluster, {"timeout S1", "run until leader S1", "cut S1 -> S3", "cut S2 -> S3", "run 10s",
                      "expect violation \"Liveness\""});
         REQUIRE(cluster.stalls().size() == 1);
@@ -62,7 +64,7 @@ TEST_CASE("outage: a server that cannot receive deposes one leader after another
 TEST_CASE("outage: a normal failover is not a stall, however long the timeouts are") {
     for (const char* timeouts : {"3s..6s", "20s..30s"}) {
         CAPTURE(timeouts);
-        Cluster cluster;
+        Cluster cluster = ExtendedCluster();
         Do(cluster, {std::string("set election-timeout ") + timeouts, "timeout S1",
                      "run until leader S1", "put x 1", "run 1s", "crash S1", "put x 2",
                      "run until leader holds 2:x=2 and answered within 120s",

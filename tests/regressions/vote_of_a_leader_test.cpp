@@ -6,6 +6,7 @@
 // stepped down. With bug vote-for-all they are granted, and the term has two leaders.
 #include <doctest/doctest.h>
 
+#include "tests/raft/sim/extended_cluster.h"
 #include "tests/raft/sim/helpers.h"
 
 namespace raft::sim::vote_of_a_leader_test {
@@ -14,7 +15,7 @@ namespace {
 
 // Without no-ops all logs are equal, so only S1's vote for itself keeps S3 from winning.
 Cluster LateRequest() {
-    Cluster cluster({.voter_count = 3, .learner_count = 0, .spare_count = 0}, 5);
+    Cluster cluster = ExtendedCluster({.voter_count = 3, .learner_count = 0, .spare_count = 0}, 5);
     Do(cluster,
        {"set noop off", "set checkquorum on", "timer S1 10s", "timer S2 10s", "timer S3 10s",
         "cut S1 S3", "hold RequestVote S3 ->", "timeout S3", "timeout S1", "run until leader S1",

@@ -5,12 +5,13 @@
 // remaining leader gets no replies, so all later reads blocked too.
 #include <doctest/doctest.h>
 
+#include "tests/raft/sim/extended_cluster.h"
 #include "tests/raft/sim/helpers.h"
 
 namespace raft::sim::waiting_read_test {
 
 TEST_CASE("reads: removing a voter can confirm a pending read") {
-    Cluster cluster({.voter_count = 2, .learner_count = 0, .spare_count = 0}, 5);
+    Cluster cluster = ExtendedCluster({.voter_count = 2, .learner_count = 0, .spare_count = 0}, 5);
     Do(cluster, {"set membership single", "timeout S1", "run until leader S1", "put x 1 no-session",
                  "run until commit 2", "crash S2", "get x as C2", "run 200ms"});
     CHECK(ErrorFrom(cluster, "expect read C2 x=1") == "C2 has not completed a read of x");
@@ -21,7 +22,7 @@ TEST_CASE("reads: removing a voter can confirm a pending read") {
 
 // The read waited for the follower's last index, which the log never reached again.
 TEST_CASE("reads: a follower-lease read does not wait for entries that were deleted") {
-    Cluster cluster({.voter_count = 5});
+    Cluster cluster = ExtendedCluster({.voter_count = 5});
     DoAll(cluster,
           "set checkquorum on; set lease 600ms; set latency 10ms; timeout S1; run 1500ms; "
           "partition {S1 S2} {S3 S4 S5}; put x 1 to S1 no-session; put x 2 to S1 no-session; "

@@ -120,8 +120,8 @@ TEST_CASE("caption: during Play it tells the most important step, and returns to
     screen.app_state.playing = true;
     const auto wait = [] { ImGui::GetCurrentContext()->Time += 10; };
     CaptionAfter(screen,
-                 "timeout S1\nrun 100ms\nisolate S1\nput x 1 to S1 no-session\nrun 20ms\ntimeout "
-                 "S2\nrun 100ms\nheal");
+                 "timeout S1\nrun 100ms\nisolate S1\nput x 1 to S1\nrun 20ms\ntimeout S2\n"
+                 "run 50ms\nput x 2 to S2 as C2\nrun 50ms\nheal");
     wait();
     const std::string overwrite = "S2 overwrote x=1 in S1's log. No server had committed x=1.";
     CHECK(CaptionAfter(screen, "run 200ms") == overwrite);

@@ -20,7 +20,7 @@ using Intents = std::vector<Intent>;
 // S1 leads, and an entry is on its way to the others.
 constexpr const char* kBusy =
     "cluster 5\nset election-timeout 20s..30s\ntimeout S1\nrun until leader S1\nrun 100ms\n"
-    "put x 1 no-session\nrun 1ms\n";
+    "put x 1\nrun 1ms\n";
 
 struct Busy : HeadlessScreen {
     explicit Busy(ThemeKind theme = ThemeKind::kLight) {

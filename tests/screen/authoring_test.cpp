@@ -115,8 +115,7 @@ TEST_CASE("authoring: the dialog is in the half of the window that does not show
 }
 
 TEST_CASE("authoring: the mouse adds a run to a lecture, moves it, deletes it and undoes that") {
-    session::Workspace workspace =
-        PlayedToEnd("cluster 3 simple\nrun 400ms\ncrash S1\nrun 400ms\n");
+    session::Workspace workspace = PlayedToEnd("cluster 3\nrun 400ms\ncrash S2\nrun 400ms\n");
     views::UiState ui;
     InputDriver driver{workspace, ui};
     for (const char* text : {"Menu", "Addtoalecture", "Addtothelecture"}) Click(driver, text);
@@ -124,7 +123,7 @@ TEST_CASE("authoring: the mouse adds a run to a lecture, moves it, deletes it an
     CHECK(workspace.run().narration().slide.title.english() == "Demonstration");
     // The election, the crash and the end of the run each have a slide.
     CHECK(workspace.run().narration().page == count - 2);
-    CHECK(workspace.run().narration().text.english().starts_with("S2 was elected leader"));
+    CHECK(workspace.run().narration().text.english().starts_with("S1 was elected leader"));
     CHECK(workspace.run().script().title.english().ends_with("(copy)"));
     Click(driver, "Earlier");
     CHECK(workspace.run().narration().slide.title.english() == "Demonstration");

@@ -196,7 +196,7 @@ TEST_CASE("classroom: closing the what-if page keeps its run, as a branch and fo
 
 TEST_CASE("classroom: one click returns from a lesson to the sandbox run") {
     Classroom room("first-election", 1);
-    for (const char* line : {"cluster 3 simple", "crash S2"})
+    for (const char* line : {"cluster 3", "crash S2"})
         room.workspace.Apply(views::RunCommandText{line});
     room.workspace.Apply(views::OpenScenario{"lesson-01-leader-election"});
     room.Wait(3);

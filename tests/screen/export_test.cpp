@@ -22,9 +22,10 @@ namespace app::export_test {
 namespace {
 
 constexpr const char* kPartition =
-    "# title: Split\ncluster 3\nname S2 \"Bob\"\ntimeout S1\nrun until commit 1\nisolate S1\n"
-    "put x 1 to S1 no-session\nrun 20ms\nnote log S1 2 \"only here\"\nbookmark \"cut off\"\n"
-    "timeout S2\nrun until S2 commit 2\nheal\nrun until S1 commit 2\nrun 3ms\n";
+    "# title: Split\ncluster 3\nname S2 \"Bob\"\ntimeout S1\nrun 50ms\nisolate S1\n"
+    "put x 1 to S1\nrun 20ms\nnote log S1 1 \"only here\"\nbookmark \"cut off\"\n"
+    "timeout S2\nrun until leader S2\nput x 2 to S2 as C2\nrun until S2 commit 1\nheal\n"
+    "run until S1 commit 1\nrun 3ms\n";
 
 bool Has(const std::string& text, const std::string& part) {
     return text.find(part) != std::string::npos;
@@ -205,8 +206,8 @@ TEST_CASE_FIXTURE(ExportFixture, "export: in HTML, two sliders set the time axis
 
 TEST_CASE("export: a rejection is a moment, and the dialog warns of what a figure lacks") {
     session::Workspace workspace = PlayedToEnd(
-        "cluster 2\ngiven S1 term 2 log [1:x=1 1:x=1 1:x=1 1:x=1 1:x=1 1:x=1 1:x=1 1:x=1 2:x=1]\n"
-        "timeout S1\nrun 100ms\n");
+        "cluster 2\ngiven S1 term 2 log [1:x=1 1:x=1 1:x=1 1:x=1 1:x=1 1:x=1 1:x=1 1:x=1 2:x=1 "
+        "2:y=123]\ntimeout S1\nrun 100ms\n");
     views::UiState ui{.figure_width_mm = 88.9F};
     InputDriver driver{workspace, ui, {1600, 900}};
     driver.DrawFrame();

@@ -186,6 +186,7 @@ void AddMenus(std::vector<GalleryPage>& pages) {
                          }});
     }
     for (const auto& one : {std::pair{"options", views::MenuPage::kClusterOptions},
+                            std::pair{"options-profiles", views::MenuPage::kProfiles},
                             std::pair{"options-clients", views::MenuPage::kClientOptions},
                             std::pair{"options-protocol", views::MenuPage::kProtocolOptions}}) {
         pages.push_back({one.first, "leader-crash", 0, [=](session::Workspace&, UiState& ui) {
@@ -226,12 +227,12 @@ void AddStage(std::vector<GalleryPage>& pages) {
     add("partition", "minority-partition", 0, nothing);
     add("disruption", "first-election", 0, [](session::Workspace& workspace, UiState&) {
         for (const char* line :
-             {"cluster 5 simple", "timeout S1", "run 200ms", "remove S3", "run until S3 candidate"})
+             {"cluster 5", "timeout S1", "run 200ms", "remove S3", "run until S3 candidate"})
             Do(workspace, line);
     });
     add("fork", "first-election", 0, [](session::Workspace& workspace, UiState&) {
-        for (const char* line : {"cluster 5 simple", "timeout S1", "run 2s", "goto 600ms",
-                                 "crash S1", "run 20ms", "put x 1"})
+        for (const char* line :
+             {"cluster 5", "timeout S1", "run 2s", "goto 600ms", "crash S1", "run 20ms", "put x 1"})
             Do(workspace, line);
     });
     add("joint", "joint-consensus", 0, nothing);

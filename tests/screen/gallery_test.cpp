@@ -94,7 +94,8 @@ void CheckRingLabels(views::UiState& ui, const std::string& where) {
 std::string RandomRun(std::uint64_t seed, std::uint64_t servers) {
     std::mt19937_64 random(seed);
     const auto server = [&] { return "S" + std::to_string(random() % servers + 1); };
-    std::string script = "cluster " + std::to_string(servers) + "\nseed " + std::to_string(seed) +
+    std::string script = "cluster " + std::to_string(servers) + (seed % 2 == 0 ? "" : " extended") +
+                         "\nseed " + std::to_string(seed) +
                          "\ntimeout S1\nrun 120ms\nput x 1\nrun 90ms\n";
     if (random() % 4 == 0) script += "remove S" + std::to_string(servers) + "\nrun 150ms\n";
     std::array<std::string, 2> sides{"S1", "S2"};

@@ -24,7 +24,7 @@ using render::Rect;
 using render::Vec2;
 
 constexpr Vec2 kSizes[] = {{1280, 720}, {390, 844}};
-constexpr const char* kLed = "cluster 5 simple\ntimeout S1\nrun 100ms\n";
+constexpr const char* kLed = "cluster 5\ntimeout S1\nrun 100ms\n";
 
 // A paused sandbox.
 struct Sandbox {
@@ -280,7 +280,7 @@ TEST_CASE("gestures: a double click acts once, except on Propose") {
 
 TEST_CASE("gestures: changes that cannot start yet wait in order, and can be canceled") {
     for (const Vec2 size : kSizes) {
-        Sandbox box("cluster 5 simple\n", size);
+        Sandbox box("cluster 5\n", size);
         CHECK(FindFrameText("afterelection"));
         for (const char* label : {"Add", "Remove", "Add"}) {
             box.Press(ImGuiKey_3);
@@ -304,7 +304,7 @@ TEST_CASE("gestures: changes that cannot start yet wait in order, and can be can
 }
 
 TEST_CASE("gestures: Remove during an Add says why it waits") {
-    Sandbox box;
+    Sandbox box(std::string(kLed) + "put x 1\nrun 100ms\n");
     box.Member("Add");
     box.Press(ImGuiKey_2);
     box.Member("Remove");
@@ -315,7 +315,7 @@ TEST_CASE("gestures: Remove during an Add says why it waits") {
 
 TEST_CASE("gestures: the partition presets keep their promise in every phase of a change") {
     for (const std::string change : {"add S6", "remove S1", "change {S1 S6 S7}"}) {
-        for (const std::string delay : {"1ms", "30ms", "55ms", "75ms"}) {
+        for (const std::string delay : {"1ms", "20ms", "30ms", "45ms", "55ms", "75ms"}) {
             for (const bool in_majority : {false, true}) {
                 INFO(change, ", ", delay, ", ", in_majority);
                 Sandbox box(std::string(kLed) + "set prevote on\n" + change + "\nrun " + delay);
@@ -326,6 +326,9 @@ TEST_CASE("gestures: the partition presets keep their promise in every phase of 
                     box.workspace.saved_run().document().last_command().starts_with("partition"));
                 box.Type("put x 1 to S1");
                 box.Type("run 1s");
+                // A new leader commits nothing until it gets a write.
+                box.Type("put y 2 to leader as C2");
+                box.Type("run 200ms");
                 // The side with the majority commits more.
                 const auto& cluster = box.workspace.saved_run().cluster();
                 const auto commit_index = [](const auto& one) { return one.node().commit_index(); };

@@ -443,7 +443,7 @@ TEST_CASE("glossary: the tap or key that closes a definition does not turn the p
 
 TEST_CASE("glossary: the caption and the rules of the sandbox have terms too") {
     Student student(Device::kKeys, "lesson-01-leader-election");
-    REQUIRE(student.workspace.Do(sim::MakeCluster{.use_simple_options = true}).ok());
+    student.workspace.Apply(views::NewSandbox{});
     student.Look();
     student.ui.dock_view = views::ViewById("rules");
     student.Look();

@@ -325,7 +325,7 @@ TEST_CASE(
 }
 
 TEST_CASE("lecture: a new candidate has its own vote before that is durable") {
-    const session::Workspace workspace = PlayedToEnd("cluster 3\ntimeout S1\n");
+    const session::Workspace workspace = PlayedToEnd("cluster 3\nset fsync 1ms\ntimeout S1\n");
     const raft::Node& candidate = workspace.saved_run().cluster().servers()[0].node();
     REQUIRE(candidate.candidate_votes()->ResponseOf(candidate.id()) == raft::VoteResponse::kNone);
     CHECK(views::AnswerOf(candidate, candidate.id()) == raft::VoteResponse::kYes);
@@ -355,7 +355,7 @@ TEST_CASE("lecture: logs that outgrow the slide in a side run are still shown") 
     Talk talk;
     talk.GoTo("4");
     for (int i = 0; i < 60; ++i) {
-        talk.workspace.Apply(ScriptOf("put x 1 to S1 no-session\n").script.lines.back().command);
+        talk.workspace.Apply(ScriptOf("put x 1 to S1\n").script.lines.back().command);
         talk.workspace.Apply(ScriptOf("run 30ms").script.lines.back().command);
     }
     talk.workspace.FinishWork();

@@ -26,21 +26,22 @@ FrameText TextOfLogs(const views::UiState& ui) {
 // A partition with a leader on each side, a tally and a consistency check.
 std::string Partitioned(int servers) {
     return "cluster " + std::to_string(servers) +
-           "\nset latency 10ms\ntimeout S2\nrun until commit 1\nput key 12345\nrun 200ms\n"
-           "isolate S2\nput x 3 to S2 no-session\ntimeout S3\nrun until leader S3\n"
-           "run until delivered AppendEntries S3 S1\n";
+           "\nset latency 10ms\ntimeout S2\nrun until leader\nput key 12345\nrun 200ms\n"
+           "isolate S2\nput x 3 to S2\ntimeout S3\nrun until leader S3\n"
+           "put y 4 to S3 as C2 at-once\nrun until S1 holds 2:y=4\n";
 }
 
 // Votes, and entries that a follower has just deleted.
 const std::string kDiverged =
-    "set latency 10ms\nset election-timeout 5s..9s\ngiven S1 term 12 log [1:x=1 12:y=2]\n"
+    "set noop on\nset latency 10ms\nset election-timeout 5s..9s\ngiven S1 term 12 log [1:x=1 "
+    "12:y=2]\n"
     "given S2 term 11 log [1:x=1 11:a=1 11:b=2 11:c=3]\ntimeout S1\n";
 
 std::vector<std::string> Scripts(int servers) {
     const std::string cluster = "cluster " + std::to_string(servers) + "\n";
     return {Partitioned(servers), cluster + kDiverged + "run until delivered RequestVote S1 S2\n",
             cluster + kDiverged + "run until log S2 [1 12 13]\n",
-            cluster + "timeout S1\nrun until commit 1\nchange {S1 S2}\nrun 1ms\n"};
+            cluster + "timeout S1\nput x 1\nrun until commit 1\nchange {S1 S2}\nrun 1ms\n"};
 }
 
 }  // namespace
@@ -78,16 +79,16 @@ TEST_CASE(
 TEST_CASE("logs: at 1280x720, five servers have ten readable columns, and eight in Present mode") {
     for (const bool is_presented : {false, true}) {
         const int column_count = is_presented ? 8 : 10;
-        std::string script = "cluster 5 simple\ntimeout S1\nrun 100ms\n";
-        for (int index = 2; index <= column_count; ++index) script += "put x 1\nrun 100ms\n";
+        std::string script = "cluster 5\ntimeout S1\nrun 100ms\n";
+        for (int index = 1; index <= column_count; ++index) script += "put x 1\nrun 100ms\n";
         session::Workspace workspace = PlayedToEnd(script);
         views::UiState ui{.reduced_motion = true, .in_present_mode = is_presented};
         InputDriver driver(workspace, ui, {1280, 720});
         for (int i = 0; i < 3; ++i) driver.DrawFrame();
         std::string text;
         for (const DrawnWord& word : TextOfLogs(ui).words) text += word.text;
-        std::string row = "1no-op";
-        for (int index = 2; index <= column_count; ++index) row += "1x=1";
+        std::string row;
+        for (int index = 1; index <= column_count; ++index) row += "1x=1";
         int row_count = 0;
         for (auto at = text.find(row); at != text.npos; at = text.find(row, at + 1)) ++row_count;
         CHECK_MESSAGE(row_count == 5, text);

@@ -1,6 +1,7 @@
 // Tests that whatever is opened from somewhere returns there, also after a restart of the program.
 #include <doctest/doctest.h>
 
+#include <cmath>
 #include <cstdlib>
 #include <memory>
 #include <optional>
@@ -136,7 +137,7 @@ class Wanderer {
             program_.Do(views::GoToSlide{2 + rng_.Below(5)});
             return;
         }
-        for (const char* const line : {"cluster 5 simple", "run 400ms", "back 9", "crash S1"})
+        for (const char* const line : {"cluster 5", "run 400ms", "back 9", "crash S1"})
             program_.Do(views::RunCommandText{line});
     }
 
@@ -305,6 +306,128 @@ TEST_CASE("places: Start over offers the previous run, and Recent work has it af
     CHECK(program.run().cluster().servers()[1].up());
 }
 
+// Clicks the label of the protocol, and scrolls the dialog until it shows `text`.
+static render::Vec2 ShowOption(Program& program, const std::string& text) {
+    if (!program.ui.IsOpen(views::Dialog::kOptions)) program.Click("Figure 2");
+    program.driver->MoveTo({1100, 300});
+    program.driver->Scroll(50);
+    for (int turn = 0;; ++turn) {
+        REQUIRE_MESSAGE(turn < 20, text);
+        program.Settle();
+        const auto at = FindFrameText(raft::ReplaceAll(text, " ", ""));
+        if (at && (at->y < 450 || turn > 10)) return *at;
+        program.driver->Scroll(-1);
+    }
+}
+
+static void ClickOption(Program& program, const std::string& text) {
+    ShowOption(program, text);
+    program.Click(text);
+}
+
+TEST_CASE("options: each extension links to its lesson, which returns to the sandbox") {
+    const std::pair<std::string, std::string> lessons[] = {
+        {"No-op entry", "lesson-11-no-op-entry"},
+        {"Disk delay", "lesson-14-persistent-state"},
+        {"Fast backoff", "log-repair-fast"},
+        {"Pipelining", "replicator"},
+        {"Pre-vote", "lesson-23-pre-vote"},
+        {"CheckQuorum", "lesson-23-pre-vote"},
+        {"Client sessions", "lesson-15-client-sessions"},
+        {"Client retries", "lesson-15-client-sessions"}};
+    Program program;
+    program.Do(views::NewSandbox{});
+    program.Do(views::RunCommandText{"crash S2"});
+    const std::string state = StateOf(program.run().cluster());
+    for (const auto& lesson : lessons) {
+        INFO(lesson.first);
+        const render::Vec2 row = ShowOption(program, lesson.first);
+        render::Vec2 link = row;  // The last word of the row.
+        for (const DrawnWord& word : ReadFrameText().words) {
+            if (word.box.min.x > row.x && std::abs(word.box.min.y - row.y) < 10)
+                link = word.box.center();
+        }
+        program.driver->Click(link);
+        program.Settle();
+        REQUIRE(program.run().script().path_or_id == lesson.second);
+        CHECK(program.ui.dialogs.empty());
+        program.Do(views::Return{});
+        CHECK(StateOf(program.run().cluster()) == state);
+    }
+}
+
+TEST_CASE("options: retries turn sessions on, which can then be turned off") {
+    Program program;
+    program.Do(views::NewSandbox{});
+    const auto options = [&] { return program.run().cluster().options(); };
+    ClickOption(program, "Client retries");
+    CHECK((options().clients_retry && options().clients_use_sessions));
+    ClickOption(program, "Client sessions");
+    CHECK((options().clients_retry && !options().clients_use_sessions));
+    ClickOption(program, "Client retries");
+    CHECK(options() == raft::sim::ClusterOptions());
+}
+
+TEST_CASE("options: the profiles are behind one entry, and the first returns to Figure 2") {
+    Program program;
+    program.Do(views::NewSandbox{});
+    ShowOption(program, "Imitate a real system");
+    CHECK_FALSE(FindFrameText("etcd"));
+    program.Click("Imitate a real system");
+    CHECK(FindFrameText("Profilesofrealsystems"));
+    ClickOption(program, "etcd 3.5.30");
+    CHECK(program.run().cluster().options() ==
+          PlayedToEnd("like etcd\n").run().cluster().options());
+    ClickOption(program, "None: Figure 2");
+    CHECK(program.run().cluster().options() == raft::sim::ClusterOptions());
+    ClickOption(program, "Protocol");
+    CHECK(FindFrameText("ExtensionsofFigure2"));
+}
+
+TEST_CASE("options: Start over and a new size keep them, also after a restart of the program") {
+    for (const Lines& settings :
+         {Lines{"set noop on", "set latency 20ms", "set checkquorum on", "set default-read lease"},
+          Lines{"like etcd", "set prevote off"}, Lines{"break answer-before-disk"},
+          Lines{"cluster 3 extended", "set noop off"}}) {
+        INFO(Joined(settings));
+        Program program;
+        program.Do(views::NewSandbox{});
+        for (const std::string& line : settings) program.Do(views::RunCommandText{line});
+        const raft::sim::ClusterOptions options = program.run().cluster().options();
+        REQUIRE(options != raft::sim::ClusterOptions());
+        program.ui.Open(views::Dialog::kOptions);
+        program.Settle();
+        program.Click("79");  // The first of these two sizes.
+        CHECK(program.run().cluster().options() == options);
+        for (const bool quits : {false, true}) {
+            for (const char* const line : {"run 400ms", "crash S2"})
+                program.Do(views::RunCommandText{line});
+            if (quits) program.Start();
+            REQUIRE_FALSE(program.run().cluster().servers()[1].up());
+            program.Search("Start over");
+            CHECK(program.run().cluster().now() == 0);
+            CHECK(program.run().cluster().servers().size() == 7);
+            CHECK(program.run().cluster().servers()[1].up());
+            CHECK(program.run().cluster().options() == options);
+        }
+    }
+}
+
+TEST_CASE("places: Start over keeps the tab and the pause") {
+    for (const bool plays : {false, true}) {
+        Program program;
+        program.Do(views::NewSandbox{});
+        program.Do(views::RunCommandText{"run 400ms"});
+        program.Do(plays ? views::SessionIntent(views::Play{}) : views::Pause{});
+        program.ui.dock_view = views::ViewById("rules");
+        program.driver->PressWith(ImGuiKey_LeftCtrl, ImGuiKey_R);
+        program.Settle();
+        CHECK(program.run().cluster().now() == 0);
+        CHECK(program.run().playing() == plays);
+        CHECK(program.ui.dock_view == views::ViewById("rules"));
+    }
+}
+
 TEST_CASE("places: a what-if on a slide is work of its own, and the lecture stays a lecture") {
     Program program;
     program.folder.Write("own.raft", "cluster 3\nrun 1s\nslide \"One\"\nsay \"First.\"\n");
@@ -385,7 +508,7 @@ TEST_CASE("places: the tools, a counterexample and a scenario return to the star
 
 TEST_CASE("places: a clicker's Escape does not close a lecture that was opened from the sandbox") {
     Program program;
-    program.Do(views::RunCommandText{"cluster 3 simple"});
+    program.Do(views::RunCommandText{"cluster 3"});
     program.Do(views::OpenScenario{.path = "lecture-1", .is_on_top = true});
     for (int round = 0; round < 3; ++round) {
         program.Press(ImGuiKey_Escape);

@@ -65,7 +65,7 @@ TEST_CASE("sandbox: a notice says once that the run has left what its profile co
 
 TEST_CASE("sandbox: the milestone of a split vote links to its lesson") {
     session::Workspace workspace =
-        PlayedToEnd("cluster 3 simple\ntimeout S1\ntimeout S2\ntimeout S3\nrun 50ms\n");
+        PlayedToEnd("cluster 3\ntimeout S1\ntimeout S2\ntimeout S3\nrun 50ms\n");
     views::UiState ui;
     InputDriver driver{workspace, ui};
     for (int i = 0; i < 3; ++i) driver.DrawFrame();
@@ -78,7 +78,7 @@ TEST_CASE("sandbox: the milestone of a split vote links to its lesson") {
 }
 
 TEST_CASE("sandbox: during Play, no sentence is replaced, and a click on a milestone goes there") {
-    session::Workspace workspace{ScriptOf("seed 2\ncluster 5 simple\n")};
+    session::Workspace workspace{ScriptOf("seed 2\ncluster 5\n")};
     views::UiState ui;
     InputDriver driver{workspace, ui};
     const auto text_in = [&](const render::Rect& area) {

@@ -38,7 +38,7 @@ play_until() {
 open_window
 picture task-0-start
 click 1 start top Sandbox
-wait_for "a cluster of five" kept '^cluster 5 simple$'
+wait_for "a cluster of five" kept '^cluster 5$'
 say space
 play_until "a leader" leads_other_than
 first=$(leader)

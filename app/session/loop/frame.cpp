@@ -595,6 +595,12 @@ struct Dispatcher {
         if (const auto* const request = std::get_if<views::OpenScenario>(&intent))
             return Open(ForStudent(*request, ui));
         workspace.Apply(intent);
+        if (std::holds_alternative<views::Restart>(intent)) {
+            // The user's tab stays, instead of the one that the script opens with.
+            const views::ViewKind tab = ui.dock_view;
+            FollowWorkspace(workspace, ui);
+            ui.dock_view = tab;
+        }
         // Accepting the offer of the previous run must not lead to another offer.
         if (const auto* const reopen = std::get_if<views::ReopenWork>(&intent);
             reopen != nullptr && reopen->is_in_place)
@@ -799,7 +805,7 @@ struct Dispatcher {
         const Result<Done> result = EditLecture(workspace, edit);
         if (edit.kind != views::EditLecture::Kind::kNew) return ShowEditedLecture(result);
         // An empty lecture has nothing to show. Its examples come from the sandbox.
-        (void)workspace.Do(raft::sim::MakeCluster{.use_simple_options = true});
+        workspace.Apply(views::NewSandbox{});
         (void)workspace.TakePreviousWork();
         ui.toast_text = _("Your lecture was created. Stage its first example here, and choose Menu "
                           "> Add to a lecture.")

@@ -324,14 +324,7 @@ std::optional<LessonPlayer::Scene> LessonPlayer::TakeScene() {
 
 // ---- Commands ----
 
-// Returns whether `command` creates the sandbox's cluster, which ends any lesson.
-static bool OpensSandbox(const Command& command) {
-    const auto* const make_cluster = command.As<raft::sim::MakeCluster>();
-    return make_cluster != nullptr && make_cluster->use_simple_options;
-}
-
 raft::LocalizedText LessonPlayer::RejectionReason(const Command& command) const {
-    if (OpensSandbox(command)) return {};
     if (!ProtectsPages() || KindOf(command) == raft::sim::CommandKind::kQuestion) return {};
     if (activity() != Activity::kInTask) {
         if (command.Is<raft::sim::MakeCluster>() && !InLesson()) return {};

@@ -15,16 +15,14 @@ static bool IsRunningCandidate(const raft::sim::Server& server) {
     return server.up() && server.node().role() == raft::Role::kCandidate;
 }
 
-// Without no-ops and client sessions, the logs hold only the write. With this seed, each election
-// of the tour has a single candidate.
-DemoCluster::DemoCluster()
-    : workspace_(LoadScriptText("demo", "seed 234\ncluster 5\nset noop off\n").value()) {}
+// With this seed, each election of the tour has a single candidate.
+DemoCluster::DemoCluster() : workspace_(LoadScriptText("demo", "seed 234\ncluster 5\n").value()) {}
 
 // A round trip is much shorter than an election timeout, so at any one speed a viewer either waits
 // for the timers or misses the votes. Automatic speed would linger on every single vote.
 raft::sim::Speed DemoCluster::CurrentSpeed() const {
     constexpr raft::sim::Speed kTimeoutSpeed = 90;
-    constexpr raft::sim::Speed kRoundTripSpeed = 12;
+    constexpr raft::sim::Speed kRoundTripSpeed = 8;
     const raft::sim::Cluster& cluster = workspace_.run().cluster();
     if (const auto leader = cluster.leader()) {
         const raft::Node& node = cluster.server(*leader).node();
@@ -40,13 +38,13 @@ raft::sim::Speed DemoCluster::CurrentSpeed() const {
 void DemoCluster::ContinueTour(bool skips) {
     if (tour_ > Tour::kWritten) return;
     // The times leave each caption long enough to be read.
-    const raft::sim::Micros due_at = (tour_ == Tour::kBegun ? 265 : 390) * raft::kMillisecond;
+    const raft::sim::Micros due_at = (tour_ == Tour::kBegun ? 260 : 380) * raft::kMillisecond;
     if (skips) workspace_.run().document().SkipTo(due_at);
     const auto leader = workspace_.run().cluster().leader();
     if (!leader || workspace_.run().history().now() < due_at) return;
     if (tour_ == Tour::kBegun) {
-        workspace_.Apply(raft::sim::Command(raft::sim::ClientCommand{
-            .operation = {.key = "x", .value = "1"}, .to = leader, .no_session = true}));
+        workspace_.Apply(raft::sim::Command(
+            raft::sim::ClientCommand{.operation = {.key = "x", .value = "1"}, .to = leader}));
         tour_ = Tour::kWritten;
     } else {
         workspace_.Apply(raft::sim::Command(raft::sim::Crash{*leader}));

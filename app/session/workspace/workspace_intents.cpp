@@ -193,6 +193,9 @@ struct Workspace::IntentHandler {
         workspace.run().document().Pause();
     }
     void operator()(views::Restart /*intent*/) const { workspace.Restart(); }
+    void operator()(views::NewSandbox /*intent*/) const {
+        (void)workspace.StartCluster(raft::sim::MakeCluster{});
+    }
     void operator()(views::OpenSavedVersion /*intent*/) const { workspace.OpenSavedVersion(); }
     void operator()(views::Return /*intent*/) const { workspace.Return(); }
     void operator()(const views::ReopenWork& request) const {

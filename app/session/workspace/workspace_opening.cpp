@@ -8,6 +8,7 @@
 #include "app/session/workspace/open_script.h"
 #include "app/session/workspace/workspace.h"
 #include "raft/base/text.h"
+#include "raft/sim/script/setup_commands.h"
 
 namespace app::session {
 
@@ -92,7 +93,8 @@ void Workspace::ShowLoaded(std::unique_ptr<Run> next, const Destination& to) {
 
 void Workspace::Load(LoadedScript script, Destination destination, std::size_t page) {
     auto next = std::make_unique<Run>(Document({}, nullptr), script_run().lesson().narrates());
-    if (!script.saved_session) next->document().Play();  // The script may pause playback again.
+    // The script may pause playback again.
+    if (!script.saved_session && !destination.is_paused) next->document().Play();
     next->Begin(std::move(script));
     if (page > 1) next->jobs().SeekPage(page);
     // Only the jobs of a link can fail.
@@ -272,6 +274,19 @@ FileChange Workspace::ReloadScript(LoadedScript script) {
     return FileChange::kReloaded;
 }
 
+// Returns a sandbox that begins like `cluster`, but has its current options from the start.
+static LoadedScript SandboxLike(const raft::sim::Cluster& cluster) {
+    namespace sim = raft::sim;
+    std::vector<sim::Command> commands =
+        sim::CommandsToReach(cluster.options(), cluster.initial_membership());
+    commands.insert(commands.begin(),
+                    {sim::SetSeed{cluster.seed()}, sim::MakeCluster{cluster.initial_membership()}});
+    LoadedScript sandbox = SandboxScript();
+    for (const sim::Command& command : commands)
+        sandbox.script.lines.push_back({0, sim::Print(command), command});
+    return sandbox;
+}
+
 void Workspace::Restart() {
     Work& current = script_work();
     const std::size_t page = current.run().narration().page;
@@ -284,6 +299,14 @@ void Workspace::Restart() {
         if (const auto rewind = jobs.Parse("goto start")) jobs.Do(*rewind);
         return;
     }
+    const Run& old = current.run();
+    if (script.kind == RunKind::kSandbox && script.source_text.empty() &&
+        !old.cluster().is_read_only())
+        script = SandboxLike(old.cluster());
+    // A narrated script pauses by itself, at its first page.
+    Destination to{
+        .placement = Placement::kInPlace,
+        .is_paused = !old.document().playback().playing() && old.narration().page_count == 0};
     script.homework = {};
     if (RecordsAnswers(script.kind))
         script.homework.lesson_text = raft::course::NormalizeLineEndings(script.source_text);
@@ -291,11 +314,11 @@ void Workspace::Restart() {
     // file to which actions were saved stays with those.
     const bool has_own_file = !script.user_file.path.empty() && script.user_file == current.file();
     if (script.is_edited_in_app || IsOwnLecture(script) || has_own_file) {
-        return Load(std::move(script),
-                    {.placement = Placement::kInPlace, .change = Destination::Change::kStartOver});
+        to.change = Destination::Change::kStartOver;
+    } else if (!old.script().saved_session) {
+        script.user_file = {};
     }
-    if (!current.run().script().saved_session) script.user_file = {};
-    Load(std::move(script), {Placement::kInPlace});
+    Load(std::move(script), std::move(to));
 }
 
 }  // namespace app::session

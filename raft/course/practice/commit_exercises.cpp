@@ -334,7 +334,7 @@ std::optional<ReelectedLeader> ReelectLeader(Rng& rng, ExerciseParams params, bo
     ScriptDraft draft = DraftFromFinalState(std::move(past));
     draft.Do("hold leader timers");
     // So that followers get different parts of the log.
-    draft.Do("set max-entries 1").Do("set inflight 1");
+    draft.Do("set max-entries 1");
     std::size_t isolated_count = rng.Below(ids.size() - MajorityOf(ids.size()) + 1);
     if (isolate_rival && isolated_count == 0) isolated_count = 1;
     if (has_straggler) isolated_count = 2;
@@ -580,12 +580,13 @@ std::optional<Question> AskForOldLeadersCommit(Rng& rng, ExerciseParams params) 
                             {"k", draft.LogOf(leader).last_index()},
                             {"entry", sim::PrintEntry(entry)},
                             {"e", EntryAsProse(entry)}};
+    // The requests have left, so this delays only the replies.
+    for (const NodeId id : others) {
+        draft.Do("latency {L} {S} 200ms", {{"L", leader}, {"S", id}});
+    }
     for (std::size_t i = 0; i < receiver_count; ++i) {
         draft.Do("run until {S} holds {entry}",
                  {{"S", others[i]}, {"entry", sim::PrintEntry(entry)}});
-    }
-    for (const NodeId id : others) {
-        draft.Do("latency {L} {S} 200ms", {{"L", leader}, {"S", id}});
     }
     draft.Run(5)
         .Do("expect not {L} commit {k}", args)

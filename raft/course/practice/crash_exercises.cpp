@@ -33,10 +33,10 @@ ServerState StateOf(const ScriptDraft& draft, NodeId id) {
 }
 
 void CrashAndRestart(ScriptDraft& draft, NodeId server) {
-    draft.Do(sim::Crash{server})
-        .Run(20)
-        .Do(sim::SetServerFsync{server, {kMillisecond, kMillisecond}})
-        .Do(sim::Restart{server});
+    draft.Do(sim::Crash{server}).Run(20);
+    if (draft.cluster().server(server).fsync_duration_override())
+        draft.Do(sim::SetServerFsync{server, {}});
+    draft.Do(sim::Restart{server});
 }
 
 // Scene: the server forgets its vote and a rival wins the same term. nullopt if no rival can.
@@ -251,7 +251,11 @@ void Elect(ScriptDraft& draft, NodeId successor, const PendingWrite& write) {
                             {"entry", sim::PrintEntry(write.entry)},
                             {"e", EntryAsProse(write.entry)}};
     CampaignAndWin(draft, successor);
-    draft.Run(60).Do("expect {H} leader", args).Do("focus {H}", args);
+    draft.Run(60);
+    // Each entry that a follower lacks costs a round trip.
+    if (has_write && draft.NodeOf(successor).commit_index() < write.index)
+        draft.Do("run until {H} commit {k}", args);
+    draft.Do("expect {H} leader", args).Do("focus {H}", args);
     if (has_write) {
         draft.Do("expect {H} holds {entry} and {H} commit {k}", args)
             .Say(_("{H} is elected and has {e}. The entry is committed, although C1 "

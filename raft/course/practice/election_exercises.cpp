@@ -402,8 +402,9 @@ std::optional<Question> AskWhoseTimer(Rng& rng, ExerciseParams params) {
     });
     if (!may_be_easy && !NeedsLengthAndTerm(draft, candidate, free_voters)) return std::nullopt;
 
+    constexpr Micros kDeliveryMs = 13;  // The requests have then arrived, but no reply has.
     ScriptDraft after_delivery = draft.Fork();
-    after_delivery.Run(15);
+    after_delivery.Run(kDeliveryMs);
     std::vector<ServerChoice> choices;
     for (const NodeId id : draft.Ids()) {
         const bool timer_was_reset = after_delivery.Succeeds("expect {V} timer 900ms", {{"V", id}});
@@ -427,7 +428,7 @@ std::optional<Question> AskWhoseTimer(Rng& rng, ExerciseParams params) {
     QuestionWriter writer(draft);
     writer.OfferServers(rng, choices);
     WriteWhoseTimer(writer, draft, after_delivery, campaign);
-    draft.Run(15);
+    draft.Run(kDeliveryMs);
     for (const NodeId id : granters) draft.Do("expect {V} timer 900ms", {{"V", id}});
     draft.Do("focus {all}", {{"all", sim::PrintScreenTargets({.servers = granters})}})
         .Say(granters.size() == 1 ? _("{names} votes for {C} and resets its timer.")

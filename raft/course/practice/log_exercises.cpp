@@ -392,7 +392,7 @@ std::optional<InFlightAppend> AppendBetween(const ScriptDraft& draft, NodeId lea
 
 void DeliverAppend(ScriptDraft& draft, const InFlightAppend& request) {
     draft.Do("run until delivered AppendEntries {L} {F}", {{"L", request.from}, {"F", request.to}})
-        .Run(3);  // Its disk write takes 1 ms.
+        .Run(3);  // Its reply is then on the way.
 }
 
 std::optional<AppendOutcome> OutcomeOf(const ScriptDraft& draft, const InFlightAppend& request) {

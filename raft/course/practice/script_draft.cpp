@@ -150,14 +150,14 @@ bool AnyLogEmpty(const ScriptDraft& draft) {
 
 void CreateQuietCluster(ScriptDraft& draft, std::size_t server_count) {
     draft.Do("cluster {n}", {{"n", server_count}})
-        .Do("set noop off")
         .Do("hold election timers")
         .Do("set latency 10ms");
 }
 
 bool CampaignAndWin(ScriptDraft& draft, NodeId candidate) {
     for (int i = 0; i < 2 && !draft.IsLeader(candidate); ++i) {
-        draft.Do(sim::FireTimeout{candidate}).Run(30);
+        // A winner's first heartbeats are then still in flight.
+        draft.Do(sim::FireTimeout{candidate}).Run(28);
     }
     return draft.IsLeader(candidate);
 }
@@ -174,7 +174,7 @@ void PartitionOff(ScriptDraft& draft, const std::vector<NodeId>& side) {
 
 void ProposeWrites(ScriptDraft& draft, NodeId leader, std::size_t entry_count) {
     for (std::size_t i = 0; i < entry_count; ++i) {
-        draft.Do("put x {v} to {S} no-session", {{"v", draft.NewValue()}, {"S", leader}});
+        draft.Do("put x {v} to {S}", {{"v", draft.NewValue()}, {"S", leader}});
     }
 }
 

@@ -86,9 +86,10 @@ std::optional<MembershipChange> Autopilot::NextChange(const Simulation& sim, con
         const auto kind = WantedFor(options, leader, id);
         if (!kind.has_value() || first_change.has_value()) continue;
         const MembershipChange change{.kind = *kind, .server = id, .by_autopilot = true};
-        if (leader.JudgeChange(change) != ChangeVerdict::kAccepted) continue;
+        const ChangeVerdict verdict = leader.JudgeChange(change);
+        if (verdict != ChangeVerdict::kAccepted && verdict != ChangeVerdict::kNoOwnCommit) continue;
         first_change = change;
-        eligibility_[number - 1] = {};
+        if (verdict == ChangeVerdict::kAccepted) eligibility_[number - 1] = {};
     }
     return first_change;
 }

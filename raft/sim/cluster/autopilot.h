@@ -21,7 +21,8 @@ struct Simulation;
 class Autopilot {
   public:
     // Examines all other servers; called on the leader's timer and tick inputs. Returns the first
-    // wanted change that the leader would accept now, if any. REQUIRES: `leader.leading()`.
+    // wanted change that the leader would accept, now or after its first commit, if any. REQUIRES:
+    // `leader.leading()`.
     std::optional<MembershipChange> NextChange(const Simulation& sim, const Node& leader);
 
   private:

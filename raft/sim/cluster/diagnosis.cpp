@@ -125,6 +125,14 @@ Diagnosis WhyNoCommit(const Simulation& sim, NodeId leader) {
     return FaultOfMajority(sim, leader, Need::kAcknowledgement);
 }
 
+bool WaitsForNextWrite(const Request& request, const Node& leader) {
+    const EntryId entry = request.entry_id;
+    const EntryId last = leader.log().last();
+    return !leader.options().append_noop && request.is_single_attempt && !request.lost_on &&
+           entry.index > leader.commit_index() && entry.term < leader.current_term() &&
+           last.term != leader.current_term();
+}
+
 Diagnosis WhyUnheard(const Simulation& sim, NodeId leader) {
     return FaultOfMajority(sim, leader, Need::kHeartbeatReply);
 }

@@ -92,4 +92,8 @@ constexpr PartsPerMillion kHighLossRate = kRatioOne / 4;
 // Whether `leader` must first send `id` a snapshot, or find where their logs agree.
 [[nodiscard]] bool MustCatchUp(const Simulation& sim, NodeId id, NodeId leader);
 
+// Whether the result of `request` depends only on further writes: an earlier leader appended it,
+// and `leader` has no entry of its own that would commit or replace it. In Figure 2 that is normal.
+[[nodiscard]] bool WaitsForNextWrite(const Request& request, const Node& leader);
+
 }  // namespace raft::sim

@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "raft/sim/cluster/cluster.h"
+#include "raft/sim/cluster/diagnosis.h"
 
 namespace raft::sim {
 
@@ -124,7 +125,7 @@ std::optional<Goal> OverdueGoal(const Cluster& cluster) {
     const Server& server = cluster.server(*leader);
     const bool is_stuck = sim.stall_detector.StillStuck(server);
     const Request* const request = LongestWaiting(cluster);
-    if (request != nullptr &&
+    if (request != nullptr && !WaitsForNextWrite(*request, server.node()) &&
         (is_stuck || sim.stall_detector.ExceedsGracePeriod(sim, request->created_at))) {
         return Goal{.kind = Goal::Kind::kAnswered, .client = request->client};
     }

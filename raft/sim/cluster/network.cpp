@@ -36,12 +36,15 @@ static std::uint32_t StatedSize(const Entry& entry) {
     return entry.command() == nullptr ? 0 : entry.command()->operation.size;
 }
 
+static std::uint64_t SizeOnLink(const Entry& entry) {
+    return StatedSize(entry) == 0 ? kDefaultSize : StatedSize(entry);
+}
+
 std::uint64_t PayloadSize(const Message& message) {
     if (const auto* const chunk = std::get_if<InstallSnapshot>(&message.body)) return chunk->size();
     std::uint64_t bytes = 0;
     if (const auto* const append = std::get_if<AppendEntries>(&message.body)) {
-        for (const Entry& entry : append->entries)
-            bytes += StatedSize(entry) == 0 ? kDefaultSize : StatedSize(entry);
+        for (const Entry& entry : append->entries) bytes += SizeOnLink(entry);
     }
     return bytes;
 }
@@ -65,6 +68,21 @@ static bool HaveSamePayload(const Message& a, const Message& b) {
     const auto* const other = std::get_if<InstallSnapshot>(&b.body);
     return chunk != nullptr && chunk->last_included == other->last_included &&
            chunk->offset == other->offset;
+}
+
+// Returns the size of the entries in `retry` that `earlier`, on the same link, carries too.
+static std::uint64_t RepeatedEntryBytes(const Message& earlier, const Message& retry) {
+    const auto* const first = std::get_if<AppendEntries>(&earlier.body);
+    const auto* const second = std::get_if<AppendEntries>(&retry.body);
+    if (first == nullptr || second == nullptr || earlier.term != retry.term) return 0;
+    std::uint64_t bytes = 0;
+    Index index = second->prev_log.index;
+    for (const Entry& entry : second->entries) {
+        index += 1;
+        if (index > first->prev_log.index && index <= first->prev_log.index + first->entries.size())
+            bytes += SizeOnLink(entry);
+    }
+    return bytes;
 }
 
 // Rounds up, to at most `kMaxDuration`.
@@ -211,20 +229,24 @@ void Network::Transmit(Slot slot, Micros now, const ClusterOptions& options) {
     // A leader retries with every heartbeat. A real transport would block it until the first copy
     // is written; without that, the copies would take ever more of the link.
     const InFlightMessage& first = messages_[link.payload_slot];
-    const bool is_retry = link.payload_id != 0 && first.id == link.payload_id &&
-                          first.transmission.high > in_flight.sent_at &&
-                          HaveSamePayload(first.message, message);
+    const bool is_sending = link.payload_id != 0 && first.id == link.payload_id &&
+                            first.transmission.high > in_flight.sent_at;
+    std::uint64_t new_bytes = payload_size;
+    if (is_sending && HaveSamePayload(first.message, message)) {
+        new_bytes = 0;
+    } else if (is_sending && !options.node.UsesPipelining()) {
+        new_bytes -= RepeatedEntryBytes(first.message, message);  // Such a retry can have grown.
+    }
     if (time.low >= now) {
         time.low = takes_turn ? std::max(now, link.busy_until) : now;
-        time.high =
-            time.low + TimeToTransmit(kDefaultSize + (is_retry ? 0 : payload_size), bandwidth);
+        time.high = time.low + TimeToTransmit(kDefaultSize + new_bytes, bandwidth);
     } else if (time.high > now && bandwidth != old_bandwidth) {
         const std::uint64_t bytes_left = static_cast<std::uint64_t>(time.high - now) *
                                          old_bandwidth / static_cast<std::uint64_t>(kSecond);
         time.high = now + TimeToTransmit(bytes_left, bandwidth);
     }
     if (takes_turn) link.busy_until = std::max(link.busy_until, time.high);
-    if (payload_size != 0 && !is_retry) link = {link.busy_until, slot, in_flight.id};
+    if (new_bytes != 0) link = {link.busy_until, slot, in_flight.id};
 }
 
 std::size_t Network::LaneOf(const InFlightMessage& in_flight, const ClusterOptions& options) const {

@@ -25,8 +25,12 @@ const OptionSpec& RowOf(OptionName name) {
     RAFT_CHECK(false);
 }
 
-ClusterOptions SimpleOptions() {
-    return {.node = {.max_inflight = 1}, .clients_use_sessions = false, .clients_retry = false};
+ClusterOptions ExtendedOptions() {
+    return {.node = Extended(),
+            .latency = {5 * kMillisecond, 15 * kMillisecond},
+            .fsync_duration = {kMillisecond, kMillisecond},
+            .clients_use_sessions = true,
+            .clients_retry = true};
 }
 
 std::optional<NodeId> ClusterOptions::OnlyServerWith(Bug bug) const {

@@ -30,7 +30,7 @@ enum class DefaultRead : std::uint8_t {
     kLease,   // The leader's state while its lease is valid, and otherwise as `kReadIndex`.
 };
 
-// Each option is described for users in `kOptions` below.
+// Each option is described for users in `kOptions` below. The defaults are the paper's Figure 2.
 struct ClusterOptions {
     // The same for all servers, except as `server_by_bug` says. Durations are on each server's own
     // clock.
@@ -38,16 +38,16 @@ struct ClusterOptions {
     // For each bug in `node.bugs`: the number of the only server that has it, or 0 for all servers.
     std::array<std::uint8_t, kBugCount> server_by_bug{};
 
-    Range latency{5 * kMillisecond, 15 * kMillisecond};  // One-way message latency.
+    Range latency{6 * kMillisecond, 8 * kMillisecond};  // One-way message latency.
     PartsPerMillion loss_rate = 0;
     PartsPerMillion duplicate_rate = 0;
     Bandwidth bandwidth = 0;        // Of each direction of each link between servers.
     bool allow_reordering = false;  // Whether a message may overtake an earlier one on its link.
-    Range fsync_duration{kMillisecond, kMillisecond};  // Duration of one disk write.
+    Range fsync_duration{};         // Duration of one disk write.
     Micros tick_duration = kMillisecond;  // Duration of one manual tick, on the server's clock.
     std::uint32_t max_sessions = 0;       // Most client sessions kept (LRU); 0 keeps all (§6.3).
-    bool clients_use_sessions = true;
-    bool clients_retry = true;
+    bool clients_use_sessions = false;
+    bool clients_retry = false;
     // A server compacts its log after this many applied entries (§5.1); 0: never automatically.
     std::uint32_t snapshot_threshold = 0;
 
@@ -80,9 +80,9 @@ struct ClusterOptions {
     bool operator==(const ClusterOptions&) const = default;
 };
 
-// Returns the options that the sandbox starts with: no client sessions, no retries and no
-// pipelining, so that each proposal is one request and one log entry.
-[[nodiscard]] ClusterOptions SimpleOptions();
+// Returns the options of `cluster N extended`: the extensions that most implementations have, disk
+// writes that take time, and a less even network.
+[[nodiscard]] ClusterOptions ExtendedOptions();
 // Returns the options that `server` runs with: `options.node` with its own bugs.
 [[nodiscard]] NodeOptions EffectiveNodeOptions(const ClusterOptions& options, NodeId server);
 
@@ -327,7 +327,8 @@ inline constexpr OptionSpec kOptions[] = {
        "Servers then also ignore RequestVote for that long after hearing from a leader or "
        "restarting.")},
     {"noop", OptionName::kNoop, kField<&NodeOptions::append_noop>, kOnOffSyntax,
-     _("Whether a new leader appends a no-op entry at the start of its term.")},
+     _("Whether a new leader appends a no-op entry at the start of its term. If not, it appends "
+       "one only when a read, a lease or a membership change needs it.")},
     {"backoff", OptionName::kBackoff, kField<&NodeOptions::backoff>,
      ChoiceSyntax({"naive", "fast"}),
      _("How a leader moves nextIndex back after a rejection: one entry at a time (naive) or one "
@@ -365,7 +366,8 @@ inline constexpr OptionSpec kOptions[] = {
        "applied only once.")},
     {"client-retry", OptionName::kClientRetry, kField<&ClusterOptions::clients_retry>, kOnOffSyntax,
      _("Whether a client follows redirects and resends a request after a timeout. If not, it sends "
-       "each request once, and first waits until there is a leader.")},
+       "each request once, and first waits until there is a leader. Without client-sessions, a "
+       "retried write can take effect twice.")},
     {"tick", OptionName::kTick, kField<&ClusterOptions::tick_duration>, DurationSyntax("1ms", 1),
      _("The duration of one manual tick, on the server's own clock.")},
     {"clock", OptionName::kClock, kField<&ClusterOptions::clock_mode>, kDriveModeSyntax,

@@ -209,7 +209,7 @@ struct InputHead {
         kCampaign,          // Manual: start an election now.
         kHeartbeat,         // Manual: send heartbeats now; empty ones if `argument` is 1.
         kTransfer,          // Transfer leadership to server `argument`.
-        kChange,            // Manual: the membership change `Input::change`.
+        kChange,            // Manual: the membership change `Input::change`; null if it waits.
         kPeerDisconnected,  // The process of server `argument` exited and closed its connection.
         kSnapshot,          // Take a snapshot and compact the log up to index `argument`.
         kConfiguration,     // Put an applied configuration into effect (config-when-applied).

@@ -241,7 +241,8 @@ void Servers::StepStageOf(Simulation& sim, Server& server) {
     const Input& input = *server.current_input();
     const ProposeResult proposal = StepNode(sim, server, input);
     if (input.kind == Input::Kind::kMessage) server.node_.Step(input.message);
-    if (input.kind == Input::Kind::kChange) server.node_.ChangeMembership(*input.change);
+    if (input.kind == Input::Kind::kChange && input.change != nullptr)
+        server.node_.ChangeMembership(*input.change);
     if (server.node_.HasReady()) server.node_.TakeReady(server.ready_);
     // Copy the input: from here on, replies can trigger client requests that reallocate the queue.
     AfterStep(sim, server, InputHead(input), server.ready_, proposal);
@@ -255,6 +256,12 @@ ProposeResult Servers::StepNode(Simulation& sim, Server& server, const InputHead
         server.node_.Tick(elapsed);
     }
     server.node_ticked_until_ = input.arrived_at;
+    // A leader learns of a change that waits for it with its next message or timer. After a disk
+    // write it does not, or it would repeat a failing write forever.
+    const bool is_from_disk =
+        input.kind == Input::Kind::kWritten || input.kind == Input::Kind::kWriteFailed;
+    if (sim.HasWaitingChange() && !is_from_disk && leader() == server.id())
+        server.node_.PrepareChange();
     return input.kind == Input::Kind::kMessage ? ProposeResult{}
                                                : DispatchToNode(sim, server, input);
 }
@@ -297,8 +304,11 @@ ProposeResult Servers::DispatchToNode(Simulation& sim, Server& server, const Inp
         case Input::Kind::kTimer:
         case Input::Kind::kTick:
             if (node.leading() == nullptr) break;
-            if (const auto change = server.autopilot_.NextChange(sim, node))
-                node.ChangeMembership(*change);
+            if (const auto change = server.autopilot_.NextChange(sim, node)) {
+                node.PrepareChange();
+                if (node.JudgeChange(*change) == ChangeVerdict::kAccepted)
+                    node.ChangeMembership(*change);
+            }
             break;
     }
     return {};

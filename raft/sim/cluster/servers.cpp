@@ -3,6 +3,7 @@
 #include "raft/sim/cluster/servers.h"
 
 #include <algorithm>
+#include <functional>
 #include <memory>
 #include <string>
 #include <utility>
@@ -601,6 +602,8 @@ void Servers::TrackNodeEvent(Simulation& sim, Server& server, const raft::NodeEv
         if (role->to == Role::kLeader) server.cause_events.became_leader = id;
         if (role->to == Role::kLeader) server.autopilot_ = {};
         if (role->to == Role::kLeader) sim.clients.OnLeaderElected(sim, server.id(), id);
+        if (role->to == Role::kLeader && leader() == server.id())
+            std::erase_if(sim.scheduled_commands, std::mem_fn(&ScheduledCommand::ends_with_leader));
         if (role->from == Role::kLeader && sim.options.fail_requests_on_step_down) {
             sim.clients.FailPending(sim, server, id);
         }
@@ -627,7 +630,8 @@ void Servers::TrackNodeEvent(Simulation& sim, Server& server, const raft::NodeEv
         }
     } else if (const auto* held_back = std::get_if<CommitHeldBack>(&event)) {
         server.timer_moved_ = true;  // It may be waiting for leases to expire.
-        if (held_back->reason == HoldBackReason::kOlderTerm)
+        // Without the no-op, it is normal for such entries to wait for the next write.
+        if (held_back->reason == HoldBackReason::kOlderTerm && sim.options.node.append_noop)
             sim.stall_detector.WatchHeldBack(sim, server, held_back->index);
     } else if (std::holds_alternative<ConfigurationChanged>(event) ||
                std::holds_alternative<TransferEvent>(event)) {

@@ -184,8 +184,11 @@ bool Simulation::LeaderCanStartChange() const {
 }
 
 bool Simulation::ChangeWouldWait() const {
-    return !LeaderCanStartChange() ||
-           (!scheduled_commands.empty() && scheduled_commands.front().waiting_change);
+    return !LeaderCanStartChange() || HasWaitingChange();
+}
+
+bool Simulation::HasWaitingChange() const {
+    return !scheduled_commands.empty() && scheduled_commands.front().waiting_change;
 }
 
 void Simulation::Settle() {

@@ -29,7 +29,7 @@
 
 namespace raft::sim {
 
-// A command scheduled with `at`, or a membership change that waits because of `when-ready`.
+// A command scheduled with `at`, or a membership change that waits for a leader to be ready.
 struct ScheduledCommand {
     std::uint64_t id = 0;
     Command at_command{};  // "at 250ms crash S3"
@@ -37,6 +37,7 @@ struct ScheduledCommand {
     // Set if `command` is this change, and waits for `LeaderCanStartChange` instead of a time.
     std::optional<MembershipChange> waiting_change{};
     bool is_in_event_queue = true;  // False while it waits.
+    bool ends_with_leader = false;  // The change was sent to one server, with `via`.
 };
 
 // Metadata of a cluster that shows an imported trace instead of running the protocol.
@@ -102,6 +103,7 @@ struct Simulation {
     void Settle();
     // Whether a membership change with `when-ready` would have to wait.
     [[nodiscard]] bool ChangeWouldWait() const;
+    [[nodiscard]] bool HasWaitingChange() const;
     // Emits an event and returns its id. `body` may be a function that builds the payload; it is
     // called only if events are recorded.
     template <class Body>

@@ -352,7 +352,7 @@ void StallDetector::CheckCommitHeldBack(Simulation& sim) {
 void StallDetector::CheckLeaderIsolated(Simulation& sim, Micros grace_period) {
     const Server* leader = nullptr;  // Of several leaders, the last to hear a majority.
     Micros latest_heard_at = 0;
-    bool has_pending_change = false;  // A membership change is uncommitted.
+    bool has_pending_change = sim.HasWaitingChange();  // Or one is uncommitted.
     for (const Server& server : sim.servers) {
         if (!IsRunning(sim, server.id()) || server.node().leading() == nullptr) continue;
         has_pending_change = has_pending_change || server.node().configuration_pending();
@@ -384,6 +384,7 @@ void StallDetector::CheckNoProgress(Simulation& sim, Micros grace_period) {
     // A leader that hears no majority, or has no entry of its own term, is a stall of another kind.
     const bool hears_majority = sim.now - leader->HeardMajorityAt(sim.now) < limit / 2;
     if (!hears_majority) return;
+    SampleBackoff(sim, leader->node());
     if (held_back_leader_ != leader->id()) {
         CheckCommitProgress(sim, *leader, limit);
         // A client may have to wait for an election, and then try one server after another.
@@ -395,6 +396,19 @@ void StallDetector::CheckNoProgress(Simulation& sim, Micros grace_period) {
     for (const Server& follower : sim.servers) CheckFollowerProgress(sim, *leader, follower, limit);
 }
 
+// A falling nextIndex is progress. With one entry per round trip, it can fall for a long time, and
+// commits and clients may have to wait for that too.
+void StallDetector::SampleBackoff(const Simulation& sim, const Node& leader) {
+    if (leader.options().backoff != Backoff::kNaive) return;
+    Index sum = 0;
+    for (const Progress& progress : leader.leading()->progress) {
+        if (progress.state == ProgressState::kProbe && progress.match_index == 0)
+            sum += progress.next_index - 1;
+    }
+    if (sum != probed_index_sum_) backed_off_at_ = sim.now;
+    probed_index_sum_ = sum;
+}
+
 void StallDetector::CheckCommitProgress(Simulation& sim, const Server& leader, Micros limit) {
     const Node& node = leader.node();
     const EntryId last_log = node.log().last();
@@ -403,7 +417,9 @@ void StallDetector::CheckCommitProgress(Simulation& sim, const Server& leader, M
     const EntryId commit_position{node.current_term(), node.commit_index()};
     if (stuck_commit_ != commit_position) stuck_since_ = sim.now;
     stuck_commit_ = commit_position;
-    if (stalled_at_ >= stuck_since_ || !LastsTooLong(sim, stuck_since_, limit)) return;
+    if (stalled_at_ >= stuck_since_ ||
+        !LastsTooLong(sim, std::max(stuck_since_, backed_off_at_), limit))
+        return;
     ReportStall(sim, Stall::kNoProgress, stuck_since_, WhyNoCommit(sim, leader.id()), leader.id(),
                 leader.cause_events.became_leader);
 }
@@ -411,7 +427,7 @@ void StallDetector::CheckCommitProgress(Simulation& sim, const Server& leader, M
 void StallDetector::CheckClientProgress(Simulation& sim, const Server& leader, Micros limit) {
     if (sim.options.apply_mode == DriveMode::kManual || StillStuck(leader)) return;
     for (const Request& request : sim.clients.requests()) {
-        if (!request.waiting()) continue;
+        if (!request.waiting() || WaitsForNextWrite(request, leader.node())) continue;
         if (request.is_single_attempt &&
             !ReachesCluster(sim, request.last_contacted_server, leader))
             continue;
@@ -421,7 +437,8 @@ void StallDetector::CheckClientProgress(Simulation& sim, const Server& leader, M
             if (client.id == request.client && !request.is_single_attempt && !request.read_mode)
                 since = std::max(since, client.last_finished_at);
         }
-        if (stalled_at_ >= since || !LastsTooLong(sim, since, limit)) continue;
+        if (stalled_at_ >= since || !LastsTooLong(sim, std::max(since, backed_off_at_), limit))
+            continue;
         return ReportStall(sim, Stall::kNoProgress, since, WhyNoReply(sim, request, leader.id()),
                            leader.id(), request.cause);
     }
@@ -466,7 +483,8 @@ void StallDetector::CheckFollowerProgress(Simulation& sim, const Server& leader,
     if (lag.reported) return;
     // Frequent samples tell a snapshot loop from snapshots that happen to coincide with samples.
     if (is_installing) next_check_at_ = std::min(next_check_at_, sim.now + limit / 16);
-    const Micros since = std::max({lag.last_progress_at, leader_since_, stalled_at_});
+    const Micros since =
+        std::max({lag.last_progress_at, leader_since_, stalled_at_, backed_off_at_});
     if (!LastsTooLong(sim, since, limit)) return;
     lag.reported = true;
     ReportStall(sim, Stall::kLagging, since,

@@ -95,6 +95,7 @@ class StallDetector {
     // a majority for too long.
     void CheckLeaderIsolated(Simulation& sim, Micros grace_period);
     void CheckNoProgress(Simulation& sim, Micros grace_period);
+    void SampleBackoff(const Simulation& sim, const Node& leader);
     void CheckCommitProgress(Simulation& sim, const Server& leader, Micros limit);
     void CheckClientProgress(Simulation& sim, const Server& leader, Micros limit);
     void CheckFollowerProgress(Simulation& sim, const Server& leader, const Server& follower,
@@ -146,6 +147,9 @@ class StallDetector {
     // The term and commitIndex of a leader with uncommitted entries, and when they were first seen.
     std::optional<EntryId> stuck_commit_{};
     Micros stuck_since_ = 0;
+    // The sum of prevLogIndex over the followers that are being probed, and when it last changed.
+    Index probed_index_sum_ = 0;
+    Micros backed_off_at_ = 0;
     std::vector<Lag> lags_{};  // By server, S1 first.
 };
 

@@ -346,9 +346,11 @@ LocalizedText PurposeOfChange(const MembershipChange& change) {
 }
 
 ActionDescription ChangeMembers::Describe() const {
-    return {FormatText(_("A membership change {change} was requested."),
-                       {{"change", PurposeOfChange(change)}}),
-            AsMilestone::kUntilEffect};
+    return {
+        FormatText(has_waited ? _("The leader was now ready for the membership change {change}.")
+                              : _("A membership change {change} was requested."),
+                   {{"change", PurposeOfChange(change)}}),
+        AsMilestone::kUntilEffect};
 }
 
 ActionDescription SetBug::Describe() const {

@@ -181,7 +181,7 @@ constexpr DescriptionTemplate kOwnVote = {_("{server} voted for itself in term {
                                           Tone::kPlain};
 
 constexpr MsgId kOwnVoteCounted =
-    _("{server} counted its own vote in term {term} after its disk write: {votes} of {needed} "
+    _("{server} counted its own vote in term {term}: {votes} of {needed} "
       "required votes{old}.");
 
 constexpr MsgId kOldVoters = _(" in the new configuration, {votes} of {needed} in the old");

@@ -583,7 +583,12 @@ void MilestoneWriter::AddWaitingRequests(const Event& event, const TimerFired& h
                            why.cause == kLeaderDisk;
         if (!lasts || ++request.heartbeat_rounds != kStuckRounds) continue;
         // One sentence about this heartbeat says why the leader is stuck.
-        if (!milestones_.empty() && milestones_.back().event == event.id) continue;
+        if (!milestones_.empty() && milestones_.back().event == event.id) {
+            // A no-op does not name the read that waits for it, so the next heartbeat does.
+            if (request.is_read && milestones_.back().is_about_noops())
+                request.heartbeat_rounds -= 1;
+            continue;
+        }
         const MsgId text =
             request.is_read
                 ? _("{server} could not answer {request}: {cause}.")

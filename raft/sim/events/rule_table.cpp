@@ -97,7 +97,7 @@ constexpr RuleSpec kRuleSpecs[] = {
      "",
      _("Start with nextIndex = last index + 1 and matchIndex = 0"),
      {2, "§5.3"}},
-    {Rule::kNoop, "noop", "", _("Once elected, append a no-op entry"), {0, "§8"}},
+    {Rule::kNoop, "noop", "", _("Append a no-op, to have an entry of the current term"), {0, "§8"}},
     {Rule::kAppendCommand,
      "append-command",
      "",

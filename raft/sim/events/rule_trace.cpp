@@ -477,10 +477,10 @@ std::string RuleTracer::ConsistencyValues(const AppendJudged& event) const {
         return JoinValues(
             index, Text(_("the last log index is {index}"), {{"index", event.own_last_index}}));
     }
-    if (event.verdict == AppendVerdict::kBelowCommit) {
+    if (event.verdict == AppendVerdict::kBelowSnapshot) {
         return JoinValues(
             Variables({{"prevLogIndex", prev.index}, {"commitIndex", event.commit_index}}),
-            Text(_("already committed, so it replies success and changes nothing")));
+            Text(_("within its snapshot, so it replies success and changes nothing")));
     }
     if (event.verdict == AppendVerdict::kUnchecked) {
         return JoinValues(index, Text(_("the logs do not match, but it replies success")));
@@ -548,7 +548,8 @@ void RuleTracer::operator()(const LogChanged& event) {
         return DecideByRow(event.reason,
                            Indexes(event.first_changed_index, event.last_changed_index));
     }
-    if (event.reason == LogReason::kProposed || event.reason == LogReason::kNoop) {
+    if (event.reason == LogReason::kProposed || event.reason == LogReason::kNoop ||
+        IsNoopOnDemand(event.reason)) {
         InitProgress();
         return DecideByRow(event.reason, Variables({{"index", event.last_changed_index},
                                                     {"term", event.last_term}}));

@@ -53,11 +53,44 @@ MsgId DelayedCommitSentence(StallCause cause) {
             return _("{leader} leads, but its next commit depends on a slow link.");
         case StallCause::kLossyLink:
             return _("{leader} leads, but its next commit depends on a link that loses messages.");
-        case StallCause::kNoOwnEntry:
-            return _("{leader} leads, but cannot commit until it has an entry of its own term.");
         default:
             return {};
     }
+}
+
+MsgId NoopSentence(LogReason reason, const Node& leader) {
+    if (reason == LogReason::kNoopForChange && leader.configuration_pending())
+        return _("{leader} appended a no-op, to make sure that its configuration is committed.");
+    if (reason == LogReason::kNoopForRead)
+        return _("{leader} appended a no-op, because a read needs a committed entry of its term.");
+    if (reason == LogReason::kNoopForLeases)
+        return _("{leader} appended a no-op, because leases need a committed entry of its term.");
+    return _(
+        "{leader} appended a no-op, because a membership change needs a committed entry of its "
+        "term.");
+}
+
+// Names an entry that a follower has beyond the end of the leader's log; empty if there is none. No
+// heartbeat deletes it, because step 3 of AppendEntries needs a conflict.
+LocalizedText LeftoverSentence(const Simulation& sim, const Node& leader) {
+    const EntryId last = leader.log().last();
+    for (const Progress& progress : leader.leading()->progress) {
+        if (!sim.options.node.bugs.empty() || !sim.servers.Has(progress.id) ||
+            !AreConnected(sim, leader.id(), progress.id))
+            continue;
+        const Node& follower = sim.servers[progress.id].node();
+        const Log& log = follower.log();
+        if (follower.current_term() != leader.current_term() ||
+            follower.commit_index() > last.index || log.last_index() <= last.index ||
+            !log.Matches(last))
+            continue;
+        return FormatText(_("{leader} leads. {server} keeps {entry} from an earlier term until the "
+                            "next write replaces it."),
+                          {{"leader", PrintServer(leader.id())},
+                           {"server", PrintServer(progress.id)},
+                           {"entry", ShortNameOfEntry(log, last.index + 1)}});
+    }
+    return {};
 }
 
 // Of the running candidates that reach a majority, returns those with the highest term.
@@ -118,8 +151,20 @@ LocalizedText SituationOfOneLeader(const Cluster& cluster, const Node& leader) {
         return say(
             _("{leader} still leads term {term}, but is outdated: voters that it needs are in a "
               "later term."));
-    if (const MsgId text = DelayedCommitSentence(WhyNoCommit(sim, id).cause); !text.empty())
-        return say(text);
+    const StallCause cause = WhyNoCommit(sim, id).cause;
+    if (cause == StallCause::kNoOwnEntry) {
+        const Index index = leader.log().last_index();
+        return say(cluster.IsCommitted(leader.log(), index)
+                       ? _("{leader} leads, but does not know that {entry} is committed. It will "
+                           "know after the next write.")
+                       : _("{leader} leads. It will commit {entry}, from an earlier term, along "
+                           "with the next write."),
+                   {"entry", ShortNameOfEntry(leader.log(), index)});
+    }
+    if (const MsgId text = DelayedCommitSentence(cause); !text.empty()) return say(text);
+    if (const auto reason = leader.leading()->noop_reason; reason && !leader.CommittedOwnTerm())
+        return say(NoopSentence(*reason, leader));
+    if (LocalizedText text = LeftoverSentence(sim, leader); !text.empty()) return text;
     const Configuration& configuration = leader.configuration();
     if (configuration.joint())
         return say(_("{leader} leads, and needs a majority of both the old and the new voters."));

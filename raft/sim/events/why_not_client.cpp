@@ -178,8 +178,9 @@ void ExplainPendingRead(Analysis& why, const Request& request) {
         RequireLeader(why, request.is_single_attempt ? request.last_contacted_server : NodeId{});
     if (!leader) return;
     const Node& node = why.NodeOf(*leader);
-    if (node.log().TermAt(node.commit_index()) != node.current_term() &&
-        !node.options().bugs.Has(Bug::kReadOwnState, Bug::kReadBeforeCommit)) {
+    const bool needs_commit = node.log().TermAt(node.commit_index()) != node.current_term() &&
+                              !node.options().bugs.Has(Bug::kReadOwnState, Bug::kReadBeforeCommit);
+    if (needs_commit) {
         why.AddPrecondition(
             _("{a} must commit an entry from its own term before it serves a read."), {A(*leader)},
             SpecOf(ReadReason::kWaitsForOwnTerm).citation);
@@ -187,7 +188,8 @@ void ExplainPendingRead(Analysis& why, const Request& request) {
                         {A(*leader), {"term", node.current_term()}});
     }
     RequireFirstCommit(why, *leader);
-    RequireQuorumContact(why, *leader, kNeedsRound, false);
+    const bool needs_noop = needs_commit && node.log().last().term != node.current_term();
+    RequireQuorumContact(why, *leader, kNeedsRound, /*needs_disk_write=*/needs_noop);
     if (!request.is_single_attempt) return ExplainTakeover(why, *leader);
     if (request.last_contacted_server == *leader) return;
     why.AddPrecondition(_("{a} must get a readIndex from {b}."),

@@ -210,7 +210,7 @@ void ExplainAdmission(Analysis& why, NodeId leader, NodeId id) {
     if (!is_requested && verdict != ChangeVerdict::kAccepted) {
         why.AddObstacle({kTime, leader},
                         verdict == ChangeVerdict::kNoOwnCommit
-                            ? _("{a} rejects membership changes until it has committed an entry "
+                            ? _("{a} starts no membership change until it has committed an entry "
                                 "from its own term.")
                             : _("{a} rejects it while another membership change or a leadership "
                                 "transfer is in progress."),
@@ -348,8 +348,14 @@ void RequireOwnEntry(Analysis& why, NodeId leader) {
 }
 
 void RequireFirstCommit(Analysis& why, NodeId leader) {
-    const Log& log = why.NodeOf(leader).log();
-    if (log.last().term != why.NodeOf(leader).current_term()) return RequireOwnEntry(why, leader);
+    const Node& node = why.NodeOf(leader);
+    const Log& log = node.log();
+    if (log.last().term != node.current_term()) {
+        // Otherwise the missing entry is no obstacle: the request itself causes a no-op.
+        if (node.options().bugs.Has(Bug::kNoopAsHeartbeat) || node.leading()->transfer)
+            RequireOwnEntry(why, leader);
+        return;
+    }
     if (!log.empty() && log.base().term != log.last().term)
         ExplainReplicaCount(why, leader, log.FirstIndexOfTermAt(log.last_index()));
 }

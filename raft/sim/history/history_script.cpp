@@ -58,7 +58,6 @@ class Writer {
     [[nodiscard]] std::vector<std::string> Take() { return std::move(lines_); }
 
   private:
-    void SayOptions(const ClusterOptions& options);
     void Run(Micros duration);
     void Step(StepUnit unit, std::uint64_t count);
     // Writes `count` steps, the last of which may stop in mid-input.
@@ -70,31 +69,23 @@ class Writer {
 
 Writer::Writer(const Cluster& initial_cluster) {
     const Cluster defaults;
-    const bool is_simple = initial_cluster.options() == SimpleOptions();
-    const bool default_options = is_simple || initial_cluster.options() == defaults.options();
+    const bool is_extended = initial_cluster.options() == ExtendedOptions();
+    const bool default_options = is_extended || initial_cluster.options() == defaults.options();
     const bool is_default_cluster =
         initial_cluster.initial_membership() == defaults.initial_membership() &&
         initial_cluster.seed() == defaults.seed() &&
         initial_cluster.last_event() == defaults.last_event();
-    if (default_options && is_default_cluster && !is_simple) return;
-    const std::string cluster = Print(MakeCluster{initial_cluster.initial_membership(), is_simple});
+    if (default_options && is_default_cluster && !is_extended) return;
+    const std::string cluster =
+        Print(MakeCluster{initial_cluster.initial_membership(), is_extended});
     const std::string seed = Print(SetSeed{initial_cluster.seed()});
     if (default_options && initial_cluster.seed() != defaults.seed()) Say(seed);
     Say(cluster);
     if (default_options) return;
-    SayOptions(initial_cluster.options());
+    for (const Command& setting :
+         CommandsToReach(initial_cluster.options(), initial_cluster.initial_membership()))
+        Say(Print(setting));
     Say(seed);  // Setting the seed recreates the nodes with these options.
-}
-
-void Writer::SayOptions(const ClusterOptions& options) {
-    if (options.profile_index != 0) Say(Print(UseProfile{options.profile_index}));
-    const ClusterOptions profile_options = OptionsLike(options.profile_index);
-    for (const OptionSpec& row : kOptions) {
-        const SetOption value = ValueOf(options, row.id);
-        if (!(value == ValueOf(profile_options, row.id))) Say(Print(value));
-    }
-    for (const Bug bug : options.node.bugs.List())
-        Say(Print(SetBug{bug, true, options.OnlyServerWith(bug)}));
 }
 
 void Writer::Run(Micros duration) {

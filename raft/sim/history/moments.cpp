@@ -34,13 +34,14 @@ struct Ranker {
     }
     int operator()(const AppendJudged& event) const {
         const bool accepted = event.verdict == AppendVerdict::kAccepted ||
-                              event.verdict == AppendVerdict::kBelowCommit;
+                              event.verdict == AppendVerdict::kBelowSnapshot;
         if (!accepted) return 6;
         return event.appended_count > 0 ? 5 : event.entry_count > 0 ? 2 : 0;
     }
     int operator()(const LogChanged& event) const {
         using enum LogReason;
         const LogReason reason = event.reason;
+        if (IsNoopOnDemand(reason)) return 8;
         return reason == kConflict || reason == kDropped || reason == kKept ? 6 : 0;
     }
     int operator()(const ProgressJudged& event) const {

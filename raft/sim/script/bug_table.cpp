@@ -28,7 +28,7 @@ LocalizedText ReadBugText(const DataValue* text) {
 
 BugSpec ReadBugSpec(Bug bug, const DataValue& data) {
     data.CheckKeys({"description", "rule", "liveness", "harmless", "violates", "edits", "acts_in",
-                    "caption", "search", "measured_in", "read_in_source"});
+                    "caption", "needs", "search", "measured_in", "read_in_source"});
     BugSpec spec{
         .bug = bug,
         .name = data.key(),
@@ -38,6 +38,7 @@ BugSpec ReadBugSpec(Bug bug, const DataValue& data) {
         .is_harmless = data.Find("harmless") != nullptr && data.At("harmless").Bool(),
         .affected_event_kinds = data.StringsAt("acts_in"),
         .caption = ReadBugText(data.Find("caption")),
+        .needed_settings = data.StringsAt("needs"),
         .measured_releases = data.StringsAt("measured_in"),
         .source_inspected_releases = data.StringsAt("read_in_source")};
     if (const DataValue* const model = data.Find("search")) spec.model_check_case = *model;

@@ -50,6 +50,8 @@ struct BugSpec {
     std::vector<std::string> affected_event_kinds{};
     // Optional: replaces the usual sentence of those events, and may use its placeholders.
     LocalizedText caption{};
+    // Arguments of `set` that injecting the bug brings along; see `EnableNeedsOf`.
+    std::vector<std::string> needed_settings{};
     // The model in which the model checker looks for the bug: "bounds", and optionally "servers"
     // and "settings" (see `verify::SearchCase`). For a safety bug, "shortest" is the number of
     // steps in the shortest counterexample; it is absent if the bug needs what the model omits.

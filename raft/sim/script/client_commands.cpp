@@ -212,7 +212,9 @@ constexpr CommandSpec kRetryCommand{
 };
 
 Status Register::Do(Simulation& sim) const {
-    return sim.clients.OpenClientSession(sim, client, to);
+    RAFT_RETURN_IF_ERROR(sim.clients.OpenClientSession(sim, client, to));
+    sim.options.clients_use_sessions = true;  // Otherwise no write would use the session.
+    return Status::Ok();
 }
 
 Status Retry::Do(Simulation& sim) const {
@@ -251,7 +253,8 @@ constexpr CommandSpec kLoadCommand{
     .effect = CommandEffect::kRequest,
     .summary = _("Starts a workload of client commands at a steady rate."),
     .example = "load 200/s for 2s",
-    .details = _("RATE is in commands per second. \"load 0/s\" stops the workload. "
+    .details = _("RATE is in commands per second. \"load 0/s\" stops the workload. It retries even "
+                 "with client-retry off. "
                  "After three election timeouts without an answer, it retries only one command, "
                  "and sends no others until it gets an answer."),
     .forms = {Form<LoadArguments>()},

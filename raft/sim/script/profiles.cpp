@@ -15,9 +15,10 @@ namespace raft::sim {
 
 namespace {
 
-// The settings that every profile assumes.
+// The settings that a profile assumes, unless it has a value of its own.
 std::vector<std::string> AssumedSettings() {
-    return {"latency 200us..1ms", "fsync 5ms"};
+    return {"latency 200us..1ms", "fsync 5ms",          "noop on",        "backoff fast",
+            "inflight 0",         "client-sessions on", "client-retry on"};
 }
 
 struct SituationSpec {
@@ -108,11 +109,7 @@ std::vector<SetOption> SettingsOf(std::uint8_t profile_index) {
     const Profile& release = Profiles()[profile_index];
     for (const auto& settings : {AssumedSettings(), release.documented_settings,
                                  release.measured_settings, release.fitted_settings}) {
-        for (const std::string& setting : settings) {
-            TokenReader reader(setting, {});
-            kOptionAndValueArg.read(reader, options.emplace_back());
-            RAFT_CHECK(!reader.failed() && reader.AtEnd());
-        }
+        for (const std::string& setting : settings) options.push_back(ParseSetting(setting));
     }
     return options;
 }
@@ -121,7 +118,8 @@ bool IsSetByProfiles(OptionName name) {
     using enum OptionName;
     return name >= kTrust || name == kElectionTimeout || name == kHeartbeat || name == kLatency ||
            name == kFsync || name == kNoop || name == kPreVote || name == kCheckQuorum ||
-           name == kMembership;
+           name == kMembership || name == kBackoff || name == kInflight ||
+           name == kClientSessions || name == kClientRetry;
 }
 
 }  // namespace
@@ -161,9 +159,6 @@ ClusterOptions OptionsLike(std::uint8_t profile_index, ClusterOptions options) {
     for (const OptionSpec& spec : kOptions) {
         if (IsSetByProfiles(spec.id)) StoreOptionValue(options, ValueOf(ClusterOptions{}, spec.id));
     }
-    // The clients' options are the user's, unless the previous profile has set them.
-    for (const SetOption& setting : SettingsOf(options.profile_index))
-        StoreOptionValue(options, ValueOf(ClusterOptions{}, setting.name));
     options.profile_index = profile_index;
     for (const SetOption& setting : SettingsOf(profile_index)) StoreOptionValue(options, setting);
     return options;
@@ -190,8 +185,14 @@ std::vector<LocalizedText> DescribeProfileSources(const Profile& profile) {
     add(_("Measured: {options}."), profile.measured_settings);
     add(_("Fitted to measured times (not its actual settings): {options}."),
         profile.fitted_settings);
-    add(_("Assumed: {options}. Everything else is as in the paper."), AssumedSettings());
-    const NodeOptions options = OptionsLike(*FindProfile(profile.name)).node;
+    const ClusterOptions all_options = OptionsLike(*FindProfile(profile.name));
+    std::vector<std::string> assumed = AssumedSettings();
+    std::erase_if(assumed, [&](const std::string& setting) {
+        const SetOption value = ParseSetting(setting);
+        return ValueOf(all_options, value.name) != value;
+    });
+    add(_("Assumed: {options}. Everything else is as in the paper."), assumed);
+    const NodeOptions& options = all_options.node;
     if (options.config_when_applied) {
         paragraphs.push_back(FormatText(
             _("Can stall in the simulation: with config-when-applied, a membership change can "

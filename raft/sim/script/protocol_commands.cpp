@@ -12,6 +12,7 @@
 #include "raft/sim/script/argument_types.h"
 #include "raft/sim/script/bug_table.h"
 #include "raft/sim/script/command_table.h"
+#include "raft/sim/script/setup_commands.h"
 #include "raft/sim/verdicts/verdicts.h"
 
 namespace raft::sim {
@@ -264,7 +265,8 @@ constexpr CommandSpec kAddCommand{
                  "again.\n\"via S1\" sends the request to that server. The default is the "
                  "leader with the highest term.\nWith \"when-ready\", a change that no leader can "
                  "start yet waits instead of failing. Waiting changes start in order, and "
-                 "\"cancel\" removes one."),
+                 "\"cancel\" removes one.\nA change also waits for the no-op that a leader appends "
+                 "for it. With \"via\", it is lost if another leader is elected first."),
     .forms = {Form<AddArguments>()},
 };
 
@@ -322,9 +324,10 @@ static Status Postpone(Simulation& sim, const ChangeMembers& command) {
     }
     scheduled.insert(end, {.id = ++sim.last_scheduled_id,
                            .at_command = command,
-                           .command = ChangeMembers{command.change},
+                           .command = ChangeMembers{.change = command.change, .has_waited = true},
                            .waiting_change = command.change,
-                           .is_in_event_queue = false});
+                           .is_in_event_queue = false,
+                           .ends_with_leader = command.via_server.has_value()});
     return Status::Ok();
 }
 
@@ -353,6 +356,18 @@ static void RecordChange(Simulation& sim, const MembershipChange& change,
         RecordSituation(sim, kChangeDuringFault);
 }
 
+// Whether all that `command` lacks is the no-op that the leader appends only on demand.
+static bool WaitsForNoop(const Simulation& sim, const ChangeMembers& command) {
+    const std::optional<NodeId> leader = sim.servers.leader();
+    if (!leader || command.via_server.value_or(*leader) != *leader) return false;
+    const Node& node = sim.servers[*leader].node();
+    if (node.options().bugs.Has(Bug::kNoopAsHeartbeat)) return false;
+    const bool lacks_noop =
+        !node.options().append_noop || node.log().last().term != node.current_term();
+    return lacks_noop && node.JudgeChange(command.change) == ChangeVerdict::kNoOwnCommit &&
+           JudgeApplicable(command.change, node.configuration()) == ChangeVerdict::kAccepted;
+}
+
 Status ChangeMembers::Do(Simulation& sim) const {
     if (when_ready && via_server) return Refused(_("when-ready cannot be combined with via"));
     // A joining server may be new, provided that it takes the next unused id.
@@ -374,10 +389,14 @@ Status ChangeMembers::Do(Simulation& sim) const {
     for (const NodeId voter : change.voters) {
         RAFT_RETURN_IF_ERROR(check_server(voter));
     }
-    if (when_ready && sim.ChangeWouldWait()) {
+    const bool waits_for_noop = WaitsForNoop(sim, *this);
+    if (waits_for_noop || (when_ready && sim.ChangeWouldWait())) {
         RAFT_RETURN_IF_ERROR(Postpone(sim, *this));
         sim.Begin();
         sim.servers.MakeServersUpTo(sim, last);
+        if (waits_for_noop)
+            sim.servers.Enqueue(sim, sim.servers[*sim.servers.leader()], Input::Kind::kChange,
+                                sim.command_event);
         return Status::Ok();
     }
     NodeId leader_id{};
@@ -400,7 +419,8 @@ Status ChangeMembers::Do(Simulation& sim) const {
 // ---- Bug injection ----
 
 constexpr MsgId kBugDetails =
-    _("\"help forget-term\" describes one bug, and names the real systems known to have it.");
+    _("\"help forget-term\" describes one bug, and names the real systems known to have it.\nA bug "
+      "in an extension turns that extension on, and \"fix\" leaves it on.");
 
 constexpr ArgumentType<Bug> kBugArg{"BUG",
                                     [](TokenReader& reader, Bug& bug) { bug = ReadBug(reader); },
@@ -451,6 +471,7 @@ Status SetBug::Do(Simulation& sim) const {
     } else if (const LocalizedText error = AddBug(bugs, bug); !error.empty()) {
         return Refused(error);
     }
+    if (enabled) EnableNeedsOf(bug, sim.options);
     sim.options.server_by_bug.at(static_cast<std::size_t>(bug)) =
         static_cast<std::uint8_t>(enabled ? Number(server.value_or(NodeId{})) : 0);
     sim.servers.SetNodeOptions(sim);

@@ -59,11 +59,13 @@ struct TakeSnapshot {
 // highest term. Fails if that server would reject the change.
 //
 // With `when-ready`, which excludes `via`, a change that no leader can start yet waits instead,
-// behind those that already do. It is then a scheduled command, which `cancel` removes.
+// behind those that already do. It is then a scheduled command, which `cancel` removes. Any change
+// waits in that way for a no-op that the leader appends for it.
 struct ChangeMembers {
     MembershipChange change{};
     std::optional<NodeId> via_server{};
     bool when_ready = false;
+    bool has_waited = false;  // The simulator has taken it from the waiting changes.
 
     static constexpr CommandKind kKind = CommandKind::kAction;
     Status Do(Simulation& sim) const;

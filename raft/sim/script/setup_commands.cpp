@@ -15,8 +15,10 @@
 #include "raft/sim/cluster/simulation.h"
 #include "raft/sim/cluster/table_completion.h"
 #include "raft/sim/script/argument_types.h"
+#include "raft/sim/script/bug_table.h"
 #include "raft/sim/script/command_table.h"
 #include "raft/sim/script/profiles.h"
+#include "raft/sim/script/protocol_commands.h"
 
 namespace raft::sim {
 
@@ -36,7 +38,7 @@ static Arguments ClusterArguments(MakeCluster& cluster) {
             .Expecting(_("the number of learners")),
         Optional("spare", shape.spare_count, kCountOrZeroArg)
             .Expecting(_("the number of spare servers")),
-        OptionalFlag("simple", cluster.use_simple_options), Validated<WhyClusterIsTooLarge>(shape)};
+        OptionalFlag("extended", cluster.is_extended), Validated<WhyClusterIsTooLarge>(shape)};
 }
 
 constexpr CommandSpec kClusterCommand{
@@ -45,11 +47,12 @@ constexpr CommandSpec kClusterCommand{
     .summary =
         _("Creates a new cluster. Voters are numbered from S1, then learners, then spare servers."),
     .example = "cluster 5",
-    .details =
-        _("Resets the time to 0 and all options to their defaults. Spare servers are in no "
-          "configuration.\nWith simple, it starts like the sandbox: client-sessions off, "
-          "client-retry off, inflight 1.\nIt also resets show, hide, fields, name and footnote, "
-          "except those at the very top of the script.\nThe seed stays."),
+    .details = _("Resets the time to 0 and all options to their defaults, which are Figure 2 of "
+                 "the paper.\nSpare servers are in no "
+                 "configuration.\nWith extended, it starts with noop on, backoff fast, inflight 0, "
+                 "client-sessions on,\nclient-retry on, fsync 1ms and latency 5ms..15ms.\nIt also "
+                 "resets show, hide, fields, name and footnote, "
+                 "except those at the very top of the script.\nThe seed stays."),
     .forms = {Form<ClusterArguments>()},
 };
 
@@ -65,9 +68,7 @@ Status MakeCluster::Do(Simulation& sim) const {
             FormatText(_("a cluster has at most {most} servers"), {{"most", kServersMax}}));
     }
     // Reset everything except the seed and the caller's pending events. Event ids keep increasing.
-    Simulation new_sim(initial_membership, sim.seed,
-                       use_simple_options ? SimpleOptions() : ClusterOptions(), sim.last_event,
-                       sim.record_events);
+    Simulation new_sim(initial_membership, sim.seed, options(), sim.last_event, sim.record_events);
     std::move(new_sim.events.begin(), new_sim.events.end(), std::back_inserter(sim.events));
     new_sim.events = std::move(sim.events);
     sim = std::move(new_sim);
@@ -299,6 +300,13 @@ static SetOption ReadOptionAndValue(TokenReader& reader) {
     return ReadOptionValue(reader, *spec);
 }
 
+SetOption ParseSetting(std::string_view setting) {
+    TokenReader reader(setting, {});
+    const SetOption option = ReadOptionAndValue(reader);
+    RAFT_CHECK(!reader.failed() && reader.AtEnd());
+    return option;
+}
+
 constexpr ArgumentType<SetOption> kOptionAndValueArg{
     "OPTION VALUE",
     [](TokenReader& reader, SetOption& option) { option = ReadOptionAndValue(reader); },
@@ -424,6 +432,33 @@ Status UseProfile::Do(Simulation& sim) const {
     if (!sim.has_begun) return SetSeed{sim.seed}.Do(sim);
     sim.servers.ResetTimersForNewTimeouts(sim);
     return Status::Ok();
+}
+
+void EnableNeedsOf(Bug bug, ClusterOptions& options) {
+    for (const std::string& setting : SpecOf(bug).needed_settings) {
+        const SetOption needed = ParseSetting(setting);
+        if (ValueOf(options, needed.name) == ValueOf({}, needed.name))
+            StoreOptionValue(options, needed);
+    }
+}
+
+std::vector<Command> CommandsToReach(const ClusterOptions& wanted, const ClusterShape& shape) {
+    ClusterOptions from;
+    std::vector<Command> commands;
+    if (wanted.profile_index != 0) {
+        commands.emplace_back(UseProfile{wanted.profile_index});
+        from = OptionsLike(wanted.profile_index, from);
+    }
+    for (const Bug bug : wanted.node.bugs.List()) {
+        if (Number(wanted.OnlyServerWith(bug).value_or(NodeId{1})) > shape.server_count()) continue;
+        commands.emplace_back(SetBug{bug, true, wanted.OnlyServerWith(bug)});
+        EnableNeedsOf(bug, from);
+    }
+    for (const OptionSpec& spec : kOptions) {
+        if (ValueOf(wanted, spec.id) != ValueOf(from, spec.id))
+            commands.emplace_back(ValueOf(wanted, spec.id));
+    }
+    return commands;
 }
 
 // ---- given ----

@@ -3,6 +3,8 @@
 
 #include <cstdint>
 #include <string>
+#include <string_view>
+#include <vector>
 
 #include "raft/sim/cluster/command.h"
 #include "raft/sim/cluster/options.h"
@@ -10,12 +12,16 @@
 
 namespace raft::sim {
 
-// `cluster 5 [learners N] [spare N] [simple]`: replaces the cluster with a new one at time 0, with
-// the current seed.
+// `cluster 5 [learners N] [spare N] [extended]`: replaces the cluster with a new one at time 0,
+// with the current seed.
 struct MakeCluster {
     ClusterShape initial_membership{};
-    // Start with `SimpleOptions()` instead of the default options.
-    bool use_simple_options = false;
+    // Start with `ExtendedOptions()` instead of the default options.
+    bool is_extended = false;
+
+    [[nodiscard]] ClusterOptions options() const {
+        return is_extended ? ExtendedOptions() : ClusterOptions();
+    }
 
     static constexpr CommandKind kKind = CommandKind::kNewCluster;
     Status Do(Simulation& sim) const;
@@ -54,6 +60,8 @@ struct SetOption {
     bool operator==(const SetOption&) const = default;
 };
 
+// Reads the arguments of `set`, such as "noop on". REQUIRES: they are valid.
+[[nodiscard]] SetOption ParseSetting(std::string_view setting);
 // Returns the command that selects `spec.Choices()[choice]`.
 [[nodiscard]] SetOption SetChoice(const OptionSpec& spec, std::size_t choice);
 // Returns the value of option `name` in `options`, as the command that would set it.
@@ -74,6 +82,14 @@ struct UseProfile {
     [[nodiscard]] ActionDescription Describe() const;
     bool operator==(const UseProfile&) const = default;
 };
+
+// Returns the `like`, `break` and `set` commands that give a new, default cluster of this `shape`
+// the options `wanted`. Omits a bug that is injected only into a server which that cluster lacks.
+[[nodiscard]] std::vector<Command> CommandsToReach(const ClusterOptions& wanted,
+                                                   const ClusterShape& shape);
+// Turns on the options without which `bug` would have no effect. One that is not at its default
+// stays as it is.
+void EnableNeedsOf(Bug bug, ClusterOptions& options);
 
 // `given S1 term 4 log [...]`: sets a server's initial state. Fails once the run has begun, or if
 // a server could not run from this state (for example, terms decrease along the log).

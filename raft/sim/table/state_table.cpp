@@ -251,7 +251,7 @@ static std::string ScriptHeadOfTable(const ParsedTable& parsed, std::string_view
         script.append(kTitle.In(static_cast<Language>(i))).append("\n");
     }
     const auto add = [&](const Command& command) { script += Print(command) + "\n"; };
-    add(MakeCluster{{.voter_count = static_cast<std::uint32_t>(parsed.servers.size())}, true});
+    add(MakeCluster{{.voter_count = static_cast<std::uint32_t>(parsed.servers.size())}});
     script += settings;
     for (const GivenServer& given : parsed.servers) {
         const std::string& name = parsed.names[Number(given.server) - 1];
@@ -271,9 +271,9 @@ std::string QuestionScriptOfTable(const ParsedTable& parsed) {
 }
 
 std::string ScriptOfTable(const ParsedTable& parsed, bool optimized) {
-    const bool follows_figure_2 = !optimized && parsed.broken_rules.empty();
+    const bool has_extensions = optimized && parsed.broken_rules.empty();
     std::string script =
-        ScriptHeadOfTable(parsed, follows_figure_2 ? "set noop off\nset backoff naive\n" : "");
+        ScriptHeadOfTable(parsed, has_extensions ? "set noop on\nset backoff fast\n" : "");
     std::string timeout_lines;
     for (GivenServer given : parsed.servers) {
         // A given candidate would never send its vote requests.

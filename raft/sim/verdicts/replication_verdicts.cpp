@@ -14,6 +14,12 @@ using enum RuleOutcome;
 constexpr RuleCitation kStaleLeader = {
     _("A server rejects a request with a stale term. Its reply carries currentTerm, which makes "
       "the old leader step down."), "§5.1", "§3.3"};
+constexpr RuleCitation kContradiction{
+    _("Every later leader has every committed entry (Leader Completeness). A contradiction means "
+      "that a bug was injected, a message was forged or a disk lost data."), "§5.4", "§3.6"};
+constexpr RuleCitation kNoopOnDemand{
+    _("A leader knows which entries are committed only once it has committed one of its own term. "
+      "A no-op provides that entry without waiting for a write."), "§8", "§6.4"};
 constexpr RuleCitation kConsistency = {
     _("Consistency check: a follower accepts AppendEntries only if its log has an entry at "
       "prevLogIndex with term prevLogTerm. As a result, two logs that share an entry are identical "
@@ -37,12 +43,13 @@ constexpr VerdictSpec<AppendVerdict> kAppendVerdicts[] = {
      _("{server} rejected {leader}'s AppendEntries: its entry at prevLogIndex {index} had term "
        "{own_term}, not prevLogTerm {prev_term}."),
      kConsistency},
-    {AppendVerdict::kBelowCommit, "below-commit", kPlain, kNormal,
+    {AppendVerdict::kBelowSnapshot, "below-snapshot", kPlain, kNormal,
      {Rule::kConsistencyCheck, kPassed},
      _("{server} accepted {leader}'s AppendEntries without changing its log: prevLogIndex "
-       "{index} was below its commitIndex."),
+       "{index} was within its snapshot."),
      {_("Committed entries always match the leader's, so the follower simply replies that its log "
-        "matches up to commitIndex. This shortcut is not in Figure 2."), "§5.4", "§3.6"}},
+        "matches up to commitIndex. It cannot check an entry that it has compacted."),
+      "§7", "§5.1"}},
     {AppendVerdict::kUnchecked, "unchecked", kBad, kNormal, {Rule::kConsistencyCheck, kPassed},
      _("{server} accepted {leader}'s AppendEntries although its log did not match at {prev}."),
      {_("Bug heartbeat-without-check or no-consistency-check is injected. Every AppendEntries, "
@@ -52,8 +59,10 @@ constexpr VerdictSpec<AppendVerdict> kAppendVerdicts[] = {
     {AppendVerdict::kCommitted, "committed", kBad, kNormal, {},
      _("{server} dropped {leader}'s AppendEntries: prevLogTerm {prev_term} contradicted its "
        "committed entry {index}, which has term {own_term}."),
-     {_("Every later leader has every committed entry (Leader Completeness). A contradiction means "
-        "that a bug was injected, a message was forged or a disk lost data."), "§5.4", "§3.6"}},
+     kContradiction},
+    {AppendVerdict::kReplacesCommitted, "replaces-committed", kBad, kNormal, {},
+     _("{server} dropped {leader}'s AppendEntries: it would have replaced a committed entry."),
+     kContradiction},
     {AppendVerdict::kInvalidRequest, "invalid-request", kBad, kNormal, {},
      _("{server} dropped {leader}'s AppendEntries: the request was malformed."),
      {_("Terms never decrease along a log, and no entry has a term higher than its leader's."),
@@ -74,6 +83,18 @@ constexpr VerdictSpec<LogReason> kLogReasons[] = {
        "to commit."),
      {_("A new leader appends a no-op entry in its own term. Committing it also commits all "
         "earlier entries."), "§8", "§6.4"}},
+    {LogReason::kNoopForRead, "noop-for-read", kNotable, kNormal, {Rule::kNoop, kPassed},
+     _("{server} appended a no-op as {indices}: it must commit an entry of its term before it "
+       "answers a read."),
+     kNoopOnDemand},
+    {LogReason::kNoopForChange, "noop-for-change", kNotable, kNormal, {Rule::kNoop, kPassed},
+     _("{server} appended a no-op as {indices}: it must commit an entry of its term before it "
+       "starts a membership change or knows that one is complete."),
+     kNoopOnDemand},
+    {LogReason::kNoopForLeases, "noop-for-leases", kNotable, kNormal, {Rule::kNoop, kPassed},
+     _("{server} appended a no-op as {indices}: it must commit an entry of its term before it "
+       "grants leases."),
+     kNoopOnDemand},
     {LogReason::kReplicated, "replicated", kPlain, kNormal, {Rule::kAppendNew, kPassed},
      _("{server} appended {indices} from the leader to its log."),
      {_("After the consistency check, a follower appends the leader's entries that it does not "

@@ -12,7 +12,7 @@
 namespace raft::verify {
 
 std::uint64_t TimeoutCosts::AddRun(Micros round_trip, Micros timeout) {
-    sim::ClusterOptions options;
+    sim::ClusterOptions options = sim::ExtendedOptions();
     options.latency = {round_trip * 3 / 8, round_trip * 5 / 8};
     options.loss_rate = kRatioOne / 50;
     options.node.election_timeout_min = timeout;

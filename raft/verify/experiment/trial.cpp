@@ -24,12 +24,13 @@ class MeasuredRun {
         : setup_(setup),
           node_options_(setup.options.node),
           script_(script),
-          cluster_({setup.server_count}, seed),
+          cluster_({setup.server_count}, seed, sim::ExtendedOptions()),
           rng_(seed),
           result_{.seed = seed} {
         cluster_.SetRecording(false);
         if (script_ != nullptr)
-            *script_ = {sim::SetSeed{seed}, sim::MakeCluster{cluster_.initial_membership()}};
+            *script_ = {sim::SetSeed{seed},
+                        sim::MakeCluster{cluster_.initial_membership(), /*is_extended=*/true}};
         for (const sim::Command& command : setup.setup_commands) Do(command);
     }
 

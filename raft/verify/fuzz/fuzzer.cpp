@@ -28,6 +28,7 @@
 #include "raft/sim/script/message_commands.h"
 #include "raft/sim/script/protocol_commands.h"
 #include "raft/sim/script/setup_commands.h"
+#include "raft/sim/script/time_commands.h"
 
 namespace raft::verify {
 
@@ -157,6 +158,12 @@ bool CanCampaign(const sim::Server& server) {
     return server.up() && !server.paused() && server.node().election_timer_runs();
 }
 
+// Most runs start with the extensions, and turn some off. That would seldom reach the default, in
+// which all are off, so the other runs start there.
+bool StartsExtended(std::uint64_t seed) {
+    return seed % 8 != 0;
+}
+
 class FuzzRun {
   public:
     FuzzRun(std::uint64_t seed, const FuzzOptions& options)
@@ -164,9 +171,15 @@ class FuzzRun {
           options_(options),
           features_(seed, rng_),
           cluster_(ChooseCluster(seed)) {
-        Record(sim::MakeCluster{cluster_.initial_membership()});
+        Record(sim::MakeCluster{cluster_.initial_membership(), StartsExtended(seed)});
         Record(sim::SetSeed{seed});
+        const sim::ClusterOptions initial_options = cluster_.options();
         for (const Bug bug : options.bugs.List()) Do(sim::SetBug{bug, true});
+        // The options that a bug brings along would tell the fuzzer where to look.
+        for (const sim::OptionSpec& spec : sim::kOptions) {
+            const sim::SetOption initial = sim::ValueOf(initial_options, spec.id);
+            if (sim::ValueOf(cluster_.options(), spec.id) != initial) Do(initial);
+        }
         if (options.profile_index != 0) {
             Do(sim::UseProfile{options.profile_index});
         } else {
@@ -302,8 +315,9 @@ class FuzzRun {
         if (options_.server_count.has_value()) shape = {*options_.server_count, 0, 0};
         // Number the events as a replay does. There, `cluster` replaces a default cluster whose
         // servers have each emitted a start event.
-        return sim::Cluster(
-            sim::Simulation(shape, seed, {}, sim::ClusterShape{}.server_count(), false));
+        return sim::Cluster(sim::Simulation(shape, seed,
+                                            sim::MakeCluster{shape, StartsExtended(seed)}.options(),
+                                            sim::ClusterShape{}.server_count(), false));
     }
 
     // Shortens `duration` by the drift bound, as a lease is shortened.
@@ -928,12 +942,27 @@ class FuzzRun {
         if (current.IsLearner(id)) return {rng_.OneIn(3) ? Kind::kRemove : Kind::kPromote, id};
         return {rng_.OneIn(3) ? Kind::kAddLearner : Kind::kAdd, id};
     }
+    // A change that waits for the leader's no-op gets a few round trips, and is then canceled. A
+    // script fails if such a change is refused in the end, so a copy of the cluster tries it first.
+    void RequestChange(const sim::ChangeMembers& request) {
+        const Node& node = cluster_.server(*request.via_server).node();
+        if (node.JudgeChange(request.change) != ChangeVerdict::kNoOwnCommit) return Do(request);
+        sim::Cluster trial = cluster_;
+        if (!trial.Do(request).ok() || !trial.Do(sim::RunFor{UpTo(16 * HopDuration())}).ok())
+            return;
+        Do(request);
+        cluster_.RunUntil(trial.now());
+        if (!cluster_.waiting_changes().empty())
+            Do(sim::Cancel{cluster_.waiting_changes().front().id});
+    }
     void ChangeMembers() {
         if (!Retarget(IsLeader)) return;
         const MembershipChange change = AnyChangeOf(target().node().configuration());
+        const ChangeVerdict verdict = target().node().JudgeChange(change);
+        const bool waits_for_noop =
+            verdict == ChangeVerdict::kNoOwnCommit && !node_options().append_noop && rng_.OneIn(4);
         // Formatting the error would cost as much as ten events.
-        if (target().node().JudgeChange(change) == ChangeVerdict::kAccepted)
-            Do(sim::ChangeMembers{change, target_});
+        if (verdict == ChangeVerdict::kAccepted || waits_for_noop) RequestChange({change, target_});
     }
 
     // Promotes a learner that the leader has not heard from for a while.
@@ -945,7 +974,7 @@ class FuzzRun {
         if (!Retarget(is_learner)) return;
         Isolate();
         Wait(3 * node_options().heartbeat_interval);
-        Do(sim::ChangeMembers{{ChangeKind::kPromote, target_}, leader});
+        RequestChange({{ChangeKind::kPromote, target_}, leader});
     }
 
     // ---- Client requests ----
@@ -1284,7 +1313,7 @@ class FuzzRun {
             const Action action = rng_.Pick(
                 std::array{provoke, provoke, &FuzzRun::DoNotableAction, actions_.Draw(rng_)});
             if (rng_.Percent(features_.membership_change_percent / 2))
-                Do(sim::ChangeMembers{{ChangeKind::kRemove, *late->from}, ServerToContact()});
+                RequestChange({{ChangeKind::kRemove, *late->from}, ServerToContact()});
             (this->*action)();
             if (action == provoke && n > 1) AwaitMessage(type);
         }

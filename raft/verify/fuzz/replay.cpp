@@ -494,7 +494,7 @@ std::optional<FuzzFailure> ReplayFuzzScript(FuzzScript& script) {
         if (CheckInvariants(cluster)) return false;
         if (time <= cluster.now()) return true;
         cluster.RunUntil(time);
-        return !CheckInvariants(cluster);
+        return cluster.simulation().scheduled_error.ok() && !CheckInvariants(cluster);
     };
     const bool uses_leases = std::ranges::any_of(script.commands, ReadsByLease);
     std::vector<TimedCommand> accepted_commands;
@@ -511,6 +511,10 @@ std::optional<FuzzFailure> ReplayFuzzScript(FuzzScript& script) {
         script.recovery_start.reset();
         script.ends_at = cluster.now();
     }
+    // Shrinking can make a membership change wait. Its refusal would stop the printed script.
+    if (!cluster.simulation().scheduled_error.ok() ||
+        (script.recovery_start && !cluster.waiting_changes().empty()))
+        return std::nullopt;
     std::optional<FuzzFailure> failure;
     if (script.recovery_start) failure = CheckRecovery(cluster, script);
     return failure ? failure : CheckInvariants(cluster);

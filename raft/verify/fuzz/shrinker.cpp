@@ -49,6 +49,7 @@ class Shrinker {
             RemoveByType();
             Removals().RemoveChunks(commands().size() / 2);
             FewerServers();
+            NoExtensions();
             LessTime();
             SimplerCommands();
             if (!made_progress_ && LineCount() > kTargetLines) Removals().RemovePairs();
@@ -129,6 +130,21 @@ class Shrinker {
         }
     }
 
+    void NoExtensions() {
+        const auto* const cluster =
+            commands().empty() ? nullptr : commands().front().command.As<sim::MakeCluster>();
+        if (cluster == nullptr || !cluster->is_extended) return;
+        FuzzScript plain = best_.script;
+        plain.commands.front().command = sim::MakeCluster{cluster->initial_membership};
+        // Without the no-op, the recovery phase adds a write for each leader.
+        const auto length_of = [](FuzzScript script) {
+            (void)ReplayFuzzScript(script);
+            return script.commands.size();
+        };
+        if (IsSafetyFailure() || length_of(plain) <= length_of(best_.script))
+            (void)Try(std::move(plain));
+    }
+
     void FewerServers() {
         while (!OutOfBudget()) {
             FuzzScript script = best_.script;
@@ -145,7 +161,7 @@ class Shrinker {
             } else {
                 return;
             }
-            script.commands.front().command = sim::MakeCluster{shape};
+            script.commands.front().command = sim::MakeCluster{shape, make_cluster->is_extended};
             if (!Try(std::move(script))) return;
         }
     }

@@ -25,38 +25,41 @@ using StepFault = WalkStep::Fault;
 constexpr ClientId kSessionClient{1};
 
 constexpr FeatureSpec kFeatureSpecs[] = {
-    {Feature::kMembershipChanges, "membership", _("membership changes", "an extension"), "", "",
-     40},
-    {Feature::kLeases, "leases", _("leases", "an extension"), "set checkquorum on", "", 20},
-    {Feature::kReads, "reads", _("ReadIndex reads", "an extension"), "", "", 20},
-    {Feature::kCheckQuorum, "check-quorum", _("CheckQuorum", "an extension"), "set checkquorum on",
-     "", 5},
-    {Feature::kSnapshots, "snapshots", _("snapshots", "an extension"), "", "", 20},
-    {Feature::kSessions, "sessions", _("client sessions", "an extension"), "set requests manual",
-     "", 8},
-    {Feature::kDiskFaults, "disk-faults", _("disk faults", "an extension"), "", "", 5},
-    {Feature::kFastClocks, "fast-clocks", _("unequal clock rates"), "", "", 50},
-    {Feature::kPreVote, "pre-vote", _("pre-vote", "an extension"), "set prevote log-only", "", 6},
-    {Feature::kPipelining, "pipelining", _("pipelining", "an extension"), "", "set inflight 1", 75},
-    {Feature::kFastBackoff, "fast-backoff", _("fast backoff", "an extension"), "",
-     "set backoff naive", 85},
-    {Feature::kNoop, "no-op", _("a new leader's no-op"), "", "set noop off", 67},
-    {Feature::kCrashes, "crashes", {}, "", "", 35},
-    {Feature::kPartialRequests, "partial-requests", {}, "set max-entries 1", "", 40},
-    {Feature::kSingleServerChanges, "single-server", {}, "set membership single", "", 67},
-    {Feature::kSnapshotChunks, "chunks", {}, "set chunk 2", "", 33},
+    {Feature::kMembershipChanges, "membership", _("membership changes", "an extension"), "", 40},
+    {Feature::kLeases, "leases", _("leases", "an extension"), "checkquorum on", 20},
+    {Feature::kReads, "reads", _("ReadIndex reads", "an extension"), "", 20},
+    {Feature::kCheckQuorum, "check-quorum", _("CheckQuorum", "an extension"), "checkquorum on", 5},
+    {Feature::kSnapshots, "snapshots", _("snapshots", "an extension"), "", 20},
+    {Feature::kSessions, "sessions", _("client sessions", "an extension"),
+     "client-sessions on;client-retry on;requests manual", 8},
+    {Feature::kDiskFaults, "disk-faults", _("disk faults", "an extension"), "fsync 1ms", 5},
+    {Feature::kFastClocks, "fast-clocks", _("unequal clock rates"), "", 50},
+    {Feature::kPreVote, "pre-vote", _("pre-vote", "an extension"), "prevote log-only", 6},
+    {Feature::kPipelining, "pipelining", _("pipelining", "an extension"), "inflight 0", 75},
+    {Feature::kFastBackoff, "fast-backoff", _("fast backoff", "an extension"), "backoff fast", 85},
+    {Feature::kNoop, "no-op", _("a new leader's no-op"), "noop on", 67},
+    {Feature::kCrashes, "crashes", {}, "", 35},
+    {Feature::kPartialRequests, "partial-requests", {}, "max-entries 1", 40},
+    {Feature::kSingleServerChanges, "single-server", {}, "membership single", 67},
+    {Feature::kSnapshotChunks, "chunks", {}, "chunk 2", 33},
 };
 
-// Returns the commands that turn on what `features` has, or that turn off what it lacks.
-Commands SettingsOf(const Features& features, bool is_on) {
-    ScriptLines lines;
+// Returns the commands that turn on what `features` has. All are off by default. With
+// `at_creation`, returns those that `cluster N extended` has too, and otherwise the rest, which the
+// outline of a run mentions.
+Commands SettingsOf(const Features& features, bool at_creation) {
+    Commands commands;
     for (const FeatureSpec& spec : kFeatureSpecs) {
-        const char* const line = is_on ? spec.line_if_on : spec.line_if_off;
-        if (features.Has(spec.feature) == is_on && *line != '\0' &&
-            std::ranges::count(lines, line) == 0)
-            lines.emplace_back(line);
+        if (!features.Has(spec.feature) || *spec.settings == '\0') continue;
+        for (const std::string_view setting : SplitAt(spec.settings, ';')) {
+            const sim::SetOption option = sim::ParseSetting(setting);
+            if ((sim::ValueOf(sim::ExtendedOptions(), option.name) == option) != at_creation)
+                continue;
+            const sim::Command command = option;
+            if (std::ranges::count(commands, command) == 0) commands.push_back(command);
+        }
     }
-    return CommandsOf(lines);
+    return commands;
 }
 
 bool InMask(std::uint32_t mask, NodeId id) {
@@ -146,13 +149,15 @@ std::vector<WalkStep> ReadKnownWalk(const DataValue& run, WalkSetup& setup) {
 }
 
 Commands WalkSetup::CreationCommands() const {
-    Commands commands = CommandsOf(SetUpLines({server_count}, bugs));
-    for (const sim::Command& setting : SettingsOf(features, false)) commands.push_back(setting);
+    Commands commands =
+        CommandsOf(SetUpLines({.server_count = server_count, .is_extended = false}, bugs));
+    for (const sim::Command& setting : SettingsOf(features, /*at_creation=*/true))
+        commands.push_back(setting);
     return commands;
 }
 
 PreparedCluster WalkSetup::Prepare() const {
-    const Commands setup = SettingsOf(features, true);
+    const Commands setup = SettingsOf(features, /*at_creation=*/false);
     sim::Cluster cluster;
     RAFT_CHECK(Execute(cluster, CreationCommands()).ok() && Execute(cluster, setup).ok());
     const Bounds bounds{.max_clock_jumps = cluster.options().node.check_quorum ? 1U : 0U};
@@ -197,7 +202,7 @@ const sim::InFlightMessage* Walk::MessageOf(const WalkStep& step) const {
     return same != nullptr ? same : newest;
 }
 
-// Unlike Figure 2's, our follower acknowledges what it has committed without comparing it. After a
+// Unlike Figure 2's, our follower refuses to overwrite what it has committed. After a
 // violation that would look like a second bug, so the anomaly must come about in another way.
 bool Walk::ContradictsCommit(const Message& message) const {
     const auto* const request = std::get_if<AppendEntries>(&message.body);
@@ -265,7 +270,7 @@ void Walk::Request(const WalkStep& step) {
         Do(sim::ClientCommand{{Operation::Kind::kPut, "x", std::to_string(++put_count_)},
                               step.server,
                               client,
-                              /*no_session=*/true});
+                              /*no_session=*/cluster_.options().clients_use_sessions});
     } else if (step.kind == StepKind::kRead) {
         Do(sim::GetValue{
             "x", step.server, client,

@@ -45,10 +45,10 @@ enum class Feature : std::uint8_t {
 
 struct FeatureSpec {
     Feature feature{};
-    const char* id = "";          // In assets/data/rule_changes.json.
-    MsgId name{};                 // Empty unless it is an extension.
-    const char* line_if_on = "";  // The script lines that select it, or its absence; may be empty.
-    const char* line_if_off = "";
+    const char* id = "";  // In assets/data/rule_changes.json.
+    MsgId name{};         // Empty unless it is an extension.
+    const char* settings =
+        "";           // The arguments of the `set` commands that select it, joined by ";".
     int percent = 0;  // How often a search with all extensions uses it.
 };
 // Returns one row for each feature, in their order.

@@ -149,8 +149,8 @@ class WalkSearch::FindingShrinker {
         });
         do {
             removals.RemoveChunks(best_.steps.size() / 2);
-        } while (RemoveFault() || SimplifySetup() || removals.RemoveChunks(1) ||
-                 (!best_.recovers && removals.RemovePairs()));
+        } while (RemoveFault() || RemoveFirstAttempt() || SimplifySetup() ||
+                 removals.RemoveChunks(1) || (!best_.recovers && removals.RemovePairs()));
     }
 
     // This comes last, so that the run still fails with all the changes.
@@ -213,6 +213,18 @@ class WalkSearch::FindingShrinker {
             if (Try(best_.setup, start_, steps)) return true;
         }
         return false;
+    }
+
+    // A retry needs an earlier attempt, which can therefore go only if the retry takes its place.
+    bool RemoveFirstAttempt() {
+        using enum WalkStep::Kind;
+        std::vector<WalkStep> steps = best_.steps;
+        const auto first = std::ranges::find(steps, kIncrement, &WalkStep::kind);
+        const auto retry = std::ranges::find(first, steps.end(), kRetry, &WalkStep::kind);
+        if (retry == steps.end()) return false;
+        retry->kind = kIncrement;
+        steps.erase(first);
+        return Try(best_.setup, start_, steps);
     }
 
     bool SimplifySetup() {

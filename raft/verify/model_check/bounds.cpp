@@ -90,7 +90,8 @@ Bounds DefaultBoundsFor(const NodeOptions& options) {
 }
 
 std::vector<std::string> SetUpLines(const SearchCase& search_case, const BugSet& bugs) {
-    std::vector<std::string> lines{"cluster " + std::to_string(search_case.server_count)};
+    std::vector<std::string> lines{"cluster " + std::to_string(search_case.server_count) +
+                                   (search_case.is_extended ? " extended" : "")};
     for (const Bug bug : bugs.List()) lines.push_back(std::string("break ") + sim::BugName(bug));
     for (const std::string& setting : search_case.option_settings)
         lines.push_back("set " + setting);

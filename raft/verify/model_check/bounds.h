@@ -61,6 +61,8 @@ struct SearchCase {
     std::uint32_t server_count = 3;
     std::vector<std::string> option_settings{};  // Arguments of `set` commands.
     Bounds bounds{};
+    // The bounds in bugs.json count on the no-op, which gives each leader an entry without a step.
+    bool is_extended = true;
 };
 // Returns the small model of the first of `bugs` that has one, or else a default model.
 [[nodiscard]] SearchCase CaseFor(const BugSet& bugs);

@@ -125,7 +125,7 @@ void Fingerprint::Put(const Node& node) {
 }
 
 // Omitted because only events and views use them: elected_by, last_held_back_index,
-// removed_holder_.
+// removed_holder_, noop_reason.
 void Fingerprint::PutLeader(const Node& node, const Leader& leader) {
     std::uint64_t followers_hash = 0;
     for (const Progress& progress : leader.progress) {
@@ -159,6 +159,7 @@ void Fingerprint::PutLeader(const Node& node, const Leader& leader) {
     }
 }
 
+// Omitted: request_sent_at. It only suppresses a periodic heartbeat, which could also be lost.
 void Fingerprint::PutProgress(const Node& node, const Progress& progress) {
     Add(progress.id, static_cast<int>(progress.state), progress.next_index, progress.match_index,
         progress.probe_sent, progress.match_acked_round, progress.data_loss_round,

@@ -136,6 +136,8 @@ std::vector<Omission> OmissionsOf(const sim::Cluster& cluster, const sim::Cluste
         {options.apply_mode == sim::DriveMode::kManual,
          {"apply", _("runs in which committed entries are applied late")}},
         {NeedsCompaction(options, space), {"compaction", _("automatic log compaction")}},
+        {space.bounds().max_membership_changes > 0 && !options.node.append_noop,
+         {"noop", _("the no-op that a leader appends for a requested membership change")}},
         {HasAutopilot(options), {"autopilot", _("automatic membership changes")}},
         {std::ranges::any_of(cluster.servers(), &sim::Server::stopping),
          {"stop", _("the shutdown of a leader that is transferring leadership")}},

@@ -248,8 +248,7 @@ class StoryWriter {
 
     void SetUp() {
         for (const char* const line :
-             {"set noop off", "set client-sessions off", "set client-retry off",
-              "set error-at-step-down on", "set latency 5ms", "hold timers"})
+             {"set error-at-step-down on", "set latency 5ms", "hold timers"})
             Do(line);
         if (!shows_commands_) Do("hide commands");
     }
@@ -574,15 +573,29 @@ class StoryWriter {
         Commit(leader);
         if (!std::exchange(slow_disk_, std::nullopt)) return;
         Restart(leader);
-        Do("fsync " + SlotName(leader) + " 1ms");
+        Do("fsync " + SlotName(leader) + " 0ms");
         Tell(_("{server} crashes before it has written entry {index} to its own disk, and "
                "restarts."),
              {{"server", SlotName(leader)}, {"index", node(leader).log().last_index() + 1}});
     }
 
+    // Lets the commands that are on their way reach `leader`, and each follower that is not held.
+    void Replicate(std::size_t leader, const std::map<std::size_t, Index>& followers) {
+        constexpr Micros kRequestLatency = 5 * kMillisecond;
+        Settle(kRequestLatency);
+        const auto lags = [&](const auto& follower) {
+            return !holds_.contains(LinkFilter("AppendEntries", leader, follower.first)) &&
+                   node(follower.first).log().last() != node(leader).log().last();
+        };
+        if (std::ranges::none_of(followers, lags)) return;
+        // While the replies are held, only a heartbeat sends further entries.
+        if (cluster_.options().node.max_entries_per_append != 0) Do("set max-entries 0");
+        Do("heartbeat " + SlotName(leader));
+        Settle();
+    }
+
     // Appends the entries of this term, and lets each of the `followers` get its share.
     void Append(std::size_t leader, const std::map<std::size_t, Index>& followers) {
-        constexpr Micros kRequestLatency = 5 * kMillisecond;
         const Index base = node(leader).log().last_index();
         Index last = base;
         // Acknowledgements beyond this index wait, so that no server learns of too high a commit.
@@ -602,7 +615,11 @@ class StoryWriter {
             if (length == acknowledged)
                 holds.push_back("AppendEntriesReply -> " + SlotName(leader));
             const bool disk_stalls = plan_->parts[leader].length == length;
-            if (length > base && (disk_stalls || !holds.empty())) Settle(kRequestLatency);
+            // `Commit` needs replies that acknowledge exactly this index.
+            const bool is_committed =
+                std::ranges::count(plan_->parts, length, &TermPlan::Part::commit_via) > 0;
+            if (length > base && (disk_stalls || is_committed || !holds.empty()))
+                Replicate(leader, followers);
             for (const std::string& filter : holds) Hold(filter);
             if (disk_stalls) {
                 slow_disk_ = leader;
@@ -613,7 +630,7 @@ class StoryWriter {
             Do(sim::PrintOperation(known == operations_.end() ? filler : known->second) + " to " +
                SlotName(leader));
         }
-        if (last > base) Settle(kRequestLatency);
+        if (last > base) Replicate(leader, followers);
         Tell(last == base       ? _("{server} appends nothing.")
              : last == base + 1 ? _("{server} appends entry {last}.")
                                 : _("{server} appends entries {first} to {last}."),
@@ -678,15 +695,16 @@ class StoryWriter {
     // Gets a heartbeat to a follower that lags behind, without the entries that it lacks. It
     // rejects heartbeats until the leader has moved nextIndex back.
     void SendCommitIndex(std::size_t leader, std::size_t server) {
-        constexpr int kAttemptsMax = 4;
+        const Index attempts_max = node(leader).log().last_index() + 1;
         const std::string requests = LinkFilter("AppendEntries", leader, server);
-        for (int attempt = 0; attempt < kAttemptsMax && !HasFinalCommit(server); ++attempt) {
+        for (Index attempt = 0; attempt < attempts_max && !has_failed_ && !HasFinalCommit(server);
+             ++attempt) {
             Hold(requests);
             Hold("AppendEntriesReply -> " + SlotName(leader));
             if (attempt > 0)
                 Do("deliver " + LinkFilter("AppendEntriesReply", server, leader) + " last");
             Do("drop " + requests + " all");
-            Do("heartbeat " + SlotName(leader));
+            Do("heartbeat " + SlotName(leader) + " empty");
             Do("deliver " + requests);
             Settle();
         }

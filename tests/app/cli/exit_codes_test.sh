@@ -21,7 +21,7 @@ expect() {
 }
 
 printf 'run until leader\nexpect leader\n' >"$folder/good.raft"
-printf '%s\n' 'set noop off' 'timeout S1' 'timeout S3' 'run 3ms' \
+printf '%s\n' 'timeout S1' 'timeout S3' 'run 3ms' \
     'inject RequestVoteReply S'{2,4}' -> S'{1,3}' term=1 granted=true' 'deliver all' >"$folder/unsafe.raft"
 printf 'run 10ms\nexpect leader\n' >"$folder/fails.raft"
 printf 'run 10ms\nexpct leader\n' >"$folder/wrong.raft"

@@ -138,7 +138,8 @@ constexpr const char* kRun = "seed 3\nrun until leader\nput x 1\nrun 100ms\ncras
 }  // namespace
 
 TEST_CASE("golden: the figure of each view") {
-    const std::string script = "cluster 3\ntimeout S1\nrun 30ms\nput x 1\nrun 45ms\ncrash S3\n";
+    const std::string script =
+        "cluster 3\ntimeout S1\nrun 30ms\nput x 1\nrun 35ms\nput y 2\nrun 10ms\ncrash S3\n";
     const auto check = [&](const std::string& id, raft::Language language, const char* suffix) {
         const exports::FigureOptions options{.views = {*views::FindViewById(id)}, .width_mm = 120};
         const std::string svg = DrawnAs(script, options, language);
@@ -164,8 +165,7 @@ TEST_CASE("figure: has the view's text and no controls") {
 
 TEST_CASE("figure: transient marks appear only if the options or the script ask for them") {
     using raft::sim::ScreenPart;
-    const std::string run =
-        "cluster 3\ntimeout S1\nrun until commit 1\nput x 1\nrun until S2 holds 1:x=1\n";
+    const std::string run = "cluster 3\ntimeout S1\nrun 50ms\nput x 1\nrun until S2 holds 1:x=1\n";
     const std::vector both{views::ViewById("ring"), views::ViewById("logs")};
     const std::string plain = DrawnAs(run, {.views = both});
     for (const ScreenPart part :
@@ -182,12 +182,12 @@ TEST_CASE("figure: transient marks appear only if the options or the script ask 
 }
 
 TEST_CASE("figure: lost messages and disk writes are left out by default") {
-    const std::string led = "cluster 3\nset latency 10ms\ntimeout S1\nrun until commit 1\n";
+    const std::string led = "cluster 3\nset latency 10ms\ntimeout S1\nrun 50ms\n";
     const std::string lost = led + "run 30ms\nisolate S1\nput x 1 to S1\nrun 25ms\n";
     CHECK_FALSE(Has(DrawnAs(lost, {}), ">x=1<"));
     CHECK(Has(DrawnAs(lost, {.shows_focus = true}), ">x=1<"));
 
-    const std::string writing = led + "put x 1\nrun until S2 holds 1:x=1\n";
+    const std::string writing = led + "set fsync 1ms\nput x 1\nrun until S2 holds 1:x=1\n";
     const std::vector logs{views::ViewById("logs")};
     const std::string pale = "fill-opacity=\"0.45\"";
     CHECK_FALSE(Has(DrawnAs(writing, {.views = logs}), pale));
@@ -201,9 +201,10 @@ TEST_CASE("figure: lost messages and disk writes are left out by default") {
 }
 
 TEST_CASE("figure: messages can be left out of the cluster, but stay in the sequence diagram") {
-    const std::string run = "cluster 3\ntimeout S1\nrun until leader\nrun 2ms\n";
-    CHECK(Has(DrawnAs(run, {}), ">no-op<"));
-    CHECK_FALSE(Has(DrawnAs(run, {.hides_messages = true}), ">no-op<"));
+    const std::string run =
+        "cluster 3\ntimeout S1\nrun 50ms\nput x 1\nrun until S1 holds 1:x=1\nrun 2ms\n";
+    CHECK(Has(DrawnAs(run, {}), ">x=1<"));
+    CHECK_FALSE(Has(DrawnAs(run, {.hides_messages = true}), ">x=1<"));
     const std::vector diagram{views::ViewById("diagram")};
     CHECK((DrawnAs(run, {.views = diagram, .hides_messages = true}) ==
            DrawnAs(run, {.views = diagram})));
@@ -211,10 +212,9 @@ TEST_CASE("figure: messages can be left out of the cluster, but stay in the sequ
 
 TEST_CASE("figure: the legend explains only the marks that occur") {
     const exports::FigureOptions logs{.views = {views::ViewById("logs")}};
-    const std::string run = "cluster 3\ntimeout S1\nrun 120ms\n";
+    const std::string run = "cluster 3\ntimeout S1\nrun 50ms\nput y 1\nrun 120ms\n";
     CHECK_FALSE(Has(DrawnAs(run, logs), "is committed"));
-    CHECK(
-        Has(DrawnAs(run + "put x 1 no-session\nrun until S2 holds 1:x=1\n", logs), "is committed"));
+    CHECK(Has(DrawnAs(run + "put x 1\nrun until S2 holds 1:x=1\n", logs), "is committed"));
     CHECK(Has(DrawnAs(run + "show progress\n", logs), "matchIndex"));
     const std::string elected = "cluster 3\ntimeout S1\nrun until leader\nshow progress\n";
     CHECK(Has(DrawnAs(elected, logs), "nextIndex"));
@@ -275,7 +275,8 @@ TEST_CASE("figure: each moment gets one panel letter, however many views it has"
 
 TEST_CASE("figure: a panel marks what is new and lost since the last panel in its own past") {
     const std::string script =
-        "cluster 2\nhold timers\nset noop off\ngiven S1 term 2 vote S1 role leader log [2:x=2]\n"
+        "cluster 2\nhold timers\ngiven S1 term 2 vote S1 role leader log "
+        "[2:x=2]\n"
         "given S2 term 1 log [1:x=1]\nrun 1ms\nbookmark \"before\"\nheartbeat S1\nrun 2s\n"
         "expect log S2 [2]\nbookmark \"after\"\ngoto \"before\"\ncrash S1\nrun 3s\nbookmark "
         "\"instead\"\n";
@@ -292,8 +293,9 @@ TEST_CASE("figure: a panel marks what is new and lost since the last panel in it
 }
 
 TEST_CASE("figure: a summary has a panel for each step, in the view that suits it") {
+    // The no-op overwrites x=2, so that the second election is a step without a write.
     const std::string script =
-        "cluster 3\nset client-sessions off\ntimeout S1\nrun 100ms\nisolate S1\nput x 2 to S1\n"
+        "cluster 3\nset noop on\ntimeout S1\nrun 100ms\nisolate S1\nput x 2 to S1\n"
         "run 20ms\nbookmark \"later\"\ntimeout S2\nrun 300ms\nheal\nrun 200ms\n";
     const std::string svg = DrawnAs(script, {.is_summary = true});
     CHECK(Has(svg, "(e) S2 overwrote x=2 in S1's log."));  // In the alt text.
@@ -591,7 +593,7 @@ TEST_CASE("figure: messages show their fields, on the arrows or in a key") {
 
 TEST_CASE("figure: two leaders and an entry that is stopped at the cut fit without a warning") {
     const std::string script =
-        "cluster 5 simple\ntimeout S1\nrun until commit 1\nput x 1\nrun 60ms\n"
+        "cluster 5\ntimeout S1\nrun 50ms\nput x 1\nrun 60ms\n"
         "partition {S1 S3} {S2 S4 S5}\nput x 2 to S1\nrun 30ms\ntimeout S2\nrun until leader S2\n"
         "run 30ms\nput y 3 to S2 as C2\nrun 45ms\n";
     CHECK(WarningsOf(FigureOf(
@@ -600,7 +602,7 @@ TEST_CASE("figure: two leaders and an entry that is stopped at the cut fit witho
 
 TEST_CASE("figure: joint consensus names both sets of voters in a column, with subscripts") {
     exports::FigureOptions options = Of("members", 88.9);
-    options.times = {At("571.5ms")};
+    options.times = {At("350ms")};
     const std::string svg =
         DrawnAs(ReadWholeFile("assets/scenarios/joint-consensus.raft").value(), options);
     CHECK(Times(svg, ">old<") == 1);
@@ -700,11 +702,11 @@ TEST_CASE("figure: random runs give finite numbers and escaped text") {
     raft::Rng rng(7);
     const auto below = [&](std::uint64_t end) { return std::to_string(rng.Next() % end); };
     for (int run = 0; run < 12; ++run) {
-        std::string script =
-            "seed " + below(1000) + "\ncluster " + std::to_string(1 + run % 9) + "\nset loss 20%\n";
+        std::string script = "seed " + below(1000) + "\ncluster " + std::to_string(1 + run % 9) +
+                             (run % 3 == 0 ? "" : " extended") + "\nset loss 20%\n";
         for (int line = 0; line < 12; ++line) {
             script += "run " + below(300) + "ms\n";
-            if (line == 4) script += "put \"<a & 'b'>\" \"\\\"1\\\"\" no-session\n";
+            if (line == 4) script += "put \"<a & 'b'>\" \"\\\"1\\\"\"\n";
             if (line == 7) script += "crash S1\n";
         }
         CAPTURE(script);

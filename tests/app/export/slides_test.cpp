@@ -201,7 +201,7 @@ TEST_CASE("slides: with five servers, terms are 5% of the height and no text is 
 TEST_CASE("slides: a step shows messages only until they have had a result, and no fields") {
     const exports::Deck deck = DeckOf(Builtin("minority-partition"));
     const auto svg = [&](std::size_t i) { return exports::SvgOf(deck.slides.at(i).figure); };
-    CHECK(Has(svg(1), "prevLogIndex 3"));  // S2 checks the entry that the text is about.
+    CHECK(Has(svg(1), "prevLogIndex 1"));  // S2 checks the entry that the text is about.
     for (std::size_t i = 0; i < deck.slides.size(); ++i) {
         CHECK_FALSE_MESSAGE(Has(svg(i), "leaderCommit"), i);
         CHECK_FALSE_MESSAGE((i != 1 && Has(svg(i), "prevLogIndex")), i);
@@ -232,7 +232,8 @@ TEST_CASE("slides: a question shows its choices, and only the notes have the ans
 
 TEST_CASE("slides: a text that is marked as a question has no title or mark that answers it") {
     const exports::Deck deck = DeckOf({ScriptOf(
-        "cluster 3\ntimeout S1\nrun until commit 1\nisolate S1\nput x 1 to S1 no-session\n"
+        "cluster 3\ntimeout S1\nrun until leader\nput y 1\nrun until commit 1\nisolate S1\nput x 1 "
+        "to S1\n"
         "run 20ms\nsay \"S1 has x. Is it committed?\" question about commit\nsay \"No.\"\n")});
     const auto asks = std::ranges::find(
         deck.slides, "Question", [](const exports::Slide& slide) { return slide.content.title; });
@@ -258,7 +259,10 @@ TEST_CASE("slides: the subjects of a scenario's texts choose the figure, and the
     const auto figure = [](const std::string& say_line) {
         exports::DeckPart part = Builtin("first-election");
         part.script.script =
-            ScriptOf("cluster 3\ntimeout S1\nrun until commit 1\nget x\n" + say_line).script;
+            ScriptOf(
+                "cluster 3\ntimeout S1\nrun until leader\nput y 1\nrun until commit 1\nget x\n" +
+                say_line)
+                .script;
         return exports::SvgOf(DeckOf(part).slides.at(0).figure);
     };
     const std::string plain = figure("say \"Look.\"\n");
@@ -341,7 +345,8 @@ TEST_CASE("slides: a recap has the logs of its cluster's earlier slides, also of
     const exports::Deck deck = DeckOf({ScriptOf(
         "cluster 1\nshow logs terms\nhide commands\nslide \"Other\"\nsay \"x\"\n"
         "cluster 1\ngiven S1 term 40 log [30]\nhold timers\nslide \"Lone\" view recap\nsay \"x\"\n"
-        "bookmark \"start\"\ntimeout S1\nrun 9ms\nslide \"(a): Elected\"\nsay \"x\"\n"
+        "bookmark \"start\"\ntimeout S1\nput x 1 to S1\nrun 9ms\nslide \"(a): Elected\"\nsay "
+        "\"x\"\n"
         "slide \"Text\"\npoint \"p\"\nsay \"x\"\n"
         "goto \"start\"\ncrash S1\nslide \"(b): Crashed\"\nsay \"x\"\n"
         "slide \"Both\" view recap\nsay \"x\"\n")});
@@ -392,7 +397,7 @@ TEST_CASE("slides: bookmarks are the steps of a script without texts, with their
 
 TEST_CASE("slides: logs that are too long are left out with a warning, unless they were chosen") {
     std::string script = "cluster 3\nrun until leader\n";
-    for (int i = 0; i < 100; ++i) script += "put x 1 no-session\nrun 30ms\n";
+    for (int i = 0; i < 100; ++i) script += "put x 1\nrun 30ms\n";
     exports::DeckPart part{ScriptOf(script)};
     CHECK(DeckOf(part).warnings.size() == 1);
     part.views = {views::ViewById("ring"), views::ViewById("logs")};

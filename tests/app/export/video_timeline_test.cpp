@@ -193,7 +193,7 @@ TEST_CASE(
     "video: without texts, the captions tell the steps and the situation, and each can be read") {
     const auto script =
         session::LoadScriptText("events",
-                                "cluster 3 simple\ntimeout S1\nrun 100ms\nput x 1\nrun 100ms\n"
+                                "cluster 3\ntimeout S1\nrun 100ms\nput x 1\nrun 100ms\n"
                                 "isolate S1\nrun 20ms\ncrash S2\nrun 20ms\n")
             .value();
     std::string all;

@@ -64,7 +64,9 @@ const std::vector<std::string> kShapes = {
     "set loss N%",
     "set duplicate N%",
     "set reorder off",
+    "set noop on",
     "set noop off",
+    "set backoff fast",
     "set backoff naive",
     "set max-entries N",
     "set inflight N",
@@ -114,6 +116,7 @@ const std::vector<std::string> kShapes = {
     "expect state S x=N",
     "say \"N\"",
     "cluster N",
+    "cluster N extended",
     "cluster N learners N spare N",
     "seed N",
     "given S term N vote S log [N:x=N N:y=N] commit N role leader",
@@ -376,6 +379,7 @@ TEST_CASE("drive: random lines are all answered, and in form") {
         if (answer.at("ok") == true) done += 1;
         // Clusters that hardly react any more teach nothing: now and then a fresh one.
         if (i % 200 == 199) drive = session::JsonDriver();
+        if (i % 400 == 199) REQUIRE(drive.Answer("cluster 5 extended").at("ok") == true);
     }
     CHECK(done > lines * 2 / 5);
 }

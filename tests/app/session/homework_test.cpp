@@ -32,7 +32,6 @@ constexpr const char* kLesson = R"(# title: Back from a crash
 # lesson: X
 seed 7
 cluster 3
-set noop off
 timeout S1
 run until leader S1
 run 30ms

@@ -154,8 +154,8 @@ TEST_CASE("json: an entry says its kind and what it carries") {
 }
 
 TEST_CASE("json: a request has every field, null where nothing is known") {
-    const Json state = After({"set clock manual", "given S1 term 1 vote S1 role leader",
-                              "put x 1 to S1 no-session", "state"});
+    const Json state = After(
+        {"set clock manual", "given S1 term 1 vote S1 role leader", "put x 1 to S1", "state"});
     REQUIRE(state.at("requests").size() == 1);
     CHECK(ToJsonLine(state.at("requests").at(0)) ==
           R"({"id":1,"client":"C1","server":"S1","command":"put x 1","index":1,"term":1,)"

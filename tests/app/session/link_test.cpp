@@ -237,7 +237,7 @@ TEST_CASE("links: wherever a random session has come to, its link leads to the s
         INFO(seed, " ", scenario.id);
         session::Workspace workspace(session::LoadBuiltin(scenario.id).value());
         if (rng.In(0, 3) > 0) workspace.Narrate();
-        if (rng.In(0, 9) == 0) Type(workspace, "cluster 5");
+        if (rng.In(0, 9) == 0) Type(workspace, seed % 2 == 0 ? "cluster 5" : "cluster 5 extended");
         for (int i = rng.In(1, 25); i > 0; --i) {
             GoSomewhere(workspace, rng);
             if (rng.In(0, 2) == 0) Type(workspace, OrdinaryAct(rng));

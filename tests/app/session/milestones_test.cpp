@@ -36,10 +36,11 @@ std::string TextAfter(const std::string& script) {
     return TextOf(MilestonesOf(workspace).all());
 }
 
-constexpr const char* kElected = "cluster 3 simple\ntimeout S1\nrun until commit 1\nrun 100ms\n";
+constexpr const char* kElected = "cluster 3\ntimeout S1\nrun until leader\nrun 100ms\n";
 constexpr const char* kTwoLeaders =
-    "seed 2\ncluster 5 simple\ntimeout S1\nrun 100ms\nput x 1 to S1\nrun 100ms\n"
-    "partition {S1 S2} {S3 S4 S5}\nput x 2 to S1\ntimeout S3\nrun 300ms\nheal\nrun 200ms\n";
+    "seed 2\ncluster 5\ntimeout S1\nrun 100ms\nput x 1 to S1\nrun 100ms\n"
+    "partition {S1 S2} {S3 S4 S5}\nput x 2 to S1\ntimeout S3\nrun 50ms\nput x 3 to S3 as C2\nrun "
+    "250ms\nheal\nrun 200ms\n";
 
 }  // namespace
 
@@ -47,16 +48,16 @@ TEST_CASE("milestones: a partition, two leaders and an overwritten entry, in pla
     CHECK(
         TextAfter(kTwoLeaders) ==
         "S1 started an election for term 1.\n"
-        "S1 was elected leader of term 1 by S1, S3 and S4.\n"
-        "S1 committed the no-op of term 1, which S1, S3 and S5 had stored.\n"
+        "S1 was elected leader of term 1 by S1, S3 and S5.\n"
         "C1 proposed x=1 to S1.\n"
-        "S1 committed x=1, which S1, S3 and S5 had stored.\n"
+        "S1 committed x=1, which S1, S2 and S4 had stored.\n"
         "The network was partitioned: S1 and S2 on one side, S3, S4 and S5 on the other.\n"
         "C1 proposed x=2 to S1.\n"
         "S3 started an election for term 2.\n"
         "S3 was elected leader of term 2 by S3, S4 and S5. It was a second leader: S1 had not "
         "stepped down.\n"
-        "S3 committed the no-op of term 2, which S3, S4 and S5 had stored.\n"
+        "C2 proposed x=3 to S3.\n"
+        "S3 committed x=3, which S3, S4 and S5 had stored.\n"
         "S1 could not commit x=2: it was connected to only 2 of the voters, itself included, and a "
         "majority is 3.\n"
         "The network was healed.\n"
@@ -66,16 +67,17 @@ TEST_CASE("milestones: a partition, two leaders and an overwritten entry, in pla
 }
 
 TEST_CASE("milestones: a snapshot and a membership change") {
-    CHECK(TextAfter("seed 2\ncluster 3 simple\ntimeout S1\nrun 100ms\ncrash S3\nput x 1 to S1\n"
-                    "run 100ms\nsnapshot S1\nrestart S3\nrun 200ms\nadd S4\nrun 500ms\n")
+    CHECK(TextAfter("seed 2\ncluster 3\ntimeout S1\nrun 100ms\ncrash S3\nput x 1 to S1\n"
+                    "put y 2 to S1 as C2\nrun 100ms\nsnapshot S1\nrestart S3\nrun 200ms\n"
+                    "add S4\nrun 500ms\n")
               .ends_with("S1 replaced entries 1 to 2 with a snapshot.\n"
                          "S3 restarted with only the state on its disk.\n"
                          "S3 installed S1's snapshot of entries 1 to 2.\n"
                          "S1 started a membership change to add S4; new servers first catch up as "
                          "learners.\n"
+                         "S4 installed S1's snapshot of entries 1 to 2.\n"
                          "S1 committed the configuration that adds S4 as a learner. Voters: S1, S2 "
                          "and S3. Learners: S4.\n"
-                         "S4 installed S1's snapshot of entries 1 to 2.\n"
                          "S1 committed the joint configuration. Old voters: S1, S2 and S3. New "
                          "voters: S1 to S4.\n"
                          "S1 committed the new configuration. Voters: S1 to S4.\n"));
@@ -110,13 +112,13 @@ TEST_CASE("milestones: a stuck entry gets the cause that was found, or none") {
         const std::string told = TextAfter(script);
         CHECK_MESSAGE(told.find(text) != std::string::npos, told);
     };
-    const std::string write = "put x 1 to S1 no-session\nrun 250ms\n";
+    const std::string write = "put x 1 to S1\nrun 250ms\n";
     says(kElected + ("crash S2\ncrash S3\n" + write), "x=1: only 1 of the voters was running");
     says(kElected + ("hold AppendEntriesReply\n" + write), "x=1: necessary messages were being");
     says(kElected + ("set persist manual\n" + write), "S1 had not committed x=1 yet.");
     says(
-        "cluster 3 simple\nset backoff naive\ngiven S1 log [1 1 1 1 1 1 1 1 1 1 1 1]\n"
-        "given S2 log [1]\ngiven S3 log [1]\ntimeout S1\nrun 170ms\n",
+        "cluster 3\ngiven S1 log [1 1 1 1 1 1 1 1 1 1 1 1]\n"
+        "given S2 log [1]\ngiven S3 log [1]\ntimeout S1\nrun until leader\nput x 1\nrun 155ms\n",
         "first needed log repair");
 }
 
@@ -126,7 +128,8 @@ TEST_CASE("milestones: a commit is reported when it happens, and an overwrite in
     };
     CHECK(has("set apply manual\nput x 1\nrun 100ms\n", "S1 committed x=1"));
     CHECK(
-        has("isolate S1\nload 200/s for 100ms\nrun 30ms\nput x 1 to S1\nrun 1s\nheal\nrun 200ms\n",
+        has("isolate S1\nload 200/s for 100ms\nrun 30ms\nput x 1 to S1\nrun 1s\nheal\nrun "
+            "100ms\nput y 2 as C99\nrun 100ms\n",
             "(including x=1) in S1's log"));
     CHECK_FALSE(has("transfer S2\nrun 300ms\n", "matchIndex"));
 }
@@ -157,10 +160,10 @@ TEST_CASE("milestones: they do not depend on how a position was reached") {
 TEST_CASE("suggestions: following them shows all of Raft within three minutes") {
     for (int seed = 1; seed <= 30; ++seed) {
         const std::string servers = seed % 3 != 0 ? "5" : seed % 2 == 0 ? "3" : "7";
-        const bool has_noop = seed % 5 != 0;
+        const bool has_noop = seed % 5 < 2;
         CAPTURE(seed);
         Workspace workspace{ScriptOf("seed " + std::to_string(seed) + "\ncluster " + servers +
-                                     " simple\nset noop " + (has_noop ? "on\n" : "off\n"))};
+                                     "\nset noop " + (has_noop ? "on\n" : "off\n"))};
         workspace.run().document().Play();
         raft::sim::BranchMilestones milestones;
         const auto count = [&](Milestone::Kind kind) {
@@ -197,7 +200,7 @@ TEST_CASE("suggestions: nothing is offered that would not work") {
             raft::course::Suggest(workspace.run().cluster(), MilestonesOf(workspace).past());
         return suggestion ? suggestion->label.english() : "";
     };
-    const std::string written = " simple\ntimeout S1\nrun 100ms\nput x 1 to S1\nrun 100ms\n";
+    const std::string written = "\ntimeout S1\nrun 100ms\nput x 1 to S1\nrun 100ms\n";
     CHECK(label_after("cluster 3" + written) == "Crash the leader, S1");
     // No other server could be elected.
     CHECK(label_after("cluster 2" + written) == "Add a server");
@@ -209,6 +212,11 @@ TEST_CASE("suggestions: nothing is offered that would not work") {
     CHECK(label_after("cluster 3" + written + "crash S1\ncut S2 S3\n") == "Heal the network");
     CHECK(label_after("cluster 3" + written + "cut S2 S3\n") == "Heal the network");
     CHECK(label_after("cluster 3" + written + "crash S1\ncrash S2\ncrash S3\n") == "Restart S1");
+    // S1's extra entry stays until the next write, so there is no repair to wait for.
+    CHECK(
+        label_after("cluster 3" + written +
+                    "isolate S1\nput x 2 to S1\nrun 20ms\ntimeout S2\nrun 100ms\nheal\nrun 1s\n") ==
+        "Crash the leader, S2");
     // A restart would last only until the next write.
     const std::string full = "cluster 3" + written + "disk S2 full\n";
     CHECK(label_after(full + "crash S3\nput x 2 to S1\nrun 1s\ndisk S3 full\n") ==

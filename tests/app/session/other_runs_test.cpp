@@ -30,7 +30,7 @@ void Open(session::Workspace& workspace, const std::string& path) {
 
 void WorkInSandbox(session::Workspace& workspace) {
     workspace.NarrateLaterScripts();
-    for (const char* line : {"cluster 3 simple", "run 400ms", "back 5", "crash S2", "run 20ms"})
+    for (const char* line : {"cluster 3", "run 400ms", "back 5", "crash S2", "run 20ms"})
         Type(workspace, line);
 }
 
@@ -136,7 +136,7 @@ TEST_CASE("other runs: the actions in a scene are recent work, however the scene
             one.Apply(views::Return{});
         },
         [](Workspace& one) { Open(one, "figure-8"); },
-        [](Workspace& one) { one.Apply(ScriptOf("cluster 3 simple").script.lines[0].command); }};
+        [](Workspace& one) { one.Apply(views::NewSandbox{}); }};
     for (std::size_t way = 0; way < ways.size(); ++way) {
         INFO(way);
         const TempDir folder;

@@ -82,7 +82,7 @@ TEST_CASE("automatic speed: a write is short, and shows its append, acknowledgem
     for (const std::string servers : {"3", "5", "9"}) {
         for (const std::string seed : {"1", "2", "3"}) {
             INFO(servers, " servers, seed ", seed);
-            Workspace workspace = Idle("seed " + seed + "\ncluster " + servers + " simple\n");
+            Workspace workspace = Idle("seed " + seed + "\ncluster " + servers + "\n");
             Type(workspace, "put x 1");
             std::string shown;
             EventId last = 0;
@@ -110,7 +110,9 @@ TEST_CASE("automatic speed: a membership change is short, and shows each of its 
     for (const std::string servers : {"3", "5", "8"}) {
         for (const std::string seed : {"1", "2", "3"}) {
             INFO(servers, " servers, seed ", seed);
-            Workspace workspace = Idle("seed " + seed + "\ncluster " + servers + " simple\n");
+            Workspace workspace = Idle("seed " + seed + "\ncluster " + servers + "\n");
+            // With an entry of its term committed, the leader needs no no-op first.
+            for (const char* line : {"put x 1", "run 200ms"}) Type(workspace, line);
             std::string shown;
             EventId last = 0;
             const auto has_finished = [&] {
@@ -122,28 +124,42 @@ TEST_CASE("automatic speed: a membership change is short, and shows each of its 
             const std::string newcomer = "S" + std::to_string(std::stoi(servers) + 1);
             Type(workspace, "add " + newcomer);
             CHECK(PlayUntil(workspace, has_finished) < 10 * kSecond);
+            INFO(shown);
             // The new server may catch up before or after the entry that adds it is committed.
-            CHECK((shown == "change term commit append config commit commit " ||
-                   shown == "change term append commit config commit commit "));
+            CHECK((shown == "change append catch-up commit commit commit " ||
+                   shown == "change append commit config commit commit "));
             Type(workspace, "remove " + newcomer);
             CHECK(PlayUntil(workspace, has_finished) < 6 * kSecond);
         }
     }
 }
 
+TEST_CASE("automatic speed: the no-op that a membership change needs is shown") {
+    Workspace workspace = Idle();
+    Type(workspace, "add S6");
+    std::string shown;
+    EventId last = 0;
+    PlayUntil(workspace, [&] {
+        const EventId focus = FocusId(workspace);
+        if (std::exchange(last, focus) != focus && focus != 0) shown += FocusKind(workspace) + " ";
+        return !workspace.run().cluster().simulation().ChangeWouldWait();
+    });
+    CHECK_MESSAGE(shown.find("log ") < shown.find("commit "), shown);
+}
+
 TEST_CASE("automatic speed: a follower that catches up is not skipped") {
-    Workspace workspace = Idle("cluster 5 simple\n");
+    Workspace workspace = Idle("cluster 5\n");
     for (const char* line : {"crash S2", "put x 1", "run 30ms", "restart S2"})
         Type(workspace, line);
     PlayUntil(workspace, [&] {
-        return workspace.run().cluster().servers()[1].node().log().last_index() == 2;
+        return workspace.run().cluster().servers()[1].node().log().last_index() == 1;
     });
-    CHECK(FocusKind(workspace) == "append");
+    REQUIRE(FocusKind(workspace) == "append");
     CHECK(workspace.run().document().FocusedEvent(false)->server == raft::NodeId{2});
 }
 
 TEST_CASE("coarse step: an election takes three presses and a write four, forward and back") {
-    Workspace workspace(ScriptOf("seed 3\ncluster 5 simple\n"));
+    Workspace workspace(ScriptOf("seed 3\ncluster 5\n"));
     CHECK(KeyEvents(workspace, 3) == "role vote role ");
     CHECK(workspace.run().cluster().leader());
     Type(workspace, "run 500ms");

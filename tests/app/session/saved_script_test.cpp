@@ -120,9 +120,9 @@ TEST_CASE("saved script: with questions, it also has every branch and its seed")
 
 TEST_CASE("saved script: it opens complete, and a clicker plays one step after the other") {
     const TempDir folder;
-    session::Workspace staged = PlayedToEnd("cluster 5 simple\n");
+    session::Workspace staged = PlayedToEnd("cluster 5\n");
     Type(staged, {"run 2s", "crash S5", "run 1s", "goto 1500ms", "put x 1", "isolate S1", "run 3s",
-                  "heal", "run 1s"});
+                  "heal", "run 500ms", "put x 2 as C2", "run 500ms"});
     SaveRun(staged, folder.At("run.raft"));
     session::Workspace workspace = PlayedToEnd("cluster 3\n");
     workspace.Narrate();
@@ -144,8 +144,8 @@ TEST_CASE("saved script: it opens complete, and a clicker plays one step after t
     }
     REQUIRE(stops.size() == 6);
     CHECK(
-        text.ends_with("S3 overwrote x=1 in S1's log. No server had committed x=1.\nS3 is the "
-                       "leader of term 2.\n"));
+        text.ends_with("S3 overwrote x=1 in S1's log. No server had committed x=1. S3 committed "
+                       "x=2, which S3, S4 and S5 had stored.\nS3 is the leader of term 2.\n"));
     CHECK(workspace.run().history().now() == 5500 * sim::kMillisecond);
     workspace.Apply(views::StepForward{.key_events_only = true});
     CHECK(workspace.run().document().notice().text.english() ==

@@ -30,7 +30,7 @@ TEST_CASE("saved sessions: the latest 100 runs are kept, and evict no edit") {
     workspace.recent().UseStore(folder.last());
     REQUIRE(EditLecture(workspace, {views::EditLecture::Kind::kNew}).ok());
     for (std::size_t i = 0; i < 103; ++i) {
-        workspace.Apply(ScriptOf("cluster 3").script.lines[0].command);
+        workspace.Apply(views::NewSandbox{});
         workspace.Apply(views::RunCommandText{"put run " + std::to_string(i) + "th"});
         workspace.Flush();
     }
@@ -177,7 +177,7 @@ class User {
     void MakeRun() {
         const std::string line = "put k v" + std::to_string(values_.size()) + "v";
         if (!workspace_->run().narration().allows_side_run || workspace_->origin() != nullptr)
-            workspace_->Apply(ScriptOf("cluster 3 simple").script.lines[0].command);
+            workspace_->Apply(views::NewSandbox{});
         Type(line);
         values_.push_back(line);
     }

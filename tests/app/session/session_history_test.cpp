@@ -85,7 +85,7 @@ TEST_CASE("session: after every jump the story is the one that was told on the w
 }
 
 TEST_CASE("session: what the story has forgotten, and what comes again, is found in history") {
-    session::Workspace workspace = Playing("seed 4\nload 500/s\n");
+    session::Workspace workspace = Playing("seed 4\nset inflight 0\nload 500/s\n");
     PlayFor(workspace, 6 * kSecond);
     const raft::sim::EventId last = workspace.saved_run().cluster().last_event();
     REQUIRE(last > 80'000);
@@ -126,7 +126,7 @@ TEST_CASE("session: acting in the past begins a branch, where the script goes on
 
 TEST_CASE("session: going to the past and back in the middle of a script changes nothing") {
     const char* const script =
-        "seed 9\nrun until leader\nput x 1\nstep 7\nrun until S1 commit 2 within 5s\n"
+        "seed 9\nrun until leader\nput x 1\nstep 7\nrun until S1 commit 1 within 5s\n"
         "crash S1\nstep message 3\nrun 100ms\nput x 2\nrun 10s\n";
     session::Workspace straight = Playing(script);
     PlayFor(straight, kSecond);
@@ -450,7 +450,7 @@ TEST_CASE("session: who reads on where nothing is told changes nothing") {
 TEST_CASE("session: a new cluster and the run that it replaced each have their own undo") {
     session::Workspace workspace = PlayedToEnd("cluster 5\nrun 100ms\n");
     Type(workspace, "crash S5");
-    Type(workspace, "cluster 3 simple");
+    Type(workspace, "cluster 3");
     Type(workspace, "crash S1");
     Type(workspace, "undo");
     CHECK(workspace.undo_text().empty());

@@ -19,8 +19,8 @@ namespace views = render::views;
 
 namespace {
 
-// How much happens that nobody simulates it between two pictures.
-constexpr const char* kHeavy = "seed 2\ncluster 5\nload 1000/s\n";
+// Too much work for one frame: with pipelining, each write has its own messages.
+constexpr const char* kHeavy = "seed 2\ncluster 5 extended\nload 1000/s\n";
 
 void Type(session::Workspace& workspace, const std::string& text) {
     workspace.Apply(views::RunCommandText{text});
@@ -74,7 +74,7 @@ TEST_CASE(
     "session: a long session is lived again while one looks on, or not at all when cancelled") {
     const auto path = std::filesystem::temp_directory_path() / "raftarium-long-work-test.raft";
     {
-        session::Workspace long_one(ScriptOf("cluster 7\nload 200/s\n"));
+        session::Workspace long_one(ScriptOf("cluster 7 extended\nload 200/s\n"));
         long_one.run().document().SkipTo(120 * raft::sim::kSecond);
         std::ofstream(path, std::ios::binary) << session::SessionText(long_one.run());
     }
@@ -187,7 +187,7 @@ TEST_CASE("session: no text of ours lets anybody wait") {
 }
 
 TEST_CASE("session: under a heavy load a picture brings only so much, and time waits") {
-    session::Workspace workspace(ScriptOf("cluster 9\nload 100000/s\n"));
+    session::Workspace workspace(ScriptOf("cluster 9 extended\nload 100000/s\n"));
     workspace.run().document().SetSpeed(raft::sim::kSpeedMax);
     workspace.run().document().Play();
     for (int i = 0; i < 5; ++i) {

@@ -173,6 +173,8 @@ TEST_CASE("session: stepping to the next message, role, commit or term stops rig
     CHECK(workspace.run().cluster().delivered_count() == 0);
     CHECK(step_to(raft::sim::StepUnit::kMessage));
     CHECK(workspace.run().cluster().delivered_count() == 1);
+    for (const char* line : {"run until leader", "put x 1"})
+        workspace.Apply(views::RunCommandText{line});
     CHECK(step_to(raft::sim::StepUnit::kCommit));
     REQUIRE(workspace.run().cluster().leader().has_value());
     CHECK(workspace.run()

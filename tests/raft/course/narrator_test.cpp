@@ -29,7 +29,7 @@ sim::Command CommandOf(const std::string& line) {
 // A student in a lesson on five servers that S1 leads.
 struct Student {
     explicit Student(const std::string& pages)
-        : script(ScriptOf("cluster 5\nset noop off\ntimeout S1\nrun 50ms\n" + pages)) {
+        : script(ScriptOf("cluster 5\ntimeout S1\nrun 50ms\n" + pages)) {
         Next();
     }
     Narrator::Run run() { return {history, runner}; }
@@ -64,7 +64,7 @@ constexpr const char* kWhoCanWin =
     "choice \"S3\" right\nsay \"S1 and S3.\" main\n";
 
 constexpr const char* kFewServers =
-    "crash S2\ncrash S3\ncrash S4\ncrash S5\nput x 7 to S1 no-session\nrun 20ms\n"
+    "crash S2\ncrash S3\ncrash S4\ncrash S5\nput x 7 to S1\nrun 20ms\n"
     "say \"The write waits.\"\n"
     "task \"Commit it.\" until answered \"put x 7\" and running at-most 3 without S5\n"
     "hint \"Restart.\"\nrestart S2\nrestart S3\nrun until answered\ndone\n";

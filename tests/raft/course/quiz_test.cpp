@@ -13,6 +13,7 @@
 #include <vector>
 
 #include "raft/base/random.h"
+#include "tests/raft/sim/extended_cluster.h"
 #include "tests/raft/sim/helpers.h"
 #include "tests/seeds.h"
 
@@ -259,9 +260,10 @@ struct Seen {
 class Run {
   public:
     explicit Run(std::uint64_t seed) : random_(seed) {
-        Do(cluster_, {"seed " + Text(seed), "cluster " + Text(In(3, 5)), "set reorder on",
-                      "set latency 1ms..20ms", "set duplicate 10%", "set loss 3%",
-                      "set heartbeat 30ms", "set max-entries " + Text(In(1, 3))});
+        Do(cluster_,
+           {"seed " + Text(seed), "cluster " + Text(In(3, 5)) + (seed % 4 == 0 ? "" : " extended"),
+            "set reorder on", "set latency 1ms..20ms", "set duplicate 10%", "set loss 3%",
+            "set heartbeat 30ms", "set max-entries " + Text(In(1, 3))});
         if (In(0, 3) == 0) Do(cluster_, {"set snapshot-every 4"});
         if (In(0, 3) == 0) Do(cluster_, {"set prevote on"});
         if (In(0, 3) == 0) Do(cluster_, {"set checkquorum on"});
@@ -329,7 +331,7 @@ class Run {
     }
 
     Rng random_;
-    Cluster cluster_{};
+    Cluster cluster_ = ExtendedCluster();
 };
 
 // ---- The lessons ----
@@ -380,7 +382,7 @@ class Played {
 
   private:
     NodeId self_;
-    Cluster cluster_{};
+    Cluster cluster_ = ExtendedCluster();
     std::vector<course::Question> last_{};
 };
 
@@ -412,7 +414,7 @@ TEST_CASE("quiz: the correct answers agree with the paper in random runs") {
 TEST_CASE("lesson 9: six requests for a vote, and what each does to the timer") {
     Played lesson(
         kS2,
-        {"cluster 5", "set noop off", "set election-timeout 700ms..900ms", "set latency 10ms",
+        {"cluster 5", "set election-timeout 700ms..900ms", "set latency 10ms",
          "given S1 term 8 log [1:a=1 1:b=1 2:c=1 2:d=1 2:e=1]",
          "given S2 term 4 log [1:a=1 1:b=1 3:c=2]", "given S3 term 4 log [1:a=1 1:b=1 3:c=2 3:d=2]",
          "given S4 term 4 log [1:a=1 1:b=1 3:c=2 3:d=2]", "given S5 term 7 log [1:a=1 1:b=1 3:c=2]",
@@ -449,8 +451,8 @@ TEST_CASE("lesson 9: six requests for a vote, and what each does to the timer") 
                                  "It is reset"}});
 }
 
-TEST_CASE("lesson 6: a rejected heartbeat, conflicting entries and a delayed duplicate") {
-    Played lesson(kS2, {"seed 8", "cluster 3", "set noop off", "set election-timeout 20s..30s",
+TEST_CASE("quiz: a rejected heartbeat, conflicting entries and a delayed duplicate") {
+    Played lesson(kS2, {"seed 8", "cluster 3", "set backoff fast", "set election-timeout 20s..30s",
                         "set heartbeat 10s", "set latency 10ms", "set reorder on",
                         "given S1 term 5 vote S1 role leader log [1:a=1 1:b=1 3:c=3 3:d=3]",
                         "given S2 term 5 vote S1 log [1:a=1 1:b=1 2:c=2 2:d=2 2:e=2]",
@@ -472,7 +474,7 @@ TEST_CASE("lesson 6: a rejected heartbeat, conflicting entries and a delayed dup
           "Entry 3 is the first that conflicts with the leader's, so it is deleted with all "
           "entries after it.");
     // Between a plain append and a plain heartbeat, about which there is nothing to ask.
-    lesson.Then("put e 5 to S1 no-session");
+    lesson.Then("put e 5 to S1");
     CHECK(lesson.Run(80 * kMillisecond) == Answers{{}, {"[1:a=1 1:b=1 3:c=3 3:d=3 5:e=5]"}});
     CHECK(lesson.Wrong(0) ==
           Texts{"[1:a=1 1:b=1 3:c=3 3:d=3 5:e=5 3:c=3 3:d=3]", "[1:a=1 1:b=1 3:c=3 3:d=3]"});
@@ -484,8 +486,8 @@ TEST_CASE("lesson 6: a rejected heartbeat, conflicting entries and a delayed dup
 
 TEST_CASE("quiz: five messages and the commitIndex after each") {
     Played lesson(
-        kS3, {"cluster 3", "set election-timeout 20s..30s", "set noop off", "set latency 10ms",
-              "set heartbeat 200ms", "set max-entries 1",
+        kS3, {"cluster 3", "set backoff fast", "set inflight 0", "set election-timeout 20s..30s",
+              "set latency 10ms", "set heartbeat 200ms", "set max-entries 1",
               // NOLINTNEXTLINE(bugprone-suspicious-missing-comma)
               "given S1 term 4 vote S1 role leader log [1:a=1 1:b=2 3:c=3 3:d=4 3:e=5] "
               "commit 4",
@@ -506,7 +508,7 @@ TEST_CASE("quiz: five messages and the commitIndex after each") {
     CHECK(lesson.Wrong(0) == Texts{"Up to entry 5"});
 }
 
-TEST_CASE("quiz: a long log is abbreviated, and a deferred append is not asked about") {
+TEST_CASE("quiz: a long log is abbreviated, and an append from below commitIndex is asked about") {
     Cluster cluster = ManualCluster(3);
     const std::string given = "given S2 term 2 log [1:a=1 1:b=1 1:c=1 1:d=1 1:e=1 1:f=1 1:g=1]";
     Do(cluster, {given + " commit 4", "given S3 term 2 log [1:a=1 1:b=1] commit 2",
@@ -524,7 +526,7 @@ TEST_CASE("quiz: a long log is abbreviated, and a deferred append is not asked a
     CHECK(answer(0) == "[… 1:e=1 2:x=1]");
     CHECK(answer(1) == "[… 1:c=1 1:d=1 1:e=1 1:f=1 1:g=1]");
     CHECK(answer(2) == "");  // Too long to be compared.
-    CHECK(course::QuizAbout(cluster, flights[3]->id).empty());
+    CHECK(answer(3) == "[1:a=1 1:b=1 1:c=1]");
 }
 
 TEST_CASE("quiz: there is none if the message does not arrive or a bug is injected") {
@@ -543,13 +545,13 @@ TEST_CASE("quiz: there is none if the message does not arrive or a bug is inject
     CHECK(course::QuizAbout(cluster, id).empty());
 
     // The message is in flight, but will be lost.
-    Cluster lossy;
+    Cluster lossy = ExtendedCluster();
     Do(lossy, {"set loss 100%", "timeout S1", "run 2ms"});
     REQUIRE_FALSE(lossy.network().empty());
     CHECK(course::QuizAbout(lossy, lossy.network().InFlight().front()->id).empty());
 
     // A learner has no vote to give.
-    Cluster learners;
+    Cluster learners = ExtendedCluster();
     Do(learners, {"cluster 3 learners 1", "inject RequestVote S1 -> S4 term=5"});
     CHECK(course::QuizAbout(learners, learners.network().InFlight().front()->id).empty());
 }

@@ -16,6 +16,7 @@
 #include "raft/sim/events/translator.h"
 #include "raft/sim/script/history_commands.h"
 #include "raft/sim/script/script.h"
+#include "tests/raft/sim/extended_cluster.h"
 #include "tests/seeds.h"
 
 namespace raft::json_trace::json_trace_test {
@@ -56,7 +57,7 @@ std::string VerdictOf(const std::string& text) {
 sim::Cluster Played(const std::string& text) {
     const auto script = sim::ParseScript(ScriptOfJsonTrace(text));
     REQUIRE_MESSAGE(std::holds_alternative<sim::Script>(script), text);
-    sim::Cluster cluster;
+    sim::Cluster cluster = sim::ExtendedCluster();
     for (const auto& line : std::get<sim::Script>(script).lines) {
         if (!line.command.Is<sim::SetBookmark>())
             REQUIRE_MESSAGE(cluster.Do(line.command).ok(), Print(line.command));

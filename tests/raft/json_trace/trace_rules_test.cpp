@@ -74,7 +74,8 @@ class Recording {
   public:
     Recording(std::uint64_t seed, const std::string& bug) : rng_(seed) {
         const std::string size = seed % 3 == 0 ? "5" : "3";
-        sim::DoAll(cluster_, "cluster " + size + "; seed " + std::to_string(seed) +
+        sim::DoAll(cluster_, "cluster " + size + (seed % 4 == 0 ? "" : " extended") + "; seed " +
+                                 std::to_string(seed) +
                                  "; set latency 2ms..12ms; set client-sessions off; set "
                                  "client-retry off; hold election timers");
         for (const char* const option :

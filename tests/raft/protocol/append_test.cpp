@@ -157,15 +157,24 @@ TEST_CASE("append: a request with a stale term is rejected with the current term
     CHECK_FALSE(server.node.leader().has_value());
 }
 
-TEST_CASE("append: a prevLogIndex below commitIndex is acknowledged at commitIndex") {
+TEST_CASE("append: a prevLogIndex within the snapshot is acknowledged at commitIndex") {
+    Server server = FollowerWith({1, 4, 4, 4}, 3);
+    server.Compact();
+
+    server.Step(Append(kFromLeader, {.prev = {1, 1}, .entries = {4}, .commit = 4}));
+
+    CHECK(JudgementOf(server).verdict == AppendVerdict::kBelowSnapshot);
+    CHECK(ReplyOf(server).match_index == 3);
+}
+
+TEST_CASE("append: committed entries are not replaced") {
     Server server = FollowerWith({1, 4, 4, 4}, 3);
 
     // These entries conflict with committed ones, which only a buggy leader could send.
     server.Step(Append(kFromLeader, {.prev = {1, 1}, .entries = {5, 5, 5}, .commit = 4}));
 
-    CHECK(JudgementOf(server).verdict == AppendVerdict::kBelowCommit);
-    CHECK(ReplyOf(server).success);
-    CHECK(ReplyOf(server).match_index == 3);
+    CHECK(JudgementOf(server).verdict == AppendVerdict::kReplacesCommitted);
+    CHECK(server.out.empty());
     CHECK(TermsOf(server.node.log()) == Terms{1, 4, 4, 4});
     CHECK(server.node.commit_index() == 3);
 }

@@ -15,7 +15,7 @@ namespace raft::bugs_test {
 namespace {
 
 NodeOptions With(Bug bug, bool buggy) {
-    NodeOptions options;
+    NodeOptions options = Extended();
     options.election_timeout_min = 1000;
     options.election_timeout_max = 2000;
     options.heartbeat_interval = 100'000;

@@ -11,9 +11,9 @@ namespace {
 
 // S1 leads term 1, alone or with others; its whole log, one entry, is committed.
 Server LeaderOf(std::shared_ptr<const Configuration> configuration) {
-    return Server({.options = {.election_timeout_min = 100,
-                               .election_timeout_max = 200,
-                               .heartbeat_interval = 1'000'000},
+    return Server({.options = Extended({.election_timeout_min = 100,
+                                        .election_timeout_max = 200,
+                                        .heartbeat_interval = 1'000'000}),
                    .log = {1},
                    .term = 1,
                    .commit = 1,
@@ -227,7 +227,7 @@ TEST_CASE("catch up: a leader outside its own configuration can add itself") {
 }
 
 TEST_CASE("catch up: a server added to a running cluster ends up with the log and a vote") {
-    Network network(3, {}, 1);
+    Network network(3, Extended(), 1);
     network.Elect(S1);
     for (const char* value : {"1", "2", "3"}) network.Propose(S1, "x", value);
 
@@ -248,9 +248,9 @@ TEST_CASE("catch up: a server added to a running cluster ends up with the log an
 TEST_CASE("catch up: a silent learner that has the whole log is not reported as caught up") {
     for (const Micros silence : {3 * kSecond, 5 * kSecond}) {
         // The election timeout is longer than either silence, as in MongoDB.
-        Server server({.options = {.election_timeout_min = 10 * kSecond,
-                                   .election_timeout_max = 11 * kSecond,
-                                   .heartbeat_interval = 2 * kSecond},
+        Server server({.options = Extended({.election_timeout_min = 10 * kSecond,
+                                            .election_timeout_max = 11 * kSecond,
+                                            .heartbeat_interval = 2 * kSecond}),
                        .log = {1},
                        .commit = 1,
                        .role = Role::kLeader,

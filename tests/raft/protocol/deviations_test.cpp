@@ -9,10 +9,10 @@ namespace raft::deviations_test {
 
 namespace {
 
-constexpr NodeOptions kPaper{.election_timeout_min = 100,
-                             .election_timeout_max = 100,
-                             .heartbeat_interval = 10'000,
-                             .check_quorum = true};
+constexpr NodeOptions kPaper = Extended({.election_timeout_min = 100,
+                                         .election_timeout_max = 100,
+                                         .heartbeat_interval = 10'000,
+                                         .check_quorum = true});
 
 template <class Value>
 Server With(Value NodeOptions::*option, Value value, Role role = Role::kFollower) {

@@ -12,12 +12,12 @@ namespace raft::follower_lease_test {
 namespace {
 
 NodeOptions Leasing() {
-    return {.election_timeout_min = 1000,
-            .election_timeout_max = 1000,
-            .heartbeat_interval = 100,
-            .check_quorum = true,
-            .follower_lease_duration = 400,
-            .clock_drift_bound = 1'250'000};
+    return Extended({.election_timeout_min = 1000,
+                     .election_timeout_max = 1000,
+                     .heartbeat_interval = 100,
+                     .check_quorum = true,
+                     .follower_lease_duration = 400,
+                     .clock_drift_bound = 1'250'000});
 }
 
 // S1 of `servers` leads term 1, and has committed all of its log.
@@ -298,7 +298,7 @@ TEST_CASE("follower lease: is accepted with a heartbeat whose prevLogIndex is be
 
     server.Step(Grant(400, 1000));
 
-    CHECK(server.Events<AppendJudged>().at(0).verdict == AppendVerdict::kBelowCommit);
+    CHECK(server.Events<AppendJudged>().at(0).verdict == AppendVerdict::kAccepted);
     CHECK(server.node.LeaseLeft() == Micros{400});
 }
 

@@ -26,7 +26,7 @@ namespace raft {
 struct ServerSetup {
     NodeId id = S1;
     std::uint32_t servers = 5;
-    NodeOptions options{};
+    NodeOptions options = Extended();
     Terms log{};
     Term term = 0;
     std::optional<NodeId> vote{};
@@ -249,7 +249,7 @@ class Server {
 class Network {
   public:
     // The first `servers` are voters. They are followed by `spare` servers without a configuration.
-    explicit Network(std::uint32_t servers, const NodeOptions& options = {},
+    explicit Network(std::uint32_t servers, const NodeOptions& options = Extended(),
                      std::uint32_t spare = 0) {
         const auto nobody = std::make_shared<const Configuration>();
         for (std::uint32_t n = 1; n <= servers + spare; ++n) {

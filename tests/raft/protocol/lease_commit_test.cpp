@@ -12,12 +12,12 @@ namespace raft::lease_commit_test {
 namespace {
 
 NodeOptions Leasing() {
-    return {.election_timeout_min = 1000,
-            .election_timeout_max = 1000,
-            .heartbeat_interval = 100'000,
-            .check_quorum = true,
-            .follower_lease_duration = 400,
-            .clock_drift_bound = 1'250'000};
+    return Extended({.election_timeout_min = 1000,
+                     .election_timeout_max = 1000,
+                     .heartbeat_interval = 100'000,
+                     .check_quorum = true,
+                     .follower_lease_duration = 400,
+                     .clock_drift_bound = 1'250'000});
 }
 
 void Confirms(Server& server, NodeId id, Index match) {

@@ -11,11 +11,11 @@ namespace raft::lease_test {
 namespace {
 
 NodeOptions Leasing() {
-    return {.election_timeout_min = 1000,
-            .election_timeout_max = 1000,
-            .heartbeat_interval = 100'000,
-            .check_quorum = true,
-            .clock_drift_bound = 1'250'000};
+    return Extended({.election_timeout_min = 1000,
+                     .election_timeout_max = 1000,
+                     .heartbeat_interval = 100'000,
+                     .check_quorum = true,
+                     .clock_drift_bound = 1'250'000});
 }
 
 // S1 leads term 1 and has committed all of its log.

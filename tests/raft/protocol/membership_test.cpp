@@ -11,10 +11,10 @@ namespace raft::membership_test {
 namespace {
 
 NodeOptions Changing(Membership membership = Membership::kJoint) {
-    return {.election_timeout_min = 100,
-            .election_timeout_max = 100,
-            .heartbeat_interval = 10'000,
-            .membership_method = membership};
+    return Extended({.election_timeout_min = 100,
+                     .election_timeout_max = 100,
+                     .heartbeat_interval = 10'000,
+                     .membership_method = membership});
 }
 
 // S1 leads term 1; its whole log, one entry, is committed.

@@ -10,7 +10,7 @@ namespace raft::reads_test {
 namespace {
 
 NodeOptions Quiet() {
-    return {.heartbeat_interval = 100 * kSecond};
+    return Extended({.heartbeat_interval = 100 * kSecond});
 }
 
 // S1 leads term 1 and has committed its first entry.

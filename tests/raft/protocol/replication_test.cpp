@@ -11,7 +11,7 @@ namespace raft::replication_test {
 namespace {
 
 // S1, elected in a term above all of its log by the votes of S2 and S3.
-Server Elected(const Terms& log, const NodeOptions& options = {}) {
+Server Elected(const Terms& log, const NodeOptions& options = Extended()) {
     Server server({.options = options, .log = log});
     server.Campaign();
     for (const NodeId voter : {S2, S3}) {
@@ -34,7 +34,7 @@ ProgressReason ReasonOf(const Server& server) {
 }
 
 // Returns a leader in term 9 that is still probing: nextIndex is just after its last entry.
-Server Probing(const Terms& log, const NodeOptions& options = {}) {
+Server Probing(const Terms& log, const NodeOptions& options = Extended()) {
     return Server({.options = options, .log = log, .term = 9, .role = Role::kLeader});
 }
 
@@ -64,7 +64,7 @@ TEST_CASE("new leader: its first request to each follower carries the no-op") {
 }
 
 TEST_CASE("new leader: without the no-op it begins with a heartbeat") {
-    const Server server = Elected({1, 1}, {.append_noop = false});
+    const Server server = Elected({1, 1}, {.max_inflight = 0});
 
     CHECK(server.node.log().last_index() == 2);
     REQUIRE(server.out.size() == 4);
@@ -84,7 +84,7 @@ TEST_CASE("no-op: once it is committed, what came before it is committed too") {
 }
 
 TEST_CASE("commit: entries of earlier terms are not committed by counting replicas") {
-    Server server = Elected({1, 1}, {.append_noop = false});
+    Server server = Elected({1, 1}, {.max_inflight = 0});
     REQUIRE(server.node.current_term() == 2);
 
     for (const NodeId follower : {S2, S3, S4, S5}) server.Step(Accept({follower, S1, 2}, 2));
@@ -98,7 +98,7 @@ TEST_CASE("commit: entries of earlier terms are not committed by counting replic
 }
 
 TEST_CASE("commit: a held-back commit is reported once per index") {
-    Server server = Elected({1, 1}, {.append_noop = false});
+    Server server = Elected({1, 1}, {.max_inflight = 0});
     server.Step(Accept({S2, S1, 2}, 2));
     server.Step(Accept({S3, S1, 2}, 2));
     REQUIRE(server.Events<CommitHeldBack>().size() == 1);
@@ -160,7 +160,7 @@ TEST_CASE("proposal: is appended in the leader's term and sent immediately") {
 }
 
 TEST_CASE("heartbeat: is sent to all followers every interval, with prevLogIndex = nextIndex - 1") {
-    Server server = Elected({}, {.heartbeat_interval = 50});
+    Server server = Elected({}, Extended({.heartbeat_interval = 50}));
     server.Step(Accept({S2, S1, 1}, 1));
 
     server.Tick(49);
@@ -201,7 +201,10 @@ TEST_CASE("heartbeat: a reply ends a lost probe, even if matchIndex does not adv
 }
 
 TEST_CASE("limits: max_entries bounds a request, and inflight bounds unacknowledged requests") {
-    Server server = Elected({1, 1, 1, 1, 1}, {.max_entries_per_append = 2, .max_inflight = 2});
+    Server server = Elected({1, 1, 1, 1, 1}, {.append_noop = true,
+                                              .backoff = Backoff::kFast,
+                                              .max_entries_per_append = 2,
+                                              .max_inflight = 2});
 
     server.Step(Reject({S2, S1, 2}, {.prev_index = 5, .conflict_index = 1}));
     REQUIRE(SentTo(server, S2).size() == 1);
@@ -219,7 +222,7 @@ TEST_CASE("limits: max_entries bounds a request, and inflight bounds unacknowled
 }
 
 TEST_CASE("no pipelining: nextIndex advances on success, and only then are more entries sent") {
-    Server server = Elected({1}, {.max_inflight = 1});
+    Server server = Elected({1}, {.append_noop = true});
     server.Step(Accept({S2, S1, 2}, 2));
 
     server.Propose(Put("x", "1"));
@@ -236,8 +239,8 @@ TEST_CASE("no pipelining: nextIndex advances on success, and only then are more 
     CHECK(SentTo(server, S2)[0].prev_log.index == 3);
 }
 
-TEST_CASE("no pipelining: each heartbeat repeats the unacknowledged request") {
-    Server server = Elected({1}, {.max_inflight = 1});
+TEST_CASE("no pipelining: each heartbeat sends all unacknowledged entries") {
+    Server server = Elected({1}, {.append_noop = true});
     server.Step(Accept({S2, S1, 2}, 2));
     server.Step(Accept({S3, S1, 2}, 2));
     server.Propose(Put("x", "1"));
@@ -247,11 +250,11 @@ TEST_CASE("no pipelining: each heartbeat repeats the unacknowledged request") {
         server.Heartbeat();
         REQUIRE(SentTo(server, S2).size() == 1);
         CHECK(SentTo(server, S2)[0].prev_log.index == 2);
-        CHECK(SentTo(server, S2)[0].entries.size() == 1);
+        CHECK(SentTo(server, S2)[0].entries.size() == 2);
         CHECK(SentTo(server, S2)[0].leader_commit == server.node.commit_index());
         // S4 has not even acknowledged the no-op.
         CHECK(SentTo(server, S4).at(0).prev_log.index == 1);
-        CHECK(SentTo(server, S4).at(0).entries.size() == 1);
+        CHECK(SentTo(server, S4).at(0).entries.size() == 3);
     }
 
     server.Step(Accept({S2, S1, 2}, 3));
@@ -261,7 +264,7 @@ TEST_CASE("no pipelining: each heartbeat repeats the unacknowledged request") {
 }
 
 TEST_CASE("no pipelining: a rejection is retried at once, and its duplicate is ignored") {
-    Server server = Elected({1, 1, 1}, {.backoff = Backoff::kNaive, .max_inflight = 1});
+    Server server = Elected({1, 1, 1}, {.append_noop = true});
     const Message rejection = Reject({S2, S1, 2}, {.prev_index = 3, .conflict_index = 1});
 
     server.Step(rejection);
@@ -272,10 +275,10 @@ TEST_CASE("no pipelining: a rejection is retried at once, and its duplicate is i
 }
 
 TEST_CASE("no pipelining: a lost request is still repeated after pipelining is turned on") {
-    Server server = Elected({1}, {.max_inflight = 1});
+    Server server = Elected({1}, {.append_noop = true});
     server.Step(Accept({S2, S1, 2}, 2));
     server.Propose(Put("x", "1"));
-    server.node.SetOptions({});
+    server.node.SetOptions(Extended());
 
     for (int i = 0; i < 2; ++i) {
         server.Heartbeat();
@@ -504,7 +507,7 @@ TEST_CASE("lost disk: a lost replica does not count toward the majority") {
 TEST_CASE("lost disk: a wiped follower is restored from the log or from a snapshot") {
     for (const bool compacted : {false, true}) {
         CAPTURE(compacted);
-        Network network(3, {});
+        Network network(3, Extended());
         network.Elect(S1);
         for (const char* key : {"a", "b", "c"}) network.Propose(S1, key, "1");
         if (compacted) network[S1].Compact();

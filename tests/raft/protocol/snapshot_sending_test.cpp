@@ -10,12 +10,13 @@ namespace {
 
 // S1 leads term 1 with five entries, the first three of them compacted; its machine holds k1 to k3.
 Server CompactedLeader(std::uint32_t chunk = 0) {
-    Server server({.servers = 3,
-                   .options = {.heartbeat_interval = 100 * kSecond, .snapshot_chunk_size = chunk},
-                   .log = {1, 1, 1},
-                   .term = 1,
-                   .commit = 3,
-                   .role = Role::kLeader});
+    Server server(
+        {.servers = 3,
+         .options = Extended({.heartbeat_interval = 100 * kSecond, .snapshot_chunk_size = chunk}),
+         .log = {1, 1, 1},
+         .term = 1,
+         .commit = 3,
+         .role = Role::kLeader});
     server.Compact();
     server.Propose(Put("x", "1"));
     server.Propose(Put("x", "2"));
@@ -237,7 +238,7 @@ TEST_CASE("snapshot: commits continue after it is installed") {
 }
 
 TEST_CASE("snapshot: a server that was partitioned during compaction catches up in chunks") {
-    Network network(3, {.snapshot_chunk_size = 3});
+    Network network(3, Extended({.snapshot_chunk_size = 3}));
     network.Elect(S1);
     network.cut_off = {S3};
     for (const char* key : {"a", "b", "c"}) network.Propose(S1, key, "1");

@@ -10,7 +10,8 @@ namespace raft::transfer_test {
 namespace {
 
 NodeOptions TransferOptions() {
-    return {.election_timeout_min = 100, .election_timeout_max = 100, .heartbeat_interval = 10'000};
+    return Extended(
+        {.election_timeout_min = 100, .election_timeout_max = 100, .heartbeat_interval = 10'000});
 }
 
 // S1 of three leads term 1; all of its log is committed, and S2 is known to have it.

@@ -54,6 +54,7 @@ inline std::vector<std::string> CommandGenerator::SetUp() {
         servers_ = voters + learners;
         lines.push_back("cluster " + std::to_string(voters));
         if (learners > 0) lines.back() += " learners 1";
+        if (voters % 2 == 1) lines.back() += " extended";
         // Event ids continue from the previous cluster.
         if (lines.size() == 1 && draw_.Maybe()) lines.push_back("seed " + Number(1, 9));
     }

@@ -113,7 +113,7 @@ inline std::string Trace(const Cluster& cluster) {
 
 // Returns a cluster with manual clocks and manual message delivery.
 inline Cluster ManualCluster(std::uint32_t voters) {
-    ClusterOptions options;
+    ClusterOptions options = ExtendedOptions();
     options.clock_mode = DriveMode::kManual;
     options.delivery_mode = DriveMode::kManual;
     return Cluster({.voter_count = voters, .learner_count = 0, .spare_count = 0}, 1, options);

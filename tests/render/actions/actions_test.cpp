@@ -38,7 +38,7 @@ struct ActionFixture : HeadlessScreen {
         : HeadlessScreen(size) {
         Play(
             "cluster 5\nset election-timeout 20s..30s\ntimeout S1\nrun until leader S1\n"
-            "run 100ms\ncut S2 S5\nput x 1 no-session\nrun 1ms\n");
+            "run 100ms\ncut S2 S5\nput x 1\nrun 1ms\n");
         app_state.script_path_or_id = "figure-8";
         app_state.has_web_address = true;
         app_state.undo_text = app_state.redo_text = _("A bookmark was set.");

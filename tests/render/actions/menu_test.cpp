@@ -1,4 +1,4 @@
-// Tests the action bar and the menus: targets, reasons, and the sandbox's simple client behavior.
+// Tests the action bar and the menus: targets, reasons, and the sandbox's client behavior.
 #include <doctest/doctest.h>
 
 #include <algorithm>
@@ -22,6 +22,9 @@ namespace {
 constexpr Rect kWholeScreen{{0, 0}, {1280, 720}};
 constexpr Target kCluster{TargetKind::kRing, 0, 0};
 
+// Until a leader has committed an entry, a membership change waits for a no-op.
+constexpr const char* kFirstWrite = "put x 1\nrun 100ms\n";
+
 constexpr Target Server(std::uint64_t slot) {
     return {TargetKind::kServer, slot, 0};
 }
@@ -38,7 +41,7 @@ void Open(HeadlessScreen& screen, const Target& target, MenuPage page = MenuPage
 // A sandbox in which S1 leads.
 struct Sandbox : HeadlessScreen {
     explicit Sandbox(Vec2 size = {1280, 720}) : HeadlessScreen(size) {
-        Play("cluster 5 simple\ntimeout S1\nrun until leader S1\nrun 100ms\n");
+        Play("cluster 5\ntimeout S1\nrun until leader S1\nrun 100ms\n");
         Frame();
     }
     // Executes the commands among `intents`, and returns their text.
@@ -92,9 +95,9 @@ TEST_CASE("sandbox: a write goes to the newest leader, and waits at an isolated 
     box.Play("run 1s\n");
     CHECK(box.Request(0).waiting());
     CHECK(box.Request(1).status == raft::sim::RequestStatus::kDone);
-    // Two no-op entries and one write: no session entry, and no copy of the first write.
+    // One write: no session entry, and no copy of the first write.
     const raft::sim::Cluster& cluster = box.history.cluster();
-    CHECK(cluster.server(*cluster.leader()).node().log().last_index() == 3);
+    CHECK(cluster.server(*cluster.leader()).node().log().last_index() == 1);
 
     box.ui.selected_target = Server(0);
     CHECK(box.Key(ImGuiKey_R) == "get x from S1 as C2");
@@ -108,7 +111,7 @@ TEST_CASE("sandbox: a write goes to the newest leader, and waits at an isolated 
     CHECK(box.Request(3).is_stale);
 }
 
-TEST_CASE("sandbox: retries and sessions are off only if asked, also for typed commands") {
+TEST_CASE("sandbox: retries and sessions are on only if asked, also for typed commands") {
     const auto after = [](const std::string& setup) {
         HeadlessScreen screen;
         screen.Play(setup + "\ntimeout S1\nrun 100ms\nisolate S1\nput x 1\nrun 2s\n");
@@ -116,14 +119,17 @@ TEST_CASE("sandbox: retries and sessions are off only if asked, also for typed c
         return std::to_string(requests.size()) +
                (requests.front().waiting() ? " waiting" : " done");
     };
-    CHECK(after("cluster 5 simple") == "1 waiting");
-    CHECK(after("cluster 5 simple\nset client-retry on") == "1 done");
-    CHECK(after("cluster 5") == "2 done");
+    CHECK(after("cluster 5") == "1 waiting");
+    CHECK(after("cluster 5\nset client-retry on") == "1 done");
+    CHECK(after("cluster 5 extended") == "2 done");
 }
 
-TEST_CASE("sandbox: a saved script keeps the simple settings") {
-    const Sandbox box;
-    CHECK(std::ranges::count(ScriptTo(box.history, box.history.cursor()), "cluster 5 simple") == 1);
+TEST_CASE("sandbox: a saved script says whether its cluster is extended") {
+    Sandbox box;
+    CHECK(std::ranges::count(ScriptTo(box.history, box.history.cursor()), "cluster 5") == 1);
+    box.Play("cluster 5 extended\n");
+    CHECK(std::ranges::count(ScriptTo(box.history, box.history.cursor()), "cluster 5 extended") ==
+          1);
 }
 
 TEST_CASE("action bar: the main actions need no selection, on a desktop and on a phone") {
@@ -133,6 +139,9 @@ TEST_CASE("action bar: the main actions need no selection, on a desktop and on a
         CHECK(box.Button("###heal").empty());
         CHECK(box.Key(ImGuiKey_H).empty());
         CHECK(box.ui.toast_text == "No link is cut.");
+        CHECK(box.Button("###snapshot").empty());
+        CHECK(box.ui.toast_text == "There are no applied entries to compact.");
+        box.Play(kFirstWrite);
         CHECK(box.Button("###snapshot") == "snapshot S1");
         CHECK(box.Member("Add S6") == "add S6");
         CHECK(box.Button("###restart-server").empty());
@@ -161,7 +170,7 @@ TEST_CASE("action bar: Crash remains available while the selected server is down
 
 TEST_CASE("action bar: Propose works before the first election, and waits for the leader") {
     Sandbox box;
-    box.Play("cluster 5 simple\n");
+    box.Play("cluster 5\n");
     CHECK(box.Button("###propose") == "put x 1");
     box.Play("run 1ms\n");
     box.Frame();
@@ -240,9 +249,10 @@ TEST_CASE("caption: names a removed server from its first election until it is s
             CHECK(DisruptiveServer(box.history.cluster()) == NodeAt(2));
         }
         CHECK(box.Run(ClickItem(box, box.Layout().caption, {"###shut-down"})) == "stop S3");
-        box.Play("run 1s\ncrash S5\n");
-        box.Frame();
+        box.Play("run 1s\n");
         CHECK(box.history.cluster().leader());
+        box.Play("crash S5\n");
+        box.Frame();
         CHECK_FALSE(box.ShowsText("disrupt"));
         CHECK(box.Button("###restart-server") == "restart S5");
     }
@@ -283,6 +293,7 @@ TEST_CASE("menu: a server's rows keep their places while the cluster changes") {
     Sandbox box;
     Open(box, Server(1));
     const auto row = FindItem(box, kWholeScreen, {"Take a snapshot"});
+    box.Play(kFirstWrite);
     box.Play("crash S1\ncut S2 S3\ntimeout S2\nrun until leader S2\n");
     CHECK((row && FindItem(box, kWholeScreen, {"Take a snapshot"}) == row));
     CHECK(box.Row("Force an election timeout").empty());
@@ -326,6 +337,7 @@ TEST_CASE("action bar: a second click on Members closes its menu") {
 
 TEST_CASE("menu: groups are chosen by keyboard, for a partition and for joint consensus") {
     Sandbox box;
+    box.Play(kFirstWrite);
     Open(box, kCluster, MenuPage::kMembers);
     for (const ImGuiKey key : {ImGuiKey_2, ImGuiKey_7}) box.Press(key);
     CHECK(box.Key(ImGuiKey_Enter).empty());
@@ -347,8 +359,8 @@ TEST_CASE("menu: the palette finds partition and joint consensus") {
 }
 
 TEST_CASE("menu: in every state, each enabled row's command succeeds") {
-    const std::string led =
-        "cluster 3 learners 1 spare 1\ntimeout S1\nrun until leader S1\nrun 100ms\n";
+    const std::string led = "cluster 3 learners 1 spare 1\ntimeout S1\nrun until leader S1\n" +
+                            std::string(kFirstWrite);
     std::size_t commands = 0;
     for (const std::string state : {"", "crash S2\n", "crash S4\n", "pause S1\n", "pause S2\n",
                                     "crash S1\n", "isolate S1\n", "transfer S2\n", "remove S3\n",
@@ -441,8 +453,47 @@ TEST_CASE("options: the mouse sets the timers, the size and a bug, on a desktop 
         CHECK(drag("Minimum timeout", 400) == "set election-timeout 2s");
         CHECK(drag("Maximum timeout", -400) == "set election-timeout 25ms");
         CHECK(drag("Heartbeat interval", -400) == "set heartbeat 10ms");
-        CHECK(box.Run(box.Click(scroll_to("7"))) == "cluster 7 simple");
+        CHECK(box.Run(box.Click(scroll_to("7"))) ==
+              "cluster 7"
+              "set election-timeout 25ms"
+              "set heartbeat 10ms");
         CHECK(box.ui.IsOpen(Dialog::kOptions));
+    }
+}
+
+TEST_CASE("options: the label names the extensions that are on, or the profile") {
+    const auto label_after = [](const char* script) {
+        HeadlessScreen screen;
+        screen.Play(script);
+        const ProtocolLabel label = ProtocolLabelOf(screen.history.cluster().options());
+        return label.text.english() + " | " + label.short_text.english();
+    };
+    CHECK(label_after("cluster 5") == "Figure 2 | Figure 2");
+    CHECK(label_after("set latency 20ms\nset heartbeat 10ms\nset loss 5%") ==
+          "Figure 2 | Figure 2");
+    CHECK(label_after("set noop on") == "Figure 2 + no-op | Figure 2 + no-op");
+    CHECK(label_after("set prevote on\nset noop on") ==
+          "Figure 2 + no-op, pre-vote | Figure 2 + …");
+    CHECK(
+        label_after("cluster 5 extended") ==
+        "Figure 2 + no-op, disk delay, fast backoff, pipelining, sessions, retries | Figure 2 + …");
+    CHECK(label_after("set max-entries 1") == "Figure 2 + max-entries 1 | Figure 2 + …");
+    CHECK(label_after("like etcd") == "etcd 3.5.30 | etcd 3.5.30");
+    CHECK(label_after("like etcd\nset noop off") ==
+          "etcd 3.5.30, modified | etcd 3.5.30, modified");
+}
+
+TEST_CASE("options: the label opens the Protocol tab, on a desktop and a phone") {
+    for (const Vec2 size : {Vec2{1280, 720}, Vec2{390, 844}}) {
+        Sandbox box(size);
+        CHECK(box.ShowsText("Figure 2"));
+        const Vec2 label = FindItem(box, {{0, 0}, {size.x, 48}}, {"###protocol"}).value();
+        box.Click(label);
+        box.Frame();
+        CHECK(box.ui.IsOpen(Dialog::kOptions));
+        CHECK(box.ShowsText("Extensions of Figure 2"));
+        box.Click(label);
+        CHECK_FALSE(box.ui.IsOpen(Dialog::kOptions));
     }
 }
 
@@ -558,6 +609,7 @@ TEST_CASE("action bar: with a follower selected, Propose and Read both go to the
 
 TEST_CASE("action bar: a promotion that a leader change interrupted is explained and offered") {
     Sandbox box;
+    box.Play(kFirstWrite);
     box.Play("add S6\ncut S1 S6\n");
     box.Frame();
     CHECK(box.ShowsTextOnStage("Joining"));
@@ -572,6 +624,7 @@ TEST_CASE("action bar: a promotion that a leader change interrupted is explained
 
 TEST_CASE("ring: a server that is in no configuration is not called a follower") {
     Sandbox box;
+    box.Play(kFirstWrite);
     box.Play("add S6\ncrash S1\n");
     box.Frame();
     CHECK(box.ShowsTextOnStage("Non-member"));
@@ -579,11 +632,11 @@ TEST_CASE("ring: a server that is in no configuration is not called a follower")
 
 TEST_CASE("action bar: a change that cannot start yet waits, and the caption says why") {
     Sandbox box;
-    box.Play("cluster 5 simple\ntimeout S1\n");
+    box.Play("cluster 5\ntimeout S1\n");
     CHECK(box.Member("Add S6") == "add S6 when-ready");
     box.Frame();
     CHECK(box.ShowsTextOnStage("An election is under way."));
-    box.Play("run until leader S1\n");
+    box.Play("run until leader S1\nrun until log S1 [1]\n");
     box.Play("remove S2 when-ready\n");
     box.Frame();
     CHECK(box.ShowsText(
@@ -594,6 +647,7 @@ TEST_CASE("action bar: a change that cannot start yet waits, and the caption say
 
 TEST_CASE("action bar: Remove takes the selected server, or a crashed one, and the leader last") {
     Sandbox box;
+    box.Play(kFirstWrite);
     box.Play("crash S2\n");
     CHECK(box.Member("Remove S2") == "remove S2");
     box.ui.selected_target = Server(3);

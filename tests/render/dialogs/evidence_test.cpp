@@ -85,7 +85,7 @@ TEST_CASE("evidence: a stale read stays on the badge, which leads to it") {
 TEST_CASE("evidence: the badge reports an increment that was executed twice") {
     HeadlessScreen screen;
     screen.Play(
-        "cluster 3\nset client-sessions off\ntimeout S1\nrun 100ms\ncut S1 -> C1\nincrement n 1\n"
+        "cluster 3\nset client-retry on\ntimeout S1\nrun 100ms\ncut S1 -> C1\nincrement n 1\n"
         "run 100ms\nheal\nrun 1s\n");
     screen.Frame();
     CHECK(screen.ShowsText("Not linearizable"));

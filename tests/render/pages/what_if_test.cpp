@@ -28,7 +28,7 @@ void Finish(HeadlessScreen& screen) {
 TEST_CASE("what if: a read from a deposed leader shows in the second run only") {
     HeadlessScreen screen;
     screen.Play(
-        "cluster 3 simple\nset default-read leader\ntimeout S1\nrun 100ms\nput x 1\nrun 100ms\n"
+        "cluster 3\nset default-read leader\ntimeout S1\nrun 100ms\nput x 1\nrun 100ms\n"
         "isolate S1\nrun 1s\nput x 2\nrun 100ms\n");
     screen.ui.Open(Page::kWhatIf);
     screen.Frame();
@@ -47,7 +47,7 @@ TEST_CASE("what if: a read from a deposed leader shows in the second run only") 
 TEST_CASE("what if: waits for a prediction, and steps to each main event and back") {
     HeadlessScreen screen;
     screen.fonts = app::session::LoadFonts(1);
-    screen.Play("cluster 3 simple\ntimeout S1\nrun 100ms\n");
+    screen.Play("cluster 3\ntimeout S1\nrun 100ms\n");
     screen.ui.Open(Page::kWhatIf);
     screen.ui.is_screenshot = true;
     screen.Frame();
@@ -77,8 +77,7 @@ TEST_CASE("what if: waits for a prediction, and steps to each main event and bac
 TEST_CASE("what if: reports the writes that only one run has committed") {
     HeadlessScreen screen;
     screen.fonts = app::session::LoadFonts(1);
-    screen.Play(
-        "cluster 3 simple\ntimeout S1\nrun 100ms\nput y 5\nrun 100ms\nput x 7 to S1\nrun 100ms\n");
+    screen.Play("cluster 3\ntimeout S1\nrun 100ms\nput y 5\nrun 100ms\nput x 7 to S1\nrun 100ms\n");
     screen.ui.Open(Page::kWhatIf);
     screen.Frame();
     raft::sim::WhatIfRun& runs = *screen.app_state.what_if;
@@ -128,7 +127,7 @@ TEST_CASE("what if: playback stops when a branch reaches its limit") {
 TEST_CASE("what if: shows a verdict, injected bugs and configurations, but no old event") {
     HeadlessScreen screen;
     screen.fonts = app::session::LoadFonts(1);
-    screen.Play("cluster 3 simple\ntimeout S1\nrun 100ms\nadd S4\nrun 1s\nbreak forget-vote\n");
+    screen.Play("cluster 3\ntimeout S1\nrun 100ms\nadd S4\nrun 1s\nbreak forget-vote\n");
     screen.ui.Open(Page::kWhatIf);
     screen.Frame();
     screen.Frame();

@@ -48,7 +48,7 @@ void CheckOrder(HeadlessScreen& screen, const Rect& bar,
 TEST_CASE("top bar: two leaders of one term are not called safe") {
     HeadlessScreen screen;
     screen.Play(
-        "cluster 3\nbreak keep-leading\nset noop off\nset election-timeout 20s..30s\n"
+        "cluster 3\nbreak keep-leading\nset election-timeout 20s..30s\n"
         "timeout S1\nrun until leader S1\nrun 100ms\ncut S1 S3\ntimeout S2\n"
         "run until S1 term 2\ncut S1 S2\nrun until S2 leader within 1s\nexpect S1 leader\n");
     screen.Frame();
@@ -249,10 +249,9 @@ TEST_CASE("bars: the timeline marks the first violation, also before it has happ
                    shape.bounds.max.x < 550;
         });
     };
-    CHECK(
-        marks_after(
-            "cluster 5 simple\nhold election timers\nbreak commit-quorum-2\ntimeout S1\nrun 200ms\n"
-            "partition {S1 S3} {S2 S4 S5}\nput x 2 to S1\nrun 300ms\n") == 0);
+    CHECK(marks_after(
+              "cluster 5\nhold election timers\nbreak commit-quorum-2\ntimeout S1\nrun 200ms\n"
+              "partition {S1 S3} {S2 S4 S5}\nput x 2 to S1\nrun 300ms\n") == 0);
     CHECK(marks_after("timeout S2\nrun 500ms\n") == 1);
     CHECK(marks_after("goto 100ms\n") == 1);
 }
@@ -269,7 +268,7 @@ TEST_CASE("bars: the timeline shows a later leader that does not exist yet") {
 TEST_CASE("bars: the timeline labels a request without its options") {
     HeadlessScreen screen({1920, 1080});
     screen.ui.side_panels_open = false;
-    screen.Play("cluster 3\ntimeout S1\nrun 500ms\nput x lost to S1 no-session\nrun 500ms\n");
+    screen.Play("cluster 3\ntimeout S1\nrun 500ms\nput x lost to S1\nrun 500ms\n");
     screen.Frame();
     CHECK(screen.ShowsText("write x=lost"));
     CHECK_FALSE(screen.ShowsText("write x=lost to"));

@@ -58,8 +58,9 @@ TEST_CASE("event list: a broadcast is one line, which expands") {
     HeadlessScreen screen;
     Show(screen, "seed 1\ncluster 3\ntimeout S1\nrun 3ms\n");
     const auto& lines = screen.recent_events.Lines(false);
-    REQUIRE_FALSE(lines.empty());
-    const raft::sim::EventLine& sent = lines.back();
+    REQUIRE(lines.size() >= 2);
+    // In the last line, S1 counts its own vote.
+    const raft::sim::EventLine& sent = lines[lines.size() - 2];
     REQUIRE(sent.broadcast_copies.size() == 1);
     screen.ui.stage_view = ViewById("events");
     screen.ui.lists_events = true;

@@ -54,6 +54,7 @@ TEST_CASE("rules: the highlight follows the focus, or a more recently selected e
     CHECK(screen.ShowsText("handles RequestVote from S1"));
     CHECK(screen.ShowsText("S1: lastLogTerm = 0, lastLogIndex = 0"));
 
+    screen.Play("put x 1\nrun until log S1 [1]\n");
     Focus(screen, Latest<raft::LogChanged>(screen));
     CHECK(screen.ShowsText("index = 1, term = 1"));
 }
@@ -75,7 +76,7 @@ TEST_CASE("rules: a chosen handler stays during playback, until the user steps")
 
 TEST_CASE("rules: the deciding step is visible in a low panel") {
     HeadlessScreen screen;
-    screen.Play(std::string(kElected) + "run until S1 commit 1\n");
+    screen.Play(std::string(kElected) + "put x 1\nrun until S1 commit 1\n");
     screen.app_state.focused_event = Latest<raft::CommitAdvanced>(screen);
     RecordingCanvas paper;
     const Rect area{{0, 0}, {390, 150}};

@@ -10,8 +10,8 @@ namespace render::views::why_not_test {
 namespace {
 
 constexpr const char* kStuck =
-    "cluster 3\ntimeout S1\nrun 100ms\ncrash S2\ncut S1 S3\npause S3\nput x 1 to S1 "
-    "no-session\nrun 3s\n";
+    "cluster 3\ntimeout S1\nput y 1\nrun 100ms\ncrash S2\ncut S1 S3\npause S3\n"
+    "put x 1 to S1\nrun 3s\n";
 
 // Draws frames until none is requested, and returns their number.
 int Settle(HeadlessScreen& screen) {

@@ -23,7 +23,8 @@ void Show(HeadlessScreen& screen, const std::string& script) {
 
 TEST_CASE("clients: a command and a read, and the client's session") {
     HeadlessScreen screen;
-    Show(screen, std::string(kLed) + "put x 1\nrun 150ms\nget x\nrun 150ms\n");
+    Show(screen,
+         std::string(kLed) + "set client-sessions on\nput x 1\nrun 150ms\nget x\nrun 150ms\n");
     CHECK(screen.ShowsText("C1"));
     CHECK(screen.ShowsText("session"));
     CHECK(screen.ShowsText("write x=1"));
@@ -50,8 +51,7 @@ TEST_CASE("clients: without requests, the view explains how to start") {
 
 TEST_CASE("clients: a request is shown while it waits to be sent") {
     HeadlessScreen screen;
-    Show(screen,
-         "cluster 3\nhold election timers\nset client-retry off\nput x 1 no-session\nrun 300ms\n");
+    Show(screen, "cluster 3\nhold election timers\nput x 1\nrun 300ms\n");
     REQUIRE_FALSE(screen.history.cluster().requests().back().was_sent);
     CHECK_FALSE(screen.ShowsText("no client requests"));
     CHECK(screen.ShowsText("write x=1"));
@@ -60,8 +60,7 @@ TEST_CASE("clients: a request is shown while it waits to be sent") {
 TEST_CASE("clients: hovering over an operation shows its time; a click asks why or why not") {
     for (const bool waits : {true, false}) {
         HeadlessScreen screen;
-        Show(screen,
-             std::string(kLed) + (waits ? "isolate S1\n" : "") + "put x 1 no-session\nrun 300ms\n");
+        Show(screen, std::string(kLed) + (waits ? "isolate S1\n" : "") + "put x 1\nrun 300ms\n");
         const Rect stage = screen.Layout().main_view;
         // Sweep the first client's row until the pointer is over the operation.
         bool met = false;

@@ -42,12 +42,16 @@ TEST_CASE(
     CHECK(scene.axis.intervals()[1].start > 2900 * kMillisecond);
     CHECK(std::ranges::count(scene.arrows, raft::MessageType::kRequestVote, &MessageArrow::type) ==
           2);
-    CHECK(std::ranges::count(scene.arrows, true, &MessageArrow::is_heartbeat) <= 4);
+    // The first round announces the leader, and so belongs to the election.
+    const auto is_later_heartbeat = [](const MessageArrow& arrow) {
+        return arrow.is_heartbeat && arrow.sent_at > 30 * kMillisecond;
+    };
+    CHECK(std::ranges::count_if(scene.arrows, is_later_heartbeat) <= 4);
 }
 
 TEST_CASE("diagram: what does not fit is left out in whole steps") {
     HeadlessScreen screen;
-    screen.Play("cluster 3 simple\nset latency 10ms\nhold timers\ntimeout S1\nrun 100ms\n");
+    screen.Play("cluster 3\nset latency 10ms\nhold timers\ntimeout S1\nrun 100ms\n");
     for (int i = 0; i < 10; ++i) screen.Play("put x 1\nrun 100ms\n");
     for (const float width : {200.0F, 300.0F, 440.0F}) {
         const DiagramScene scene = SceneOf(screen, width);
@@ -73,7 +77,7 @@ TEST_CASE("diagram: a message that has not arrived stops short of its receiver")
           "isolate S2\ntimeout S1\nrun 100ms\n"}) {
         CAPTURE(rest);
         HeadlessScreen screen;
-        screen.Play("cluster 2\nset latency 10ms\nset fsync 0ms\nhold timers\n" + rest);
+        screen.Play("cluster 2\nset latency 10ms\nhold timers\n" + rest);
         RecordingCanvas paper;
         screen.DrawOn(paper, [](const View& view) { DrawDiagram(view, {{0, 0}, {440, 300}}); });
         const auto receiver = std::ranges::find(paper.shapes(), "S2", &Shape::text);

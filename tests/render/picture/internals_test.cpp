@@ -21,7 +21,7 @@ namespace sim = raft::sim;
 using Intents = std::vector<Intent>;
 
 constexpr const char* kAsked =
-    "cluster 3\nseed 21\nset election-timeout 20s..30s\nset heartbeat 400ms\n"
+    "cluster 3 extended\nseed 21\nset election-timeout 20s..30s\nset heartbeat 400ms\n"
     "timeout S1\nrun until leader S1\nrun until commit 1\nrun 100ms\n"
     "put x 1 to S1 no-session\n";
 constexpr const char* kCustom =

@@ -34,7 +34,7 @@ constexpr Rect kArea{{0, 0}, {600, 400}};
 
 // S1 leads term 4, and has not sent anything yet.
 const std::string kLeader =
-    "cluster 3\nset noop off\nset election-timeout 20s..30s\nset heartbeat 10s\nset latency 10ms\n"
+    "cluster 3\nset election-timeout 20s..30s\nset heartbeat 10s\nset latency 10ms\n"
     "given S1 term 4 vote S1 role leader log [1:x=1 3:y=3]\n";
 const std::string kSend = "heartbeat S1\nrun until delivered AppendEntries S1 S2\n";
 const std::string kRetry = "run 1ms\nrun until delivered AppendEntries S1 S2\n";
@@ -96,7 +96,7 @@ TEST_CASE("logs: the newest entries show, until the user goes back") {
 
 TEST_CASE("logs: a log that ends before the visible indices does not look empty") {
     HeadlessScreen screen;
-    Show(screen, "timeout S1\nrun until commit 1\ncrash S2\nload 100/s for 300ms\nrun 1s\n");
+    Show(screen, "timeout S1\nput x 1\nrun 100ms\ncrash S2\nload 100/s for 300ms\nrun 1s\n");
     CHECK(screen.ShowsTextOnStage("ends at index 1"));
 }
 
@@ -164,7 +164,7 @@ TEST_CASE("logs: a long log folds its oldest entries by term, and a click unfold
 TEST_CASE("logs: a snapshot is one block, whether or not it ends among the folded entries") {
     for (const char* const rest : {"", "crash S2\nload 100/s for 300ms\nrun 1s\n"}) {
         HeadlessScreen screen;
-        screen.Play(std::string("timeout S1\nrun until commit 1\nload 100/s for 300ms\nrun 1s\n") +
+        screen.Play(std::string("timeout S1\nput x 1\nrun 100ms\nload 100/s for 300ms\nrun 1s\n") +
                     "snapshot S2\nrun 1s\n" + rest);
         const DrawnLogs logs(screen);
         const auto index = screen.history.cluster().servers()[1].node().log().base().index;
@@ -176,7 +176,7 @@ TEST_CASE("logs: a snapshot is one block, whether or not it ends among the folde
 TEST_CASE("logs: a partition shades the rows without a majority, and moves no entry") {
     HeadlessScreen screen;
     screen.ui.reduced_motion = true;
-    screen.Play("cluster 5 simple\ntimeout S1\nrun 100ms\nput x 1\nrun 100ms\n");
+    screen.Play("cluster 5\ntimeout S1\nrun 100ms\nput x 1\nrun 100ms\n");
     const Rect entry = DrawnLogs(screen).BoxOf("x=1");
     const Rect second = DrawnLogs(screen).BoxOf("S2");
     const auto shaded_after = [&](const char* script) {
@@ -208,8 +208,8 @@ TEST_CASE("logs: a commit frames the entry in the logs that hold it") {
         return DrawnLogs(screen).canvas.Count(ShapeKind::kStroke, kTheme.success);
     };
     CHECK(frames_after("cluster 5\nset latency 10ms\ntimeout S1\nrun 100ms\ncrash S5\n"
-                       "put x 1 no-session\nrun until S2 holds 1:x=1\n") == 0);
-    CHECK(frames_after("run until S1 commit 2") == 4);
+                       "put x 1\nrun until S2 holds 1:x=1\n") == 0);
+    CHECK(frames_after("run until S1 commit 1") == 4);
     screen.app_state.narration.asks_about_commit = true;
     CHECK(frames_after("run 0ms") == 0);
     screen.app_state.narration.asks_about_commit = false;
@@ -218,7 +218,7 @@ TEST_CASE("logs: a commit frames the entry in the logs that hold it") {
 
 TEST_CASE("logs: a panel as low as a phone's has five rows instead of the key") {
     HeadlessScreen screen;
-    screen.Play("cluster 5\ntimeout S1\nrun until commit 1\n");
+    screen.Play("cluster 5\ntimeout S1\nput x 1\nrun until commit 1\n");
     for (const float height : {130.0F, 116.0F, 106.0F}) {
         const DrawnLogs logs(screen, {{0, 0}, {390, height}});
         CHECK(logs.BoxOf("S5").center().y < height);
@@ -229,12 +229,12 @@ TEST_CASE("logs: a panel as low as a phone's has five rows instead of the key") 
 TEST_CASE("logs: an entry keeps its place and its look while the run goes on") {
     HeadlessScreen screen;
     screen.ui.reduced_motion = true;
-    screen.Play("cluster 5 simple\ntimeout S1\nrun 100ms\n");
+    screen.Play("cluster 5\ntimeout S1\nput y 1\nrun 100ms\n");
     // The cell, the term and the command of the first entry.
     const auto look = [&] {
         const DrawnLogs logs(screen);
         const auto& shapes = logs.canvas.shapes();
-        const auto command = std::ranges::find(shapes, "no-op", &Shape::text);
+        const auto command = std::ranges::find(shapes, "y=1", &Shape::text);
         REQUIRE(command != shapes.end());
         CHECK(std::prev(command)->text == "1");
         return std::vector{logs.canvas.First(ShapeKind::kFill, kTheme.Term(0).fill).bounds,
@@ -280,7 +280,7 @@ TEST_CASE("logs: a lesson's logs are centered") {
 TEST_CASE("logs: a page on nextIndex shows it large, with an arc for each rejection") {
     HeadlessScreen screen;
     screen.Play(
-        "cluster 2\nset noop off\nset backoff naive\nhold timers\nset latency 10ms\n"
+        "cluster 2\nhold timers\nset latency 10ms\n"
         "given S1 term 3 vote S1 role leader log [1:a=1 1:b=2 2:c=3 2:d=4]\n"
         "given S2 term 3 log [1:a=1]\nheartbeat S1\nrun until S1 next S2 3\n");
     using enum raft::sim::ScreenPart;
@@ -297,7 +297,7 @@ TEST_CASE("logs: a page on nextIndex shows it large, with an arc for each reject
 
 TEST_CASE("logs: a click selects an entry, or left of them its server") {
     HeadlessScreen screen;
-    Show(screen, "run until leader\nrun until commit 1\n");
+    Show(screen, "run until leader\nput x 1\nrun until commit 1\n");
     // Below the panel's head and the indices.
     const Vec2 row = screen.Layout().main_view.min + Vec2{0, 38 + 22 + 20};
     screen.Click(row + Vec2{130, 0});
@@ -310,7 +310,7 @@ TEST_CASE("logs: a click selects an entry, or left of them its server") {
 
 TEST_CASE("logs: matchIndex and nextIndex appear on request") {
     HeadlessScreen screen;
-    Show(screen, "run until leader\nrun until commit 1\n");
+    Show(screen, "run until leader\nput x 1\nrun until commit 1\n");
     CHECK_FALSE(screen.ShowsTextOnStage("match"));
     ClickItem(screen, screen.Layout().main_view, {"###log-progress"});
     CHECK(screen.ShowsTextOnStage("match"));
@@ -344,7 +344,7 @@ TEST_CASE("logs: the consistency check also meets no entry, the start of a log, 
         HeadlessScreen screen;
         CHECK(Compared(screen, kLeader + "crash S3\n" + kSend).value().outcome_text ==
               "S2 has no entry 2");
-        const auto start = Compared(screen, kRetry).value();
+        const auto start = Compared(screen, kRetry + kRetry).value();
         CHECK((start.check_result == raft::VoteResponse::kYes && start.receiver_log_index == 0));
         const DrawnLogs logs(screen);
         CHECK(logs.canvas.First(ShapeKind::kPolyline, kTheme.text).bounds.max.x <
@@ -401,7 +401,7 @@ TEST_CASE("logs: an overwritten entry turns red and leaves before the new one en
 TEST_CASE("logs: an overwritten entry does not look committed while it leaves") {
     HeadlessScreen screen;
     screen.Play(
-        "cluster 3\nset noop off\nhold timers\nset latency 10ms\n"
+        "cluster 3\nhold timers\nset latency 10ms\n"
         "given S1 term 4 vote S1 role leader log [1:x=1 3:y=3] commit 2\n"
         "given S2 term 3 log [1:x=1 2:y=2] commit 1\ncrash S3\n" +
         kSend);
@@ -425,12 +425,12 @@ TEST_CASE("logs: a violation marks the entries that conflict, and the servers of
     };
     using raft::NodeId;
     screen.Play(
-        "cluster 5 simple\nbreak commit-quorum-2\ntimeout S1\nrun until commit 1\n"
+        "cluster 5\nbreak commit-quorum-2\ntimeout S1\nput x 1\nrun 50ms\n"
         "partition {S1 S3} {S2 S4 S5}\nput x 2 to S1\nrun 50ms\n");
     CHECK_FALSE(conflict());
     screen.Play("timeout S2\nrun until leader S2\n");
     CHECK(conflict().value().violators == std::set{NodeId{2}});
-    screen.Play("run 150ms\n");
+    screen.Play("put x 3 to S2\nrun 150ms\n");
     CHECK(conflict().value().index == 2);
     CHECK(conflict().value().violators == std::set{NodeId{2}, NodeId{4}, NodeId{5}});
     CHECK(conflict().value().witnesses == std::set{NodeId{1}, NodeId{3}});
@@ -454,7 +454,7 @@ TEST_CASE("logs: logs that merely differ are not marked as a conflict") {
 TEST_CASE("logs: a folded block is as long as its share of the folded entries") {
     HeadlessScreen screen;
     screen.Play(
-        "cluster 3 spare 1 simple\nset max-entries 20\ntimeout S1\nrun until commit 1\n"
+        "cluster 3 spare 1\nset max-entries 20\ntimeout S1\nrun until leader\n"
         "load 200/s for 1s\nrun 1200ms\nadd S4\nrun until S1 match S4 60\n");
     const DrawnLogs logs(screen);
     const auto block_width = [&](const char* name) {
@@ -522,10 +522,10 @@ TEST_CASE("logs: a tally has a majority line only for an entry of the leader's t
     };
     HeadlessScreen screen;
     screen.ui.reduced_motion = true;
-    screen.Play("cluster 3\nset noop off\ngiven S1 term 3 vote S1 role leader log [1:x=1]\n");
+    screen.Play("cluster 3\ngiven S1 term 3 vote S1 role leader log [1:x=1]\n");
     CHECK(DrawnLogs(screen).canvas.HasText("earlier term"));
     CHECK(majority_lines(screen) == 0);
-    screen.Play("put y 2 to S1 no-session\nrun until log S1 [1 3]\n");
+    screen.Play("put y 2 to S1\nrun until log S1 [1 3]\n");
     CHECK(majority_lines(screen) == 1);
     screen.app_state.narration.state = Narration::State::kQuestion;
     CHECK(majority_lines(screen) == 0);
@@ -604,32 +604,34 @@ TEST_CASE("logs: more rows than fit keep a readable height") {
 
 TEST_CASE("logs: the palette can show nextIndex") {
     HeadlessScreen screen;
-    Show(screen, "run until leader\nrun until commit 1\n");
+    Show(screen, "run until leader\nput x 1\nrun until commit 1\n");
     screen.Run("Show nextIndex");
     CHECK(screen.ShowsTextOnStage("match"));
 }
 
 TEST_CASE("logs: a retry that its session recognizes is marked and told as skipped") {
     HeadlessScreen screen;
-    Show(screen, "cluster 3\ntimeout S1\nrun until commit 1\nincrement n 1\nrun 200ms\n");
+    Show(screen,
+         "cluster 3\nset client-sessions on\ntimeout S1\nrun until leader\n"
+         "increment n 1\nrun 200ms\n");
     CHECK_FALSE(screen.ShowsText("struck out"));
     Show(screen, "retry C1\nrun 200ms\n");
     CHECK(screen.ShowsText("struck out: skipped"));
     std::string story;
     for (const auto& event : screen.recent_events.major_events())
         story += Describe(event).text + "\n";
-    CHECK(story.find("S3 skipped entry 4 as a duplicate: it repeats serial number 1") !=
+    CHECK(story.find("S3 skipped entry 3 as a duplicate: it repeats serial number 1") !=
           story.npos);
-    CHECK(story.find("succeeded: S1 skipped entry 4 as a duplicate") != story.npos);
-    CHECK(story.find("applied entry 4") == story.npos);
+    CHECK(story.find("succeeded: S1 skipped entry 3 as a duplicate") != story.npos);
+    CHECK(story.find("applied entry 3") == story.npos);
     const auto skipped = [&](raft::Index index) {
         return screen.history.cluster().server(raft::NodeId{3}).WhySkipped(index).has_value();
     };
-    CHECK((skipped(4) && !skipped(3)));
+    CHECK((skipped(3) && !skipped(2)));
     screen.Play("crash S3\n");
-    CHECK_FALSE(skipped(4));
+    CHECK_FALSE(skipped(3));
     screen.Play("restart S3\nrun 200ms\n");
-    CHECK(skipped(4));
+    CHECK(skipped(3));
 }
 
 }  // namespace render::views::logs_test

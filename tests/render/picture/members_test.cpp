@@ -12,8 +12,8 @@ namespace {
 // S1 leads {S1 S2 S3} and goes over to {S1 S4 S5}, whom it does not reach; S6 is outside.
 constexpr const char* kJoint =
     "seed 41\ncluster 3 spare 3\nset election-timeout 20s..30s\nlatency S1 S4 100ms\n"
-    "latency S1 S5 100ms\ntimeout S1\nrun until leader S1\nrun until commit 1\n"
-    "change {S1 S4 S5}\nrun 500ms\npartition {S1 S2 S3} {S4 S5}\nput x 1 no-session\nrun 300ms\n";
+    "latency S1 S5 100ms\ntimeout S1\nrun until leader S1\nput y 1\nrun until commit 1\n"
+    "change {S1 S4 S5}\nrun 250ms\npartition {S1 S2 S3} {S4 S5}\nput x 1\nrun 300ms\n";
 constexpr const char* kLed =
     "cluster 3 spare 1\nset election-timeout 20s..30s\nlatency S1 S4 100ms\ntimeout S1\n"
     "run until leader S1\nrun 100ms\n";
@@ -31,7 +31,7 @@ void Show(HeadlessScreen& screen, const char* script) {
 TEST_CASE("members: one quorum counts who stores the newest entry") {
     HeadlessScreen screen;
     Show(screen,
-         "cluster 3\ntimeout S1\nrun until leader S1\nrun 200ms\nisolate S3\nput x 1 no-session\n"
+         "cluster 3\ntimeout S1\nrun until leader S1\nrun 200ms\nisolate S3\nput x 1\n"
          "run 100ms\n");
     CHECK(screen.ShowsText("2 of 3 · majority"));
 }
@@ -74,8 +74,7 @@ TEST_CASE("members: a newcomer catches up in rounds") {
 TEST_CASE("members: a transfer is under way") {
     HeadlessScreen goes;
     Show(goes,
-         (std::string(kLed) + "isolate S3\nput x 1 no-session\nrun 50ms\ntransfer S3\nrun 10ms\n")
-             .c_str());
+         (std::string(kLed) + "isolate S3\nput x 1\nrun 50ms\ntransfer S3\nrun 10ms\n").c_str());
     CHECK(goes.ShowsText("Transferring leadership to S3"));
 }
 

@@ -336,8 +336,9 @@ std::array<Counts, 10> CheckRandomStates(const Medium& medium) {
     for (std::uint64_t seed = 0; seed < std::max<std::uint64_t>(Scaled(120), 10); ++seed) {
         std::mt19937_64 random(seed);
         const std::uint64_t server_count = seed % 10 < 7 ? 3 + seed % 10 : 5;
-        std::string script = "cluster " + std::to_string(server_count) + "\nseed " +
-                             std::to_string(seed) + "\ntimeout S1\nrun 120ms\n";
+        std::string script = "cluster " + std::to_string(server_count) +
+                             (seed % 3 == 0 ? " extended" : "") + "\nseed " + std::to_string(seed) +
+                             "\ntimeout S1\nrun 120ms\n";
         screen.recent_events = {};
         screen.Play(script);
         if (seed < 10) screen.Frame();
@@ -408,8 +409,8 @@ TEST_CASE("ring scene: any number of held messages on a link is one symbol with 
 TEST_CASE("ring scene: of very many messages, each link has one symbol for each direction") {
     HeadlessScreen screen;
     screen.Play(
-        "cluster 21\nset latency 50ms..70ms\nset election-timeout 2s..3s\ntimeout S1\nrun 300ms\n"
-        "load 150/s\nrun 300ms\n");
+        "cluster 21\nset inflight 0\nset latency 50ms..70ms\nset election-timeout 2s..3s\n"
+        "timeout S1\nrun 300ms\nload 150/s\nrun 300ms\n");
     screen.app_state.focused_event = nullptr;
     REQUIRE(screen.history.cluster().network().size() > 300);
     std::size_t symbol_count = 0;
@@ -427,8 +428,7 @@ TEST_CASE("ring scene: a client's request and its reply stay off its card") {
     for (int server = 1; server <= 5; ++server) {
         HeadlessScreen screen;
         const std::string name = "S" + std::to_string(server);
-        screen.Play("set latency 10ms\ntimeout " + name + "\nrun 100ms\nput x 1 to " + name +
-                    " no-session\n");
+        screen.Play("set latency 10ms\ntimeout " + name + "\nrun 100ms\nput x 1 to " + name + "\n");
         std::size_t envelope_count = 0;
         for (int step = 0; step < 60; ++step) {
             const RingScene scene = SceneOf(screen);
@@ -524,8 +524,8 @@ TEST_CASE("ring scene: what one server has sent against a cut is one symbol, on 
 TEST_CASE("ring scene: entries that leave a leader together share symbols until they part") {
     HeadlessScreen screen;
     screen.Play(
-        "cluster 9 simple\nset heartbeat 140ms\nset latency 10ms\nset fsync 0ms\ntimeout S1\n"
-        "run 100ms\nput x 1 to S1\nrun until log S1 [1 1]\nrun 100us\n");
+        "cluster 9\nset heartbeat 140ms\nset latency 10ms\ntimeout S1\n"
+        "run 100ms\nput x 1 to S1\nrun until log S1 [1]\nrun 100us\n");
     screen.app_state.focused_event = nullptr;
     const RingScene scene = SceneOf(screen);
     CHECK(scene.messages.size() < screen.history.cluster().network().size());
@@ -542,8 +542,7 @@ TEST_CASE("ring scene: entries that leave a leader together share symbols until 
 
 TEST_CASE("ring scene: what is finished leaves after a few seconds, but not from a page") {
     HeadlessScreen screen;
-    screen.Play(
-        "cluster 5 spare 1 simple\ntimeout S1\nrun 100ms\nput x 1\nrun 60ms\nadd S6\nrun 150ms\n");
+    screen.Play("cluster 5 spare 1\ntimeout S1\nrun 100ms\nput x 1\nrun 60ms\nadd S6\nrun 150ms\n");
     CHECK(SceneOf(screen).voter_sets.size() == 1);
     CHECK(SceneOf(screen).labels.size() == 2);
     screen.Play("run 1s\n");

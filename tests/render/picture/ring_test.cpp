@@ -26,7 +26,7 @@ namespace render::views::ring_test {
 namespace {
 
 // S1's vote requests have traveled 40% of the way.
-constexpr const char* kVoting = "set latency 10ms\ntimeout S1\nrun 5ms\n";
+constexpr const char* kVoting = "set latency 10ms\ntimeout S1\nrun 4ms\n";
 constexpr const char* kSplit = "partition {S1 S2} {S3 S4 S5}\n";
 const Theme kTheme = MakeTheme(ThemeKind::kLight);
 
@@ -149,9 +149,8 @@ TEST_CASE("ring and logs: all text is readable in an election, a commit and a pa
     screen.fonts = app::session::LoadFonts(1);
     for (const int servers : {3, 5, 7, 9}) {
         screen.Play("cluster " + std::to_string(servers) + "\nset latency 10ms\n");
-        for (const char* scene :
-             {"timeout S1\nrun 5ms\n", "run 100ms\nput x 1 to S1 no-session\nrun 25ms\n",
-              "run 50ms\nisolate S1\nput y 2 to S1 no-session\nrun 18ms\n"}) {
+        for (const char* scene : {"timeout S1\nrun 5ms\n", "run 100ms\nput x 1 to S1\nrun 25ms\n",
+                                  "run 50ms\nisolate S1\nput y 2 to S1\nrun 18ms\n"}) {
             screen.Play(scene);
             for (const ThemeKind theme : kThemeKinds) {
                 for (const raft::Language language : {raft::Language::kEnglish, kChinese}) {
@@ -384,7 +383,7 @@ TEST_CASE("ring: a removed server fades, even if it was the leader") {
 
 TEST_CASE("ring: a new server is not called a follower before it is a voter") {
     HeadlessScreen screen;
-    screen.Play("cluster 5 simple\n" + std::string(kLed) + "put x 1\nrun 100ms\nadd S6\n");
+    screen.Play("cluster 5\n" + std::string(kLed) + "put x 1\nrun 100ms\nadd S6\n");
     std::vector<std::string> titles;
     for (int i = 0; i < 200; ++i) {
         screen.Play("run 1ms\n");
@@ -438,31 +437,46 @@ TEST_CASE("ring: a candidate shows its votes as marks, and so does the winner") 
     CHECK(TallyBeside(screen, 0).empty());
 }
 
+TEST_CASE("ring: a leader's votes go away, and a no-op on demand does not bring them back") {
+    for (const std::string noop : {"off", "on"}) {
+        CAPTURE(noop);
+        HeadlessScreen screen;
+        screen.Play("cluster 3\nset noop " + noop +
+                    "\nisolate S3\ntimeout S1\nrun until leader S1\n");
+        CHECK(TallyBeside(screen, 0) == "yy|.");
+        screen.Play("run 70ms\n");
+        CHECK(TallyBeside(screen, 0).empty());
+        screen.Play("get x from S1\nrun 10ms\nexpect log S1 [1]\n");
+        CHECK(TallyBeside(screen, 0).empty());
+    }
+}
+
 TEST_CASE("ring: a joint configuration has two rows of votes") {
     HeadlessScreen screen;
     screen.Play("cluster 3\n" + std::string(kLed) +
-                "isolate S2\nisolate S3\nremove S3\nrun 20ms\n"
+                "put x 1\nrun 100ms\nisolate S2\nisolate S3\nremove S3\nrun 20ms\n"
                 "crash S1\nrestart S1\ntimeout S1\nrun 5ms\n");
     CHECK(TallyBeside(screen, 0) == "y.|.y.|");
 }
 
 TEST_CASE("ring: state machines and disks are drawn only on request") {
     HeadlessScreen screen;
-    Show(screen, "cluster 3\n" + std::string(kLed) + "put x 7 no-session\nrun 100ms\n");
+    Show(screen, "cluster 3\n" + std::string(kLed) + "put x 7\nrun 100ms\n");
     CHECK_FALSE(screen.ShowsTextOnStage("State machine"));
     screen.Run("Show state machines");
     Show(screen, "");
     CHECK(screen.ShowsTextOnStage("State machine x=7"));
     screen.app_state.narration.visible_parts = {raft::sim::ScreenPart::kDisks};
     Show(screen, "set fsync 50ms\ntimeout S2\nrun 1ms\ncrash S3\n");
-    CHECK(screen.ShowsTextOnStage("Memory 2 S2 2 2 Disk 1 S1 2"));
+    CHECK(screen.ShowsTextOnStage("Memory 2 S2 1 1 Disk 1 S1 1"));
 }
 
 TEST_CASE("ring: serial numbers and session tables are drawn only on request") {
     using enum raft::sim::ScreenPart;
     HeadlessScreen screen;
     screen.app_state.narration.visible_parts = {kValues};
-    Show(screen, "cluster 3\n" + std::string(kLed) + "increment n 5\nrun 200ms\n");
+    Show(screen,
+         "cluster 3\n" + std::string(kLed) + "set client-sessions on\nincrement n 5\nrun 200ms\n");
     CHECK_FALSE(screen.ShowsTextOnStage("#1"));
     screen.app_state.narration.visible_parts = {kValues, kSessions};
     Show(screen, "");
@@ -497,7 +511,7 @@ TEST_CASE("ring: a client stands beside its server, and none is omitted silently
 TEST_CASE("ring: a client that waits for one server and asks another stands beside both") {
     HeadlessScreen screen;
     Show(screen,
-         "cluster 3 simple\n" + std::string(kLed) +
+         "cluster 3\n" + std::string(kLed) +
              "isolate S1\nput x 1 to S1\ntimeout S2\nrun 100ms\nput y 2 to S2\nrun 100ms\n");
     CHECK(screen.ShowsTextOnStage("C1: write x=1 waiting"));
     CHECK(screen.ShowsTextOnStage("C1: write y=2 acknowledged"));
@@ -593,14 +607,14 @@ TEST_CASE(
 
 TEST_CASE("ring: a client shows its request, its retries, its result and a stale read") {
     HeadlessScreen screen;
-    Show(screen, "cluster 3\n" + std::string(kLed) + "put x 1 no-session\nrun 1ms\n");
+    Show(screen, "cluster 3\n" + std::string(kLed) + "put x 1\nrun 1ms\n");
     CHECK(screen.ShowsTextOnStage("write x=1 waiting"));
     Show(screen, "run 200ms\nisolate S3\nget x from S3 as C2 mode local\nrun 40ms\n");
     CHECK(screen.ShowsTextOnStage("C1: write x=1 acknowledged"));
     CHECK_FALSE(screen.ShowsTextOnStage("(stale)"));
     Show(screen, "put x 2\nrun 80ms\nget x from S3 as C2 mode local\nrun 40ms\n");
     CHECK(screen.ShowsTextOnStage("(stale)"));
-    Show(screen, "crash S2\nput x 3\nrun 310ms\n");
+    Show(screen, "set client-retry on\ncrash S2\nput x 3\nrun 310ms\n");
     CHECK(screen.ShowsTextOnStage("write x=3 retry"));
 }
 
@@ -734,11 +748,11 @@ TEST_CASE("ring: without the logs, the leader shows the acknowledgements of its 
     HeadlessScreen screen;
     screen.Play("cluster 5\n" + std::string(kLed) +
                 "partition {S1 S2} {S3 S4 S5}\n"
-                "put x 1 to S1 no-session\nrun 60ms\n");
+                "put x 1 to S1\nrun 60ms\n");
     screen.ui.dock_view = ViewById("rules");
     CHECK(TallyBeside(screen, 0) == "yy.|..");
     Show(screen, "");
-    CHECK_FALSE(screen.ShowsTextOnStage("entry 2"));
+    CHECK_FALSE(screen.ShowsTextOnStage("entry 1"));
 }
 
 TEST_CASE("ring: a lesson does not keep a delivered message highlighted") {
@@ -754,7 +768,7 @@ TEST_CASE("ring: a lesson does not keep a delivered message highlighted") {
 TEST_CASE("ring: the fields of a rejection have the hint only if the leader uses it") {
     for (const std::string backoff : {"fast", "naive"}) {
         HeadlessScreen screen;
-        Show(screen, "cluster 2\nset noop off\nset latency 10ms\nset backoff " + backoff +
+        Show(screen, "cluster 2\nset latency 10ms\nset backoff " + backoff +
                          "\ngiven S1 term 4 vote S1 role leader log [1 3 3]\n"
                          "given S2 term 4 log [1 2 2]\nheartbeat S1\n"
                          "run until delivered AppendEntriesReply S2 S1\n");
@@ -786,12 +800,11 @@ TEST_CASE("ring: entries in flight show their terms and commands, as in the logs
     for (const std::string first_term : {"1", "2"}) {
         HeadlessScreen screen;
         const std::string log = " log [" + first_term + ":a=1] commit 1\n";
-        screen.Play(
-            "cluster 2\nset noop off\nset latency 10ms\ngiven S1 term 2 vote S1 role leader" + log +
-            "given S2 term 2" + log +
-            "heartbeat S1\nrun 30ms\nput x 7 to S1 no-session\n"
-            "run until log S1 [" +
-            first_term + " 2]\nrun 5ms\n");
+        screen.Play("cluster 2\nset latency 10ms\ngiven S1 term 2 vote S1 role leader" + log +
+                    "given S2 term 2" + log +
+                    "heartbeat S1\nrun 30ms\nput x 7 to S1\n"
+                    "run until log S1 [" +
+                    first_term + " 2]\nrun 5ms\n");
         RecordingCanvas paper;
         RingLayout ring;
         Record(screen, paper, ring);
@@ -804,7 +817,7 @@ TEST_CASE("ring: entries in flight show their terms and commands, as in the logs
 
 TEST_CASE("ring: old client cards are left out") {
     HeadlessScreen screen;
-    Show(screen, "cluster 9\ntimeout S1\nrun until commit 1\nput x 1\nrun until answered\n");
+    Show(screen, "cluster 9\ntimeout S1\nrun until leader\nput x 1\nrun until answered\n");
     CHECK(screen.ShowsTextOnStage("acknowledged"));
     const std::vector<Vec2> centers = screen.Ring().node_centers;
     Show(screen, "run 600ms\n");
@@ -839,7 +852,8 @@ TEST_CASE("ring: each phase of a membership change has areas of its own") {
     for (const bool is_joint : {true, false}) {
         CAPTURE(is_joint);
         HeadlessScreen screen;
-        screen.Play(std::string("cluster 3 spare 2\nhold election timers\n") + kLed);
+        screen.Play(std::string("cluster 3 spare 2\nhold election timers\n") + kLed +
+                    "put y 1\nrun 100ms\n");
         CHECK(AreasShown(screen) == "-, -");
         screen.Play(is_joint ? "change {S1 S4 S5}\n" : "set membership single\nadd S4\n");
         CHECK(AreasShown(screen) == "filled solid, empty broken");
@@ -851,7 +865,7 @@ TEST_CASE("ring: each phase of a membership change has areas of its own") {
         CHECK(AreasShown(screen) == "empty broken, filled broken");
         screen.Play("run 100ms\n");
         CHECK(AreasShown(screen) == "-, filled solid");
-        screen.Play("put x 1 no-session\nrun 100ms\n");
+        screen.Play("put x 1\nrun 100ms\n");
         CHECK(AreasShown(screen) == "-, -");
     }
 }
@@ -871,13 +885,13 @@ TEST_CASE("ring: a new learner changes no voters, and a question hides the confi
 TEST_CASE("ring: InstallSnapshot carries the block that then arrives in the follower's log") {
     HeadlessScreen screen;
     Show(screen, std::string("cluster 3\nhold election timers\n") + kLed +
-                     "crash S3\nput x 1 no-session\nrun 100ms\nsnapshot S1\nrestart S3\n"
+                     "crash S3\nput x 1\nrun 100ms\nsnapshot S1\nrun 20ms\nrestart S3\n"
                      "run until sent InstallSnapshot S1 S3\nrun 4ms\n");
     RecordingCanvas paper;
     screen.app_state.focused_event = nullptr;
     screen.DrawOn(paper, [](const View& view) { DrawRing(view, kPaper); });
     CHECK(paper.HasText("snapshot"));
-    CHECK(paper.HasText("≤2"));
+    CHECK(paper.HasText("≤1"));
     CHECK(paper.Count(ShapeKind::kFill, kTheme.down_fill) == 1);
     const auto outlined_count = [&] {
         RecordingCanvas logs;
@@ -924,8 +938,7 @@ TEST_CASE("ring: on a phone it is round") {
 
 TEST_CASE("ring: a delivered request leaves its reply visible") {
     HeadlessScreen screen;
-    screen.Play(
-        "set fsync 0ms\nset latency 10ms\ntimeout S1\nrun until delivered RequestVote S1 S2\n");
+    screen.Play("set latency 10ms\ntimeout S1\nrun until delivered RequestVote S1 S2\n");
     RecordingCanvas paper;
     RingLayout ring;
     Record(screen, paper, ring);

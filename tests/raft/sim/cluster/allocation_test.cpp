@@ -7,6 +7,7 @@
 #include <new>
 
 #include "raft/sim/cluster/cluster.h"
+#include "tests/raft/sim/extended_cluster.h"
 
 namespace {
 
@@ -38,7 +39,7 @@ void operator delete(void* memory, std::size_t /*size*/) noexcept {
 namespace raft::sim::allocation_test {
 
 TEST_CASE("heartbeats: allocate no memory once the cluster has warmed up") {
-    Cluster cluster;
+    Cluster cluster = ExtendedCluster();
     cluster.SetRecording(false);
     cluster.RunUntil(2 * kSecond);
     REQUIRE(cluster.leader().has_value());

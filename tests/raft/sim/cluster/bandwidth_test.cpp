@@ -7,6 +7,7 @@
 
 #include "raft/sim/events/why_not.h"
 #include "tests/harness.h"
+#include "tests/raft/sim/extended_cluster.h"
 #include "tests/raft/sim/helpers.h"
 
 namespace raft::sim::bandwidth_test {
@@ -15,7 +16,7 @@ namespace {
 
 // S1 leads, every message takes 10 ms, and none is in flight.
 Cluster Started() {
-    Cluster cluster({.voter_count = 3});
+    Cluster cluster = ExtendedCluster({.voter_count = 3});
     DoAll(cluster, "set latency 10ms; set client-sessions off; set client-retry off; timeout S1");
     DoAll(cluster, "run until commit 1; run until idle");
     cluster.ClearEvents();
@@ -126,7 +127,7 @@ TEST_CASE(
 }
 
 TEST_CASE("bandwidth: leader churn is blamed on the snapshot that blocks one follower's link") {
-    Cluster cluster({.voter_count = 3});
+    Cluster cluster = ExtendedCluster({.voter_count = 3});
     DoAll(cluster, "timeout S1; run 100ms; crash S3; put a 1 size 1MB; run 300ms");
     DoAll(cluster, "snapshot S1; snapshot S2; set bandwidth 1MB/s; restart S3; run 4s");
     REQUIRE_FALSE(cluster.stalls().empty());

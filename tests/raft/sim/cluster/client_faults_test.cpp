@@ -8,6 +8,7 @@
 #include "raft/sim/events/describe.h"
 #include "raft/sim/events/why_not.h"
 #include "tests/harness.h"
+#include "tests/raft/sim/extended_cluster.h"
 #include "tests/raft/sim/helpers.h"
 
 namespace raft::sim::client_faults_test {
@@ -16,7 +17,7 @@ namespace {
 
 // S1 leads, every message takes 10 ms, and C1's session is open at index 2.
 Cluster Started() {
-    Cluster cluster({.voter_count = 3});
+    Cluster cluster = ExtendedCluster({.voter_count = 3});
     DoAll(cluster, "set latency 10ms; timeout S1; run 100ms; register C1; run 100ms");
     cluster.ClearEvents();
     return cluster;

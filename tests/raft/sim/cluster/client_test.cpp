@@ -5,6 +5,7 @@
 #include <doctest/doctest.h>
 
 #include "raft/sim/script/client_commands.h"
+#include "tests/raft/sim/extended_cluster.h"
 #include "tests/raft/sim/helpers.h"
 
 namespace raft::sim::client_test {
@@ -47,7 +48,7 @@ TEST_CASE("client: its first command opens a session and runs in it") {
 }
 
 TEST_CASE("client: the commands of a session run one at a time, in order") {
-    Cluster cluster({.voter_count = 3, .learner_count = 0, .spare_count = 0});
+    Cluster cluster = ExtendedCluster({.voter_count = 3, .learner_count = 0, .spare_count = 0});
     Do(cluster, {"run until leader", "put x 1", "increment x 5", "put y 2", "run 2s"});
     const StateMachine& machine = cluster.server(*cluster.leader()).state_machine();
     CHECK(machine.values().at("x") == "6");
@@ -61,7 +62,7 @@ TEST_CASE("client: the commands of a session run one at a time, in order") {
 }
 
 TEST_CASE("client: follows a redirect to the leader") {
-    Cluster cluster({.voter_count = 3, .learner_count = 0, .spare_count = 0});
+    Cluster cluster = ExtendedCluster({.voter_count = 3, .learner_count = 0, .spare_count = 0});
     Do(cluster,
        {"timeout S1", "run until leader S1", "run 200ms", "put x 1 no-session", "run 200ms"});
     CHECK(cluster.clients()[0].leader_hint == kS1);
@@ -82,7 +83,7 @@ TEST_CASE("client: follows a redirect to the leader") {
 }
 
 TEST_CASE("client: retries after a timeout, and the command is executed once") {
-    Cluster cluster({.voter_count = 3, .learner_count = 0, .spare_count = 0});
+    Cluster cluster = ExtendedCluster({.voter_count = 3, .learner_count = 0, .spare_count = 0});
     Do(cluster, {"timeout S1", "run until leader S1", "run 200ms", "register C1", "run 200ms"});
     // The leader appends and replicates the entry, and crashes before it replies.
     Do(cluster, {"increment n 5", "crash S1 at apply", "run 5s"});
@@ -195,7 +196,7 @@ TEST_CASE("client: commands of an evicted session are not executed") {
 }
 
 TEST_CASE("client: redirects do not loop forever at zero latency") {
-    Cluster cluster({.voter_count = 3, .learner_count = 0, .spare_count = 0});
+    Cluster cluster = ExtendedCluster({.voter_count = 3, .learner_count = 0, .spare_count = 0});
     Do(cluster,
        {"set latency 0ms", "set fsync 0ms", "run until leader", "run 100ms", "put x 1", "run 1s"});
     CHECK(First(cluster).status == RequestStatus::kDone);
@@ -211,7 +212,7 @@ TEST_CASE("client: ignores a redirect to a server that does not exist") {
 }
 
 TEST_CASE("client: under set requests manual a request arrives only when it is delivered") {
-    Cluster cluster({.voter_count = 3, .learner_count = 0, .spare_count = 0});
+    Cluster cluster = ExtendedCluster({.voter_count = 3, .learner_count = 0, .spare_count = 0});
     Do(cluster, {"timeout S1", "run 100ms", "put x 1 to S1 no-session", "put y 2 no-session"});
     CHECK(ErrorFrom(cluster, "deliver request 1 to S1").ends_with("requests manual\" first"));
 
@@ -256,8 +257,8 @@ TEST_CASE("client: its writes arrive in order, unless reordering is on") {
     for (const bool reorders : {false, true}) {
         int swapped_count = 0;
         for (int seed = 1; seed <= 20; ++seed) {
-            Cluster cluster;
-            DoAll(cluster, "seed " + std::to_string(seed) + "; cluster 5 simple; run until leader");
+            Cluster cluster = ExtendedCluster();
+            DoAll(cluster, "seed " + std::to_string(seed) + "; cluster 5; run until leader");
             if (reorders) DoAll(cluster, "set reorder on");
             DoAll(cluster, "run 100ms; put x 1; put x 2; run 200ms");
             swapped_count += First(cluster).entry_id.index > Last(cluster).entry_id.index ? 1 : 0;
@@ -267,10 +268,10 @@ TEST_CASE("client: its writes arrive in order, unless reordering is on") {
 }
 
 TEST_CASE("client: a write at once is in the leader's log alone until time passes") {
-    for (const std::string setup : {"cluster 3 simple", "cluster 3", "cluster 3; set fsync 0ms",
-                                    "cluster 3 simple; like etcd"}) {
+    for (const std::string setup : {"cluster 3", "cluster 3 extended",
+                                    "cluster 3 extended; set fsync 0ms", "cluster 3; like etcd"}) {
         CAPTURE(setup);
-        Cluster cluster;
+        Cluster cluster = ExtendedCluster();
         DoAll(cluster, setup + "; timeout S1; run until leader S1; run 125ms");
         const auto last_index = [](const Cluster& one, NodeId id) {
             return one.server(id).disk().LastIndexAfter();
@@ -286,7 +287,7 @@ TEST_CASE("client: a write at once is in the leader's log alone until time passe
         DoAll(cluster, "run 100ms");
         CHECK((last_index(cluster, kS2) == after && !Last(cluster).waiting()));
     }
-    Cluster cluster;
+    Cluster cluster = ExtendedCluster();
     CHECK(ErrorFrom(cluster, "put x 1 at-once") == "\"at-once\" needs a server, as in \"to S1\"");
 }
 

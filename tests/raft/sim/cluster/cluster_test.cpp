@@ -10,6 +10,7 @@
 
 #include "raft/sim/script/fault_commands.h"
 #include "raft/sim/script/time_commands.h"
+#include "tests/raft/sim/extended_cluster.h"
 #include "tests/raft/sim/helpers.h"
 
 namespace raft::sim::cluster_test {
@@ -40,7 +41,7 @@ TEST_CASE("cluster: the same seed and the same commands give the same events") {
 }
 
 TEST_CASE("cluster: a copy has the same future, and does not affect the original") {
-    Cluster original({}, 42);
+    Cluster original = ExtendedCluster({}, 42);
     ScheduleFaults(original);
     for (const Micros moment : {100'000, 777'777, 1'234'567, 2'600'000}) {
         original.RunUntil(moment);
@@ -122,7 +123,7 @@ TEST_CASE("events: ids rise by one, and every cause is an earlier event") {
 }
 
 TEST_CASE("events: the cause chain of an election leads back to the election timeout") {
-    Cluster cluster({.voter_count = 3, .learner_count = 0, .spare_count = 0});
+    Cluster cluster = ExtendedCluster({.voter_count = 3, .learner_count = 0, .spare_count = 0});
     Do(cluster, {"run until leader"});
     std::map<EventId, const Event*> by_id;
     for (const Event& event : cluster.events()) by_id[event.id] = &event;
@@ -164,7 +165,7 @@ TEST_CASE("events: a command is the cause of its immediate effects") {
 }
 
 TEST_CASE("cluster: \"cluster\" resets everything but the seed and the event ids") {
-    Cluster cluster({}, 11);
+    Cluster cluster = ExtendedCluster({}, 11);
     Do(cluster, {"set latency 50ms", "run 2s", "put x 1", "at 3s crash S1"});
     const EventId last = cluster.last_event();
     cluster.ClearEvents();
@@ -175,8 +176,8 @@ TEST_CASE("cluster: \"cluster\" resets everything but the seed and the event ids
     CHECK(cluster.seed() == 11);
     CHECK(cluster.requests().empty());
     CHECK(cluster.events().front().id == last + 1);
-    Do(cluster, {"run 5s", "expect S4 learner", "expect S4 commit 1", "expect S5 follower",
-                 "expect log S5 []", "expect members S5 {}"});
+    Do(cluster, {"put x 2", "run 5s", "expect S4 learner", "expect S4 commit 1",
+                 "expect S5 follower", "expect log S5 []", "expect members S5 {}"});
     CHECK(cluster.server(NodeId{5}).node().current_term() == 0);
 }
 
@@ -221,7 +222,7 @@ TEST_CASE("given: sets a server's state, including its disk and state machine") 
 }
 
 TEST_CASE("time: run, step and at advance it exactly, and step fails if no event is scheduled") {
-    Cluster cluster({.voter_count = 3, .learner_count = 0, .spare_count = 0});
+    Cluster cluster = ExtendedCluster({.voter_count = 3, .learner_count = 0, .spare_count = 0});
     Do(cluster, {"run 12500us"});
     CHECK(cluster.now() == 12'500);
     const Micros due = *cluster.NextDue();
@@ -240,7 +241,7 @@ TEST_CASE("time: run, step and at advance it exactly, and step fails if no event
 }
 
 TEST_CASE("at: a scheduled command that fails makes \"run\" fail and roll back") {
-    Cluster cluster({.voter_count = 3, .learner_count = 0, .spare_count = 0});
+    Cluster cluster = ExtendedCluster({.voter_count = 3, .learner_count = 0, .spare_count = 0});
     Do(cluster, {"run 100ms", "at 250ms restart S1"});
     const std::string before = Trace(cluster);
     CHECK(ErrorFrom(cluster, "run 1s") == "\"at 250ms restart S1\": S1 is running; crash it first");
@@ -251,7 +252,7 @@ TEST_CASE("at: a scheduled command that fails makes \"run\" fail and roll back")
 }
 
 TEST_CASE("stages: an input goes through all six, in order, one at a time") {
-    Cluster cluster({.voter_count = 3, .learner_count = 0, .spare_count = 0});
+    Cluster cluster = ExtendedCluster({.voter_count = 3, .learner_count = 0, .spare_count = 0});
     Do(cluster, {"step stage"});
     std::vector<Stage> stages;
     const Server* busy = nullptr;

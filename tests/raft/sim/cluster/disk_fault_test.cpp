@@ -15,7 +15,9 @@ namespace {
 // Runs `script` after S1 has become leader of three and committed x = 1 at index 2.
 Cluster After(const std::string& script) {
     Cluster cluster;
-    DoAll(cluster, "cluster 3 simple; timeout S1; run 100ms; put x 1; run 100ms; " + script);
+    DoAll(
+        cluster,
+        "cluster 3; set fsync 1ms; timeout S1; run 100ms; put x 0; put x 1; run 100ms; " + script);
     return cluster;
 }
 
@@ -153,6 +155,7 @@ TEST_CASE("disk faults: lost data no longer matters once it is compacted or over
     CHECK_FALSE(cluster.server(kS2).disk().has_lost_data());
 
     DoAll(cluster, "isolate S1; put x 2 to S1; run 50ms; disk S1 damaged 3; run 1s; heal; run 1s");
+    DoAll(cluster, "put x 3 as C2; run 100ms");
     CHECK_FALSE(cluster.server(kS1).disk().has_lost_data());
 }
 

@@ -7,6 +7,7 @@
 #include <set>
 #include <string>
 
+#include "tests/raft/sim/extended_cluster.h"
 #include "tests/raft/sim/helpers.h"
 
 namespace raft::sim::disk_test {
@@ -161,7 +162,7 @@ TEST_CASE("disk: a crash loses a pending snapshot, and a wipe loses a durable on
 // ---- In a cluster ----
 
 TEST_CASE("fsync: no vote request leaves before the candidate's own vote is on disk (§3.8)") {
-    Cluster cluster({.voter_count = 3, .learner_count = 0, .spare_count = 0});
+    Cluster cluster = ExtendedCluster({.voter_count = 3, .learner_count = 0, .spare_count = 0});
     Do(cluster, {"set fsync 20ms", "timeout S1"});
     CHECK(Count(cluster, MessageFate::kSent) == 0);
     CHECK(cluster.server(kS1).node().current_term() == 1);
@@ -175,14 +176,14 @@ TEST_CASE("fsync: no vote request leaves before the candidate's own vote is on d
 }
 
 TEST_CASE("fsync: a crash during the write of a vote leaves the old term on disk") {
-    Cluster cluster({.voter_count = 3, .learner_count = 0, .spare_count = 0});
+    Cluster cluster = ExtendedCluster({.voter_count = 3, .learner_count = 0, .spare_count = 0});
     Do(cluster, {"fsync S1 20ms", "timeout S1", "run 10ms", "crash S1", "run 50ms", "restart S1"});
     CHECK(cluster.server(kS1).node().current_term() == 0);
     CHECK(Count(cluster, MessageFate::kSent) == 0);
 }
 
 TEST_CASE("fsync: the leader sends entries while it writes them itself (§10.2.1)") {
-    Cluster cluster({.voter_count = 3, .learner_count = 0, .spare_count = 0});
+    Cluster cluster = ExtendedCluster({.voter_count = 3, .learner_count = 0, .spare_count = 0});
     Do(cluster, {"timeout S1", "run until leader S1"});
     Do(cluster, {"run until idle", "fsync S1 500ms"});
     cluster.ClearEvents();
@@ -197,7 +198,7 @@ TEST_CASE("fsync: the leader sends entries while it writes them itself (§10.2.1
 
 TEST_CASE("fsync: each duration is drawn from the range, deterministically") {
     const auto lengths = [](std::uint64_t seed, std::string_view set) {
-        Cluster cluster({3}, seed);
+        Cluster cluster = ExtendedCluster({3}, seed);
         Do(cluster, {set, "timeout S1", "run until leader S1", "load 50/s"});
         std::set<Micros> seen;
         while (cluster.now() < 2 * kSecond && cluster.StepEvent()) {

@@ -13,6 +13,7 @@
 
 #include "raft/base/random.h"
 #include "raft/sim/verdicts/verdicts.h"
+#include "tests/raft/sim/extended_cluster.h"
 #include "tests/raft/sim/helpers.h"
 #include "tests/seeds.h"
 
@@ -89,7 +90,7 @@ TEST_CASE("knowledge: no server or client reacts to a fault before news of it ca
         CAPTURE(seed);
         Rng rng(seed);
         const auto any_server = [&] { return NodeId{static_cast<std::uint32_t>(rng.In(1, 5))}; };
-        Cluster cluster({.voter_count = 4, .spare_count = 1}, seed);
+        Cluster cluster = ExtendedCluster({.voter_count = 4, .spare_count = 1}, seed);
         // Timers are short, so that everything that a server does by itself happens in the period.
         DoAll(cluster,
               "set latency 20ms; set heartbeat 15ms; set checkquorum on; set forward on; "
@@ -144,12 +145,13 @@ TEST_CASE("knowledge: gossip resumes when a very slow link has recovered") {
 }
 
 TEST_CASE("knowledge: a late rejection answers the attempt that it was sent for") {
-    Cluster cluster;
+    Cluster cluster = ExtendedCluster();
     // S2 rejects the first attempt only after the client has retried at S3, which is paused too.
-    DoAll(cluster,
-          "cluster 5; set election-timeout 1s..1s; set latency 10ms; timeout S2; run 100ms; "
-          "put x 0 no-session; run 100ms; transfer S1; run 100ms; pause S2; pause S3; "
-          "put x 1 no-session; run 1100ms; resume S2; run 100ms");
+    DoAll(
+        cluster,
+        "cluster 5 extended; set election-timeout 1s..1s; set latency 10ms; timeout S2; run 100ms; "
+        "put x 0 no-session; run 100ms; transfer S1; run 100ms; pause S2; pause S3; "
+        "put x 1 no-session; run 1100ms; resume S2; run 100ms");
     CHECK(cluster.requests().back().attempt_count == 2);
     CHECK(cluster.requests().back().last_contacted_server == kS3);
 }

@@ -5,6 +5,7 @@
 #include "raft/sim/script/protocol_commands.h"
 #include "raft/sim/script/setup_commands.h"
 #include "raft/sim/script/time_commands.h"
+#include "tests/raft/sim/extended_cluster.h"
 #include "tests/raft/sim/helpers.h"
 
 namespace raft::sim::membership_test {
@@ -12,7 +13,8 @@ namespace raft::sim::membership_test {
 namespace {
 
 Cluster Running(std::uint32_t voters, std::uint32_t spare) {
-    Cluster cluster({.voter_count = voters, .learner_count = 0, .spare_count = spare});
+    Cluster cluster =
+        ExtendedCluster({.voter_count = voters, .learner_count = 0, .spare_count = spare});
     Do(cluster, {"timeout S1", "run until leader S1", "run 200ms"});
     return cluster;
 }

@@ -16,7 +16,7 @@ Message Heartbeat(NodeId from, NodeId to) {
 }
 
 ClusterOptions Fixed(Micros latency) {
-    ClusterOptions options;
+    ClusterOptions options = ExtendedOptions();
     options.latency = {latency, latency};
     return options;
 }
@@ -24,7 +24,7 @@ ClusterOptions Fixed(Micros latency) {
 }  // namespace
 
 TEST_CASE("network: latency is drawn from the range, deterministically") {
-    ClusterOptions options;
+    ClusterOptions options = ExtendedOptions();
     options.latency = {100, 200};
     options.allow_reordering = true;
     Network one(3, 7);
@@ -46,7 +46,7 @@ TEST_CASE("network: latency is drawn from the range, deterministically") {
 }
 
 TEST_CASE("network: without reordering, each link is FIFO") {
-    ClusterOptions options;
+    ClusterOptions options = ExtendedOptions();
     options.latency = {0, 1000};
     Network free(3, 1);
     Network ordered(3, 1);

@@ -6,6 +6,7 @@
 
 #include "raft/sim/script/profiles.h"
 #include "raft/verify/fuzz/fuzzer.h"
+#include "tests/raft/sim/extended_cluster.h"
 #include "tests/raft/sim/helpers.h"
 #include "tests/raft/sim/state_text.h"
 #include "tests/seeds.h"
@@ -16,7 +17,8 @@ namespace {
 
 // Returns a cluster with a load and many kinds of scheduled fault.
 Cluster WithFaults(std::uint64_t seed) {
-    Cluster cluster({.voter_count = 5, .learner_count = 0, .spare_count = 1}, seed);
+    Cluster cluster =
+        PlainOrExtendedCluster({.voter_count = 5, .learner_count = 0, .spare_count = 1}, seed);
     Do(cluster, {"set loss 5%",
                  "set duplicate 5%",
                  "set snapshot-every 20",
@@ -134,7 +136,7 @@ TEST_CASE("position: counts steps, steps at the current time, and stages") {
 }
 
 TEST_CASE("position: counts the stages of the current event") {
-    Cluster cluster({.voter_count = 3, .learner_count = 0, .spare_count = 0});
+    Cluster cluster = ExtendedCluster({.voter_count = 3, .learner_count = 0, .spare_count = 0});
     CHECK(cluster.position().is_quiescent);
     Do(cluster, {"step stage"});
     CHECK_FALSE(cluster.position().is_quiescent);
@@ -148,7 +150,7 @@ TEST_CASE("position: counts the stages of the current event") {
     }
     // The timer event has completed all stages; the write that it started is still pending.
     CHECK(cluster.position().is_quiescent);
-    Cluster again({.voter_count = 3, .learner_count = 0, .spare_count = 0});
+    Cluster again = ExtendedCluster({.voter_count = 3, .learner_count = 0, .spare_count = 0});
     Do(again, {"step"});
     CHECK(again.position() == cluster.position());
     CHECK(again.position().stages_since_step == 6);
@@ -196,8 +198,8 @@ TEST_CASE("position: in random runs, the fast path matches stepping by stages") 
         // Every other run uses the profile of a real system.
         const auto like =
             static_cast<std::uint8_t>(seed % 2 == 0 ? seed / 2 % Profiles().size() : 0);
-        Cluster whole;
-        Cluster parts;
+        Cluster whole = ExtendedCluster();
+        Cluster parts = ExtendedCluster();
         for (const verify::TimedCommand& one :
              verify::RunFuzzer(seed, {.fault_phase_duration = kSecond, .profile_index = like})
                  .script.commands) {

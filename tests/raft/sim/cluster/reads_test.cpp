@@ -2,6 +2,7 @@
 // or through a follower; weaker modes return local state.
 #include <doctest/doctest.h>
 
+#include "tests/raft/sim/extended_cluster.h"
 #include "tests/raft/sim/helpers.h"
 
 namespace raft::sim::reads_test {
@@ -95,7 +96,7 @@ TEST_CASE("read: fails if the server crashes; a retrying client tries another se
     Do(cluster, {"get x from S1", "crash S1"});
     CHECK(Last(cluster).status == RequestStatus::kFailed);
 
-    Cluster patient({.voter_count = 3, .learner_count = 0, .spare_count = 0});
+    Cluster patient = ExtendedCluster({.voter_count = 3, .learner_count = 0, .spare_count = 0});
     Do(patient, {"timeout S1", "run until leader S1", "run 100ms", "put x 1", "run 200ms", "get x",
                  "crash S1", "run 3s", "expect read C1 x=1"});
     CHECK(Last(patient).attempt_count > 1);

@@ -5,6 +5,7 @@
 #include <doctest/doctest.h>
 
 #include "raft/sim/script/fault_commands.h"
+#include "tests/raft/sim/extended_cluster.h"
 #include "tests/raft/sim/helpers.h"
 
 namespace raft::sim::server_test {
@@ -63,7 +64,8 @@ TEST_CASE("clock: in manual mode, moves only with Advance") {
 
 TEST_CASE("clock rate: a server whose clock runs twice as fast times out first") {
     for (std::uint64_t seed = 1; seed <= 20; ++seed) {
-        Cluster cluster({.voter_count = 3, .learner_count = 0, .spare_count = 0}, seed);
+        Cluster cluster =
+            PlainOrExtendedCluster({.voter_count = 3, .learner_count = 0, .spare_count = 0}, seed);
         Do(cluster, {"set election-timeout 200ms..300ms", "clock S3 2"});
         const Micros timeout = cluster.server(kS3).node().election_timeout();
         Do(cluster, {"run until S3 candidate"});

@@ -2,6 +2,7 @@
 // are sent to followers that lag too far.
 #include <doctest/doctest.h>
 
+#include "tests/raft/sim/extended_cluster.h"
 #include "tests/raft/sim/helpers.h"
 
 namespace raft::sim::snapshots_test {
@@ -159,7 +160,7 @@ TEST_CASE("wipe: the snapshot is gone with the disk") {
 }
 
 TEST_CASE("snapshot-every: logs stay short, and each compaction is caused by an applied entry") {
-    Cluster cluster({.voter_count = 3, .learner_count = 0, .spare_count = 0});
+    Cluster cluster = ExtendedCluster({.voter_count = 3, .learner_count = 0, .spare_count = 0});
     Do(cluster, {"set snapshot-every 10", "run until leader", "load 100/s for 1s", "run 2s"});
 
     CHECK(cluster.server(kS1).node().commit_index() > 90);
@@ -181,7 +182,7 @@ TEST_CASE("snapshot-every: logs stay short, and each compaction is caused by an 
 }
 
 TEST_CASE("snapshot-every: a server that was away catches up by a snapshot, and serves as before") {
-    Cluster cluster({.voter_count = 3, .learner_count = 0, .spare_count = 0});
+    Cluster cluster = ExtendedCluster({.voter_count = 3, .learner_count = 0, .spare_count = 0});
     Do(cluster, {"set snapshot-every 5", "set chunk 16", "timeout S1", "run until leader S1",
                  "run 100ms", "crash S3", "load 100/s for 1s", "run 1500ms", "restart S3",
                  "run 500ms", "increment n 5", "run 500ms"});

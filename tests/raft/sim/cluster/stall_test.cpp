@@ -7,6 +7,7 @@
 #include "raft/sim/script/script.h"
 #include "raft/sim/verdicts/verdicts.h"
 #include "raft/verify/fuzz/fuzzer.h"
+#include "tests/raft/sim/extended_cluster.h"
 #include "tests/raft/sim/helpers.h"
 #include "tests/seeds.h"
 
@@ -15,14 +16,18 @@ namespace raft::sim::stall_test {
 namespace {
 
 Cluster Three() {
-    return Cluster({.voter_count = 3, .learner_count = 0, .spare_count = 0});
+    return ExtendedCluster({.voter_count = 3, .learner_count = 0, .spare_count = 0});
 }
 
 // The stalls of a script that starts with S1 as leader of three: "no-leader cut-off, ...".
+// `like` names a profile, or is empty for the extended options.
 std::string StallsOf(const std::string& like, std::string_view script) {
-    Cluster cluster(ClusterShape{.voter_count = 3, .learner_count = 0, .spare_count = 1});
+    Cluster cluster =
+        ExtendedCluster(ClusterShape{.voter_count = 3, .learner_count = 0, .spare_count = 1});
     cluster.SetRecording(false);
-    DoAll(cluster, "like " + like + "; timeout S1; run until leader S1; run until commit 1");
+    if (!like.empty()) DoAll(cluster, "like " + like);
+    DoAll(cluster, "timeout S1; run until leader S1");
+    if (cluster.options().node.append_noop) DoAll(cluster, "run until commit 1");
     DoAll(cluster, script);
     std::string stalls;
     for (const StallEvent& stall : cluster.stalls()) {
@@ -107,7 +112,7 @@ TEST_CASE("stall: one leader after the other is deposed (bug ignore-heartbeats)"
 
 TEST_CASE("stall: a leader that is removed is elected, and goes at once (bug leave-at-once)") {
     Cluster cluster;
-    Do(cluster, {"cluster 2", "break leave-at-once", "set membership single", "timeout S1",
+    Do(cluster, {"cluster 2 extended", "break leave-at-once", "set membership single", "timeout S1",
                  "run until commit 1", "remove S1", "drop AppendEntries S1 -> S2",
                  "run until violation \"Liveness\" within 10s"});
 
@@ -137,8 +142,8 @@ TEST_CASE(
     "stall: entries of an earlier term are not committed without one of the own (bug "
     "noop-as-heartbeat)") {
     Cluster cluster = Three();
-    Do(cluster, {"set noop off", "given S1 term 1 log [1:x=1]", "given S2 term 1 log [1:x=1]",
-                 "timeout S1", "run 1900ms"});
+    Do(cluster, {"break noop-as-heartbeat", "given S1 term 1 log [1:x=1]",
+                 "given S2 term 1 log [1:x=1]", "timeout S1", "run 1900ms"});
     CHECK(cluster.stalls().empty());
 
     Do(cluster, {"run 2s"});
@@ -155,8 +160,8 @@ TEST_CASE(
 TEST_CASE("stall: a leader that has since appended an entry is not said to have none") {
     Cluster cluster = Three();
     DoAll(cluster,
-          "set noop off; given S1 term 1 log [1:x=1]; given S2 term 1 log [1:x=1]; timeout S1; "
-          "run 200ms; crash S2; crash S3; put x 2 to S1 no-session; run 3s");
+          "break noop-as-heartbeat; given S1 term 1 log [1:x=1]; given S2 term 1 log [1:x=1]; "
+          "timeout S1; run 200ms; crash S2; crash S3; put x 2 to S1 no-session; run 3s");
 
     CHECK(cluster.stalls().at(0).kind == Stall::kNoCommit);
     CHECK(cluster.stalls().at(0).cause == StallCause::kTooFewRunning);
@@ -194,7 +199,8 @@ TEST_CASE("stall: a new stall is reported after the leader has regained a majori
 
 TEST_CASE("stall: reads wait for an entry of the leader's own term (bug noop-as-heartbeat)") {
     Cluster cluster = Three();
-    Do(cluster, {"set noop off", "timeout S1", "run until leader S1", "get x", "run 1900ms"});
+    Do(cluster,
+       {"break noop-as-heartbeat", "timeout S1", "run until leader S1", "get x", "run 1900ms"});
     CHECK(cluster.stalls().empty());
     Do(cluster, {"run 2s"});
     REQUIRE(cluster.stalls().size() == 1);
@@ -206,7 +212,8 @@ TEST_CASE("stall: reads wait for an entry of the leader's own term (bug noop-as-
 }
 
 TEST_CASE("stall: a leader needs both majorities while the members change") {
-    Cluster cluster(ClusterShape{.voter_count = 3, .learner_count = 0, .spare_count = 3});
+    Cluster cluster =
+        ExtendedCluster(ClusterShape{.voter_count = 3, .learner_count = 0, .spare_count = 3});
     Do(cluster, {"timeout S1", "run until leader S1", "run until commit 1",
                  "hold AppendEntriesReply S2 -> S1", "hold AppendEntriesReply S3 -> S1",
                  "change {S4 S5 S6}", "run until log S6 [1 1]", "put x 1 no-session", "run 10s"});
@@ -257,7 +264,7 @@ TEST_CASE("stall: expected delays are not a stall") {
     };
     for (const std::string_view script : kNone) {
         CAPTURE(script);
-        CHECK(StallsOf("paper", script) == "");
+        CHECK(StallsOf("", script) == "");
     }
 }
 
@@ -291,7 +298,7 @@ TEST_CASE("stall: a client or follower that makes no progress is reported once, 
     for (const auto& one : kCases) {
         const std::string script = std::string(one.first) + "; run 60s";
         CAPTURE(script);
-        CHECK(StallsOf("paper", script) == one.second);
+        CHECK(StallsOf("", script) == one.second);
     }
 }
 
@@ -313,7 +320,7 @@ TEST_CASE("stall: none is reported after a random run has recovered, even under 
             static_cast<std::uint8_t>(seed % 2 == 0 ? 0 : seed / 2 % Profiles().size());
         const verify::FuzzScript script = verify::RunFuzzer(seed, {.profile_index = like}).script;
         if (!script.recovery_start) continue;
-        Cluster cluster;
+        Cluster cluster = ExtendedCluster();
         for (const verify::TimedCommand& one : script.commands) {
             cluster.SetRecording(false);
             if (one.at > cluster.now()) cluster.RunUntil(one.at);

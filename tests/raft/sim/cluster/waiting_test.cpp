@@ -4,6 +4,7 @@
 
 #include "raft/sim/cluster/conditions.h"
 #include "raft/sim/script/time_commands.h"
+#include "tests/raft/sim/extended_cluster.h"
 #include "tests/raft/sim/helpers.h"
 
 namespace raft::sim::waiting_test {
@@ -59,7 +60,7 @@ TEST_CASE("step violation: stops at the next violation or stall") {
           "it did not happen, and no more events are scheduled");
     CHECK(broken.now() == 2 * kSecond);
 
-    Cluster stuck({.voter_count = 3, .learner_count = 0, .spare_count = 0});
+    Cluster stuck = ExtendedCluster({.voter_count = 3, .learner_count = 0, .spare_count = 0});
     Do(stuck, {"run 500ms", "crash S1", "crash S2", "step violation"});
     CHECK(stuck.violations().empty());
     CHECK(stuck.stalls().size() == 1);
@@ -92,13 +93,13 @@ TEST_CASE("watch: remembers past events after they are cleared") {
 TEST_CASE("answered: an implicit session registration does not count") {
     for (const char* put : {"put x 1", "put x 1 as C2", "put x 1 to S1"}) {
         CAPTURE(put);
-        Cluster cluster({.voter_count = 3, .learner_count = 0, .spare_count = 0});
+        Cluster cluster = ExtendedCluster({.voter_count = 3, .learner_count = 0, .spare_count = 0});
         Do(cluster,
            {"timeout S1", "run until leader S1", "expect not answered", put, "run until answered",
             "expect leader holds 1:x=1", "expect state S1 x=1", "expect answered"});
     }
     // An explicit registration does count.
-    Cluster cluster({.voter_count = 3, .learner_count = 0, .spare_count = 0});
+    Cluster cluster = ExtendedCluster({.voter_count = 3, .learner_count = 0, .spare_count = 0});
     Do(cluster, {"timeout S1", "run until leader S1", "register C2", "run until answered"});
 }
 

@@ -143,7 +143,7 @@ void CheckOutOfRange(const Command& command) {
 }
 
 constexpr const char* kEveryCommand =
-    "cluster 5 learners 1 spare 1\nseed 42\nset loss 5%\n"
+    "cluster 5 learners 1 spare 1 extended\nseed 42\nset loss 5%\n"
     "given S1 term 4 vote S1 log [1:x=1 2:n+=5 2:-x 3:noop 4:config{S1 S2}] commit 1 snapshot 1\n"
     "run until leader S1 and not idle within 5s\nstep message 3\nat 250ms crash S3\ncancel 1\n"
     "back role 2\ngoto event 7\ngoto \"here\"\nbranch a\nbookmark \"here\"\ncrash S3 at persist\n"
@@ -222,7 +222,7 @@ TEST_CASE("chinese: membership, transfer and snapshot errors are translated") {
         {"change {S1 S2 S3}", "这些服务器已经是当前的投票成员"},
         {"timeout S1", "S1 是领导者，没有选举计时器"},
         {"timeout S4", "S4 不是投票成员，没有选举计时器"},
-        {"snapshot S1 99", "S1 只应用到索引 3"},
+        {"snapshot S1 99", "S1 只应用到索引 1"},
         {"snapshot S1 0", "快照至少要包含一个条目"},
         {"tick S1", "时钟正在自动运行；请先执行“set clock manual”"},
         {"expect state S1 x=2", "S1 的状态机里 x 是 1"},
@@ -234,8 +234,8 @@ TEST_CASE("chinese: membership, transfer and snapshot errors are translated") {
         REQUIRE(!status.ok());
         CHECK(status.error().In(kChinese) == row.second);
     }
-    Do(cluster, {"snapshot S1 2"});
-    CHECK(Try(cluster, "snapshot S1 2").error().In(kChinese) == "S1 已经把日志压缩到索引 2");
+    Do(cluster, {"snapshot S1 1"});
+    CHECK(Try(cluster, "snapshot S1 1").error().In(kChinese) == "S1 已经把日志压缩到索引 1");
 }
 
 TEST_CASE("chinese: every command with a word left out, changed or added") {
@@ -271,7 +271,7 @@ TEST_CASE("chinese: the exact text of syntax errors") {
     CHECK(chinese_of("set loss 101%") == "第 10 列：101% 超过了 100%");
     CHECK(chinese_of("clock S1 0") == "第 10 列：0 超出了范围；速率必须在 0.001 到 1000 之间");
 
-    const auto script = ParseScript("cluster 5\n\ncrash S9");
+    const auto script = ParseScript("cluster 5 extended\n\ncrash S9");
     CHECK(std::get<SyntaxError>(script).error.In(kChinese) ==
           "第 3 行第 7 列：没有服务器 S9；这个集群有 S1 到 S5");
 }

@@ -279,10 +279,10 @@ TEST_CASE("milestones: each situation of a lesson is told if and only if it happ
     const std::uint64_t run_count = std::max<std::uint64_t>(Scaled(300), 60);
     for (std::uint64_t seed = 1; seed <= run_count; ++seed) {
         Rng rng(seed);
-        Cluster cluster({.voter_count = static_cast<std::uint32_t>(3 + seed % 3)}, seed,
-                        SimpleOptions());
+        Cluster cluster({.voter_count = static_cast<std::uint32_t>(3 + seed % 3)}, seed);
         DoAll(cluster, "set election-timeout 60ms..150ms; set heartbeat 30ms; set fsync 1ms..4ms");
-        if (seed % 4 != 0) DoAll(cluster, "set noop off; set max-entries 1");
+        DoAll(cluster, seed % 4 != 0 ? "set max-entries 1" : "set noop on; set backoff fast");
+        if (seed % 8 < 4) DoAll(cluster, "set latency 5ms..15ms");
         if (seed % 5 == 0) DoAll(cluster, "set prevote log-only");
         if (seed % 7 == 0) DoAll(cluster, "set loss 10%; set duplicate 10%; set reorder on");
         Observer observer;

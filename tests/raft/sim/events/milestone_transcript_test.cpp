@@ -15,7 +15,7 @@ namespace {
 // Runs `setup` and then `commands` on five servers whose timers do not expire by themselves.
 // Returns the milestones of `commands`, one per line, each with its lesson in brackets.
 std::string Transcript(const std::string& setup, const std::string& commands) {
-    Cluster cluster({}, 1, SimpleOptions());
+    Cluster cluster({}, 1);
     DoAll(cluster, "set election-timeout 100s..200s; set latency 10ms; " + setup);
     const EventId last_of_setup = cluster.last_event();
     DoAll(cluster, commands);
@@ -49,7 +49,7 @@ const std::string kDeposedLeader = kElected +
 
 // Steps (a) to (c) of Figure 8, with S1's entry on `last` as well as on S1 and S2.
 std::string UpToStepC(const std::string& last) {
-    return "set noop off; timeout S1; run 100ms; partition {S1 S2} {S3 S4 S5}; "
+    return "timeout S1; run 100ms; partition {S1 S2} {S3 S4 S5}; "
            "put x 2 to S1; run 100ms; crash S1; timeout S5; run 100ms; isolate S5; "
            "put x 3 to S5 as C2; run 50ms; crash S5; heal; restart S1; timeout S1; "
            "run 100ms; timeout S1; run until leader S1; partition {S1 S2 " +
@@ -153,7 +153,7 @@ TEST_CASE("transcript: an entry is overwritten although a majority stored it") {
     // Here a committed entry is lost because voters do not compare logs, which is not Figure 8.
     const std::string unchecked = "break vote-without-log-check; " + kElected +
                                   "isolate S5; put x 1 to S1; run 35ms; crash S1; heal; "
-                                  "timeout S5; run 500ms";
+                                  "timeout S5; run 100ms; put x 2 to S5 as C2; run 400ms";
     CHECK(Tells(unchecked, "[lesson-09-"));
     CHECK_FALSE(Tells(unchecked, "[lesson-10-"));
 }
@@ -165,7 +165,7 @@ TEST_CASE("transcript: a snapshot erases a write, but not one that it contains")
                      "heal; run 200ms") ==
           "The network was healed.\n"
           "S1 learned of term 2 and stepped down.\n"
-          "S1 installed S2's snapshot of entries 1 to 3.\n"
+          "S1 installed S2's snapshot of entry 1.\n"
           "The leader's snapshot erased x=1 from S1's log. No server had committed x=1. "
           "[lesson-16-snapshots]\n"
           "C1's write x=1 got no result from S1, so the client could not tell whether it was "
@@ -174,12 +174,14 @@ TEST_CASE("transcript: a snapshot erases a write, but not one that it contains")
                      "heal; run 200ms") ==
           "The network was healed.\n"
           "S1 learned of term 2 and stepped down.\n"
-          "S1 installed S2's snapshot of entries 1 to 4.\n");
+          "S1 installed S2's snapshot of entries 1 to 2.\n");
 }
 
 TEST_CASE("transcript: a membership change says who joins and leaves, and names each step") {
     const std::string changes = Transcript(kElected, "change {S1 S2 S3 S6}; run 500ms");
     CHECK(changes ==
+          "A membership change to change the voters to S1, S2, S3 and S6 was requested.\n"
+          "S1 committed the no-op of term 1, which S1, S2 and S3 had stored.\n"
           "S1 started a membership change to add S6 and remove S4 and S5; new servers first catch "
           "up as learners.\n"
           "S1 committed the configuration that adds S6 as a learner. Voters: S1 to S5. Learners: "

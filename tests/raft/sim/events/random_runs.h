@@ -133,7 +133,8 @@ inline void Disturb(Run& run, Rng& random, std::int64_t count) {
 
 inline void MakeRandomRun(Run& run, Rng& random) {
     run.Type("seed " + std::to_string(random.In(1, 1'000'000)) + "; cluster " +
-             std::to_string(random.In(1, 5)) + " spare " + std::to_string(random.In(0, 2)));
+             std::to_string(random.In(1, 5)) + " spare " + std::to_string(random.In(0, 2)) +
+             (random.OneIn(3) ? "" : " extended"));
     if (random.OneIn(2)) run.Type("like " + Profiles()[random.Below(Profiles().size())].name);
     for (auto count = random.In(0, 3); count > 0; --count) run.Type(random.Pick(kSettings));
     if (!random.OneIn(5)) run.Type("timeout S1; run 100ms; put x 0; run 100ms");

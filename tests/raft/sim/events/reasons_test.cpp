@@ -4,6 +4,7 @@
 #include <string>
 
 #include "raft/sim/events/describe.h"
+#include "tests/raft/sim/extended_cluster.h"
 #include "tests/raft/sim/helpers.h"
 
 namespace raft::sim::reasons_test {
@@ -18,14 +19,15 @@ bool Tells(const Cluster& cluster, std::string_view part) {
 }
 
 Cluster After(const std::vector<std::string_view>& lines) {
-    Cluster cluster;
+    Cluster cluster = ExtendedCluster();
     Do(cluster, lines);
     return cluster;
 }
 
 // S1 leads three servers by leases.
 const std::vector<std::string_view> kLeased = {
-    "seed 7", "cluster 3", "set checkquorum on", "timeout S1", "run until leader S1", "run 200ms"};
+    "seed 7",     "cluster 3 extended",  "set checkquorum on",
+    "timeout S1", "run until leader S1", "run 200ms"};
 
 }  // namespace
 
@@ -54,8 +56,8 @@ TEST_CASE("reasons: a leader and a follower give different reasons for stickines
 
 TEST_CASE("reasons: an unmatched old entry that stays uncommitted is described") {
     const Cluster cluster =
-        After({"seed 4", "cluster 3", "set election-timeout 20s..30s", "set delivery manual",
-               "given S1 term 1 vote S1 log [1:a=1 1:b=1 1:x=old] commit 2",
+        After({"seed 4", "cluster 3 extended", "set election-timeout 20s..30s",
+               "set delivery manual", "given S1 term 1 vote S1 log [1:a=1 1:b=1 1:x=old] commit 2",
                "given S2 term 2 log [1:a=1 1:b=1 2:x=new] commit 3 role leader",
                "given S3 term 2 log [1:a=1 1:b=1 2:x=new] commit 3",
                "inject AppendEntries S2 -> S1 term=2 prev_index=2 prev_term=1 commit=3",
@@ -65,7 +67,7 @@ TEST_CASE("reasons: an unmatched old entry that stays uncommitted is described")
 
 TEST_CASE("reasons: ordinary heartbeats and entries hold nothing back") {
     const Cluster cluster =
-        After({"seed 3", "cluster 5", "run until leader", "load 50/s for 1s", "run 3s"});
+        After({"seed 3", "cluster 5 extended", "run until leader", "load 50/s for 1s", "run 3s"});
     CHECK(AllNodeEvents<CommitHeldBack>(cluster).empty());
 }
 
@@ -75,7 +77,7 @@ TEST_CASE("reasons: a leader without a lease says why it has none") {
     CHECK(Tells(over, "it had given up its lease for a leadership transfer"));
     CHECK_FALSE(Tells(over, "had no valid lease"));
 
-    const Cluster off = After({"seed 7", "cluster 3", "timeout S1", "run until leader S1",
+    const Cluster off = After({"seed 7", "cluster 3 extended", "timeout S1", "run until leader S1",
                                "run 200ms", "get x from S1 mode lease", "run 100ms"});
     CHECK(Tells(off, "leases are disabled without CheckQuorum"));
 }
@@ -100,11 +102,11 @@ TEST_CASE("reasons: a failed read names the change that caused it") {
 
 TEST_CASE(
     "reasons: a won election gives the vote count, for both halves of a joint configuration") {
-    CHECK(Tells(After({"cluster 5", "timeout S1", "run until leader S1"}),
+    CHECK(Tells(After({"cluster 5 extended", "timeout S1", "run until leader S1"}),
                 "S1 became leader of term 1: it won 3 of 5 votes, a majority."));
 
     Cluster joint =
-        After({"seed 7", "cluster 4", "timeout S1", "run until leader S1", "run 200ms"});
+        After({"seed 7", "cluster 4 extended", "timeout S1", "run until leader S1", "run 200ms"});
     Do(joint, {"hold AppendEntriesReply", "remove S1", "run 40ms", "crash S1", "timeout S2",
                "run until leader S2"});
     CHECK(Tells(joint, "it won 3 of 4 votes in the old configuration and 3 of 3 in the new."));

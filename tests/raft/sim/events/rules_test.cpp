@@ -25,6 +25,7 @@
 #include "raft/sim/script/bug_table.h"
 #include "raft/sim/script/script.h"
 #include "raft/verify/fuzz/fuzzer.h"
+#include "tests/raft/sim/extended_cluster.h"
 #include "tests/seeds.h"
 
 namespace raft::sim::rules_test {
@@ -139,13 +140,13 @@ Steps ExpectedSteps(const Handled& in, const AppendEntries& request) {
     if (!Expect(steps, kAppendTerm, current, Terms(in))) return steps;
     const EntryId prev = request.prev_log;
     const auto own = in.before.log().TermAt(prev.index);
-    const bool committed = prev.index < in.before.commit_index();
+    const bool compacted = prev.index < in.before.log().base().index;
     const bool unchecked = in.Has(Bug::kNoConsistencyCheck);
     const bool skipped =
         own != prev.term &&
         (unchecked || (in.Has(Bug::kHeartbeatWithoutCheck) && request.entries.empty()));
     std::string values = "prevLogIndex = " + Text(prev.index);
-    if (committed) {
+    if (compacted) {
         values += ", commitIndex = " + Text(in.before.commit_index());
     } else if (own && prev.index != 0 && !skipped) {
         values = "log[" + Text(prev.index) + "].term = " + Text(*own) +
@@ -153,10 +154,10 @@ Steps ExpectedSteps(const Handled& in, const AppendEntries& request) {
     } else if (!own && !skipped) {
         values += "; the last log index is " + Text(in.before.log().last_index());
     }
-    Expect(steps, kConsistencyCheck, committed || skipped || own == prev.term, values);
+    Expect(steps, kConsistencyCheck, compacted || skipped || own == prev.term, values);
     AppendEntries placed = request;
     placed.prev_log.index = std::min(prev.index, in.before.log().last_index());
-    if (!committed && (own == prev.term || skipped)) ExpectLogChanges(steps, in, placed);
+    if (!compacted && (own == prev.term || skipped)) ExpectLogChanges(steps, in, placed);
     return steps;
 }
 
@@ -660,13 +661,13 @@ class RunChecker {
         return &events[id - events.front().id];
     }
 
-    Cluster cluster_{};
+    Cluster cluster_ = ExtendedCluster();
     std::set<std::size_t> seen_{};
     Reached& reached_;
 };
 
 Cluster Play(const std::string& script) {
-    Cluster cluster;
+    Cluster cluster = ExtendedCluster();
     const auto parsed = ParseScript(script);
     for (const auto& line : std::get<Script>(parsed).lines) REQUIRE(cluster.Do(line.command).ok());
     return cluster;
@@ -701,7 +702,8 @@ TEST_CASE("rules: in random runs, the highlighted steps and their values agree w
     verify::FuzzScript stale;
     stale.ends_at = 400 * kMillisecond;
     const auto parsed = ParseScript(
-        "cluster 3\nset prevote on\ngiven S1 term 1 role leader\ngiven S3 term 4\ncut S1 -> S3\n");
+        "cluster 3 extended\nset prevote on\ngiven S1 term 1 role leader\ngiven S3 term 4\ncut S1 "
+        "-> S3\n");
     for (const auto& line : std::get<Script>(parsed).lines)
         stale.commands.push_back({.at = 0, .command = line.command});
     RunChecker(reached).Replay(stale);
@@ -729,7 +731,7 @@ TEST_CASE("rules: each rule is in one box, and a box of Figure 2 has only rules 
 
 TEST_CASE("rules: a past event shows the bugs of its own time") {
     const Cluster cluster =
-        Play("cluster 3\nbreak vote-for-all\nrun until leader\nfix vote-for-all\n");
+        Play("cluster 3 extended\nbreak vote-for-all\nrun until leader\nfix vote-for-all\n");
     const auto find = [&](EventId id) {
         return &cluster.events().at(id - cluster.events().front().id);
     };
@@ -743,7 +745,7 @@ TEST_CASE("rules: a past event shows the bugs of its own time") {
 
 TEST_CASE("rules: nextIndex is attributed to Figure 2 only without pipelining, event by event") {
     const Cluster cluster = Play(
-        "cluster 3 simple\ntimeout S1\nrun 100ms\nset inflight 0\nput x 1\nrun 100ms\n"
+        "cluster 3\ntimeout S1\nput x 0\nrun 100ms\nset inflight 0\nput x 1\nrun 100ms\n"
         "set inflight 1\n");
     const auto find = [&](EventId id) {
         return &cluster.events().at(id - cluster.events().front().id);
@@ -765,14 +767,15 @@ TEST_CASE("rules: nextIndex is attributed to Figure 2 only without pipelining, e
     }
     CHECK(seen.size() == 4);
     CHECK_FALSE(TraceRules(nullptr, find, cluster, Language::kEnglish).uses_pipelining);
-    CHECK(TraceRules(nullptr, find, Play("cluster 3\n"), Language::kEnglish).uses_pipelining);
+    CHECK(TraceRules(nullptr, find, Play("cluster 3 extended\n"), Language::kEnglish)
+              .uses_pipelining);
 }
 
 TEST_CASE(
     "rules: nextIndex is initialized with a leader's no-op or first heartbeats, and only then") {
     for (const Rule rule : {kNoop, kHeartbeat}) {
         const Cluster cluster =
-            Play(std::string("cluster 3\nset noop ") + (rule == kNoop ? "on" : "off") +
+            Play(std::string("cluster 3 extended\nset noop ") + (rule == kNoop ? "on" : "off") +
                  "\ntimeout S1\nrun 100ms\nput x 1\nrun 500ms\n");
         std::set<Micros> times;
         for (const Event& event : cluster.events()) {
@@ -788,7 +791,7 @@ TEST_CASE(
 
 TEST_CASE("rules: a violation or a stall is attributed only to bugs that have acted") {
     const auto trace_of = [](const std::string& script) {
-        const Cluster cluster = Play("cluster 3\n" + script);
+        const Cluster cluster = Play("cluster 3 extended\n" + script);
         const auto event = std::ranges::find_if(cluster.events(), [](const Event& one) {
             return std::holds_alternative<ViolationEvent>(one.body) ||
                    std::holds_alternative<StallEvent>(one.body);

@@ -528,14 +528,25 @@ bool EnoughRun(const Statement& s) {
                     Where(s.cluster, [&](NodeId id) { return Runs(s.cluster, id); }));
 }
 
+bool NamesEntry(const Statement& s, const Log& log, Index index) {
+    return s.values.at("entry") == "entry " + std::to_string(index) ||
+           s.values.at("entry") == PrintEntryContent(log.At(index));
+}
+
+// Whether the first entry of the leader's term is an uncommitted no-op.
+bool AwaitsNoop(const Statement& s) {
+    const Node& node = s.NodeOf(s.server);
+    const Log& log = node.log();
+    if (!LeadsWithMajority(s) || log.last().term != node.current_term()) return false;
+    const Index index = log.FirstIndexOfTermAt(log.last_index());
+    return index > node.commit_index() && log.At(index).is_noop();
+}
+
 // Runs a copy, and returns whether `leader` does not commit the named entry while it leads.
 bool NeverCommits(const Statement& s, NodeId leader) {
     const Node& node = s.NodeOf(leader);
     Index index = node.log().last_index();
-    while (index > node.commit_index() &&
-           s.values.at("entry") != "entry " + std::to_string(index) &&
-           s.values.at("entry") != PrintEntryContent(node.log().At(index)))
-        --index;
+    while (index > node.commit_index() && !NamesEntry(s, node.log(), index)) --index;
     Cluster copy = s.cluster;
     copy.ClearEvents();
     copy.RunUntil(copy.now() + 2 * copy.options().node.election_timeout_max);
@@ -622,10 +633,50 @@ constexpr CauseKind kSituations[] = {
      LeadsDespite<Fault::kCongested, Fault::kSlow>},
     {"{a} leads, but its next commit depends on a link that loses messages.",
      LeadsDespite<Fault::kLossy>},
-    {"{a} leads, but cannot commit until it has an entry of its own term.",
+    {"{a} leads. It will commit {entry}, from an earlier term, along with the next write.",
      [](const Statement& s) {
-         return Lead(s, 1) &&
-                s.NodeOf(s.server).log().last().term < s.NodeOf(s.server).current_term();
+         const Node& node = s.NodeOf(s.server);
+         const EntryId last = node.log().last();
+         return LeadsWithMajority(s) && last.term < node.current_term() &&
+                !s.cluster.IsCommitted(node.log(), last.index) &&
+                NamesEntry(s, node.log(), last.index);
+     }},
+    {"{a} leads, but does not know that {entry} is committed. It will know after the next write.",
+     [](const Statement& s) {
+         const Node& node = s.NodeOf(s.server);
+         const EntryId last = node.log().last();
+         return LeadsWithMajority(s) && last.term < node.current_term() &&
+                last.index > node.commit_index() && s.cluster.IsCommitted(node.log(), last.index) &&
+                NamesEntry(s, node.log(), last.index);
+     }},
+    {"{a} appended a no-op, to make sure that its configuration is committed.",
+     [](const Statement& s) {
+         return AwaitsNoop(s) && s.NodeOf(s.server).configuration_pending();
+     }},
+    {"{a} leads. {c} keeps {entry} from an earlier term until the next write replaces it.",
+     [](const Statement& s) {
+         const Node& node = s.NodeOf(s.server);
+         const Log& log = s.NodeOf(Named(s, "c")).log();
+         const Index index = node.log().last_index() + 1;
+         return LeadsWithMajority(s) && index <= log.last_index() &&
+                log.Matches(node.log().last()) && log.At(index).term < node.current_term() &&
+                NamesEntry(s, log, index);
+     }},
+    {"{a} appended a no-op, because a read needs a committed entry of its term.",
+     [](const Statement& s) {
+         return AwaitsNoop(s) && !s.NodeOf(s.server).leading()->pending_reads.empty();
+     }},
+    {"{a} appended a no-op, because leases need a committed entry of its term.",
+     [](const Statement& s) {
+         return AwaitsNoop(s) && s.cluster.options().node.follower_lease_duration != 0;
+     }},
+    {"{a} appended a no-op, because a membership change needs a committed entry of its term.",
+     [](const Statement& s) {
+         const Node& node = s.NodeOf(s.server);
+         // A profile's autopilot requests changes by itself.
+         return AwaitsNoop(s) &&
+                (!s.cluster.waiting_changes().empty() || node.configuration_pending() ||
+                 node.configuration().joint() || s.cluster.options().profile_index != 0);
      }},
     {"{a} and {b} are both leaders of term {term}.",
      [](const Statement& s) {
@@ -703,6 +754,11 @@ constexpr const char* kRareSituations[] = {
     "isolate S1; timeout S2; run 100ms; crash S2; heal",
     "break vote-for-all; hold AppendEntries; crash S1; timeout S2; timeout S3; run 100ms",
     "change {S1 S2 S3}; run 1ms",
+    "like paper; put x 1; run until S1 commit 2; crash S1; timeout S2; run 100ms",
+    "like paper; isolate S1; put x 1 to S1; timeout S2; run 100ms; heal; run 100ms",
+    "like paper; timeout S2; run 100ms; get x from S2; run 9ms",
+    "like paper; timeout S2; run 100ms; remove S5; run 1ms",
+    "like paper; set checkquorum on; set lease 100ms; crash S1; run until leader",
 };
 
 }  // namespace
@@ -746,7 +802,8 @@ TEST_CASE("situation: every sentence is true of the state, in random runs") {
         Rng random(seed);
         Run run;
         if (seed % 4 == 0) {
-            run.Type("seed " + std::to_string(seed) + "; cluster 5; timeout S1; run 100ms");
+            run.Type("seed " + std::to_string(seed) +
+                     "; cluster 5 extended; timeout S1; run 100ms");
             REQUIRE(run.Type(kRareSituations[seed / 4 % std::size(kRareSituations)]));
         } else {
             seed % 5 == 0 ? MakeFuzzerRun(run, random) : MakeRandomRun(run, random);
@@ -782,7 +839,7 @@ TEST_CASE("situation: heartbeats and writes do not change it") {
     };
     CHECK(sentences_within(kSecond) == std::vector<std::string>{"S1 is the leader of term 1."});
     run = {};
-    REQUIRE(run.Type("cluster 5 simple; timeout S1; run 100ms; partition {S1 S3} {S2 S4 S5}"));
+    REQUIRE(run.Type("cluster 5; timeout S1; run 100ms; partition {S1 S3} {S2 S4 S5}"));
     REQUIRE(run.Type("put x 2 to S1; timeout S2; run 100ms; put y 3 to S2 as C2"));
     CHECK(sentences_within(kSecond) ==
           std::vector<std::string>{
@@ -800,12 +857,13 @@ TEST_CASE("situation: it calls nothing impossible that a broken rule then does")
         }
     };
     check(
-        "cluster 3; set noop off; break count-old-terms; given S1 term 2 log [1:x=1] role leader; "
+        "cluster 3 extended; set noop off; break count-old-terms; given S1 term 2 log [1:x=1] role "
+        "leader; "
         "given S2 term 2 log []; given S3 term 2 log []",
         "cannot commit");
-    check("cluster 4; break half-of-votes-wins; crash S3; crash S4", "to elect one");
+    check("cluster 4 extended; break half-of-votes-wins; crash S3; crash S4", "to elect one");
     check(
-        "cluster 3; timeout S1; run 100ms; break small-quorum; isolate S1; put x 1 to S1 "
+        "cluster 3 extended; timeout S1; run 100ms; break small-quorum; isolate S1; put x 1 to S1 "
         "no-session",
         "cannot commit");
 }

@@ -14,7 +14,7 @@ namespace {
 
 // Runs `commands` on three servers whose timers do not expire by themselves.
 std::vector<SummaryStep> SummaryOf(const std::string& commands) {
-    Cluster cluster({.voter_count = 3}, 1, SimpleOptions());
+    Cluster cluster({.voter_count = 3}, 1);
     DoAll(cluster, "set election-timeout 100s..200s; set latency 10ms; " + commands);
     MilestoneWriter writer(/*keeps_details=*/true);
     for (const Event& event : cluster.events()) writer.Add(event);
@@ -38,16 +38,18 @@ const std::string kOverwrite = kWritten +
 }  // namespace
 
 TEST_CASE("summary: an overwrite is told without no-ops or other writes") {
-    CHECK(TextOf(kOverwrite) ==
-          "S1 was elected leader of term 1 by S1 and S2.\n"
-          "S1 was cut off from all other servers. S1 appended x=2 at index 3, but it reached no "
-          "other log.\n"
-          "S2 was elected leader of term 2 by S2 and S3. It was a second leader: S1 had not "
-          "stepped down. S1 could not commit x=2: it was connected to only 1 of the voters, itself "
-          "included, and a majority is 2.\n"
-          "The network was healed. S1 learned of term 2 and stepped down.\n"
-          "S2 overwrote x=2 in S1's log. No server had committed x=2.\n");
-    const SummaryStep last = SummaryOf(kOverwrite).back();
+    const std::string commands = "set noop on; " + kOverwrite;
+    CHECK(
+        TextOf(commands) ==
+        "A new leader's no-op entry was turned on. S1 was elected leader of term 1 by S1 and S2.\n"
+        "S1 was cut off from all other servers. S1 appended x=2 at index 3, but it reached no "
+        "other log.\n"
+        "S2 was elected leader of term 2 by S2 and S3. It was a second leader: S1 had not "
+        "stepped down. S1 could not commit x=2: it was connected to only 1 of the voters, itself "
+        "included, and a majority is 2.\n"
+        "The network was healed. S1 learned of term 2 and stepped down.\n"
+        "S2 overwrote x=2 in S1's log. No server had committed x=2.\n");
+    const SummaryStep last = SummaryOf(commands).back();
     CHECK(last.headline.english() == "S2 overwrote x=2 in S1's log.");
     CHECK(last.servers == std::vector{kS1, kS2});
     CHECK((last.entries.size() == 1 && last.entries[0].id == EntryId{1, 3}));
@@ -79,11 +81,14 @@ TEST_CASE("summary: a request that waits is told with its cause") {
                          "S1 could not commit "
                          "the entry that opens its session: only 1 of the voters was running, and "
                          "a majority is 2.\n"));
-    const std::string read =
-        TextOf("set noop off; " + kWritten + "timeout S2; run 100ms; get x from S2; run 1s");
+    const std::string read = TextOf("break noop-as-heartbeat; set noop off; " + kWritten +
+                                    "timeout S2; run 100ms; get x from S2; run 1s");
     CHECK(HasSubstring(read, "A new leader's no-op entry was turned off."));
     CHECK(HasSubstring(
         read, "S2 could not answer C1's read of x: it had no entry from its current term."));
+    // The read is told, and not only the no-op that was appended for it.
+    CHECK(HasSubstring(TextOf("timeout S1; run 100ms; isolate S1; get x from S1; run 1s"),
+                       "S1 could not answer C1's read of x: it was connected to only 1"));
 }
 
 TEST_CASE("summary: a server that is cut off cannot win, and then deposes the leader") {
@@ -107,9 +112,10 @@ TEST_CASE("summary: a retried write is committed once, and its duplicate is expl
 TEST_CASE("summary: lost entries are not called uncommitted by an index that is committed") {
     std::string commands = kWritten + "isolate S1; ";
     for (int i = 2; i <= 6; ++i) commands += "put x " + std::to_string(i) + " to S1; ";
-    CHECK(TextOf(commands + "timeout S2; run 300ms; heal; run 200ms")
-              .ends_with("S2 overwrote entries 3 to 7 in S1's log. No server had committed the "
-                         "removed entries.\n"));
+    CHECK(
+        TextOf(commands + "timeout S2; run 100ms; put y 1 to S2 as C2; run 200ms; heal; run 200ms")
+            .ends_with("S2 overwrote entries 2 to 6 in S1's log. No server had committed the "
+                       "removed entries.\n"));
 }
 
 TEST_CASE("summary: a hold is told only if something waits") {

@@ -406,29 +406,31 @@ std::string AnyLines(Rng& rng, const Cluster& cluster, int number) {
     };
     const std::string server = any_server();
     const std::string leader = cluster.leader() ? PrintServer(*cluster.leader()) : server;
-    const std::string write = "put x " + std::to_string(number) + " to " + leader + " no-session";
-    const std::string lines[] = {"timeout " + server,
-                                 "timeout " + server + ";timeout " + any_server(),
-                                 "heal;timeout " + server,
-                                 "crash " + server + ";restart " + server,
-                                 "crash " + leader + ";restart " + leader,
-                                 "isolate " + leader + ";" + write,
-                                 "cut " + server + " " + any_server(),
-                                 "heal",
-                                 write,
-                                 write,
-                                 "delay " + leader + " -> " + server + " 80ms",
-                                 "delay " + server + " -> " + any_server() + " 80ms",
-                                 (number % 2 == 0 ? "remove " : "add ") + server};
+    const std::string write = "put x " + std::to_string(number) + " to " + leader;
+    const std::string lines[] = {
+        "timeout " + server,
+        "timeout " + server + ";timeout " + any_server(),
+        "timeout " + server + ";timeout " + server,
+        "heal;timeout " + server,
+        "crash " + server + ";restart " + server,
+        "crash " + leader + ";restart " + leader,
+        "isolate " + leader + ";" + write,
+        "isolate " + leader + ";isolate " + server + ";heal " + leader + " " + server + ";" + write,
+        "cut " + server + " " + any_server(),
+        "heal",
+        write,
+        write,
+        "delay " + leader + " -> " + server + " 80ms",
+        "delay " + server + " -> " + any_server() + " 80ms",
+        (number % 2 == 0 ? "remove " : "add ") + server};
     return lines[rng.In(0, std::ssize(lines) - 1)];
 }
 
 std::vector<Cluster> StatesOfRandomRun(std::uint64_t seed) {
     Rng rng(seed);
-    Cluster cluster({.voter_count = static_cast<std::uint32_t>(3 + seed % 3)}, seed,
-                    SimpleOptions());
+    Cluster cluster({.voter_count = static_cast<std::uint32_t>(3 + seed % 3)}, seed);
     DoAll(cluster, "set election-timeout 60ms..150ms; set heartbeat 30ms; set fsync 1ms..6ms");
-    if (rng.OneIn(2)) DoAll(cluster, "set noop off; set max-entries 1");
+    DoAll(cluster, rng.OneIn(2) ? "set max-entries 1" : "set noop on; set backoff fast");
     if (rng.OneIn(2)) DoAll(cluster, "set duplicate 20%; set reorder on; set latency 2ms..25ms");
     if (seed % 4 != 0) DoAll(cluster, std::string("break ") + rng.Pick(kChangedRules));
     std::vector<Cluster> states;

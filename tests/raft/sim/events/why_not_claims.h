@@ -913,7 +913,7 @@ inline constexpr ClaimKind kOtherClaims[] = {
              return leader.leading()->pending_change || leader.configuration_pending();
          });
      }},
-    {"{a} rejects membership changes until it has committed an entry from its own term.",
+    {"{a} starts no membership change until it has committed an entry from its own term.",
      [](const Claim& c) {
          return RejectsChange(c) &&
                 c.A().log().TermAt(c.A().commit_index()) != c.A().current_term();

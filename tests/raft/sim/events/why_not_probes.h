@@ -12,6 +12,7 @@
 #include "raft/sim/history/history.h"
 #include "raft/sim/script/manual_commands.h"
 #include "raft/sim/script/message_commands.h"
+#include "tests/raft/sim/extended_cluster.h"
 #include "tests/raft/sim/helpers.h"
 
 namespace raft::sim::why_not_test {
@@ -148,7 +149,7 @@ struct Trial {
 
 // A run under construction, with the script that reproduces it.
 struct Run {
-    History history{};
+    History history{ExtendedCluster()};
     Past past{};
     std::map<std::pair<NodeId, NodeId>, Micros> cut_at{};
     std::string script{};

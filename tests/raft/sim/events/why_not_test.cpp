@@ -12,6 +12,7 @@
 #include "raft/sim/script/why_not_command.h"
 #include "tests/raft/sim/events/random_runs.h"
 #include "tests/raft/sim/events/why_not_claims.h"
+#include "tests/raft/sim/extended_cluster.h"
 #include "tests/seeds.h"
 
 namespace raft::sim::why_not_test {
@@ -27,7 +28,7 @@ std::string AnswerText(const Cluster& cluster, const Goal& goal) {
 }
 
 Cluster WithLeader(const std::vector<std::string_view>& lines) {
-    Cluster cluster;
+    Cluster cluster = ExtendedCluster();
     Do(cluster, {"timeout S1", "run until leader S1", "run until commit 1"});
     Do(cluster, lines);
     return cluster;
@@ -198,7 +199,8 @@ void ExamineRandomStates(Examiner& examiner, std::uint64_t first_seed, std::uint
 std::string AnswerAfter(const std::string& script, const std::string& goal) {
     Run run;
     if (!script.starts_with("cluster"))
-        REQUIRE(run.Type("cluster 3 spare 1; timeout S1; run until leader S1; run until commit 1"));
+        REQUIRE(run.Type(
+            "cluster 3 spare 1 extended; timeout S1; run until leader S1; run until commit 1"));
     REQUIRE(run.Type(script));
     return Examiner().Ask(run, GoalOf(goal));
 }
@@ -252,7 +254,7 @@ TEST_CASE("why not: every statement about a random state is true") {
 
 TEST_CASE("why not: the answer says first whether a server can win, and with whose votes") {
     const std::string figure_7 =
-        "cluster 7; given S1 term 7 log [1 1 1 4 4 5 5 6 6 6]; "
+        "cluster 7 extended; given S1 term 7 log [1 1 1 4 4 5 5 6 6 6]; "
         "given S2 term 6 log [1 1 1 4 4 5 5 6 6]; given S3 term 4 log [1 1 1 4]; "
         "given S4 term 6 log [1 1 1 4 4 5 5 6 6 6 6]; "
         "given S5 term 7 log [1 1 1 4 4 5 5 6 6 6 7 7]; given S6 term 4 log [1 1 1 4 4 4 4]; "
@@ -295,7 +297,7 @@ TEST_CASE("why not: what cannot prevent the goal is not blamed") {
          "S2 leader",
          {"until it has applied the configuration"}},
         {"pause S1", "S1 leader", {"S1 is paused"}, {"must start an election"}},
-        {"cluster 3; set prevote on; partition {S1} {S2} {S3}; run 2s; heal",
+        {"cluster 3 extended; set prevote on; partition {S1} {S2} {S3}; run 2s; heal",
          "leader",
          {"elections or pre-votes"}},
     });
@@ -342,7 +344,7 @@ TEST_CASE("why not: a slow or failing disk is named") {
         {"crash S2; disk S3 full; put x 1; run 1s",
          "answered C1",
          {"S3's disk is full", "S2 is down"}},
-        {"cluster 3; disk S1 hung; disk S2 hung; run 3s",
+        {"cluster 3 extended; disk S1 hung; disk S2 hung; run 3s",
          "leader",
          {"disk faults or scheduled crashes block"}},
         {"crash S2", "S2 leader", {"S2 is down, but its log"}, {"leave too few"}},
@@ -409,7 +411,7 @@ TEST_CASE("why not: every fault of a server that the goal needs is named") {
         }
     }
     CheckExamples({
-        {"cluster 3; crash S2; timeout S1; run 1s", "S2 vote S1", {"S2 is down"}},
+        {"cluster 3 extended; crash S2; timeout S1; run 1s", "S2 vote S1", {"S2 is down"}},
         {"crash S3; put x 1 to S3; run 50ms", "answered C1", {"S3 is down"}},
         {"put x 1 to S1; crash S1 at apply", "answered C1", {"next reaches the apply stage"}},
         {"crash S3 at send; disk S3 full", "S1 commit 2", {}, {"S3 will", "S3's disk"}},
@@ -424,8 +426,8 @@ TEST_CASE("why not: a request that its server will turn down") {
         {"put x 1 to S2", "answered C1", {kRejects}},
         {"pause S2; put x 1 to S2; run 50ms", "answered C1", {kRejects, "S2 is paused"}},
         {"set default-read leader; get x from S2", "answered C1", {kRejects}},
-        {"cluster 3; get x from S2", "answered C1", {kRejects}},
-        {"cluster 3; set forward on; put x 1 to S2", "answered C1", {kRejects}},
+        {"cluster 3 extended; get x from S2", "answered C1", {kRejects}},
+        {"cluster 3 extended; set forward on; put x 1 to S2", "answered C1", {kRejects}},
         {"set latency 10ms; put x 1 to S2; run 15ms",
          "answered C1",
          {"A rejection or an error from S2"}},
@@ -574,6 +576,16 @@ TEST_CASE("why not: examples of explanations") {
     says({"crash S3", "put x 1 to S3", "run 50ms"}, "answered", "The client must retry");
     CHECK(AnswerText(WithLeader({"crash S1"}), {}).find("is down") ==
           std::string::npos);  // Four are enough.
+}
+
+TEST_CASE("why not: a read or a change lacks no entry if it will cause a no-op") {
+    Cluster cluster({.voter_count = 3, .spare_count = 1});
+    DoAll(cluster, "timeout S1; run 100ms; get x");
+    const std::string lack = "S1 has no entry from term 1.";
+    for (const char* const goal : {"answered C1", "S4 member"})
+        CHECK(AnswerText(cluster, GoalOf(goal)).find(lack) == std::string::npos);
+    DoAll(cluster, "break noop-as-heartbeat");
+    CHECK(AnswerText(cluster, GoalOf("answered C1")).find(lack) != std::string::npos);
 }
 
 TEST_CASE("why not: goals round-trip and complete, and invalid ones are rejected") {

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "raft/sim/events/describe.h"
+#include "tests/raft/sim/extended_cluster.h"
 #include "tests/raft/sim/helpers.h"
 #include "tests/raft/sim/history_helpers.h"
 
@@ -43,7 +44,7 @@ std::vector<SummaryKind> KindsOf(const std::vector<WhyStep>& steps) {
 
 // Five servers with a leader.
 struct ClusterWithLeader {
-    History history{};
+    History history{ExtendedCluster()};
     std::string leader{};
 
     ClusterWithLeader() {

@@ -5,6 +5,7 @@
 
 #include <string>
 
+#include "tests/raft/sim/extended_cluster.h"
 #include "tests/raft/sim/helpers.h"
 #include "tests/raft/sim/history_helpers.h"
 
@@ -34,7 +35,7 @@ Log LogOf(std::initializer_list<std::pair<Term, std::string>> entries) {
 // main: put x 1 and crash S2; what-if, instead of that: put y 2 and crash S5; third: what-if
 // without the crash.
 History Branched() {
-    History history;
+    History history{ExtendedCluster()};
     for (const char* line :
          {"run until leader", "run 200ms", "put x 1", "run 300ms", "crash S2", "run 400ms"}) {
         Do(history, {line});

@@ -5,6 +5,7 @@
 #include <doctest/doctest.h>
 
 #include "raft/sim/cluster/property_verdict.h"
+#include "tests/raft/sim/extended_cluster.h"
 #include "tests/raft/sim/helpers.h"
 
 namespace raft::sim::history_test {
@@ -141,7 +142,8 @@ TEST_CASE("verdicts: an installed snapshot is compared with the committed state"
 
 TEST_CASE("client history: long runs with faults raise no alarm") {
     for (std::uint64_t seed = 1; seed <= 6; ++seed) {
-        Cluster cluster({.voter_count = 5, .learner_count = 0, .spare_count = 0}, seed);
+        Cluster cluster =
+            PlainOrExtendedCluster({.voter_count = 5, .learner_count = 0, .spare_count = 0}, seed);
         cluster.SetRecording(false);
         Do(cluster, {"set checkquorum on", "set prevote on", "set loss 10%", "set duplicate 10%",
                      "set reorder on", "set snapshot-every 30", "set chunk 100", "run until leader",

@@ -6,6 +6,7 @@
 #include <string>
 
 #include "raft/sim/script/script.h"
+#include "tests/raft/sim/extended_cluster.h"
 #include "tests/raft/sim/state_text.h"
 
 namespace raft::sim::script_runner_test {
@@ -20,7 +21,7 @@ Script ScriptOf(std::string_view text) {
 
 // Runs a script to its end in slices of at most `piece`.
 std::string StateAfter(std::string_view text, Micros piece) {
-    History history;
+    History history{ExtendedCluster()};
     ScriptRunner runner(ScriptOf(text));
     auto stop = Stop::kReachedLimit;
     while (stop == Stop::kReachedLimit || stop == Stop::kPauseHere) {
@@ -31,7 +32,7 @@ std::string StateAfter(std::string_view text, Micros piece) {
 }
 
 std::string ProblemOf(std::string_view text) {
-    History history;
+    History history{ExtendedCluster()};
     ScriptRunner runner(ScriptOf(text));
     const auto stop = runner.Advance(history, 100 * kSecond);
     if (stop != Stop::kProblem || !runner.problem()) return "";
@@ -47,7 +48,7 @@ TEST_CASE("script runner: the final state does not depend on the slice length") 
         "step message 3\nload 50/s for 200ms\nrun 300ms\n";
     // A stall is detected between two events.
     const std::string stall_script =
-        "cluster 3\ncrash S1\ncrash S2\nrun until violation \"Liveness\"\ncrash S3\n";
+        "cluster 3 extended\ncrash S1\ncrash S2\nrun until violation \"Liveness\"\ncrash S3\n";
     for (const std::string& text : {script, stall_script}) {
         const std::string whole = StateAfter(text, 10 * kSecond);
         for (const Micros piece : {Micros{137}, 4 * kMillisecond, 100 * kMillisecond}) {
@@ -89,7 +90,7 @@ TEST_CASE("script runner: a failure reports its line and the actual state") {
 }
 
 TEST_CASE("script runner: a condition on an event stays true after the event is discarded") {
-    History history;
+    History history{ExtendedCluster()};
     ScriptRunner runner(
         ScriptOf("timeout S1\nrun until delivered RequestVote S1 S2 and S1 commit 1\n"));
     // Run in slices and discard the events, as the GUI does.
@@ -112,7 +113,7 @@ TEST_CASE("script runner: IgnoreFailures skips failing lines") {
 }
 
 TEST_CASE("script runner: a single step runs one event or one script line, whichever is first") {
-    History history;
+    History history{ExtendedCluster()};
     ScriptRunner runner(ScriptOf("set latency 10ms\ntimeout S1\nrun 5ms\ncrash S5\n"));
     runner.Advance(history, 0);
     REQUIRE(history.now() == 0);

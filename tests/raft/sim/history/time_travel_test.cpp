@@ -15,6 +15,7 @@
 #include "raft/sim/events/describe.h"
 #include "raft/sim/script/script.h"
 #include "raft/sim/script/time_commands.h"
+#include "tests/raft/sim/extended_cluster.h"
 #include "tests/raft/sim/history_helpers.h"
 #include "tests/seeds.h"
 #include "tests/translation_checks.h"
@@ -83,7 +84,7 @@ struct Seen {
 }  // namespace
 
 TEST_CASE("time travel: every visited position is restored exactly, in any order") {
-    History history;
+    History history{ExtendedCluster()};
     std::vector<Seen> seen;
     const auto look = [&] {
         seen.push_back({history.cursor(), StateAndFutureOf(history.cluster())});
@@ -186,7 +187,7 @@ TEST_CASE("time travel: nested branches, and a fork before the parent's own fork
 }
 
 TEST_CASE("time travel: back by events, stages, roles, commits, terms, messages") {
-    History history;
+    History history{ExtendedCluster()};
     DoKeepingEvents(history, {"run until leader", "put x 1", "run until commit 2", "run 100ms"});
     const std::uint64_t moves = history.position().move_count();
     DoKeepingEvents(history, {"back"});

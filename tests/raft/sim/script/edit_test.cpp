@@ -15,6 +15,7 @@
 #include "raft/sim/script/manual_commands.h"
 #include "raft/sim/script/protocol_commands.h"
 #include "raft/sim/script/time_commands.h"
+#include "tests/raft/sim/extended_cluster.h"
 #include "tests/raft/sim/helpers.h"
 #include "tests/raft/sim/history_helpers.h"
 #include "tests/raft/sim/random_values.h"
@@ -26,7 +27,7 @@ namespace {
 
 // S1 leads three servers, and all hold x=1 and x=2, committed and applied; S1's no-op is first.
 Cluster WithTwoEntries() {
-    Cluster cluster({.voter_count = 3, .learner_count = 0, .spare_count = 0});
+    Cluster cluster = ExtendedCluster({.voter_count = 3, .learner_count = 0, .spare_count = 0});
     Do(cluster, {"timeout S1", "run until leader S1", "put x 1", "run 300ms", "put x 2",
                  "run 300ms", "expect commit 4", "expect state S3 x=2"});
     cluster.ClearEvents();
@@ -235,7 +236,7 @@ TEST_CASE("edit: a majority that forgets a committed entry breaks Leader Complet
 
 TEST_CASE("edit: can be scheduled, and is replayed from the history's script") {
     History history;
-    Do(history, {"cluster 3", "timeout S1", "run until leader S1", "put x 1", "run 300ms",
+    Do(history, {"cluster 3 extended", "timeout S1", "run until leader S1", "put x 1", "run 300ms",
                  "at 500ms pause S2", "at 600ms edit S2 term 5 log []", "run 1s", "crash S3",
                  "edit S3 vote S2 log [1:a=1@C1/1 1:noop]", "run 100ms"});
     CHECK(history.cluster().server(kS2).node().current_term() == 5);
@@ -282,7 +283,8 @@ TEST_CASE("edit: random edits never crash the program") {
         CAPTURE(seed);
         ValueGenerator draw(seed);
         const auto voters = static_cast<std::uint32_t>(draw.In(1, 5));
-        Cluster cluster({.voter_count = voters, .learner_count = 1, .spare_count = 1}, seed);
+        Cluster cluster = PlainOrExtendedCluster(
+            {.voter_count = voters, .learner_count = 1, .spare_count = 1}, seed);
         SetUpAnyhow(cluster, draw);
         const auto any = [&] { return NodeId{static_cast<std::uint32_t>(draw.In(1, voters + 2))}; };
         Do(cluster, {"run 500ms", "load 40/s"});

@@ -6,13 +6,14 @@
 
 #include "raft/sim/history/history.h"
 #include "raft/sim/history/script_runner.h"
+#include "tests/raft/sim/extended_cluster.h"
 #include "tests/raft/sim/helpers.h"
 
 namespace raft::sim::leader_argument_test {
 
 namespace {
 
-constexpr const char* kElectS2 = "cluster 5; timeout S2; run 100ms";
+constexpr const char* kElectS2 = "cluster 5 extended; timeout S2; run 100ms";
 
 Command Parsed(const std::string& line) {
     const ParseResult parsed = ParseLine(line).value();
@@ -28,7 +29,7 @@ std::string With(std::string pattern, const std::string& server) {
 }  // namespace
 
 TEST_CASE("leader: every kind of server argument accepts it, and means the same as the name") {
-    Cluster cluster;
+    Cluster cluster = ExtendedCluster();
     DoAll(cluster, kElectS2);
     for (const std::string pattern : {"crash @",
                                       "crash @ torn",
@@ -68,7 +69,7 @@ TEST_CASE("leader: every kind of server argument accepts it, and means the same 
 }
 
 TEST_CASE("leader: it is the running leader with the highest term") {
-    Cluster cluster;
+    Cluster cluster = ExtendedCluster();
     DoAll(cluster, kElectS2);
     DoAll(cluster, "isolate leader; timeout S1; run 100ms; expect leaders 2; pause leader");
     CHECK(cluster.server(NodeId{1}).paused());
@@ -78,7 +79,7 @@ TEST_CASE("leader: it is the running leader with the highest term") {
 }
 
 TEST_CASE("leader: the condition holds only if the keyword names a server") {
-    Cluster cluster;
+    Cluster cluster = ExtendedCluster();
     DoAll(cluster, kElectS2);
     DoAll(cluster, "pause S2");
     CHECK(ErrorFrom(cluster, "expect leader").find("term 1, is paused") != std::string::npos);
@@ -87,7 +88,7 @@ TEST_CASE("leader: the condition holds only if the keyword names a server") {
 }
 
 TEST_CASE("leader: a command that is invalid for that server is refused") {
-    Cluster cluster;
+    Cluster cluster = ExtendedCluster();
     DoAll(cluster, kElectS2);
     CHECK(ErrorFrom(cluster, "cut leader S2") ==
           "the leader is S2, and S2 has no link to itself; name another server");
@@ -103,9 +104,9 @@ TEST_CASE("leader: a command that is invalid for that server is refused") {
 }
 
 TEST_CASE("leader: the history records the name, but a scheduled command chooses when it runs") {
-    History history;
-    for (const char* const line : {"cluster 5", "at 200ms crash leader", "timeout S2", "run 100ms",
-                                   "cut leader S1", "run until leader commit 1"})
+    History history{ExtendedCluster()};
+    for (const char* const line : {"cluster 5 extended", "at 200ms crash leader", "timeout S2",
+                                   "run 100ms", "cut leader S1", "run until leader commit 1"})
         REQUIRE(history.Do(Parsed(line)).ok());
     CHECK(Print(history.branches().front().actions.back().command) == "cut S2 S1");
     REQUIRE(history.Do(Parsed("run 101ms")).ok());
@@ -114,7 +115,7 @@ TEST_CASE("leader: the history records the name, but a scheduled command chooses
 
 TEST_CASE("leader: a script can wait for it and remove it, which creates no server") {
     const std::string text =
-        "cluster 3\nrun until leader\nrun until leader commit 1\nremove leader\n";
+        "cluster 3 extended\nrun until leader\nrun until leader commit 1\nremove leader\n";
     CHECK_FALSE(CheckScript(std::get<Script>(ParseScript(text))).has_value());
     CHECK(std::holds_alternative<SyntaxError>(ParseScript(text + "crash S4\n")));
 }

@@ -18,7 +18,7 @@ namespace {
 
 Cluster WithLeader(std::string_view like) {
     Cluster cluster;
-    Do(cluster, {"cluster 3", like, "timeout S1", "run 3s", "expect leader S1"});
+    Do(cluster, {"cluster 3 extended", like, "timeout S1", "run 3s", "expect leader S1"});
     return cluster;
 }
 
@@ -100,9 +100,10 @@ TEST_CASE("like: the notice names the first situation that the profile does not 
     }
 }
 
-TEST_CASE("like: the clients' options change only with a profile whose clients were measured") {
-    CHECK_FALSE(OptionsLike(*FindProfile("vault"), SimpleOptions()).clients_retry);
-    CHECK(OptionsLike(*FindProfile("ovsdb"), SimpleOptions()).clients_retry);
+TEST_CASE("like: a profile's clients retry, unless they were measured not to") {
+    CHECK(OptionsLike(*FindProfile("vault")).clients_retry);
+    CHECK_FALSE(OptionsLike(*FindProfile("etcd"), ExtendedOptions()).clients_retry);
+    CHECK(OptionsLike(*FindProfile("ovsdb")).clients_retry);
     CHECK(OptionsLike(0, OptionsLike(*FindProfile("etcd"))) == ClusterOptions{});
 }
 

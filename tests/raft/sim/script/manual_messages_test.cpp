@@ -5,6 +5,7 @@
 
 #include "raft/sim/script/fault_commands.h"
 #include "raft/sim/script/message_commands.h"
+#include "tests/raft/sim/extended_cluster.h"
 #include "tests/raft/sim/helpers.h"
 
 namespace raft::sim::manual_messages_test {
@@ -72,7 +73,7 @@ TEST_CASE("deliver all: leaves held messages alone; an id or a filter takes them
 }
 
 TEST_CASE("hold and release: held messages continue when the last matching hold is released") {
-    Cluster cluster({.voter_count = 3, .learner_count = 0, .spare_count = 0});
+    Cluster cluster = ExtendedCluster({.voter_count = 3, .learner_count = 0, .spare_count = 0});
     Do(cluster, {"hold RequestVote", "timeout S1", "run 100ms"});
     CHECK(cluster.network().size() == 2);
     CHECK_FALSE(cluster.network().InFlight()[0]->arrival_time().has_value());
@@ -104,7 +105,7 @@ TEST_CASE("duplicate: the copy has its own id, and also arrives") {
 }
 
 TEST_CASE("delay: the message arrives later by the given duration") {
-    Cluster cluster({.voter_count = 3, .learner_count = 0, .spare_count = 0});
+    Cluster cluster = ExtendedCluster({.voter_count = 3, .learner_count = 0, .spare_count = 0});
     Do(cluster,
        {"set latency 10ms", "set fsync 0ms", "timeout S1", "delay #1 50ms", "run 15ms",
         "expect delivered RequestVote S1 S3 and not delivered RequestVote S1 S2", "run 44ms",
@@ -119,7 +120,7 @@ TEST_CASE("cut: a message is lost if its link is cut at the time of arrival") {
     CHECK(lost.back().loss_reason == LossReason::kCut);
 
     // A cut that is healed before the message arrives has no effect.
-    Cluster healed({.voter_count = 3, .learner_count = 0, .spare_count = 0});
+    Cluster healed = ExtendedCluster({.voter_count = 3, .learner_count = 0, .spare_count = 0});
     Do(healed, {"set latency 10ms", "set fsync 0ms", "isolate S1", "timeout S1", "run 5ms",
                 "heal S1 S2", "run 15ms", "expect leader S1"});
     CHECK(healed.network().cut_links().size() == 2);
@@ -175,7 +176,7 @@ TEST_CASE("delivery manual: also holds messages in flight, until delivery is aut
 }
 
 TEST_CASE("loss: a lost message stays in flight for half of its latency") {
-    Cluster cluster({.voter_count = 3, .learner_count = 0, .spare_count = 0});
+    Cluster cluster = ExtendedCluster({.voter_count = 3, .learner_count = 0, .spare_count = 0});
     Do(cluster, {"set latency 10ms", "set fsync 0ms", "set loss 100%", "timeout S1", "run 4ms"});
     CHECK(cluster.network().size() == 2);
     Do(cluster, {"run 1ms"});
@@ -184,7 +185,7 @@ TEST_CASE("loss: a lost message stays in flight for half of its latency") {
 }
 
 TEST_CASE("idle: holds when nothing is in flight, neither messages nor requests nor writes") {
-    Cluster cluster({.voter_count = 3, .learner_count = 0, .spare_count = 0});
+    Cluster cluster = ExtendedCluster({.voter_count = 3, .learner_count = 0, .spare_count = 0});
     Do(cluster, {"expect idle", "timeout S1", "expect not idle", "run until idle within 1s"});
     CHECK(cluster.network().empty());
     Do(cluster, {"put x 1 no-session", "expect not idle"});

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "raft/sim/script/setup_commands.h"
+#include "tests/raft/sim/extended_cluster.h"
 #include "tests/raft/sim/helpers.h"
 #include "tests/raft/sim/random_values.h"
 
@@ -42,7 +43,7 @@ void CheckServer(Cluster& cluster, NodeId id) {
     for (const char* const other : {" [9]", " [9:noop]"}) {
         const std::string log = FoundBy(cluster, "expect log " + name + other);
         Do(cluster, {"expect log " + name + " " + log});
-        Cluster copy({.voter_count = 5, .learner_count = 0, .spare_count = 0});
+        Cluster copy = ExtendedCluster({.voter_count = 5, .learner_count = 0, .spare_count = 0});
         Do(copy, {"given " + name + " term 99 log " + log, "expect log " + name + " " + log});
     }
     const std::string members = FoundBy(cluster, "expect members " + name + " {S5}->{S4}+{S3}");
@@ -55,7 +56,7 @@ TEST_CASE("printed: logs and configurations round-trip under random membership c
     ValueGenerator draw(7);
     std::size_t demotions = 0;
     for (int run = 0; run < 40; ++run) {
-        Cluster cluster({.voter_count = 3, .learner_count = 1, .spare_count = 1});
+        Cluster cluster = ExtendedCluster({.voter_count = 3, .learner_count = 1, .spare_count = 1});
         Do(cluster, {"set sessions 1", "run until leader", "run 100ms"});
         for (int step = 0; step < 12; ++step) {
             const std::string server =

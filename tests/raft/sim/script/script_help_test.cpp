@@ -93,7 +93,7 @@ TEST_CASE("help: a word that is both a command and an option explains both") {
     REQUIRE(help);
     CHECK(Contains(*help, "latency S1 S2 DURATION"));
     CHECK(Contains(*help, "set latency VALUE"));
-    CHECK(Contains(*help, "Default: 5ms..15ms"));
+    CHECK(Contains(*help, "Default: 6ms..8ms"));
 }
 
 TEST_CASE("help: an unknown word has none, and case does not matter") {

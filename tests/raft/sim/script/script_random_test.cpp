@@ -268,7 +268,8 @@ Command Any(ValueGenerator& draw) {
         case 0:
             return MakeCluster{{static_cast<std::uint32_t>(draw.In(1, 60)),
                                 static_cast<std::uint32_t>(draw.In(0, 20)),
-                                static_cast<std::uint32_t>(draw.In(0, 19))}};
+                                static_cast<std::uint32_t>(draw.In(0, 19))},
+                               draw.Maybe()};
         case 1:
             return SetSeed{draw.Number()};
         case 2:

@@ -12,6 +12,7 @@
 #include "raft/sim/history/script_runner.h"
 #include "raft/sim/script/setup_commands.h"
 #include "raft/sim/table/table_paste.h"
+#include "tests/raft/sim/extended_cluster.h"
 #include "tests/raft/sim/helpers.h"
 #include "tests/seeds.h"
 
@@ -49,7 +50,7 @@ Cluster ClusterOf(const StateTable& table) {
     REQUIRE(parsed.errors.empty());
     const auto script = ParseScript(ScriptOfTable(parsed));
     REQUIRE(std::holds_alternative<Script>(script));
-    Cluster cluster;
+    Cluster cluster = ExtendedCluster();
     for (const Script::Line& line : std::get<Script>(script).lines)
         REQUIRE_MESSAGE(cluster.Do(line.command).ok(), line.text);
     return cluster;
@@ -67,7 +68,7 @@ void ActAtRandom(Cluster& cluster, std::mt19937_64& random) {
 // Returns a cluster that `given` commands have set up with the states of `original`, from which
 // random terms, votes and commit indexes are omitted. Appends those commands to `script`.
 Cluster WithOmissions(const Cluster& original, std::mt19937_64& random, std::string& script) {
-    Cluster cluster(original.initial_membership(), random());
+    Cluster cluster = ExtendedCluster(original.initial_membership(), random());
     cluster.SetRecording(false);
     const std::uint64_t kept_quarters = random() % 4;
     const auto is_omitted = [&] { return random() % 4 >= kept_quarters; };
@@ -226,7 +227,7 @@ TEST_CASE("state table: blank cells do not make a possible state impossible") {
 TEST_CASE("state table: no state of a run with faults breaks a rule") {
     for (std::uint64_t seed = 1; seed <= std::max<std::uint64_t>(Scaled(200), 10); ++seed) {
         const auto count = static_cast<std::uint32_t>(3 + seed % 3);
-        Cluster cluster({.voter_count = count}, seed);
+        Cluster cluster = PlainOrExtendedCluster({.voter_count = count}, seed);
         cluster.SetRecording(false);
         Do(cluster, {"set loss 20%", seed % 2 == 0 ? "set noop off" : "set noop on"});
         std::mt19937_64 random(seed);
@@ -250,7 +251,7 @@ TEST_CASE("given: omitted terms and votes are those that the editor fills in") {
     const auto check = [](const std::string& script, const std::vector<std::string>& rows,
                           const std::string& terms_and_votes) {
         CAPTURE(script);
-        Cluster from_script({.voter_count = 3});
+        Cluster from_script = ExtendedCluster({.voter_count = 3});
         DoAll(from_script, script);
         CHECK(All<ViolationEvent>(from_script).empty());
         for (const Cluster& cluster : {from_script, ClusterOf(Rows(rows))}) {
@@ -279,7 +280,8 @@ TEST_CASE("given: omitted terms and votes are those that the editor fills in") {
 
 TEST_CASE("given: a reachable table with omitted terms and votes never leads to a violation") {
     for (std::uint64_t seed = 1; seed <= std::max<std::uint64_t>(Scaled(200), 10); ++seed) {
-        Cluster original({.voter_count = static_cast<std::uint32_t>(3 + seed % 3)}, seed);
+        Cluster original =
+            PlainOrExtendedCluster({.voter_count = static_cast<std::uint32_t>(3 + seed % 3)}, seed);
         original.SetRecording(false);
         Do(original, {"set loss 20%", "set client-sessions off", "set client-retry off",
                       seed % 2 == 0 ? "set noop off" : "set noop on"});
@@ -302,7 +304,7 @@ TEST_CASE("given: a reachable table with omitted terms and votes never leads to 
 }
 
 TEST_CASE("given: a drawing accepts holes and decreasing terms, and never runs") {
-    Cluster cluster({.voter_count = 3});
+    Cluster cluster = ExtendedCluster({.voter_count = 3});
     CHECK(ErrorFrom(cluster, "given S1 term 3 log [1 _ 2]").ends_with("add draw-only"));
     CHECK(ErrorFrom(cluster, "given S1 first 0 draw-only").find("first index") !=
           std::string::npos);
@@ -312,7 +314,7 @@ TEST_CASE("given: a drawing accepts holes and decreasing terms, and never runs")
     for (const char* const action :
          {"run 1s", "run until leader S1", "step", "goto 1s", "timeout S2", "set clock auto"}) {
         CAPTURE(std::string(action));
-        History history;
+        History history{ExtendedCluster()};
         ScriptRunner runner(std::get<Script>(ParseScript(line + "\n" + action)));
         while (!runner.finished(history) && !runner.problem()) runner.Advance(history, 2 * kSecond);
         REQUIRE(runner.problem().has_value());

@@ -96,9 +96,15 @@ TEST_CASE("fuzzer: an injected bug changes a run only through its effect on the 
         injected.bugs.Set(bug, true);
         for (std::uint64_t seed = 1; seed <= 10; ++seed) {
             FuzzResult result = RunFuzzer(seed, injected);
-            std::erase_if(result.script.commands, [](const TimedCommand& timed) {
-                return timed.command.Is<sim::SetBug>();
-            });
+            std::vector<TimedCommand>& commands = result.script.commands;
+            const bool is_extended = commands[0].command.As<sim::MakeCluster>()->is_extended;
+            REQUIRE(commands[2].command.Is<sim::SetBug>());
+            commands.erase(commands.begin() + 2);
+            // The fuzzer takes back the disk delay that this bug brings along.
+            if (bug == Bug::kAnswerBeforeDisk && !is_extended) {
+                REQUIRE(sim::Print(commands[2].command) == "set fsync 0ms");
+                commands.erase(commands.begin() + 2);
+            }
             CHECK(Text(result) == Text(RunFuzzer(seed, correct)));
         }
     }
@@ -156,7 +162,8 @@ TEST_CASE(
         {"answer-before-disk", elected + "fsync S2 1s\nhold S2 -> S1\nput x 1 to S1\nrun 20ms",
          "S2 has acknowledged entries"}};
     for (const auto& [bug, commands, detail] : cases) {
-        const std::string text = "cluster 3\nset latency 5ms\nbreak " + bug + "\n" + commands;
+        const std::string text =
+            "cluster 3 extended\nset latency 5ms\nbreak " + bug + "\n" + commands;
         CAPTURE(text);
         sim::Cluster cluster;
         const auto script = sim::ParseScript(text);
@@ -174,7 +181,7 @@ TEST_CASE(
 TEST_CASE("fuzzer: progress is required while a minority is down, but not of a minority") {
     const auto failure_after = [](const std::string& text) {
         sim::Cluster cluster;
-        const auto setup = sim::ParseScript("cluster 3\nset latency 5ms\n" + text);
+        const auto setup = sim::ParseScript("cluster 3 extended\nset latency 5ms\n" + text);
         for (const auto& line : std::get<sim::Script>(setup).lines)
             REQUIRE(cluster.Do(line.command).ok());
         FuzzScript script;

@@ -111,6 +111,7 @@ TEST_CASE("fuzzer: the rarest verdicts of the protocol are reached regularly") {
         {"ignore/unknown-peer", 45},   {"progress/chunk-known", 70},
         {"snapshot/not-needed", 900},  {"progress/old-term-rejection", 110},
         {"snapshot/wrong-offset", 90}, {"transfer/leaving", 150},
+        {"log/noop-for-change", 100},  {"log/noop-for-read", 500},
     };
     for (const auto& minimum : minimum_per_10000_runs) {
         CHECK_MESSAGE(counts.runs().at(minimum.first) * 10'000 / run_count >= minimum.second,

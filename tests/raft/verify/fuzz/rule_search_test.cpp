@@ -133,10 +133,8 @@ TEST_CASE(
     "rule search: each single change has the verdict for which its reason argues, and a run") {
     // Their violations cannot reach a state machine, or were not found to.
     const BugSet without_anomaly = SetOf({Bug::kStepDownClearsVote});
-    const std::map<Bug, std::uint32_t> server_counts{{Bug::kHalfOfVotesWins, 4},
-                                                     {Bug::kCountDuplicateVotes, 4},
-                                                     {Bug::kChangeBeforeCommit, 4},
-                                                     {Bug::kRemovedNeverCampaigns, 2}};
+    const std::map<Bug, std::uint32_t> server_counts{
+        {Bug::kHalfOfVotesWins, 4}, {Bug::kCountDuplicateVotes, 4}, {Bug::kChangeBeforeCommit, 4}};
     for (const sim::BugSpec& spec : sim::BugSpecs()) {
         CAPTURE(spec.name);
         const RuleVerdict verdict = VerdictOfReason(spec.bug);

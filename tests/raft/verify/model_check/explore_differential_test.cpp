@@ -14,6 +14,7 @@
 #include "raft/sim/cluster/print.h"
 #include "raft/sim/history/script_runner.h"
 #include "raft/verify/model_check/model_check_job.h"
+#include "tests/raft/sim/extended_cluster.h"
 #include "tests/seeds.h"
 
 namespace raft::sim::explore_differential_test {
@@ -109,7 +110,7 @@ const verify::ScriptLines kInterventions{
 
 // A cluster, and the script that rebuilds it.
 struct Run {
-    Cluster cluster{};
+    Cluster cluster = ExtendedCluster();
     Rng random{0};
     std::string script{};
 
@@ -139,9 +140,10 @@ struct Run {
     }
 };
 
-Run RandomStart(std::uint64_t seed) {
+Run RandomStart(std::uint64_t seed, bool is_extended) {
     Run run{.random = Rng(seed)};
-    run.DoOneOf(kShapes);
+    run.Do(kShapes[static_cast<std::size_t>(run.Below(std::ssize(kShapes)))] +
+           (is_extended ? " extended" : ""));
     run.Do("seed " + std::to_string(seed));
     for (Micros left = run.Below(3); left > 0; --left) run.DoOneOf(kSettings);
     if (run.Below(10) > 0) run.Do("timeout S1 / run 100ms");
@@ -164,6 +166,7 @@ ParseContext KindsOf(const Cluster& cluster) {
     for (const Request& request : cluster.requests()) {
         if (!request.waiting()) continue;
         add("answers", true);
+        add("unsent", request.awaits_leader);
         add("read", request.read_mode.has_value());
         add("write", !request.read_mode);
         add("queued in a client", !request.was_sent);
@@ -300,8 +303,14 @@ ParseContext ExcusesOf(const Cluster& start, const Cluster& later) {
         return !std::ranges::equal(start.servers(), later.servers(), {}, part, part);
     };
     ParseContext kinds = KindsOf(start);
-    if (later.simulation().scheduled_commands.size() ==
-        start.simulation().scheduled_commands.size())
+    // A change that is still waiting may have made a leader append a no-op.
+    const bool has_prepared_change =
+        !start.waiting_changes().empty() && changed([](const Server& one) {
+            const Leader* const leader = one.node().leading();
+            return leader != nullptr && leader->noop_reason == LogReason::kNoopForChange;
+        });
+    if (!has_prepared_change && later.simulation().scheduled_commands.size() ==
+                                    start.simulation().scheduled_commands.size())
         kinds.erase("scheduled");
     if (!changed([](const Server& one) { return one.node().log().last(); })) kinds.erase("load");
     if (!changed([](const Server& one) { return one.node().configuration(); }))
@@ -368,10 +377,10 @@ bool Compare(const Run& first, const Cluster& later, const std::string& goal, Ta
     return false;
 }
 
-void CompareContinuation(std::uint64_t seed, Tally& tally) {
+void CompareContinuation(std::uint64_t seed, Tally& tally, bool is_extended = true) {
     constexpr std::uint32_t kStepsMax = 8;
     constexpr int kEventsMax = 40;
-    Run run = RandomStart(seed);
+    Run run = RandomStart(seed, is_extended);
     const Run first = run;
     const Cluster& start = first.cluster;
     run.script += "# The search begins here.\n";
@@ -410,6 +419,8 @@ TEST_CASE("explore: it finds every state that the simulator reaches, or names wh
     const std::uint64_t cases = Scaled(1000);
     Tally tally;
     for (std::uint64_t seed = 1; seed <= cases; ++seed) CompareContinuation(seed, tally);
+    for (std::uint64_t seed = 1; seed <= cases / 2; ++seed)
+        CompareContinuation(seed, tally, /*is_extended=*/false);
     CompareContinuation(8157, tally);  // Rare: a write is under way under `set persist manual`.
     MESSAGE("found ", tally.found, ", omission named ", tally.omitted, ", refused ", tally.refused);
     CHECK(tally.found > cases);
@@ -433,16 +444,18 @@ TEST_CASE("explore: it finds every state of simulated snapshots and leadership t
     const std::string install = "deliver InstallSnapshot S1 -> S3";
     const std::string acknowledge = "deliver InstallSnapshotReply S3 -> S1";
     const std::pair<std::string, verify::ScriptLines> cases[] = {
-        {"cluster 3 / " + lagging,
+        {"cluster 3 extended / " + lagging,
          {"snapshot S1 1", "heartbeat S1", install, acknowledge, "deliver AppendEntries S1 -> S3",
           "crash S3 / restart S3"}},
-        {"cluster 3 / set chunk 2 / " + lagging,
+        {"cluster 3 / " + lagging,
+         {"snapshot S1", "heartbeat S1", "heartbeat S1", install, acknowledge}},
+        {"cluster 3 extended / set chunk 2 / " + lagging,
          {"snapshot S1", "transfer S3", "heartbeat S1", install, acknowledge, install, acknowledge,
           "deliver TimeoutNow S1 -> S3"}},
-        {"cluster 2 spare 1 / set membership single / " + led + "add S3 now / drop all",
+        {"cluster 2 spare 1 extended / set membership single / " + led + "add S3 now / drop all",
          {"snapshot S1", "heartbeat S1", "deliver AppendEntries S1 -> S3",
           "deliver AppendEntriesReply S3 -> S1", install, acknowledge}},
-        {"cluster 3 / " + led +
+        {"cluster 3 extended / " + led +
              "transfer S2 / drop all / set delivery manual / run 140ms / drop all / "
              "set requests manual / put x 1 to S1 no-session",
          {"run 11ms", "deliver request 1 to S1", "transfer S3", "deliver AppendEntries S1 -> S3"}}};

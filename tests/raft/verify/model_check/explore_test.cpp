@@ -16,6 +16,7 @@
 #include "raft/sim/script/bug_table.h"
 #include "raft/sim/script/script.h"
 #include "raft/verify/model_check/model_check_job.h"
+#include "tests/raft/sim/extended_cluster.h"
 #include "tests/seeds.h"
 
 namespace raft::sim::explore_test {
@@ -26,7 +27,7 @@ using Answer = verify::ModelCheckJob::Answer;
 constexpr verify::Reductions kNoReductions{false, false, false};
 
 Cluster After(const verify::ScriptLines& lines) {
-    Cluster cluster;
+    Cluster cluster = ExtendedCluster();
     const Status status = verify::ExecuteLines(cluster, lines);
     REQUIRE_MESSAGE(status.ok(), status.error().english());
     return cluster;
@@ -71,8 +72,8 @@ void CheckScriptsOf(const verify::Counterexample& found, const std::string& earl
 
 // S1 leads, and S3 lacks all of its entries.
 const verify::ScriptLines kLaggingFollower{
-    "cluster 3", "isolate S3", "timeout S1", "run 60ms", "put x 1 to S1 no-session",
-    "run 60ms",  "drop all"};
+    "cluster 3 extended",       "isolate S3", "timeout S1", "run 60ms",
+    "put x 1 to S1 no-session", "run 60ms",   "drop all"};
 
 // Returns the abstract state of tests/bench/Grouped.tla, with S1 to S3 renamed to `names`. It also
 // shows snapshots and leadership transfers, which that specification lacks.
@@ -159,7 +160,7 @@ bool IsQuickRun() {
 TEST_CASE("explore: it reaches what brute force reaches, and in as few steps") {
     const verify::Bounds bounds{
         .max_commands = 1, .max_heartbeats = 1, .max_steps = IsQuickRun() ? 5U : 6U};
-    const Cluster start = Held({"cluster 3"}, bounds);
+    const Cluster start = Held({"cluster 3 extended"}, bounds);
     AbstractStates tried;
     BruteForce(start, bounds, 0, tried);
     CHECK(tried.size() > 250);
@@ -186,7 +187,7 @@ TEST_CASE("explore: with snapshots and transfers, it reaches what brute force re
 TEST_CASE("explore: three servers in two terms reach as many states as in TLC") {
     // May not run: too slow for the quick tests.
     if (IsQuickRun()) return;
-    const Cluster start = Held({"cluster 3", "set max-entries 1"}, {});
+    const Cluster start = Held({"cluster 3 extended", "set max-entries 1"}, {});
     const AbstractStates looks = AbstractStatesOf(start, Explored(start, {}));
     CHECK(looks.size() == 1203);
 }
@@ -195,7 +196,7 @@ TEST_CASE("explore: each shard is incomplete, and together they are complete") {
     // May not run: too slow for the quick tests.
     if (IsQuickRun()) return;
     const verify::Bounds bounds{.max_commands = 1, .max_crashes = 1, .max_steps = 8};
-    const Cluster start = Held({"cluster 3"}, bounds);
+    const Cluster start = Held({"cluster 3 extended"}, bounds);
     const AbstractStates whole = AbstractStatesOf(start, Explored(start, bounds));
     AbstractStates joined;
     for (const std::uint64_t number : {0U, 1U}) {
@@ -213,7 +214,7 @@ TEST_CASE("explore: each shard is incomplete, and together they are complete") {
 TEST_CASE("explore: symmetry and dead-message reduction lose no abstract state") {
     const verify::Bounds bounds{
         .max_crashes = 1, .max_duplicates = 1, .max_steps = IsQuickRun() ? 4U : 5U};
-    const Cluster start = Held({"cluster 3"}, bounds);
+    const Cluster start = Held({"cluster 3 extended"}, bounds);
     const verify::Explorer all = Explored(start, bounds, kNoReductions);
     const verify::Explorer few = Explored(start, bounds);
     CHECK(all.state_count() > 6 * few.state_count());
@@ -229,7 +230,7 @@ TEST_CASE("explore: the reductions lose no abstract state with snapshots and tra
                                 .max_steps = IsQuickRun() ? 5U : 6U};
     // S2 and S3 are alike.
     const Cluster start =
-        Held({"cluster 3", "set clock manual", "timeout S1", "deliver all"}, bounds);
+        Held({"cluster 3 extended", "set clock manual", "timeout S1", "deliver all"}, bounds);
     const Cluster lagging = Held(kLaggingFollower, bounds);
     for (const Cluster* one : {&start, &lagging}) {
         const verify::Explorer all = Explored(*one, bounds, kNoReductions);
@@ -251,22 +252,23 @@ TEST_CASE("explore: partial-order reduction loses no state, and traces replay in
     const verify::Bounds timed{
         .max_commands = 1, .max_reads = 1, .max_clock_jumps = 2, .max_steps = all.max_steps};
     const std::pair<verify::ScriptLines, verify::Bounds> cases[] = {
-        {{"cluster 3"}, all},
-        {{"cluster 3"}, {.max_crashes = 1}},
-        {{"cluster 3", "set prevote on"}, timed},
-        {{"cluster 3", "break forget-term on S2", "set ignore-empty-votes on"},
+        {{"cluster 3 extended"}, all},
+        {{"cluster 3 extended"}, {.max_crashes = 1}},
+        {{"cluster 3 extended", "set prevote on"}, timed},
+        {{"cluster 3 extended", "break forget-term on S2", "set ignore-empty-votes on"},
          {.max_crashes = 1, .max_steps = all.max_steps}},
-        {{"cluster 2", "set config-when-applied on", "set membership single"},
+        {{"cluster 2 extended", "set config-when-applied on", "set membership single"},
          {.max_crashes = 1, .max_membership_changes = 2, .max_steps = all.max_steps + 4}},
-        {{"cluster 3", "timeout S1", "run 100ms", "put x 1", "put y 2 to S2 as C2", "get x"},
+        {{"cluster 3 extended", "timeout S1", "run 100ms", "put x 1", "put y 2 to S2 as C2",
+          "get x"},
          {.max_new_terms = 1,
           .max_commands = 1,
           .max_crashes = 1,
           .max_reads = 1,
           .max_retries = 1,
           .max_steps = all.max_steps - 1}},
-        {{"cluster 2", "set checkquorum on", "set lease 100ms", "run 1s"}, timed},
-        {{"cluster 3", "set chunk 4", "crash S3", "put x 1", "run 1s", "snapshot S1",
+        {{"cluster 2 extended", "set checkquorum on", "set lease 100ms", "run 1s"}, timed},
+        {{"cluster 3 extended", "set chunk 4", "crash S3", "put x 1", "run 1s", "snapshot S1",
           "snapshot S2"},
          {.max_new_terms = 1, .max_heartbeats = 2, .max_steps = all.max_steps + 3}},
         {kLaggingFollower,
@@ -275,14 +277,14 @@ TEST_CASE("explore: partial-order reduction loses no state, and traces replay in
           .max_snapshots = 2,
           .max_transfers = 1,
           .max_steps = all.max_steps}},
-        {{"cluster 2 spare 1", "set membership single", "timeout S1", "run 90ms"},
+        {{"cluster 2 spare 1 extended", "set membership single", "timeout S1", "run 90ms"},
          {.max_new_terms = 1,
           .max_timeouts = 0,
           .max_membership_changes = 1,
           .max_snapshots = 2,
           .max_transfers = 1,
           .max_steps = all.max_steps + 2}},
-        {{"cluster 2", "set checkquorum on", "timeout S1", "run 90ms"},
+        {{"cluster 2 extended", "set checkquorum on", "timeout S1", "run 90ms"},
          {.max_new_terms = 1,
           .max_commands = 1,
           .max_reads = 1,
@@ -362,7 +364,7 @@ TEST_CASE("explore: snapshots and transfers happen within their bounds, and thei
     };
     constexpr auto kSnapshots = &verify::Bounds::max_snapshots;
     constexpr auto kTransfers = &verify::Bounds::max_transfers;
-    const verify::ScriptLines pair{"cluster 2", "timeout S1", "run 90ms"};
+    const verify::ScriptLines pair{"cluster 2 extended", "timeout S1", "run 90ms"};
     const Case cases[] = {
         {kLaggingFollower,
          "log S1 [1:x=1]",
@@ -376,7 +378,7 @@ TEST_CASE("explore: snapshots and transfers happen within their bounds, and thei
          kSnapshots,
          "snapshot S1 2"},
         // A server that joins later installs a snapshot, and then becomes the leader.
-        {{"cluster 1 spare 1", "set membership single", "timeout S1", "run 90ms"},
+        {{"cluster 1 spare 1 extended", "set membership single", "timeout S1", "run 90ms"},
          "S2 leader and log S2 [2]",
          {.max_new_terms = 1,
           .max_timeouts = 0,
@@ -408,8 +410,8 @@ TEST_CASE("explore: snapshots and transfers happen within their bounds, and thei
 }
 
 TEST_CASE("explore: a transfer times out, but only in a clock jump if the rules read clocks") {
-    verify::ScriptLines lines{"cluster 2",   "timeout S1", "run 90ms",
-                              "transfer S2", "drop all",   "run 1ms"};
+    verify::ScriptLines lines{"cluster 2 extended", "timeout S1", "run 90ms",
+                              "transfer S2",        "drop all",   "run 1ms"};
     verify::ModelCheckQuery query{.cluster = After(lines),
                                   .target_text = "S1 holds 1:key1=1",
                                   .bounds = {.max_new_terms = 0, .max_commands = 1}};
@@ -431,7 +433,7 @@ TEST_CASE("explore: a transfer times out, but only in a clock jump if the rules 
 TEST_CASE("explore: a read may see a put through a snapshot, after a restart or an installation") {
     const verify::Bounds restart{
         .max_commands = 1, .max_crashes = 1, .max_reads = 1, .max_snapshots = 1};
-    CHECK(Explored(Held({"cluster 1"}, restart), restart).status() ==
+    CHECK(Explored(Held({"cluster 1 extended"}, restart), restart).status() ==
           verify::Explorer::Status::kNone);
     const verify::Bounds install{.max_new_terms = 0,
                                  .max_commands = 1,
@@ -439,7 +441,7 @@ TEST_CASE("explore: a read may see a put through a snapshot, after a restart or 
                                  .max_reads = 1,
                                  .max_snapshots = 1};
     const Cluster start =
-        Held({"cluster 1 learners 1", "isolate S2", "timeout S1", "run 10ms"}, install);
+        Held({"cluster 1 learners 1 extended", "isolate S2", "timeout S1", "run 10ms"}, install);
     CHECK(Explored(start, install).status() == verify::Explorer::Status::kNone);
 }
 
@@ -464,8 +466,8 @@ TEST_CASE("explore: config-when-applied is safe, but not without waiting for the
                                 .max_timeouts = 1,
                                 .max_membership_changes = 3,
                                 .max_messages_in_flight = 2};
-    verify::ScriptLines lines{"cluster 3", "set config-when-applied on", "set membership single",
-                              "timeout S1", "run 100ms"};
+    verify::ScriptLines lines{"cluster 3 extended", "set config-when-applied on",
+                              "set membership single", "timeout S1", "run 100ms"};
     CHECK(Explored(Held(lines, bounds), bounds).status() == verify::Explorer::Status::kNone);
     lines.emplace_back("break overlapping-changes");
     CHECK(Explored(Held(lines, bounds), bounds).status() == verify::Explorer::Status::kFound);
@@ -474,7 +476,8 @@ TEST_CASE("explore: config-when-applied is safe, but not without waiting for the
 TEST_CASE("explore: a bug in one server is found, whichever server has it") {
     const verify::Bounds bounds{.max_new_terms = 1};
     for (const std::string server : {"S1", "S2", "S3"}) {
-        const Cluster start = Held({"cluster 3", "break vote-for-all on " + server}, bounds);
+        const Cluster start =
+            Held({"cluster 3 extended", "break vote-for-all on " + server}, bounds);
         const verify::Explorer explorer = Explored(start, bounds);
         REQUIRE(explorer.status() == verify::Explorer::Status::kFound);
         CHECK(verify::WitnessOf(start, explorer, {}).has_value());
@@ -519,7 +522,9 @@ TEST_CASE("explore: each liveness bug has a lasso, and the correct protocol has 
         CheckScriptsOf(told);
         CHECK(std::ranges::count_if(told.steps, &verify::Counterexample::Step::diverges) == 1);
     }
-    CHECK(Asked({.setup_lines = {"cluster 3"}, .bounds = {.max_steps = 2}, .checks_liveness = true})
+    CHECK(Asked({.setup_lines = {"cluster 3 extended"},
+                 .bounds = {.max_steps = 2},
+                 .checks_liveness = true})
               .answer() == Answer::kUndecided);
 }
 
@@ -527,18 +532,18 @@ TEST_CASE("explore: the headline names each limit that the answer depends on") {
     const auto says = [](const verify::ModelCheckJob& job, const char* words) {
         return job.Headline().english().find(words) != std::string::npos;
     };
-    const Cluster stalling = After({"cluster 3", "break equal-timeouts"});
+    const Cluster stalling = After({"cluster 3 extended", "break equal-timeouts"});
     CHECK(says(Asked({.cluster = stalling, .bounds = {.max_steps = 2}}), "Not checked: liveness"));
-    CHECK_FALSE(
-        says(Asked({.setup_lines = {"cluster 3"}, .bounds = {.max_steps = 2}}), "Not checked"));
+    CHECK_FALSE(says(Asked({.setup_lines = {"cluster 3 extended"}, .bounds = {.max_steps = 2}}),
+                     "Not checked"));
 
     const verify::ModelCheckJob shard =
-        Asked({.setup_lines = {"cluster 3"}, .memory_limit_bytes = 1, .shard = {0, 2}});
+        Asked({.setup_lines = {"cluster 3 extended"}, .memory_limit_bytes = 1, .shard = {0, 2}});
     CHECK(shard.answer() == Answer::kUndecided);
     CHECK(says(shard, "Not found in this shard"));
 
     // The first attempt gets a quarter of the memory, which is less than one block needs.
-    const verify::ModelCheckJob narrowed = Asked({.setup_lines = {"cluster 3"},
+    const verify::ModelCheckJob narrowed = Asked({.setup_lines = {"cluster 3 extended"},
                                                   .bounds = {.max_steps = 3},
                                                   .memory_limit_bytes = 2'000'000,
                                                   .retry_with_fewer_messages = true});
@@ -548,7 +553,7 @@ TEST_CASE("explore: the headline names each limit that the answer depends on") {
 
 TEST_CASE("explore: a correct lease survives the clock drift that breaks an overlong one") {
     for (const bool broken : {false, true}) {
-        const Cluster led = After({"cluster 3", "set checkquorum on",
+        const Cluster led = After({"cluster 3 extended", "set checkquorum on",
                                    broken ? "break lease-without-drift-bound" : "",
                                    "set clock manual", "timeout S1", "deliver all"});
         const verify::ModelCheckJob check_job = Asked({.cluster = led,
@@ -562,7 +567,7 @@ TEST_CASE("explore: a correct lease survives the clock drift that breaks an over
 }
 
 TEST_CASE("explore: searches from the middle of a run, with a cut, a pause and a crash") {
-    const Cluster here = After({"cluster 3", "timeout S1", "run 90ms", "isolate S1",
+    const Cluster here = After({"cluster 3 extended", "timeout S1", "run 90ms", "isolate S1",
                                 "put x 1 to S1 no-session", "run 40ms", "pause S2", "crash S3"});
     const std::map<std::string, Answer> answers{
         {"two leaders", Answer::kYes},  {"S3 leads", Answer::kYes},
@@ -585,7 +590,8 @@ TEST_CASE("explore: searches from the middle of a run, with a cut, a pause and a
                   .HoldsIn(later));
         CHECK(later.options() == here.options());
     }
-    CHECK(Asked(verify::QueryOfText("", After({"cluster 8"}))).answer() == Answer::kRefused);
+    CHECK(Asked(verify::QueryOfText("", After({"cluster 8 extended"}))).answer() ==
+          Answer::kRefused);
 }
 
 TEST_CASE(
@@ -617,7 +623,7 @@ TEST_CASE(
          {.max_new_terms = 0}}};
     for (const Case& one : cases) {
         CAPTURE(one.goal);
-        Cluster here = After({"cluster 3", "timeout S1", "run 100ms"});
+        Cluster here = After({"cluster 3 extended", "timeout S1", "run 100ms"});
         REQUIRE(verify::ExecuteLines(here, one.lines).ok());
         const verify::ModelCheckJob check_job =
             Asked({.cluster = here, .target_text = one.goal, .bounds = one.bounds});
@@ -636,6 +642,13 @@ TEST_CASE(
     }
 }
 
+TEST_CASE("explore: it says that it omits the no-op for a membership change") {
+    const verify::ModelCheckJob job = Asked(
+        {.setup_lines = {"cluster 2"}, .bounds = {.max_membership_changes = 1, .max_steps = 4}});
+    CHECK(job.answer() == Answer::kUndecided);
+    CHECK(job.Headline().english().find("the no-op") != std::string::npos);
+}
+
 TEST_CASE("explore: what the search does not model is named, and the answer is then undecided") {
     const std::pair<std::string, verify::ScriptLines> cases[] = {
         {"scheduled", {"at 1s crash S2"}},
@@ -652,7 +665,7 @@ TEST_CASE("explore: what the search does not model is named, and the answer is t
         {"timers", {"set checkquorum on"}},
         {"timers", {"add S3"}}};
     const auto ask = [](const verify::ScriptLines& lines) {
-        Cluster here = After({"cluster 2", "timeout S1", "run 100ms"});
+        Cluster here = After({"cluster 2 extended", "timeout S1", "run 100ms"});
         REQUIRE(verify::ExecuteLines(here, lines).ok());
         const std::uint32_t steps = lines.front() == "set sessions 1" ? 9 : 2;
         return Asked({.cluster = here,
@@ -675,15 +688,16 @@ TEST_CASE("explore: what the search does not model is named, and the answer is t
 }
 
 TEST_CASE("explore: a pre-candidate can be found in the last term that the bounds allow") {
-    const Cluster here = After({"cluster 3", "set prevote log-only", "timeout S1", "run 100ms"});
+    const Cluster here =
+        After({"cluster 3 extended", "set prevote log-only", "timeout S1", "run 100ms"});
     CHECK(Asked({.cluster = here, .target_text = "S2 precandidate", .bounds = {.max_new_terms = 0}})
               .answer() == Answer::kYes);
 }
 
 TEST_CASE(
     "explore: as in the simulator, a restart applies nothing even with bug apply-when-appended") {
-    const Cluster here =
-        After({"cluster 3", "break apply-when-appended", "timeout S1", "run 100ms", "drop all"});
+    const Cluster here = After(
+        {"cluster 3 extended", "break apply-when-appended", "timeout S1", "run 100ms", "drop all"});
     const verify::Bounds bounds{.max_new_terms = 0, .max_crashes = 1};
     CHECK(Asked({.cluster = here, .target_text = "not S1 applied 1", .bounds = bounds}).answer() ==
           Answer::kYes);
@@ -699,7 +713,7 @@ TEST_CASE("explore: symmetry reduction does not merge a server that the goal nam
 }
 
 TEST_CASE("explore: the answer is undecided if memory runs out") {
-    CHECK(Asked({.setup_lines = {"cluster 3"},
+    CHECK(Asked({.setup_lines = {"cluster 3 extended"},
                  .bounds = {.max_new_terms = 7},
                  .memory_limit_bytes = 1U << 20U})
               .answer() == Answer::kUndecided);

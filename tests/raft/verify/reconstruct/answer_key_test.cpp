@@ -317,8 +317,8 @@ Cluster ManualCluster(std::size_t server_count) {
     Cluster cluster;
     cluster.SetRecording(false);
     DoAll(cluster, "cluster " + std::to_string(server_count) +
-                       "; set noop off; set max-entries 1; set client-sessions off; "
-                       "set client-retry off; set latency 2ms..6ms; hold election timers");
+                       "; set inflight 0; set backoff fast; set max-entries 1; "
+                       "set fsync 1ms; set latency 2ms..6ms; hold election timers");
     return cluster;
 }
 
@@ -511,7 +511,8 @@ TEST_CASE("answer key: a table that needs more servers says so, and leads with t
 TEST_CASE("answer key: a log that ends in its snapshot has the term of the snapshot") {
     Cluster cluster;
     DoAll(cluster,
-          "cluster 3; timeout S1; run 100ms; isolate S3; timeout S2; run 100ms; snapshot S1");
+          "cluster 3 extended; timeout S1; run 100ms; isolate S3; timeout S2; run 100ms; snapshot "
+          "S1");
     REQUIRE(cluster.server(kS1).node().log().base() == EntryId{2, 2});
     CHECK(Contains(ReportOf(Reconstruction(cluster)), "S1 and S2 (term 2, index 2) can win"));
 }

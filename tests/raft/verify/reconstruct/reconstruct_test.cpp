@@ -288,7 +288,7 @@ TEST_CASE("reconstruct: no state that the model checker reaches is unreachable")
     const verify::Bounds bounds{
         .max_new_terms = 2, .max_commands = 2, .max_crashes = 1, .max_messages_in_flight = 2};
     Cluster cluster;
-    Do(cluster, {"cluster 3 simple", "set noop off"});
+    Do(cluster, {"cluster 3"});
     const Cluster start =
         std::get<verify::PreparedCluster>(verify::PrepareForSearch(cluster, bounds)).cluster;
     verify::Explorer explorer(start, bounds, {}, 1U << 30U);
