@@ -390,6 +390,7 @@ enum class ChangeVerdict : std::uint8_t {
     kTransferring,  // A leadership transfer is in progress.
     kInProgress,    // Another change is in progress (dissertation §4.1).
     kNoOwnCommit,   // The leader has not yet committed an entry of its term.
+    kLost,          // From the caller: this server was elected while the change waited for a no-op.
     kAlreadyVoter,
     kAlreadyLearner,
     kNotAMember,

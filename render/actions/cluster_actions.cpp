@@ -107,6 +107,7 @@ MsgId WhyRejected(raft::ChangeVerdict verdict) {
     switch (verdict) {
         case raft::ChangeVerdict::kAccepted:
             return {};
+        case raft::ChangeVerdict::kLost:
         case raft::ChangeVerdict::kNotLeader:
             return kNoLeader;
         case raft::ChangeVerdict::kTransferring:

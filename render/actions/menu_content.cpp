@@ -639,7 +639,8 @@ struct Extension {
 
 constexpr Extension kExtensions[] = {
     {"noop on", _("no-op", "an extension"), _("No-op entry"),
-     _("A new leader appends an empty entry of its own term."), "lesson-11-no-op-entry"},
+     _("A new leader appends an empty entry at once, not only on demand."),
+     "lesson-11-no-op-entry"},
     {"fsync 1ms", _("disk delay", "an extension"), _("Disk delay"),
      _("A disk write takes time, and a crash before it ends loses it."),
      "lesson-14-persistent-state"},
@@ -686,7 +687,8 @@ void AddProfileRows(const sim::ClusterOptions& options, MenuBuilder& menu) {
         MenuRow& row =
             menu.Add(i == 0 ? menu.Say(_("None: Figure 2")) : sim::Profiles()[i].Release(),
                      sim::Command(sim::UseProfile{i}));
-        row.checked = i == options.profile_index;
+        row.checked = i == options.profile_index &&
+                      ProtocolLabelOf(options).text == ProtocolLabelOf(sim::OptionsLike(i)).text;
         row.is_radio_button = true;
     }
 }

@@ -48,16 +48,15 @@ void DescribeOption(Form& form, const MenuRow& row) {
     const std::string note =
         is_enabled ? view.translator.Say(row.note) : view.Say(row.disabled_reason);
     if (!row.heading.empty()) form.Heading(row.heading);
-    if (row.checked && row.lesson_id.empty()) {
-        return perform_if(
-            form.Choice(row.is_radio_button ? ChoiceKind::kOneOf : ChoiceKind::kOnOff, row.label,
-                        *row.checked, {.note = note, .is_enabled = is_enabled}),
-            row);
-    }
     if (row.checked) {
-        perform_if(form.Choice(ChoiceKind::kOnOff, row.label, *row.checked), row);
-        DescribeLessonLink(form, row);
-    } else if (row.submenu_page) {
+        const float link_width = row.lesson_id.empty() ? 0 : 92;
+        perform_if(form.Choice(row.is_radio_button ? ChoiceKind::kOneOf : ChoiceKind::kOnOff,
+                               row.label, *row.checked,
+                               {.note = note, .is_enabled = is_enabled, .free_width = link_width}),
+                   row);
+        return DescribeLessonLink(form, row);
+    }
+    if (row.submenu_page) {
         if (form.Button(row.label))
             view.ViewState<ClusterMenuRequest>().options_tab = *row.submenu_page;
     } else if (row.values.empty()) {

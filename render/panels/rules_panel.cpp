@@ -163,6 +163,9 @@ class RuleSheetBuilder {
         }
         const std::string text = view_.translator.Say(rule.text);
         if (!sheet_.has_deciding_rule) row.right_text = SectionOf(rule, *trace.handler);
+        // The leader's rules are headed "Figure 2", which has neither of these.
+        if (rule.rule == raft::sim::Rule::kNoop || rule.rule == raft::sim::Rule::kSendSnapshot)
+            row.right_text = view_.Say(_("Extension")) + (" · " + SectionOf(rule, *trace.handler));
         const float needed_width = WidthOf(text, font, type.body) + theme_.spacing.medium +
                                    WidthOf(values, FontKind::kRegular, type.small);
         if (!row.is_deciding && !values.empty() && needed_width <= width &&

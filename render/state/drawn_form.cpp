@@ -159,7 +159,8 @@ class DrawnForm final : public Form {
         const float mark_width = (kind == ChoiceKind::kOnOff ? 28.0F : 16.0F) * theme_.scale;
         const float indent = padding + mark_width + 0.75F * theme_.spacing.small;
         const float margin = look.is_answer ? 32 * theme_.scale : theme_.spacing.tight;
-        const float text_room = room().x - indent - margin;
+        const float line_width = room().x - look.free_width * theme_.scale;
+        const float text_room = line_width - indent - margin;
         const Color color = look.is_enabled || look.is_answer ? theme_.text : theme_.text_muted;
         const Lines text = Wrap(Say(label), {color, theme_.font_size.body}, text_room);
         const Lines note = Wrap(Say(look.note), note_style_, text_room);
@@ -168,7 +169,7 @@ class DrawnForm final : public Form {
         const float width =
             std::max(indent + text.width + margin, look.is_answer ? 5 * control_height_ : 0);
         const Rect box =
-            Place({has_own_line ? room().x : width, text.height + note.height + 2 * inset},
+            Place({has_own_line ? line_width : width, text.height + note.height + 2 * inset},
                   look.is_answer ? gap_ : 0);
         ImguiCanvas canvas = WindowCanvas(view);
         if (look.is_answer) {

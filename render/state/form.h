@@ -78,6 +78,7 @@ struct ChoiceLook {
     FormText note{};  // Below the label. The choice then takes a line of its own.
     bool is_enabled = true;
     bool has_own_line = false;
+    float free_width = 0;    // Of such a line, for a link that follows. In unscaled pixels.
     bool is_answer = false;  // It is large, and has a frame.
     FormText tag{};          // At the right end of an answer.
     Ink ink = Ink::kMuted;   // Of the tag and, unless it is muted, of the frame.

@@ -121,9 +121,12 @@ TEST_CASE("Figure 2: a write whose result depends on the next one is unanswered,
 
 TEST_CASE("Figure 2: a membership change waits for its no-op") {
     const std::string added = "; expect members S2 {S1 S2 S3 S4 S5 S6}";
-    After("hold timers; add S6; crash S1; timeout S2; run 1s" + added);
+    After("hold timers; add S6 when-ready; crash S1; timeout S2; run 1s" + added);
     After("pause S1; add S6; resume S1; run 1s" + added);
-    After("isolate S1; add S6 via S1; run 2s; expect members S2 {S1 S2 S3 S4 S5}");
+    Cluster cluster = After("isolate S1; add S6");
+    CHECK(ErrorFrom(cluster, "remove S5").starts_with("another membership change"));
+    DoAll(cluster, "run 2s; expect members S2 {S1 S2 S3 S4 S5}");
+    CHECK(AllNodeEvents<ChangeJudged>(cluster).at(0).verdict == ChangeVerdict::kLost);
     CHECK(After("hold -> S1; add S6; run 9s").stalls().at(0).kind == Stall::kAlone);
 }
 

@@ -7,6 +7,7 @@
 #include <cmath>
 #include <filesystem>
 #include <limits>
+#include <map>
 #include <memory>
 #include <optional>
 #include <string>
@@ -338,11 +339,24 @@ raft::LocalizedText SummaryText(const WorkSummary& summary) {
         {{"time", raft::sim::TimeText(summary.duration)}, {"commands", summary.last_actions}});
 }
 
-bool HasChangedElsewhere(const UserFile& file) {
-    if (std::error_code error; !std::filesystem::is_regular_file(file.path, error)) return false;
-    const auto text = ReadScriptFile(file.path);
-    return text.ok() && raft::Fnv1a(text.value()) != file.text_hash;
-}
+// The hashes of users' files. A file is read again only once it has been modified.
+class FileHashes {
+  public:
+    [[nodiscard]] bool HasChanged(const UserFile& file) {
+        std::error_code error;
+        if (!std::filesystem::is_regular_file(file.path, error)) return false;
+        const auto modified_at = std::filesystem::last_write_time(file.path, error);
+        auto& [hashed_at, hash] = by_path_[file.path];
+        if (std::exchange(hashed_at, modified_at) != modified_at) {
+            const auto text = ReadScriptFile(file.path);
+            hash = text.ok() ? raft::Fnv1a(text.value()) : 0;
+        }
+        return hash != 0 && hash != file.text_hash;
+    }
+
+  private:
+    std::map<std::string, std::pair<std::filesystem::file_time_type, std::uint64_t>> by_path_{};
+};
 
 // The list of recent work, which is read again each second for the changes of other windows.
 struct RecentItems {
@@ -366,7 +380,7 @@ std::vector<views::RecentItem> RecentItemsOf(const Workspace& workspace, views::
              .differs_from_file = record.kind == WorkRecord::Kind::kLesson
                                       ? record.effort == Effort::kUnsavedEdit
                                       : record.has_unsaved_changes,
-             .has_file_changed = HasChangedElsewhere(record.file),
+             .has_file_changed = ui.view_state.Of<FileHashes>().HasChanged(record.file),
              .is_lecture = record.kind == WorkRecord::Kind::kOwnLecture,
              .is_only_watched = record.effort == Effort::kNone,
              .is_on_screen = record.id == workspace.work().id()});

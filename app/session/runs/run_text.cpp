@@ -143,9 +143,10 @@ std::string SavedScriptText(const Document& run, bool keeps_rest) {
     if (keeps_rest) rest = run.runner().RemainingLines(history, history.branch());
     const raft::sim::HistoryCursor last =
         rest.empty() ? EndOfRun(history) : run.runner().ScriptCursor(history);
-    std::string text = run.script().user_file.path.empty()
-                           ? "# title: " + run.script().title.english() + "\n"
-                           : raft::course::HeaderComments("title", run.script().title);
+    const bool has_translated_title = raft::HasSubstring(run.script().source_text, "# title-");
+    std::string text = has_translated_title
+                           ? raft::course::HeaderComments("title", run.script().title)
+                           : "# title: " + run.script().title.english() + "\n";
     text.append(raft::course::kOpensCompleteLine).append("\n");
     for (const std::string& line :
          WithExplicitSetup(history, ScriptToPlayTree(history, last.position, pauses)))

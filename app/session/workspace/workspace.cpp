@@ -8,6 +8,7 @@
 #include "app/session/scripts/link.h"
 #include "raft/sim/history/what_if_run.h"
 #include "raft/sim/script/history_commands.h"
+#include "raft/sim/script/setup_commands.h"
 
 namespace app::session {
 
@@ -136,9 +137,11 @@ void Workspace::ReturnTo(const Work& wanted) {
     while (IsOpen(wanted) && &work() != &wanted) Return();
 }
 
-raft::sim::Status Workspace::StartCluster(const raft::sim::Command& command) {
+raft::sim::Status Workspace::StartCluster(const raft::sim::Command& command,
+                                          std::optional<std::uint64_t> seed) {
     // The run object itself becomes the sandbox, because `drive` has a reference to its history.
     std::unique_ptr<Run> sandbox = work().ExchangeRun(run().Copy());
+    if (seed) (void)sandbox->history().Do(raft::sim::SetSeed{*seed});
     if (raft::sim::Status status = sandbox->lesson().Do(command); !status.ok()) {
         work().ExchangeRun(std::move(sandbox));
         return status;

@@ -196,7 +196,9 @@ class Workspace {
     void MarkTopUsed();
 
     // Executes a `cluster` command, which makes a sandbox that replaces the script on screen.
-    raft::sim::Status StartCluster(const raft::sim::Command& command);
+    // It keeps that script's seed, unless one is given.
+    raft::sim::Status StartCluster(const raft::sim::Command& command,
+                                   std::optional<std::uint64_t> seed = {});
     // Steps the jobs of `opening_`, and shows its runs when they are done.
     Result<Done> StepOpening(const std::function<void(JobQueue&)>& step);
     void StepJobs(const raft::ShouldYield& should_yield);

@@ -194,7 +194,8 @@ struct Workspace::IntentHandler {
     }
     void operator()(views::Restart /*intent*/) const { workspace.Restart(); }
     void operator()(views::NewSandbox /*intent*/) const {
-        (void)workspace.StartCluster(raft::sim::MakeCluster{});
+        // With this seed, the first election has one candidate, as in the tutorial.
+        (void)workspace.StartCluster(raft::sim::MakeCluster{}, /*seed=*/10);
     }
     void operator()(views::OpenSavedVersion /*intent*/) const { workspace.OpenSavedVersion(); }
     void operator()(views::Return /*intent*/) const { workspace.Return(); }

@@ -289,7 +289,8 @@ static LoadedScript SandboxLike(const raft::sim::Cluster& cluster) {
 
 void Workspace::Restart() {
     Work& current = script_work();
-    const std::size_t page = current.run().narration().page;
+    // On the way to the same page, a new attempt would record the answered questions as skipped.
+    const std::size_t page = current.run().has_given_answers() ? 0 : current.run().narration().page;
     if (auto changed = std::exchange(current.deferred_reload(), std::nullopt))
         return Open(std::move(*changed), Placement::kInPlace, page);
     LoadedScript script = OriginalOf(current.run().script());

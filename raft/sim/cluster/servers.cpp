@@ -3,7 +3,6 @@
 #include "raft/sim/cluster/servers.h"
 
 #include <algorithm>
-#include <functional>
 #include <memory>
 #include <string>
 #include <utility>
@@ -594,6 +593,16 @@ void Servers::EmitNodeEvents(Simulation& sim, Server& server,
     }
 }
 
+// Drops the change, if any, that waited for the no-op of the leader before `leader`.
+static void LoseWaitingChange(Simulation& sim, const Node& leader, EventId election) {
+    const auto lost =
+        std::ranges::find_if(sim.scheduled_commands, &ScheduledCommand::ends_with_leader);
+    if (lost == sim.scheduled_commands.end()) return;
+    sim.EmitNodeEvent(leader.id(), election,
+                      trace::Change(leader, *lost->waiting_change, ChangeVerdict::kLost));
+    sim.scheduled_commands.erase(lost);
+}
+
 void Servers::TrackNodeEvent(Simulation& sim, Server& server, const raft::NodeEvent& event,
                              EventId id) {
     if (const auto* role = std::get_if<RoleChanged>(&event)) {
@@ -603,7 +612,7 @@ void Servers::TrackNodeEvent(Simulation& sim, Server& server, const raft::NodeEv
         if (role->to == Role::kLeader) server.autopilot_ = {};
         if (role->to == Role::kLeader) sim.clients.OnLeaderElected(sim, server.id(), id);
         if (role->to == Role::kLeader && leader() == server.id())
-            std::erase_if(sim.scheduled_commands, std::mem_fn(&ScheduledCommand::ends_with_leader));
+            LoseWaitingChange(sim, server.node(), id);
         if (role->from == Role::kLeader && sim.options.fail_requests_on_step_down) {
             sim.clients.FailPending(sim, server, id);
         }

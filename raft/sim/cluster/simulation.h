@@ -37,7 +37,7 @@ struct ScheduledCommand {
     // Set if `command` is this change, and waits for `LeaderCanStartChange` instead of a time.
     std::optional<MembershipChange> waiting_change{};
     bool is_in_event_queue = true;  // False while it waits.
-    bool ends_with_leader = false;  // The change was sent to one server, with `via`.
+    bool ends_with_leader = false;  // It lacks `when-ready`. There is at most one such change.
 };
 
 // Metadata of a cluster that shows an imported trace instead of running the protocol.

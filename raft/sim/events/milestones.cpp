@@ -1179,11 +1179,19 @@ void MilestoneWriter::AddHeldBack(const Event& event, const CommitHeldBack& body
     if (body.reason != HoldBackReason::kOlderTerm ||
         std::exchange(held_back_entry_, held_back) == held_back)
         return;
+    const bool is_committed = std::ranges::any_of(entries_, [&](const TrackedEntry& tracked) {
+        return tracked.is_committed && tracked.entry.id.index == body.index &&
+               tracked.holders.contains(*event.server);
+    });
     Write(event, MilestoneKind::kStuck, Tone::kNotable,
-          FormatText(_("{server} did not commit {entry} yet: a majority had it, but it was from an "
-                       "earlier term."),
-                     {{"server", PrintServer(*event.server)},
-                      {"entry", NameOfEntries(*event.server, body.index, body.index)}}),
+          FormatText(
+              is_committed
+                  ? _("{server} could not tell that {entry} was committed: a majority had it, but "
+                      "it was from an earlier term.")
+                  : _("{server} did not commit {entry} yet: a majority had it, but it was from an "
+                      "earlier term."),
+              {{"server", PrintServer(*event.server)},
+               {"entry", NameOfEntries(*event.server, body.index, body.index)}}),
           body.current_term)
         .entries = NamedIn(*event.server, body.index, body.index);
 }

@@ -198,7 +198,8 @@ constexpr CommandSpec kRegisterCommand{
     .effect = CommandEffect::kRequest,
     .summary = _("Registers a client session."),
     .example = "register C1",
-    .details = _("A client does this automatically before its first command that uses a session."),
+    .details = _("A client does this automatically before its first command that uses a session. "
+                 "This command also turns client-sessions on."),
     .forms = {Form<ClientAndServerArguments<Register>>()},
 };
 

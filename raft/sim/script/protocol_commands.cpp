@@ -266,7 +266,7 @@ constexpr CommandSpec kAddCommand{
                  "leader with the highest term.\nWith \"when-ready\", a change that no leader can "
                  "start yet waits instead of failing. Waiting changes start in order, and "
                  "\"cancel\" removes one.\nA change also waits for the no-op that a leader appends "
-                 "for it. With \"via\", it is lost if another leader is elected first."),
+                 "for it. Without \"when-ready\", it is lost if another leader is elected first."),
     .forms = {Form<AddArguments>()},
 };
 
@@ -327,7 +327,7 @@ static Status Postpone(Simulation& sim, const ChangeMembers& command) {
                            .command = ChangeMembers{.change = command.change, .has_waited = true},
                            .waiting_change = command.change,
                            .is_in_event_queue = false,
-                           .ends_with_leader = command.via_server.has_value()});
+                           .ends_with_leader = !command.when_ready});
     return Status::Ok();
 }
 
@@ -390,6 +390,10 @@ Status ChangeMembers::Do(Simulation& sim) const {
         RAFT_RETURN_IF_ERROR(check_server(voter));
     }
     const bool waits_for_noop = WaitsForNoop(sim, *this);
+    if (waits_for_noop && !when_ready && sim.HasWaitingChange()) {
+        return Refused(FormatText(SpecOf(ChangeVerdict::kInProgress).extras.error_text,
+                                  {{"asked", PrintServer(*sim.servers.leader())}}));
+    }
     if (waits_for_noop || (when_ready && sim.ChangeWouldWait())) {
         RAFT_RETURN_IF_ERROR(Postpone(sim, *this));
         sim.Begin();

@@ -57,6 +57,10 @@ constexpr VerdictSpec<ChangeVerdict> kChangeVerdicts[] = {
         "take effect, with a majority that does not overlap with this one's."), "", "§4.1"},
      {.error_text = _("{asked} must commit an entry of its own term before it changes the "
                       "membership")}},
+    {ChangeVerdict::kLost, "lost", kNotable, kNormal, {},
+     _("The request {change} stayed unanswered: {server} was elected before the change could "
+       "start."),
+     kLeaderChanges},
     {ChangeVerdict::kAlreadyVoter, "already-voter", kNotable, kNormal, {},
      _("{server} refused {change}: {whom} was already a voter."),
      kNoRule,

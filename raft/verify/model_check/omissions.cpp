@@ -106,7 +106,7 @@ std::vector<Omission> OmissionsOf(const sim::Cluster& cluster, const sim::Cluste
     const StateSpace::UnmodeledBehavior& observed = space.unmodeled_behavior();
     const std::pair<bool, Omission> candidates[] = {
         {HasScheduledAction(cluster),
-         {"scheduled", _("the commands scheduled with \"at\" or \"when-ready\"")}},
+         {"scheduled", _("the commands scheduled with \"at\" and the waiting membership changes")}},
         {HasRunningLoad(cluster), {"load", _("the commands of the running workload")}},
         {space.workload().truncated(), {"requests", _("all but eight of the waiting requests")}},
         {std::ranges::any_of(start.requests(), &sim::Request::awaits_leader),
