@@ -263,6 +263,9 @@ class AuthoringDialog {
 
     // Returns what the draft still lacks; empty if it is complete.
     [[nodiscard]] MsgId WhyIncomplete() const {
+        // The title's line also names the picture.
+        if (EditedCommand<raft::sim::SlideTitle>().view && draft_.slide_title.trimmed().empty())
+            return _("This slide needs a title to keep its picture.");
         if (state_.tab == Tab::kCaption) {
             return Unless(draft_.replaces_page || !draft_.caption.trimmed().empty() ||
                               !draft_.slide_title.trimmed().empty(),

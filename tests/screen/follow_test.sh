@@ -35,7 +35,6 @@ kept '^# answered: .* wrong 1 third$' || fail "an answer was taken away"
 say ctrl+r
 wait_for "the new lesson, as it was asked for" kept '^# text: ask "fourth"$'
 kept '^# answered: .*third$' && fail "the new lesson has an old answer"
-kept '^# homework: [0-9a-f]+ 1$' || fail "the new attempt does not begin at the first page"
 
 # A reload waits while a step is being typed, which it would discard.
 printf '%s\n' 'cluster 3' 'say "Before."' >"$lesson"

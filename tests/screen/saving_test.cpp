@@ -419,6 +419,31 @@ TEST_CASE("saving: it asks if later lines fail after the user's actions, and kee
     CHECK(window.workspace.run().script().source_text.find("run: crash S1") != std::string::npos);
 }
 
+TEST_CASE("saving: a reload waits for an open what-if run") {
+    Window window;
+    window.folder.Write("a.raft", "cluster 3\nrun 1s\n");
+    window.workspace.Apply(views::OpenScenario{"a.raft"});
+    window.Settle();
+    for (const ImGuiKey key : {ImGuiKey_W, ImGuiKey_2, ImGuiKey_C}) window.Press(key);
+    window.folder.Write("a.raft", "cluster 3\nrun 2s\n");
+    CHECK(window.workspace.ReloadScript(session::LoadScript("a.raft").value()) ==
+          session::FileChange::kDeferred);
+}
+
+TEST_CASE("saving: a reload does not lead a student past the open question") {
+    Window window;
+    const std::string head = "# lesson: own\ncluster 3\n";
+    const std::string rest = "ask \"Who?\"\nchoice \"a\" right\nchoice \"b\" wrong\nsay \"End.\"\n";
+    window.folder.Write("a.raft", head + "say \"One.\"\nsay \"Two.\"\n" + rest);
+    window.workspace.Apply(views::OpenScenario{"a.raft"});
+    window.workspace.run().GoToPage(2);
+    window.folder.Write("a.raft", head + rest);
+    REQUIRE(window.workspace.ReloadScript(session::LoadScript("a.raft").value()) ==
+            session::FileChange::kReloaded);
+    window.Settle();
+    CHECK(window.workspace.run().narration().is_open_question);
+}
+
 TEST_CASE("saving: a run on a slide is saved beside its lecture") {
     Window window("lecture-1");
     for (std::size_t page = 1; !window.workspace.run().narration().allows_side_run; ++page)

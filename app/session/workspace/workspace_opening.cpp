@@ -8,6 +8,7 @@
 #include "app/session/workspace/open_script.h"
 #include "app/session/workspace/workspace.h"
 #include "raft/base/text.h"
+#include "raft/sim/script/lesson_commands.h"
 #include "raft/sim/script/setup_commands.h"
 
 namespace app::session {
@@ -251,6 +252,15 @@ std::string Workspace::watched_path() const {
     return is_trace ? script.path_or_id : "";
 }
 
+// Returns the last page if `script` has neither a question nor a task.
+static std::size_t PageOfFirstQuestion(raft::sim::Script script) {
+    namespace sim = raft::sim;
+    const auto first = std::ranges::find_if(
+        script.lines, &sim::Command::Is<sim::Question, sim::Task>, &sim::Script::Line::command);
+    if (first != script.lines.end()) script.lines.erase(first + 1, script.lines.end());
+    return raft::course::Narrator(std::move(script)).CurrentNarration().page_count;
+}
+
 FileChange Workspace::ReloadScript(LoadedScript script) {
     Work& current = script_work();
     current.deferred_reload().reset();
@@ -264,13 +274,17 @@ FileChange Workspace::ReloadScript(LoadedScript script) {
                                        current.run().has_given_answers() ||
                                        current.run().document().modified()
                                  : !MayReload(current.Record(), script.user_file, recent_->List());
-    if (has_changes || (&work() != &current && run().has_actions())) {
+    const bool has_what_if = comparison_.runs() != nullptr && comparison_.runs()->has_unkept_run();
+    if (has_changes || has_what_if || (&work() != &current && run().has_actions())) {
         current.deferred_reload() = std::move(script);
         return FileChange::kDeferred;
     }
+    std::size_t page = current.run().narration().page;
+    // The pages may have moved, and a student who is led past a question forfeits it.
+    if (RecordsAnswers(script.kind) && current.run().content().answer_count == 0)
+        page = std::min(page, PageOfFirstQuestion(script.script));
     Load(std::move(script),
-         {.placement = Placement::kInPlace, .change = Destination::Change::kReload},
-         current.run().narration().page);
+         {.placement = Placement::kInPlace, .change = Destination::Change::kReload}, page);
     return FileChange::kReloaded;
 }
 
@@ -289,10 +303,13 @@ static LoadedScript SandboxLike(const raft::sim::Cluster& cluster) {
 
 void Workspace::Restart() {
     Work& current = script_work();
-    // On the way to the same page, a new attempt would record the answered questions as skipped.
-    const std::size_t page = current.run().has_given_answers() ? 0 : current.run().narration().page;
-    if (auto changed = std::exchange(current.deferred_reload(), std::nullopt))
+    if (auto changed = std::exchange(current.deferred_reload(), std::nullopt)) {
+        std::size_t page = current.run().narration().page;
+        // On the way to that page, the new attempt would record the answered questions as skipped.
+        if (current.run().has_given_answers())
+            page = std::min(page, PageOfFirstQuestion(changed->script));
         return Open(std::move(*changed), Placement::kInPlace, page);
+    }
     LoadedScript script = OriginalOf(current.run().script());
     // Without the original script, the run can only be rewound.
     if (script.saved_session || current.run().document().starts_from_cluster_copy()) {

@@ -347,6 +347,7 @@ TEST_CASE("homework: an edited lesson is reloaded in place, unless the student h
     CHECK(workspace.saved_run().narration().prompt.english() ==
           "S1 will be back soon. Who is it then?");
     workspace.Apply(views::GiveAnswer{0});
+    workspace.run().GoToPage(workspace.run().narration().page + 1);
     CHECK(workspace.ReloadScript(ScriptOf(kLesson)) == session::FileChange::kDeferred);
     CHECK(workspace.saved_run().lesson().narrator().answers().size() == 1);
     workspace.Apply(views::Restart{});
