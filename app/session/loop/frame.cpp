@@ -326,7 +326,7 @@ std::vector<raft::LocalizedText> NewLectureTitles() {
 
 raft::LocalizedText SummaryText(const WorkSummary& summary) {
     if (summary.page > 0) {
-        const raft::LocalizedText page =
+        raft::LocalizedText page =
             raft::FormatText(summary.has_slides ? _("Slide {n} of {all}") : _("Page {n} of {all}"),
                              {{"n", summary.page}, {"all", summary.page_count}});
         if (summary.page_text.empty()) return page;
