@@ -117,6 +117,8 @@ TEST_CASE("candidate: each voter counts once") {
     // These rejections can answer the request of term 1, so they take no vote away.
     server.Step(VoteReply({S2, S1, 2}, false));
     server.Step(VoteReply({S3, S1, 2}, false));
+    server.Step(VoteReply({S3, S1, 2}, false));
+    CHECK(LastCount(server).verdict == CountVerdict::kRepeated);
     CHECK(server.node.role() == Role::kCandidate);
     server.Step(VoteReply({S3, S1, 2}, true));
     CHECK(server.node.role() == Role::kLeader);

@@ -398,6 +398,13 @@ bool CommittedOwnTerm(const Node& node) {
     return node.log().TermAt(node.commit_index()) == node.current_term();
 }
 
+// With an instant disk, one step can append both C_old,new and C_new, so the latest configuration
+// need not be the one at the index that `step` shows.
+bool NamesJointEntry(const RuleStep& step, const Node& node) {
+    const Index index = std::stoull(step.values_text.substr(step.values_text.find(' ')));
+    return node.ConfigurationAsOf(index).joint();
+}
+
 std::optional<bool> AgreesOnExtension(const RuleStep& step, const Handled& in) {
     const Node& after = in.after;
     const Leader* const leader = after.leading();
@@ -442,7 +449,7 @@ std::optional<bool> AgreesOnExtension(const RuleStep& step, const Handled& in) {
             return in.before.role() == Role::kLeader;
         case kAppendJoint:
         case kAppendNewConfiguration:
-            return reconfigured && after.configuration().joint() == (step.rule == kAppendJoint);
+            return reconfigured && NamesJointEntry(step, after) == (step.rule == kAppendJoint);
         case kUseLatestConfiguration:
             // One request may delete a configuration and append others.
             return in.message != nullptr ||
