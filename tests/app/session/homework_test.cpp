@@ -346,8 +346,11 @@ TEST_CASE("homework: an edited lesson is reloaded in place, unless the student h
     CHECK(workspace.ReloadScript(ScriptOf(text)) == session::FileChange::kReloaded);
     CHECK(workspace.saved_run().narration().prompt.english() ==
           "S1 will be back soon. Who is it then?");
+    const std::size_t question_page = workspace.saved_run().narration().page;
     workspace.Apply(views::GiveAnswer{0});
-    workspace.run().GoToPage(workspace.run().narration().page + 1);
+    for (int i = 0; i < 20 && workspace.saved_run().narration().page == question_page; ++i)
+        workspace.Apply(NarratorRequest{});
+    REQUIRE(workspace.saved_run().narration().page > question_page);
     CHECK(workspace.ReloadScript(ScriptOf(kLesson)) == session::FileChange::kDeferred);
     CHECK(workspace.saved_run().lesson().narrator().answers().size() == 1);
     workspace.Apply(views::Restart{});
