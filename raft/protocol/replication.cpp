@@ -48,8 +48,9 @@ bool Node::RequestReplacesHeartbeat(const Progress& progress) const {
         progress.unacked_last_index != 0 || progress.state == ProgressState::kSnapshot;
     if (options_.UsesPipelining() || !awaits_reply) return false;
     // Reads and leases count the replies to each round, and the request belongs to the previous
-    // one.
-    if (options_.check_quorum || !leader_state().pending_reads.empty()) return false;
+    // one. A read that still waits for the term's first commit needs no round yet.
+    const bool read_needs_round = !leader_state().pending_reads.empty() && CommittedOwnTerm();
+    if (options_.check_quorum || read_needs_round) return false;
     // The follower then hears nothing until the next round, which must come well before its
     // timeout.
     const Micros age = clock_ - progress.request_sent_at;

@@ -195,4 +195,17 @@ TEST_CASE("Figure 2: after random faults, reads, changes and snapshots need no f
     CHECK(inherited_count > 0);
 }
 
+TEST_CASE("Figure 2: a read's no-op is sent once, whenever the heartbeat is due") {
+    for (int wait = 0; wait < 60; wait += 3) {
+        CAPTURE(wait);
+        // The commit, which starts the read's own round, takes at least 18 ms.
+        const Cluster cluster = After("run " + std::to_string(wait) + "ms; get x; run 17ms");
+        CHECK(std::ranges::count_if(All<MessageEvent>(cluster), [](const MessageEvent& event) {
+                  const auto* const append = std::get_if<AppendEntries>(&event.message.body);
+                  return event.fate == MessageFate::kSent && append != nullptr &&
+                         !append->entries.empty();
+              }) == 4);
+    }
+}
+
 }  // namespace raft::sim::figure_2_test
