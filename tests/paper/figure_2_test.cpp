@@ -208,4 +208,12 @@ TEST_CASE("Figure 2: a read's no-op is sent once, whenever the heartbeat is due"
     }
 }
 
+TEST_CASE("Figure 2: a write that waits for the next one hides no later request that is stuck") {
+    const Cluster cluster =
+        After("isolate S1; put x 1; run 1s; heal; run 1s; get x as C2; drop ClientRequest; run 8s");
+    REQUIRE(cluster.requests().front().waiting());
+    CHECK(OverdueGoal(cluster) ==
+          Goal{.kind = Goal::Kind::kAnswered, .client = cluster.requests().back().client});
+}
+
 }  // namespace raft::sim::figure_2_test

@@ -64,10 +64,12 @@ const Request* CurrentRequestOf(const Cluster& cluster, ClientId client) {
     return latest_request;
 }
 
-// Returns the oldest pending request of any client, or null.
-static const Request* LongestWaiting(const Cluster& cluster) {
+// Returns the oldest pending request of any client that needs no further write, or null.
+static const Request* LongestWaiting(const Cluster& cluster, const Node& leader) {
     for (const Request& request : cluster.requests()) {
-        if (request.waiting() && !request.is_implicit_registration) return &request;
+        if (request.waiting() && !request.is_implicit_registration &&
+            !WaitsForNextWrite(request, leader))
+            return &request;
     }
     return nullptr;
 }
@@ -124,8 +126,8 @@ std::optional<Goal> OverdueGoal(const Cluster& cluster) {
         return sim.stall_detector.reported_no_leader() ? std::optional(Goal{}) : std::nullopt;
     const Server& server = cluster.server(*leader);
     const bool is_stuck = sim.stall_detector.StillStuck(server);
-    const Request* const request = LongestWaiting(cluster);
-    if (request != nullptr && !WaitsForNextWrite(*request, server.node()) &&
+    const Request* const request = LongestWaiting(cluster, server.node());
+    if (request != nullptr &&
         (is_stuck || sim.stall_detector.ExceedsGracePeriod(sim, request->created_at))) {
         return Goal{.kind = Goal::Kind::kAnswered, .client = request->client};
     }
