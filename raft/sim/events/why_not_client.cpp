@@ -178,7 +178,7 @@ void ExplainPendingRead(Analysis& why, const Request& request) {
         RequireLeader(why, request.is_single_attempt ? request.last_contacted_server : NodeId{});
     if (!leader) return;
     const Node& node = why.NodeOf(*leader);
-    const bool needs_commit = node.log().TermAt(node.commit_index()) != node.current_term() &&
+    const bool needs_commit = !node.CommittedOwnTerm() &&
                               !node.options().bugs.Has(Bug::kReadOwnState, Bug::kReadBeforeCommit);
     if (needs_commit) {
         why.AddPrecondition(
