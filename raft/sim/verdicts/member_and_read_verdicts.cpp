@@ -60,8 +60,7 @@ constexpr VerdictSpec<ChangeVerdict> kChangeVerdicts[] = {
     {ChangeVerdict::kLost, "lost", kNotable, kNormal, {},
      _("The request {change} stayed unanswered: {server} was elected before the change could "
        "start."),
-     kLeaderChanges,
-     {.error_text = _("{asked} is not the leader and cannot change the membership")}},
+     kLeaderChanges},
     {ChangeVerdict::kAlreadyVoter, "already-voter", kNotable, kNormal, {},
      _("{server} refused {change}: {whom} was already a voter."),
      kNoRule,

@@ -60,7 +60,9 @@ TEST_CASE("verdicts: every rejection has its texts for \"why not\" and for error
     }
     for (const auto& spec : TableOf(EnumTag<ChangeVerdict>{})) {
         INFO(std::string(spec.name));
-        CHECK(spec.extras.error_text.empty() == (spec.value == ChangeVerdict::kAccepted));
+        // A change is lost only after its command has succeeded.
+        CHECK(spec.extras.error_text.empty() ==
+              (spec.value == ChangeVerdict::kAccepted || spec.value == ChangeVerdict::kLost));
     }
     for (const auto& spec : TableOf(EnumTag<RequestStatus>{})) {
         INFO(std::string(spec.name));
