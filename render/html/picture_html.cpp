@@ -485,7 +485,7 @@ std::vector<Target> VisibleTargets(const View& view, TargetKind kind) {
             if (!IsHidden(view, flight->message)) add(flight->id);
         }
         for (const auto& message : view.cluster.simulation().clients.message_slots()) {
-            if (message.id != 0 && ShowsHop(view, message.hop)) add(message.id);
+            if (IsPictured(message) && ShowsHop(view, message.hop)) add(message.id);
         }
         return targets;
     }

@@ -257,6 +257,12 @@ const raft::sim::ClientMessage* ClientMessageAt(const raft::sim::Cluster& cluste
     return slots.empty() ? nullptr : &clients.message(slots.front());
 }
 
+bool IsPictured(const raft::sim::ClientMessage& message) {
+    const bool ends_connection =
+        message.content.status == raft::sim::RequestStatus::kFailed && !message.content.leader_hint;
+    return message.id != 0 && (message.held || !ends_connection);
+}
+
 std::string ClientMessageTitle(const raft::sim::ClientHop& hop) {
     return std::string(raft::sim::kClientMessageNames[static_cast<std::size_t>(hop.type)]) + " " +
            raft::sim::PrintEnd(hop.from, hop.client) + " → " +

@@ -95,6 +95,9 @@ struct PartitionSide {
                                                 const Target& target);
 [[nodiscard]] const raft::sim::ClientMessage* ClientMessageAt(const raft::sim::Cluster& cluster,
                                                               const Target& target);
+// Returns whether pictures show `message`. The simulator ends a connection, as at a crash, with a
+// reply that no server has sent. That is shown only while it is held, so that it can be released.
+[[nodiscard]] bool IsPictured(const raft::sim::ClientMessage& message);
 // Returns "ClientReply S1 → C1".
 [[nodiscard]] std::string ClientMessageTitle(const raft::sim::ClientHop& hop);
 

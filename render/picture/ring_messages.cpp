@@ -120,7 +120,8 @@ void AddClientMessages(const View& view, std::vector<Traveler>& travelers) {
     }
     for (const raft::sim::ClientMessage& client_message :
          cluster.simulation().clients.message_slots()) {
-        if (client_message.id == 0 || !(client_message.held || view.style.shows_client_messages))
+        if (!IsPictured(client_message) ||
+            !(client_message.held || view.style.shows_client_messages))
             continue;
         const bool is_held = !client_message.arrival_time();
         add({.client_hop = client_message.hop,

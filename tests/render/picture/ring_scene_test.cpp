@@ -566,4 +566,16 @@ TEST_CASE("ring scene: the projector theme does not make the servers smaller") {
     }
 }
 
+TEST_CASE("ring scene: a crashed server sends no reply, but an earlier one stays in flight") {
+    for (const bool has_replied : {false, true}) {
+        HeadlessScreen screen;
+        screen.Play("set latency 10ms\ntimeout S1\nrun 100ms\nput x 1 to S1 no-session\n");
+        screen.Play(has_replied ? "run 35ms\n" : "run 14ms\n");
+        screen.Play("crash S1\nrun 1ms\n");
+        REQUIRE(screen.history.cluster().simulation().clients.in_transit_count() == 1);
+        CHECK(std::ranges::count(SceneOf(screen).messages, nullptr, &SceneMessage::message) ==
+              (has_replied ? 1 : 0));
+    }
+}
+
 }  // namespace render::views::ring_scene_test
