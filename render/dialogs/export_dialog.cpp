@@ -534,8 +534,8 @@ class ExportSheet {
         if ((selected == TargetKind::kServer || selected == TargetKind::kMessage) &&
             (HasView(ViewById("server")) || HasView(ViewById("internals"))))
             request.options.selection = {selected, ui_.selected_target.id, 0};
-        if (ui_.server_arrangement == Arrangement::kCustom && HasView(ViewById("ring")) &&
-            !view_.InLesson()) {
+        if (ui_.UsesCustomPositions(view_.cluster.initial_membership().server_count()) &&
+            HasView(ViewById("ring")) && !view_.InLesson()) {
             const auto rounded = [](float x) {
                 return std::round(Clamp(x, 0.0F, 1.0F) * 100) / 100;
             };

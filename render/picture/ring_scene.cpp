@@ -39,9 +39,8 @@ RingSpec RingSpecOf(const View& view, Canvas& metrics, const Rect& area, RingSce
                   .min_font_size = font_size,
                   .keeps_font_size = style.keeps_ring_font,
                   .has_areas = ShowsAreas(view)};
-    // An arrangement that was made for a smaller cluster would put servers on top of each other.
-    if (style.can_move_servers && view.ui.server_arrangement == Arrangement::kCustom &&
-        view.ui.custom_server_positions.size() >= view.cluster.initial_membership().server_count())
+    if (style.can_move_servers &&
+        view.ui.UsesCustomPositions(view.cluster.initial_membership().server_count()))
         spec.custom_positions = view.ui.custom_server_positions;
     for (const VoterSet& set : scene.voter_sets) {
         std::vector<Slot>& slots = spec.voter_sets.emplace_back();

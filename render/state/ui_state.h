@@ -224,6 +224,12 @@ struct UiState {
     // the stage.
     Arrangement server_arrangement = Arrangement::kRing;
     std::vector<Vec2> custom_server_positions{};
+    bool allows_partial_positions = false;  // They were given for this cluster, as in an export.
+    // An arrangement that was made for a smaller cluster would put servers on top of each other.
+    [[nodiscard]] bool UsesCustomPositions(std::size_t server_count) const {
+        return server_arrangement == Arrangement::kCustom &&
+               (allows_partial_positions || custom_server_positions.size() >= server_count);
+    }
 
     // The export dialog's choices that depend on the user's document, and not on the run.
     float figure_width_mm = 180;

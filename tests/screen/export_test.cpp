@@ -313,4 +313,19 @@ TEST_CASE("screenshot: the captured frame has no menu and no toast") {
         CHECK_FALSE_MESSAGE(FindFrameText(text), std::string(text));
 }
 
+TEST_CASE_FIXTURE(ExportFixture, "export: partial positions apply only if the command gives them") {
+    ui.server_arrangement = views::Arrangement::kCustom;
+    ui.custom_server_positions = {{0.1F, 0.9F}};
+    Click("SVG");
+    (void)SaveAndReproduce("raftarium-split-1.svg");
+    CHECK_FALSE(Has(command, "--positions"));
+    const auto figure_with = [&](const std::string& positions) {
+        REQUIRE(cli::RunProgram({"render", "raftarium-split-1.raft", "-o", "a.svg", "--figure",
+                                 "ring", "--positions", positions},
+                                {}) == 0);
+        return folder.Read("a.svg").value();
+    };
+    CHECK((figure_with("0.1:0.9") != figure_with("0.9:0.1")));
+}
+
 }  // namespace app::export_test
