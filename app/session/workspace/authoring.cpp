@@ -446,14 +446,6 @@ std::unique_ptr<Run> WithBookmarksInText(const Run& run) {
     return rewritten;
 }
 
-// Call before an edit of the script's own text, which lacks the user's actions and bookmarks.
-void KeepActions(Workspace& workspace) {
-    Work& work = workspace.script_work();
-    if (!work.run().has_actions()) return;
-    workspace.KeepAsPrevious(work.run().Copy());
-    work.NoteThatFileMayHaveMore();
-}
-
 // Shows `lecture`, a result of `EditedScript`, at `slide`. It is an edit of the script on screen,
 // which `step` describes, or new work if `step` is empty.
 Result<Done> ShowLecture(Workspace& workspace, Result<LoadedScript> lecture, std::size_t slide,
@@ -463,7 +455,7 @@ Result<Done> ShowLecture(Workspace& workspace, Result<LoadedScript> lecture, std
     if (step.empty()) {
         workspace.Open(std::move(lecture.value()), Placement::kInPlace, slide);
     } else {
-        KeepActions(workspace);
+        workspace.KeepActions();
         workspace.Edit(std::move(lecture.value()), slide, step);
     }
     workspace.FinishWork();
@@ -797,7 +789,7 @@ Result<KeptBranches> EditStep(Workspace& workspace, const views::EditStep& edit)
         workspace.NarrateLaterScripts();
         workspace.Open(std::move(edited.value()), Placement::kInPlace, page);
     } else {
-        if (script.page_start_index && !rewritten) KeepActions(workspace);
+        if (script.page_start_index && !rewritten) workspace.KeepActions();
         if (may_lack_lines) work.NoteThatFileMayHaveMore();
         workspace.Edit(std::move(edited.value()), page,
                        edit.kind == Kind::kAdd      ? _("A step was added.")

@@ -237,6 +237,12 @@ void Workspace::KeepAsPrevious(std::unique_ptr<Run> copy) {
     MarkTopUsed();
 }
 
+void Workspace::KeepActions() {
+    if (!script_run().has_actions()) return;
+    KeepAsPrevious(script_run().Copy());
+    script_work().NoteThatFileMayHaveMore();
+}
+
 void Workspace::Flush() {
     KeepAsPrevious(work().TakeReplacedExample());
     KeepWhatIfRun();

@@ -165,6 +165,9 @@ class Workspace {
     // Adds `copy`, a run whose actions are leaving the screen, to the recent work, and offers it
     // back. Does nothing if it is null.
     void KeepAsPrevious(std::unique_ptr<Run> copy);
+    // Call before `script_work()` starts again from a text that lacks the user's actions and
+    // bookmarks. If it has any, keeps a copy in that way.
+    void KeepActions();
     // Autosaves all changes, including the run of an open what-if page, and waits for the writes.
     void Flush();
     // Whether the user has acted, answered or edited in this window.

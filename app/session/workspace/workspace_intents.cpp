@@ -228,10 +228,7 @@ struct Workspace::IntentHandler {
         workspace.ReturnToScript();
         workspace.LeaveRun();
         // The script starts over, without the user's actions.
-        if (workspace.run().has_actions() && !workspace.run().script().saved_session) {
-            workspace.KeepAsPrevious(workspace.run().Copy());
-            workspace.work().NoteThatFileMayHaveMore();
-        }
+        if (!workspace.run().script().saved_session) workspace.KeepActions();
         workspace.run().GoToPage(std::max<std::size_t>(jump.number, 1));
     }
     void operator()(const views::GiveAnswer& answer) const { lesson.Answer(answer.choice_index); }
