@@ -399,14 +399,6 @@ void AddPage(ScriptInLines& script, std::vector<sim::Command> commands) {
     }
 }
 
-// Returns the number of the last page that begins within the first `line_count` lines of the text.
-std::size_t LastPageWithin(sim::Script script, std::size_t line_count) {
-    std::erase_if(script.lines, [&](const sim::Script::Line& line) {
-        return static_cast<std::size_t>(line.line_number) > line_count;
-    });
-    return raft::course::Narrator(std::move(script)).CurrentNarration().page_count;
-}
-
 // Adds a title if the script has none. `insert_index` and `page_start_index` move with their lines.
 void EnsureTitle(ScriptInLines& script, const Run& run) {
     const auto is_title = [](const std::string& line) { return line.starts_with("# title:"); };

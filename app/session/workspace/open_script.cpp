@@ -12,6 +12,7 @@
 #include "app/session/scripts/packed_text.h"
 #include "app/session/workspace/run_links.h"
 #include "raft/base/text.h"
+#include "raft/course/narrator.h"
 #include "raft/course/systems_guide.h"
 #include "raft/sim/script/figure_commands.h"
 #include "raft/sim/script/lesson_commands.h"
@@ -84,6 +85,13 @@ LoadedScript OriginalOf(const LoadedScript& script) {
     if (original == nullptr || original->saved_session) return script;
     original->is_edited_in_app = script.is_edited_in_app;
     return std::move(*original);
+}
+
+std::size_t LastPageWithin(raft::sim::Script script, std::size_t line_count) {
+    std::erase_if(script.lines, [&](const raft::sim::Script::Line& line) {
+        return static_cast<std::size_t>(line.line_number) > line_count;
+    });
+    return raft::course::Narrator(std::move(script)).CurrentNarration().page_count;
 }
 
 // ---- Saved sessions ----

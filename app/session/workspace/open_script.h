@@ -1,6 +1,7 @@
 // Opens a script by its name: a file, a link or a built-in id. Resumes saved sessions.
 #pragma once
 
+#include <cstddef>
 #include <string>
 
 #include "app/os/result.h"
@@ -18,6 +19,8 @@ namespace app::session {
 [[nodiscard]] OpenedScript OpenChosenScript(const std::string& source);
 // Returns the script from which a saved session began, if it can be loaded; otherwise `script`.
 [[nodiscard]] LoadedScript OriginalOf(const LoadedScript& script);
+// Returns the number of the last page that begins within the first `line_count` lines of the text.
+[[nodiscard]] std::size_t LastPageWithin(raft::sim::Script script, std::size_t line_count);
 
 // Turns a saved session that was left on a page back into its script, with that page and the
 // answers. Unless `is_trusted`, it leads to no file, because it could name any. REQUIRES: `script`

@@ -1,6 +1,7 @@
 // How a `Workspace` loads a script, and which piece of work that script continues.
 
 #include <algorithm>
+#include <cstdint>
 #include <variant>
 
 #include "app/session/scripts/input_files.h"
@@ -253,12 +254,13 @@ std::string Workspace::watched_path() const {
 }
 
 // Returns the last page if `script` has neither a question nor a task.
-static std::size_t PageOfFirstQuestion(raft::sim::Script script) {
+static std::size_t PageOfFirstQuestion(const raft::sim::Script& script) {
     namespace sim = raft::sim;
     const auto first = std::ranges::find_if(
         script.lines, &sim::Command::Is<sim::Question, sim::Task>, &sim::Script::Line::command);
-    if (first != script.lines.end()) script.lines.erase(first + 1, script.lines.end());
-    return raft::course::Narrator(std::move(script)).CurrentNarration().page_count;
+    return LastPageWithin(script, first == script.lines.end()
+                                      ? SIZE_MAX
+                                      : static_cast<std::size_t>(first->line_number));
 }
 
 FileChange Workspace::ReloadScript(LoadedScript script) {
