@@ -731,8 +731,7 @@ bool HasAuthoredSteps(const Run& run) {
         return !run.lesson().has_origin() &&
                (script.is_edited_in_app || !script.user_file.path.empty());
     return !script.source_text.empty() &&
-           (script.is_edited_in_app ||
-            CountLines<sim::Question, sim::SlideTitle>(script.script) > 0);
+           (script.is_edited_in_app || HasQuestionsOrSlides(script.script));
 }
 
 std::vector<sim::Command> StepCommands(const Run& run) {

@@ -94,6 +94,12 @@ std::size_t LastPageWithin(raft::sim::Script script, std::size_t line_count) {
     return raft::course::Narrator(std::move(script)).CurrentNarration().page_count;
 }
 
+bool HasQuestionsOrSlides(const raft::sim::Script& script) {
+    return std::ranges::any_of(script.lines, [](const raft::sim::Script::Line& line) {
+        return line.command.Is<raft::sim::Question, raft::sim::SlideTitle>();
+    });
+}
+
 // ---- Saved sessions ----
 
 // Turns a saved session of a lesson back into that lesson, with the student's progress. If the
@@ -148,10 +154,7 @@ void ResumeWork(LoadedScript& script, const WorkRecord& record) {
         if (record.kind != kRun || script.path_or_id.empty()) return;
         const LoadedScript original = OriginalOf(script);
         script.saved_session->has_authored_steps =
-            !RecordsAnswers(original.kind) &&
-            std::ranges::any_of(original.script.lines, [](const raft::sim::Script::Line& line) {
-                return line.command.Is<raft::sim::Question, raft::sim::SlideTitle>();
-            });
+            !RecordsAnswers(original.kind) && HasQuestionsOrSlides(original.script);
         return;
     }
     script.path_or_id = script.is_edited_in_app ? scenario : record.source;
