@@ -525,11 +525,6 @@ void PerformMenuRow(const View& view, const MenuRow& row) {
     } else {
         view.PostIntent(row.intent);
     }
-    if (command == nullptr || !command->Is<sim::MakeCluster>()) return;
-    for (const sim::Command& setting : sim::CommandsToReach(
-             view.cluster.options(), command->As<sim::MakeCluster>()->initial_membership))
-        view.Do(setting);
-    view.PostIntent(Play{});
 }
 
 void DrawMenu(const View& view) {

@@ -546,7 +546,7 @@ void AddSizeAndTimerRows(const sim::Cluster& cluster, MenuBuilder& menu) {
     const std::size_t voter_count = PlannedConfiguration(cluster).voters.size();
     for (const std::uint32_t size : {3U, 5U, 7U, 9U}) {
         size_row.values.push_back({.label = std::to_string(size),
-                                   .intent = sim::Command(sim::MakeCluster{{.voter_count = size}}),
+                                   .intent = ResizeCluster{size},
                                    .checked = size == voter_count});
     }
     // An end that is moved past the other one takes that along.

@@ -152,6 +152,13 @@ struct Restart {};
 // Replaces the script on screen, even a lesson, with the default cluster.
 struct NewSandbox {};
 
+// Replaces the script on screen with a sandbox of this size, which has the same seed and options.
+struct ResizeCluster {
+    std::uint32_t voter_count = 0;
+
+    bool operator==(const ResizeCluster&) const = default;
+};
+
 // Closes the run on screen, and shows the one from which it was opened. Does nothing if there is
 // none.
 struct Return {};
@@ -216,8 +223,9 @@ struct Quit {};
 using SessionIntent =
     std::variant<raft::sim::Command, RunCommandText, Play, Pause, StepForward, StepBack, StepEvents,
                  StepToNext, GoToTime, GoToEvent, ResolveDamagedFile, SetAutoSpeed, SetSpeed,
-                 OpenScenario, Restart, NewSandbox, Return, ReopenWork, OpenSavedVersion, CancelJob,
-                 NarratorRequest, GoToSlide, GiveAnswer, WatchRun, ScrubPage, Quit>;
+                 OpenScenario, Restart, NewSandbox, ResizeCluster, Return, ReopenWork,
+                 OpenSavedVersion, CancelJob, NarratorRequest, GoToSlide, GiveAnswer, WatchRun,
+                 ScrubPage, Quit>;
 
 // ---- Intents for the analyses (app/session/runs/analyses.cpp) ----
 

@@ -674,4 +674,17 @@ TEST_CASE("saving: a failure shows on every screen") {
     }
 }
 
+TEST_CASE("saving: a cluster of another size has the options from its start, not as actions") {
+    Window window;
+    window.Do("set checkquorum on");
+    window.workspace.Apply(views::ResizeCluster{7});
+    window.Settle();
+    CHECK(window.workspace.run().cluster().servers().size() == 7);
+    CHECK(window.workspace.run().cluster().options().node.check_quorum);
+    CHECK(window.workspace.run().playing());
+    CHECK(window.workspace.undo_text().empty());
+    window.Click("Reopenthepreviousrun");
+    CHECK(window.workspace.run().cluster().servers().size() == 3);
+}
+
 }  // namespace app::saving_test

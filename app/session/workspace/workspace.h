@@ -210,6 +210,7 @@ class Workspace {
     // Reloads the script, or its deferred new contents at the current page. For a saved session,
     // reopens its scenario or, if that is unknown, seeks to the start.
     void Restart();
+    void Resize(std::uint32_t voter_count);  // See `views::ResizeCluster`.
     void OpenSavedVersion();
 
     // Whether the next Undo (or Redo, if `redo` is set) affects an edit, and not an action.

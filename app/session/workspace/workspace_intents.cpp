@@ -197,6 +197,7 @@ struct Workspace::IntentHandler {
         // With this seed, the first election has one candidate, as in the tutorial.
         (void)workspace.StartCluster(raft::sim::MakeCluster{}, /*seed=*/10);
     }
+    void operator()(views::ResizeCluster resize) const { workspace.Resize(resize.voter_count); }
     void operator()(views::OpenSavedVersion /*intent*/) const { workspace.OpenSavedVersion(); }
     void operator()(views::Return /*intent*/) const { workspace.Return(); }
     void operator()(const views::ReopenWork& request) const {

@@ -290,17 +290,24 @@ FileChange Workspace::ReloadScript(LoadedScript script) {
     return FileChange::kReloaded;
 }
 
-// Returns a sandbox that begins like `cluster`, but has its current options from the start.
-static LoadedScript SandboxLike(const raft::sim::Cluster& cluster) {
+// Returns a sandbox that begins with `start`, and has the seed and current options of `cluster`.
+static LoadedScript SandboxLike(const raft::sim::Cluster& cluster,
+                                const raft::sim::MakeCluster& start) {
     namespace sim = raft::sim;
     std::vector<sim::Command> commands =
-        sim::CommandsToReach(cluster.options(), cluster.initial_membership());
-    commands.insert(commands.begin(),
-                    {sim::SetSeed{cluster.seed()}, sim::MakeCluster{cluster.initial_membership()}});
+        sim::CommandsToReach(cluster.options(), start.initial_membership);
+    commands.insert(commands.begin(), {sim::SetSeed{cluster.seed()}, start});
     LoadedScript sandbox = SandboxScript();
     for (const sim::Command& command : commands)
         sandbox.script.lines.push_back({0, sim::Print(command), command});
     return sandbox;
+}
+
+void Workspace::Resize(std::uint32_t voter_count) {
+    const raft::sim::MakeCluster start{{.voter_count = voter_count}};
+    if (auto error = run().lesson().RejectionReason(start); !error.empty())
+        return run().document().ReportError(std::move(error));
+    Load(SandboxLike(run().cluster(), start), {Placement::kInPlace});
 }
 
 void Workspace::Restart() {
@@ -322,7 +329,7 @@ void Workspace::Restart() {
     const Run& old = current.run();
     if (script.kind == RunKind::kSandbox && script.source_text.empty() &&
         !old.cluster().is_read_only())
-        script = SandboxLike(old.cluster());
+        script = SandboxLike(old.cluster(), {old.cluster().initial_membership()});
     // A narrated script pauses by itself, at its first page.
     Destination to{
         .placement = Placement::kInPlace,

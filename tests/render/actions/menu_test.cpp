@@ -453,10 +453,7 @@ TEST_CASE("options: the mouse sets the timers, the size and a bug, on a desktop 
         CHECK(drag("Minimum timeout", 400) == "set election-timeout 2s");
         CHECK(drag("Maximum timeout", -400) == "set election-timeout 25ms");
         CHECK(drag("Heartbeat interval", -400) == "set heartbeat 10ms");
-        CHECK(box.Run(box.Click(scroll_to("7"))) ==
-              "cluster 7"
-              "set election-timeout 25ms"
-              "set heartbeat 10ms");
+        CHECK(box.Click(scroll_to("7")) == std::vector<Intent>{ResizeCluster{7}});
         CHECK(box.ui.IsOpen(Dialog::kOptions));
     }
 }
