@@ -6,6 +6,7 @@
 #include <string>
 #include <utility>
 
+#include "app/session/runs/export_script.h"
 #include "app/session/runs/run_text.h"
 #include "app/session/scripts/scenarios.h"
 #include "app/session/workspace/authoring.h"
@@ -685,6 +686,19 @@ TEST_CASE("saving: a cluster of another size has the options from its start, not
     CHECK(window.workspace.undo_text().empty());
     window.Click("Reopenthepreviousrun");
     CHECK(window.workspace.run().cluster().servers().size() == 3);
+}
+
+TEST_CASE("saving: an undone action is in no export, and can still be redone") {
+    Window window;
+    for (const char* const line : {"run 10ms", "crash S1", "run 1s", "crash S2", "run 1s", "undo"})
+        window.Do(line);
+    for (const char* const label : {"Share", "Exportafigure"}) window.Click(label);
+    const std::string text = ExportScriptText(window.workspace.run(), window.ui, {}).value();
+    CHECK(raft::HasSubstring(text, "crash S1"));
+    CHECK_FALSE(raft::HasSubstring(text, "crash S2"));
+    window.Press(ImGuiKey_Escape);
+    window.Do("redo");
+    CHECK_FALSE(window.workspace.run().cluster().servers()[1].up());
 }
 
 }  // namespace app::saving_test

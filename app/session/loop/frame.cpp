@@ -991,6 +991,8 @@ void RunFrame(Workspace& workspace, views::UiState& ui, const render::UiFonts& f
     Run& visible = workspace.run();
     visible.document().SetLessonPace(visible.lesson().has_left_page() && !ui.shows_all_panels &&
                                      HasLessonLayout(visible.script().kind));
+    // The dialog offers, and exports, the whole branch.
+    if (ui.IsOpen(views::Dialog::kExport)) visible.lesson().DiscardUndoneFuture();
     workspace.Advance(is_covered || opens_table ? 0 : elapsed);
     if (platform.package_player != nullptr) platform.package_player->Update(workspace.saved_run());
     FollowWorkspace(workspace, ui);
