@@ -783,15 +783,25 @@ bool LeavesTextAlone(const KeyChord& chord) {
     return (chord.keys & kCtrl) != 0 || (key >= ImGuiKey_F1 && key <= ImGuiKey_F12);
 }
 
+// Returns whether the shortcut of `spec` works although a page or a dialog covers the run.
+bool WorksWhileCovered(const View& view, const ActionSpec& spec) {
+    const UiState& ui = view.ui;
+    if (spec.toggles_dialog && IsOn(ui, spec)) return true;
+    if (IsJobActive(view)) return false;
+    if (spec.id == Action::kSave) return ui.page == Page::kWhatIf && ui.dialogs.empty();
+    // It reloads a file that has changed.
+    return spec.id == Action::kRestart &&
+           (ui.top_dialog() == Dialog::kEditSlides || ui.top_dialog() == Dialog::kAllSlides);
+}
+
 void HandleActions(const View& view) {
     const bool is_typing = ImGui::GetIO().WantTextInput;
     const bool is_modal_open = IsModalOpen(view);
     for (const ActionSpec& spec : Actions()) {
-        const bool closes_own_dialog = spec.toggles_dialog && IsOn(view.ui, spec);
         for (const KeyChord& chord : spec.chords) {
             if (!IsPressed(chord) || !IsEnabled(view.ui, chord)) continue;
             if (is_typing && !(chord.is_global && LeavesTextAlone(chord))) continue;
-            if (is_modal_open && !chord.is_global && !closes_own_dialog) continue;
+            if (is_modal_open && !chord.is_global && !WorksWhileCovered(view, spec)) continue;
             return Perform(view, spec);
         }
     }

@@ -116,6 +116,7 @@ struct Window {
 };
 
 const std::string kQuestion = "ask \"Who?\"\nchoice \"A\" right\nchoice \"B\" wrong\n";
+const std::string kTwoSlides = "cluster 3\nslide \"A\"\nsay \"One\"\nslide \"B\"\nsay \"Two\"\n";
 const std::string kTwoBranches = "cluster 3\nrun 20ms\ngoto 10ms\ncrash S1\n" + kQuestion;
 
 }  // namespace
@@ -699,6 +700,32 @@ TEST_CASE("saving: an undone action is in no export, and can still be redone") {
     window.Press(ImGuiKey_Escape);
     window.Do("redo");
     CHECK_FALSE(window.workspace.run().cluster().servers()[1].up());
+}
+
+TEST_CASE("saving: Ctrl+S on the what-if page saves its run too") {
+    Window window;
+    window.Do("run 1s");
+    for (const ImGuiKey key : {ImGuiKey_W, ImGuiKey_2, ImGuiKey_C}) window.Press(key);
+    REQUIRE(window.ui.page == Page::kWhatIf);
+    window.Save("b");
+    CHECK(window.FileHas("b.raft", "crash S2"));
+}
+
+TEST_CASE("saving: Ctrl+R reloads a changed file in the slide editor") {
+    Window window;
+    window.Open(kTwoSlides);
+    window.ui.Open(Dialog::kEditSlides);
+    window.Settle();
+    window.Click("Dropslide");
+    const std::string text = kTwoSlides + "say \"Three\"\n";
+    window.folder.Write("a.raft", text);
+    REQUIRE(window.workspace.ReloadScript(session::LoadScript("a.raft").value()) ==
+            session::FileChange::kDeferred);
+    REQUIRE(window.ui.top_dialog() == Dialog::kEditSlides);
+    window.driver.PressWith(ImGuiKey_LeftCtrl, ImGuiKey_R);
+    window.Settle();
+    CHECK(window.workspace.run().script().source_text == text);
+    CHECK_FALSE(window.Quit());  // The edit is still there.
 }
 
 }  // namespace app::saving_test
