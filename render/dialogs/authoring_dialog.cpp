@@ -1,6 +1,7 @@
 // The dialog that adds a caption, a note or a question at the current position, and saves or shares
 // the result.
 #include <algorithm>
+#include <array>
 #include <cstdint>
 #include <optional>
 #include <string>
@@ -61,6 +62,7 @@ struct AuthoringDraft {
     std::vector<AuthoredChoice> choices = std::vector<AuthoredChoice>(2);
     bool is_multi_select = false;
     bool replaces_page = false;  // The draft was filled from the page on screen.
+    std::vector<raft::sim::Command> unchanged_commands{};  // Its result at that time.
 
     [[nodiscard]] bool LosesTranslation(Language language) const {
         const auto loses = [&](const AuthoredText& text) {
@@ -92,6 +94,7 @@ struct AuthoringState {
     Tab tab = Tab::kCaption;
     Tab step_tab = Tab::kCaption;   // The last that was open, other than kSave.
     bool is_focus_pending = false;  // The tab's first field is yet to be focused.
+    bool has_shown_draft = false;   // Since the dialog opened. An abandoned draft is not saved.
     // `AppState::step_commands` when the dialog opened.
     std::vector<raft::sim::Command> step_commands{};
     AuthoredText title{};
@@ -116,8 +119,15 @@ class AuthoringDialog {
     }
 
     void Describe(Form& form) {
-        if (state_.tab != Tab::kSave) state_.step_tab = state_.tab;
+        if (state_.tab != Tab::kSave && ImGui::IsKeyChordPressed(ImGuiMod_Ctrl | ImGuiKey_S)) {
+            state_.tab = Tab::kSave;
+            state_.is_focus_pending = true;
+        }
         AddTabs(form);
+        if (state_.tab != Tab::kSave) {
+            state_.step_tab = state_.tab;
+            state_.has_shown_draft = true;
+        }
         if (state_.tab == Tab::kCaption) AddCaptionTab(form);
         if (state_.tab == Tab::kNote) AddNoteTab(form);
         if (state_.tab == Tab::kQuestion) AddQuestionTab(form);
@@ -266,12 +276,12 @@ class AuthoringDialog {
         // The title's line also names the picture.
         if (EditedCommand<raft::sim::SlideTitle>().view && draft_.slide_title.trimmed().empty())
             return _("This slide needs a title to keep its picture.");
-        if (state_.tab == Tab::kCaption) {
+        if (state_.step_tab == Tab::kCaption) {
             return Unless(draft_.replaces_page || !draft_.caption.trimmed().empty() ||
                               !draft_.slide_title.trimmed().empty(),
                           _("Type the caption."));
         }
-        if (state_.tab == Tab::kNote) {
+        if (state_.step_tab == Tab::kNote) {
             if (draft_.note.trimmed().empty()) return _("Type the note.");
             return Unless(
                 draft_.note_targets.servers.empty() != draft_.note_targets.entries.empty(),
@@ -286,11 +296,11 @@ class AuthoringDialog {
         return Unless(RightChoices() > 0, _("Mark at least one choice as right."));
     }
 
-    // REQUIRES: the draft is complete.
+    // They form a valid step only if the draft is complete.
     [[nodiscard]] std::vector<raft::sim::Command> Commands() const {
         using Verdict = raft::sim::Choice::Verdict;
         const Language language = view_.ui.language;
-        if (state_.tab == Tab::kNote)
+        if (state_.step_tab == Tab::kNote)
             return {raft::sim::Annotation{.targets = draft_.note_targets,
                                           .text = draft_.note.Result(language)}};
         std::vector<raft::sim::Command> commands;
@@ -308,7 +318,7 @@ class AuthoringDialog {
             if (!note.trimmed().empty())
                 commands.emplace_back(raft::sim::SpeakerNote{note.Result(language)});
         }
-        if (state_.tab == Tab::kCaption) {
+        if (state_.step_tab == Tab::kCaption) {
             auto say = EditedCommand<raft::sim::Say>();
             say.text = draft_.caption.Result(language);
             commands.emplace_back(std::move(say));
@@ -332,6 +342,19 @@ class AuthoringDialog {
             commands.emplace_back(std::move(choice));
         }
         return commands;
+    }
+
+    [[nodiscard]] EditStep DraftAsEdit() const {
+        return {draft_.replaces_page ? EditStep::Kind::kReplace : EditStep::Kind::kAdd, Commands()};
+    }
+
+    // Returns whether the user has typed something that the script lacks.
+    [[nodiscard]] bool HasPendingDraft() const {
+        if (!state_.has_shown_draft) return false;
+        if (draft_.replaces_page) return Commands() != draft_.unchanged_commands;
+        return std::ranges::any_of(
+            std::array{&draft_.slide_title, &draft_.caption, &draft_.note, &draft_.question},
+            [](const AuthoredText* text) { return !text->trimmed().empty(); });
     }
 
     // Returns the first such command of the page on screen, or null.
@@ -372,7 +395,7 @@ class AuthoringDialog {
     void FillFromStep(Tab tab) {
         const Language language = view_.ui.language;
         draft_ = {.replaces_page = true};
-        state_.tab = tab;
+        state_.tab = state_.step_tab = tab;
         state_.is_focus_pending = true;
         for (const raft::sim::Command& command : state_.step_commands) {
             if (const auto* point = command.As<raft::sim::SlidePoint>())
@@ -387,10 +410,14 @@ class AuthoringDialog {
             draft_.note.Set(note->text, language);
             draft_.note_targets = {note->targets.servers, note->targets.entries};
         }
-        const auto* const question = InStep<raft::sim::Question>();
-        if (question == nullptr) return;
-        draft_.question.Set(question->text, language);
-        draft_.is_multi_select = question->is_multi_select;
+        if (const auto* question = InStep<raft::sim::Question>()) FillFromQuestion(*question);
+        draft_.unchanged_commands = Commands();
+    }
+
+    void FillFromQuestion(const raft::sim::Question& question) {
+        const Language language = view_.ui.language;
+        draft_.question.Set(question.text, language);
+        draft_.is_multi_select = question.is_multi_select;
         draft_.choices.clear();
         for (const raft::sim::Command& command : state_.step_commands) {
             const auto* const choice = command.As<raft::sim::Choice>();
@@ -408,10 +435,7 @@ class AuthoringDialog {
         const bool warns = incomplete_reason.empty() && draft_.LosesTranslation(view_.ui.language);
         form.Note(warns ? _("A text that you have changed loses its translations.")
                         : incomplete_reason);
-        const auto submit = [&] {
-            view_.PostIntent(
-                EditStep{draft_.replaces_page ? Kind::kReplace : Kind::kAdd, Commands()});
-        };
+        const auto submit = [&] { view_.PostIntent(DraftAsEdit()); };
         const std::optional<Tab> tab = EditingTab();
         std::vector<DialogButton> buttons;
         if (!state_.step_commands.empty()) {
@@ -435,8 +459,14 @@ class AuthoringDialog {
         const std::string title = is_renamed ? state_.title.trimmed() : "";
         const auto only_language =
             state_.in_one_language ? std::optional(view_.ui.language) : std::nullopt;
+        std::optional<EditStep> edit;
+        if (HasPendingDraft()) {
+            if (WhyIncomplete().empty()) edit = DraftAsEdit();
+            form.Note(edit ? _("The step that you have typed is included.")
+                           : _("The step that you have typed is incomplete, and is left out."));
+        }
         const auto share = [&](const std::string& to) {
-            view_.PostIntent(ShareScript{to, title, state_.as_lesson, only_language});
+            view_.PostIntent(ShareScript{to, title, state_.as_lesson, only_language, edit});
         };
         if (!title.empty() && state_.title.LosesTranslation(view_.ui.language))
             form.Note(_("A text that you have changed loses its translations."));
@@ -470,7 +500,7 @@ void OpenAuthoringDialog(const View& view) {
     state.is_focus_pending = true;
     state.title.Set(view.app_state.title, view.ui.language);
     state.as_lesson = view.app_state.is_saved_as_lesson();
-    state.in_one_language = false;
+    state.in_one_language = state.has_shown_draft = false;
     state.path = view.app_state.default_save_path(".raft");
     if (is_rewording && !draft.replaces_page) {
         state.tab = AuthoringState::Tab::kCaption;

@@ -503,6 +503,7 @@ struct ShareScript {
     std::string title{};  // Empty to keep the script's own.
     bool as_lesson = false;
     std::optional<raft::Language> only_language{};  // If set, the other translations are removed.
+    std::optional<EditStep> draft{};  // Is carried out first. If it fails, nothing is shared.
 
     bool operator==(const ShareScript&) const = default;
 };

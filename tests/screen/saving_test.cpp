@@ -728,4 +728,39 @@ TEST_CASE("saving: Ctrl+R reloads a changed file in the slide editor") {
     CHECK_FALSE(window.Quit());  // The edit is still there.
 }
 
+TEST_CASE("saving: Ctrl+S includes the caption that is being typed, but no abandoned one") {
+    Window window;
+    window.Open("cluster 3\n" + kQuestion);
+    for (const char* const label : {"Menu", "Addacaption"}) window.Click(label);
+    window.driver.Type("Draft");
+    SUBCASE("being typed") {
+        window.folder.Write("b.raft", "cluster 5\n");
+        window.Save("b");
+        REQUIRE(window.asks());
+        window.Click("Replace");
+        CHECK(window.folder.Read("b.raft").ends_with(kQuestion + "say \"Draft\"\n"));
+        CHECK(window.Quit());
+    }
+    SUBCASE("abandoned") {
+        window.ui.Close(Dialog::kAuthoring);
+        window.Settle();
+        window.Save("b");
+        CHECK(window.folder.Read("b.raft").ends_with(kQuestion));
+    }
+}
+
+TEST_CASE("saving: Save includes the slide that is being reworded") {
+    Window window;
+    window.Open(kTwoSlides);
+    window.ui.Open(Dialog::kEditSlides);
+    window.Settle();
+    window.Click("Rewordslide");
+    window.driver.PressWith(ImGuiKey_LeftCtrl, ImGuiKey_A);
+    window.driver.Type("Draft");
+    window.Click("Saveandshare");
+    window.Press(ImGuiKey_Enter);
+    CHECK(window.FileHas("a.raft", raft::ReplaceAll(kTwoSlides, "One", "Draft")));
+    CHECK(window.ui.top_dialog() == Dialog::kEditSlides);
+}
+
 }  // namespace app::saving_test

@@ -834,7 +834,9 @@ struct Dispatcher {
         ui.in_present_mode = true;
         ui.dialogs = {views::Dialog::kEditSlides};
     }
-    void Handle(const views::EditStep& edit) const {
+    void Handle(const views::EditStep& edit) const { (void)Edit(edit); }
+    // Returns whether `edit` was carried out. If not, a toast says why.
+    [[nodiscard]] bool Edit(const views::EditStep& edit) const {
         const auto kept = EditStep(workspace, edit);
         const raft::LocalizedText message =
             !kept.ok() ? kept.error()
@@ -847,8 +849,15 @@ struct Dispatcher {
         ui.toast_text =
             kept.ok() && ui.IsOpen(views::Dialog::kEditSlides) ? "" : message.In(ui.language);
         if (kept.ok()) ui.Close(views::Dialog::kAuthoring);
+        return kept.ok();
     }
-    void Handle(const views::ShareScript& share) const {
+    void Handle(views::ShareScript share) const {
+        // A confirmation repeats `share`, which must not add the step again.
+        if (const auto draft = std::exchange(share.draft, std::nullopt)) {
+            if (!Edit(*draft)) return;
+            workspace.FinishWork();
+            FollowWorkspace(workspace, ui);
+        }
         Run& shared_run = workspace.saved_run();
         const bool is_link = share.path.empty();
         auto text = AuthoredScriptText(shared_run, share.title, share.as_lesson,
