@@ -44,6 +44,7 @@
 #include "app/session/workspace/run_links.h"
 #include "imgui.h"
 #include "imgui_impl_opengl3.h"
+#include "raft/base/text.h"
 #include "raft/sim/script/fault_commands.h"
 #include "raft/sim/script/profiles.h"
 #include "raft/sim/script/setup_commands.h"
