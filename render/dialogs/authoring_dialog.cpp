@@ -101,6 +101,16 @@ struct AuthoringState {
     std::string path{};
     bool as_lesson = false;
     bool in_one_language = false;
+    Language language{};  // When the dialog opened.
+
+    // The draft of a step that was being edited when the dialog closed.
+    struct UnfinishedEdit {
+        std::vector<raft::sim::Command> step_commands{};
+        Tab tab{};
+        Language language{};
+        AuthoringDraft draft{};
+    };
+    std::vector<UnfinishedEdit> unfinished_edits{};  // Editing the same step again continues it.
 };
 
 // Each choice has a digit key.
@@ -397,6 +407,16 @@ class AuthoringDialog {
         draft_ = {.replaces_page = true};
         state_.tab = state_.step_tab = tab;
         state_.is_focus_pending = true;
+        const auto unfinished =
+            std::ranges::find_if(state_.unfinished_edits, [&](const auto& edit) {
+                return edit.step_commands == state_.step_commands && edit.tab == tab &&
+                       edit.language == language;
+            });
+        if (unfinished != state_.unfinished_edits.end()) {
+            draft_ = std::move(unfinished->draft);
+            state_.unfinished_edits.erase(unfinished);
+            return;
+        }
         for (const raft::sim::Command& command : state_.step_commands) {
             if (const auto* point = command.As<raft::sim::SlidePoint>())
                 draft_.points.emplace_back().Set(point->text, language);
@@ -488,8 +508,12 @@ void OpenAuthoringDialog(const View& view) {
     AuthoringDraft& draft = view.SessionViewState<AuthoringDraft>();
     // From the overview of a lecture, the dialog is opened to reword the slide.
     const bool is_rewording = view.ui.IsOpen(Dialog::kEditSlides);
-    const auto previous_step = std::exchange(state.step_commands, view.app_state.step_commands());
-    if (draft.replaces_page && !(is_rewording && previous_step == state.step_commands)) draft = {};
+    if (draft.replaces_page) {
+        state.unfinished_edits.push_back(
+            {state.step_commands, state.step_tab, state.language, std::exchange(draft, {})});
+    }
+    state.step_commands = view.app_state.step_commands();
+    state.language = view.ui.language;
     state.tab = state.step_tab;
     const Target& selected = view.ui.selected_target;
     draft.note_targets = {};
@@ -502,8 +526,11 @@ void OpenAuthoringDialog(const View& view) {
     state.as_lesson = view.app_state.is_saved_as_lesson();
     state.in_one_language = state.has_shown_draft = false;
     state.path = view.app_state.default_save_path(".raft");
-    if (is_rewording && !draft.replaces_page) {
-        state.tab = AuthoringState::Tab::kCaption;
+    if (is_rewording) {
+        const auto unfinished = std::ranges::find(state.unfinished_edits, state.step_commands,
+                                                  &AuthoringState::UnfinishedEdit::step_commands);
+        state.tab = unfinished != state.unfinished_edits.end() ? unfinished->tab
+                                                               : AuthoringState::Tab::kCaption;
         AuthoringDialog(view).EditStepOnScreen();
     }
     view.ui.Open(Dialog::kAuthoring);

@@ -763,4 +763,20 @@ TEST_CASE("saving: Save includes the slide that is being reworded") {
     CHECK(window.ui.top_dialog() == Dialog::kEditSlides);
 }
 
+TEST_CASE("saving: a rewording survives closing the dialog, and another edit") {
+    Window window;
+    window.Open("cluster 3\nsay \"One\"\n");
+    for (const char* const label : {"Menu", "Addacaption", "Editthisstep"}) window.Click(label);
+    window.driver.Type("Draft");
+    window.ui.Close(Dialog::kAuthoring);
+    window.AddCaption("Two");
+    window.ui.toast_text.clear();
+    window.Press(ImGuiKey_PageUp);
+    for (const char* const label : {"Menu", "Addacaption", "Editthisstep"}) window.Click(label);
+    window.Press(ImGuiKey_Enter);
+    window.Save();
+    CHECK(window.FileHas("a.raft", "Draft"));
+    CHECK(window.FileHas("a.raft", "say \"Two\""));
+}
+
 }  // namespace app::saving_test
