@@ -637,6 +637,8 @@ TEST_CASE("saving: after a restart, a copy has all steps of the file, or says th
         window.workspace.Narrate();
         window.workspace.Reopen(id);
         window.Settle();
+        if (!has_question)
+            CHECK(window.workspace.run().document().notice().text.english() == "One");
         window.Save("b");
         CHECK(window.FileHas("b.raft", "crash S2"));
         CHECK(window.FileHas("b.raft", kQuestion) == has_question);

@@ -9,7 +9,9 @@
 #include "app/session/storage/export_paths.h"
 #include "raft/base/text.h"
 #include "raft/course/narrator.h"
+#include "raft/sim/history/history_script.h"
 #include "raft/sim/script/history_commands.h"
+#include "raft/sim/script/lesson_commands.h"
 #include "raft/sim/script/message_commands.h"
 #include "raft/sim/script/profiles.h"
 #include "raft/sim/script/setup_commands.h"
@@ -423,7 +425,13 @@ void Document::RestoreSavedPosition() {
     feed_.Clear();
     feed_.MarkInSync(history_);
     feed_.Rebuild(history_, notice_);
-    if (replay_succeeded) {
+    // A resumed run has no narrator, so only the notice can show the caption of this moment.
+    const auto is_shown_caption = [this](const raft::sim::HistoryAction* action) {
+        const auto* const say = action->command.As<raft::sim::Say>();
+        return say != nullptr && say->text == notice_.text && !notice_.is_outdated;
+    };
+    if (replay_succeeded &&
+        std::ranges::none_of(ActionsTo(history_, history_.cursor()), is_shown_caption)) {
         notice_ = {raft::FormatText(_("Resumed the saved session at {time}."),
                                     {{"time", raft::sim::TimeText(history_.now())}}),
                    raft::sim::Tone::kPlain};
