@@ -781,4 +781,29 @@ TEST_CASE("saving: a rewording survives closing the dialog, and another edit") {
     CHECK(window.FileHas("a.raft", "say \"Two\""));
 }
 
+TEST_CASE("saving: a file that lacks edited steps does not take their place") {
+    Window window;
+    const std::string store = window.folder.At("state/last.raft");
+    window.workspace.recent().UseStore(store);
+    window.Open(kTwoBranches);
+    window.AddCaption("Mine");
+    window.Do("crash S2");
+    window.Save("b");
+    REQUIRE(window.FileHas("b.raft", "crash S2"));
+    REQUIRE_FALSE(window.FileHas("b.raft", kQuestion));
+    CHECK_FALSE(window.Quit());
+    window.Press(ImGuiKey_Escape);
+    window.workspace.Flush();
+    window.workspace = session::Workspace(ScriptOf("cluster 3\n"));
+    window.workspace.recent().UseStore(store);
+    window.workspace.Narrate();
+    window.workspace.Apply(views::OpenScenario{"b.raft"});
+    window.Settle();
+    window.workspace.Apply(views::Restart{});
+    window.Settle();
+    window.Save("c");
+    CHECK(window.FileHas("c.raft", kQuestion + "say \"Mine\""));
+    CHECK(window.Quit());
+}
+
 }  // namespace app::saving_test

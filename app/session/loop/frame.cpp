@@ -702,11 +702,16 @@ struct Dispatcher {
             workspace.Notify({saved.error(), raft::sim::Tone::kBad});
             return false;
         }
+        const bool omits_edits = omits_steps && work.run().script().is_edited_in_app &&
+                                 !work.run().lesson().has_origin();
+        if (omits_edits) work.MarkEditsUnsaved();
         // Another window that watches the file must see whose text it has.
         workspace.recent().Flush();
         const raft::MsgId message =
-            omits_steps ? _("Saved as {path}. It has this run, but not all steps of the script.")
-                        : _("Saved as {path}. To show it again, choose Open file.");
+            omits_edits   ? _("Saved as {path}. It has this run, but not all your steps. To save "
+                                "those, choose Start over and save again.")
+            : omits_steps ? _("Saved as {path}. It has this run, but not all steps of the script.")
+                          : _("Saved as {path}. To show it again, choose Open file.");
         workspace.Notify({raft::FormatText(message, {{"path", raft::LocalizedText(path)}}),
                           raft::sim::Tone::kGood});
         return true;

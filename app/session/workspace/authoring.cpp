@@ -670,7 +670,8 @@ bool OmitsSteps(std::string_view source, std::string_view saved) {
                     [](const sim::Command& command) { return command.Is<sim::MakeCluster>(); }) ||
            HasFewer(source, saved,
                     [](const sim::Command& command) {
-                        return command.Is<sim::Choice, sim::Annotation, sim::SpeakerNote>();
+                        return command.Is<sim::Choice, sim::Annotation, sim::SpeakerNote,
+                                          sim::SlideTitle, sim::SlidePoint>();
                     }) ||
            HasFewer(source, saved, [](const sim::Command& command) {
                return EffectOf(command) == sim::CommandEffect::kNarration;

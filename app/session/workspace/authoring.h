@@ -57,7 +57,8 @@ enum class KeptBranches : std::uint8_t { kCurrent, kAll };
 // run, the next Save asks.
 void AdoptSavedTitle(Workspace& workspace, const std::string& text);
 
-// Returns whether the script `saved` has fewer clusters, pages, choices or notes than `source`.
+// Returns whether the script `saved` has fewer clusters, pages, choices, notes, slide titles or
+// points than `source`.
 [[nodiscard]] bool OmitsSteps(std::string_view source, std::string_view saved);
 // Returns the question to ask before `text`, a script of `work`, replaces the existing file at
 // `path`. It is empty if that is the work's own file, unchanged, and `text` has all that it has.

@@ -239,6 +239,11 @@ void Work::MarkSaved(UserFile file) {
     stored_revision_.reset();
 }
 
+void Work::MarkEditsUnsaved() {
+    saved_content_.reset();
+    saved_text_hash_ = 0;
+}
+
 bool Work::has_unsaved_edit() const {
     return saved_text_hash_ != run_->content().text_hash;
 }

@@ -72,6 +72,8 @@ class Work {
     [[nodiscard]] bool has_unsaved_changes() const;
     // Declares that `file` has the current content.
     void MarkSaved(UserFile file);
+    // Declares that the file lacks edits of the script, so opening it must not replace them.
+    void MarkEditsUnsaved();
     // Makes the next Save ask; see `UserFile::may_have_more`.
     void NoteThatFileMayHaveMore() { file_.may_have_more = true; }
     // The file's path, or else an unused one.
