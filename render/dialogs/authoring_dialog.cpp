@@ -63,6 +63,7 @@ struct AuthoringDraft {
     bool is_multi_select = false;
     bool replaces_page = false;  // The draft was filled from the page on screen.
     std::vector<raft::sim::Command> unchanged_commands{};  // Its result at that time.
+    bool is_in_use = false;  // False once an edit of the script has reset it.
 
     [[nodiscard]] bool LosesTranslation(Language language) const {
         const auto loses = [&](const AuthoredText& text) {
@@ -111,6 +112,7 @@ struct AuthoringState {
         AuthoringDraft draft{};
     };
     std::vector<UnfinishedEdit> unfinished_edits{};  // Editing the same step again continues it.
+    AuthoringDraft spare_draft{};  // What was typed, but not added. The next draft begins with it.
 };
 
 // Each choice has a digit key.
@@ -159,7 +161,12 @@ class AuthoringDialog {
                                         std::pair(Tab::kQuestion, _("Question")),
                                         std::pair(Tab::kSave, _("Save and share"))}) {
             if (!form.Button(name, {.is_on = state_.tab == tab})) continue;
-            if (tab != Tab::kSave && tab != state_.step_tab) draft_.DetachFromPage();
+            if (tab != Tab::kSave && tab != state_.step_tab) {
+                if (draft_.replaces_page)
+                    state_.unfinished_edits.push_back(
+                        {state_.step_commands, state_.step_tab, state_.language, draft_});
+                draft_.DetachFromPage();
+            }
             state_.tab = tab;
             state_.is_focus_pending = true;
         }
@@ -358,6 +365,19 @@ class AuthoringDialog {
         return {draft_.replaces_page ? EditStep::Kind::kReplace : EditStep::Kind::kAdd, Commands()};
     }
 
+    // Call before the draft is reset. Keeps a new draft, except for the fields of `added_tab`.
+    void SetDraftAside(std::optional<Tab> added_tab = std::nullopt) {
+        if (!draft_.unchanged_commands.empty()) return;
+        AuthoringDraft& spare = state_.spare_draft = draft_;
+        if (added_tab == Tab::kNote) spare.note = {};
+        if (added_tab == Tab::kQuestion) spare = {.caption = draft_.caption, .note = draft_.note};
+        if (added_tab == Tab::kCaption) {
+            spare.caption = spare.slide_title = {};
+            spare.points.clear();
+            spare.speaker_notes.clear();
+        }
+    }
+
     // Returns whether the user has typed something that the script lacks.
     [[nodiscard]] bool HasPendingDraft() const {
         if (!state_.has_shown_draft) return false;
@@ -404,7 +424,8 @@ class AuthoringDialog {
 
     void FillFromStep(Tab tab) {
         const Language language = view_.ui.language;
-        draft_ = {.replaces_page = true};
+        SetDraftAside();
+        draft_ = {.replaces_page = true, .is_in_use = true};
         state_.tab = state_.step_tab = tab;
         state_.is_focus_pending = true;
         const auto unfinished =
@@ -455,12 +476,18 @@ class AuthoringDialog {
         const bool warns = incomplete_reason.empty() && draft_.LosesTranslation(view_.ui.language);
         form.Note(warns ? _("A text that you have changed loses its translations.")
                         : incomplete_reason);
-        const auto submit = [&] { view_.PostIntent(DraftAsEdit()); };
+        const auto submit = [&] {
+            SetDraftAside(state_.step_tab);
+            view_.PostIntent(DraftAsEdit());
+        };
+        const auto delete_step = [&] {
+            SetDraftAside();
+            view_.PostIntent(EditStep{Kind::kDelete});
+        };
         const std::optional<Tab> tab = EditingTab();
         std::vector<DialogButton> buttons;
         if (!state_.step_commands.empty()) {
-            buttons = {{"###delete-step", _("Delete this step"),
-                        [&] { view_.PostIntent(EditStep{Kind::kDelete}); }},
+            buttons = {{"###delete-step", _("Delete this step"), delete_step},
                        {"###edit-step", _("Edit this step"), [&] { FillFromStep(*tab); },
                         tab && !draft_.replaces_page}};
         }
@@ -486,6 +513,7 @@ class AuthoringDialog {
                            : _("The step that you have typed is incomplete, and is left out."));
         }
         const auto share = [&](const std::string& to) {
+            if (edit) SetDraftAside(state_.step_tab);
             view_.PostIntent(ShareScript{to, title, state_.as_lesson, only_language, edit});
         };
         if (!title.empty() && state_.title.LosesTranslation(view_.ui.language))
@@ -512,6 +540,8 @@ void OpenAuthoringDialog(const View& view) {
         state.unfinished_edits.push_back(
             {state.step_commands, state.step_tab, state.language, std::exchange(draft, {})});
     }
+    if (!draft.is_in_use) draft = std::exchange(state.spare_draft, {});
+    draft.is_in_use = true;
     state.step_commands = view.app_state.step_commands();
     state.language = view.ui.language;
     state.tab = state.step_tab;

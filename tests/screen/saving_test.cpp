@@ -806,4 +806,19 @@ TEST_CASE("saving: a file that lacks edited steps does not take their place") {
     CHECK(window.Quit());
 }
 
+TEST_CASE("saving: adding the step of one tab keeps what was typed on another") {
+    Window window;
+    for (const char* const label : {"Menu", "Addacaption", "Question"}) window.Click(label);
+    window.driver.Type("Unasked");
+    window.Click("Caption");
+    window.driver.Type("Added\n");
+    window.Settle();
+    REQUIRE(window.workspace.run().narration().text.english() == "Added");
+    window.ui.requested_dialog = Dialog::kAuthoring;
+    window.Settle();
+    CHECK(FindFrameText("Typethecaption"));
+    window.Click("Question");
+    CHECK(FindFrameText("Unasked"));
+}
+
 }  // namespace app::saving_test
