@@ -11,7 +11,8 @@ if(RAFTARIUM_STATIC OR (WIN32 AND CMAKE_BUILD_TYPE STREQUAL "Release"))
     # Packed relocations save 0.37 MB. glibc can load them since 2.36, which added this constant.
     include(CheckSymbolExists)
     check_symbol_exists(DT_RELR elf.h HAVE_DT_RELR)
-    if(HAVE_DT_RELR)
+    # mold 1.10 omits the version dependency without which glibc refuses them.
+    if(HAVE_DT_RELR AND NOT RAFTARIUM_MOLD)
         target_link_options(raftarium PRIVATE -Wl,-z,pack-relative-relocs)
     endif()
 endif()
