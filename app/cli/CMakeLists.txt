@@ -12,6 +12,7 @@ target_sources(app PRIVATE
     link_command.cpp
     list_command.cpp
     render_command.cpp
+    round_list.cpp
     run_command.cpp
     seed_runner.cpp
     slides_command.cpp

@@ -4,6 +4,7 @@
 #include <string>
 
 #include "app/cli/common_flags.h"
+#include "app/cli/round_list.h"
 #include "app/cli/subcommands.h"
 #include "app/export/output_files.h"
 #include "app/os/files.h"
@@ -65,6 +66,7 @@ struct RunOptions {
     bool json = false;
     bool print_all_events = false;  // Print every event, not only the major ones.
     bool prints_summary = false;    // Print the short form of the run instead of its events.
+    bool prints_rounds = false;     // Print the caption of each round instead of the events.
     Language language = Language::kEnglish;
     std::vector<std::string> inputs{};
     std::string output_path{};  // Empty for standard output.
@@ -123,14 +125,6 @@ std::string AnswerReconstruct(const raft::sim::Cluster& cluster, const RunOption
     Json json = {{"kind", "answer-key"}, {"at_us", cluster.now()}};
     json.update(session::AnswerKeyJson(reconstruction));
     return ToJsonLine(json) + "\n";
-}
-
-// The separator that follows a jump to another time or branch.
-std::string JumpSeparator(const raft::sim::History& history, Language language) {
-    return raft::sim::Translator(language).Say(
-        _("--- back at {time}, on {branch}\n"),
-        {{"time", raft::sim::TimeText(history.now())},
-         {"branch", history.branches()[history.branch()].name}});
 }
 
 // The notice of a profile goes to standard error. With --json the output holds only JSON, so the
@@ -196,6 +190,18 @@ raft::LocalizedText RunScript(const raft::sim::Script& script, const RunOptions&
         WithOwnNames(problem->message.In(options.language), history.cluster(), options.language));
 }
 
+// Like `RunScript`, for `--rounds`.
+raft::LocalizedText RunByRounds(const raft::sim::Script& script, const RunOptions& options,
+                                const std::function<void(std::string_view)>& emit) {
+    raft::sim::History history;
+    raft::sim::ScriptRunner runner(script);
+    ListRounds(history, runner, options.language, emit);
+    const auto problem = runner.problem() ? runner.problem() : raft::sim::CheckScenes(script);
+    if (!problem) return {};
+    return raft::LocalizedText(
+        WithOwnNames(problem->message.In(options.language), history.cluster(), options.language));
+}
+
 // Writes `text` to the output file. If it is incomplete, it replaces no existing file.
 Result<int> SaveOutput(const RunOptions& options, const std::string& text, bool is_complete,
                        const std::string& example, int status) {
@@ -216,7 +222,8 @@ Result<int> RunLoadedScript(const Result<session::LoadedScript>& loaded,
     if (!loaded.ok()) return Error{loaded.error()};
     if (!options.test_name.empty()) return Error{_("--test is only for a JSON trace")};
     std::string text;
-    const auto problem = RunScript(loaded.value().script, options, [&](std::string_view chunk) {
+    const auto run = options.prints_rounds ? RunByRounds : RunScript;
+    const auto problem = run(loaded.value().script, options, [&](std::string_view chunk) {
         if (options.output_path.empty()) return Print(chunk);
         text += chunk;
     });
@@ -273,6 +280,8 @@ Result<int> RunMain(CommandLine& args) {
              _("Also print minor events: timers, heartbeats and messages"));
     args.Add("--summary", options.prints_summary,
              _("Print only a summary: the few steps that the outcome depends on"));
+    args.Add("--rounds", options.prints_rounds,
+             _("Print only the captions: one for each press of Step"));
     args.Add("--json", options.json, _("Print every event as one line of JSON"));
     AddOutputFlag(args, options.output_path, _("Write to FILE instead of standard output"));
     script_flags.AddWithPartialTo(args);
@@ -282,6 +291,9 @@ Result<int> RunMain(CommandLine& args) {
 
     if (options.prints_summary && options.json)
         return Error{_("--summary and --json cannot be combined")};
+    if (options.prints_rounds &&
+        (options.prints_summary || options.json || options.print_all_events))
+        return Error{_("--rounds cannot be combined with --all, --summary or --json")};
     options.language = args.language();
     if (options.output_path == kStandardOutput) options.output_path.clear();
     for (const std::string& word : args.operands()) options.inputs.push_back(InputPath(word));
@@ -297,6 +309,7 @@ Result<int> RunMain(CommandLine& args) {
             script_flags.Apply(session::OpenScriptText(source, *text), options.language), options);
     }
     if (options.prints_summary) return Error{_("--summary is only for a script")};
+    if (options.prints_rounds) return Error{_("--rounds is only for a script")};
     if (script_flags.seed || !script_flags.cluster.Lines().empty())
         return Error{_("--seed, --like and --set cannot change a JSON trace")};
     return CheckTrace(std::get<raft::json_trace::Trace>(input.value()), options);

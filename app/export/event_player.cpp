@@ -3,7 +3,6 @@
 #include "app/export/event_player.h"
 
 #include <algorithm>
-#include <variant>
 
 #include "raft/sim/history/moments.h"
 
@@ -15,7 +14,7 @@ using raft::sim::Micros;
 
 // Short enough for smooth motion when `--length` slows a video down tenfold.
 constexpr Micros kTick = 2 * raft::sim::kMillisecond;
-// Longer than the pacer shows any moment.
+// As long as the pacer shows any round.
 constexpr Micros kFastForwardDelay = 3 * raft::sim::kSecond;
 
 // Returns the pacer's budget for one tick, `idle_time` after the latest moment. It grows with the
@@ -51,22 +50,16 @@ void EventPlayer::Tick(session::Document& document) {
     idle_time_ += kTick;
     pacer_.BeginFrame(BudgetOfTick(idle_time_));
     const raft::sim::History& history = document.history();
-    // The pacer allows time to read each text that it finds, so it gets them without their words.
-    raft::sim::Event textless_event;
-    const raft::sim::FindEvent find_event = [&](raft::sim::EventId id) -> const raft::sim::Event* {
-        const raft::sim::Event* const event = document.Find(id);
-        if (event == nullptr || !std::holds_alternative<raft::sim::SayEvent>(event->body))
-            return event;
-        textless_event = *event;
-        textless_event.body = raft::sim::SayEvent{};
-        return &textless_event;
-    };
+    raft::sim::ScriptRunner& runner = document.runner();
+    const raft::sim::Pacer::Source source{history,
+                                          [&](raft::sim::EventId id) { return document.Find(id); }};
     for (int i = 0; i < kStridesMax; ++i) {
         ended_ = AtEnd(document);
         if (ended_) return;
         const auto stride =
-            pacer_.Next(history, find_event,
-                        end_.position ? std::nullopt : document.runner().NextLineDue(history));
+            end_.position
+                ? pacer_.Next(source, {history.NextDue(), history.ActionAtCursor()})
+                : pacer_.Next(source, {runner.NextMoveDue(history), runner.NextCommand(history)});
         if (!stride) return;
         // A step is taken in the microsecond after `until`.
         ended_ = end_.time && stride->run_until + (stride->should_step ? 1 : 0) > *end_.time;
@@ -74,8 +67,8 @@ void EventPlayer::Tick(session::Document& document) {
         const raft::sim::EventId previous_event_id = history.cluster().last_event();
         ApplyStride(document, *stride);
         const raft::sim::Cluster& cluster = history.cluster();
-        if (LastMoment(find_event, previous_event_id, cluster.last_event(), 0,
-                       PlaybackDetail(cluster)) == 0)
+        if (LastMoment(source.find_event, previous_event_id, cluster.last_event(), 0,
+                       IsUnderLoad(cluster)) == 0)
             continue;
         // What is left of a fast-forward budget must not shorten this moment.
         if (idle_time_ > kFastForwardDelay) pacer_ = {};

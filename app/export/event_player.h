@@ -8,9 +8,8 @@
 
 namespace app::exports {
 
-// Follows the schedule of `raft::sim::Pacer`, with two differences. The script's texts get no
-// reading time, because the video does not show them. And since a viewer cannot skip ahead, time
-// passes ever faster once nothing notable has happened for three seconds.
+// Follows the schedule that `raft::sim::Pacer` has for videos. Since a viewer cannot skip ahead,
+// time passes ever faster once nothing notable has happened for three seconds.
 //
 // It advances in fixed ticks, so the state at a given playing time does not depend on the frame
 // rate.

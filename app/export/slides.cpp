@@ -679,20 +679,19 @@ views::UiState SlideUiState(const DeckPart& part, const DeckOptions& options) {
 // A step is about its messages until they have had a result, such as an election or a commit. A
 // lesson or a slide with a title chooses its own marks. `previous` is the step before, or null.
 bool IsAboutMessages(const SlideStep& step, const FigureStep* previous) {
-    using enum raft::sim::Milestone::Kind;
+    using namespace raft::sim::facts;
     const raft::course::Narration page = step.run->narration();
     if (HasLessonLayout(page.kind) || !page.slide.title.empty() || !page.prompt.empty())
         return true;
     raft::sim::BranchMilestones milestones;
     milestones.Update(step.run->history(), step.run->document().recent_events());
     if (milestones.past().empty()) return true;
-    const raft::sim::Milestone& latest = milestones.past().back();
+    const raft::sim::RunFact& latest = milestones.past().back();
     if (latest.event <= step.previous_event) {
         return previous == nullptr || previous->is_about_messages ||
                previous->run->history().now() != step.run->history().now();
     }
-    return latest.kind == kRequested || latest.kind == kCandidacy || latest.kind == kVoteRefused ||
-           latest.kind == kMessageFault;
+    return latest.Is<Requested, Campaigned, VoteDenied>() || latest.Is(Acted::Kind::kMessageFault);
 }
 
 // Adds the pictures of the cluster to the slides of `section`, one per step.

@@ -268,11 +268,12 @@ void VideoTimeline::UpdateStep() {
     if (--step_frames_left_ <= 0) step_ = {};
     // A clip that does not pause leaves each step on screen until it has been read.
     if (!step_.empty() && !pauses_for_captions_) return;
-    milestones_.Update(run.history(), run.document().recent_events());
-    const raft::sim::Milestone* const milestone =
-        MilestoneToTell(milestones_.past(), std::exchange(told_event_, last_event));
+    raft::sim::BranchMilestones& milestones = run.document().feed().milestones();
+    milestones.Update(run.history(), run.document().recent_events());
+    const raft::sim::RunFact* const milestone =
+        MilestoneToTell(milestones.past(), std::exchange(told_event_, last_event));
     if (milestone == nullptr) return;
-    step_ = milestone->Text();
+    step_ = DescribeFact(*milestone).WithRemark();
     step_frames_left_ = FramesIn(pauses_for_captions_ ? kSecond : TimeToRead(step_.english()));
 }
 

@@ -14,7 +14,7 @@
 #include "app/session/runs/time_spec.h"
 #include "app/session/scripts/parse_values.h"
 #include "app/session/workspace/workspace.h"
-#include "raft/sim/events/milestones.h"
+#include "raft/sim/events/fact_log.h"
 #include "render/state/export_options.h"
 #include "render/state/ui_state.h"
 
@@ -90,7 +90,6 @@ class VideoTimeline {
     raft::course::Example example_{};   // Of the clip's previous image.
     raft::sim::Micros mark_frames_left_ = 0;  // For how long its change stays marked.
 
-    raft::sim::BranchMilestones milestones_{};
     raft::sim::EventId told_event_ = 0;  // The milestones up to here are no longer news.
     raft::LocalizedText step_{};         // Empty while the caption states the situation.
     raft::sim::Micros step_frames_left_ = 0;

@@ -18,6 +18,7 @@ raftarium_library(app
     runs/analyses.cpp
     runs/comparison.cpp
     runs/document.cpp
+    runs/document_steps.cpp
     runs/drive.cpp
     runs/event_feed.cpp
     runs/export_script.cpp

@@ -140,7 +140,8 @@ LocalizedText::LocalizedText() = default;
 
 LocalizedText::LocalizedText(const MsgId& msg_id) : id_(msg_id) {}
 
-LocalizedText::LocalizedText(const MsgId& msg_id, FormatArgs args) : id_(msg_id), args_(args) {}
+LocalizedText::LocalizedText(const MsgId& msg_id, std::vector<FormatArg> args)
+    : id_(msg_id), args_(std::move(args)) {}
 
 LocalizedText::LocalizedText(std::string literal) : literals_{std::move(literal)} {}
 

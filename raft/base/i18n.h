@@ -70,7 +70,8 @@ class LocalizedText {
   public:
     LocalizedText();
     LocalizedText(const MsgId& msg_id);  // NOLINT(google-explicit-constructor)
-    LocalizedText(const MsgId& msg_id, FormatArgs args);
+    // Of several arguments with one name, the first applies.
+    LocalizedText(const MsgId& msg_id, std::vector<FormatArg> args);
     // Creates a literal, such as a name, a number or a lesson author's text. It is the same in
     // every language unless overridden by `Write`.
     explicit LocalizedText(std::string literal);

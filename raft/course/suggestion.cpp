@@ -164,22 +164,22 @@ SuggestedSteps PartitionedSteps(const sim::Cluster& cluster, bool has_seen_stuck
 }
 
 // REQUIRES: `HasWorkingLeader(cluster)`.
-SuggestedSteps TourSteps(const sim::Cluster& cluster, std::span<const sim::Milestone> milestones) {
-    using Kind = sim::Milestone::Kind;
-    const auto count = [&](Kind kind) {
-        return std::ranges::count(milestones, kind, &sim::Milestone::kind);
+SuggestedSteps TourSteps(const sim::Cluster& cluster, std::span<const sim::RunFact> milestones) {
+    using namespace sim::facts;
+    const auto count = [&]<class Kind>(const Kind& /*kind*/) {
+        return std::ranges::count_if(milestones, &sim::RunFact::Is<Kind>);
     };
     const Node& leader = cluster.server(*cluster.leader()).node();
     const std::vector<NodeId>& voters = leader.configuration().voters;
     const auto crashed = std::ranges::find_if(cluster.servers(), [&](const sim::Server& server) {
         return !server.up() && Contains(voters, server.id());
     });
-    SuggestedSteps steps = PartitionedSteps(cluster, count(Kind::kStuck) > 0);
+    SuggestedSteps steps = PartitionedSteps(cluster, count(Stuck{}) > 0);
     if (cluster.requests().empty())
         steps.push_back(ProposalStep(cluster, leader, _("Propose a command")));
     if (!steps.empty() || cluster.network().has_cuts()) return steps;
     if (crashed != cluster.servers().end()) {
-        if (count(Kind::kSnapshotInstalled) == 0)
+        if (count(SnapshotInstalled{}) == 0)
             steps.push_back(SnapshotStep(cluster, leader, *crashed));
         const auto has_caught_up = [id = crashed->id(),
                                     last = leader.log().last()](const sim::Cluster& later) {
@@ -191,16 +191,16 @@ SuggestedSteps TourSteps(const sim::Cluster& cluster, std::span<const sim::Miles
         return steps;
     }
     // What has not led to its goal in a few attempts is given up.
-    if (count(Kind::kElected) < (count(Kind::kSnapshotInstalled) == 0 ? 4 : 2)) {
+    if (count(Elected{}) < (count(SnapshotInstalled{}) == 0 ? 4 : 2)) {
         steps.push_back(
             {SuggestionFor(_("Crash the leader, {server}"), leader.id(), sim::Crash{leader.id()}),
              HasLeaderAfter(leader.current_term())});
     }
     // With CheckQuorum, the old leader steps down at about the time that the new one is elected.
-    if (count(Kind::kOverwritten) == 0 && count(Kind::kSteppedDown) < 3 &&
+    if (count(Overwritten{}) == 0 && count(SteppedDown{}) < 3 &&
         !cluster.options().node.check_quorum && voters.size() >= 3 && Contains(voters, leader.id()))
         steps.push_back(PartitionStep(leader));
-    if (count(Kind::kConfiguration) == 0) {
+    if (std::ranges::none_of(milestones, &sim::RunFact::commits_configuration)) {
         const NodeId id{static_cast<std::uint32_t>(cluster.servers().size() + 1)};
         steps.push_back({{_("Add a server"), sim::ChangeMembers{{ChangeKind::kAdd, id, {}}}},
                          [id](const sim::Cluster& later) {
@@ -234,7 +234,7 @@ bool IsUnderWay(const sim::Cluster& cluster) {
 }  // namespace
 
 std::optional<Suggestion> Suggest(const sim::Cluster& cluster,
-                                  std::span<const sim::Milestone> milestones) {
+                                  std::span<const sim::RunFact> milestones) {
     // Trying a step on a larger or busier cluster would make a frame late.
     constexpr std::size_t kServersMax = 9;
     if (cluster.is_read_only() || cluster.servers().size() > kServersMax ||

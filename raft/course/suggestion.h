@@ -8,7 +8,7 @@
 #include "raft/base/i18n.h"
 #include "raft/sim/cluster/cluster.h"
 #include "raft/sim/cluster/command.h"
-#include "raft/sim/events/milestones.h"
+#include "raft/sim/events/fact_log.h"
 
 namespace raft::course {
 
@@ -21,6 +21,6 @@ struct Suggestion {
 // The step has had its intended effect on a copy of the cluster.
 // Returns nullopt while an election or a request is under way, and if nothing is left that works.
 [[nodiscard]] std::optional<Suggestion> Suggest(const sim::Cluster& cluster,
-                                                std::span<const sim::Milestone> milestones);
+                                                std::span<const sim::RunFact> milestones);
 
 }  // namespace raft::course

@@ -270,6 +270,12 @@ struct CommitAdvanced {
     Term entry_term = 0;    // The term of the entry at `to`.
     bool is_joint = false;  // kMajority: majorities of both C_old and C_new were needed (§6).
     ServerMask stored_by_mask = 0;  // On a leader: the voters known to have the entry on disk.
+    ServerMask voters_mask = 0;     // On a leader: Configuration::voters, and C_old if joint.
+    ServerMask outgoing_voters_mask = 0;
+
+    [[nodiscard]] bool is_by_leader() const {
+        return reason == CommitReason::kMajority || reason == CommitReason::kAnyTerm;
+    }
 };
 
 enum class HoldBackReason : std::uint8_t {

@@ -21,6 +21,15 @@ ServerMask VotersWhere(const Configuration& config, const Predicate& is_included
     return mask;
 }
 
+ServerMask MaskOfVoters(const std::vector<NodeId>& voters) {
+    ServerMask mask = 0;
+    for (const NodeId id : voters) {
+        if (Number(id) - 1 >= 64) return 0;
+        mask |= ServerMask{1} << (Number(id) - 1);
+    }
+    return mask;
+}
+
 }  // namespace
 
 // ---- Elections ----
@@ -142,6 +151,8 @@ CommitAdvanced Commit(const Node& node, Index index, CommitReason reason) {
             const Progress* const progress = leader->ProgressOf(id);
             return progress != nullptr && progress->match_index >= index;
         });
+        event.voters_mask = MaskOfVoters(node.configuration().voters);
+        event.outgoing_voters_mask = MaskOfVoters(node.configuration().outgoing_voters);
     }
     return event;
 }

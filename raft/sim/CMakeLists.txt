@@ -12,13 +12,16 @@ raftarium_library(raft_sim
     events/cluster_sentences.cpp
     events/command_sentences.cpp
     events/election_sentences.cpp
+    events/fact.cpp
+    events/fact_log.cpp
+    events/fact_sentences.cpp
     events/member_and_read_sentences.cpp
-    events/milestones.cpp
     events/replication_sentences.cpp
     events/rule_table.cpp
     events/rule_trace.cpp
     events/situation_sentence.cpp
     events/split_votes.cpp
+    events/step_caption.cpp
     events/summary.cpp
     events/translator.cpp
     events/why_not.cpp
@@ -77,6 +80,7 @@ raftarium_library(raft_sim
     cluster/memory.cpp
     cluster/message_delivery.cpp
     cluster/network.cpp
+    cluster/rounds.cpp
     cluster/server.cpp
     cluster/server_stages.cpp
     cluster/servers.cpp
@@ -87,5 +91,6 @@ raftarium_library(raft_sim
     history/branches.cpp
     history/event_index.cpp
     history/history.cpp
-    history/moments.cpp)
+    history/moments.cpp
+    history/stepping.cpp)
 target_link_libraries(raft_sim PUBLIC raft_protocol)

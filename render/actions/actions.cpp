@@ -62,10 +62,6 @@ auto PostsCommand(const sim::Command& command) {
     return PostsIntent(command);
 }
 
-auto BackTo(sim::StepUnit unit) {
-    return PostsCommand(sim::GoBack{unit});
-}
-
 ActionSpec MakeAction(MsgId title, MsgId description, std::vector<KeyChord> chords,
                       std::function<void(const View&)> handler,
                       std::function<MsgId(const View&)> disabled_reason = {},
@@ -158,54 +154,38 @@ std::vector<ActionSpec> PlaybackActions() {
         view.PostIntent(view.app_state.playing ? Intent{Pause{}} : Play{});
     };
     // Presentation clickers send either the page keys or the arrow keys.
-    const auto is_coarse_step = [](const View& view) {
-        return (view.ui.in_present_mode || IsInteractiveSlide(view.ui)) && !ImGui::GetIO().KeyShift;
-    };
     std::vector<ActionSpec> specs{
         WithId(Action::kPlay, MakeAction(_("Play or pause"), _("Start or pause the simulation."),
                                          {ImGuiKey_Space}, play)),
         WithId(Action::kStep,
-               MakeAction(
-                   _("Step forward"), _("Go to the next event."),
-                   {Repeating(ImGuiKey_RightArrow), Repeating(kShift | ImGuiKey_RightArrow)},
-                   [=](const View& view) { view.PostIntent(StepForward{is_coarse_step(view)}); })),
-        WithId(
-            Action::kBack,
-            MakeAction(_("Step back"), _("Go to the previous event."),
-                       {Repeating(ImGuiKey_LeftArrow), Repeating(kShift | ImGuiKey_LeftArrow)},
-                       [=](const View& view) { view.PostIntent(StepBack{is_coarse_step(view)}); })),
-        MakeAction(
-            _("Next key event"),
-            _("A larger step: an election takes three. In Present mode, the arrow keys also do "
-              "this, unless you hold Shift. In a saved run, it plays the next action."),
-            {Repeating(ImGuiKey_PageDown)}, PostsIntent(StepForward{.key_events_only = true})),
-        MakeAction(_("Previous key event"), _("Go back by one larger step."),
-                   {Repeating(ImGuiKey_PageUp)}, PostsIntent(StepBack{.key_events_only = true})),
+               MakeAction(_("Step forward"),
+                          _("Show the next round, such as the votes of an election."),
+                          {Repeating(ImGuiKey_RightArrow), Repeating(ImGuiKey_PageDown)},
+                          PostsIntent(StepForward{}))),
+        WithId(Action::kBack,
+               MakeAction(_("Step back"), _("Go back by one round."),
+                          {Repeating(ImGuiKey_LeftArrow), Repeating(ImGuiKey_PageUp)},
+                          PostsIntent(StepBack{}))),
+        WithId(Action::kSmallStep,
+               MakeAction(_("Small step"), _("Handle only the next message, timer or action."),
+                          {Repeating(kShift | ImGuiKey_RightArrow)},
+                          PostsIntent(StepForward{sim::StepSize::kInput}))),
+        WithId(Action::kSmallBack,
+               MakeAction(_("Small step back"), _("Go back by one message, timer or action."),
+                          {Repeating(kShift | ImGuiKey_LeftArrow)},
+                          PostsIntent(StepBack{sim::StepSize::kInput}))),
     };
-    const auto add_steps = [&](StepUnit unit, MsgId next_title, MsgId description,
+    const auto add_jumps = [&](StepUnit unit, MsgId next_title, MsgId description,
                                MsgId previous_title) {
         specs.push_back(MakeAction(next_title, description, {}, PostsIntent(StepToNext{unit})));
         specs.push_back(MakeAction(previous_title, _("Go back to just before the latest one."), {},
-                                   BackTo(unit)));
+                                   PostsCommand(sim::GoBack{unit})));
     };
-    specs.push_back(MakeAction(_("Next simulator step"), _("Advance by one step, however minor."),
-                               {}, PostsIntent(StepEvents{1})));
-    specs.push_back(MakeAction(_("Previous simulator step"),
-                               _("Go back by one step, however minor."), {},
-                               BackTo(StepUnit::kEvent)));
-    add_steps(StepUnit::kMessage, _("Next message"), _("Run until a message arrives."),
-              _("Previous message"));
-    add_steps(StepUnit::kRole, _("Next role change"), _("Run until a server changes its role."),
-              _("Previous role change"));
-    add_steps(StepUnit::kCommit, _("Next commit"), _("Run until an entry is committed."),
-              _("Previous commit"));
-    add_steps(StepUnit::kTerm, _("Next term"), _("Run until a new term begins."),
-              _("Previous term"));
-    add_steps(StepUnit::kViolation, _("Next violation"),
+    add_jumps(StepUnit::kViolation, _("Next violation"),
               _("Run until a safety property is violated."), _("Previous violation"));
     // The remaining actions are disabled in lessons, which have their own pace and bookmarks.
     const std::size_t first_sandbox_action = specs.size();
-    add_steps(StepUnit::kBookmark, _("Next bookmark"), _("Run until the next bookmark."),
+    add_jumps(StepUnit::kBookmark, _("Next bookmark"), _("Run until the next bookmark."),
               _("Previous bookmark"));
     specs.push_back(MakeAction(_("Go to the start"), _("Go to the start of this run."),
                                {ImGuiKey_Home},
@@ -442,6 +422,16 @@ ActionSpec PresenterViewAction() {
                           {ImGuiKey_V}, toggle, disabled_reason, ShowsPresenterView)));
 }
 
+ActionSpec CaptionAction() {
+    ActionSpec spec =
+        Switch(_("Show or hide the caption"),
+               _("Hide the caption to ask the class what has happened."), &UiState::caption_open);
+    spec.disabled_reason = [](const View& view) {
+        return Unless(!view.ShowsPageText(), _("Not available on this page."));
+    };
+    return WithScope(ActionScope::kEverywhere, WithId(Action::kCaption, std::move(spec)));
+}
+
 std::vector<ActionSpec> ViewActions() {
     ActionSpec all_slides =
         DialogAction(_("All slides"), _("Show an overview of the slides, and go to one of them."),
@@ -459,6 +449,7 @@ std::vector<ActionSpec> ViewActions() {
                           {ImGuiKey_F5, kShift | ImGuiKey_F5}, StartPresenting)),
         all_slides,
         PresenterViewAction(),
+        CaptionAction(),
         Switch(_("Show nextIndex"), _("Mark the leader's nextIndex and matchIndex in each log."),
                &UiState::logs_show_progress),
         Switch(_("Show state machines"), _("Show each server's keys and values beside it."),

@@ -167,7 +167,7 @@ void DrawReturnBanner(const View& view, Rect& area) {
     area.min.y = banner.max.y;
 }
 
-// A phone has no height to spare for a focus line, unless the status row is not on the canvas.
+// A phone has no height to spare for a detail line, unless the status row is not on the canvas.
 bool StatusRowHasMessage(const View& view) {
     return IsPhoneWidth(WindowSize().x, view.theme.scale) &&
            HtmlLayoutOf(view) != HtmlLayout::kLesson;
@@ -230,7 +230,7 @@ std::optional<float> StackedRingHeight(const View& view, float height, float usu
     // The marks for nextIndex and matchIndex need two lines below each log, and the key.
     const float progress_height = (rows * 3.55F + 3.6F) * line_height;
     const bool shows_progress = narration.visible_parts && view.Shows(Part::kProgress);
-    // In less room the servers would shrink to dots. The logs give up the room for a focus line.
+    // In less room the servers would shrink to dots. The logs give up the room for a detail line.
     const float room_min = 96 * view.theme.scale;
     const float ring_height_min = room_min + (StatusRowHasMessage(view) ? 0 : 2 * line_height);
     if (usual_height - progress_height >= room_min && !narration.played_server) {
@@ -292,7 +292,7 @@ void DrawLessonPicture(const View& view, Rect area, float usual_bottom) {
     if (shows_ring && StatusRowHasMessage(view)) {
         DrawRing(view, ring_area);
     } else if (shows_ring) {
-        DrawRingWithFocusLine(view, ring_area);
+        DrawRingWithDetailLine(view, ring_area);
     }
     if (plays_server) {
         DrawPlayedServer(view, side_area);

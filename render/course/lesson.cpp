@@ -495,14 +495,16 @@ void DrawNarration(const View& view, const Rect& area) {
     if (!view.app_state.narration.in_side_run || view.InLesson())
         return NarrationStrip(view, area, area.height()).Draw();
     const Theme& theme = view.theme;
-    BeginPanel("###telling", area, theme.panel_fill);
+    const Rect row{{area.min.x, area.max.y - std::min(38 * theme.scale, area.height() / 3)},
+                   area.max};
+    DrawStepCaption(view, {area.min, {area.max.x, row.min.y}});
+    BeginPanel("###telling", row, theme.panel_fill);
     ImguiCanvas canvas = WindowCanvas(view);
-    canvas.Line(area.min, {area.max.x, area.min.y}, {theme.border, theme.thin_stroke});
     const char* const text = view.Say(ReturnLabel(view));
     const Vec2 half{canvas.MeasureText(text, {theme.text, theme.font_size.body}).x / 2 +
                         2 * theme.spacing.large,
-                    20 * theme.scale};
-    if (TextButton(view, "###tell-return", text, {area.center() - half, area.center() + half},
+                    row.height() / 2 - theme.spacing.hairline};
+    if (TextButton(view, "###tell-return", text, {row.center() - half, row.center() + half},
                    {.primary = true}))
         ReturnToOrigin(view);
     EndPanel();

@@ -390,8 +390,12 @@ class PageWriter {
                  playing ? Intent{Pause{}} : Intent{Play{}});
         };
         if (narration_.in_side_run) {
-            if (!narrow)
+            if (!narrow) {
                 links.push_back({"###tell-sandbox", _("Open in sandbox"), {}, ShowAllPanels});
+                link("###tell-small-step", _("Small step"),
+                     StepForward{raft::sim::StepSize::kInput});
+                link("###tell-step", _("Step"), StepForward{});
+            }
             clock_link();
         } else if (narration_.asks_for_step) {
             if (narration_.state == State::kQuestion && narration_.selected_targets.empty())

@@ -7,6 +7,7 @@
 #include <span>
 
 #include "raft/course/page_track.h"
+#include "raft/sim/events/fact_log.h"
 #include "render/actions/actions.h"
 #include "render/course/large_text.h"
 
@@ -14,47 +15,32 @@ namespace render::views {
 
 namespace {
 
-using raft::sim::Milestone;
+using raft::sim::RunFact;
 
 constexpr MsgId kScrubberName{_("Replay from the previous page")};
 
 // Returns the sentence for `milestone`, or "" if it is about something that the lesson hides.
-std::string SentenceInLesson(const View& view, const Milestone& milestone) {
+std::string SentenceInLesson(const View& view, const RunFact& milestone) {
     using enum raft::sim::ScreenPart;
-    using Kind = Milestone::Kind;
-    const auto without_term = [&](const MsgId& text) -> std::string {
-        const raft::sim::Event* const event =
-            view.app_state.find_event ? view.app_state.find_event(milestone.event) : nullptr;
-        if (event == nullptr || !event->server) return {};
-        return view.translator.Say(text, {{"server", view.translator.Server(*event->server)}});
+    using namespace raft::sim::facts;
+    const auto without_term = [&](const MsgId& text) {
+        return view.translator.Say(text, {{"server", view.translator.Server(milestone.server())}});
     };
-    switch (milestone.kind) {
-        case Kind::kCandidacy:
-            if (!view.Shows(kTerms)) return without_term(_("{server} tried to become the leader."));
-            break;
-        case Kind::kSplitVote:
-            if (!view.Shows(kTerms))
-                return view.Say(_("The votes were split, and no candidate had a majority."));
-            break;
-        case Kind::kElected:
-            if (!view.Shows(kTerms)) return without_term(_("{server} became the leader."));
-            break;
-        case Kind::kSteppedDown:
-            if (!view.Shows(kTerms)) return without_term(_("{server} stopped being the leader."));
-            break;
-        case Kind::kCommitted:
-        case Kind::kStuck:
-            if (!view.Shows(kCommit)) return {};
-            break;
-        case Kind::kVoteRefused:
-        case Kind::kOverwritten:
-        case Kind::kSnapshotInstalled:
-            if (!view.Shows(kLogs)) return {};
-            break;
-        default:
-            break;
+    if (!view.Shows(kTerms)) {
+        if (milestone.Is<Campaigned>())
+            return without_term(_("{server} tried to become the leader."));
+        if (milestone.Is<VoteSplit>())
+            return view.Say(_("The votes were split, and no candidate had a majority."));
+        if (milestone.Is<Elected>()) return without_term(_("{server} became the leader."));
+        if (milestone.Is<SteppedDown>())
+            return without_term(_("{server} stopped being the leader."));
     }
-    return view.translator.Say(milestone.Text());
+    if (milestone.Is<Committed, Stuck, HeldBack>() && !milestone.commits_configuration() &&
+        !view.Shows(kCommit))
+        return {};
+    if (milestone.Is<VoteDenied, Appended, Overwritten, SnapshotInstalled>() && !view.Shows(kLogs))
+        return {};
+    return view.translator.Say(DescribeFact(milestone).WithRemark());
 }
 
 // Returns the fractions of the milestones on the scrubber, in ascending order.
@@ -62,7 +48,7 @@ std::vector<float> MarksOf(const View& view) {
     const ScrubberState& scrubber = view.app_state.scrubber;
     std::vector<float> marks;
     if (scrubber.hides_milestones) return marks;
-    for (const Milestone& milestone : MilestonesOf(view).all()) {
+    for (const RunFact& milestone : MilestonesOf(view).all()) {
         if (scrubber.track->Contains(milestone.event) && !SentenceInLesson(view, milestone).empty())
             marks.push_back(scrubber.track->FractionOf(milestone.event));
     }

@@ -63,8 +63,8 @@ SlideContent CurrentSlide(const View& view) {
     SlideContent slide = SlideContentOf(app_state.narration, view.translator);
     if (view.ui.slide && view.ui.slide->caption) slide.caption = {*view.ui.slide->caption};
     if (app_state.narration.has_left_page()) {
-        slide.caption = {CaptionText(view), FocusText(view)};
-        std::erase(slide.caption, "");
+        slide.caption.clear();  // See `DrawSideRunCaption`.
+        slide.awaits_caption = true;
     }
     const auto picture = slide.bullet_points.empty() ? app_state.slide_picture() : nullptr;
     if (picture) slide.picture = *picture;
@@ -211,6 +211,11 @@ void DrawSlideControls(const View& view, Vec2 screen) {
             .clicked;
     };
     if (link("###present", _("Exit"))) Perform(view, Action::kPresent);
+    if (view.app_state.narration.has_left_page()) {
+        if (link("###small-step", _("Small step"))) Perform(view, Action::kSmallStep);
+        if (link("###step", _("Step"))) Perform(view, Action::kStep);
+        if (link("###caption-switch", CaptionSwitchLabel(view.ui))) Perform(view, Action::kCaption);
+    }
     if (link("###slides-all", _("All slides"))) Perform(view, Action::kAllSlides);
     if (!view.ui.is_touch_input && link("###presenter-view", _("Presenter view")))
         Perform(view, Action::kPresenterView);
@@ -232,6 +237,17 @@ void AddCaptionButtons(const View& view, const Rect& area) {
     if (PointerAreaAt("###tell-back", {area.min, {middle, area.max.y}}))
         view.PostIntent(NarratorRequest{NarratorRequest::Kind::kBack});
     if (PointerAreaAt("###tell-on", {{middle, area.min.y}, area.max})) AdvanceNarration(view);
+}
+
+// Draws the step's caption in the slide's caption box, whose left third still goes back.
+void DrawSideRunCaption(View view, Rect box, Vec2 screen) {
+    // Only the row of the elapsed time is beside the button that returns to the slide.
+    box.max.y = std::max(std::min(box.max.y, screen.y - 20 * view.theme.scale), box.min.y + 1);
+    view.shows_controls = false;  // `DrawSlideControls` has the caption's switch.
+    DrawStepCaption(view, box);
+    BeginPanel("###caption-buttons", box, Color{0, 0, 0, 0});
+    AddCaptionButtons(view, box);
+    EndPanel();
 }
 
 // ---- The overview ----
@@ -532,6 +548,7 @@ void DrawSlidePage(const View& view, Vec2 screen) {
     EndPanel();
     if (slide.number > 0 && slide.bullet_points.empty() && !slide.picture.drawing)
         DrawViewsOnSlide(view, picture_box);
+    if (narration.has_left_page()) DrawSideRunCaption(view, on_screen(layout.caption_box), screen);
     if (needs_buttons) DrawNarration(view, {{0, area.max.y}, screen});
     DrawToast(view, overlay_area, /*at_top=*/true);
     DrawSlideControls(view, screen);

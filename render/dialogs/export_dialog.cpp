@@ -14,6 +14,7 @@
 #include <vector>
 
 #include "raft/base/text.h"
+#include "raft/sim/events/fact_log.h"
 #include "raft/sim/events/summary.h"
 #include "raft/sim/history/history_queries.h"
 #include "raft/sim/script/script.h"
@@ -164,13 +165,18 @@ void ListMoments(const View& view, ExportRange& range) {
     const raft::sim::BranchMilestones& milestones = MilestonesOf(view);
     std::optional<Micros> election_start;
     for (const auto& milestone : hides_future ? milestones.past() : milestones.all()) {
-        using enum raft::sim::Milestone::Kind;
-        moments.push_back({milestone.event, milestone.at, view.translator.Say(milestone.Text())});
-        moments.back().headline = view.translator.Say(milestone.headline);
-        if (milestone.kind == kCandidacy && !election_start) election_start = milestone.at;
-        if (milestone.kind == kSplitVote || milestone.kind == kElected)
+        using namespace raft::sim::facts;
+        const raft::sim::FactText text = DescribeFact(milestone);
+        // One event is one picture, however many facts it has.
+        if (moments.empty() || moments.back().event != milestone.event)
+            moments.push_back(
+                {milestone.event, milestone.at, view.translator.Say(text.WithRemark())});
+        if (moments.back().headline.empty())
+            moments.back().headline = view.translator.Say(text.sentence);
+        if (milestone.Is<Campaigned>() && !election_start) election_start = milestone.at;
+        if (milestone.Is<VoteSplit, Elected>())
             moments.back().story_start = election_start.value_or(milestone.at);
-        if (milestone.kind == kElected) election_start.reset();
+        if (milestone.Is<Elected>()) election_start.reset();
     }
     ListRejections(view, hides_future ? view.cluster.last_event() : UINT64_MAX, moments);
     for (const raft::sim::BranchId id : history.PathTo(history.branch())) {

@@ -94,8 +94,10 @@ void WritePlaybackButtons(const View& view, HtmlWriter& html) {
     html.Open("div", {{"class", "menu"}});
     // A lesson's page has its own button for this.
     if (!view.InLesson()) button(Action::kPlay, view.app_state.playing ? _("Pause") : _("Play"));
-    for (const Action action : {Action::kStep, Action::kBack, Action::kUndo})
+    for (const Action action :
+         {Action::kStep, Action::kBack, Action::kSmallStep, Action::kSmallBack, Action::kUndo})
         button(action, SpecOf(action).title);
+    if (!view.ShowsPageText()) button(Action::kCaption, CaptionSwitchLabel(view.ui));
     html.Close();
 }
 

@@ -77,6 +77,12 @@ bool ReportsEvents(const View& view) {
 
 constexpr float kEventIntervalSeconds = 3;
 
+// Returns whether the caption is announced instead of the events. During Play, it may change faster
+// than speech can follow.
+bool AnnouncesCaption(const View& view) {
+    return !view.app_state.narration.is_shown() && !view.app_state.playing;
+}
+
 // Announces the events since the last call. Speech is slow, so a running cluster is summarized.
 void AnnounceEvents(const View& view) {
     constexpr std::size_t kEventsMax = 3;
@@ -95,7 +101,7 @@ void AnnounceEvents(const View& view) {
         return;
     const raft::sim::EventId last =
         std::exchange(state.last_announced_event, recent_events.last_event_id());
-    if (!has_news) return;
+    if (!has_news || AnnouncesCaption(view) || !view.ui.caption_open) return;
     std::vector<const std::string*> sentences;
     for (const raft::sim::EventLine& line : recent_events.Lines(false, view.translator)) {
         // The texts of pages are events too.
@@ -187,8 +193,11 @@ void WriteDrawnScreen(const View& view, HtmlWriter& html) {
     if (narration.is_shown()) return WriteNarration(view, html);
     if (!view.app_state.notice.is_outdated)
         AnnounceIfNew(view, view.translator.Say(view.app_state.notice.text));
-    html.Add("p", CaptionText(view));
-    if (const std::string event = FocusText(view); !event.empty()) html.Add("p", event);
+    for (const std::string& text : {CaptionText(view), DetailText(view)}) {
+        html.Add("p", text);
+        if (AnnouncesCaption(view) && !view.app_state.is_animating_step) AnnounceIfNew(view, text);
+    }
+    html.Add("p", ElapsedText(view));
 }
 
 // ---- The text view ----

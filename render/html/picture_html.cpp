@@ -328,7 +328,7 @@ std::vector<std::string> NetworkItems(const View& view, const std::vector<RingLa
     return items;
 }
 
-// Returns what the focus line and the symbol of a message show.
+// Returns what the detail line and the symbol of a message show.
 std::string MessageText(const View& view, const raft::Message& message,
                         const std::string* raw_fields, raft::sim::MessageFate fate) {
     const MessageDescription description = DescribeMessage(view, message, raw_fields, fate);

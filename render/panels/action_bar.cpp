@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "raft/course/suggestion.h"
+#include "raft/sim/events/fact_log.h"
 #include "raft/sim/script/time_commands.h"
 #include "render/actions/actions.h"
 #include "render/actions/cluster_actions.h"

@@ -21,9 +21,6 @@
 
 namespace render::views {
 
-namespace {
-
-// Shows the action's title and shortcut, or why it is disabled, while the last item is hovered.
 void ActionTooltip(const View& view, Action action) {
     if (!ImGui::IsItemHovered()) return;
     const ActionSpec& spec = SpecOf(action);
@@ -33,6 +30,8 @@ void ActionTooltip(const View& view, Action action) {
     if (reason.empty() && !shortcut.empty()) text += " (" + shortcut + ")";
     TooltipForLastItem(view, text.c_str());
 }
+
+namespace {
 
 // ---- The top bar ----
 
@@ -360,9 +359,11 @@ class TopBar {
             if (IconButton(view_, id, icon, box, {.borderless = true})) Perform(view_, action);
             ActionTooltip(view_, action);
         };
+        button("###small-step", Icon::kCaretRight, Action::kSmallStep);
         button("###step", Icon::kStep, Action::kStep);
         button("###play", view_.app_state.playing ? Icon::kPause : Icon::kPlay, Action::kPlay);
         button("###back", Icon::kBack, Action::kBack);
+        button("###small-back", Icon::kCaretLeft, Action::kSmallBack);
         if (!with_time) return;
         const Rect box = Right(104 * theme_.scale);
         canvas_.Text({box.max.x - theme_.spacing.small, box.center().y},
@@ -549,19 +550,25 @@ class PlaybackRow {
           free_area_(rect),
           shows_labels_(rect.width() >= 1000 * view.theme.scale) {}
 
-    // Draws the controls and returns the space between them.
-    Rect Draw() {
+    // Draws the buttons that move through time, and the clock, at the left end.
+    void DrawPlayback() {
         const bool playing = view_.app_state.playing;
+        Button("###small-back", Action::kSmallBack, Icon::kCaretLeft, {});
         Button("###back", Action::kBack, Icon::kBack, _("Back", "playback"));
         Button("###play", Action::kPlay, playing ? Icon::kPause : Icon::kPlay,
                playing ? _("Pause") : _("Play"));
         Button("###step", Action::kStep, Icon::kStep, _("Step"));
-        const bool shows_labels = !IsPhoneWidth(free_area_.max.x, theme_.scale);
+        Button("###small-step", Action::kSmallStep, Icon::kCaretRight, _("Small step"));
+        DrawClock();
+    }
+
+    // Draws Undo and Branches at the right end, and the timeline in the space that remains.
+    void DrawHistory() {
+        const bool shows_labels = free_area_.width() >= 400 * theme_.scale;
         Link("###branches", Action::kBranches, Icon::kBranch,
              shows_labels ? _("Branches") : MsgId());
         Link("###undo", Action::kUndo, Icon::kUndo, shows_labels ? _("Undo") : MsgId());
-        DrawClock();
-        return free_area_;
+        DrawTimelineStrip(view_, {free_area_.min, free_area_.max - Vec2{theme_.spacing.medium, 0}});
     }
 
   private:
@@ -583,13 +590,17 @@ class PlaybackRow {
     }
 
     void Button(const char* id, Action action, Icon icon, const MsgId& label) {
-        const Rect box = Slot(free_area_.min.x, (shows_labels_ ? 84.0F : 46.0F) * theme_.scale);
+        const bool is_small = action == Action::kSmallStep || action == Action::kSmallBack;
+        const bool has_label = shows_labels_ && !label.empty();
+        const float width = has_label ? (is_small ? 100.0F : 84.0F) : (is_small ? 32.0F : 44.0F);
+        const Rect box = Slot(free_area_.min.x, width * theme_.scale);
         free_area_.min.x = box.max.x + theme_.spacing.small * 0.75F;
         // In a drawing, Step only turns the pages of a narration. A dimmed button still takes
         // clicks, so that it can show the reason.
         const bool has_pages = view_.app_state.narration.state != Narration::State::kInactive;
-        const bool is_dimmed = view_.cluster.is_draw_only() &&
-                               (action == Action::kPlay || (action == Action::kStep && !has_pages));
+        const bool is_step = action == Action::kStep || action == Action::kSmallStep;
+        const bool is_dimmed =
+            view_.cluster.is_draw_only() && (action == Action::kPlay || (is_step && !has_pages));
         const bool primary = action == Action::kPlay && !is_dimmed;
         const Color color = is_dimmed ? theme_.text_muted.WithAlpha(0.45F)
                             : primary ? theme_.text_on_accent
@@ -597,7 +608,8 @@ class PlaybackRow {
         if (TextButton(view_, id, "", box, {.primary = primary})) Perform(view_, action);
         ActionTooltip(view_, action);
         DrawLabel(box, icon, shows_labels_ ? label : MsgId(),
-                  {color, theme_.font_size.large, FontKind::kSemiBold});
+                  {color, is_small ? theme_.font_size.small : theme_.font_size.large,
+                   FontKind::kSemiBold});
     }
 
     // Draws a borderless button at the right end. Clicking a disabled one shows the reason.
@@ -629,8 +641,9 @@ class PlaybackRow {
 
     // Draws the time above the speed control.
     void DrawClock() {
-        const Rect box = Slot(free_area_.min.x + theme_.spacing.tight, 112 * theme_.scale);
-        free_area_.min.x = box.max.x;
+        const Rect box = Slot(free_area_.min.x + theme_.spacing.tight,
+                              Clamp(free_area_.width(), 60 * theme_.scale, 112 * theme_.scale));
+        free_area_.min.x = box.max.x + theme_.spacing.medium;
         const float middle = box.center().y;
         TextStyle style{theme_.text, theme_.font_size.clock, FontKind::kMono};
         const std::string time = TimeText(view_.cluster.now());
@@ -780,9 +793,13 @@ void DrawTransportBar(const View& view, const Rect& rect) {
     // On a phone, the timeline has a row of its own above the buttons.
     const bool two_rows = rect.height() > 90 * theme.scale;
     if (two_rows) row.min.y += 44 * theme.scale;
-    const Rect free_area = PlaybackRow(view, row).Draw();
-    DrawTimelineStrip(view, two_rows ? Rect{rect.min + margin, {row.max.x, row.min.y}}
-                                     : Rect{free_area.min + margin, free_area.max - margin});
+    PlaybackRow lower_row(view, row);
+    lower_row.DrawPlayback();
+    if (two_rows) {
+        PlaybackRow(view, {rect.min + margin, {row.max.x, row.min.y}}).DrawHistory();
+    } else {
+        lower_row.DrawHistory();
+    }
     EndPanel();
 }
 

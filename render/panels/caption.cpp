@@ -1,5 +1,5 @@
-// The caption, which states the situation and during Play tells the steps of the run; its focus
-// line, with the event in focus and the fields of its message; and the control for the speed.
+// The caption, which tells the latest step or else the situation; its detail line, with the reason
+// and the fields of a message; and the control for the speed.
 #include <algorithm>
 #include <array>
 #include <cmath>
@@ -14,7 +14,7 @@
 
 #include "raft/base/text.h"
 #include "raft/sim/events/situation_sentence.h"
-#include "raft/sim/events/summary.h"
+#include "raft/sim/events/step_caption.h"
 #include "raft/sim/history/playback.h"
 #include "raft/sim/script/client_commands.h"
 #include "raft/sim/script/fault_commands.h"
@@ -85,110 +85,76 @@ std::string WaitingChangeSentence(const View& view) {
          {"change", view.translator.Say(raft::sim::PurposeOfChange(change))}});
 }
 
-// Describes a command that has no more notable event than itself.
-std::string CommandSentence(const View& view, const raft::sim::Event& event) {
-    namespace sim = raft::sim;
-    const sim::Command& command = std::get<sim::CommandEvent>(event.body).command;
-    if (command.Is<sim::ClientCommand, sim::GetValue>() && !view.cluster.requests().empty() &&
-        view.cluster.requests().back().awaits_leader)
-        return view.translator.Say(DescribeWaitForLeader(view.cluster.requests().back()));
-    if (command.Is<sim::ChangeMembers>() && !WaitingChangeSentence(view).empty())
-        return WaitingChangeSentence(view);
-    // A drag across several links is one gesture.
-    const auto past = MilestonesOf(view).past();
-    const bool is_milestone = !past.empty() && past.back().event == event.id;
-    return view.translator.Say(is_milestone ? past.back().Text() : command.Describe().text);
+// Says that a removed server keeps deposing the leader; empty if none does.
+std::string DisruptionSentence(const View& view) {
+    const auto server = DisruptiveServer(view.cluster);
+    if (!server) return {};
+    return view.translator.Say(
+        _("{server} is a disruptive server: it is not a member but does not know it, and its "
+          "elections depose the leader (dissertation §4.2.3)."),
+        {{"server", view.translator.Server(*server)}});
 }
 
 // Returns a problem that only the user can solve, or else the situation.
 std::string SituationText(const View& view) {
     if (view.IsQuestionOpen()) return {};
-    if (const auto server = DisruptiveServer(view.cluster)) {
-        return view.translator.Say(
-            _("{server} is a disruptive server: it is not a member but does not know it, and its "
-              "elections depose the leader (dissertation §4.2.3)."),
-            {{"server", view.translator.Server(*server)}});
-    }
+    if (std::string disruption = DisruptionSentence(view); !disruption.empty()) return disruption;
     const auto leader = view.cluster.leader();
     std::string advice = leader ? StalledPromotion(view, view.cluster.server(*leader).node()) : "";
     return advice.empty() ? view.translator.Say(DescribeSituation(view.cluster)) : advice;
 }
 
-// The situation or the step that the caption states.
-struct StatedSituation {
-    std::string text{};
-    double readable_at = 0;  // The `ImGui::GetTime` by which it will have been read.
-    std::array<std::uint64_t, 3> input_version{};  // Changes when the user acts.
-    bool is_past = false;                          // It is still shown only so that it can be read.
-    bool is_step = false;
-    raft::sim::EventId last_event = 0;  // When it was last checked.
-    raft::sim::EventId told_event = 0;  // The milestones up to here are no longer news.
-};
-
-// During Play, a sentence stays until it has been read, unless the user acts. The most important
-// step that has happened meanwhile comes next, or else the situation.
-const StatedSituation& UpdateSituation(const View& view) {
-    constexpr double kReadingSeconds = 3;
-    const raft::sim::History& history = view.app_state.history;
-    const std::array<std::uint64_t, 3> input_version{history.position().action_count,
-                                                     history.jump_count(),
-                                                     static_cast<std::uint64_t>(view.ui.language)};
-    auto& stated = view.SessionViewState<StatedSituation>();
-    const bool has_input = std::exchange(stated.input_version, input_version) != input_version;
-    const raft::sim::EventId last_event = view.cluster.last_event();
-    const bool has_events = std::exchange(stated.last_event, last_event) != last_event;
-    const bool is_playing = view.HidesDetails() && !has_input && !view.IsQuestionOpen();
-    const bool is_read = ImGui::GetTime() >= stated.readable_at;
-    // Most frames of Play only move the messages.
-    const bool is_current =
-        !has_events && !stated.is_past && (!is_read || stated.told_event == last_event);
-    if (is_playing && (stated.is_step ? !is_read : is_current)) return stated;
-    // A lesson tells the steps by itself, in the words that it has introduced.
-    const bool tells_steps = is_playing && is_read && (!view.InLesson() || view.OnSlide());
-    const raft::sim::Milestone* const step =
-        tells_steps ? MilestoneToTell(MilestonesOf(view).past(), stated.told_event) : nullptr;
-    if (is_read || !is_playing) stated.told_event = last_event;
-    std::string text = step != nullptr ? view.translator.Say(step->Text()) : SituationText(view);
-    stated.is_step = step != nullptr;
-    stated.is_past = text != stated.text && is_playing && !is_read;
-    if (text == stated.text || stated.is_past) return stated;
-    stated.text = std::move(text);
-    const double step_seconds =
-        step != nullptr
-            ? static_cast<double>(raft::sim::ReadingTime(step->Text())) / raft::sim::kSecond
-            : 0;
-    stated.readable_at = ImGui::GetTime() + std::max(kReadingSeconds, step_seconds);
-    return stated;
+// Most frames of Play only move the messages, and need not examine the cluster again.
+const std::string& SituationDuringPlay(const View& view) {
+    struct Cache {
+        std::array<std::uint64_t, 3> version{};
+        std::string text{};
+    };
+    auto& cache = view.SessionViewState<Cache>();
+    const std::array<std::uint64_t, 3> version{view.cluster.last_event(),
+                                               view.app_state.history.jump_count(),
+                                               static_cast<std::uint64_t>(view.ui.language)};
+    if (cache.version != version || cache.text.empty()) cache = {version, SituationText(view)};
+    return cache.text;
 }
 
-// Describes the event in focus; empty if there is none.
-std::string FocusSentence(const View& view) {
-    const AppState& app_state = view.app_state;
-    const raft::sim::Event* focus = app_state.focused_event;
-    if (focus == nullptr || view.cluster.is_draw_only() || view.HidesDetails() ||
-        view.IsQuestionOpen())
-        return {};
-    // A command that must first open a session has no notable event, but it does send a request.
-    if (std::holds_alternative<raft::sim::CommandEvent>(focus->body) && app_state.find_event &&
-        focus->id < view.cluster.last_event()) {
-        const raft::sim::Event* const next = app_state.find_event(focus->id + 1);
-        if (next != nullptr && next->at == focus->at &&
-            std::holds_alternative<raft::sim::RequestEvent>(next->body))
-            return view.translator.Describe(*next).text;
+// Returns the step that the screen may tell, or null. A page has its own text, and a step's
+// sentence may name fields that a lesson has not introduced.
+const raft::sim::StepCaption* StepToTell(const View& view) {
+    const Narration& narration = view.app_state.narration;
+    if (view.figure_panel != nullptr || !view.ui.caption_open) return nullptr;
+    if (view.ui.slide && view.ui.slide->caption) return nullptr;
+    if (view.IsQuestionOpen() || narration.task_is_untouched || view.cluster.is_draw_only())
+        return nullptr;
+    const bool is_told = view.InLesson() && !view.OnSlide()
+                             ? view.StudentHasControl() && !view.HidesDetails() &&
+                                   !SettingsOf(view).has_explicit_fields &&
+                                   !IsPhoneWidth(WindowSize().x, view.theme.scale)
+                             : !narration.is_shown() || view.StudentHasControl() ||
+                                   narration.state == Narration::State::kEnded;
+    return is_told ? view.app_state.step : nullptr;
+}
+
+// Returns what the user needs to know more than the details of `step`; empty if there is nothing.
+std::string AdviceOn(const View& view, const raft::sim::StepCaption& step) {
+    namespace sim = raft::sim;
+    // Without a sentence the caption has the situation, which gives the same advice.
+    if (step.sentence.empty()) return {};
+    const sim::Event* const event = view.app_state.recent_events.Find(step.event);
+    if (event == nullptr) return {};
+    if (const auto* const action = std::get_if<sim::CommandEvent>(&event->body)) {
+        const auto& requests = view.cluster.requests();
+        if (action->command.Is<sim::ClientCommand, sim::GetValue>() && !requests.empty() &&
+            requests.back().awaits_leader)
+            return view.translator.Say(DescribeWaitForLeader(requests.back()));
+        if (action->command.Is<sim::ChangeMembers>()) return WaitingChangeSentence(view);
     }
-    if (std::holds_alternative<raft::sim::CommandEvent>(focus->body))
-        return CommandSentence(view, *focus);
-    const auto* const request = std::get_if<raft::sim::RequestEvent>(&focus->body);
+    const auto* const request = std::get_if<sim::RequestEvent>(&event->body);
     if (request != nullptr && request->is_stale && request->read_mode == raft::ReadMode::kLocal) {
-        return view.translator.Say(_("{event} A local read is not guaranteed to be linearizable."),
-                                   {{"event", view.translator.Describe(*focus).text}});
+        return view.translator.Say(sim::JoinSentences(
+            step.details, _("A local read is not guaranteed to be linearizable.")));
     }
-    if (!std::holds_alternative<raft::sim::TimerFired>(focus->body))
-        return view.translator.Describe(*focus).text;
-    // One round of heartbeats differs from the next only in its time.
-    return view.translator.Say(
-        _("{time}: {event}"),
-        {{"time", TimeText(focus->at)}, {"event", view.translator.Describe(*focus).text}});
+    return view.ShowsPageText() ? "" : DisruptionSentence(view);
 }
 
 // Returns the notice if the caption shows it, or else null.
@@ -208,7 +174,7 @@ const Notice* NoticeInCaption(const View& view) {
     return notice.text.empty() || is_hidden ? nullptr : &notice;
 }
 
-// Returns the text that takes the place of the situation: the script's own, or a notice.
+// Returns the text that takes the place of the step: the script's own, or a notice.
 std::optional<std::string> OverridingText(const View& view) {
     const Narration& narration = view.app_state.narration;
     // Once time passes, the text of the page that was left may no longer be true.
@@ -273,58 +239,75 @@ void DrawCaptionParagraphs(const View& view, std::span<const CaptionParagraph> p
     }
 }
 
-float FocusLineFontSize(const View& view) {
+float DetailLineFontSize(const View& view) {
     const FontSizes& sizes = view.theme.font_size;
     const bool is_phone = IsPhoneWidth(WindowSize().x, view.theme.scale);
     if (view.figure_panel != nullptr || (view.InLesson() && is_phone)) return sizes.tiny;
     return std::max(view.InLesson() ? sizes.body : sizes.small, view.style.log_font_size);
 }
 
-// Returns whether the focus line has the event's sentence. A page has its own text, and the
-// sentence may name fields that a lesson has not introduced.
-bool TellsEvents(const View& view) {
-    const Narration& narration = view.app_state.narration;
-    if (view.figure_panel != nullptr || !view.ui.caption_open) return false;
-    if (view.ui.slide && view.ui.slide->caption) return false;
-    if (narration.task_is_untouched) return false;
-    if (!view.InLesson() || view.OnSlide())
-        return !narration.is_shown() || view.StudentHasControl() ||
-               narration.state == Narration::State::kEnded;
-    return view.StudentHasControl() && !SettingsOf(view).has_explicit_fields &&
-           !IsPhoneWidth(WindowSize().x, view.theme.scale);
+// A step's text turns gray once the picture moves on to the next stop.
+Color StepTextColor(const View& view) {
+    const bool is_past = view.app_state.is_animating_step && view.app_state.step != nullptr;
+    return is_past ? view.theme.text_muted : view.theme.text;
 }
 
-// Removes the focus line from the bottom of `area`, and returns it. Its height does not depend on
-// what it says.
-Rect CutFocusLine(const View& view, Rect& area) {
-    const float row_count = view.app_state.narration.is_shown()              ? 2.3F
-                            : IsPhoneWidth(WindowSize().x, view.theme.scale) ? 3.8F
-                                                                             : 2.7F;
-    const Vec2 corner = area.max;
-    area.max.y -= std::round(std::min(row_count * FocusLineFontSize(view), area.height() * 0.62F));
-    return {{area.min.x, area.max.y}, corner};
-}
-
-void DrawFocusLine(const View& view, const Rect& area, Color fill) {
+// Draws the detail line into the current window, at a font size of at most `size`.
+void DrawDetails(const View& view, const Rect& box, float size) {
     const Theme& theme = view.theme;
-    const std::string event = FocusText(view);
+    const std::string details = DetailText(view);
     const MessageDescription message = DescribeFocusedMessage(view);
     const std::string fields = raft::Join(message.fields, "   ");
     std::array<CaptionParagraph, 2> paragraphs{
         {{message.title, theme.text, FontKind::kSemiBold, false},
          {fields, theme.text, FontKind::kRegular, false}}};
     // The title and the fields share a paragraph if they cannot have a row each.
-    const float size = FocusLineFontSize(view);
     const float fields_width = WindowCanvas(view).MeasureText(fields, {{}, size}).x;
-    if (!event.empty() || (area.height() < 3 * size && fields_width > area.width())) {
-        paragraphs = {{{event, theme.text},
-                       {fields.empty() ? message.title : message.title + "   " + fields,
-                        event.empty() ? theme.text : theme.text_muted, FontKind::kRegular, false}}};
+    if (!details.empty() || (box.height() < 3 * size && fields_width > box.width())) {
+        paragraphs = {
+            {{details, StepTextColor(view)},
+             {fields.empty() ? message.title : message.title + "   " + fields,
+              details.empty() ? theme.text : theme.text_muted, FontKind::kRegular, false}}};
     }
-    const Vec2 margin{theme.spacing.small, 0};
-    BeginPanel("###focus-line", area, fill);
-    DrawCaptionParagraphs(view, paragraphs, {area.min + margin, area.max - margin}, size, 0);
-    EndPanel();
+    DrawCaptionParagraphs(view, paragraphs, box, size, 0);
+}
+
+CaptionParagraph SentenceParagraph(const View& view) {
+    return {CaptionText(view), CaptionIsError(view) ? view.theme.alarm : StepTextColor(view),
+            FontKind::kSemiBold};
+}
+
+// The size of the sentence does not depend on the detail line, which changes with the pointer.
+void DrawSentenceAndDetails(const View& view, const Rect& box) {
+    // A sentence shrinks to this fraction of its size before it takes a second line.
+    constexpr float kOneLineScaleMin = 0.78F;
+    const FontSizes& sizes = view.theme.font_size;
+    const CaptionParagraph sentence = SentenceParagraph(view);
+    const float size = std::max(std::min(box.height() * 0.39F, box.width() / 19), sizes.body);
+    const float width = WindowCanvas(view).MeasureText(sentence.text, {{}, size, sentence.font}).x;
+    const bool is_one_line = width * std::max(kOneLineScaleMin, sizes.body / size) <= box.width();
+    float height = is_one_line ? 1.15F * size : std::min(2.1F * size, 0.56F * box.height());
+    // An error or a script's text can be long.
+    if (!is_one_line && DetailText(view).empty() && DescribeFocusedMessage(view).title.empty())
+        height = box.height();
+    const float middle = box.min.y + height;
+    DrawCaptionParagraphs(view, {&sentence, 1}, {box.min, {box.max.x, middle}}, size, 0.5F);
+    if (!view.ui.caption_open) return;
+    DrawDetails(view, {{box.min.x, middle}, box.max}, std::max(0.68F * size, sizes.small));
+}
+
+// Draws the elapsed time at the left end of `row`, and the caption's switch at its right end.
+void DrawCaptionFooter(const View& view, const Rect& row) {
+    ImguiCanvas canvas = WindowCanvas(view);
+    const TextStyle style{view.theme.text_muted, row.height(), FontKind::kSemiBold};
+    canvas.Text({row.min.x, row.center().y}, ElapsedText(view), style);
+    if (!view.shows_controls) return;
+    const char* const label = view.Say(CaptionSwitchLabel(view.ui));
+    const Vec2 at{row.max.x - canvas.MeasureText(label, style).x, row.center().y};
+    if (TextLink(view, "###caption-switch", label, at, {view.theme.accent, style.size, style.font})
+            .clicked)
+        Perform(view, Action::kCaption);
+    ActionTooltip(view, Action::kCaption);
 }
 
 // Offers to shut `server` down, at the right end of `area`. Returns the rest of `area`.
@@ -334,26 +317,49 @@ Rect DrawShutDownButton(const View& view, raft::NodeId server, Rect area) {
         view.translator.Say(_("Shut down {server}"), {{"server", view.translator.Server(server)}});
     const float width = ButtonLabelWidth(view, label) + 2 * theme.spacing.medium;
     const float half = std::min(18 * theme.scale, area.height() / 2);
-    const float right = area.max.x - theme.spacing.small;
+    const float right = area.max.x;
     const Rect box{{right - width, area.center().y - half}, {right, area.center().y + half}};
     if (TextButton(view, "###shut-down", label, box, {.primary = true}))
         view.Do(raft::sim::StopServer{server});
     TooltipForLastItem(
         view, view.Say(_("An operator shuts a removed server down. Pre-vote also stops the "
                          "disruption: see Options > Protocol.")));
-    area.max.x = box.min.x;
+    area.max.x = box.min.x - theme.spacing.small;
     return area;
 }
 
 }  // namespace
 
 std::string CaptionText(const View& view) {
-    const std::optional<std::string> text = OverridingText(view);
-    return text ? *text : UpdateSituation(view).text;
+    // A hidden caption still answers the user.
+    const Notice* const notice = NoticeInCaption(view);
+    const bool is_response = notice != nullptr && notice->is_user_response;
+    if (!view.ui.caption_open && !is_response) return {};
+    if (const std::optional<std::string> text = OverridingText(view)) return *text;
+    const raft::sim::StepCaption* const step = view.ShowsPageText() ? nullptr : StepToTell(view);
+    if (step != nullptr && !step->sentence.empty()) return view.translator.Say(step->sentence);
+    return view.HidesDetails() && !view.IsQuestionOpen() ? SituationDuringPlay(view)
+                                                         : SituationText(view);
 }
 
-std::string FocusText(const View& view) {
-    return TellsEvents(view) ? FocusSentence(view) : "";
+std::string DetailText(const View& view) {
+    const raft::sim::StepCaption* const step = StepToTell(view);
+    if (step == nullptr || CaptionIsError(view)) return {};
+    std::string sentence = view.translator.Say(step->sentence);
+    if (std::string advice = AdviceOn(view, *step); !advice.empty()) return advice;
+    if (sentence.empty()) return view.translator.Say(step->details);
+    if (view.ShowsPageText()) return sentence;
+    const std::optional<std::string> other_text = OverridingText(view);
+    return other_text && *other_text != sentence ? sentence : view.translator.Say(step->details);
+}
+
+std::string ElapsedText(const View& view) {
+    const raft::sim::StepCaption* const step = StepToTell(view);
+    return step != nullptr ? view.translator.Say(step->ElapsedText()) : "";
+}
+
+MsgId CaptionSwitchLabel(const UiState& ui) {
+    return ui.caption_open ? _("Hide caption") : _("Show caption");
 }
 
 std::string VideoCaptionText(const View& view, const raft::LocalizedText& step) {
@@ -366,46 +372,54 @@ bool CaptionIsError(const View& view) {
     return notice != nullptr && notice->tone == Tone::kBad;
 }
 
-void DrawCaption(const View& view, Rect panel, bool has_focus_line) {
+void DrawStepCaption(const View& view, const Rect& panel) {
     const Theme& theme = view.theme;
-    const bool is_error = CaptionIsError(view);
+    const bool is_open = view.ui.caption_open;
     const auto disruptive_server =
-        view.shows_controls ? DisruptiveServer(view.cluster) : std::nullopt;
-    const Color fill = is_error || disruptive_server ? theme.alarm_soft : theme.panel_fill;
-    // An error can be long, and has nothing to do with the event in focus.
-    has_focus_line = has_focus_line && !is_error;
-    if (has_focus_line) DrawFocusLine(view, CutFocusLine(view, panel), fill);
-    BeginPanel("###caption", panel, fill);
-    const Rect area =
-        disruptive_server ? DrawShutDownButton(view, *disruptive_server, panel) : panel;
+        view.shows_controls && is_open ? DisruptiveServer(view.cluster) : std::nullopt;
+    const bool is_alarm = disruptive_server || (CaptionIsError(view) && !CaptionText(view).empty());
+    BeginPanel("###caption", panel, is_alarm ? theme.alarm_soft : theme.panel_fill);
     const Vec2 margin{theme.spacing.medium, theme.spacing.hairline};
-    const Rect box{area.min + margin, area.max - margin};
-    // Most texts fit at this size, so that it rarely changes: a situation on one line, a script's
-    // text on two.
-    const float font_size =
-        std::max(std::min(box.height() * (has_focus_line ? 0.66F : 0.45F), box.width() / 20),
-                 std::min(theme.font_size.body, box.height()));
-    CaptionParagraph paragraph{.color = is_error ? theme.alarm : theme.text,
-                               .font = FontKind::kSemiBold};
-    if (const std::optional<std::string> text = OverridingText(view)) {
-        paragraph.text = *text;
-    } else {
-        const StatedSituation& situation = UpdateSituation(view);
-        paragraph.text = situation.text;
-        if (situation.is_past) paragraph.color = theme.text_muted;
-    }
-    DrawCaptionParagraphs(view, {&paragraph, 1}, box, font_size, 0.5F);
+    Rect box{panel.min + margin, panel.max - margin};
+    const float footer_height =
+        panel.height() < 80 * theme.scale ? theme.font_size.tiny : theme.font_size.small;
+    const Rect footer{{box.min.x, box.max.y - footer_height}, box.max};
+    box.max.y = footer.min.y;
+    if (disruptive_server) box = DrawShutDownButton(view, *disruptive_server, box);
+    DrawCaptionFooter(view, footer);
+    DrawSentenceAndDetails(view, box);
     EndPanel();
 }
 
-void DrawRingWithFocusLine(const View& view, Rect area) {
-    const Rect line = CutFocusLine(view, area);
+void DrawCaption(const View& view, const Rect& panel) {
+    const Theme& theme = view.theme;
+    BeginPanel("###caption", panel, CaptionIsError(view) ? theme.alarm_soft : theme.panel_fill);
+    const Vec2 margin{theme.spacing.medium, theme.spacing.hairline};
+    const Rect box{panel.min + margin, panel.max - margin};
+    // Most texts fit on two lines at this size, so that it rarely changes.
+    const float font_size = std::max(std::min(box.height() * 0.45F, box.width() / 20),
+                                     std::min(theme.font_size.body, box.height()));
+    const CaptionParagraph sentence = SentenceParagraph(view);
+    DrawCaptionParagraphs(view, {&sentence, 1}, box, font_size, 0.5F);
+    EndPanel();
+}
+
+void DrawRingWithDetailLine(const View& view, Rect area) {
+    // The height of the line does not depend on what it says.
+    const float row_count = view.app_state.narration.is_shown()              ? 2.3F
+                            : IsPhoneWidth(WindowSize().x, view.theme.scale) ? 3.8F
+                                                                             : 2.7F;
+    const Vec2 corner = area.max;
+    area.max.y -= std::round(std::min(row_count * DetailLineFontSize(view), area.height() * 0.62F));
     DrawRing(view, area);
-    DrawFocusLine(view, line, view.theme.stage_fill);
+    DrawFocusedMessage(view, {{area.min.x, area.max.y}, corner});
 }
 
 void DrawFocusedMessage(const View& view, const Rect& area) {
-    DrawFocusLine(view, area, view.theme.stage_fill);
+    const Vec2 margin{view.theme.spacing.small, 0};
+    BeginPanel("###detail-line", area, view.theme.stage_fill);
+    DrawDetails(view, {area.min + margin, area.max - margin}, DetailLineFontSize(view));
+    EndPanel();
 }
 
 // ---- The speed control ----

@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "raft/sim/events/describe.h"
+#include "raft/sim/events/fact_log.h"
 #include "raft/sim/history/history_queries.h"
 #include "render/panels/panels.h"
 #include "render/picture/cluster_display.h"
@@ -137,6 +138,7 @@ class EventRows {
 
 // The sentences of the milestones, each translated when it is first listed.
 struct MilestoneTexts {
+    const sim::BranchMilestones* source = nullptr;  // A side run has its own.
     std::uint64_t revision = 0;
     Translator translator{};
     std::unordered_map<EventId, std::string> by_event{};
@@ -144,10 +146,10 @@ struct MilestoneTexts {
 };
 
 // Adds a line with a link to the lesson about `milestone`, if there is one and the user may leave.
-void DrawLessonLink(const View& view, const sim::Milestone& milestone, float indent, float width) {
-    if (milestone.lesson_id.empty() || !view.shows_controls || view.ui.in_present_mode) return;
+void DrawLessonLink(const View& view, const sim::RunFact& milestone, float indent, float width) {
+    if (LessonAbout(milestone).empty() || !view.shows_controls || view.ui.in_present_mode) return;
     const auto& scenarios = view.app_state.scenarios;
-    const auto lesson = std::ranges::find(scenarios, milestone.lesson_id, &Scenario::id);
+    const auto lesson = std::ranges::find(scenarios, LessonAbout(milestone), &Scenario::id);
     if (lesson == scenarios.end() || lesson->id == view.app_state.script_path_or_id) return;
     const TextStyle style{view.theme.accent, view.theme.font_size.small, FontKind::kSemiBold};
     const std::string title = view.translator.Say(
@@ -165,13 +167,21 @@ void DrawLessonLink(const View& view, const sim::Milestone& milestone, float ind
     ImGui::Dummy({1, style.size + view.theme.spacing.tight});
 }
 
-void DrawMilestones(const View& view, std::span<const sim::Milestone> milestones,
-                    const Rect& body) {
+raft::LocalizedText TextOfEvent(std::span<const sim::RunFact> milestones, sim::EventId event) {
+    raft::LocalizedText text;
+    for (const sim::RunFact& fact : milestones) {
+        if (fact.event == event) text = sim::JoinSentences(text, DescribeFact(fact).WithRemark());
+    }
+    return text;
+}
+
+void DrawMilestones(const View& view, std::span<const sim::RunFact> milestones, const Rect& body) {
     const Theme& theme = view.theme;
     const sim::BranchMilestones& branch = MilestonesOf(view);
     auto& texts = view.SessionViewState<MilestoneTexts>();
-    if (texts.revision != branch.revision() || texts.translator != view.translator)
-        texts = {branch.revision(), view.translator, {}, texts.followed_state};
+    if (texts.source != &branch || texts.revision != branch.revision() ||
+        texts.translator != view.translator)
+        texts = {&branch, branch.revision(), view.translator, {}, texts.followed_state};
     const EventId current = branch.past().empty() ? 0 : branch.past().back().event;
     const float indent = theme.spacing.large + theme.spacing.medium;
     const float text_width = ImGui::GetContentRegionAvail().x - indent - theme.spacing.small;
@@ -181,9 +191,11 @@ void DrawMilestones(const View& view, std::span<const sim::Milestone> milestones
         std::exchange(texts.followed_state, state) != state || ImGui::IsWindowAppearing();
     ImguiCanvas canvas = WindowCanvas(view);
     EventRows rows(view, body, text_width, theme.font_size.body);
-    for (const sim::Milestone& milestone : milestones) {
+    for (const sim::RunFact& milestone : milestones) {
+        // The facts of one event share the line of the last.
+        if (&milestone != &milestones.back() && (&milestone)[1].event == milestone.event) continue;
         std::string& text = texts.by_event[milestone.event];
-        if (text.empty()) text = view.translator.Say(milestone.Text());
+        if (text.empty()) text = view.translator.Say(TextOfEvent(milestones, milestone.event));
         const bool is_current = milestone.event == current && view.figure_panel == nullptr;
         // A click on a line must not move it, and the line is then under the pointer.
         const bool scrolls = is_current && follows &&
@@ -210,7 +222,7 @@ void DrawMilestones(const View& view, std::span<const sim::Milestone> milestones
         const bool is_past = milestone.event <= current;
         const Vec2 dot = box->min + Vec2{theme.spacing.large,
                                          theme.spacing.tight + theme.font_size.body * 0.55F};
-        canvas.Disc(dot, 4 * theme.scale, EventInk(theme, milestone.tone, milestone.term));
+        canvas.Disc(dot, 4 * theme.scale, EventInk(theme, ToneOf(milestone), milestone.term));
         if (!is_past) canvas.Disc(dot, 2.5F * theme.scale, theme.panel_fill);
         DrawWrappedText(view, box->min + Vec2{indent, theme.spacing.tight}, text,
                         FontKind::kRegular, theme.font_size.body,
@@ -306,7 +318,7 @@ void DrawEvents(const View& view, const Rect& rect) {
     const Theme& theme = view.theme;
     std::vector<const EventLine*> all_lines;
     std::span<const EventLine* const> lines;
-    std::span<const sim::Milestone> milestones;
+    std::span<const sim::RunFact> milestones;
     std::string note;
     if (ListsEvents(view)) {
         RecentEvents& recent_events = view.app_state.recent_events;
@@ -330,7 +342,7 @@ void DrawEvents(const View& view, const Rect& rect) {
         milestones = milestones.subspan(past_count - std::min(past_count, RecentEvents::kLinesMax));
         milestones = LinesToList(
             view, milestones.first(std::min(milestones.size(), 2 * RecentEvents::kLinesMax)),
-            &sim::Milestone::at);
+            &sim::RunFact::at);
         if (branch.omits_start() || milestones.data() != branch.all().data())
             note = view.Say(_("Earlier milestones are not listed."));
     }

@@ -13,6 +13,9 @@ namespace render::views {
 
 // ---- The top bar and the playback bar ----
 
+// Shows the action's description and shortcut, or why it is disabled, while the last item is
+// hovered.
+void ActionTooltip(const View& view, Action action);
 // Draws the navigation, the title, the safety badge and the menus' buttons into the current window.
 // Every drawn page has it; its height is `TopBarHeight`.
 void DrawTopBar(const View& view, const Rect& rect);
@@ -25,7 +28,7 @@ void DrawSaveFailure(const View& view, Vec2 screen);
 // Return the top bar's title, which is empty in the plain sandbox, and the texts of its badges.
 [[nodiscard]] std::string RunTitle(const View& view);
 [[nodiscard]] std::vector<std::string> StatusTexts(const View& view);
-// Draws Back, Play, Step, the time, the speed, Undo, the timeline and Branches.
+// Draws Play, both sizes of Back and Step, the time, the speed, Undo, the timeline and Branches.
 void DrawTransportBar(const View& view, const Rect& rect);
 void DrawTopMenu(const View& view, Vec2 screen);  // The main menu or the Tools menu.
 void DrawSpeedMenu(const View& view, Vec2 screen);
@@ -69,26 +72,31 @@ void DrawHoverTooltip(const View& view, const Target& hovered_before);
 
 // ---- The caption and the toast ----
 
-// The focus line has a fixed height. On Pause, it has the event in focus and the fields of its
-// message. It is below the caption or, where other text takes the caption's place, below the ring.
+// The caption has a large sentence and a small *detail line*, in a panel of fixed height. Where a
+// page's text takes the caption's place, the detail line is below the ring.
 
-// Draws the caption, as large as fits `panel` without being cut off.
-void DrawCaption(const View& view, Rect panel, bool has_focus_line = false);
-void DrawRingWithFocusLine(const View& view, Rect area);
+// Draws the sentence, the detail line, the elapsed time and the link that hides them.
+void DrawStepCaption(const View& view, const Rect& panel);
+// Draws only the sentence, as large as fits `panel` without being cut off.
+void DrawCaption(const View& view, const Rect& panel);
+void DrawRingWithDetailLine(const View& view, Rect area);
 // For a figure: draws the name and the fields of the message in focus at the top of `area`.
 void DrawFocusedMessage(const View& view, const Rect& area);
-// Returns the script's own text or a recent notice, or else the situation. During Play, it also
-// tells the steps of the run, and changes no faster than it can be read. It is empty while a
-// question is open.
+// Returns the script's own text or a recent notice, or else the step's sentence, or else the
+// situation. The last two are withheld while a question is open.
 [[nodiscard]] std::string CaptionText(const View& view);
-// Returns the focus line's sentence for the event in focus; empty if it has none.
-[[nodiscard]] std::string FocusText(const View& view);
+// Returns the step's reason and other changes, or its sentence if the caption has another text.
+[[nodiscard]] std::string DetailText(const View& view);
+// Returns "+15 ms · 1 heartbeat"; empty if no step is told.
+[[nodiscard]] std::string ElapsedText(const View& view);
+// Returns the label of a control for `Action::kCaption`.
+[[nodiscard]] MsgId CaptionSwitchLabel(const UiState& ui);
 // Like `CaptionText`, but always up to date, because a video stops until its caption has been read.
 // `step`, unless it is empty, replaces the situation. It needs no ImGui context.
 [[nodiscard]] std::string VideoCaptionText(const View& view, const raft::LocalizedText& step = {});
 [[nodiscard]] bool CaptionIsError(const View& view);
 // Draws `UiState::toast_text` at the bottom of `area` until the next click or action. With
-// `at_top`, it goes to the top instead, away from the focus line.
+// `at_top`, it goes to the top instead, away from the detail line.
 void DrawToast(const View& view, const Rect& area, bool at_top = false);
 // Returns the text that `DrawToast` shows, or "".
 [[nodiscard]] std::string ToastText(const View& view);

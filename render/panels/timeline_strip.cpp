@@ -10,6 +10,7 @@
 
 #include "raft/json_trace/trace_replay.h"
 #include "raft/sim/events/describe.h"
+#include "raft/sim/events/fact_log.h"
 #include "raft/sim/script/client_commands.h"
 #include "render/panels/panels.h"
 #include "render/picture/cluster_display.h"
@@ -342,10 +343,9 @@ class TimelineStrip {
 
     // Later violations are usually consequences of the first.
     void DrawFirstViolation() {
-        using raft::sim::Milestone;
         const auto milestones = MilestonesOf(view_).all();
         const auto first =
-            std::ranges::find(milestones, Milestone::Kind::kViolation, &Milestone::kind);
+            std::ranges::find_if(milestones, &raft::sim::RunFact::Is<raft::sim::facts::Violated>);
         if (first == milestones.end() || first->at > run_end_) return;
         const Vec2 center{XAt(first->at), track_.min.y - 14 * theme_.scale};
         violation_sign_ = Rect{center, center}.Inset(-8 * theme_.scale);

@@ -43,11 +43,11 @@ bool IsOfferPressed(const Rect& button) {
 std::string ToastText(const View& view) {
     if (view.ui.captures_frame) return "";
     if (!view.ui.toast_text.empty()) return view.ui.toast_text;
-    // The caption shows the results of requests, unless it is hidden or narration takes its place.
+    // The caption shows the results of requests, unless it has no room or a page takes its place.
     // It never shows a file path. The export dialog shows its own result.
     const Notice& notice = view.app_state.notice;
-    const bool has_caption = !view.InLesson() && !view.app_state.narration.is_shown() &&
-                             view.ui.layout.caption.height() > 0;
+    const bool has_caption =
+        !view.InLesson() && !view.ShowsPageText() && view.ui.layout.caption.height() > 0;
     const bool shows_notice = notice.is_user_response && !notice.is_outdated &&
                               !view.ui.IsOpen(Dialog::kExport) &&
                               (!has_caption || notice.may_contain_path);

@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "raft/sim/cluster/print.h"
+#include "raft/sim/events/fact_log.h"
 #include "raft/sim/history/history_queries.h"
 #include "render/picture/annotations.h"
 #include "render/picture/cluster_display.h"
@@ -350,9 +351,9 @@ class Diagram {
             write("t" + number, style);
         if (!has_role && is_leader && bar.box.max.x > X(scene_.end_time))
             event_labels_.emplace_back(bar.box.center(), role);
-        const auto is_its_split_vote = [&](const sim::Milestone& milestone) {
-            return milestone.kind == sim::Milestone::Kind::kSplitVote &&
-                   milestone.term == bar.term && milestone.at <= scene_.end_time;
+        const auto is_its_split_vote = [&](const sim::RunFact& milestone) {
+            return milestone.Is<sim::facts::VoteSplit>() && milestone.term == bar.term &&
+                   milestone.at <= scene_.end_time;
         };
         if (bar.role == DisplayRole::kCandidate &&
             std::ranges::any_of(MilestonesOf(view_).past(), is_its_split_vote))

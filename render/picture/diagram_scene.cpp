@@ -6,6 +6,7 @@
 #include <optional>
 #include <utility>
 
+#include "raft/sim/events/fact_log.h"
 #include "raft/sim/history/history_queries.h"
 #include "render/picture/annotations.h"
 #include "render/picture/lanes.h"
@@ -162,7 +163,7 @@ class IntervalChooser {
                 if (span.start_time > start) Add(static_cast<Micros>(span.start_time));
             }
         }
-        for (const raft::sim::Milestone& milestone : MilestonesOf(view_).past()) {
+        for (const raft::sim::RunFact& milestone : MilestonesOf(view_).past()) {
             if (!milestone.is_action()) Add(milestone.at);
         }
         if (!view_.style.time_range) return;

@@ -669,8 +669,8 @@ std::vector<Slot> OutsidersOf(const View& view) {
 
 const raft::sim::Event* FocusedMessageEvent(const View& view) {
     const raft::sim::Event* const focus = view.app_state.focused_event;
-    // During Play, the picture shows only the present, and a message ends when it arrives.
-    if (view.app_state.playing) return nullptr;
+    // While it moves, the picture shows only the present, and a message ends when it arrives.
+    if (view.app_state.playing || view.app_state.is_animating_step) return nullptr;
     // A comparison draws other clusters than the one that the focus belongs to.
     if (&view.cluster != &view.app_state.history.cluster()) return nullptr;
     if (focus == nullptr || !view.style.shows_focused_message) return nullptr;

@@ -158,7 +158,7 @@ void DrawStagePanel(const View& view, Rect area) {
     if (!view.app_state.narration.slide.bullet_points.empty() && DrawSlideContent(view, area))
         return;
     if (ui.stage_view == ViewById("ring"))
-        return NarrationHeight(view) > 0 ? DrawRingWithFocusLine(view, area) : DrawRing(view, area);
+        return view.ShowsPageText() ? DrawRingWithDetailLine(view, area) : DrawRing(view, area);
     const Rect head{area.min,
                     {area.max.x, std::round(area.min.y + kDockHeaderHeight * theme.scale)}};
     DrawFunctionOf(ui.stage_view)(view, {{area.min.x, head.max.y}, area.max});
@@ -242,7 +242,7 @@ void LayOut(const View& view, Vec2 size) {
         .shows_side_panels = ui.side_panels_open,
         .has_tall_dock = ui.why_not_goal || ui.why_event_id,
         .has_long_logs = HasLongLogs(view) && UpperSideView(ui) == ViewById("logs"),
-        .shows_caption = ui.caption_open,
+        .shows_caption = ui.caption_open || !ui.is_screenshot,
         .shows_suggestion = ui.shows_suggestions && view.shows_controls &&
                             !view.cluster.is_read_only() &&
                             view.app_state.narration.kind == RunKind::kSandbox,
@@ -263,7 +263,7 @@ void DrawPanels(const View& view, const ScreenLayout& layout) {
     if (IsShown(layout.caption) && NarrationHeight(view) > 0) {
         DrawNarration(view, layout.caption);
     } else if (IsShown(layout.caption)) {
-        DrawCaption(view, layout.caption, /*has_focus_line=*/true);
+        DrawStepCaption(view, layout.caption);
     }
     if (IsShown(layout.tabbed_panel))
         (view.ui.why_not_goal ? DrawWhyNotCard : DrawDockPanel)(view, layout.tabbed_panel);
@@ -280,13 +280,15 @@ void DrawSlide(const View& view, Vec2 size) {
         !ui.slide->main_view_only && ui.side_panels_open && ui.dock_view != ui.stage_view;
     // The caption is at the top, because a video player's controls cover the bottom.
     const float title_height = title.empty() ? 0 : std::round(size.y * 0.11F);
+    const bool tells_steps = ui.slide->is_interactive && !view.ShowsPageText();
+    const bool has_caption = ui.caption_open || tells_steps;
     ScreenLayout layout =
-        LayOutPresentation(size, title_height + (ui.caption_open ? size.y * 0.15F : 0),
+        LayOutPresentation(size, title_height + (has_caption ? size.y * 0.15F : 0),
                            {.scale = theme.scale,
                             .shows_side_panels = shows_side_panel,
                             .has_long_logs = HasLongLogs(view) && ui.dock_view == ViewById("logs"),
                             .shows_caption = false});
-    if (ui.caption_open) layout.caption = {{0, title_height}, layout.top_bar.max};
+    if (has_caption) layout.caption = {{0, title_height}, layout.top_bar.max};
     layout.top_bar.max.y = title_height;
     ImguiCanvas canvas = WindowCanvas(view);
     if (!title.empty()) {
@@ -296,11 +298,12 @@ void DrawSlide(const View& view, Vec2 size) {
         style.size *= Clamp(available * 0.97F / canvas.MeasureText(title, style).x, 0.5F, 1.0F);
         DrawEllipsized(canvas, layout.top_bar.center(), title, style, available);
     }
-    if (IsShown(layout.caption)) DrawCaption(view, layout.caption);
+    if (has_caption) (tells_steps ? DrawStepCaption : DrawCaption)(view, layout.caption);
     if (shows_side_panel) DrawFunctionOf(ui.dock_view)(view, layout.logs);
     Rect stage = layout.main_view;
     DrawExampleStrip(view, stage);
-    if (ui.stage_view == ViewById("ring")) return DrawRingWithFocusLine(view, stage);
+    if (ui.stage_view == ViewById("ring"))
+        return tells_steps ? DrawRing(view, stage) : DrawRingWithDetailLine(view, stage);
     if (!view.cluster.options().node.bugs.List().empty()) {
         // The cluster view draws its own bug banner.
         const Rect head{stage.min, {stage.max.x, stage.min.y + kDockHeaderHeight * theme.scale}};
@@ -566,6 +569,8 @@ std::vector<Intent> DrawScreen(const UiContext& ui_context, const AppState& app_
     FollowWhyNot(context);
     if (IsCoursePage(ui.page) || (context.InLesson() && !context.OnSlide()))
         ui.in_present_mode = false;
+    // A page has no control that would show the caption again.
+    if (context.ShowsPageText() && !ui.is_screenshot) ui.caption_open = true;
     LayOut(context, size);
     context.style = PictureStyleOf(context);  // It depends on the panels that are shown.
     const ScreenLayout layout = ui.layout;

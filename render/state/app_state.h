@@ -10,6 +10,7 @@
 
 #include "raft/course/narration.h"
 #include "raft/sim/events/recent_events.h"
+#include "raft/sim/events/step_caption.h"
 #include "raft/sim/events/translator.h"
 #include "raft/sim/history/history.h"
 #include "raft/sim/history/playback.h"
@@ -21,6 +22,7 @@ class PageTrack;
 }  // namespace raft::course
 
 namespace raft::sim {
+class BranchMilestones;
 class WhatIfRun;
 struct Annotation;
 }  // namespace raft::sim
@@ -142,6 +144,8 @@ struct AppState {
     // happened.
     raft::sim::History& history;
     RecentEvents& recent_events;
+    // Those of `history`, if the session keeps them; otherwise null. Views use `MilestonesOf`.
+    raft::sim::BranchMilestones* milestones = nullptr;
     // Returns any past or future event of the current branch, or null. The pointer stays valid for
     // about twenty further lookups.
     std::function<const raft::sim::Event*(raft::sim::EventId)> find_event{};
@@ -214,8 +218,15 @@ struct AppState {
     bool auto_speed = false;
     raft::sim::Speed speed = raft::sim::kSpeedDefault;  // With `auto_speed`, the typical one.
     bool at_end = false;  // No further event will happen without a command.
-    // The event that matters at the current position, which the caption, the Rules panel and the
-    // highlighted message all describe. Null if nothing has happened for a while. See `FocusOf` in
+    // `kInput` only while the cursor is where a small step has left it.
+    raft::sim::StepSize step_size = raft::sim::StepSize::kRound;
+    // The caption of the latest step, or null if there is none to tell: at the start, on a lesson's
+    // page, in a figure, and while Play passes idle time or load. Valid for the whole frame.
+    const raft::sim::StepCaption* step = nullptr;
+    // The cluster is on its way to the next stop, so `step` describes an earlier state.
+    bool is_animating_step = false;
+    // The event that the Rules panel and the highlighted message describe, or null. It is the main
+    // event of `step` wherever the user steps; for pages and figures, see `FocusOf` in
     // raft/sim/history/moments.h. Valid for the whole frame.
     const raft::sim::Event* focused_event = nullptr;
     Notice notice{};

@@ -15,6 +15,7 @@
 #include "raft/sim/cluster/command.h"
 #include "raft/sim/cluster/given_state.h"
 #include "raft/sim/cluster/goal.h"
+#include "raft/sim/cluster/rounds.h"
 #include "raft/sim/cluster/time.h"
 #include "render/state/export_options.h"
 #include "render/state/handout.h"
@@ -67,31 +68,24 @@ struct RunCommandText {
 struct Play {};
 struct Pause {};
 
-// The Step and Back buttons: pause, and go to the next or previous event that matters (see
-// raft/sim/history/moments.h). `StepBack` exactly reverses `StepForward`.
+// The Step and Back buttons: pause, and go to the end of the next or previous round or input (see
+// raft/sim/history/stepping.h). `StepBack` exactly reverses `StepForward`.
 struct StepForward {
-    bool key_events_only = false;  // Stop only at key events.
+    raft::sim::StepSize size = raft::sim::StepSize::kRound;
 
     bool operator==(const StepForward&) const = default;
 };
 struct StepBack {
-    bool key_events_only = false;
+    raft::sim::StepSize size = raft::sim::StepSize::kRound;
 
     bool operator==(const StepBack&) const = default;
 };
 
-// Advances the simulation by `count` events.
-struct StepEvents {
-    int count = 1;
-
-    bool operator==(const StepEvents&) const = default;
-};
-
 using raft::sim::StepUnit;
 
-// Runs to the next event of this kind. `unit` is neither `kEvent` nor `kStage`.
+// Runs to the next bookmark or violation. REQUIRES: `unit` is `kBookmark` or `kViolation`.
 struct StepToNext {
-    StepUnit unit = StepUnit::kMessage;
+    StepUnit unit = StepUnit::kBookmark;
 
     bool operator==(const StepToNext&) const = default;
 };
@@ -221,11 +215,10 @@ struct Quit {};
 
 // `Command` is a parsed command; `RunCommandText` is one that the user typed.
 using SessionIntent =
-    std::variant<raft::sim::Command, RunCommandText, Play, Pause, StepForward, StepBack, StepEvents,
-                 StepToNext, GoToTime, GoToEvent, ResolveDamagedFile, SetAutoSpeed, SetSpeed,
-                 OpenScenario, Restart, NewSandbox, ResizeCluster, Return, ReopenWork,
-                 OpenSavedVersion, CancelJob, NarratorRequest, GoToSlide, GiveAnswer, WatchRun,
-                 ScrubPage, Quit>;
+    std::variant<raft::sim::Command, RunCommandText, Play, Pause, StepForward, StepBack, StepToNext,
+                 GoToTime, GoToEvent, ResolveDamagedFile, SetAutoSpeed, SetSpeed, OpenScenario,
+                 Restart, NewSandbox, ResizeCluster, Return, ReopenWork, OpenSavedVersion,
+                 CancelJob, NarratorRequest, GoToSlide, GiveAnswer, WatchRun, ScrubPage, Quit>;
 
 // ---- Intents for the analyses (app/session/runs/analyses.cpp) ----
 

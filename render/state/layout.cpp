@@ -70,7 +70,7 @@ ScreenLayout PlacePanels(Vec2 size, const LayoutOptions& options, bool wide_acti
     ScreenLayout out;
     Rect remaining_area{{0, 0}, size};
     out.top_bar = CutTop(remaining_area, TopBarHeight(size, scale));
-    const float playback_bar_height = (is_phone ? 96.0F : is_low_window ? 54.0F : 72.0F) * scale;
+    const float playback_bar_height = (is_phone ? 96.0F : is_low_window ? 54.0F : 58.0F) * scale;
     out.playback_bar = CutBottom(remaining_area, playback_bar_height);
     if (wide_actions)
         out.action_bar = CutTop(remaining_area, options.action_bar_height(remaining_area.width()));
@@ -85,7 +85,8 @@ ScreenLayout PlacePanels(Vec2 size, const LayoutOptions& options, bool wide_acti
     }
     if (options.action_bar_height && !wide_actions)
         out.action_bar = CutTop(remaining_area, options.action_bar_height(remaining_area.width()));
-    const float usual_caption_height = (is_phone ? 80.0F : is_low_window ? 52.0F : 70.0F) * scale;
+    const float usual_caption_height =
+        (is_low_window ? (is_phone ? 80.0F : 60.0F) : (is_phone ? 104.0F : 88.0F)) * scale;
     const float caption_height = options.narration_height > 0 ? options.narration_height
                                  : options.shows_caption      ? usual_caption_height
                                                               : 0;
@@ -150,7 +151,7 @@ ScreenLayout LayOutPresentation(Vec2 size, float heading_height, const LayoutOpt
     Rect remaining_area{{0, 0}, size};
     out.top_bar = CutTop(remaining_area, heading_height);
     out.caption = CutBottom(remaining_area, options.narration_height > 0 ? options.narration_height
-                                            : options.shows_caption      ? size.y * 0.15F
+                                            : options.shows_caption      ? size.y * 0.17F
                                                                          : 0);
     if (options.shows_side_panels) {
         const float logs_fraction =

@@ -60,7 +60,7 @@ struct ScreenLayout {
     Rect action_bar{};
     Rect main_view{};   // The main view, normally the cluster.
     Rect suggestion{};  // The row below it that suggests what to try next.
-    Rect caption{};     // The caption with its focus line, or else the narration.
+    Rect caption{};     // The caption with its detail line, or else the narration.
     Rect logs{};
     Rect tabbed_panel{};
     Rect playback_bar{};

@@ -54,6 +54,9 @@ PictureStyle SandboxStyle(const View& view, bool is_phone) {
                              view.cluster.Knows(Knowledge::kInternals);
     style.shows_areas = !HasGroup(view.app_state.annotations);
     style.shows_focused_server = style.shows_all_checks = !view.HidesDetails();
+    // A round has many messages, and its caption is about all of them.
+    style.shows_focused_message = view.app_state.step == nullptr || view.ShowsPageText() ||
+                                  view.app_state.step_size == raft::sim::StepSize::kInput;
     // The logs and the Membership view count the same acknowledgements.
     style.shows_acknowledgements = !Shows(ui, ViewById("logs")) && !Shows(ui, ViewById("members"));
     style.keeps_clients_of_earlier_pages =

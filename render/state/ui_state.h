@@ -286,6 +286,8 @@ struct UiState {
     // Set by `raftarium render`; `slide` also by a link to a bare view.
     std::optional<Slide> slide{};  // If set, replaces the normal layout.
     bool side_panels_open = true;  // Show the logs and the tabbed panel.
+    // The user can also clear this, to ask a class. Only an export then gives up the caption's
+    // room.
     bool caption_open = true;
 
     KeyboardFocus keyboard_focus{};

@@ -5,6 +5,7 @@
 
 #include "imgui_internal.h"
 #include "raft/course/requested_action.h"
+#include "raft/sim/events/fact_log.h"
 #include "render/state/html_state.h"
 
 namespace render::views {
@@ -61,7 +62,9 @@ void View::Do(const raft::sim::Command& command) const {
 }
 
 const raft::sim::BranchMilestones& MilestonesOf(const View& view) {
-    auto& milestones = view.SessionViewState<raft::sim::BranchMilestones>();
+    auto& milestones = view.app_state.milestones != nullptr
+                           ? *view.app_state.milestones
+                           : view.SessionViewState<raft::sim::BranchMilestones>();
     milestones.Update(view.app_state.history, view.app_state.recent_events);
     return milestones;
 }

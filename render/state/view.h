@@ -12,13 +12,16 @@
 
 #include "raft/base/i18n.h"
 #include "raft/sim/cluster/cluster.h"
-#include "raft/sim/events/milestones.h"
 #include "render/state/app_state.h"
 #include "render/state/figure_panel.h"
 #include "render/state/intent.h"
 #include "render/state/picture_style.h"
 #include "render/state/ui_state.h"
 #include "render/widgets/widgets.h"
+
+namespace raft::sim {
+class BranchMilestones;
+}
 
 namespace render::views {
 
@@ -61,10 +64,15 @@ struct View : UiContext {
         return app_state.narration.state == Narration::State::kTask ||
                app_state.narration.in_side_run;
     }
-    // Returns whether the run is playing for someone who could pause it. Only milestones are then
-    // put into words, and the event in focus is not marked.
+    // Returns whether the run is playing for someone who could pause it. The event in focus is then
+    // not marked.
     [[nodiscard]] bool HidesDetails() const {
         return app_state.playing && (!ui.slide || ui.slide->is_interactive);
+    }
+    // Returns whether the text of a page takes the place of the step's caption.
+    [[nodiscard]] bool ShowsPageText() const {
+        const Narration& narration = app_state.narration;
+        return narration.in_side_run ? InLesson() && !OnSlide() : narration.is_shown();
     }
     // Returns whether a lesson or a slide accepts an action on the cluster now.
     [[nodiscard]] bool AcceptsActions() const {

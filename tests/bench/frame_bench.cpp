@@ -1,7 +1,7 @@
 // Benchmarks the CPU cost of one frame: advancing time, presenting and building draw lists.
 //
 // No GPU is used. The budget is 2 ms with 5 servers, and 5 ms with 51 servers and 1000 messages in
-// flight.
+// flight. A frame that follows a seek or a step is measured too, early and late in a run.
 #include <benchmark/benchmark.h>
 
 #include <array>
@@ -80,6 +80,52 @@ void FrameWithAllPanelsOf51(benchmark::State& state) {
     WithAllPanels(state, kCrowd);
 }
 
+// A frame of a run that has lasted for `state.range(0)` seconds, after the intent that `intent_of`
+// returns for the frame's number and that duration.
+template <class IntentOf>
+void FramesAfter(benchmark::State& state, IntentOf intent_of) {
+    app::session::Workspace workspace(app::session::LoadScriptText("bench.raft", kFive).value());
+    const raft::Micros duration = state.range(0) * raft::sim::kSecond;
+    workspace.run().document().SkipTo(duration);
+    const NullBackend screen(1920, 1080);
+    render::views::UiState ui;
+    const auto draw_frame = [&] {
+        ImGui::NewFrame();
+        app::session::RunFrame(workspace, ui, {}, {}, 16'667);
+        ImGui::Render();
+        NullBackend::AcknowledgeTextures();
+    };
+    draw_frame();
+    int frame = 0;
+    for (auto _ : state) {
+        workspace.Apply(intent_of(frame++, duration));
+        draw_frame();
+    }
+}
+
+void FrameOfPlay(benchmark::State& state) {
+    FramesAfter(state, [](int, raft::Micros) { return render::views::Play{}; });
+}
+
+void FrameAfterSeek(benchmark::State& state) {
+    FramesAfter(state, [](int frame, raft::Micros duration) {
+        return render::views::GoToTime{duration / 100 * (frame * 37 % 100)};
+    });
+}
+
+void FrameAfterStep(benchmark::State& state) {
+    FramesAfter(state, [](int, raft::Micros) { return render::views::StepForward{}; });
+}
+
+void FrameAfterBack(benchmark::State& state) {
+    FramesAfter(state, [](int, raft::Micros) { return render::views::StepBack{}; });
+}
+
+// The number of frames is fixed, so that Back does not reach the start.
+void EarlyAndLate(benchmark::internal::Benchmark* frames) {
+    frames->ArgName("seconds")->Arg(5)->Arg(600)->Iterations(200)->Unit(benchmark::kMicrosecond);
+}
+
 }  // namespace
 
 BENCHMARK(FrameWith5Servers)->Unit(benchmark::kMicrosecond);
@@ -90,3 +136,7 @@ BENCHMARK(FrameWithAllPanelsOf5)
 BENCHMARK(FrameWithAllPanelsOf51)
     ->DenseRange(0, 2 * std::size(render::views::kViewSpecs) - 1)
     ->Unit(benchmark::kMicrosecond);
+BENCHMARK(FrameOfPlay)->Apply(EarlyAndLate);
+BENCHMARK(FrameAfterSeek)->Apply(EarlyAndLate);
+BENCHMARK(FrameAfterStep)->Apply(EarlyAndLate);
+BENCHMARK(FrameAfterBack)->Apply(EarlyAndLate);

@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <cstring>
 
+#include "raft/sim/events/fact_log.h"
 #include "raft/sim/history/moments.h"
 #include "raft/sim/script/script.h"
 #include "render/actions/actions.h"
@@ -36,6 +37,15 @@ void HeadlessScreen::Play(std::string_view script) {
     }
     app_state.focused_event =
         recent_events.Find(raft::sim::FocusOf(app_state.find_event, history.cluster(), true));
+}
+
+void HeadlessScreen::TellStep(raft::sim::StepSize size) {
+    raft::sim::BranchMilestones milestones;
+    milestones.Update(history, recent_events);
+    step = DescribeStep(history.cluster(), size, app_state.find_event, milestones.past());
+    app_state.step = &step;
+    app_state.step_size = size;
+    app_state.focused_event = recent_events.Find(step.event);
 }
 
 std::vector<Intent> HeadlessScreen::Frame() {

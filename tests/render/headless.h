@@ -8,6 +8,7 @@
 #include "app/session/runs/analyses.h"
 #include "app/session/runs/comparison.h"
 #include "imgui.h"
+#include "raft/sim/events/step_caption.h"
 #include "render/picture/ring_layout.h"
 #include "render/state/intent.h"
 #include "render/state/layout.h"
@@ -32,6 +33,7 @@ class HeadlessScreen {
     AppState app_state{.history = history,
                        .recent_events = recent_events,
                        .find_event = [this](auto id) { return recent_events.Find(id); }};
+    raft::sim::StepCaption step{};
     UiState ui{};
     UiFonts fonts{};  // Empty for ImGui's default font, which is faster to load.
     app::session::Analyses analyses{};
@@ -40,6 +42,8 @@ class HeadlessScreen {
     // Runs the commands in `script`, one per line, and adds their events to `recent_events`. Sets
     // the focus.
     void Play(std::string_view script);
+    // Sets `step` and the focus as if the user had just taken a step of this size.
+    void TellStep(raft::sim::StepSize size = raft::sim::StepSize::kRound);
 
     // Draws one frame and returns the intents that it produced, except those for `analyses` and
     // `comparison`.

@@ -25,22 +25,28 @@ std::string CaptionAfter(HeadlessScreen& screen, const char* script) {
     return text;
 }
 
-// Runs `script` and returns the sentence for the event in focus.
-std::string FocusAfter(HeadlessScreen& screen, const char* script) {
+// The same with the latest round as the step.
+std::string StepAfter(HeadlessScreen& screen, const char* script) {
     screen.Play(script);
+    screen.TellStep();
+    return CaptionAfter(screen, "");
+}
+
+std::string DetailsOf(HeadlessScreen& screen) {
     std::string text;
-    screen.Draw([&](const View& view) { text = FocusText(view); });
+    screen.Draw([&](const View& view) { text = DetailText(view); });
     return text;
 }
 
 }  // namespace
 
-TEST_CASE("caption: shows the event in focus, without requesting more frames") {
+TEST_CASE("caption: shows the step, without requesting more frames") {
     HeadlessScreen screen;
     screen.Play("timeout S1\nrun until leader\n");
+    screen.TellStep();
     screen.ui.side_panels_open = false;
     Frames(screen, 3);
-    CHECK(screen.ShowsText(raft::sim::Translator().Describe(*screen.app_state.focused_event).text));
+    CHECK(screen.ShowsText(screen.step.sentence.english()));
     CHECK_FALSE(screen.ui.needs_another_frame);
 }
 
@@ -58,27 +64,27 @@ TEST_CASE("caption: states the situation") {
 
 TEST_CASE("caption: describes commands in sentences") {
     HeadlessScreen screen;
-    CHECK(FocusAfter(screen, "run 1ms\npartition {S1 S2} {S3 S4 S5}") ==
+    CHECK(StepAfter(screen, "run 1ms\npartition {S1 S2} {S3 S4 S5}") ==
           "The network was partitioned: S1 and S2 on one side, S3, S4 and S5 on the other.");
-    CHECK(FocusAfter(screen, "heal") == "The network was healed.");
-    CHECK(FocusAfter(screen, "isolate S2") == "S2 was cut off from all other servers.");
+    CHECK(StepAfter(screen, "heal") == "The network was healed.");
+    CHECK(StepAfter(screen, "isolate S2") == "S2 was cut off from all other servers.");
     CHECK(
-        FocusAfter(screen, "break forget-vote").starts_with("A rule of Raft was changed: Servers"));
+        StepAfter(screen, "break forget-vote").starts_with("A rule of Raft was changed: Servers"));
 }
 
-TEST_CASE("caption: states the situation, and on Pause also the event and its message's fields") {
+TEST_CASE("caption: tells a small step and its reason, and on Pause also its message's fields") {
     for (const Vec2 size : {Vec2{1280, 720}, Vec2{390, 844}}) {
         HeadlessScreen screen(size);
         screen.Play("timeout S1\nrun until delivered RequestVote S1 S2\n");
         Frames(screen, 2);
         const ScreenLayout paused = screen.Layout();
-        const std::string event =
-            raft::sim::Translator().Describe(*screen.app_state.focused_event).text;
+        screen.TellStep(raft::sim::StepSize::kInput);
+        REQUIRE_FALSE(screen.step.details.empty());
         for (const bool is_playing : {false, true}) {
             screen.app_state.playing = is_playing;
             Frames(screen, 2);
-            CHECK(screen.ShowsText("There is no leader. S1 is a candidate in term 1."));
-            CHECK(screen.ShowsText(event) == !is_playing);
+            CHECK(screen.ShowsText(screen.step.sentence.english()));
+            CHECK(screen.ShowsText(screen.step.details.english()));
             CHECK(screen.ShowsText("lastLogTerm=0") == !is_playing);
             CHECK(screen.Layout().caption == paused.caption);
         }
@@ -99,51 +105,48 @@ TEST_CASE("caption: no tab moves it or the cluster") {
     }
 }
 
-TEST_CASE("caption: during Play it stays until it has been read, unless the user acts or pauses") {
-    const std::string candidate = "There is no leader. S1 is a candidate in term 1.";
-    const std::string leader = "S1 is the leader of term 1.";
-    for (const std::string ending : {"wait", "pause", "act"}) {
-        CAPTURE(ending);
-        HeadlessScreen screen;
-        screen.app_state.playing = true;
-        CHECK(CaptionAfter(screen, "timeout S1") == candidate);
-        CHECK(CaptionAfter(screen, "run until leader") == candidate);
-        screen.app_state.playing = ending != "pause";
-        if (ending == "wait") ImGui::GetCurrentContext()->Time += 3;
-        CHECK(CaptionAfter(screen, ending == "act" ? "put x 1" : "run 1ms")
-                  .starts_with(ending == "wait" ? "S1 was elected leader of term 1 by" : leader));
-    }
+TEST_CASE("caption: an idle round has the situation, and counts its heartbeat") {
+    HeadlessScreen screen;
+    CHECK(StepAfter(screen, "timeout S1\nrun 400ms") == "S1 is the leader of term 1.");
+    screen.Draw([](const View& view) { CHECK(ElapsedText(view).ends_with("1 heartbeat")); });
 }
 
-TEST_CASE("caption: during Play it tells the most important step, and returns to the situation") {
+TEST_CASE("caption: says why a request waits") {
     HeadlessScreen screen;
-    screen.app_state.playing = true;
-    const auto wait = [] { ImGui::GetCurrentContext()->Time += 10; };
-    CaptionAfter(screen,
-                 "timeout S1\nrun 100ms\nisolate S1\nput x 1 to S1\nrun 20ms\ntimeout S2\n"
-                 "run 50ms\nput x 2 to S2 as C2\nrun 50ms\nheal");
-    wait();
-    const std::string overwrite = "S2 overwrote x=1 in S1's log. No server had committed x=1.";
-    CHECK(CaptionAfter(screen, "run 200ms") == overwrite);
-    CHECK(CaptionAfter(screen, "run 1ms") == overwrite);
-    wait();
-    CHECK(CaptionAfter(screen, "run 1ms") == "S2 is the leader of term 2.");
-    // Generated load is routine, and a step that lies ahead is not given away.
-    for (const char* const script : {"load 100/s", "run 300ms", "goto 230ms", "run 0ms"}) {
-        wait();
-        CHECK(CaptionAfter(screen, script).find("committed") == std::string::npos);
+    StepAfter(screen, "put x 1");
+    CHECK(DetailsOf(screen).ends_with("as soon as one is elected."));
+}
+
+TEST_CASE("both sizes of step have buttons, also on a phone and in present mode") {
+    using enum raft::sim::StepSize;
+    for (const Vec2 size : {Vec2{1280, 720}, Vec2{360, 740}}) {
+        HeadlessScreen screen(size);
+        for (const bool is_presented : {false, true}) {
+            screen.ui.in_present_mode = is_presented;
+            Frames(screen, 2);
+            const Rect bar = is_presented ? screen.Layout().top_bar : screen.Layout().playback_bar;
+            for (const auto& [id, intent] :
+                 {std::pair<const char*, Intent>{"###step", StepForward{kRound}},
+                  {"###small-step", StepForward{kInput}},
+                  {"###back", StepBack{kRound}},
+                  {"###small-back", StepBack{kInput}}}) {
+                const bool is_posted = ClickItem(screen, bar, {id}) == std::vector{intent};
+                CHECK(is_posted);
+            }
+        }
     }
 }
 
 TEST_CASE("caption: yields to a script's text, and says nothing while a question is open") {
     HeadlessScreen screen;
     screen.app_state.notice = {raft::LocalizedText("Look at S1.")};
-    CHECK(CaptionAfter(screen, "timeout S1\nrun until leader") == "Look at S1.");
+    CHECK(StepAfter(screen, "timeout S1\nrun until leader") == "Look at S1.");
+    CHECK(DetailsOf(screen) == screen.step.sentence.english());
     screen.app_state.notice = {};
-    CHECK_FALSE(FocusAfter(screen, "run 0ms").empty());
+    CHECK_FALSE(DetailsOf(screen).empty());
     screen.app_state.narration.is_open_question = true;
     CHECK(CaptionAfter(screen, "run 0ms").empty());
-    CHECK(FocusAfter(screen, "run 0ms").empty());
+    CHECK(DetailsOf(screen).empty());
 }
 
 TEST_CASE("caption: a long error is shown in full on a phone, and also without the caption") {
@@ -182,8 +185,7 @@ TEST_CASE("a bare view scales like present mode, its keys work, and Escape leave
     screen.ui.slide = Slide{.is_interactive = true};
     Frames(screen, 2);
     CHECK(ThemeFor(screen.ui, {1920, 1080}).scale == doctest::Approx(2));
-    CHECK(screen.Press(ImGuiKey_RightArrow) ==
-          std::vector<Intent>{StepForward{.key_events_only = true}});
+    CHECK(screen.Press(ImGuiKey_RightArrow) == std::vector<Intent>{StepForward{}});
     screen.Press(ImGuiKey_3);
     CHECK(screen.Press(ImGuiKey_C).size() == 1);
     screen.Press(ImGuiKey_Escape);
@@ -196,8 +198,8 @@ TEST_CASE("present mode: a clicker steps, the action keys work, and Escape leave
     screen.Frame();
     const auto forward = screen.Press(ImGuiKey_RightArrow);
     const auto back = screen.Press(ImGuiKey_LeftArrow);
-    CHECK(forward == std::vector<Intent>{StepForward{.key_events_only = false}});
-    CHECK(back == std::vector<Intent>{StepBack{.key_events_only = false}});
+    CHECK(forward == std::vector<Intent>{StepForward{}});
+    CHECK(back == std::vector<Intent>{StepBack{}});
     ClickItem(screen, screen.Layout().top_bar, {"###present"});
     Frames(screen, 2);
     REQUIRE(screen.ui.in_present_mode);
@@ -210,10 +212,13 @@ TEST_CASE("present mode: a clicker steps, the action keys work, and Escape leave
     CHECK_FALSE(screen.ui.needs_another_frame);
 
     for (const ImGuiKey key : {ImGuiKey_PageDown, ImGuiKey_DownArrow, ImGuiKey_RightArrow})
-        CHECK(screen.Press(key) == std::vector<Intent>{StepForward{.key_events_only = true}});
+        CHECK(screen.Press(key) == std::vector<Intent>{StepForward{}});
     for (const ImGuiKey key : {ImGuiKey_PageUp, ImGuiKey_UpArrow, ImGuiKey_LeftArrow})
-        CHECK(screen.Press(key) == std::vector<Intent>{StepBack{.key_events_only = true}});
-    CHECK(screen.Press(ImGuiKey_RightArrow, true) == forward);
+        CHECK(screen.Press(key) == std::vector<Intent>{StepBack{}});
+    CHECK(screen.Press(ImGuiKey_RightArrow, true) ==
+          std::vector<Intent>{StepForward{raft::sim::StepSize::kInput}});
+    CHECK(screen.Press(ImGuiKey_LeftArrow, true) ==
+          std::vector<Intent>{StepBack{raft::sim::StepSize::kInput}});
     screen.Press(ImGuiKey_3);
     CHECK(screen.Press(ImGuiKey_C).size() == 1);
     screen.Press(ImGuiKey_Escape);
@@ -234,8 +239,7 @@ TEST_CASE("speed control: Escape closes the menu and keeps the selection") {
 
 TEST_CASE("caption: a command that opens a session is described by its request") {
     HeadlessScreen screen;
-    screen.Play("cluster 3\ntimeout S1\nrun 100ms\nput x 3\n");
-    screen.Draw([](const View& view) { CHECK(FocusText(view).starts_with("C1 sent")); });
+    CHECK(StepAfter(screen, "cluster 3\ntimeout S1\nrun 100ms\nput x 3\n").starts_with("C1 "));
 }
 
 }  // namespace render::views::presenter_test

@@ -105,7 +105,9 @@ class DrawListReader {
                 out_.occluders.push_back({quad.box, window_, out_.quads});
             return;
         }
-        const float height = quad.box.height();
+        // The height of a flat glyph says nothing about the size of its font.
+        const bool is_flat = glyph->second->Codepoint == '-' || glyph->second->Codepoint == '_';
+        const float height = is_flat ? 1.5F * quad.box.width() : quad.box.height();
         const bool goes_on =
             !word_.text.empty() &&
             std::abs(quad.box.center().y - word_.box.center().y) < height + 6 &&

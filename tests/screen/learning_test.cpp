@@ -163,9 +163,12 @@ TEST_CASE("learning: a task describes its own events, and not those that set it 
     student.ReadUpTo("Change one more clock");
     student.Wait(30);
     CHECK_FALSE(Student::Sees("was scheduled"));
-    student.driver.Press(ImGuiKey_RightArrow);
-    student.Wait(10);
-    CHECK(Student::Sees("S2's election timeout elapsed"));
+    // Rounds of lost heartbeats come first.
+    for (int i = 0; i < 8 && !Student::Sees("S2 timed out"); ++i) {
+        student.driver.Press(ImGuiKey_RightArrow);
+        student.Wait(10);
+    }
+    CHECK(Student::Sees("S2 timed out"));
 }
 
 TEST_CASE("learning: a task can be skipped at once") {

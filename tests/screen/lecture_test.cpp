@@ -361,7 +361,8 @@ TEST_CASE("lecture: logs that outgrow the slide in a side run are still shown") 
     talk.workspace.FinishWork();
     talk.Wait();
     REQUIRE(exports::PresentedPicture(talk.workspace.saved_run(), talk.ui) == nullptr);
-    CHECK(Shows("61"));
+    REQUIRE(talk.workspace.run().cluster().servers()[0].node().log().last_index() == 60);
+    CHECK(Shows("5960"));  // The last two indexes.
 }
 
 TEST_CASE("lecture: random keys and clicks in windows of any size leave it presentable") {

@@ -100,7 +100,9 @@ TEST_CASE("sandbox: during Play, no sentence is replaced, and a click on a miles
         const std::string text = text_in({dock.min + render::Vec2{0, 40}, dock.max});
         CHECK(text.starts_with(earlier_text));
         earlier_text = text;
-        const std::string all = text_in({{}, {1280, 720}});
+        // The caption may give a field as the reason for a step, but lists none.
+        CHECK(text_in(ui.layout.caption).find("term=") == std::string::npos);
+        const std::string all = text_in({{}, {1280, ui.layout.caption.min.y}}) + text;
         for (const char* const field : {"prevLog", "matchIndex", "lastLog", "leaderCommit"})
             CHECK(all.find(field) == std::string::npos);
     }

@@ -400,6 +400,7 @@ views::AppState AppStateOf(Run& run, const views::UiState& ui, const Platform& p
     return {
         .history = is_rewound ? scrubber.history() : run.history(),
         .recent_events = is_rewound ? scrubber.recent_events() : document.recent_events(),
+        .milestones = is_rewound ? nullptr : &document.feed().milestones(),
         .find_event = [&](raft::sim::EventId id) { return document.Find(id); },
         .choose_file = platform.choose_file,
         .open_documentation = platform.open_documentation,
@@ -431,13 +432,38 @@ views::AppState AppStateOf(Run& run, const views::UiState& ui, const Platform& p
         .auto_speed = document.auto_speed(),
         .speed = paced ? TypicalAutoSpeed(run.cluster()) : run.speed(),
         .at_end = document.at_end(),
-        .focused_event = is_rewound ? nullptr : document.FocusedEvent(!run.playing()),
         .notice = document.notice(),
         .narration = NarrationOf(run, package),
         .scrubber = scrubber.StateAt(run.history().position()),
         .scenarios = Scenarios(),
         .topics = Course(),
     };
+}
+
+// Marks the latest moment, as a page, a figure and a video do.
+void AddMoment(Run& run, views::AppState& app_state) {
+    if (app_state.scrubber.is_rewound) return;
+    app_state.focused_event = run.document().FocusedEvent(!run.playing());
+}
+
+// Adds the step to tell and the event in focus.
+void AddStep(Run& run, const views::UiState& ui, views::AppState& app_state) {
+    const Activity activity = run.lesson().activity();
+    const bool is_narrated = run.lesson().narrator().active();
+    if ((ui.slide && !ui.slide->is_interactive) || activity == Activity::kOnPage ||
+        activity == Activity::kInScene || app_state.scrubber.is_rewound ||
+        (is_narrated && run.playing()))
+        return AddMoment(run, app_state);
+    Document& document = run.document();
+    const Document::ToldStep step = document.StepToTell();
+    app_state.step_size = step.size;
+    app_state.step = step.caption;
+    app_state.is_animating_step = step.is_past;
+    // A page keeps its mark until the user steps. At a fixed speed, the caption lags behind.
+    const bool follows_step = is_narrated ? document.has_stepped_here() || document.is_stepping()
+                                          : !run.playing() || document.is_paced();
+    if (!follows_step) return AddMoment(run, app_state);
+    app_state.focused_event = document.EventOfStep();
 }
 
 // What the views take from the figure commands of the script that was shown last.
@@ -487,6 +513,7 @@ void CheckTitleSlide(Workspace& workspace, views::UiState& ui) {
 views::AppState AppStateOf(Workspace& workspace, views::UiState& ui, views::UiState& slides_ui,
                            const Platform& platform) {
     views::AppState state = AppStateOf(workspace.run(), ui, platform);
+    AddStep(workspace.run(), ui, state);
     AddFigureCommands(workspace.run(), ui, state);
     state.save_error = workspace.save_error();
     state.undo_text = workspace.undo_text();
@@ -548,7 +575,6 @@ std::optional<views::AppState> AdvanceDemo(views::UiState& ui, const Platform& p
     // An answered client leaves before the next election, whose votes need its room on a phone.
     state.narration.previous_page_time = state.history.now() - 100 * raft::kMillisecond;
     // The sentences and cards for events use terms that a newcomer has not met yet.
-    state.focused_event = nullptr;
     state.notice = {demo->Caption()};
     return state;
 }
@@ -635,6 +661,7 @@ struct Dispatcher {
         views::ApplyToUiState(ui, intent);
     }
     void operator()(const views::AppIntent& intent) const {
+        workspace.run().lesson().FinishStep();
         std::visit([this](const auto& alternative) { Handle(alternative); }, intent);
     }
 
@@ -1008,6 +1035,8 @@ void RunFrame(Workspace& workspace, views::UiState& ui, const render::UiFonts& f
                                      HasLessonLayout(visible.script().kind));
     // The dialog offers, and exports, the whole branch.
     if (ui.IsOpen(views::Dialog::kExport)) visible.lesson().DiscardUndoneFuture();
+    visible.document().SetAnimatesSteps(platform.animates_steps && !ui.reduced_motion);
+    if (is_covered) visible.lesson().FinishStep();
     workspace.Advance(is_covered || opens_table ? 0 : elapsed);
     if (platform.package_player != nullptr) platform.package_player->Update(workspace.saved_run());
     FollowWorkspace(workspace, ui);
@@ -1060,6 +1089,7 @@ void DrawForAudience(Workspace& workspace, views::UiState& ui, views::UiState& l
 std::string CaptionOf(Run& run, views::UiState& ui, const raft::LocalizedText& step) {
     const Platform empty_platform;
     views::AppState app_state = AppStateOf(run, ui, empty_platform);
+    AddStep(run, ui, app_state);
     AddFigureCommands(run, ui, app_state);
     const render::Theme theme = render::MakeTheme(ui.theme);
     const render::UiFonts fonts;
@@ -1079,7 +1109,7 @@ void RunFigureView(Run& run, views::UiState& ui, const render::UiContext& ui_con
     render::ApplyStyle(ui_context.theme);
     const Platform empty_platform;
     views::AppState app_state = AppStateOf(run, ui, empty_platform);
-    if (panel.hides_focus) app_state.focused_event = nullptr;
+    if (!panel.hides_focus) AddMoment(run, app_state);
     views::DrawViewForFigure(ui_context, app_state, ui, panel, draw, area);
 }
 

@@ -153,7 +153,9 @@ MainLoop::MainLoop(BeginFrame begin_frame, Gui& gui, Workspace& workspace, views
       settings_(settings),
       platform_(std::move(platform)),
       input_sequencer_([this](float seconds) { Frame(0, seconds); }),
-      settle_frames_left_(kSettleFrames) {}
+      settle_frames_left_(kSettleFrames) {
+    platform_.animates_steps = true;
+}
 
 void MainLoop::Wake() {
     settle_frames_left_ = kSettleFrames;
@@ -168,8 +170,8 @@ bool MainLoop::is_animating() const {
     // Time is paused while a full-screen page is open.
     const bool is_playing =
         workspace_.run().playing() && ui_.page == views::Page::kSession && !ui_.is_screen_blank;
-    return settle_frames_left_ > 0 || is_playing || ui_.needs_another_frame ||
-           zoom_.is_animating() || ui_.clip_progress;
+    return settle_frames_left_ > 0 || is_playing || workspace_.run().document().is_stepping() ||
+           ui_.needs_another_frame || zoom_.is_animating() || ui_.clip_progress;
 }
 
 std::optional<double> MainLoop::seconds_until_frame() const {

@@ -52,6 +52,7 @@ Document Document::CopyForSideRun() const {
     copy.id_ = NextDocumentId();
     copy.change_count_ = 0;
     copy.playback_.Pause();
+    copy.ForgetSteps();
     copy.undo_stack_.Clear();
     copy.modified_ = false;
     copy.notice_ = {};
@@ -80,9 +81,7 @@ raft::LocalizedText Document::script_error() const {
 
 void Document::ClearEventsAndUndo() {
     undo_stack_.Clear();
-    forward_steps_.clear();
-    transition_.reset();
-    pacer_ = {};
+    ForgetSteps();
     feed_.Clear();
     feed_.MarkInSync(history_);
 }
@@ -98,20 +97,15 @@ void Document::Advance(Micros elapsed) {
         notice_.shown_duration += elapsed;
         notice_.is_outdated = notice_.shown_duration > raft::sim::ReadingTime(notice_.text);
     }
-    if (!playback_.playing()) transition_.reset();
-    if (transition_) {
-        transition_->elapsed += elapsed;
-        const std::optional<Micros> at = transition_->pace.SimTimeAt(transition_->elapsed);
-        // Running up to the stop's time would also replay the action there.
-        if (!at || *at >= transition_->to.position.at) return StopAt(transition_->to);
-        if (*at > history_.now()) history_.RunUntil(*at);
-        return Sync();
-    }
+    if (!playback_.playing() || !is_paced()) pacer_.OnPaused();
+    if (!playback_.playing() || is_paced()) fixed_speed_caption_.reset();
     if (stops_at_pauses_) {
         playback_.SetSpeed(has_lesson_pace_ && auto_speed_ ? LessonSpeed() : speed());
         default_speed_when_set_ = default_speed();
     }
-    if (uses_auto_pacing() && !has_lesson_pace_) return AdvancePaced(elapsed);
+    if (is_paced()) return AdvancePaced(elapsed);
+    // Before time passes, because the user's action is the latest round only until then.
+    if (playback_.playing() && stops_at_pauses_) UpdateFixedSpeedCaption(elapsed);
     Micros time_left = playback_.Take(elapsed);
     // Video frames are not drawn in real time, so they need no limit.
     if (!stops_at_pauses_ && time_left > 0) return static_cast<void>(Run(time_left));
@@ -129,11 +123,12 @@ void Document::AdvancePaced(Micros elapsed) {
     constexpr int kStridesMax = 2000;
     if (!playback_.playing() || elapsed == 0) return;
     pacer_.BeginFrame(elapsed);
-    const raft::sim::FindEvent find_event = Finder();
+    const raft::sim::Pacer::Source source{history_, Finder(), RoundDescriber()};
     const std::uint64_t work_limit = history_.total_work() + raft::sim::kWorkPerFrameMax;
     for (int i = 0; i < kStridesMax && playback_.playing() && !runner_.is_seeking(history_); ++i) {
         if (history_.total_work() > work_limit) return;
-        const auto stride = pacer_.Next(history_, find_event, runner_.NextLineDue(history_));
+        const auto stride =
+            pacer_.Next(source, {runner_.NextMoveDue(history_), runner_.NextCommand(history_)});
         if (!stride) return;
         if (stride->run_until > history_.now()) Run(stride->run_until - history_.now());
         if (!stride->should_step || !playback_.playing()) continue;
@@ -238,134 +233,17 @@ void Document::RunDueLines() {
 }
 
 bool Document::StepOne() {
-    const bool stepped = runner_.StepOne(history_);
+    const bool stepped = runner_.StepOne(history_) && !runner_.problem();
     ReportScriptProblem();
     Sync();
     return stepped;
 }
 
-void Document::StepForward(bool coarse, const std::function<bool()>& step) {
-    // Far more events than lie between two stops.
-    constexpr int kEventsMax = 5000;
-    constexpr std::size_t kStepsKept = 1000;
-    playback_.Pause();
-    MarkNoticeOutdated();
-    const raft::sim::HistoryCursor start_cursor = history_.cursor();
-    const std::uint64_t jump_count = history_.jump_count() + history_.restart_count();
-    for (int i = 0; i < kEventsMax; ++i) {
-        const EventId previous_event_id = cluster().last_event();
-        const bool stepped = step();
-        // A jump by the script cannot be reversed.
-        if (history_.jump_count() + history_.restart_count() != jump_count)
-            return forward_steps_.clear();
-        if (!stepped || !notice_.is_outdated) break;
-        if (LastStop(Finder(), cluster(), previous_event_id, cluster().last_event(), coarse) != 0)
-            break;
-    }
-    ReportHistoryFailure();
-    if (history_.position() == start_cursor.position) {
-        if (notice_.is_outdated)
-            notice_ = {cluster().is_draw_only()
-                           ? _("This state is only a drawing. It cannot be run.")
-                       : cluster().imported_trace()
-                           ? _("This is the end of the imported trace.")
-                           : _("Nothing more will happen until you act on the cluster.")};
-        return;
-    }
-    if (!forward_steps_.empty() && forward_steps_.back().to != start_cursor.position)
-        forward_steps_.clear();
-    if (forward_steps_.size() == kStepsKept) forward_steps_.erase(forward_steps_.begin());
-    forward_steps_.push_back({start_cursor, history_.position(), history_.change_count()});
-    last_command_.clear();
-}
-
-std::optional<raft::sim::HistoryCursor> Document::PreviousStop(bool coarse) {
-    const raft::sim::BranchId branch = history_.branch();
-    if (!forward_steps_.empty()) {
-        const Step& last_step = forward_steps_.back();
-        if (last_step.history_change_count == history_.change_count() &&
-            last_step.from.branch == branch && last_step.to == history_.position()) {
-            return last_step.from;
-        }
-        forward_steps_.clear();
-    }
-    const raft::sim::Position start = history_.StartOf(branch);
-    if (history_.position() <= start) return std::nullopt;
-    const raft::sim::FindEvent find_event = Finder();
-    // Going to the event in focus would change nothing but the clock.
-    const EventId focus_id = FocusOf(find_event, cluster(), true);
-    const raft::sim::Position focus_position =
-        history_.CursorOf(branch, focus_id).value_or(history_.cursor()).position;
-    for (EventId id = LastStop(find_event, cluster(), 0, cluster().last_event(), coarse); id != 0;
-         id = LastStop(find_event, cluster(), 0, id - 1, coarse)) {
-        const auto cursor = history_.CursorOf(branch, id);
-        if (!cursor || cursor->position <= start) break;
-        if (cursor->position < focus_position) return cursor;
-    }
-    return raft::sim::HistoryCursor{branch, start};
-}
-
-void Document::StepBack(bool coarse) {
-    playback_.Pause();
-    const auto cursor = PreviousStop(coarse);
-    if (!cursor) return SetNotice({_("This is the start of the run.")});
-    if (!forward_steps_.empty()) forward_steps_.pop_back();
-    StopAt(*cursor);
-}
-
 void Document::StopAt(raft::sim::HistoryCursor cursor) {
     playback_.Pause();
-    transition_.reset();
     history_.Go(cursor);
     last_command_.clear();
     Sync();
-}
-
-const std::vector<raft::sim::Position>& Document::ClickerStops() {
-    const raft::sim::HistoryCursor end = EndOfRun(history_);
-    if (std::exchange(clicker_branch_, end.branch) == end.branch && !clicker_stops_.empty() &&
-        clicker_stops_.back() == end.position)
-        return clicker_stops_;
-    clicker_stops_.clear();
-    for (const SummaryStop& stop : SummaryStopsOf(history_))
-        clicker_stops_.push_back(stop.position);
-    return clicker_stops_;
-}
-
-bool Document::PlayToNextStop() {
-    // Later events are played at the pace of an idle cluster.
-    constexpr EventId kPacedEventsMax = 5000;
-    if (transition_ && playback_.playing()) {
-        StopAt(transition_->to);
-        return true;
-    }
-    const std::vector<raft::sim::Position>& stops = ClickerStops();
-    const auto next = std::ranges::upper_bound(stops, history_.position());
-    if (next == stops.end()) {
-        playback_.Pause();
-        SetNotice({_("This is the end of the saved run.")});
-        return false;
-    }
-    const raft::sim::HistoryCursor to{history_.branch(), *next};
-    const EventId seen = cluster().last_event();
-    raft::course::PaceRecorder recorder(history_);
-    recorder.Take(history_.Events(to.branch, seen + 1,
-                                  std::min(history_.At(to).last_event(), seen + kPacedEventsMax)));
-    transition_ = {to, recorder.End(next->at)};
-    MarkNoticeOutdated();
-    playback_.Play();
-    return true;
-}
-
-bool Document::GoToPreviousStop() {
-    const raft::sim::Position here = history_.position();
-    raft::sim::Position previous = std::min(history_.StartOf(history_.branch()), here);
-    for (const raft::sim::Position& stop : ClickerStops()) {
-        if (stop < here) previous = stop;
-    }
-    MarkNoticeOutdated();
-    StopAt({history_.branch(), previous});
-    return previous != here;
 }
 
 void Document::SkipTo(Micros at) {
@@ -461,7 +339,7 @@ bool Document::at_end() const {
 void Document::OnCommand(const Command& command) {
     last_command_ = raft::sim::Print(command);
     notice_ = {};
-    transition_.reset();
+    if (IsAction(command)) fixed_speed_caption_.reset();
     if (EffectOf(command) == raft::sim::CommandEffect::kJump) playback_.Pause();
     const bool advances_time = KindOf(command) == raft::sim::CommandKind::kTime;
     const bool acts = IsAction(command) || (advances_time && history_.at_end());
@@ -529,7 +407,7 @@ void Document::OnReturnFrom(const Document& side_run) {
 
 void Document::OnHistoryReplaced() {
     undo_stack_.Clear();  // Its steps refer to the previous cluster.
-    forward_steps_.clear();
+    ForgetSteps();
     feed_.Clear();
     feed_.Rebuild(history_, notice_);
 }

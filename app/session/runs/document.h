@@ -13,10 +13,10 @@
 #include "app/session/runs/event_feed.h"
 #include "app/session/runs/undo_stack.h"
 #include "app/session/scripts/scenarios.h"
-#include "raft/course/animation_pace.h"
 #include "raft/sim/history/moments.h"
 #include "raft/sim/history/playback.h"
 #include "raft/sim/history/script_runner.h"
+#include "raft/sim/history/stepping.h"
 
 namespace app::session {
 
@@ -60,6 +60,8 @@ class Document {
     }
     // Makes automatic speed as quick as a lesson's pages, which do not linger on single events.
     void SetLessonPace(bool is_on) { has_lesson_pace_ = is_on; }
+    // Whether playback waits for the caption of each round to be read.
+    [[nodiscard]] bool is_paced() const { return uses_auto_pacing() && !has_lesson_pace_; }
     void CopySpeedFrom(const Document& other);
     // The fixed speed last set. It is `default_speed()` with automatic speed, or if that has
     // changed since and not `ignores_script_pauses()`.
@@ -73,24 +75,8 @@ class Document {
 
     // Executes the script up to the first line that needs time to pass.
     void RunDueLines();
-    // Simulates one event. Returns false if there is none.
+    // Makes one move (see `ScriptRunner::StepOne`). Returns false if there is none, or it fails.
     bool StepOne();
-    // Pauses, and advances to the next stop (see `raft::sim::LastStop`). `step` advances by one
-    // event and returns false if it cannot.
-    void StepForward(bool coarse, const std::function<bool()>& step);
-    // Where Back leads: to where the last `StepForward` began if it ended here, or else to the last
-    // stop before the one in focus, or to the start. Nullopt at the start.
-    [[nodiscard]] std::optional<raft::sim::HistoryCursor> PreviousStop(bool coarse);
-    // Pauses and seeks to `PreviousStop(coarse)`.
-    void StepBack(bool coarse);
-    // Whether a clicker moves between the steps of the summary: in a saved run that the user has
-    // not changed.
-    [[nodiscard]] bool steps_by_summary() const { return script_.opens_complete && !modified_; }
-    // Plays to the next of those stops within a few seconds, or jumps there if it is on the way
-    // already. At the last one, returns false and says so.
-    bool PlayToNextStop();
-    // Pauses and seeks to the previous stop, or to the start. Returns false at the start.
-    bool GoToPreviousStop();
     // Simulates up to time `at`, whether playing or not, through the script's pauses.
     void SkipTo(raft::sim::Micros at);
     bool SkipSlice(raft::sim::Micros at);
@@ -105,6 +91,36 @@ class Document {
     void Scrub(raft::sim::Micros at);
     // Pauses and seeks to `cursor`.
     void StopAt(raft::sim::HistoryCursor cursor);
+
+    // ---- Step and Back (see raft/sim/history/stepping.h) ----
+
+    // Makes one move of a lesson's task, in place of the script. Returns false if it cannot.
+    using TaskMove = std::function<bool()>;
+    // The step that the caption tells.
+    struct ToldStep {
+        const raft::sim::StepCaption* caption = nullptr;  // Null if there is none.
+        raft::sim::StepSize size = raft::sim::StepSize::kRound;
+        bool is_past = false;  // The cluster is on its way to a later stop.
+    };
+
+    // Only a window animates steps. Elsewhere, `StepForward` returns at the stop.
+    void SetAnimatesSteps(bool is_on) { animates_steps_ = is_on; }
+    // Pauses, and advances to the next stop or begins to. REQUIRES: not `is_stepping()`.
+    void StepForward(raft::sim::StepSize size, const TaskMove& task_move = {});
+    [[nodiscard]] bool is_stepping() const { return pending_step_.has_value(); }
+    // Animates the step for `elapsed` microseconds of wall-clock time. REQUIRES: `is_stepping()`.
+    void ContinueStep(raft::sim::Micros elapsed, const TaskMove& task_move);
+    // Where Back leads: to where the last `StepForward` began if it had this size and ended here,
+    // or else to `History::PreviousStop`.
+    [[nodiscard]] std::optional<raft::sim::HistoryCursor> PreviousStop(raft::sim::StepSize size);
+    // Pauses and seeks to `PreviousStop(size)`.
+    void StepBack(raft::sim::StepSize size);
+    // Whether Step or Back has led to the cursor.
+    [[nodiscard]] bool has_stepped_here() const { return last_stop_.place == CurrentPlace(); }
+    // Cheap unless the cursor has moved. The caption stays valid until the run changes.
+    [[nodiscard]] ToldStep StepToTell();
+    // The main event of that step, or null. The pointer is valid as that of `FocusedEvent` is.
+    [[nodiscard]] const raft::sim::Event* EventOfStep();
 
     // ---- Recording changes that were made through `history()` and `runner()` ----
 
@@ -167,7 +183,7 @@ class Document {
     [[nodiscard]] const raft::sim::Event* Find(raft::sim::EventId id) {
         return feed_.Find(history_, id);
     }
-    // The event that matters at the current position, or null; see `raft::sim::FocusOf`. The
+    // The event that a page or a figure marks, or null; see `raft::sim::FocusOf`. The
     // pointer stays valid until the next call.
     [[nodiscard]] const raft::sim::Event* FocusedEvent(bool paused);
     // A nonzero id, unique within the process. Opening a script or restarting assigns a new one.
@@ -192,21 +208,48 @@ class Document {
     [[nodiscard]] raft::LocalizedText script_error() const;
 
   private:
-    // Returns the positions of `SummaryStopsOf`, which are found only once.
-    [[nodiscard]] const std::vector<raft::sim::Position>& ClickerStops();
+    // Identifies a state of the cluster. A position alone may recur with other actions before it.
+    struct Place {
+        raft::sim::BranchId branch = 0;
+        raft::sim::Position position{};
+        std::uint64_t jump_count = 0;  // Including restarts.
+
+        bool operator==(const Place&) const = default;
+    };
+    // A place, and the size of the step that is told there.
+    struct StepPlace {
+        std::optional<Place> place{};
+        raft::sim::StepSize size = raft::sim::StepSize::kRound;
+
+        bool operator==(const StepPlace&) const = default;
+    };
     // One `StepForward`. It is valid while `History::change_count()` equals `history_change_count`.
     struct Step {
-        raft::sim::HistoryCursor from{};
+        raft::sim::ForwardStep forward;
+        raft::sim::StepSize size_at_start{};  // Of the step that was told before it.
         raft::sim::Position to{};
         std::uint64_t history_change_count = 0;
     };
-
-    // The way to the stop that `PlayToNextStop` plays to.
-    struct Transition {
-        raft::sim::HistoryCursor to{};
-        raft::course::Pace pace{};
-        raft::sim::Micros elapsed = 0;  // Wall-clock time.
+    // At a fixed speed the clock does not wait for the reader, so the caption leaves out rounds.
+    struct FixedSpeedCaption {
+        std::optional<raft::sim::StepCaption> step{};
+        raft::sim::Micros reading_time_left = 0;
+        raft::sim::EventId last_event = 0;  // Up to here, everything was told or left out.
+        std::uint64_t jump_count = 0;       // As in `Place`.
     };
+
+    [[nodiscard]] Place CurrentPlace() const;
+    [[nodiscard]] raft::sim::StepSize CurrentStepSize() const;
+    // Makes the pending step's moves up to the time `limit`, if any. Returns whether it has ended.
+    bool MakeMoves(std::optional<raft::sim::Micros> limit, const TaskMove& task_move);
+    void EndStep();
+    [[nodiscard]] bool CanReverseLastStep(raft::sim::StepSize size) const;
+    void ForgetSteps();
+    void UpdateFixedSpeedCaption(raft::sim::Micros elapsed);
+    [[nodiscard]] std::optional<raft::sim::StepCaption> StepToTellAfter(raft::sim::EventId event);
+    [[nodiscard]] raft::sim::DescribeRound RoundDescriber() {
+        return [this] { return feed_.DescribeStep(history_, raft::sim::StepSize::kRound); };
+    }
 
     [[nodiscard]] raft::sim::FindEvent Finder() {
         return [this](raft::sim::EventId id) { return Find(id); };
@@ -238,13 +281,18 @@ class Document {
     bool auto_speed_ = true;
     bool has_lesson_pace_ = false;
     raft::sim::Pacer pacer_{};
-    std::optional<Transition> transition_{};  // It ends with a pause or a command.
-    std::vector<raft::sim::Position> clicker_stops_{};
-    raft::sim::BranchId clicker_branch_ = 0;  // That they were found for.
-    std::vector<Step> forward_steps_{};       // The latest consecutive ones, oldest first.
+    std::optional<FixedSpeedCaption> fixed_speed_caption_{};  // Set only while playing.
     // The default when the speed was set.
     raft::sim::Speed default_speed_when_set_ = raft::sim::kSpeedDefault;
     bool stops_at_pauses_ = true;  // Whether playback stops at the script's pauses.
+
+    bool animates_steps_ = false;
+    std::optional<Step> pending_step_{};
+    std::optional<raft::sim::StepAnimation> step_animation_{};  // Of `pending_step_`.
+    std::vector<Step> forward_steps_{};  // The latest consecutive ones, oldest first.
+    StepPlace last_stop_{};              // Of the last Step or Back.
+    std::optional<raft::sim::StepCaption> paused_caption_{};
+    StepPlace paused_caption_place_{};
 
     std::uint64_t text_hash_ = 0;
     std::uint64_t change_count_ = 0;

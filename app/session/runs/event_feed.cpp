@@ -133,4 +133,10 @@ const Event* EventFeed::Find(History& history, EventId id) {
     return page_cache_.Find(history, id);
 }
 
+raft::sim::StepCaption EventFeed::DescribeStep(History& history, raft::sim::StepSize size) {
+    milestones_.Update(history, recent_events_);
+    const auto find_event = [&](EventId id) { return Find(history, id); };
+    return raft::sim::DescribeStep(history.cluster(), size, find_event, milestones_.past());
+}
+
 }  // namespace app::session

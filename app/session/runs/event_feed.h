@@ -5,7 +5,9 @@
 #include <deque>
 #include <vector>
 
+#include "raft/sim/events/fact_log.h"
 #include "raft/sim/events/recent_events.h"
+#include "raft/sim/events/step_caption.h"
 #include "raft/sim/history/history.h"
 
 namespace app::session {
@@ -43,6 +45,11 @@ class EventFeed {
     // Returns any past or future event of the current branch, or null. The pointer stays valid for
     // about twenty further lookups.
     [[nodiscard]] const raft::sim::Event* Find(raft::sim::History& history, raft::sim::EventId id);
+    // Whoever reads them calls `BranchMilestones::Update` first.
+    [[nodiscard]] raft::sim::BranchMilestones& milestones() { return milestones_; }
+    // Returns the caption of the latest round or input. REQUIRES: the list is in sync.
+    [[nodiscard]] raft::sim::StepCaption DescribeStep(raft::sim::History& history,
+                                                      raft::sim::StepSize size);
 
     // Moves the cluster's new events into the list, or rebuilds it after a seek. The last `say`
     // text or violation among them becomes `notice`.
@@ -53,6 +60,7 @@ class EventFeed {
     void Clear() {
         recent_events_.Clear();
         page_cache_.Clear();
+        milestones_.Invalidate();
     }
     // Declares the list up to date, so that past seeks do not trigger a rebuild.
     void MarkInSync(const raft::sim::History& history) {
@@ -65,6 +73,7 @@ class EventFeed {
 
     raft::sim::RecentEvents recent_events_{};
     EventPageCache page_cache_{};
+    raft::sim::BranchMilestones milestones_{};
     std::uint64_t jump_count_ = 0;    // `History::jump_count()` at the last sync.
     raft::sim::BranchId branch_ = 0;  // The branch that the list shows.
 };

@@ -27,29 +27,12 @@ raft::LocalizedText TooFarForLink() {
     return _("reaching the position in this link takes too many events");
 }
 
-// The message for when stepping finds no further event of this kind.
+// The message for when `StepTo` finds nothing.
 raft::MsgId NoFurther(StepUnit unit) {
-    switch (unit) {
-        case StepUnit::kMessage:
-            return _("No further message arrived.");
-        case StepUnit::kRole:
-            return _("No further role change occurred.");
-        case StepUnit::kCommit:
-            return _("No further entry was committed.");
-        case StepUnit::kTerm:
-            return _("No new term began.");
-        case StepUnit::kViolation:
-            return _("No further safety violation occurred.");
-        case StepUnit::kBookmark:
-            return _("No further bookmark was reached.");
-        case StepUnit::kEvent:
-        case StepUnit::kStage:
-            break;  // `StepToNext` never uses these.
-    }
-    return {};
+    return unit == StepUnit::kBookmark ? _("No further bookmark was reached.")
+                                       : _("No further safety violation occurred.");
 }
 
-// Returns a random nonzero id for a piece of homework.
 std::size_t BookmarkCount(const raft::sim::History& history) {
     return history.branches()[history.branch()].bookmarks.size();
 }
@@ -61,12 +44,12 @@ bool PreparesBookmark(const raft::sim::ScriptRunner& runner, const raft::sim::Hi
         [](const std::string& line) { return line.starts_with("bookmark"); });
 }
 
-// Whether an event after `previous_event_id` is of the kind `unit`.
-bool PassedStep(const Document& document, EventId previous_event_id, StepUnit unit) {
+// Whether an event after `previous_event_id` is a violation or a stall.
+bool PassedViolation(const Document& document, EventId previous_event_id) {
     // The events just simulated are the last ones in the event list.
     for (EventId id = previous_event_id + 1; id <= document.cluster().last_event(); ++id) {
         const raft::sim::Event* event = document.recent_events().Find(id);
-        if (event != nullptr && raft::sim::IsStep(*event, unit)) return true;
+        if (event != nullptr && raft::sim::IsStep(*event, StepUnit::kViolation)) return true;
     }
     return false;
 }
@@ -243,7 +226,7 @@ void JobQueue::StepTo(StepUnit unit) {
         if (document_.at_end()) return document_.ReportError(NoFurther(unit));
         return Do(command);
     }
-    // Far more than any election takes.
+    // A correct cluster never has a violation.
     constexpr int kStepsMax = 100'000;
     constexpr Micros kDurationMax = 60 * raft::sim::kSecond;
     tasks_.push_front([this, command, unit, bookmark_count = BookmarkCount(history_),
@@ -254,12 +237,13 @@ void JobQueue::StepTo(StepUnit unit) {
              ++i, --steps_left) {
             const EventId before = document_.cluster().last_event();
             if (steps_left == 0 || history_.now() >= end_time || !document_.StepOne()) {
-                document_.SetNotice({NoFurther(unit), raft::sim::Tone::kNotable});
+                if (document_.notice().is_outdated || !document_.script_problem())
+                    document_.SetNotice({NoFurther(unit), raft::sim::Tone::kNotable});
                 return true;
             }
             const bool reached = unit == StepUnit::kBookmark
                                      ? BookmarkCount(history_) > bookmark_count
-                                     : PassedStep(document_, before, unit);
+                                     : PassedViolation(document_, before);
             if (!reached) continue;
             document_.SetLastCommand(raft::sim::Print(command));
             return true;

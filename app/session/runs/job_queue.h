@@ -61,7 +61,7 @@ class JobQueue : public raft::Job {
     // Parses a command. Returns nullopt for a blank line, or for an error, which becomes the
     // notice.
     std::optional<raft::sim::Command> Parse(const std::string& line);
-    // Runs to the next event of this kind, executing the script's remaining lines on the way.
+    // Runs to the next bookmark or violation, executing the script's remaining lines on the way.
     void StepTo(raft::sim::StepUnit unit);
     // Simulates up to time `to` without running the script.
     void PassTime(raft::sim::Micros to, const OnError& on_error);

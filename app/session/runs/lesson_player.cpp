@@ -86,25 +86,37 @@ void LessonPlayer::Answer(std::size_t choice) {
     WithNarrator([&] { narrator_.Answer(narrator_context(), choice); });
 }
 
-void LessonPlayer::StepOneEvent() {
-    WithNarrator([&] { narrator_.Step(narrator_context()); });
+Document::TaskMove LessonPlayer::MoveOfTask() {
+    if (!narrator_.active()) return {};
+    return [this] {
+        raft::sim::History& history = document_.history();
+        const raft::sim::Position before = history.position();
+        WithNarrator([&] {
+            if (!history.PassToNextAction()) narrator_.Step(narrator_context());
+        });
+        return history.position() != before && narrator_.waits_for_action();
+    };
 }
 
-void LessonPlayer::StepForward(bool coarse) {
-    // Outside a task, time passes only between pages.
-    if (!narrator_.waits_for_action()) return NextPage();
-    document_.StepForward(coarse, [this] {
-        const raft::sim::Position before = document_.history().position();
-        StepOneEvent();
-        return document_.history().position() != before;
-    });
+void LessonPlayer::StepForward(raft::sim::StepSize size) {
+    if (narrator_.active()) {
+        // Outside a task, time passes only between pages.
+        if (!narrator_.waits_for_action()) return NextPage();
+        narrator_.SetRunning(false);
+    }
+    document_.StepForward(size, MoveOfTask());
 }
 
-void LessonPlayer::StepBack(bool coarse) {
+void LessonPlayer::ContinueStep(raft::sim::Micros elapsed) {
+    if (document_.is_stepping()) document_.ContinueStep(elapsed, MoveOfTask());
+}
+
+void LessonPlayer::StepBack(raft::sim::StepSize size) {
+    if (!narrator_.active()) return document_.StepBack(size);
     if (!narrator_.waits_for_action()) return TurnPage({views::NarratorRequest::Kind::kBack});
     WithNarrator([&] {
         narrator_.BeforeAct(narrator_context());
-        document_.StepBack(coarse);
+        document_.StepBack(size);
         narrator_.AfterAct(narrator_context());
         narrator_.SetRunning(false);
     });
@@ -261,12 +273,12 @@ bool LessonPlayer::StepInSideRun(const views::NarratorRequest& request) {
     if (request.kind != Navigation::kNext && request.kind != Navigation::kBack) return true;
     DiscardUndoneFuture();
     if (request.kind == Navigation::kNext) {
-        document_.StepForward(/*coarse=*/true, [this] { return document_.StepOne(); });
+        document_.StepForward(raft::sim::StepSize::kRound);
         return true;
     }
-    const auto previous_stop = document_.PreviousStop(/*coarse=*/true);
+    const auto previous_stop = document_.PreviousStop(raft::sim::StepSize::kRound);
     if (!previous_stop || previous_stop->position <= *narrator_.side_run_start()) return false;
-    document_.StepBack(/*coarse=*/true);
+    document_.StepBack(raft::sim::StepSize::kRound);
     return true;
 }
 

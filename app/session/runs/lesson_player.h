@@ -50,13 +50,12 @@ class LessonPlayer {
     bool ReturnToPage(std::size_t number);
     // Answers the current question with an index into `Narration::choices`.
     void Answer(std::size_t choice);
-    // Step and Back: between moments during a task, and otherwise between pages. REQUIRES: the
-    // narrator is on.
-    void StepForward(bool coarse);
-    void StepBack(bool coarse);
-    // Simulates one event without running script lines, which belong to the transition to the next
-    // page. REQUIRES: the narrator is on.
-    void StepOneEvent();
+    // Step and Back. During narration, they turn pages unless a task is open.
+    void StepForward(raft::sim::StepSize size);
+    void StepBack(raft::sim::StepSize size);
+    // If a step is being animated, continue it for `elapsed` of wall-clock time, or to its stop.
+    void ContinueStep(raft::sim::Micros elapsed);
+    void FinishStep() { ContinueStep(raft::sim::StepAnimation::kDuration); }
     // Submits a clicked object as the answer to the current question. Returns false if it is none.
     bool AnswerByClick(const raft::course::Target& target);
     // Aborts the simulation that leads to the next page, if one is running.
@@ -109,7 +108,7 @@ class LessonPlayer {
     void LeavePage();
     // Turns a side run or a scene that has ended into a run of its own, without pages.
     void Detach();
-    // Next and Back step between key events in a side run, and turn the pages of a scene. Both
+    // Next and Back step by rounds in a side run, and turn the pages of a scene. Both
     // return false if `request` leads out of that run.
     bool StepInSideRun(const views::NarratorRequest& request);
     bool TurnScenePage(const views::NarratorRequest& request);
@@ -134,6 +133,8 @@ class LessonPlayer {
                                    raft::sim::Status status);
 
   private:
+    // Empty without narration, when the script makes the moves.
+    [[nodiscard]] Document::TaskMove MoveOfTask();
     // Runs `action`, which uses the narrator, and keeps the narrator's look-ahead off the screen.
     void WithNarrator(const std::function<void()>& action);
 

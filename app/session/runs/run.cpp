@@ -86,6 +86,9 @@ std::size_t Run::GoToPage(std::size_t page) {
 }
 
 void Run::Advance(raft::sim::Micros elapsed) {
+    // The first frame after a press may report all the time for which the window was idle.
+    constexpr raft::sim::Micros kStepFrameMax = raft::sim::StepAnimation::kDuration / 4;
+    if (document_.is_stepping()) return lesson_.ContinueStep(std::min(elapsed, kStepFrameMax));
     if (playing()) lesson_.DiscardUndoneFuture();
     if (lesson_.narrator().active()) return lesson_.Advance(elapsed);
     document_.Advance(elapsed);

@@ -5,7 +5,7 @@
 #include <algorithm>
 
 #include "raft/sim/history/history_script.h"
-#include "raft/sim/history/moments.h"
+#include "raft/sim/history/stepping.h"
 
 namespace app::session {
 
@@ -29,16 +29,12 @@ bool ClickToNextPage(Workspace& workspace, const Link& link) {
     return true;
 }
 
-bool ClickToNextEvent(Workspace& workspace, const Link& link, const ClickerStop& start) {
+bool ClickToNextRound(Workspace& workspace, const Link& link, const ClickerStop& start) {
     // A cluster that cannot elect a leader never settles, so stop after this many timeouts.
     constexpr int kTimeoutsMax = 5;
     Document& document = workspace.run().document();
-    if (document.steps_by_summary())
-        return (!link.until_time || workspace.run().history().now() < *link.until_time) &&
-               document.PlayToNextStop();
     raft::sim::History& history = workspace.run().history();
     const raft::sim::Position start_position = history.position();
-    const raft::sim::EventId previous_event_id = workspace.run().cluster().last_event();
     const std::size_t line = document.runner().next_line_index(history);
     const auto actions =
         ActionsTo(history, {history.branch(), history.branches()[history.branch()].end_position});
@@ -50,24 +46,22 @@ bool ClickToNextEvent(Workspace& workspace, const Link& link, const ClickerStop&
         std::max(start.at, last_action_position.at) +
         kTimeoutsMax * workspace.run().cluster().options().node.election_timeout_max;
     if (link.until_time ? start_position.at >= *link.until_time
-                        : !has_actions_ahead && start_position.at >= time_limit)
+                        : !has_actions_ahead &&
+                              (start_position.at >= time_limit || HasSettled(history.cluster())))
         return false;
 
-    workspace.Apply(views::StepForward{.key_events_only = true});
-    if (history.position() == start_position)
-        return document.runner().next_line_index(history) != line;
+    const bool may_pass_limit =
+        link.until_time &&
+        std::max(ForecastStep(history.cluster(), raft::sim::StepSize::kRound).end_time,
+                 document.runner().NextMoveDue(history).value_or(0)) > *link.until_time;
+    workspace.Apply(views::StepForward{});
+    if (may_pass_limit) workspace.run().lesson().FinishStep();
     if (link.until_time && history.now() > *link.until_time) {
         history.SeekToTime(*link.until_time);
         document.Sync();
     }
-    const auto find_event = [&document](raft::sim::EventId id) { return document.Find(id); };
-    if (link.until_time || has_actions_ahead ||
-        raft::sim::LastMoment(find_event, previous_event_id, workspace.run().cluster().last_event(),
-                              0) != 0) {
-        return true;
-    }
-    workspace.Apply(views::StepBack{});  // The step reached nothing but heartbeats.
-    return false;
+    return document.is_stepping() || history.position() != start_position ||
+           document.runner().next_line_index(history) != line;
 }
 
 }  // namespace
@@ -85,7 +79,7 @@ bool ClickForward(Workspace& workspace, const Link& link, const ClickerStop& sta
     const LessonPlayer& lesson = workspace.run().lesson();
     return lesson.narrator().active() || lesson.is_scene()
                ? ClickToNextPage(workspace, link)
-               : ClickToNextEvent(workspace, link, start);
+               : ClickToNextRound(workspace, link, start);
 }
 
 bool ClickBack(Workspace& workspace, const ClickerStop& start) {
@@ -111,7 +105,7 @@ bool ClickBack(Workspace& workspace, const ClickerStop& start) {
     raft::sim::History& history = run.history();
     const raft::sim::Position start_position = history.position();
     if (start_position.at <= start.at) return false;
-    workspace.Apply(views::StepBack{.key_events_only = true});
+    workspace.Apply(views::StepBack{});
     if (history.now() < start.at) {
         history.SeekToTime(start.at);
         run.document().Sync();

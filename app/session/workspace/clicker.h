@@ -17,13 +17,13 @@ struct ClickerStop {
 
 [[nodiscard]] ClickerStop CurrentStop(const Run& run);
 
-// Goes to the next page or, without narration, to the next key event. Returns false, and stays, at
+// Goes to the next page or, without narration, takes a step. Returns false, and stays, at
 // the end: the `until` parameter of `link`, the last page or, without narration, the point after
 // the script's last line at which the cluster has settled. `start` is where `link` opened the
 // run.
 bool ClickForward(Workspace& workspace, const Link& link, const ClickerStop& start);
 
-// Goes to the previous page or key event. Returns false, and stays, at `start`.
+// Goes to the previous page, or steps back. Returns false, and stays, at `start`.
 bool ClickBack(Workspace& workspace, const ClickerStop& start);
 
 }  // namespace app::session

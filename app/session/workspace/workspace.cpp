@@ -53,6 +53,7 @@ bool Workspace::IsOpen(const Work& wanted) const {
 }
 
 void Workspace::LeaveRun() {
+    run().lesson().FinishStep();
     KeepWhatIfRun();
     comparison_.Discard();
     deferred_intents_.clear();
@@ -164,6 +165,7 @@ void Workspace::Advance(raft::sim::Micros elapsed) {
 }
 
 void Workspace::FinishWork() {
+    run().lesson().FinishStep();
     while (pending_jobs() != nullptr) StepJobs([] { return false; });
 }
 
@@ -244,6 +246,7 @@ void Workspace::KeepActions() {
 }
 
 void Workspace::Flush() {
+    run().lesson().FinishStep();
     KeepAsPrevious(work().TakeReplacedExample());
     KeepWhatIfRun();
     recent_->Flush();

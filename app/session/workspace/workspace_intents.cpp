@@ -139,28 +139,11 @@ struct Workspace::IntentHandler {
     }
     void operator()(const views::StepForward& step) const {
         lesson.DiscardUndoneFuture();
-        if (narrating()) return lesson.StepForward(step.key_events_only);
-        if (step.key_events_only && document.steps_by_summary())
-            return static_cast<void>(document.PlayToNextStop());
-        document.StepForward(step.key_events_only, [this] { return document.StepOne(); });
+        lesson.StepForward(step.size);
     }
     void operator()(const views::StepBack& step) const {
         lesson.DiscardUndoneFuture();
-        if (narrating()) return lesson.StepBack(step.key_events_only);
-        if (step.key_events_only && document.steps_by_summary())
-            return static_cast<void>(document.GoToPreviousStop());
-        document.StepBack(step.key_events_only);
-    }
-    void operator()(const views::StepEvents& step) const {
-        lesson.DiscardUndoneFuture();
-        if (narrating()) return lesson.StepOneEvent();
-        document.Pause();
-        document.MarkNoticeOutdated();
-        int steps_done = 0;
-        while (steps_done < step.count && document.StepOne()) steps_done += 1;
-        if (steps_done > 0)
-            document.SetLastCommand(steps_done == 1 ? "step"
-                                                    : "step " + std::to_string(steps_done));
+        lesson.StepBack(step.size);
     }
     void operator()(const views::StepToNext& step) const {
         lesson.DiscardUndoneFuture();
@@ -254,6 +237,7 @@ static bool IsOneOf(const views::SessionIntent& intent) {
 }
 
 void Workspace::Apply(const views::SessionIntent& intent) {
+    run().lesson().FinishStep();
     KeepWhatIfRun();
     KeepAsPrevious(work().TakeReplacedExample());
     if (!IsOneOf<views::ScrubPage>(intent)) run().lesson().EndScrubbing();
@@ -275,6 +259,7 @@ bool Workspace::AnswerByClick(const raft::course::Target& target) {
 }
 
 raft::sim::Status Workspace::Do(const raft::sim::Command& command) {
+    run().lesson().FinishStep();
     KeepWhatIfRun();
     return command.Is<raft::sim::MakeCluster>() ? StartCluster(command)
                                                 : run().lesson().Do(command);

@@ -296,6 +296,7 @@ EventId Clients::EmitRequestEvent(Simulation& sim, NodeId server, const Request&
                                   RequestStep step, EventId cause, std::optional<NodeId> leader,
                                   EntryId last_applied_entry) {
     return sim.Emit(server, cause, [&] {
+        const auto* const write = std::get_if<raft::LogCommand>(request.payload.get());
         return RequestEvent{.request_id = request.id,
                             .step = step,
                             .client = request.client,
@@ -309,7 +310,9 @@ EventId Clients::EmitRequestEvent(Simulation& sim, NodeId server, const Request&
                             .is_implicit_registration = request.is_implicit_registration,
                             .is_stale = request.is_stale,
                             .is_duplicate = request.is_duplicate,
-                            .operand = request.operand()};
+                            .operand = request.operand(),
+                            .is_increment = write != nullptr &&
+                                            write->operation.kind == Operation::Kind::kIncrement};
     });
 }
 

@@ -205,6 +205,7 @@ class Clients {
     // Those of them that `selector` selects, oldest first.
     [[nodiscard]] std::vector<Slot> Select(const MessageSelector& selector) const;
     [[nodiscard]] const ClientMessage& message(Slot slot) const { return messages_[slot]; }
+    [[nodiscard]] MessageId last_message_id() const { return last_message_id_; }
     // All of them in no particular order, among free slots.
     [[nodiscard]] const std::vector<ClientMessage>& message_slots() const {
         return messages_.slots();

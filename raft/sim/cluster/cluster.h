@@ -56,6 +56,8 @@ class Cluster {
     [[nodiscard]] Micros now() const { return sim_.now; }
     // The current position in the run. `Position::action_count` is left for the caller to count.
     [[nodiscard]] Position position() const;
+    // The latest round and the latest input.
+    [[nodiscard]] const RoundTracker& rounds() const { return sim_.rounds; }
     // Returns and clears the error of a command scheduled with `at`. `Do` returns that error itself
     // for `run` and `step`.
     Status TakeFailure() { return sim_.TakeFailure(); }

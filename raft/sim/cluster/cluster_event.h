@@ -132,6 +132,14 @@ struct LifecycleEvent {
     HardState hard_state{};
     Index last_index = 0;
     bool after_failed_write = false;  // For `kCrashed`: the server stopped itself.
+    // For `kCrashed`: what the server had only in memory. A field is 0 if nothing was lost.
+    struct Unsaved {
+        Term term = 0;
+        NodeId vote{};
+        Index first_index = 0;
+        Index last_index = 0;
+    };
+    Unsaved unsaved{};
 };
 
 // A server's disk was edited by hand. Holds the new state, and which parts the command named.
@@ -194,6 +202,7 @@ struct RequestEvent {
     MessageFate fate = MessageFate::kSent;
     NodeId forwarder{};
     std::string operand{};  // See `Request::operand`.
+    bool is_increment = false;
 
     [[nodiscard]] LocalizedText Name() const;  // See `NameOfRequest`.
 };

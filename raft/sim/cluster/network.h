@@ -231,6 +231,10 @@ class Network {
 
     // All messages in flight, oldest first.
     [[nodiscard]] std::vector<const InFlightMessage*> InFlight() const;
+    // The same in no particular order, among free slots.
+    [[nodiscard]] const std::vector<InFlightMessage>& message_slots() const {
+        return messages_.slots();
+    }
     [[nodiscard]] const InFlightMessage* Find(MessageId id) const;
     [[nodiscard]] std::size_t size() const { return messages_.size(); }
     [[nodiscard]] bool empty() const { return messages_.empty(); }

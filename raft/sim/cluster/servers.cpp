@@ -313,6 +313,21 @@ void Servers::StopIfHandedOver(Simulation& sim, Server& server) {
 static LifecycleEvent WithDiskState(LifecycleEvent event, const Server& server) {
     event.hard_state = server.disk().durable().hard_state;
     event.last_index = server.disk().durable().log.last_index();
+    if (event.change != LifecycleChange::kCrashed) return event;
+    const Node& node = server.node();
+    if (node.current_term() != event.hard_state.term) event.unsaved.term = node.current_term();
+    if (event.unsaved.term != 0 || node.voted_for() != event.hard_state.voted_for)
+        event.unsaved.vote = node.voted_for().value_or(NodeId{});
+    const Log& log = node.log();
+    const Log& saved = server.disk().durable().log;
+    // The base of the log stands for a snapshot, which can be unsaved too.
+    for (Index index = log.last_index(); index >= log.base().index && index > saved.base().index &&
+                                         saved.TermAt(index) != log.TermAt(index);
+         --index) {
+        event.unsaved.first_index =
+            index == log.base().index ? std::min(index, saved.last_index() + 1) : index;
+        event.unsaved.last_index = log.last_index();
+    }
     return event;
 }
 

@@ -22,6 +22,7 @@ Simulation::Simulation(ClusterShape initial_shape, std::uint64_t initial_seed,
                initial_membership.server_count() <= kServersMax);
     clients.Reseed(seed);
     servers.Make(*this);
+    rounds = RoundTracker(last_event);
 }
 
 Simulation::Simulation(const Simulation& other) = default;
@@ -41,6 +42,7 @@ void Simulation::RunUntil(Micros t) {
         servers.Drain(*this);
         stepping_by_stages = false;
         Settle();
+        rounds.EndInput(*this);
     }
     RunSteps(t, ~std::uint64_t{0});
     if (t > now) {
@@ -56,6 +58,7 @@ bool Simulation::StepEvent() {
         servers.Drain(*this);
         stepping_by_stages = false;
         Settle();
+        rounds.EndInput(*this);
         if (had_unfinished_input) return true;
     }
     if (event_queue.empty()) return false;
@@ -68,6 +71,7 @@ void Simulation::RunSteps(Micros until, std::uint64_t max_steps) {
         TakeNext(Stepping::kByEvents);
         servers.Drain(*this);
         Settle();
+        rounds.EndInput(*this);
     }
 }
 
@@ -84,6 +88,7 @@ bool Simulation::StepStage() {
     // Clear the list of awake servers, leaving the same state as stepping by events would.
     if (!stepping_by_stages) servers.Drain(*this);
     Settle();
+    if (!stepping_by_stages) rounds.EndInput(*this);
     return true;
 }
 
@@ -223,6 +228,7 @@ void Simulation::Record(std::optional<NodeId> server, EventId cause, EventBody b
 
 EventId Simulation::EmitNodeEvent(NodeId server, EventId cause, const raft::NodeEvent& event) {
     last_event += 1;
+    rounds.Note(event);
     if (record_events) RecordNodeEvent(server, cause, event);
     return last_event;
 }
@@ -235,6 +241,7 @@ void Simulation::RecordNodeEvent(NodeId server, EventId cause, const raft::NodeE
 EventId Simulation::EmitMessageEvent(MessageFate fate, const InFlightMessage& in_flight,
                                      EventId cause, LossReason loss, MessageId original_id) {
     last_event += 1;
+    rounds.Note(RoundTracker::Effect::kTraffic);
     if (record_events) RecordMessage(fate, in_flight, cause, loss, original_id);
     return last_event;
 }
@@ -371,6 +378,12 @@ Status Simulation::Do(const Command& command) {
     stepping_by_stages = stepping_by_stages && servers.NextServerWithWork() != nullptr;
     if (!stepping_by_stages) servers.Drain(*this);
     Settle();
+    // The program releases timers just after the user's action, which must remain the latest step.
+    if (status.ok() && KindOf(command) <= CommandKind::kSilentAction && !command.stages_timers()) {
+        // The commands of a trace are what its servers did.
+        if (!imported_trace) rounds.Note(RoundTracker::Effect::kAction);
+        if (!stepping_by_stages && outer_command_event == 0) rounds.EndInput(*this);
+    }
     return status;
 }
 

@@ -21,6 +21,7 @@
 #include "raft/sim/cluster/conditions.h"
 #include "raft/sim/cluster/network.h"
 #include "raft/sim/cluster/options.h"
+#include "raft/sim/cluster/rounds.h"
 #include "raft/sim/cluster/servers.h"
 #include "raft/sim/cluster/situation.h"
 #include "raft/sim/cluster/stalls.h"
@@ -109,11 +110,12 @@ struct Simulation {
     template <class Body>
     EventId Emit(std::optional<NodeId> server, EventId cause, Body&& body) {
         last_event += 1;
-        if (!record_events) return last_event;
         if constexpr (std::is_invocable_v<Body>) {
-            Record(server, cause, body());
+            rounds.NoteEvent<std::invoke_result_t<Body>>();
+            if (record_events) Record(server, cause, body());
         } else {
-            Record(server, cause, std::forward<Body>(body));
+            rounds.NoteEvent<std::decay_t<Body>>();
+            if (record_events) Record(server, cause, std::forward<Body>(body));
         }
         return last_event;
     }
@@ -147,6 +149,7 @@ struct Simulation {
     Clients clients{};
     SafetyMonitor safety_monitor{};
     StallDetector stall_detector{};
+    RoundTracker rounds;
     // What the run has met since its profile was chosen, in order of first occurrence.
     std::vector<Situation> situations{};
     // Occurrence counts, for stepping to the next occurrence.

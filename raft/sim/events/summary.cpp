@@ -1,25 +1,26 @@
-// Finds the outcome of a run, selects the milestones that lead to it, and merges them into steps.
+// Finds the outcome of a run, selects the facts that lead to it, and merges them into steps.
 #include "raft/sim/events/summary.h"
 
 #include <algorithm>
 #include <map>
+#include <tuple>
 
 #include "raft/sim/cluster/print.h"
-#include "raft/sim/events/translator.h"
 #include "raft/sim/script/bug_table.h"
 
 namespace raft::sim {
 
 namespace {
 
-using StepKind = Milestone::Kind;
+using ActionKind = facts::Acted::Kind;
 
 // A milestone, a detail or a note, on its way into the short form.
-struct Item : Milestone {
+struct Item : RunFact {
     bool is_detail = false;
-    bool is_required = false;    // It is a note, or the outcome or a mark depends on it.
-    std::vector<Bug> bugs{};     // The changed rules that make the difference here,
-    LocalizedText input_text{};  // and the message that they were applied to; may be empty.
+    bool is_required = false;        // It is a note, or the outcome or a mark depends on it.
+    bool follows_omission = false;   // Facts like it have been left out before it.
+    std::vector<Bug> bugs{};         // The changed rules that make the difference here,
+    std::optional<Message> input{};  // and the message that they were applied to, if it is told.
 };
 using Items = std::vector<Item>;
 
@@ -28,17 +29,33 @@ void AddOnce(std::vector<T>& list, const T& element) {
     if (std::ranges::count(list, element) == 0) list.push_back(element);
 }
 
-// How much a milestone says about a run, from 0 to 4.
-int Importance(const Milestone& milestone) {
-    using enum Milestone::Kind;
-    const StepKind kind = milestone.kind;
-    if (kind == kViolation || kind == kStaleRead) return 4;
-    if (kind == kOverwritten || kind == kStall || (kind == kVoted && milestone.tone == Tone::kBad))
-        return 3;
-    if (kind == kCommitted || kind == kStuck) return milestone.is_about_noops() ? 0 : 2;
-    if (kind == kSteppedDown) return milestone.explanation.empty() ? 0 : 2;
-    if (kind == kCandidacy || kind >= kLateMessage) return 0;
-    return milestone.is_action() ? 0 : kind == kElected || kind == kCannotWin ? 1 : 2;
+std::optional<Property> ViolatedProperty(const RunFact& fact) {
+    const auto* const violated = fact.As<facts::Violated>();
+    return violated != nullptr ? std::optional(violated->violation.property) : std::nullopt;
+}
+
+bool IsDisruption(const RunFact& fact) {
+    return fact.Is<facts::SteppedDown>() && fact.peer != NodeId{};
+}
+
+// Whether `fact` is about what a server did with entries that it had already received.
+bool IsUseOfEntries(const RunFact& fact) {
+    const auto* const note = fact.As<facts::Noted>();
+    return fact.Is<facts::Applied, facts::CommitLearned, facts::Misplaced>() ||
+           (note != nullptr && note->kind == facts::Noted::Kind::kAnomaly);
+}
+
+// How much a fact says about a run, from 0 to 4.
+int Importance(const RunFact& fact) {
+    using namespace facts;
+    if (fact.Is<Violated>() || fact.is_stale_read()) return 4;
+    if (fact.Is<Overwritten, Stalled>() || (fact.Is<Voted>() && fact.is_anomaly())) return 3;
+    if (fact.Is<Committed, Stuck, HeldBack>()) return fact.is_about_noops() ? 0 : 2;
+    if (fact.Is<SteppedDown>()) return IsDisruption(fact) ? 2 : 0;
+    if (fact.Is<Campaigned, CameLate, Appended, Replicated, Omitted>() || IsUseOfEntries(fact) ||
+        fact.is_action())
+        return 0;
+    return fact.Is<Elected, CannotWin>() ? 1 : 2;
 }
 
 // ---- Collecting ----
@@ -51,57 +68,36 @@ bool IsOfInput(const Item& item, const RuleMark& mark) {
 Item& ItemOf(const RuleMark& mark, Items& items) {
     Item* before = nullptr;
     for (Item& item : items) {
-        if (!IsOfInput(item, mark) || item.is_action() || item.kind == StepKind::kViolation)
-            continue;
+        if (!IsOfInput(item, mark) || item.is_action() || item.Is<facts::Violated>()) continue;
         if (mark.event != 0 && item.event >= mark.event) return item;
-        if (item.kind != StepKind::kApplied) before = &item;
+        if (!IsUseOfEntries(item)) before = &item;
     }
     if (before != nullptr && (mark.text.empty() || mark.event == 0)) return *before;
     if (before != nullptr) before->is_required = true;
     const EventId event = mark.event != 0 ? mark.event : mark.first_event;
     return *items.insert(std::ranges::upper_bound(items, event, {}, &Item::event),
-                         {{.event = event, .at = mark.at, .headline = mark.text}, false, true});
-}
-
-// Returns a sentence on the message that has caused `item`; empty if `item` says enough.
-LocalizedText DescribeInput(const Message& message, const Item& item) {
-    using enum Milestone::Kind;
-    const FormatArg from{"from", PrintServer(message.from)};
-    const FormatArg to{"to", PrintServer(message.to)};
-    const auto* const reply = std::get_if<AppendEntriesReply>(&message.body);
-    if (reply != nullptr && reply->success && item.kind == kCommitted && item.tone == Tone::kBad) {
-        return FormatText(_("{to} received a reply in which {from} confirmed its log up to index "
-                            "{index}."),
-                          {from, to, {"index", reply->match_index}});
-    }
-    if (item.kind == kReplicated || item.kind == kSnapshotInstalled) return {};
-    if (std::holds_alternative<InstallSnapshot>(message.body))
-        return FormatText(_("{to} received an InstallSnapshot from {from}."), {from, to});
-    const auto* const request = std::get_if<AppendEntries>(&message.body);
-    if (request == nullptr) return {};
-    return FormatText(
-        request->entries.empty()
-            ? _("{to} received a heartbeat from {from}, with prevLogIndex {index} and leaderCommit "
-                "{commit}.")
-            : _("{to} received entries from {from}, with prevLogIndex {index} and leaderCommit "
-                "{commit}."),
-        {from, to, {"index", request->prev_log.index}, {"commit", request->leader_commit}});
+                         {{.body = facts::Noted{facts::Noted::Kind::kRule, mark.text},
+                           .event = event,
+                           .at = mark.at},
+                          false,
+                          true});
 }
 
 void Attach(const RuleMark& mark, Items& items) {
     const bool is_input_told = std::ranges::any_of(items, [&](const Item& item) {
-        return IsOfInput(item, mark) && (item.kind == StepKind::kLateMessage || !item.bugs.empty());
+        return IsOfInput(item, mark) && (item.Is<facts::CameLate>() || !item.bugs.empty());
     });
     Item& item = ItemOf(mark, items);
     item.bugs.push_back(mark.bug);
-    if (mark.message && !is_input_told) item.input_text = DescribeInput(*mark.message, item);
+    if (!is_input_told) item.input = mark.message;
 }
 
-Items Collect(const MilestoneWriter& writer, const SummaryOptions& options) {
+Items Collect(const FactLog& log, const SummaryOptions& options) {
     Items items;
-    for (const Milestone& note : options.notes) items.push_back({note, false, true});
-    for (const Milestone& milestone : writer.milestones()) items.push_back({milestone});
-    for (const Milestone& detail : writer.details()) items.push_back({detail, true});
+    for (const RunFact& note : options.notes) items.push_back({note, false, true});
+    for (const RunFact& milestone : log.milestones())
+        items.push_back({milestone, /*is_detail=*/milestone.Is<facts::Appended>()});
+    for (const RunFact& detail : log.details()) items.push_back({detail, true});
     std::erase_if(items, [&](const Item& item) {
         return item.event <= options.after_event && !item.is_required;
     });
@@ -114,9 +110,7 @@ Items Collect(const MilestoneWriter& writer, const SummaryOptions& options) {
 
 // Whether something did not arrive in time, which held messages may explain.
 bool IsWait(const Item& item) {
-    using enum Milestone::Kind;
-    return item.tone == Tone::kBad && (item.kind == kStuck || item.kind == kWaiting ||
-                                       item.kind == kStall || item.kind == kStaleRead);
+    return item.Is<facts::Stuck, facts::Waiting, facts::Stalled>() || item.is_stale_read();
 }
 
 bool IsIncrement(const Item& request) {
@@ -139,17 +133,19 @@ class Selection {
         // Backwards, because a late message matters only if what it causes does.
         for (std::size_t i = end_; i-- > 0;) {
             const Item& item = items_[i];
-            const bool is_cause = item.kind == StepKind::kLateMessage && outcome_ != nullptr &&
-                                  !repeats &&
+            const bool is_cause = item.Is<facts::CameLate>() && outcome_ != nullptr && !repeats &&
                                   std::ranges::count(selected, item.event, &Item::cause) > 0;
             const bool is_required = item.is_required || !item.bugs.empty() || is_cause;
-            if (!is_required && !(i < start_ ? SetsTheScene(i) : Matters(item))) continue;
+            const bool is_needed =
+                item.is_action() && std::ranges::count(selected, item.event, &Item::needs) > 0;
+            if (!is_required && !is_needed && !(i < start_ ? SetsTheScene(i) : Matters(item)))
+                continue;
             Item& copy = selected.emplace_back(item);
             copy.is_required =
                 is_required || (HasSubject(item) && !repeats) || (is_minimal_ && is_violation_);
             // That an old leader has not stepped down explains only what it goes on to do.
-            if (item.kind == StepKind::kElected && is_minimal_ && !concerns_client_)
-                copy.explanation = {};
+            if (item.Is<facts::Elected>() && is_minimal_ && !concerns_client_)
+                copy.As<facts::Elected>()->other_leaders.clear();
         }
         std::ranges::reverse(selected);
         return selected;
@@ -160,23 +156,26 @@ class Selection {
     // shrunk run goes on after a violation only to show what that does to state machines or
     // clients.
     void FindOutcome() {
-        using enum Milestone::Kind;
+        using namespace facts;
         for (const Item& item : items_) {
-            if (item.kind != kViolation) continue;
+            if (!item.Is<Violated>()) continue;
             if (first_violation_ == nullptr) first_violation_ = &item;
             if (is_minimal_ &&
-                (item.property == Property::kStateMachineSafety ||
-                 item.property == Property::kLinearizability) &&
+                (ViolatedProperty(item) == Property::kStateMachineSafety ||
+                 ViolatedProperty(item) == Property::kLinearizability) &&
                 (outcome_ == nullptr || item.at > outcome_->at))
                 outcome_ = &item;
         }
-        for (const StepKind kind : {kViolation, kStaleRead, kOverwritten, kStall}) {
-            // On the way to a shrunk run's stall, a lost entry is only a step.
-            if (is_minimal_ && kind == kOverwritten) continue;
+        for (const auto is_outcome : std::initializer_list<bool (RunFact::*)() const>{
+                 &RunFact::Is<Violated>, &RunFact::is_stale_read, &RunFact::Is<Overwritten>,
+                 &RunFact::Is<Stalled>}) {
             for (const Item& item : items_) {
-                if (item.kind != kind || (kind == kOverwritten && item.is_about_noops())) continue;
+                // On the way to a shrunk run's stall, a lost entry is only a step.
+                if (!(item.*is_outcome)() ||
+                    (item.Is<Overwritten>() && (is_minimal_ || item.is_about_noops())))
+                    continue;
                 if (outcome_ == nullptr) outcome_ = &item;
-                if (outcome_ == &item || outcome_->kind != kViolation)
+                if (outcome_ == &item || !outcome_->Is<Violated>())
                     subject_.insert(subject_.end(), item.entries.begin(), item.entries.end());
             }
         }
@@ -184,16 +183,16 @@ class Selection {
         if (!std::ranges::all_of(subject_, is_noop)) std::erase_if(subject_, is_noop);
         if (is_minimal_ && first_violation_ != nullptr && first_violation_->is_about_noops())
             subject_.push_back(first_violation_->entries.back());
-        is_violation_ = outcome_ != nullptr && outcome_->kind == kViolation;
+        is_violation_ = outcome_ != nullptr && outcome_->Is<Violated>();
         is_stall_ =
-            !is_violation_ && (is_minimal_ || std::ranges::count(items_, kStall, &Item::kind) > 0);
+            !is_violation_ && (is_minimal_ || std::ranges::any_of(items_, &Item::Is<Stalled>));
         is_troubled_ = std::ranges::any_of(items_, [](const Item& item) {
-            return (item.tone == Tone::kBad && !item.is_action()) || item.kind == kSplitVote ||
-                   item.kind == kSteppedDown || item.kind == kCannotWin;
+            return (!item.is_action() && ToneOf(item) == Tone::kBad) ||
+                   item.Is<VoteSplit, SteppedDown, CannotWin>();
         });
         concerns_client_ =
-            outcome_ != nullptr &&
-            (outcome_->kind == kStaleRead || outcome_->property == Property::kLinearizability);
+            outcome_ != nullptr && (outcome_->is_stale_read() ||
+                                    ViolatedProperty(*outcome_) == Property::kLinearizability);
     }
 
     // The story starts with the entry or the term concerned, and ends with the outcome.
@@ -210,19 +209,20 @@ class Selection {
         const auto is_end = [&](const Item& item) {
             return &item == outcome_ || !item.bugs.empty() ||
                    (item.is_required && !item.is_action()) ||
-                   (item.kind == StepKind::kOverwritten && HasSubject(item));
+                   (item.Is<facts::Overwritten>() && HasSubject(item));
         };
         while ((is_violation_ || is_minimal_) && !is_end(items_[end_ - 1])) end_ -= 1;
     }
 
     // Whether `item` has an entry of the outcome, or a rival for its index.
     [[nodiscard]] bool HasSubject(const Item& item) const {
-        return std::ranges::any_of(item.entries, [&](const NamedEntry& entry) {
-            return (is_violation_ || !entry.content.is_noop()) &&
-                   std::ranges::any_of(subject_, [&](const NamedEntry& concerned) {
-                       return concerned.id.index == entry.id.index;
-                   });
-        });
+        return !item.Is<facts::Crashed>() &&
+               std::ranges::any_of(item.entries, [&](const NamedEntry& entry) {
+                   return (is_violation_ || !entry.content.is_noop()) &&
+                          std::ranges::any_of(subject_, [&](const NamedEntry& concerned) {
+                              return concerned.id.index == entry.id.index;
+                          });
+               });
     }
 
     [[nodiscard]] bool HasRelevantEntry(const Item& item) const {
@@ -230,7 +230,7 @@ class Selection {
         if (item.is_about_noops()) {
             // A shrunk run's last note says that the cluster runs by itself from there on.
             const auto is_note = [](const Item& one) { return one.is_action() && one.is_required; };
-            return is_stall_ && (item.kind == StepKind::kStuck ||
+            return is_stall_ && (item.Is<facts::Stuck, facts::HeldBack>() ||
                                  std::any_of(&item, items_.data() + items_.size(), is_note));
         }
         return is_minimal_ || (!item.is_detail && !HasFocus());
@@ -238,75 +238,67 @@ class Selection {
 
     // Whether the item `i`, which precedes the story, is still in effect when that starts.
     [[nodiscard]] bool SetsTheScene(std::size_t i) const {
-        using enum Milestone::Kind;
+        using namespace facts;
         const Item& item = items_[i];
-        const auto is_followed_by = [&](StepKind kind, bool on_same_server) {
-            return std::ranges::any_of(
-                std::span(items_).subspan(i + 1, start_ - i - 1), [&](const Item& later) {
-                    return later.kind == kind && (!on_same_server || later.servers == item.servers);
-                });
+        const auto ends_it = [&](const Item& later) {
+            if (item.Is<Elected>()) return later.Is<Elected>();
+            if (item.Is<Crashed>()) return later.needs == item.event;
+            return item.Is(ActionKind::kCut) ? later.Is(ActionKind::kHeal)
+                                             : later.commits_configuration();
         };
-        if (item.kind == kElected || item.kind == kConfiguration)
-            return !is_followed_by(item.kind, false);
-        if (item.kind == kCut) return !is_followed_by(kHealed, false);
-        if (item.kind == kCrashed) return !is_followed_by(kRestarted, true);
-        return (item.kind == kAction || item.kind == kSetting || item.kind == kTiming ||
-                item.kind == kHold) &&
-               Matters(item);
+        if (item.Is<Elected, Crashed>() || item.Is(ActionKind::kCut) ||
+            item.commits_configuration())
+            return std::ranges::none_of(std::span(items_).subspan(i + 1, start_ - i - 1), ends_it);
+        return item.Is<Acted, Omitted>() && !item.Is(ActionKind::kHeal) &&
+               !item.Is(ActionKind::kMessageFault) && Matters(item);
+    }
+
+    [[nodiscard]] bool ActionMatters(const Item& item) const {
+        if (item.Is<facts::Requested>()) {
+            // Equal writes can be told from retries only by their proposals.
+            return is_minimal_ ? concerns_client_ && IsIncrement(item) : !HasFocus();
+        }
+        if (item.Is(ActionKind::kSetting)) return !is_minimal_ && (!item.is_detail || is_troubled_);
+        if (item.Is(ActionKind::kTiming))
+            return !is_minimal_ && is_troubled_ && (is_stall_ || !HasFocus());
+        if (item.Is(ActionKind::kHold)) return !is_minimal_ && std::ranges::any_of(items_, IsWait);
+        return !is_minimal_ || !item.Is(ActionKind::kMessageFault);
     }
 
     [[nodiscard]] bool Matters(const Item& item) const {
-        using enum Milestone::Kind;
-        switch (item.kind) {
-            case kRequested:
-                // Equal writes can be told from retries only by their proposals.
-                if (is_minimal_) return concerns_client_ && IsIncrement(item);
-                return !HasFocus();
-            case kSetting:
-                return !is_minimal_ && (!item.is_detail || is_troubled_);
-            case kTiming:
-                return !is_minimal_ && is_troubled_ && (is_stall_ || !HasFocus());
-            case kHold:
-                return !is_minimal_ && std::ranges::any_of(items_, IsWait);
-            case kMessageFault:
-                return !is_minimal_;
-            case kCandidacy:
-                return Deposes(item) || (!HasFocus() && !HasResult(item));
-            case kSplitVote:
-                return is_minimal_ || !HasFocus();
-            case kCannotWin:
-                return !HasFocus();
-            case kWaiting:
-                return !is_violation_;
-            case kVoteRefused:
-                return std::ranges::none_of(items_, [&](const Item& other) {
-                    return other.kind == kElected && other.term == item.term &&
-                           other.servers.front() == item.servers.back();
-                });
-            case kVoted:
-                return item.tone == Tone::kBad || (HasSubject(item) && IsFirstVoteFor(item));
-            case kSteppedDown:
-                return !is_minimal_ || is_stall_;
-            case kAnswered:
-                if (item.is_detail) return concerns_client_ && HasRelevantEntry(item);
-                return concerns_client_ || !HasFocus();
-            case kViolation:
-                return &item == outcome_ ||
-                       (&item == first_violation_ && item.property != outcome_->property);
-            case kStall:
-                return !is_violation_;
-            case kOverwritten:
-                return item.entries.empty() || HasRelevantEntry(item);
-            case kApplied:
-                return item.tone == Tone::kBad && HasRelevantEntry(item);
-            case kAppended:
-            case kReplicated:
-            case kCommitted:
-            case kStuck:
-                return HasRelevantEntry(item) && !(is_minimal_ && is_stall_ && IsRetry(item));
-            default:
-                return !item.is_detail;
+        using namespace facts;
+        if (item.is_action()) return ActionMatters(item);
+        if (item.is_stale_read() || item.commits_configuration()) return true;
+        if (item.Is<Campaigned>()) return Deposes(item) || (!HasFocus() && !HasResult(item));
+        // A voter that restarts can still decide a split vote.
+        if (item.Is<VoteSplit>())
+            return (is_minimal_ || !HasFocus()) && WinnerOf(item.term) == NodeId{};
+        if (item.Is<CannotWin>()) return !HasFocus();
+        if (item.Is<Waiting, Stalled>()) return !is_violation_;
+        if (item.Is<VoteDenied>()) return WinnerOf(item.term) != item.peer;
+        if (item.Is<Voted>())
+            return item.is_anomaly() || (HasSubject(item) && IsFirstVoteFor(item));
+        if (item.Is<SteppedDown>()) return !is_minimal_ || is_stall_;
+        if (item.Is<Answered>())
+            return item.is_detail ? concerns_client_ && HasRelevantEntry(item)
+                                  : concerns_client_ || !HasFocus();
+        if (item.Is<Violated>()) {
+            return &item == outcome_ || (&item == first_violation_ &&
+                                         ViolatedProperty(item) != ViolatedProperty(*outcome_));
         }
+        if (item.Is<Overwritten>()) return item.entries.empty() || HasRelevantEntry(item);
+        if (IsUseOfEntries(item)) return item.is_anomaly() && HasRelevantEntry(item);
+        if (item.Is<Appended, Replicated, Committed, Stuck, HeldBack>())
+            return HasRelevantEntry(item) && !(is_minimal_ && is_stall_ && IsRetry(item));
+        return !item.is_detail;
+    }
+
+    // Returns `NodeId{}` if the story has no leader of `term`.
+    [[nodiscard]] NodeId WinnerOf(Term term) const {
+        for (const Item& item : items_) {
+            if (item.Is<facts::Elected>() && item.term == term) return item.server();
+        }
+        return {};
     }
 
     // Whether the outcome singles out some entries or a term, so that routine steps are omitted.
@@ -316,8 +308,8 @@ class Selection {
     // sends its write again and again.
     [[nodiscard]] bool IsRetry(const Item& item) const {
         return !item.entries.empty() && std::any_of(items_.data(), &item, [&](const Item& earlier) {
-            return earlier.kind == item.kind && earlier.servers == item.servers &&
-                   !earlier.entries.empty() &&
+            return earlier.body.index() == item.body.index() && earlier.peer == item.peer &&
+                   earlier.servers == item.servers && !earlier.entries.empty() &&
                    earlier.entries.back().content == item.entries.back().content;
         });
     }
@@ -325,29 +317,28 @@ class Selection {
     // Whether a leader steps down because of `candidacy`, before that has a winner.
     [[nodiscard]] bool Deposes(const Item& candidacy) const {
         const auto next = std::find_if(&candidacy, items_.data() + end_, [&](const Item& item) {
-            return item.kind == StepKind::kSteppedDown || item.kind == StepKind::kElected;
+            return item.Is<facts::SteppedDown, facts::Elected>();
         });
         return (!is_minimal_ || is_stall_) && next != items_.data() + end_ &&
-               next->kind == StepKind::kSteppedDown && next->term == candidacy.term &&
-               next->explanation.empty();
+               next->Is<facts::SteppedDown>() && next->term == candidacy.term &&
+               !IsDisruption(*next);
     }
 
     // Whether another step says what came of `candidacy`.
     [[nodiscard]] bool HasResult(const Item& candidacy) const {
-        using enum Milestone::Kind;
+        using namespace facts;
         return std::ranges::any_of(items_, [&](const Item& item) {
-            return (item.kind == kCannotWin &&
+            return (item.Is<CannotWin>() &&
                     (item.servers == candidacy.servers || item.event > candidacy.event)) ||
-                   (item.event > candidacy.event &&
-                    (item.kind == kElected || item.kind == kSplitVote));
+                   (item.event > candidacy.event && (item.Is<Elected, VoteSplit>()));
         });
     }
 
     // The other voters that have the entry would repeat the same reason.
     [[nodiscard]] bool IsFirstVoteFor(const Item& vote) const {
         return std::none_of(items_.data(), &vote, [&](const Item& earlier) {
-            return earlier.kind == StepKind::kVoted && earlier.term == vote.term &&
-                   earlier.servers.back() == vote.servers.back() && HasSubject(earlier);
+            return earlier.Is<facts::Voted>() && earlier.term == vote.term &&
+                   earlier.peer == vote.peer && HasSubject(earlier);
         });
     }
 
@@ -366,31 +357,32 @@ class Selection {
 
 // ---- Merging ----
 
-// Between two faults or required items, keeps only the first few and the last of the steps of one
+// Between two faults or required items, keeps only the first few and the last of the facts of one
 // kind. One stall, or one server that cannot win, stands for all.
 void DropRepetitions(Items& items) {
-    using enum Milestone::Kind;
+    using namespace facts;
     const auto is_fault = [](const Item& item) {
-        return (item.is_action() && item.kind != kRequested) || item.is_required;
+        return (item.is_action() && !item.Is<Requested>()) || item.is_required;
+    };
+    const auto kind_of = [](const Item& item) {
+        return std::tuple(item.body.index(), item.is_stale_read(), item.commits_configuration());
     };
     Items kept;
-    std::map<StepKind, int> counts;
+    std::map<std::tuple<std::size_t, bool, bool>, int> counts;
     for (auto item = items.begin(); item != items.end(); ++item) {
         if (is_fault(*item)) counts.clear();
-        const int count = ++counts[item->kind];
+        const int count = ++counts[kind_of(*item)];
         const auto next = std::find_if(item + 1, items.end(), [&](const Item& later) {
-            return later.kind == item->kind || is_fault(later);
+            return kind_of(later) == kind_of(*item) || is_fault(later);
         });
-        const bool is_last = next == items.end() || next->kind != item->kind;
-        const int kept_count = item->kind == kRequested || item->kind == kCommitted ? 3
-                               : item->kind == kSplitVote                           ? 1
-                                                                                    : 2;
-        const bool repeats_outcome = item->kind == kStall || item->kind == kCannotWin;
-        if (item->kind == kConfiguration || count == 1 ||
-            (!repeats_outcome && (count <= kept_count || is_last))) {
+        const bool is_last = next == items.end() || is_fault(*next);
+        const int kept_count = item->Is<Requested, Committed>()            ? 3
+                               : item->Is<VoteSplit, Stalled, CannotWin>() ? 1
+                                                                           : 2;
+        if (item->commits_configuration() || count <= kept_count) {
             kept.push_back(*item);
-            if (item->kind != kElected || count <= 3 || !is_last) continue;
-            kept.back().explanation = _("Some earlier elections are omitted.");
+        } else if (is_last && !item->Is<Stalled, CannotWin>()) {
+            kept.emplace_back(*item).follows_omission = count > kept_count + 1;
         }
     }
     items = std::move(kept);
@@ -401,91 +393,74 @@ void ShortenStall(Items& items) {
     constexpr std::ptrdiff_t kKeptCount = 5;
     const auto last_mark = std::find_if(items.rbegin(), items.rend(),
                                         [](const Item& item) { return !item.bugs.empty(); });
-    if (last_mark == items.rend() || items.back().kind != StepKind::kStall ||
+    if (last_mark == items.rend() || !items.back().Is<facts::Stalled>() ||
         last_mark - items.rbegin() <= kKeptCount + 1)
         return;
     items.erase(last_mark.base() + kKeptCount, items.end() - 1);
+    items.back().follows_omission = true;
 }
 
-// Returns one sentence for `item` and `next`, which are mergeable and of one kind, or else nothing.
-LocalizedText JointSentence(const Item& item, const Item& next) {
-    using enum Milestone::Kind;
-    if (item.kind == kCrashed || item.kind == kRestarted) {
-        std::vector<NodeId> servers = item.servers;
-        AddOnce(servers, next.servers.front());
-        std::ranges::sort(servers);
-        return FormatText(
-            item.kind == kCrashed ? _("{servers} crashed.") : _("{servers} restarted."),
-            {{"servers", ListOfServers(servers)}});
-    }
-    if (item.servers != next.servers || item.entries.empty() || next.entries.empty()) return {};
-    std::vector<NamedEntry> entries = item.entries;
-    entries.insert(entries.end(), next.entries.begin(), next.entries.end());
-    const FormatArg server{"server",
-                           PrintServer(item.servers.empty() ? NodeId{} : item.servers[0])};
-    // Who had stored an entry matters if the outcome depends on it.
-    if (item.kind == kCommitted && !item.is_required && !next.is_required)
-        return FormatText(_("{server} committed {entries}."),
-                          {server, {"entries", NamesOf(entries)}});
-    if (item.kind == kAppended) {
-        return FormatText(_("{server} appended {entries}, but they reached no other log."),
-                          {server, {"entries", NamesOf(entries)}});
-    }
-    if (item.kind != kRequested) return {};
-    const ClientId client = entries.front().content.command()->client;
-    if (client != entries.back().content.command()->client) return {};
-    constexpr std::size_t kNamedWritesMax = 4;
-    std::vector<LocalizedText> names(std::min(entries.size(), kNamedWritesMax));
-    std::ranges::transform(std::span(entries).first(names.size()), names.begin(),
-                           &NamedEntry::Name);
-    const LocalizedText writes = entries.size() <= kNamedWritesMax
-                                     ? JoinWithAnd(names)
-                                     : FormatText(_("{n} writes"), {{"n", entries.size()}});
-    return FormatText(item.servers.empty() ? _("{client} proposed {entry}.")
-                                           : _("{client} proposed {entry} to {server}."),
-                      {{"client", PrintClient(client)}, {"entry", writes}, server});
-}
-
-// Returns whether `next` could be added to the list in the sentence of `item`.
-bool Enumerate(Item& item, const Item& next) {
-    const auto is_plain = [](const Item& one) {
-        return one.is_mergeable && one.explanation.empty() && one.bugs.empty();
+// Whether `item` has nothing that a list of such facts would hide.
+bool IsListable(const Item& item) {
+    const auto has_size = [](const NamedEntry& entry) {
+        return entry.content.command() != nullptr && entry.content.command()->operation.size != 0;
     };
-    if (item.kind != next.kind || !is_plain(item) || !is_plain(next)) return false;
-    LocalizedText headline = JointSentence(item, next);
-    if (headline.empty()) return false;
-    item.headline = std::move(headline);
-    for (const NodeId server : next.servers) AddOnce(item.servers, server);
-    item.entries.insert(item.entries.end(), next.entries.begin(), next.entries.end());
-    item.event = next.event;
-    item.at = next.at;
+    if (!item.bugs.empty() || item.is_anomaly()) return false;
+    if (const auto* const crash = item.As<facts::Crashed>()) {
+        const LifecycleEvent& how = crash->how;
+        return !how.graceful && !how.after_failed_write && !how.crash_stage &&
+               how.unsaved.term == 0 && how.unsaved.vote == NodeId{} && how.unsaved.last_index == 0;
+    }
+    if (const auto* const restart = item.As<facts::Restarted>()) {
+        return !restart->includes_crash && restart->forgotten_term == 0 &&
+               restart->forgotten_vote == NodeId{} && item.entries.empty();
+    }
+    if (item.entries.empty()) return false;
+    // Who had stored an entry matters if the outcome depends on it.
+    if (item.Is<facts::Committed>()) return !item.is_required && !item.commits_configuration();
+    const auto* const append = item.As<facts::Appended>();
+    return (item.Is<facts::Requested>() || (append != nullptr && append->stays_alone)) &&
+           std::ranges::none_of(item.entries, has_size);
+}
+
+// Returns whether `next` could be added to the servers or the entries that `item` lists.
+bool Enumerate(Item& item, const Item& next) {
+    if (item.body.index() != next.body.index() || !IsListable(item) || !IsListable(next))
+        return false;
+    if (!item.Is<facts::Crashed, facts::Restarted>()) {
+        const auto* const request = item.As<facts::Requested>();
+        if (item.servers != next.servers ||
+            (request != nullptr && request->client != next.As<facts::Requested>()->client))
+            return false;
+        if (auto* const committed = item.As<facts::Committed>())
+            committed->commit.stored_by_mask = 0;
+        item.entries.insert(item.entries.end(), next.entries.begin(), next.entries.end());
+        item.last_index =
+            item.last_index != 0 && item.last_index + 1 == next.first_index ? next.last_index : 0;
+    }
+    AddServers(item, next);
     return true;
 }
 
-// Returns whether `next` could be added to the sentence of `item`, about the same server.
+// Returns whether `next` continues `item`, and could be added to it.
 bool Absorb(Item& item, const Item& next) {
-    using enum Milestone::Kind;
-    if (!item.bugs.empty() || item.servers.empty() || next.servers.empty() ||
-        item.servers.front() != next.servers.front())
-        return false;
-    if (item.kind == kCrashed && next.kind == kRestarted && item.servers.size() == 1) {
+    if (!item.bugs.empty()) return false;
+    const auto* const crash = item.As<facts::Crashed>();
+    if (crash != nullptr && !crash->how.graceful && next.Is<facts::Restarted>() &&
+        item.servers == next.servers) {
         item = next;
-        item.is_mergeable = false;
-        item.headline = About(item.servers.front(), _("{server} crashed and restarted."));
+        item.As<facts::Restarted>()->includes_crash = true;
         return true;
     }
-    if (item.kind != next.kind || (item.kind != kReplicated && item.kind != kOverwritten) ||
-        !next.bugs.empty() || item.entries != next.entries || item.entries.empty() ||
-        item.servers.size() < 2 || next.servers.size() < 2)
+    if (item.body.index() != next.body.index() ||
+        !item.Is<facts::Replicated, facts::Overwritten>() || !next.bugs.empty() ||
+        item.peer == NodeId{} || item.peer != next.peer || item.entries.empty() ||
+        item.entries != next.entries || item.first_index != next.first_index ||
+        item.last_index != next.last_index)
         return false;
-    AddOnce(item.servers, next.servers.back());
-    std::sort(item.servers.begin() + 1, item.servers.end());
-    const std::vector<NodeId> followers(item.servers.begin() + 1, item.servers.end());
-    item.headline = item.kind == kReplicated
-                        ? DescribeReplication(item.servers.front(), item.entries, followers)
-                        : DescribeOverwrite(item.servers.front(), NamesOf(item.entries), followers);
-    item.event = next.event;
-    item.at = next.at;
+    if (auto* const copy = item.As<facts::Replicated>())
+        copy->catches_up &= next.As<facts::Replicated>()->catches_up;
+    AddServers(item, next);
     return true;
 }
 
@@ -496,120 +471,144 @@ bool SharesEntry(const Item& item, const Item& other) {
 // Returns the items of `list` between `item` and the next election.
 std::span<const Item> UntilNextElection(const Items& list, const Item& item) {
     const auto next = std::ranges::upper_bound(list, item.event, {}, &Item::event);
-    return {next, std::ranges::find(next, list.end(), StepKind::kElected, &Item::kind)};
+    return {next, std::ranges::find_if(next, list.end(), &Item::Is<facts::Elected>)};
 }
 
 // Whether `item`, an append or a replication, adds nothing to its leader's commit, which names the
 // replicas.
 bool IsImpliedByCommit(const Item& item, const Items& items, const Items& told) {
-    using enum Milestone::Kind;
+    using namespace facts;
     const auto commits = [&](const Item& other) {
-        return (other.kind == kCommitted || other.kind == kConfiguration) &&
-               other.servers.front() == item.servers.front() && SharesEntry(item, other);
+        return other.Is<Committed>() &&
+               other.server() == (item.Is<Replicated>() ? item.peer : item.server()) &&
+               SharesEntry(item, other);
     };
     if (!item.bugs.empty() || (!told.empty() && told.back().event == item.cause)) return false;
     if (std::ranges::any_of(told, commits)) return true;
     const std::span<const Item> later = UntilNextElection(items, item);
     const auto next = std::ranges::find_if(
-        later, [](const Item& other) { return other.kind != kReplicated || !other.bugs.empty(); });
+        later, [](const Item& other) { return !other.Is<Replicated>() || !other.bugs.empty(); });
     // Only the append gives the index, which tells no-ops and the entries of one commit apart.
-    return next != later.end() && commits(*next) && next->bugs.empty() &&
-           next->tone != Tone::kBad &&
-           (item.kind == kReplicated || (!item.is_about_noops() && next->entries.size() == 1));
+    return next != later.end() && commits(*next) && next->bugs.empty() && !next->is_anomaly() &&
+           (item.Is<Replicated>() || (!item.is_about_noops() && next->entries.size() == 1));
 }
 
-// Whether the entry that `item` has appended is in no other log when the next leader is elected.
+// Whether another leader follows the one of `item`, and its entry is in no other log to the end.
 bool StaysAlone(const Item& item, const Items& all) {
-    const std::span<const Item> later = UntilNextElection(all, item);
-    const auto replicates = [&](const Item& other) {
-        return other.kind == StepKind::kReplicated && SharesEntry(item, other);
+    const std::span<const Item> later(std::ranges::upper_bound(all, item.event, {}, &Item::event),
+                                      all.end());
+    const auto may_spread = [&](const Item& other) {
+        return other.Is<facts::Omitted, facts::Misplaced>() ||
+               (other.Is<facts::Replicated>() && SharesEntry(item, other));
     };
-    return later.data() + later.size() != all.data() + all.size() &&
-           std::ranges::none_of(later, replicates);
+    return std::ranges::any_of(later, &Item::Is<facts::Elected>) &&
+           std::ranges::none_of(later, may_spread);
 }
 
 // Says once how far an entry got, and in which logs it was overwritten.
 Items Merged(const Items& items, const Items& all) {
-    using enum Milestone::Kind;
+    using namespace facts;
     Items merged;
     for (const Item& item : items) {
-        if ((item.kind == kAppended || item.kind == kReplicated) &&
-            IsImpliedByCommit(item, items, merged))
-            continue;
+        if ((item.Is<Appended, Replicated>()) && IsImpliedByCommit(item, items, merged)) continue;
         if (!merged.empty() && Absorb(merged.back(), item)) continue;
         // The old leader may step down between two overwrites of its entry.
-        if (merged.size() >= 2 && merged.back().kind == kSteppedDown &&
+        if (merged.size() >= 2 && merged.back().Is<SteppedDown>() &&
             Absorb(merged[merged.size() - 2], item)) {
             std::swap(merged[merged.size() - 2], merged.back());
             continue;
         }
         Item told = item;
-        if (item.kind == kAppended && StaysAlone(item, all)) {
-            told.is_mergeable = true;
-            told.headline = FormatText(
-                _("{server} appended {entry} at index {index}, but it reached no other log."),
-                {{"server", PrintServer(item.servers.front())},
-                 {"entry", item.entries.front().Name()},
-                 {"index", item.entries.front().id.index}});
-        }
+        if (auto* const append = told.As<Appended>()) append->stays_alone = StaysAlone(item, all);
         if (merged.empty() || !Enumerate(merged.back(), told)) merged.push_back(std::move(told));
     }
     return merged;
 }
 
+// ---- Wording ----
+
+// Returns a sentence on the message that has caused `item`; empty if `item` says enough.
+LocalizedText DescribeInput(const Message& message, const Item& item) {
+    using namespace facts;
+    const FormatArg from{"from", PrintServer(message.from)};
+    const FormatArg to{"to", PrintServer(message.to)};
+    const auto* const reply = std::get_if<AppendEntriesReply>(&message.body);
+    if (reply != nullptr && reply->success && item.Is<Committed>() && item.is_anomaly()) {
+        return FormatText(_("{to} received a reply in which {from} confirmed its log up to index "
+                            "{index}."),
+                          {from, to, {"index", reply->match_index}});
+    }
+    if (item.Is<Replicated, SnapshotInstalled>()) return {};
+    if (std::holds_alternative<InstallSnapshot>(message.body))
+        return FormatText(_("{to} received an InstallSnapshot from {from}."), {from, to});
+    const auto* const request = std::get_if<AppendEntries>(&message.body);
+    if (request == nullptr) return {};
+    return FormatText(
+        request->entries.empty()
+            ? _("{to} received a heartbeat from {from}, with prevLogIndex {index} and leaderCommit "
+                "{commit}.")
+            : _("{to} received entries from {from}, with prevLogIndex {index} and leaderCommit "
+                "{commit}."),
+        {from, to, {"index", request->prev_log.index}, {"commit", request->leader_commit}});
+}
+
 // Whether `item` prepares what follows it, and so begins a step.
 bool LeadsIn(const Item& item) {
-    using enum Milestone::Kind;
+    using namespace facts;
     // A shrunk run has a proposal only beside its entry.
-    if (item.kind == kRequested && item.is_required) return false;
-    return item.is_action() || item.kind == kLateMessage || item.kind == kVoted ||
-           item.kind == kCandidacy || item.kind == kSteppedDown;
+    if (item.Is<Requested>() && item.is_required) return false;
+    return item.is_action() || item.Is<CameLate, Voted, Campaigned, SteppedDown>();
 }
 
 // `step` has the items of the step so far, and is not empty.
 bool BeginsStep(const Item& item, std::span<const Item> step) {
-    using enum Milestone::Kind;
+    using namespace facts;
     constexpr std::ptrdiff_t kSentencesMax = 4;
     const Item& previous = step.back();
+    // A step is identified by its last event.
+    if (item.event == previous.event && !item.Is<Noted>() && !previous.Is<Noted>()) return false;
     if (!previous.bugs.empty()) return true;
     // An acknowledgement belongs to its cause, and a late message to its effect.
-    if ((item.kind == kAnswered && item.is_detail) || previous.kind == kLateMessage) return false;
-    const auto has_explanation = [](const Item& one) { return !one.explanation.empty(); };
-    if (std::ssize(step) + std::ranges::count_if(step, has_explanation) >= kSentencesMax)
-        return true;
-    if (item.kind == kViolation) return false;
-    if (item.kind == kOverwritten || item.kind == kStaleRead || item.kind == kStall)
-        return previous.kind != item.kind && previous.kind != kSnapshotInstalled;
-    return !LeadsIn(previous) && (LeadsIn(item) || item.kind == kElected);
+    if ((item.Is<Answered>() && item.is_detail) || previous.Is<CameLate>()) return false;
+    const auto has_remark = [](const Item& one) { return !DescribeFact(one).remark.empty(); };
+    if (std::ssize(step) + std::ranges::count_if(step, has_remark) >= kSentencesMax) return true;
+    if (item.Is<Violated>()) return false;
+    if (item.Is<Overwritten>() || item.is_stale_read() || item.Is<Stalled>())
+        return (previous.body.index() != item.body.index() ||
+                previous.is_stale_read() != item.is_stale_read()) &&
+               !previous.Is<SnapshotInstalled>();
+    return !LeadsIn(previous) && (LeadsIn(item) || item.Is<Elected>());
 }
 
 SummaryStep::Topic TopicOf(const Item& item) {
-    using enum Milestone::Kind;
+    using namespace facts;
     using enum SummaryStep::Topic;
-    if (item.kind == kStaleRead || item.kind == kWaiting ||
-        item.property == Property::kLinearizability)
+    if (item.Is<Waiting>() || ViolatedProperty(item) == Property::kLinearizability) return kClients;
+    if (item.Is<Answered>() && !item.is_detail && !item.As<Answered>()->reply->is_duplicate)
         return kClients;
-    if (item.kind == kAnswered && !item.is_detail && item.tone != Tone::kNotable) return kClients;
-    if (item.kind == kViolation)
-        return item.property == Property::kElectionSafety ? kServers : kLogs;
+    if (item.Is<Violated>())
+        return ViolatedProperty(item) == Property::kElectionSafety ? kServers : kLogs;
     // These have entries if a restart has lost them, a candidate lacks them, or a request writes.
-    if (item.kind == kRestarted || item.kind == kVoted || item.kind == kRequested)
-        return item.entries.empty() ? kServers : kLogs;
-    if (item.kind == kStuck) return item.tone == Tone::kBad ? kServers : kLogs;
-    constexpr std::array kKinds{kVoteRefused,   kCommitted, kOverwritten, kSnapshotInstalled,
-                                kConfiguration, kAppended,  kReplicated,  kApplied};
-    return std::ranges::count(kKinds, item.kind) > 0 ? kLogs : kServers;
+    if (item.Is<Restarted, Voted, Requested>()) return item.entries.empty() ? kServers : kLogs;
+    return item.Is<VoteDenied, Committed, HeldBack, Overwritten, SnapshotInstalled, Appended,
+                   Replicated>() ||
+                   IsUseOfEntries(item)
+               ? kLogs
+               : kServers;
 }
 
 SummaryStep StepOf(std::span<const Item> items, EventId first_event) {
     SummaryStep step{first_event, items.back().event, items.back().at};
     int importance = -1;
     for (const Item& item : items) {
-        step.text = JoinSentences(JoinSentences(step.text, item.input_text), item.Text());
-        if (Importance(item) >= importance && !item.headline.empty()) {
+        const FactText text = DescribeFact(item);
+        if (item.input) step.text = JoinSentences(step.text, DescribeInput(*item.input, item));
+        step.text = JoinSentences(step.text, text.WithRemark());
+        if (Importance(item) >= importance && !text.sentence.empty()) {
             importance = Importance(item);
-            step.headline = item.headline;
+            step.headline = text.sentence;
         }
+        if (item.peer != NodeId{}) AddOnce(step.servers, item.peer);
         step.topic = std::max(step.topic, TopicOf(item));
         for (const NodeId server : item.servers) AddOnce(step.servers, server);
         for (const NamedEntry& entry : item.entries) {
@@ -625,18 +624,20 @@ SummaryStep StepOf(std::span<const Item> items, EventId first_event) {
                 FormatText(_("In correct Raft: {what}"), {{"what", spec.correct_rule_text}}));
         }
     }
+    if (std::ranges::any_of(items, &Item::follows_omission))
+        step.text = JoinSentences(step.text, _("Some earlier steps are omitted."));
     std::ranges::sort(step.servers);
     return step;
 }
 
 }  // namespace
 
-std::vector<SummaryStep> Summarize(const MilestoneWriter& writer, const SummaryOptions& options) {
-    const Items all = Collect(writer, options);
+std::vector<SummaryStep> Summarize(const FactLog& log, const SummaryOptions& options) {
+    const Items all = Collect(log, options);
     // Such a run is a counterexample that has been saved as a script, or is staged like one.
     const bool is_minimal =
-        options.is_minimal || (writer.is_hand_delivered() &&
-                               std::ranges::count(all, StepKind::kViolation, &Item::kind) > 0);
+        options.is_minimal ||
+        (log.is_hand_delivered() && std::ranges::any_of(all, &Item::Is<facts::Violated>));
     Items items = Merged(Selection(all, is_minimal).Selected(), all);
     ShortenStall(items);
     DropRepetitions(items);
@@ -655,15 +656,14 @@ std::vector<SummaryStep> Summarize(const MilestoneWriter& writer, const SummaryO
 std::vector<SummaryStep> Summarize(History& history, EventId after_event, EventId last_event) {
     // This many events are replayed at a time, and before the range for the names of its entries.
     constexpr EventId kSliceEvents = 50'000;
-    MilestoneWriter writer(/*keeps_details=*/true);
+    FactLog log(/*keeps_details=*/true);
     EventId seen = std::max(history.branches().front().fork_event,
                             after_event - std::min(after_event, kSliceEvents));
     for (; seen < last_event; seen += kSliceEvents) {
         const EventId last = std::min(seen + kSliceEvents, last_event);
-        for (const Event& event : history.Events(history.branch(), seen + 1, last))
-            writer.Add(event);
+        for (const Event& event : history.Events(history.branch(), seen + 1, last)) log.Add(event);
     }
-    return Summarize(writer, {.after_event = after_event});
+    return Summarize(log, {.after_event = after_event});
 }
 
 std::vector<LocalizedText> NumberedLines(std::span<const SummaryStep> steps) {
@@ -676,8 +676,8 @@ std::vector<LocalizedText> NumberedLines(std::span<const SummaryStep> steps) {
     return lines;
 }
 
-const Milestone* MilestoneToTell(std::span<const Milestone> milestones, EventId after_event) {
-    const Milestone* best = nullptr;
+const RunFact* MilestoneToTell(std::span<const RunFact> milestones, EventId after_event) {
+    const RunFact* best = nullptr;
     for (auto one = milestones.rbegin(); one != milestones.rend() && one->event > after_event;
          ++one) {
         if (Importance(*one) > (best == nullptr ? 0 : Importance(*best))) best = &*one;

@@ -543,6 +543,22 @@ const HistoryAction* History::NextAction(const Replay& replay) const {
                                                          : nullptr;
 }
 
+const Command* History::ActionAt(const Replay& replay) const {
+    const HistoryAction* const action = NextAction(replay);
+    return action != nullptr && action->position == replay.position() ? &action->command : nullptr;
+}
+
+bool History::PassToNextAction(Replay& replay) const {
+    const HistoryAction* const action = NextAction(replay);
+    if (action == nullptr) return false;
+    const Position from = replay.position();
+    const Position& to = action->position;
+    if (from.step_count != to.step_count || from.stage_count != to.stage_count || from.at == to.at)
+        return false;
+    Pass(replay.cluster, to);
+    return true;
+}
+
 void History::ReplayAction(Replay& replay, const HistoryAction& action) const {
     Pass(replay.cluster, action.position);
     RAFT_CHECK(replay.cluster.Do(action.command).ok());

@@ -198,6 +198,11 @@ class History {
     // nothing is due or a limit was hit.
     bool StepEvent();
     bool StepStage();
+    // If nothing but time lies between the cursor and a recorded action, lets that time pass and
+    // returns true. The action is not replayed.
+    bool PassToNextAction() { return PassToNextAction(current_); }
+    // The recorded action that was executed exactly at the cursor, or null.
+    [[nodiscard]] const Command* ActionAtCursor() const { return ActionAt(current_); }
     [[nodiscard]] std::optional<Micros> NextDue() const;
     // Returns and clears the error of a scheduled command, an incremental run or a memory limit.
     Status TakeFailure() { return std::exchange(failure_, Status::Ok()); }
@@ -236,6 +241,8 @@ class History {
     // The position after the setup commands on the path to `branch`: the earliest the user can go
     // to.
     [[nodiscard]] Position StartOf(BranchId branch) const;
+    // Whether an input lies between that position and the cursor.
+    [[nodiscard]] bool HasInputSinceStart() const;
     // Restores a pruned branch. Returns false if another branch has taken its name.
     bool Unprune(BranchId branch);
 
@@ -248,6 +255,9 @@ class History {
     // The point just after the step or action that emitted `event`; nullopt if it is not on that
     // path.
     [[nodiscard]] std::optional<HistoryCursor> CursorOf(BranchId branch, EventId event);
+    // Where Back leads (see stepping.h): to the stop before the latest round or input, or else to
+    // the start. Nullopt at the start.
+    [[nodiscard]] std::optional<HistoryCursor> PreviousStop(StepSize size);
     // Replays and returns the events [first, last] on the path to `branch`, omitting any that do
     // not exist.
     [[nodiscard]] std::vector<Event> Events(BranchId branch, EventId first_event,
@@ -300,6 +310,8 @@ class History {
     [[nodiscard]] Replay At(BranchId branch, Micros at);
     // The next action on the replay's path; null after the last one.
     [[nodiscard]] const HistoryAction* NextAction(const Replay& replay) const;
+    [[nodiscard]] const Command* ActionAt(const Replay& replay) const;
+    bool PassToNextAction(Replay& replay) const;
     void ReplayAction(Replay& replay, const HistoryAction& action) const;
     // REQUIRES: `to` lies ahead on the replay's path.
     void ReplayTo(Replay& replay, const Position& to) const;
@@ -309,6 +321,9 @@ class History {
     bool ReplayOneStage(Replay& replay) const;
     // Replays until `event` has been emitted. Returns the position before the move that emitted it.
     Position ReplayPastEvent(Replay& replay, EventId event) const;
+    // Returns the last stop between `replay` and the cursor whose input ends by `last_event`.
+    std::optional<Position> ReplayToFindStop(Replay& replay, StepSize size,
+                                             EventId last_event) const;
     // Makes `replay` the cursor and clears its events; counts as a jump.
     void JumpToReplay(Replay replay);
 

@@ -118,9 +118,6 @@ bool IsInput(const Event& event) {
            std::holds_alternative<ObservedEvent>(event.body);
 }
 
-template <class Type, class... Types>
-constexpr bool kIsOneOf = (std::is_same_v<Type, Types> || ...);
-
 // Whether `event` is of a kind that a stream of client requests causes over and over.
 bool ServesRequests(const Event& event) {
     const auto* node_event = std::get_if<NodeEvent>(&event.body);
@@ -155,86 +152,9 @@ EventId FindLast(const FindEvent& find_event, EventId after_event, EventId last_
     return 0;
 }
 
-// Whether a `Body` that satisfies `predicate` came shortly before the event `id`. The search ends
-// at a command or a fault, because what follows one is news again.
-template <class Body, class Wanted>
-bool FollowsClosely(const FindEvent& find_event, EventId id, Wanted predicate) {
-    // One round of replication or voting among nine servers has about 120 events.
-    constexpr EventId kWindow = 160;
-    for (EventId earlier_id = id - 1; earlier_id > 0 && id - earlier_id <= kWindow; --earlier_id) {
-        const Event* const event = find_event(earlier_id);
-        if (event == nullptr || std::holds_alternative<CommandEvent>(event->body) ||
-            std::holds_alternative<LifecycleEvent>(event->body))
-            return false;
-        const Body* const body = NodeEventAs<Body>(*event);
-        if (body != nullptr && predicate(*body)) return true;
-    }
-    return false;
-}
-
-// See `Detail::kPlayback`. The lambdas copy their values, because `find_event` may invalidate
-// `event`.
-bool IsRoutineReplication(const FindEvent& find_event, const Event& event) {
-    if (const auto* const commit = NodeEventAs<CommitAdvanced>(event))
-        return commit->reason == CommitReason::kLeaderCommit;
-    if (const auto* const change = NodeEventAs<ConfigurationChanged>(event)) {
-        return FollowsClosely<ConfigurationChanged>(
-            find_event, event.id, [this_change = *change](const ConfigurationChanged& other) {
-                return other.index == this_change.index && other.reason == this_change.reason;
-            });
-    }
-    if (const auto* const progress = NodeEventAs<ProgressJudged>(event)) {
-        const auto covers = [index = progress->match_index](const CommitAdvanced& commit) {
-            return commit.to == index;
-        };
-        return progress->reason == ProgressReason::kAccepted &&
-               FollowsClosely<CommitAdvanced>(find_event, event.id, covers);
-    }
-    const auto* const append = NodeEventAs<AppendJudged>(event);
-    if (append == nullptr || append->verdict != AppendVerdict::kAccepted) return false;
-    // An entry that is sent again while its acknowledgement is under way changes nothing.
-    if (append->appended_count == 0) return true;
-    return FollowsClosely<AppendJudged>(
-        find_event, event.id, [this_append = *append](const AppendJudged& other) {
-            return other.term == this_append.term &&
-                   other.own_last_index == this_append.own_last_index &&
-                   other.appended_count == this_append.appended_count;
-        });
-}
-
-// Returns the rank of `event`, or 0 if `detail` leaves it out. May invalidate `event`.
-int RankIn(Detail detail, const FindEvent& find_event, const Event& event) {
-    const int rank = IsNotable(event, detail == Detail::kUnderLoad) ? MomentRank(event) : 0;
-    if (rank == 0 || detail == Detail::kAll || detail == Detail::kUnderLoad) return rank;
-    const auto* const append = NodeEventAs<AppendJudged>(event);
-    const bool replicates_one_entry = append != nullptr
-                                          ? append->appended_count <= 1
-                                          : NodeEventAs<ProgressJudged>(event) != nullptr;
-    if (detail == Detail::kMembershipChange && replicates_one_entry) return 0;
-    return IsRoutineReplication(find_event, event) ? 0 : rank;
-}
-
-// Whether a coarse step stops at `moment`. May invalidate `moment`.
-bool IsKeyEvent(const FindEvent& find_event, const Event& moment) {
-    constexpr int kKeyEventRank = 5;
-    if (const auto* const vote = NodeEventAs<VoteJudged>(moment)) {
-        return !FollowsClosely<VoteJudged>(
-            find_event, moment.id, [this_vote = *vote](const VoteJudged& other) {
-                return other.candidacy.candidate_id == this_vote.candidacy.candidate_id &&
-                       other.candidacy.term == this_vote.candidacy.term &&
-                       other.is_pre_vote == this_vote.is_pre_vote &&
-                       other.verdict == this_vote.verdict;
-            });
-    }
-    // A partition has no other event than its command.
-    return std::holds_alternative<CommandEvent>(moment.body) ||
-           RankIn(Detail::kPlayback, find_event, moment) >= kKeyEventRank;
-}
-
 // Returns the event with the highest rank among `last_event` and the earlier events of the same
 // input.
-EventId HighestOfInput(const FindEvent& find_event, EventId last_event,
-                       Detail detail = Detail::kAll) {
+EventId HighestOfInput(const FindEvent& find_event, EventId last_event, bool under_load) {
     const Micros at = find_event(last_event)->at;
     const std::optional<NodeId> server = find_event(last_event)->server;
     EventId best_event = last_event;
@@ -244,7 +164,7 @@ EventId HighestOfInput(const FindEvent& find_event, EventId last_event,
         if (event == nullptr || event->at != at) break;
         const bool is_other_server = server && event->server && event->server != server;
         const bool starts_input = IsInput(*event);
-        const int rank = RankIn(detail, find_event, *event);
+        const int rank = IsNotable(*event, under_load) ? MomentRank(*event) : 0;
         if (rank > 0 && is_other_server) break;
         if (rank > best_rank) {
             best_event = id;
@@ -282,29 +202,34 @@ bool IsNotable(const Event& event, bool under_load) {
     return MomentRank(event) > 0 && !(under_load && ServesRequests(event));
 }
 
-Detail PlaybackDetail(const Cluster& cluster) {
-    if (IsUnderLoad(cluster)) return Detail::kUnderLoad;
-    const auto is_campaigning = [](const Server& server) {
-        return server.node().role() == Role::kCandidate;
-    };
-    // An election is shown in full, even while the old leader is stuck in a change.
-    if (!cluster.leader() || std::ranges::any_of(cluster.servers(), is_campaigning))
-        return Detail::kPlayback;
-    const Node& leader = cluster.server(*cluster.leader()).node();
-    return leader.configuration_pending() || leader.leading()->pending_change
-               ? Detail::kMembershipChange
-               : Detail::kPlayback;
-}
-
 EventId LastMoment(const FindEvent& find_event, EventId after_event, EventId last_event,
-                   Micros since, Detail detail) {
-    if (detail == Detail::kUnderLoad)
+                   Micros since, bool under_load) {
+    if (under_load)
         after_event = std::max(after_event, last_event - std::min(last_event, kSearchMaxUnderLoad));
     const EventId found =
         FindLast(find_event, after_event, last_event, since,
-                 [&](const Event& event) { return RankIn(detail, find_event, event) > 0; });
-    const EventId moment = found == 0 ? 0 : HighestOfInput(find_event, found, detail);
+                 [&](const Event& event) { return IsNotable(event, under_load); });
+    const EventId moment = found == 0 ? 0 : HighestOfInput(find_event, found, under_load);
     return moment > after_event ? moment : 0;
+}
+
+EventId LastMomentOfRound(const FindEvent& find_event, const Cluster& cluster) {
+    const RoundTracker& rounds = cluster.rounds();
+    return LastMoment(find_event, rounds.start(StepSize::kRound).event, rounds.end().event, 0,
+                      IsUnderLoad(cluster));
+}
+
+EventId MomentOfInput(const FindEvent& find_event, EventId event, EventId last_event) {
+    const Micros at = find_event(event)->at;
+    const std::optional<NodeId> server = find_event(event)->server;
+    EventId end = event;
+    for (; end < last_event && end - event < kSearchMax; ++end) {
+        const Event* const next = find_event(end + 1);
+        if (next == nullptr || next->at != at || IsInput(*next)) break;
+        if (server && next->server != server && MomentRank(*next) > 0) break;
+    }
+    const EventId moment = HighestOfInput(find_event, end, /*under_load=*/false);
+    return MomentRank(*find_event(moment)) > 0 ? moment : event;
 }
 
 Micros FocusDuration(const Cluster& cluster) {
@@ -318,37 +243,9 @@ Micros FocusDuration(const Cluster& cluster) {
 EventId FocusOf(const FindEvent& find_event, const Cluster& cluster, bool paused) {
     const EventId moment =
         LastMoment(find_event, 0, cluster.last_event(), cluster.now() - FocusDuration(cluster),
-                   paused ? Detail::kAll : PlaybackDetail(cluster));
-    if (!paused) return moment;
-    const EventId heartbeat_event =
-        FindLast(find_event, moment, cluster.last_event(), cluster.now(), IsHeartbeatRound);
-    return heartbeat_event != 0 &&
-                   (moment == 0 ||
-                    LastStop(find_event, cluster, heartbeat_event - 1, heartbeat_event) != 0)
-               ? heartbeat_event
-               : moment;
-}
-
-EventId LastStop(const FindEvent& find_event, const Cluster& cluster, EventId after_event,
-                 EventId last_event, bool coarse) {
-    const auto may_stop = [](const Event& event) {
-        return MomentRank(event) > 0 || IsHeartbeatRound(event);
-    };
-    for (EventId id = FindLast(find_event, after_event, last_event, 0, may_stop); id != 0;
-         id = FindLast(find_event, after_event, id - 1, 0, may_stop)) {
-        if (!IsHeartbeatRound(*find_event(id))) {
-            const EventId moment = HighestOfInput(find_event, id);
-            if (moment <= after_event) return 0;
-            if (!coarse || IsKeyEvent(find_event, *find_event(moment))) return moment;
-            id = moment;
-            continue;
-        }
-        // By then, every timeout that the last moment leads to has happened.
-        const Micros since = find_event(id)->at - cluster.options().node.election_timeout_max -
-                             cluster.options().latency.high;
-        if (LastMoment(find_event, 0, id, since) == 0) return id;
-    }
-    return 0;
+                   !paused && IsUnderLoad(cluster));
+    if (moment != 0 || !paused) return moment;
+    return FindLast(find_event, 0, cluster.last_event(), cluster.now(), IsHeartbeatRound);
 }
 
 }  // namespace raft::sim

@@ -71,12 +71,15 @@ namespace {
 
 // How long things take in real time. They are tied to the cluster's own latency and timeouts, so
 // that every configuration looks alike.
-constexpr Micros kFollowedFlight = 1200 * kMillisecond;     // A message that matters.
+constexpr Micros kFollowedFlight = 800 * kMillisecond;      // The round after a change.
 constexpr Micros kRoutineFlight = 300 * kMillisecond;       // Any other message.
 constexpr Micros kHeartbeatPeriod = 800 * kMillisecond;     // Not counting the flights.
 constexpr Micros kLeaderlessTimeout = 1500 * kMillisecond;  // The minimum election timeout.
 constexpr Micros kSlowestTimeout = 10 * kSecond;  // The same, however frequent heartbeats are.
 constexpr Micros kLongestSilence = 2 * kSecond;   // From one event to the next.
+
+// After so many rounds of one pattern, as in endless elections, further ones pass like idle time.
+constexpr int kRepeatsMax = 8;
 
 // Returns `value * numerator / denominator` without overflowing, or 0 if `denominator` is 0.
 Micros MulDiv(Micros value, Micros numerator, Micros denominator) {
@@ -89,93 +92,62 @@ Micros MeanLatency(const Cluster& cluster) {
     return (cluster.options().latency.low + cluster.options().latency.high) / 2;
 }
 
-// The messages that are moving.
-struct Traffic {
-    Micros latency = 0;            // Of the fastest ones; 0 if there are none.
-    bool has_non_routine = false;  // One that is not routine will arrive.
-};
-
-Traffic TrafficOf(const Cluster& cluster) {
+// The latency of the fastest messages that are moving; 0 if there are none.
+Micros LatencyInFlight(const Cluster& cluster) {
     // This runs for every event. Nobody follows one message among so many.
     constexpr std::size_t kExaminedMax = 200;
     if (cluster.network().size() > kExaminedMax && IsUnderLoad(cluster))
-        return {MeanLatency(cluster), true};
-    Traffic traffic;
-    for (const InFlightMessage* in_flight : cluster.network().InFlight()) {
-        if (!in_flight->arrival_time()) continue;
-        const Message& message = in_flight->message;
-        const Micros latency = in_flight->due_at - in_flight->sent_at;
-        if (traffic.latency == 0 || latency < traffic.latency) traffic.latency = latency;
-        const bool arrives = !cluster.network().IsCut(in_flight->link_index) &&
-                             cluster.Has(message.to) && cluster.server(message.to).up();
-        traffic.has_non_routine = traffic.has_non_routine || (arrives && !IsRoutine(message));
+        return MeanLatency(cluster);
+    Micros fastest = 0;
+    for (const InFlightMessage& in_flight : cluster.network().message_slots()) {
+        if (in_flight.id == 0 || !in_flight.arrival_time()) continue;
+        const Micros latency = in_flight.due_at - in_flight.sent_at;
+        if (fastest == 0 || latency < fastest) fastest = latency;
     }
     // Random latency must not make the speed jitter.
-    const Range configured_latency = cluster.options().latency;
-    if (traffic.latency > 0 && traffic.latency >= configured_latency.low &&
-        traffic.latency <= configured_latency.high)
-        traffic.latency = MeanLatency(cluster);
-    return traffic;
+    const Range configured = cluster.options().latency;
+    const bool is_ordinary = fastest > 0 && fastest >= configured.low && fastest <= configured.high;
+    return is_ordinary ? MeanLatency(cluster) : fastest;
 }
 
 // The real time that `duration` of virtual time takes while nothing that matters is going on.
-Micros IdleTime(const Cluster& cluster, const Traffic& traffic, Micros duration) {
+Micros IdleTime(const Cluster& cluster, Micros duration) {
     const NodeOptions& node = cluster.options().node;
     const Micros slowest_time = MulDiv(duration, kSlowestTimeout, node.election_timeout_min);
     const Micros waiting_time =
         cluster.leader()
             ? std::min(MulDiv(duration, kHeartbeatPeriod, node.heartbeat_interval), slowest_time)
             : MulDiv(duration, kLeaderlessTimeout, node.election_timeout_min);
-    const Micros flight_time = MulDiv(duration, kRoutineFlight, traffic.latency);
+    const Micros flight_time = MulDiv(duration, kRoutineFlight, LatencyInFlight(cluster));
     // Under load some message is always in flight, and timeouts would never elapse.
     return std::max(std::min(waiting_time, kLongestSilence),
                     IsUnderLoad(cluster) ? std::min(flight_time, slowest_time) : flight_time);
 }
 
-// Simulates a copy of `cluster`. Returns the time of its next moment, or at most `limit`.
-// `find_event` has the events up to now.
-Micros NextMomentAt(Cluster cluster, const FindEvent& find_event, Micros limit) {
-    constexpr int kStepsAhead = 500;
-    const Detail detail = PlaybackDetail(cluster);
-    const EventId last_known_event = cluster.last_event();
-    cluster.ClearEvents();
-    const FindEvent find_ahead = [&](EventId id) -> const Event* {
-        if (id <= last_known_event) return find_event(id);
-        const auto offset = static_cast<std::size_t>(id - last_known_event - 1);
-        return offset < cluster.events().size() ? &cluster.events()[offset] : nullptr;
-    };
-    for (int i = 0; i < kStepsAhead; ++i) {
-        const auto due = cluster.NextDue();
-        if (!due || *due > limit) return limit;
-        const EventId previous_event = cluster.last_event();
-        cluster.StepEvent();
-        if (LastMoment(find_ahead, previous_event, cluster.last_event(), 0, detail) != 0) break;
-    }
-    return cluster.now();
+// Whether `command` must wait for the caption to be read, unlike `run` or `pause-here`.
+bool ReplacesCaption(const Cluster& cluster, const Command& command) {
+    return BeginsRound(cluster, command) || KindOf(command) == CommandKind::kNewCluster ||
+           EffectOf(command) == CommandEffect::kJump ||
+           (cluster.imported_trace() && IsAction(command));
 }
 
-// The real time for which `moment` is shown if it is a step of a write that goes well, or else 0.
-// A write is the most frequent action, and its captions hardly differ from one to the next.
-Micros WriteStepTime(const Event& moment) {
-    constexpr Micros kStep = 800 * kMillisecond;
-    constexpr Micros kCommit = 1500 * kMillisecond;
-    if (const auto* const request = std::get_if<RequestEvent>(&moment.body)) {
-        const bool is_ordinary =
-            request->step == RequestStep::kAsked || request->status == RequestStatus::kDone;
-        return is_ordinary && !request->read_mode && !request->is_duplicate ? kStep : 0;
-    }
-    const auto* const node_event = std::get_if<NodeEvent>(&moment.body);
-    if (const auto* const proposal = std::get_if<ProposalJudged>(node_event))
-        return proposal->accepted ? kStep : 0;
-    if (const auto* const append = std::get_if<AppendJudged>(node_event))
-        return append->appended_count == 1 ? kStep : 0;
-    if (const auto* const progress = std::get_if<ProgressJudged>(node_event))
-        return progress->reason == ProgressReason::kAccepted ? kStep : 0;
-    const auto* const commit = std::get_if<CommitAdvanced>(node_event);
-    return commit != nullptr && commit->reason == CommitReason::kMajority ? kCommit : 0;
+// The real time that a video gives to the round after the one that has ended with `moment`.
+Micros VideoTimeAfter(const Event& moment) {
+    constexpr int kMinorRank = 3;
+    const auto* const role = NodeEventAs<RoleChanged>(moment);
+    // An election has only two rounds, and each has several votes to follow.
+    if (NodeEventAs<VoteJudged>(moment) != nullptr ||
+        (role != nullptr && role->to == Role::kCandidate))
+        return 3 * kSecond;
+    if (role != nullptr && role->to == Role::kLeader) return 2400 * kMillisecond;
+    // The outcome of a write: the followers' logs change, with no message worth following.
+    const auto* const commit = NodeEventAs<CommitAdvanced>(moment);
+    if (commit != nullptr && !commit->is_by_leader()) return 1400 * kMillisecond;
+    const bool is_action = std::holds_alternative<CommandEvent>(moment.body);
+    return MomentRank(moment) > kMinorRank || is_action ? kFollowedFlight : 0;
 }
 
-// A number that is equal for moments whose captions look alike.
+// A number that is equal for moments that look alike.
 std::size_t LikenessOf(const Event& event) {
     const auto* node_event = std::get_if<NodeEvent>(&event.body);
     const std::size_t type = node_event != nullptr
@@ -191,6 +163,22 @@ Micros ReadingTime(const LocalizedText& text) {
     return kSecond + static_cast<Micros>(text.english().size()) * kPerCharacter;
 }
 
+Micros ReadingTime(const StepCaption& step) {
+    return ReadingTime(step.sentence) * 7 / 10;
+}
+
+std::optional<StepCaption> RoundToTell(const Cluster& cluster, const FindEvent& find_event,
+                                       const DescribeRound& describe) {
+    const bool under_load = IsUnderLoad(cluster);
+    // Load has too many rounds to put each into words.
+    if (under_load && LastMomentOfRound(find_event, cluster) == 0) return std::nullopt;
+    StepCaption caption = describe();
+    if (caption.is_idle || caption.sentence.empty()) return std::nullopt;
+    const Event* const event = find_event(caption.event);
+    if (under_load && (event == nullptr || !IsNotable(*event, under_load))) return std::nullopt;
+    return caption;
+}
+
 Speed TypicalAutoSpeed(const Cluster& cluster) {
     return std::clamp(MulDiv(MeanLatency(cluster), kThousand, kFollowedFlight), kSpeedMin,
                       kSpeedMax);
@@ -198,137 +186,140 @@ Speed TypicalAutoSpeed(const Cluster& cluster) {
 
 void Pacer::BeginFrame(Micros real_time) {
     RAFT_CHECK(real_time >= 0);
-    // A frame that ends at a moment leaves time over. A slow machine must not pile it up.
+    // A frame that ends at a caption leaves time over. A slow machine must not pile it up.
     real_time_budget_ = std::min(real_time_budget_, kSecond / 2) + real_time;
 }
 
-std::optional<Pacer::Stride> Pacer::Next(const History& history, const FindEvent& find_event,
-                                         std::optional<Micros> line_due) {
-    if (TakeNewEvents(history, find_event)) return std::nullopt;
-    // The look-ahead knows neither the script nor recorded commands, so they count as moments.
-    std::optional<Micros> due = history.NextDue();
-    Micros next_moment_at = due && due != history.cluster().NextDue()
-                                ? std::min(next_moment_at_, *due)
-                                : next_moment_at_;
-    if (line_due) {
-        const Micros line_at = std::max(*line_due, history.now());
-        due = std::min(due.value_or(line_at), line_at);
-        next_moment_at = std::min(next_moment_at, line_at);
-    }
-    if (!current_span_ || current_span_->reached_time != history.now() ||
-        current_span_->next_step_at != due)
-        current_span_ = Plan(history.cluster(), due, next_moment_at);
-    ConstantSpeedSpan& leg = *current_span_;
-    if (real_time_budget_ == 0 && leg.real_elapsed < leg.real_duration) return std::nullopt;
-    const Micros spent = std::min(real_time_budget_, leg.real_duration - leg.real_elapsed);
-    real_time_budget_ -= spent;
-    real_time_until_next_moment_ -= std::min(real_time_until_next_moment_, spent);
-    leg.real_elapsed += spent;
-    if (leg.real_elapsed < leg.real_duration) {
-        const Micros at = leg.start_time + MulDiv(leg.end_time - leg.start_time, leg.real_elapsed,
-                                                  leg.real_duration);
-        leg.reached_time = std::max(leg.start_time, std::min(at, leg.end_time - 1));
-        return Stride{leg.reached_time};
-    }
-    const Stride final_stride =
-        leg.end_time == due ? Stride{leg.end_time - 1, true} : Stride{leg.end_time};
-    if (leg.end_time >= next_moment_at_) real_time_until_next_moment_ = 0;
-    current_span_.reset();
-    return final_stride;
+void Pacer::OnPaused() {
+    *this = Pacer();
+    was_paused_ = true;
 }
 
-bool Pacer::TakeNewEvents(const History& history, const FindEvent& find_event) {
-    const Cluster& cluster = history.cluster();
-    if (const auto jumps = history.jump_count() + history.restart_count();
-        jumps != seen_jump_count_) {
-        *this = Pacer();
-        seen_jump_count_ = jumps;
+std::optional<Pacer::Stride> Pacer::Next(const Source& source, const NextMove& move) {
+    const Cluster& cluster = source.history.cluster();
+    const bool is_video = source.describe == nullptr;
+    const bool has_round_ended = TakeEndOfRound(source.history, move.command);
+    if (has_round_ended && is_video) ShowRoundInVideo(source);
+    const bool has_new_text = has_round_ended && !is_video && TellRound(source);
+    if (std::exchange(was_paused_, false)) real_hold_left_ = 0;
+    if (has_new_text) return std::nullopt;
+
+    if (move.command != nullptr && (is_video || !ReplacesCaption(cluster, *move.command)))
+        return Stride{cluster.now() - 1, true};
+    real_hold_left_ -= Spend(real_hold_left_);
+    if (real_hold_left_ > 0) return std::nullopt;
+
+    if (!current_span_ || current_span_->reached_time != cluster.now() ||
+        current_span_->move_due != move.due)
+        current_span_ = Plan(cluster, move.due);
+    ConstantSpeedSpan& span = *current_span_;
+    if (real_time_budget_ == 0 && span.real_elapsed < span.real_duration) return std::nullopt;
+    const Micros spent = Spend(span.real_duration - span.real_elapsed);
+    real_animation_left_ -= std::min(real_animation_left_, spent);
+    span.real_elapsed += spent;
+    if (span.real_elapsed < span.real_duration) {
+        const Micros at = span.start_time + MulDiv(span.end_time - span.start_time,
+                                                   span.real_elapsed, span.real_duration);
+        span.reached_time = std::max(span.start_time, std::min(at, span.end_time - 1));
+        return Stride{span.reached_time};
     }
-    const EventId last_event = cluster.last_event();
-    const EventId previous_event = std::exchange(last_seen_event_, last_event);
-    if (previous_event == last_event) return false;
+    const Stride last_stride = move.due ? Stride{span.end_time - 1, true} : Stride{span.end_time};
     current_span_.reset();
-    Micros display_time = 0;
-    for (EventId id = last_event; id > previous_event; --id) {
-        const Event* event = find_event(id);
-        if (event == nullptr || event->at < cluster.now()) break;
-        if (std::holds_alternative<CommandEvent>(event->body)) repeat_counts_.clear();
-        if (const auto* say = std::get_if<SayEvent>(&event->body); say && !say->text.empty())
-            display_time = std::max(display_time, ReadingTime(say->text));
+    return last_stride;
+}
+
+Micros Pacer::Spend(Micros real_time) {
+    const Micros spent = std::min(real_time_budget_, real_time);
+    real_time_budget_ -= spent;
+    real_caption_left_ -= std::min(real_caption_left_, spent);
+    return spent;
+}
+
+bool Pacer::TakeEndOfRound(const History& history, const Command* next_command) {
+    if (round_ && round_->HasJumped(history)) *this = Pacer();
+    if (round_ && !round_->IsComplete(history, next_command)) return false;
+    const bool is_first = !round_;
+    round_.emplace(history, StepSize::kRound);
+    current_span_.reset();
+    if (!is_first) return true;
+    // Playback may begin anywhere.
+    const RoundTracker& rounds = history.cluster().rounds();
+    return rounds.has_ended() && rounds.end().at == history.now() && history.HasInputSinceStart();
+}
+
+bool Pacer::TellRound(const Source& source) {
+    const Cluster& cluster = source.history.cluster();
+    Micros reading_time = 0;
+    if (const LocalizedText text = ScriptTextOfStep(cluster, source.find_event); !text.empty()) {
+        caption_.reset();
+        reading_time = ReadingTime(text);
+    } else if (auto step = RoundToTell(cluster, source.find_event, source.describe)) {
+        const Event* const event = source.find_event(step->event);
+        const int repeats =
+            CountRepeats(cluster, step->pattern, event != nullptr ? MomentRank(*event) : 0);
+        if (repeats >= kRepeatsMax) {
+            caption_.reset();
+            return false;
+        }
+        // A sentence that differs from an earlier one only in names and numbers is read quickly.
+        reading_time = repeats == 0 ? ReadingTime(*step) : ReadingTime(*step) * 3 / 5;
+        caption_ = std::move(step);
+    } else {
+        // The situation must not flash up between two captions.
+        const bool stays =
+            caption_ && (IsUnderLoad(cluster) ? real_caption_left_ > 0
+                                              : ForecastStep(cluster, StepSize::kRound).has_change);
+        if (!stays) caption_.reset();
+        return false;
     }
-    if (const EventId moment = LastMoment(find_event, previous_event, last_event, cluster.now(),
-                                          PlaybackDetail(cluster))) {
-        if (moment_at_ && cluster.now() - *moment_at_ > FocusDuration(cluster))
-            repeat_counts_.clear();
-        moment_at_ = cluster.now();
-        display_time = std::max(display_time, DisplayTime(*find_event(moment)));
-    }
-    if (display_time == 0) return false;
-    real_time_until_next_moment_ = display_time;
-    next_moment_at_ = NextMomentAt(cluster, find_event, cluster.now() + FocusDuration(cluster));
+    // The caption can still be read while the next round is animated.
+    real_hold_left_ = std::max(reading_time - kFollowedFlight, kFollowedFlight / 2);
+    real_caption_left_ = reading_time + kSecond;
+    AnimateNextRound(cluster, kFollowedFlight);
     return true;
 }
 
-Micros Pacer::DisplayTime(const Event& moment) {
-    constexpr int kMajorRank = 8;
-    constexpr int kMinorRank = 3;
-    constexpr int kRepetitiveAfter = 8;
-    const int rank = MomentRank(moment);
-    // Whatever follows a won election or a fault is news again.
-    if (rank > kMajorRank) repeat_counts_.clear();
-    const int repeats = repeat_counts_[LikenessOf(moment)]++;
-    is_repetitive_ = repeats >= kRepetitiveAfter;
-    const Micros rank_time_ms = rank >= kMajorRank ? 2400 : rank > kMinorRank ? 1800 : 1200;
-    const Micros write_step_time = WriteStepTime(moment);
-    const Micros full_time = write_step_time > 0 ? write_step_time : rank_time_ms * kMillisecond;
-    // A caption that differs from an earlier one only in a name or number is read at a glance.
-    const Micros percent = repeats == 0                     ? 100
-                           : !is_repetitive_                ? 40
-                           : repeats < 3 * kRepetitiveAfter ? 15
-                                                            : 5;
-    return full_time * percent / 100;
+void Pacer::ShowRoundInVideo(const Source& source) {
+    const Cluster& cluster = source.history.cluster();
+    // What is left if several actions share an instant.
+    Micros real_time = real_animation_left_;
+    if (const EventId id = LastMomentOfRound(source.find_event, cluster)) {
+        const Event& moment = *source.find_event(id);
+        const int repeats = CountRepeats(cluster, LikenessOf(moment), MomentRank(moment));
+        if (repeats < kRepeatsMax)
+            real_time = std::max(real_time, VideoTimeAfter(moment) / (repeats == 0 ? 1 : 2));
+    }
+    if (real_time > 0) AnimateNextRound(cluster, real_time);
 }
 
-Pacer::ConstantSpeedSpan Pacer::Plan(const Cluster& cluster, std::optional<Micros> next_step_at,
-                                     Micros next_moment_at) const {
+int Pacer::CountRepeats(const Cluster& cluster, std::size_t pattern, int rank) {
+    // A won election, a fault or a violation.
+    constexpr int kTurningPointRank = 9;
+    const Micros quiet_time = cluster.now() - std::exchange(last_counted_time_, cluster.now());
+    const bool is_action = cluster.rounds().effect() == RoundTracker::Effect::kAction;
+    if (is_action || rank >= kTurningPointRank || quiet_time > FocusDuration(cluster))
+        repeat_counts_.clear();
+    return repeat_counts_[pattern]++;
+}
+
+void Pacer::AnimateNextRound(const Cluster& cluster, Micros real_time) {
+    real_animation_left_ = real_time;
+    animation_end_time_ = ForecastStep(cluster, StepSize::kRound).end_time;
+}
+
+Pacer::ConstantSpeedSpan Pacer::Plan(const Cluster& cluster, std::optional<Micros> move_due) const {
     const Micros now = cluster.now();
-    const ClusterOptions& options = cluster.options();
-    ConstantSpeedSpan leg{
-        .start_time = now,
-        .end_time = next_step_at.value_or(now + options.node.election_timeout_min),
-        .reached_time = now,
-        .next_step_at = next_step_at};
-    if (real_time_until_next_moment_ > 0 && next_moment_at_ > now)
-        leg.end_time = std::min(leg.end_time, next_moment_at_);
-
-    // Follow whatever the latest moment has sent, which includes heartbeats that confirm a read and
-    // messages to and from clients.
-    const Traffic traffic = TrafficOf(cluster);
-    Micros latency = 0;
-    if (moment_at_ && !is_repetitive_) {
-        const Micros arrival_time = *moment_at_ + options.latency.high;
-        if (now < arrival_time) {
-            leg.end_time = std::min(leg.end_time, arrival_time);
-            latency = traffic.latency > 0 ? std::min(traffic.latency, MeanLatency(cluster))
-                                          : MeanLatency(cluster);
-        } else if (traffic.has_non_routine && !IsUnderLoad(cluster) &&
-                   now < *moment_at_ + FocusDuration(cluster)) {
-            latency = traffic.latency;
-        }
-    }
-    const Micros duration = leg.end_time - now;
-    // Adding a server takes eight flights in a row.
-    const Micros flight = PlaybackDetail(cluster) == Detail::kMembershipChange ? kFollowedFlight / 2
-                                                                               : kFollowedFlight;
-    leg.real_duration =
-        std::max(IdleTime(cluster, traffic, duration), MulDiv(duration, flight, latency));
-
-    // Spread the time that is owed evenly up to the next moment.
-    leg.real_duration = std::max(leg.real_duration, leg.end_time >= next_moment_at
-                                                        ? real_time_until_next_moment_
-                                                        : MulDiv(real_time_until_next_moment_,
-                                                                 duration, next_moment_at - now));
-    return leg;
+    const Micros end_time = move_due.value_or(now + cluster.options().node.election_timeout_min);
+    // The forecast knows neither the script nor recorded actions, which may end the round.
+    const bool may_end_round = end_time >= animation_end_time_ || move_due != cluster.NextDue();
+    const Micros animation_time =
+        may_end_round ? real_animation_left_
+                      : MulDiv(real_animation_left_, end_time - now, animation_end_time_ - now);
+    return {.start_time = now,
+            .end_time = end_time,
+            .real_duration = std::max(IdleTime(cluster, end_time - now), animation_time),
+            .reached_time = now,
+            .move_due = move_due};
 }
 
 // ---- Speed presets ----

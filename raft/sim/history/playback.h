@@ -1,9 +1,10 @@
-// Playback: converts real time to virtual time, at a fixed speed or at one that follows the events.
+// Playback: converts real time to virtual time, at a fixed speed or at one that follows the rounds.
 #pragma once
 
 #include <array>
 #include <cstddef>
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <optional>
 #include <string>
@@ -11,8 +12,10 @@
 #include "raft/base/i18n.h"
 #include "raft/sim/cluster/cluster.h"
 #include "raft/sim/cluster/time.h"
+#include "raft/sim/events/step_caption.h"
 #include "raft/sim/history/history.h"
 #include "raft/sim/history/moments.h"
+#include "raft/sim/history/stepping.h"
 
 namespace raft::sim {
 
@@ -57,19 +60,45 @@ class Playback {
 // The real time needed to read `text`.
 [[nodiscard]] Micros ReadingTime(const LocalizedText& text);
 
+// The same for the sentence of a step, which the picture helps to understand.
+[[nodiscard]] Micros ReadingTime(const StepCaption& step);
+
+// Returns the caption of the latest round.
+using DescribeRound = std::function<StepCaption()>;
+
+// Returns the caption of the latest round of `cluster` if Play tells it. It does not tell an idle
+// round, nor one that only serves generated load.
+[[nodiscard]] std::optional<StepCaption> RoundToTell(const Cluster& cluster,
+                                                     const FindEvent& find_event,
+                                                     const DescribeRound& describe);
+
 // The speed at which `Pacer` shows messages that matter. Use it to time animations: unlike the
 // momentary speed, it does not vary while they run.
 [[nodiscard]] Speed TypicalAutoSpeed(const Cluster& cluster);
 
-// Decides how quickly virtual time passes: slowly after each moment (see moments.h), so that its
-// caption can be read and its messages followed, and quickly while the cluster only waits. It never
-// changes the history, and its schedule does not depend on how real time is divided into frames.
+// Decides how quickly virtual time passes. It plays the rounds of Step: after each one that changes
+// something, the clock stands still while the caption is read, and then the next one is animated.
+// Idle rounds and load pass quickly. It never changes the history, and its schedule does not depend
+// on how real time is divided into frames.
 //
 // For each frame, call `BeginFrame`, and then carry out the results of `Next` until there is none.
 class Pacer {
   public:
-    // Run to the time `run_until` if that lies ahead; no event is due by then. Then, if
-    // `should_step` is set, advance by one event or script line.
+    // What is being played.
+    struct Source {
+        const History& history;
+        FindEvent find_event{};
+        // Empty for a video, which has its own captions. The clock then slows down after a round
+        // instead of standing still, and the script's texts take no time.
+        DescribeRound describe{};
+    };
+    // The next move; see `ScriptRunner::NextMoveDue` and `ScriptRunner::NextCommand`.
+    struct NextMove {
+        std::optional<Micros> due{};
+        const Command* command = nullptr;
+    };
+    // Run to the time `run_until` if that lies ahead; no move is due by then. Then, if
+    // `should_step` is set, make one move.
     struct Stride {
         Micros run_until = 0;
         bool should_step = false;
@@ -77,13 +106,17 @@ class Pacer {
 
     // Adds `real_time` microseconds to spend. REQUIRES: `real_time` >= 0.
     void BeginFrame(Micros real_time);
-    // Returns nullopt when the frame's time is spent, or at a new moment, so that each moment is
-    // drawn at least once. `line_due` is the time of the next script line, if there is one.
-    [[nodiscard]] std::optional<Stride> Next(const History& history, const FindEvent& find_event,
-                                             std::optional<Micros> line_due = {});
+    // Returns nullopt when the frame's time is spent, or at a new caption, so that each is drawn at
+    // least once.
+    [[nodiscard]] std::optional<Stride> Next(const Source& source, const NextMove& move);
+    // Call while playback is paused. It then resumes at once, because the caption has been read.
+    void OnPaused();
+
+    // The caption to show, or null for the situation.
+    [[nodiscard]] const StepCaption* caption() const { return caption_ ? &*caption_ : nullptr; }
 
   private:
-    // A span of virtual time without events, which passes at a constant speed.
+    // A span of virtual time without moves, which passes at a constant speed.
     struct ConstantSpeedSpan {
         Micros start_time = 0;
         Micros end_time = 0;
@@ -91,29 +124,36 @@ class Pacer {
         Micros real_elapsed = 0;   // How much of `real_duration` has passed.
         // The state that it was planned for. A command or a step by the user invalidates it.
         Micros reached_time = 0;
-        std::optional<Micros> next_step_at{};
+        std::optional<Micros> move_due{};
     };
 
-    // Examines the events since the last call. Returns true if they include a moment or narration.
-    bool TakeNewEvents(const History& history, const FindEvent& find_event);
-    // The real time for which `moment` is shown. Also counts it as a repetition of its kind.
-    Micros DisplayTime(const Event& moment);
-    // `next_step_at` is the time of the next step, and `next_moment_at` that of the next moment.
-    [[nodiscard]] ConstantSpeedSpan Plan(const Cluster& cluster, std::optional<Micros> next_step_at,
-                                         Micros next_moment_at) const;
+    // Returns whether a round has ended since the last call.
+    bool TakeEndOfRound(const History& history, const Command* next_command);
+    // Set the time for the round that has ended. The first returns whether there is a new text.
+    bool TellRound(const Source& source);
+    void ShowRoundInVideo(const Source& source);
+    // Counts the latest round as one of `pattern`, and returns how many came before it in the
+    // current burst of activity. `rank` is that of its main event.
+    int CountRepeats(const Cluster& cluster, std::size_t pattern, int rank);
+    void AnimateNextRound(const Cluster& cluster, Micros real_time);
+    // Takes at most `real_time` from the budget, and returns how much it took.
+    Micros Spend(Micros real_time);
+    [[nodiscard]] ConstantSpeedSpan Plan(const Cluster& cluster,
+                                         std::optional<Micros> move_due) const;
 
     Micros real_time_budget_ = 0;  // Real time that has not been spent yet.
     std::optional<ConstantSpeedSpan> current_span_{};
-    std::uint64_t seen_jump_count_ = 0;  // Of the history, when `last_seen_event_` was set.
-    EventId last_seen_event_ = 0;        // The last event examined.
+    std::optional<ForwardStep> round_{};  // The one that is being played.
+    bool was_paused_ = false;
 
-    std::optional<Micros> moment_at_{};  // The time of the latest moment.
-    // When the next one is expected, or else when the latest leaves focus.
-    Micros next_moment_at_ = 0;
-    Micros real_time_until_next_moment_ = 0;  // Real time that must pass before `next_moment_at_`.
-    // How often each kind of moment has been shown in the current burst of activity.
-    std::map<std::size_t, int> repeat_counts_{};
-    bool is_repetitive_ = false;  // The latest moment is one of a long series.
+    std::optional<StepCaption> caption_{};
+    Micros real_caption_left_ = 0;    // Until the situation may replace `caption_`.
+    Micros real_hold_left_ = 0;       // Until the clock moves again.
+    Micros real_animation_left_ = 0;  // Real time that must pass before `animation_end_time_`.
+    Micros animation_end_time_ = 0;
+
+    std::map<std::size_t, int> repeat_counts_{};  // By pattern.
+    Micros last_counted_time_ = 0;                // Of the latest round among them.
 };
 
 // ---- Speed presets, in virtual seconds per real second ----

@@ -53,36 +53,45 @@ ScriptRunner::Stop ScriptRunner::Advance(History& history, Micros limit, bool st
         if (finished(history)) return Stop::kFinished;
         if (!IsAtScript(history)) ReplayToScript(history, limit);
         if (!IsAtScript(history)) return Stop::kReachedLimit;
-        State& state = CurrentBranchState(history).state;
-        if (!state.idle()) {
-            const Script::Line& line = state.current_line();
-            const bool done = WaitForLine(history, limit);
-            MoveScriptToCursor(history);
-            // A command scheduled with `at` failed in the meantime.
-            if (const auto status = history.TakeFailure(); !status.ok())
-                Fail(history, line, status.error());
-            if (!done && !problem_) return Stop::kReachedLimit;
-            CurrentBranchState(history).state.wait = std::monostate{};
-            if (JumpsInHistory(line.command) && !problem_) return Stop::kJumped;
-            continue;
-        }
-        if (!state.has_line()) return Stop::kFinished;
-        const Script::Line& line = state.script->lines[state.next_line_index];
-        // A narrating caller needs a chance to save the history before a new cluster replaces it.
-        const bool replaces_cluster = stop_at_narration && state.next_line_index > 0 &&
-                                      history.position() != Position{} &&
-                                      line.command.Is<MakeCluster>();
-        const bool jumps = replaces_cluster || JumpsInHistory(line.command);
-        if (jumps && !std::exchange(state.jump_announced, true)) return Stop::kAboutToJump;
-        state.jump_announced = false;
-        state.next_line_index += 1;
-        Begin(history, line);
-        if (jumps && !problem_ && CurrentBranchState(history).state.idle()) return Stop::kJumped;
-        if (line.command.Is<PauseHere>()) return Stop::kPauseHere;
-        if (stop_at_narration && !problem_ && EffectOf(line.command) == CommandEffect::kNarration)
-            return Stop::kNarrated;
+        const std::optional<Stop> stop = CurrentBranchState(history).state.idle()
+                                             ? BeginNextLine(history, stop_at_narration)
+                                             : ContinueLine(history, limit);
+        if (stop) return *stop;
     }
     return Stop::kProblem;
+}
+
+std::optional<ScriptRunner::Stop> ScriptRunner::ContinueLine(History& history, Micros limit) {
+    const Script::Line& line = CurrentBranchState(history).state.current_line();
+    const bool done = WaitForLine(history, limit);
+    MoveScriptToCursor(history);
+    // A command scheduled with `at` failed in the meantime.
+    if (const auto status = history.TakeFailure(); !status.ok())
+        Fail(history, line, status.error());
+    if (!done && !problem_) return Stop::kReachedLimit;
+    CurrentBranchState(history).state.wait = std::monostate{};
+    if (JumpsInHistory(line.command) && !problem_) return Stop::kJumped;
+    return std::nullopt;
+}
+
+std::optional<ScriptRunner::Stop> ScriptRunner::BeginNextLine(History& history,
+                                                              bool stop_at_narration) {
+    State& state = CurrentBranchState(history).state;
+    const Script::Line& line = state.script->lines[state.next_line_index];
+    // A narrating caller needs a chance to save the history before a new cluster replaces it.
+    const bool replaces_cluster = stop_at_narration && state.next_line_index > 0 &&
+                                  history.position() != Position{} &&
+                                  line.command.Is<MakeCluster>();
+    const bool jumps = replaces_cluster || JumpsInHistory(line.command);
+    if (jumps && !std::exchange(state.jump_announced, true)) return Stop::kAboutToJump;
+    state.jump_announced = false;
+    state.next_line_index += 1;
+    Begin(history, line);
+    if (jumps && !problem_ && CurrentBranchState(history).state.idle()) return Stop::kJumped;
+    if (line.command.Is<PauseHere>()) return Stop::kPauseHere;
+    if (stop_at_narration && !problem_ && EffectOf(line.command) == CommandEffect::kNarration)
+        return Stop::kNarrated;
+    return std::nullopt;
 }
 
 ScriptRunner::Stop ScriptRunner::RunSlice(History& history, bool stop_at_narration) {
@@ -217,28 +226,64 @@ std::optional<Micros> ScriptRunner::NextLineDue(const History& history) {
     return state.idle() ? history.now() : Deadline(state);
 }
 
+// ---- Single moves ----
+
+std::optional<Micros> ScriptRunner::NextMoveDue(const History& history) {
+    const std::optional<Micros> line_due = NextLineDue(history);
+    const std::optional<Micros> due = history.NextDue();
+    if (!line_due) return due;
+    return std::max(history.now(), std::min(*line_due, due.value_or(*line_due)));
+}
+
+const Command* ScriptRunner::NextCommand(const History& history) const {
+    if (finished(history) || !IsAtScript(history)) return history.ActionAtCursor();
+    const State& state = branch_states_[history.branch()].state;
+    return state.idle() ? &state.script->lines[state.next_line_index].command
+                        : history.ActionAtCursor();
+}
+
 bool ScriptRunner::StepOne(History& history, Stop* stop) {
-    const auto run_lines = [&](Micros limit) {
-        const Stop stop_reason = Advance(history, limit);
-        if (stop != nullptr) *stop = stop_reason;
-        return true;
-    };
     Follow(history, std::nullopt);
     if (finished(history) || !IsAtScript(history)) return StepTowardsScript(history);
+    // The user's action may have made the condition true.
+    if (EndLineIfDone(history)) return true;
+    std::optional<Stop> reason = CurrentBranchState(history).state.idle()
+                                     ? BeginNextLine(history, /*stop_at_narration=*/false)
+                                     : StepInLine(history);
+    // A condition may be about the events, which the caller is about to clear.
+    EndLineIfDone(history);
+    if (problem_) reason = Stop::kProblem;
+    if (stop != nullptr && reason) *stop = *reason;
+    return true;
+}
+
+std::optional<ScriptRunner::Stop> ScriptRunner::StepInLine(History& history) {
     State& state = CurrentBranchState(history).state;
-    if (state.idle()) return run_lines(history.now());
     const auto due = history.NextDue();
     const auto deadline = Deadline(state);
-    if (deadline && (!due || *deadline < *due)) return run_lines(*deadline);
-    if (!due) return false;
+    if (!due || (deadline && *deadline < *due) || is_seeking(history))
+        return ContinueLine(history, deadline.value_or(history.now()));
     if (auto* steps = std::get_if<Steps>(&state.wait)) {
-        CountOneStep(history, *steps);
-    } else {
+        if (!history.PassToNextAction()) CountOneStep(history, *steps);
+    } else if (!history.PassToNextAction()) {
         history.StepEvent();
         if (auto* until = std::get_if<Until>(&state.wait)) until->held_between_events = false;
     }
     MoveScriptToCursor(history);
-    return run_lines(history.now());
+    if (const auto status = history.TakeFailure(); !status.ok())
+        Fail(history, state.current_line(), status.error());
+    return std::nullopt;
+}
+
+bool ScriptRunner::EndLineIfDone(const History& history) {
+    Wait& wait = CurrentBranchState(history).state.wait;
+    auto* const until = std::get_if<Until>(&wait);
+    const auto* const steps = std::get_if<Steps>(&wait);
+    const bool is_done = until != nullptr ? !until->held_between_events &&
+                                                until->watch.Holds(history.cluster().simulation())
+                                          : steps != nullptr && steps->remaining == 0;
+    if (is_done) wait = std::monostate{};
+    return is_done;
 }
 
 // ---- Advancing time for the current line ----
@@ -373,7 +418,8 @@ std::optional<Position> ScriptRunner::ScriptPositionAhead(const History& history
 bool ScriptRunner::StepTowardsScript(History& history) {
     const auto script_position = ScriptPositionAhead(history);
     const auto due = history.NextDue();
-    if (!script_position || (due && *due <= script_position->at)) return history.StepEvent();
+    if (!script_position || (due && *due <= script_position->at))
+        return history.PassToNextAction() || history.StepEvent();
     history.RunUntil(script_position->at);
     return true;
 }

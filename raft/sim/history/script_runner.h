@@ -60,11 +60,16 @@ class ScriptRunner {
     // `Advance`.
     Stop RunSlice(History& history, bool stop_at_narration = false);
 
-    // Advances by one event, or executes the lines that come before it. Returns false if neither an
-    // event nor a line is left. If lines ran, `stop` receives the reason why they stopped.
+    // Makes one move: handles one event, executes one line or recorded action, or lets time pass up
+    // to one of those two. Returns false if no move is left. If a line gives a reason to stop,
+    // `stop` receives it.
     bool StepOne(History& history, Stop* stop = nullptr);
     // The latest time at which the script executes its next line; nullopt if that is unknown.
     [[nodiscard]] std::optional<Micros> NextLineDue(const History& history);
+    // The time of the next move; nullopt if there is none.
+    [[nodiscard]] std::optional<Micros> NextMoveDue(const History& history);
+    // The line or the recorded action that the next move executes, or null.
+    [[nodiscard]] const Command* NextCommand(const History& history) const;
 
     // ---- Interleaving with the user's actions ----
 
@@ -176,6 +181,14 @@ class ScriptRunner {
     bool StepTowardsScript(History& history);
     // The script's position if it is unfinished and lies ahead of the cursor; otherwise nullopt.
     [[nodiscard]] std::optional<Position> ScriptPositionAhead(const History& history) const;
+
+    // The two parts of `Advance`. They return nullopt if the script can go on.
+    std::optional<Stop> BeginNextLine(History& history, bool stop_at_narration);
+    std::optional<Stop> ContinueLine(History& history, Micros limit);
+    // Makes one move for a line that waits.
+    std::optional<Stop> StepInLine(History& history);
+    // Ends the current line if its condition holds or its steps are done. Returns whether it has.
+    bool EndLineIfDone(const History& history);
 
     // Return true when the line is done or has failed (see `problem_`), false if `limit` came
     // first.

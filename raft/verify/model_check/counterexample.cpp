@@ -213,7 +213,7 @@ class SideBySide {
 
   private:
     [[nodiscard]] std::vector<sim::SummaryStep> Outline() const {
-        sim::MilestoneWriter writer(/*keeps_details=*/true);
+        sim::FactLog log(/*keeps_details=*/true);
         bool has_told_anomaly = failure_.anomaly.empty();
         for (const sim::Cluster& state : std::span(states_).subspan(1)) {
             for (sim::Event event : state.events()) {
@@ -228,26 +228,25 @@ class SideBySide {
                 if (stall != nullptr && stall->cause == sim::StallCause::kNotKnown &&
                     (failure_.needs_all_changes || passes_when_restored_))
                     stall->cause = sim::StallCause::kChangedRule;
-                writer.Add(event);
+                log.Add(event);
             }
         }
         sim::SummaryOptions options = summary_options_;
         if (!has_told_anomaly) {
             options.notes.push_back(
-                {.kind = sim::Milestone::Kind::kApplied,
+                {.body = sim::facts::Noted{sim::facts::Noted::Kind::kAnomaly,
+                                           FormatText(_("{what}."), {{"what", failure_.anomaly}})},
                  .event = states_.back().last_event(),
-                 .at = states_.back().now(),
-                 .headline = FormatText(_("{what}."), {{"what", failure_.anomaly}})});
+                 .at = states_.back().now()});
         }
-        return sim::Summarize(writer, options);
+        return sim::Summarize(log, options);
     }
 
     // The note precedes the events of the next step.
     void AddNote(const LocalizedText& text) {
-        summary_options_.notes.push_back({.kind = sim::Milestone::Kind::kAction,
+        summary_options_.notes.push_back({.body = sim::facts::Noted{.text = text},
                                           .event = states_.back().last_event() + 1,
-                                          .at = states_.back().now(),
-                                          .headline = text});
+                                          .at = states_.back().now()});
     }
 
     // Returns the cluster before step `i`, with the rule of `bug` restored.

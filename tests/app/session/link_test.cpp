@@ -78,7 +78,8 @@ void GoSomewhere(session::Workspace& workspace, TestRng& rng) {
                                                        ? NarratorRequest::Kind::kBack
                                                        : NarratorRequest::Kind::kBeginSideRun});
         case 2:
-            return workspace.Apply(views::StepEvents{rng.In(1, 9)});
+            return workspace.Apply(views::StepForward{
+                rng.In(1, 9) > 4 ? raft::sim::StepSize::kRound : raft::sim::StepSize::kInput});
         case 3:
             return Type(workspace, "back " + std::to_string(rng.In(1, 9)));
         case 4:

@@ -1,6 +1,4 @@
 // Tests the milestones of a run, and the suggestions that follow from them.
-#include "raft/sim/events/milestones.h"
-
 #include <doctest/doctest.h>
 
 #include <algorithm>
@@ -8,20 +6,23 @@
 #include <string>
 
 #include "raft/course/suggestion.h"
+#include "raft/sim/events/fact_log.h"
 #include "tests/app/helpers.h"
 
 namespace app::milestones_test {
 
 namespace {
 
+namespace facts = raft::sim::facts;
 namespace views = render::views;
 using raft::sim::kSecond;
-using raft::sim::Milestone;
+using raft::sim::RunFact;
 using session::Workspace;
 
-std::string TextOf(std::span<const Milestone> milestones) {
+std::string TextOf(std::span<const RunFact> milestones) {
     std::string text;
-    for (const Milestone& milestone : milestones) text += milestone.Text().english() + "\n";
+    for (const RunFact& milestone : milestones)
+        text += DescribeFact(milestone).WithRemark().english() + "\n";
     return text;
 }
 
@@ -45,42 +46,40 @@ constexpr const char* kTwoLeaders =
 }  // namespace
 
 TEST_CASE("milestones: a partition, two leaders and an overwritten entry, in plain words") {
-    CHECK(
-        TextAfter(kTwoLeaders) ==
-        "S1 started an election for term 1.\n"
-        "S1 was elected leader of term 1 by S1, S3 and S5.\n"
-        "C1 proposed x=1 to S1.\n"
-        "S1 committed x=1, which S1, S2 and S4 had stored.\n"
-        "The network was partitioned: S1 and S2 on one side, S3, S4 and S5 on the other.\n"
-        "C1 proposed x=2 to S1.\n"
-        "S3 started an election for term 2.\n"
-        "S3 was elected leader of term 2 by S3, S4 and S5. It was a second leader: S1 had not "
-        "stepped down.\n"
-        "C2 proposed x=3 to S3.\n"
-        "S3 committed x=3, which S3, S4 and S5 had stored.\n"
-        "S1 could not commit x=2: it was connected to only 2 of the voters, itself included, and a "
-        "majority is 3.\n"
-        "The network was healed.\n"
-        "S3 overwrote x=2 in S2's log. No server had committed x=2.\n"
-        "S1 learned of term 2 and stepped down.\n"
-        "S3 overwrote x=2 in S1's log. No server had committed x=2.\n");
+    CHECK(TextAfter(kTwoLeaders) ==
+          "S1 started an election for term 1.\n"
+          "S1 was elected leader of term 1 by S1, S3 and S5.\n"
+          "C1 proposed x=1 to S1.\n"
+          "S1 committed x=1, known to be stored on S1, S2 and S4.\n"
+          "The network was partitioned: S1 and S2 on one side, S3, S4 and S5 on the other.\n"
+          "C1 proposed x=2 to S1.\n"
+          "S3 started an election for term 2.\n"
+          "S3 was elected leader of term 2 by S3, S4 and S5. It was a second leader: S1 had not "
+          "stepped down.\n"
+          "C2 proposed x=3 to S3.\n"
+          "S3 committed x=3, known to be stored on S3, S4 and S5.\n"
+          "S1 could not commit x=2: it was connected to only 2 of the voters, itself included, and "
+          "a majority is 3.\n"
+          "The network was healed.\n"
+          "S3 overwrote x=2 in S2's log. No server had committed the removed entry.\n"
+          "S1 learned of term 2 and stepped down.\n"
+          "S3 overwrote x=2 in S1's log. No server had committed the removed entry.\n");
 }
 
 TEST_CASE("milestones: a snapshot and a membership change") {
-    CHECK(TextAfter("seed 2\ncluster 3\ntimeout S1\nrun 100ms\ncrash S3\nput x 1 to S1\n"
-                    "put y 2 to S1 as C2\nrun 100ms\nsnapshot S1\nrestart S3\nrun 200ms\n"
-                    "add S4\nrun 500ms\n")
-              .ends_with("S1 replaced entries 1 to 2 with a snapshot.\n"
-                         "S3 restarted with only the state on its disk.\n"
-                         "S3 installed S1's snapshot of entries 1 to 2.\n"
-                         "S1 started a membership change to add S4; new servers first catch up as "
-                         "learners.\n"
-                         "S4 installed S1's snapshot of entries 1 to 2.\n"
-                         "S1 committed the configuration that adds S4 as a learner. Voters: S1, S2 "
-                         "and S3. Learners: S4.\n"
-                         "S1 committed the joint configuration. Old voters: S1, S2 and S3. New "
-                         "voters: S1 to S4.\n"
-                         "S1 committed the new configuration. Voters: S1 to S4.\n"));
+    CHECK(
+        TextAfter("seed 2\ncluster 3\ntimeout S1\nrun 100ms\ncrash S3\nput x 1 to S1\n"
+                  "put y 2 to S1 as C2\nrun 100ms\nsnapshot S1\nrestart S3\nrun 200ms\n"
+                  "add S4\nrun 500ms\n")
+            .ends_with("S1 replaced entries 1 to 2 with a snapshot.\n"
+                       "S3 restarted.\n"
+                       "S3 installed S1's snapshot of entries 1 to 2.\n"
+                       "S1 started a membership change to add S4; new servers first catch up as "
+                       "learners.\n"
+                       "S4 installed S1's snapshot of entries 1 to 2.\n"
+                       "S1 committed the configuration that adds S4 as a learner.\n"
+                       "S1 committed the joint configuration (old: S1, S2 and S3; new: S1 to S4).\n"
+                       "S1 committed the new configuration (voters: S1 to S4).\n"));
 }
 
 TEST_CASE("milestones: a drag across several links is one line") {
@@ -166,13 +165,13 @@ TEST_CASE("suggestions: following them shows all of Raft within three minutes") 
                                      "\nset noop " + (has_noop ? "on\n" : "off\n"))};
         workspace.run().document().Play();
         raft::sim::BranchMilestones milestones;
-        const auto count = [&](Milestone::Kind kind) {
-            return std::ranges::count(milestones.past(), kind, &Milestone::kind);
+        const auto count = [&](bool (RunFact::*is_counted)() const) {
+            return std::ranges::count_if(milestones.past(), is_counted);
         };
         raft::sim::Micros real_time = 0;
         int step_count = 0;
         // The user looks at the button every two seconds.
-        for (; real_time < 300 * kSecond && count(Milestone::Kind::kConfiguration) < 2;
+        for (; real_time < 300 * kSecond && count(&RunFact::commits_configuration) < 2;
              real_time += 2 * kSecond) {
             for (int frame = 0; frame < 10; ++frame) workspace.Advance(kSecond / 5);
             milestones.Update(workspace.run().history(),
@@ -185,9 +184,9 @@ TEST_CASE("suggestions: following them shows all of Raft within three minutes") 
         INFO(TextOf(milestones.past()));
         CHECK(real_time < 180 * kSecond);
         CHECK(step_count == (has_noop ? 8 : 10));
-        CHECK(count(Milestone::Kind::kElected) >= 3);
-        CHECK(count(Milestone::Kind::kSnapshotInstalled) >= 1);
-        CHECK(count(Milestone::Kind::kStuck) == 1);
+        CHECK(count(&RunFact::Is<facts::Elected>) >= 3);
+        CHECK(count(&RunFact::Is<facts::SnapshotInstalled>) >= 1);
+        CHECK(count(&RunFact::Is<facts::Stuck>) == 1);
         CHECK(TextOf(milestones.past()).find(has_noop ? "overwrote x=2 in" : "overwrote x=3 in") !=
               std::string::npos);
     }

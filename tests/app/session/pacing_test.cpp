@@ -1,6 +1,7 @@
-// Tests automatic speed in simulated real time, the event in focus, and Step and Back.
+// Tests automatic speed and the captions of Play in simulated real time, and the event in focus.
 #include <doctest/doctest.h>
 
+#include <algorithm>
 #include <cstddef>
 #include <cstdlib>
 #include <functional>
@@ -25,12 +26,12 @@ using raft::sim::Micros;
 using session::Workspace;
 
 EventId FocusId(Workspace& workspace) {
-    const Event* focus = workspace.run().document().FocusedEvent(!workspace.run().playing());
+    const Event* focus = workspace.run().document().EventOfStep();
     return focus == nullptr ? 0 : focus->id;
 }
 
 std::string FocusKind(Workspace& workspace) {
-    const Event* focus = workspace.run().document().FocusedEvent(!workspace.run().playing());
+    const Event* focus = workspace.run().document().EventOfStep();
     return focus == nullptr ? "none" : raft::sim::KindName(*focus);
 }
 
@@ -66,119 +67,156 @@ Workspace Idle(const std::string& setup = "") {
     return PlayedToEnd(setup + "timeout S1\nrun until leader\nrun 700ms\n");
 }
 
-// Presses a clicker's forward key `presses` times. Returns the kinds of the events that it shows.
-std::string KeyEvents(Workspace& workspace, int presses) {
-    std::string kinds;
-    for (int i = 0; i < presses; ++i) {
-        workspace.Apply(views::StepForward{.key_events_only = true});
-        kinds += FocusKind(workspace) + " ";
+// A caption of Play, and the real time for which it was on screen. The situation has no sentence.
+struct Shown {
+    raft::sim::StepCaption step{};
+    Micros duration = 0;
+    Micros still_duration = 0;  // While the picture showed its stop.
+};
+
+std::vector<Shown> Watch(Workspace& workspace, const std::function<bool()>& done) {
+    std::vector<Shown> shown;
+    workspace.run().document().Play();
+    for (Micros real = 0; !done() && real < 120 * kSecond; real += kFrame) {
+        workspace.Advance(kFrame);
+        const auto told = workspace.run().document().StepToTell();
+        const raft::sim::StepCaption step = told.caption ? *told.caption : raft::sim::StepCaption{};
+        if (shown.empty() || shown.back().step.event != step.event) shown.push_back({step});
+        shown.back().duration += kFrame;
+        if (!told.is_past) shown.back().still_duration += kFrame;
     }
-    return kinds;
+    return shown;
+}
+
+std::vector<Shown> WatchFor(Workspace& workspace, Micros real_time) {
+    return Watch(workspace, [&] { return (real_time -= kFrame) < 0; });
+}
+
+std::string TextOf(const std::vector<Shown>& shown) {
+    std::string text;
+    for (const Shown& one : shown) {
+        if (!one.step.sentence.empty()) text += one.step.sentence.english() + "\n";
+    }
+    return text;
+}
+
+// The last caption may have been cut short.
+void CheckReadable(const std::vector<Shown>& shown) {
+    for (std::size_t i = 0; i + 1 < shown.size(); ++i) {
+        const raft::sim::StepCaption& step = shown[i].step;
+        INFO(i, ": ", step.sentence.english());
+        const auto is_alike = [&](const Shown& other) {
+            return other.step.pattern == step.pattern;
+        };
+        const bool is_repeat = &*std::ranges::find_if(shown, is_alike) != &shown[i];
+        CHECK(shown[i].duration + 2 * kFrame >= ReadingTime(step) / (is_repeat ? 2 : 1));
+    }
+}
+
+// Plays what follows `action` until `done`, and checks that Play tells the same rounds as Step,
+// each for long enough. Returns the captions.
+std::string PlayAction(Workspace& workspace, const std::string& action,
+                       const std::function<bool()>& done, Micros real_time_max) {
+    Type(workspace, action);
+    session::Document stepped = workspace.run().document();
+    const std::vector<Shown> shown = Watch(workspace, done);
+    std::string expected;
+    for (stepped.Pause(); stepped.history().position() <= workspace.run().history().position();
+         stepped.StepForward(raft::sim::StepSize::kRound)) {
+        const raft::sim::StepCaption& step = *stepped.StepToTell().caption;
+        if (!step.is_idle) expected += step.sentence.english() + "\n";
+    }
+    INFO(expected);
+    CHECK(TextOf(shown) == expected);
+    CheckReadable(shown);
+    CHECK(shown.at(1).still_duration > 300 * kMillisecond);
+    Micros real_time = 0;
+    for (const Shown& one : shown) real_time += one.duration;
+    CHECK(real_time < real_time_max);
+    return expected;
 }
 
 }  // namespace
 
-TEST_CASE("automatic speed: a write is short, and shows its append, acknowledgement and commit") {
+TEST_CASE("automatic speed: each round of a write can be read") {
     for (const std::string servers : {"3", "5", "9"}) {
         for (const std::string seed : {"1", "2", "3"}) {
             INFO(servers, " servers, seed ", seed);
             Workspace workspace = Idle("seed " + seed + "\ncluster " + servers + "\n");
-            Type(workspace, "put x 1");
-            std::string shown;
-            EventId last = 0;
-            const auto watch = [&] {
-                const EventId focus = FocusId(workspace);
-                if (focus != 0 && focus != last) shown += FocusKind(workspace) + " ";
-                return last = focus;
-            };
-            const Micros answered = PlayUntil(workspace, [&] {
-                watch();
+            const auto is_answered = [&] {
                 return !workspace.run().cluster().requests().back().waiting();
-            });
-            PlayUntil(workspace, [&] { return watch() == 0; });
-            CHECK(answered < (servers == "9" ? 8 : 7) * kSecond);
-            // With three servers, the first acknowledgement commits the entry.
-            const std::string acks = servers == "3"   ? ""
-                                     : servers == "5" ? "progress "
-                                                      : "progress progress progress ";
-            CHECK(shown == "request proposal append " + acks + "commit request ");
+            };
+            const std::string text = PlayAction(workspace, "put x 1", is_answered, 12 * kSecond);
+            CHECK(text.find("committed x=1") != text.npos);
         }
     }
 }
 
-TEST_CASE("automatic speed: a membership change is short, and shows each of its phases") {
+TEST_CASE("automatic speed: each round of a membership change on a fresh cluster can be read") {
     for (const std::string servers : {"3", "5", "8"}) {
         for (const std::string seed : {"1", "2", "3"}) {
             INFO(servers, " servers, seed ", seed);
             Workspace workspace = Idle("seed " + seed + "\ncluster " + servers + "\n");
-            // With an entry of its term committed, the leader needs no no-op first.
-            for (const char* line : {"put x 1", "run 200ms"}) Type(workspace, line);
-            std::string shown;
-            EventId last = 0;
             const auto has_finished = [&] {
-                const EventId focus = FocusId(workspace);
-                if (std::exchange(last, focus) != focus && focus != 0)
-                    shown += FocusKind(workspace) + " ";
                 return !workspace.run().cluster().simulation().ChangeWouldWait();
             };
             const std::string newcomer = "S" + std::to_string(std::stoi(servers) + 1);
-            Type(workspace, "add " + newcomer);
-            CHECK(PlayUntil(workspace, has_finished) < 10 * kSecond);
-            INFO(shown);
-            // The new server may catch up before or after the entry that adds it is committed.
-            CHECK((shown == "change append catch-up commit commit commit " ||
-                   shown == "change append commit config commit commit "));
-            Type(workspace, "remove " + newcomer);
-            CHECK(PlayUntil(workspace, has_finished) < 6 * kSecond);
+            const std::string text =
+                PlayAction(workspace, "add " + newcomer, has_finished, 45 * kSecond);
+            // The leader needs a committed entry of its own term first.
+            CHECK_MESSAGE(text.find("no-op") < text.find("S1 committed"), text);
+            CHECK(workspace.run().cluster().servers()[0].node().commit_index() == 4);
+            PlayAction(workspace, "remove " + newcomer, has_finished, 20 * kSecond);
         }
     }
 }
 
-TEST_CASE("automatic speed: the no-op that a membership change needs is shown") {
+TEST_CASE("automatic speed: under load, only the fault and the election are told") {
     Workspace workspace = Idle();
-    Type(workspace, "add S6");
-    std::string shown;
-    EventId last = 0;
-    PlayUntil(workspace, [&] {
-        const EventId focus = FocusId(workspace);
-        if (std::exchange(last, focus) != focus && focus != 0) shown += FocusKind(workspace) + " ";
-        return !workspace.run().cluster().simulation().ChangeWouldWait();
-    });
-    CHECK_MESSAGE(shown.find("log ") < shown.find("commit "), shown);
+    for (const char* line : {"load 200/s", "run 100ms"}) Type(workspace, line);
+    CHECK(TextOf(WatchFor(workspace, 10 * kSecond)) == "");
+    Type(workspace, "crash S1");
+    const std::vector<Shown> shown = WatchFor(workspace, 40 * kSecond);
+    const std::string text = TextOf(shown);
+    INFO(text);
+    CheckReadable(shown);
+    CHECK(text.starts_with("S1 crashed"));
+    CHECK(text.find("elected") != text.npos);
+    CHECK(text.find("committed") == text.npos);
+    CHECK(shown.back().step.sentence.empty());
+}
+
+TEST_CASE("fixed speed: a caption stays until it has been read, and an election is told") {
+    for (const double speed : raft::sim::kSpeedPresets) {
+        Workspace workspace = Idle();
+        workspace.Apply(views::SetSpeed{speed});
+        Type(workspace, "crash S1");
+        const std::vector<Shown> shown = WatchFor(workspace, (speed < 0.05 ? 70 : 20) * kSecond);
+        const std::string text = TextOf(shown);
+        INFO(speed, ": ", text);
+        CheckReadable(shown);
+        CHECK(text.starts_with("S1 crashed"));
+        CHECK(text.find("elected") != text.npos);
+        CHECK(shown.back().step.sentence.empty());
+    }
+}
+
+TEST_CASE("automatic speed: Play moves at once after a pause") {
+    Workspace workspace(ScriptOf(""));
+    workspace.Apply(views::StepForward{});
+    workspace.Advance(kFrame);
+    const Micros paused_at = workspace.run().history().now();
+    PlayFor(workspace, 3 * kFrame);
+    CHECK(workspace.run().history().now() > paused_at);
 }
 
 TEST_CASE("automatic speed: a follower that catches up is not skipped") {
     Workspace workspace = Idle("cluster 5\n");
     for (const char* line : {"crash S2", "put x 1", "run 30ms", "restart S2"})
         Type(workspace, line);
-    PlayUntil(workspace, [&] {
-        return workspace.run().cluster().servers()[1].node().log().last_index() == 1;
-    });
+    PlayUntil(workspace, [&] { return FocusKind(workspace) == "append"; });
     REQUIRE(FocusKind(workspace) == "append");
-    CHECK(workspace.run().document().FocusedEvent(false)->server == raft::NodeId{2});
-}
-
-TEST_CASE("coarse step: an election takes three presses and a write four, forward and back") {
-    Workspace workspace(ScriptOf("seed 3\ncluster 5\n"));
-    CHECK(KeyEvents(workspace, 3) == "role vote role ");
-    CHECK(workspace.run().cluster().leader());
-    Type(workspace, "run 500ms");
-    Type(workspace, "put x 1");
-    CHECK(KeyEvents(workspace, 4) == "proposal append commit request ");
-    Type(workspace, "goto start");
-    KeyEvents(workspace, 3);
-    // A seek forgets the steps, so that Back must find the key events itself.
-    Type(workspace, "goto " + std::to_string(workspace.run().history().now() + 1) + "us");
-    for (const char* kind : {"vote", "role"}) {
-        workspace.Apply(views::StepBack{.key_events_only = true});
-        CHECK(FocusKind(workspace) == kind);
-    }
-}
-
-TEST_CASE("coarse step: stops at a script's partition") {
-    Workspace workspace(ScriptOf("timeout S1\nrun 100ms\nisolate S2\nrun 1s\n"));
-    workspace.run().document().SkipTo(90 * kMillisecond);
-    CHECK(KeyEvents(workspace, 1) == "command ");
+    CHECK(workspace.run().document().EventOfStep()->server == raft::NodeId{2});
 }
 
 TEST_CASE("automatic speed: the first election starts soon and is slow, at any latency") {
@@ -194,9 +232,9 @@ TEST_CASE("automatic speed: the first election starts soon and is slow, at any l
     }
 }
 
-TEST_CASE("automatic speed: the schedule is the same at any frame rate, and skips no moment") {
+TEST_CASE("automatic speed: the schedule is the same at any frame rate, and skips no round") {
     const auto watch = [](Micros frame) {
-        // With a fixed latency, several moments share one instant.
+        // With a fixed latency, several inputs share one instant.
         Workspace workspace(ScriptOf("seed 3\nset latency 10ms..10ms\n"));
         std::vector<EventId> shown;
         const auto committed = [&] {
@@ -237,6 +275,7 @@ TEST_CASE("automatic speed: a script pauses where it asks to, and its narration 
                  "run 1ms\npause-here\nrun 1s\n"));
     PlayElection(workspace);
     const Micros elected = workspace.run().history().now();
+    PlayUntil(workspace, [&] { return !workspace.run().document().notice().text.empty(); });
     CHECK_FALSE(workspace.run().document().notice().is_outdated);
     CHECK(PlayUntil(workspace, [&] { return !workspace.run().playing(); }) > 3 * kSecond);
     CHECK(workspace.run().history().now() == elected + kMillisecond);
@@ -249,7 +288,7 @@ TEST_CASE("automatic speed: steady heartbeats come about once a second") {
         CAPTURE(std::string(setup));
         Workspace workspace = Idle(setup);
         const Micros from = workspace.run().history().now();
-        PlayFor(workspace, 10 * kSecond);
+        CHECK(TextOf(WatchFor(workspace, 10 * kSecond)) == "");
         const Micros rounds = (workspace.run().history().now() - from) /
                               workspace.run().cluster().options().node.heartbeat_interval;
         CHECK(rounds >= 6);
@@ -297,7 +336,7 @@ TEST_CASE("step: each press has a new focus, and Back reverses it with or withou
         positions.push_back(workspace.run().history().position());
         focused.push_back(FocusId(workspace));
     }
-    CHECK(FocusKind(workspace) == "timeout");  // The idle leader's heartbeat timer.
+    CHECK(workspace.run().document().StepToTell().caption->heartbeat_count == 1);
     const auto back_to = [&](std::size_t first) {
         for (std::size_t i = positions.size() - 1; i-- > first;) {
             workspace.Apply(views::StepBack{});
@@ -310,13 +349,6 @@ TEST_CASE("step: each press has a new focus, and Back reverses it with or withou
     back_to(1);
     workspace.Apply(views::StepBack{});
     CHECK(workspace.run().history().now() == 0);
-}
-
-TEST_CASE("step: says so if nothing more can happen") {
-    Workspace workspace = PlayedToEnd("cluster 1\ncrash S1\n");
-    workspace.Apply(views::StepForward{});
-    CHECK_FALSE(workspace.run().document().notice().text.empty());
-    CHECK_FALSE(workspace.run().document().notice().is_outdated);
 }
 
 TEST_CASE("focus: is the deciding event, and follows undo and branches") {
@@ -334,13 +366,6 @@ TEST_CASE("focus: is the deciding event, and follows undo and branches") {
     Type(workspace, "switch main");
     Type(workspace, "goto end");
     CHECK(FocusKind(workspace) == "crash");
-}
-
-TEST_CASE("step: does not ask for an action at the end of an imported trace") {
-    Workspace workspace = PlayedToEnd("cluster 3\nrecorded\n");
-    workspace.Apply(views::StepForward{});
-    CHECK(workspace.run().document().notice().text.english() ==
-          "This is the end of the imported trace.");
 }
 
 }  // namespace app::pacing_test

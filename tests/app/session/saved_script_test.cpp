@@ -118,7 +118,7 @@ TEST_CASE("saved script: with questions, it also has every branch and its seed")
           EndsOf(workspace.run().history()));
 }
 
-TEST_CASE("saved script: it opens complete, and a clicker plays one step after the other") {
+TEST_CASE("saved script: it opens complete, and Step plays one round after the other") {
     const TempDir folder;
     session::Workspace staged = PlayedToEnd("cluster 5\n");
     Type(staged, {"run 2s", "crash S5", "run 1s", "goto 1500ms", "put x 1", "isolate S1", "run 3s",
@@ -131,30 +131,23 @@ TEST_CASE("saved script: it opens complete, and a clicker plays one step after t
     CHECK((workspace.run().history().now() == 0 && !workspace.run().playing()));
     CHECK(BranchesAndEvents(workspace.run().history()) ==
           BranchesAndEvents(staged.run().history()));
-    // Each stop is at a step of the summary, or at the end.
-    const auto stop = [&] { return workspace.run().history().position(); };
-    std::vector<sim::Position> stops;
     std::string text;
-    for (const session::SummaryStop& expected : session::SummaryStopsOf(staged.run().history())) {
-        workspace.Apply(views::StepForward{.key_events_only = true});
-        for (int frame = 0; frame < 200; ++frame) workspace.Advance(kFrame);
-        CHECK((stop() == expected.position && !workspace.run().playing()));
-        stops.push_back(stop());
-        text += expected.text.english() + "\n";
+    for (const session::SummaryStop& stop : session::SummaryStopsOf(staged.run().history()))
+        text += stop.text.english() + "\n";
+    CHECK_MESSAGE(std::ranges::count(text, '\n') == 6, text);
+    CHECK_MESSAGE(
+        text.ends_with(
+            "S3 overwrote x=1 in S1's log. No server had committed the removed entry. S3 committed "
+            "x=2, known to be stored on S3, S4 and S5.\nS3 is the leader of term 2.\n"),
+        text);
+    std::vector<sim::Position> stops;
+    while (workspace.run().history().now() < 5400 * sim::kMillisecond) {
+        stops.push_back(workspace.run().history().position());
+        workspace.Apply(views::StepForward{});
+        REQUIRE(workspace.run().history().position() > stops.back());
     }
-    REQUIRE(stops.size() == 6);
-    CHECK(
-        text.ends_with("S3 overwrote x=1 in S1's log. No server had committed x=1. S3 committed "
-                       "x=2, which S3, S4 and S5 had stored.\nS3 is the leader of term 2.\n"));
-    CHECK(workspace.run().history().now() == 5500 * sim::kMillisecond);
-    workspace.Apply(views::StepForward{.key_events_only = true});
-    CHECK(workspace.run().document().notice().text.english() ==
-          "This is the end of the saved run.");
-    for (int i = 0; i < 2; ++i) workspace.Apply(views::StepBack{.key_events_only = true});
-    CHECK(stop() == stops[3]);
-    // A second press skips the animation.
-    for (int i = 0; i < 2; ++i) workspace.Apply(views::StepForward{.key_events_only = true});
-    CHECK(stop() == stops[4]);
+    workspace.Apply(views::StepBack{});
+    CHECK(workspace.run().history().position() == stops.back());
     CHECK(BranchesAndEvents(workspace.run().history()) ==
           BranchesAndEvents(staged.run().history()));
 }

@@ -291,7 +291,7 @@ TEST_CASE("session: undo takes back acts, not the clock") {
     PlayFor(workspace, 300 * kMillisecond);
     Type(workspace, "crash S1");
     PlayFor(workspace, 100 * kMillisecond);
-    workspace.Apply(views::StepEvents{3});
+    workspace.Apply(views::StepForward{});
     workspace.Apply(views::GoToTime{50 * kMillisecond});
     CHECK_FALSE(workspace.saved_run().document().playback().playing());
     Type(workspace, "step");
@@ -326,7 +326,7 @@ TEST_CASE("session: an event is gone to, and steps lead to bookmarks and roles i
     CHECK(workspace.saved_run().cluster().now() == 100 * kMillisecond);
     workspace.Apply(views::StepToNext{raft::sim::StepUnit::kBookmark});
     CHECK(workspace.saved_run().document().notice().tone == raft::sim::Tone::kBad);
-    workspace.Apply(views::StepToNext{raft::sim::StepUnit::kRole});
+    Type(workspace, "step role");
     CHECK(workspace.saved_run().document().last_command() == "step role");
     CHECK(workspace.saved_run().cluster().now() < 500 * kMillisecond);
     Type(workspace, "back role");

@@ -11,6 +11,7 @@
 #include "app/session/runs/run_text.h"
 #include "app/session/workspace/demo_cluster.h"
 #include "raft/sim/script/fault_commands.h"
+#include "raft/sim/script/time_commands.h"
 #include "tests/app/helpers.h"
 
 namespace app::session_test {
@@ -35,15 +36,15 @@ const std::vector<Deed>& Deeds() {
                                             {55, views::SetSpeed{0.4}},
                                             {60, views::RunCommandText{"cut S2 S3"}},
                                             {64, views::Pause{}},
-                                            {66, views::StepEvents{7}},
-                                            {67, views::StepToNext{}},
+                                            {66, views::StepForward{}},
+                                            {67, views::StepForward{raft::sim::StepSize::kInput}},
                                             {70, views::Play{}},
                                             {75, views::RunCommandText{"restart S1"}},
                                             {80, views::RunCommandText{"back 400"}},
                                             {82, views::Play{}},
                                             {84, views::RunCommandText{"crash S4"}},
                                             {88, views::GoToTime{150'000}},
-                                            {90, views::StepToNext{raft::sim::StepUnit::kRole}},
+                                            {90, views::RunCommandText{"step role"}},
                                             {91, views::RunCommandText{"undo"}},
                                             {92, views::Play{}},
                                             {95, views::RunCommandText{"switch main"}},
@@ -162,7 +163,7 @@ TEST_CASE("session: once the user has acted, the script expects nothing any more
 TEST_CASE("session: stepping to the next message, role, commit or term stops right behind it") {
     session::Workspace workspace = Started("seed 2\nrun 1s\n");
     const auto step_to = [&](raft::sim::StepUnit goal) {
-        workspace.Apply(views::StepToNext{goal});
+        workspace.Apply(raft::sim::Command(raft::sim::StepOnce{goal, 1}));
         CHECK(workspace.run().document().notice().text.empty());
         const auto* last =
             workspace.run().document().recent_events().Find(workspace.run().cluster().last_event());
@@ -186,9 +187,10 @@ TEST_CASE("session: stepping to the next message, role, commit or term stops rig
 
 TEST_CASE("session: stepping towards what never comes ends with a notice") {
     session::Workspace workspace = Started("set clock manual\n");
-    workspace.Apply(views::StepToNext{raft::sim::StepUnit::kCommit});
+    workspace.Apply(views::StepToNext{raft::sim::StepUnit::kViolation});
     CHECK(workspace.run().document().at_end());
-    CHECK(workspace.run().document().notice().text.english() == "No further entry was committed.");
+    CHECK(workspace.run().document().notice().text.english() ==
+          "No further safety violation occurred.");
 }
 
 TEST_CASE("session: starting over with `cluster` forgets all that was") {

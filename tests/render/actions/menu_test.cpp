@@ -635,6 +635,7 @@ TEST_CASE("action bar: a change that cannot start yet waits, and the caption say
     CHECK(box.ShowsTextOnStage("An election is under way."));
     box.Play("run until leader S1\nrun until log S1 [1]\n");
     box.Play("remove S2 when-ready\n");
+    box.TellStep();
     box.Frame();
     CHECK(box.ShowsText(
         "an entry of its term. The change to remove S2 will start as soon as it can."));
@@ -669,7 +670,9 @@ TEST_CASE("sandbox: a stale local read is explained by the caption, the badge an
     box.Play("isolate S1\nrun 1s\nput x 1 to S1\nrun 10ms\n");
     box.Play("put x 2 to " + box.Leader() + " as C2\nrun 200ms\nget x from S1 as C3 mode local\n");
     while (box.Request(2).waiting()) box.Play("step\n");
-    box.Frame();
+    box.TellStep();
+    // A frame in which the font atlas grows cannot be read.
+    for (int i = 0; i < 2; ++i) box.Frame();
     CHECK(box.ShowsText("A local read is not guaranteed to be linearizable."));
     CHECK(box.ShowsText("Stale read"));
     RecordingCanvas paper;

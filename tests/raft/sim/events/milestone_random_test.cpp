@@ -9,7 +9,7 @@
 
 #include "raft/base/random.h"
 #include "raft/base/text.h"
-#include "raft/sim/events/milestones.h"
+#include "raft/sim/events/fact_log.h"
 #include "raft/verify/fuzz/fuzzer.h"
 #include "tests/raft/sim/events/script_syntax.h"
 #include "tests/raft/sim/helpers.h"
@@ -249,17 +249,17 @@ std::string AnyLines(Rng& rng, const Cluster& cluster, int number, bool is_new_l
     return lines[rng.In(0, std::ssize(lines) - 1)];
 }
 
-Situations ToldSince(const MilestoneWriter& writer, EventId first_event) {
+Situations ToldSince(const FactLog& fact_log, EventId first_event) {
     Situations told;
-    const std::vector<Milestone>& all = writer.milestones();
+    const std::vector<RunFact>& all = fact_log.milestones();
     for (auto one = all.rbegin(); one != all.rend() && one->event >= first_event; ++one) {
-        const std::string text = one->Text().english();
+        const std::string text = DescribeFact(*one).WithRemark().english();
         const std::size_t old_size = told.size();
         for (const char* const words : kSituations) {
             for (auto at = text.find(words); at != text.npos; at = text.find(words, at + 1))
                 told.insert(words);
         }
-        CHECK_MESSAGE(one->lesson_id.empty() == (told.size() == old_size), text);
+        CHECK_MESSAGE(LessonAbout(*one).empty() == (told.size() == old_size), text);
     }
     return told;
 }
@@ -286,12 +286,12 @@ TEST_CASE("milestones: each situation of a lesson is told if and only if it happ
         if (seed % 5 == 0) DoAll(cluster, "set prevote log-only");
         if (seed % 7 == 0) DoAll(cluster, "set loss 10%; set duplicate 10%; set reorder on");
         Observer observer;
-        MilestoneWriter writer;
+        FactLog fact_log;
         const auto compare = [&] {
             if (cluster.events().empty()) return;
-            for (const Event& event : cluster.events()) writer.Add(event);
+            for (const Event& event : cluster.events()) fact_log.Add(event);
             const Situations happened = observer.Observe(cluster);
-            const Situations told = ToldSince(writer, cluster.events().front().id);
+            const Situations told = ToldSince(fact_log, cluster.events().front().id);
             INFO("seed ", seed, ", event ", cluster.last_event());
             CHECK(Listed(told) == Listed(happened));
             total.insert(happened.begin(), happened.end());
@@ -331,21 +331,23 @@ TEST_CASE("milestones: no fault of the fuzzer leads to script syntax or a missin
         if (seed % 4 == 0) options.bugs.Set(Bug::kReadOwnState, true);
         const verify::FuzzResult result = verify::RunFuzzer(seed, options);
         Cluster cluster;
-        MilestoneWriter writer;
+        FactLog fact_log;
         for (const Command& command : verify::ToScriptCommands(result.script, std::nullopt)) {
             static_cast<void>(cluster.Do(command));
-            for (const Event& event : cluster.events()) writer.Add(event);
+            for (const Event& event : cluster.events()) fact_log.Add(event);
             cluster.ClearEvents();
         }
         EventId previous_event = 0;
-        for (const Milestone& milestone : writer.milestones()) {
-            INFO("seed ", seed, ": ", milestone.Text().english());
-            CHECK(ScriptSyntaxIn(milestone.Text().english()) == "");
-            CHECK(milestone.Text().english().find('"') == std::string::npos);
-            CheckChinese(milestone.Text());
-            CHECK(std::exchange(previous_event, milestone.event) < milestone.event);
+        for (const RunFact& milestone : fact_log.milestones()) {
+            INFO("seed ", seed, ": ", DescribeFact(milestone).WithRemark().english());
+            CHECK(ScriptSyntaxIn(DescribeFact(milestone).WithRemark().english()) == "");
+            CHECK(DescribeFact(milestone).WithRemark().english().find('"') == std::string::npos);
+            CheckChinese(DescribeFact(milestone).WithRemark());
+            // An event that has a milestone of its own can also settle split votes.
+            CHECK(std::exchange(previous_event, milestone.event) <
+                  milestone.event + (milestone.Is<facts::VoteSplit>() ? 1 : 0));
         }
-        count += writer.milestones().size();
+        count += fact_log.milestones().size();
     }
     CHECK(count > 10 * Scaled(200));
 }

@@ -7,7 +7,7 @@
 
 #include <cstdlib>
 
-#include "raft/sim/events/milestones.h"
+#include "raft/sim/events/fact_log.h"
 #include "raft/sim/events/situation_sentence.h"
 #include "raft/sim/events/translator.h"
 #include "tests/raft/sim/events/random_runs.h"
@@ -71,7 +71,7 @@ struct Statement {
     std::span<const Event> past;  // The events before it.
     std::optional<Stall> stall;   // nullopt for a milestone.
     NodeId server;                // Of its event.
-    Milestone::Kind kind = Milestone::Kind::kStuck;
+    bool concerns_entry = true;   // And not a request that waits, or an election.
     std::map<std::string, std::string> values{};
 
     [[nodiscard]] const Node& NodeOf(NodeId id) const { return cluster.server(id).node(); }
@@ -133,7 +133,7 @@ struct Statement {
     [[nodiscard]] bool CopesWith(Fault last, NodeId from) const {
         const Node& node = NodeOf(from);
         const bool needs_entry =
-            kind == Milestone::Kind::kStuck &&
+            concerns_entry &&
             (!stall || stall == Stall::kNoProgress || stall == Stall::kNoCommit) &&
             node.commit_index() < node.log().last_index();
         const Ids available = Where(cluster, [&](NodeId id) {
@@ -377,9 +377,6 @@ constexpr CauseKind kCauseKinds[] = {
     {"the cause is unknown", HasNoPlainCause},
 };
 
-constexpr Milestone::Kind kKindsWithCause[] = {Milestone::Kind::kStuck, Milestone::Kind::kWaiting,
-                                               Milestone::Kind::kCannotWin};
-
 // Checks the causes of a run, and counts them by pattern.
 struct Auditor {
     std::map<std::string, int> counts{};
@@ -411,22 +408,23 @@ struct Auditor {
         const auto cluster_after = [&](EventId id) {
             return history.At(*history.CursorOf(history.branch(), id));
         };
-        MilestoneWriter writer;
+        FactLog fact_log;
         EventId last_change = 0;  // The last event that is not a stall.
         for (std::size_t i = 0; i < events.size(); ++i) {
             const Event& event = events[i];
             const std::span<const Event> past(events.data(), i);
             const NodeId server = event.server.value_or(NodeId{});
-            writer.Add(event);
+            fact_log.Add(event);
             if (const auto* const stall = std::get_if<StallEvent>(&event.body)) {
                 if (last_change == 0) continue;
                 Check({cluster_after(last_change), past, stall->kind, server},
                       DescribeInAllLanguages(event).english());
                 continue;
             }
-            const auto& milestones = writer.milestones();
+            const auto& milestones = fact_log.milestones();
             if (!milestones.empty() && milestones.back().event == event.id &&
-                std::ranges::count(kKindsWithCause, milestones.back().kind) > 0) {
+                milestones.back()
+                    .Is<facts::Stuck, facts::HeldBack, facts::Waiting, facts::CannotWin>()) {
                 // The history has no position within a step, such as between a resume and a timer.
                 const Cluster cluster = cluster_after(last_change);
                 if (cluster.last_event() < event.id ||
@@ -435,8 +433,8 @@ struct Auditor {
                            .past = past,
                            .stall = std::nullopt,
                            .server = server,
-                           .kind = milestones.back().kind},
-                          milestones.back().headline.english());
+                           .concerns_entry = milestones.back().Is<facts::Stuck, facts::HeldBack>()},
+                          DescribeFact(milestones.back()).sentence.english());
             }
             last_change = event.id;
         }

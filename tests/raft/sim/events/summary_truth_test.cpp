@@ -172,6 +172,39 @@ bool IsOnlyHolder(const Reading& r) {
            });
 }
 
+// The leader had committed the first entry while each server lacked it.
+bool CatchesUp(const Reading& r) {
+    return r.Each("servers", [&](NodeId id) {
+        const auto was_behind = [&](const Cluster& state) {
+            const Node& leader = state.server(r.b()).node();
+            const Index index = std::min(leader.commit_index(), leader.log().last_index());
+            return state.server(id).node().log().TermAt(index) != leader.log().TermAt(index);
+        };
+        return r.Has(r.now(), id) && std::ranges::any_of(r.past, was_behind);
+    });
+}
+
+// No server has ever committed an entry that a running server has just lost.
+bool RemovesUncommitted(const Reading& r) {
+    bool has_removal = false;
+    for (const Server& server : r.before().servers()) {
+        const Log& old_log = server.node().log();
+        const Server& now = r.now().server(server.id());
+        for (Index index = 1; index <= old_log.last_index() && now.up(); ++index) {
+            if (now.node().log().TermAt(index) == old_log.TermAt(index)) continue;
+            has_removal = true;
+            const auto has_committed = [&](const Server& other) {
+                return other.node().commit_index() >= index &&
+                       other.node().log().TermAt(index) == old_log.TermAt(index);
+            };
+            for (const Cluster& state : r.past) {
+                if (std::ranges::any_of(state.servers(), has_committed)) return false;
+            }
+        }
+    }
+    return has_removal;
+}
+
 bool CandidateLacks(const Reading& r) {
     return r.Has(r.now(), r.a()) && r.Lacks(r.now().server(r.b()).node().log());
 }
@@ -215,17 +248,12 @@ constexpr SentenceKind kSentenceKinds[] = {
          return r.before().server(r.a()).node().role() == Role::kLeader &&
                 r.A().current_term() == r.Number("term");
      }},
-    {"That term had no leader: {b} had reached it by starting one election after another.",
+    {"{b} had reached that term by starting one election after another.",
      [](const Reading& r) {
          std::set<Term> candidacies;
          for (const Cluster& state : r.past) {
              const Node& node = state.server(r.b()).node();
              if (node.role() == Role::kCandidate) candidacies.insert(node.current_term());
-             for (const Server& server : state.servers()) {
-                 if (server.node().role() == Role::kLeader &&
-                     server.node().current_term() == r.A().current_term())
-                     return false;
-             }
          }
          return candidacies.size() > 1 && candidacies.contains(r.A().current_term());
      }},
@@ -235,14 +263,13 @@ constexpr SentenceKind kSentenceKinds[] = {
                 r.A().role() != Role::kLeader;
      }},
     {"{a} refused to vote for {b}, whose log was behind.", IsBehind},
-    {"{a} voted for {second} in term {term}, although it had already voted for {first} in that "
-     "term.",
+    {"{a} voted for {second} in term {term}, despite an earlier vote for {first} in that term.",
      [](const Reading& r) {
          return r.Voted(r.a(), r.Servers("first").at(0)) &&
                 r.Voted(r.a(), r.Servers("second").at(0));
      }},
     {"{a} voted for {b} in term {term}.", [](const Reading& r) { return r.Voted(r.a(), r.b()); }},
-    {"{a} voted for {b}, although {v}'s log was behind its own{entries}",
+    {"{a} voted for {b}, although {v}'s log was behind{entries}",
      [](const Reading& r) { return IsBehind(r) && CandidateLacks(r); }},
     {"{a} voted for {b}, whose log lacked {entries} but ended in a later term: {theirs} against "
      "{own}.",
@@ -255,11 +282,12 @@ constexpr SentenceKind kSentenceKinds[] = {
     {"{a} appended {entries} at index {index}, but it reached no other log.", IsOnlyHolder},
     {"{a} appended {entries}, but they reached no other log.", IsOnlyHolder},
     {"{a} appended {entries} at index {index}.", Appends},
-    {"{a} replicated {entries} to {servers}.",
+    {"{servers} caught up by appending {entries} from {b}.", CatchesUp},
+    {"{servers} appended {entries} from {b}.",
      [](const Reading& r) {
          return r.Each("servers", [&](NodeId id) { return r.Has(r.now(), id); });
      }},
-    {"{a} committed {entries}, which {servers} had stored.",
+    {"{a} committed {entries}, known to be stored on {servers}.",
      [](const Reading& r) {
          return Commits(r) && r.Each("servers", [&](NodeId id) {
              return r.CountIn(r.now().server(id).disk().durable().log) == r.Names().size();
@@ -289,8 +317,9 @@ constexpr SentenceKind kSentenceKinds[] = {
     {"{a} overwrote {entries} in {b}'s log.", [](const Reading& r) { return r.Lost(r.b()); }},
     {"{a} overwrote {entries} in the logs of {servers}.", OverwritesEach},
     {"{a} deleted {entries} from its log.", [](const Reading& r) { return r.Lost(r.a()); }},
-    {"No server had committed {entries}.",
-     [](const Reading& r) { return !r.WasCommitted(r.past); }},
+    {"No server had committed the removed {entries}.", RemovesUncommitted},
+    {"It lost {entries}, which it had not saved to disk.",
+     [](const Reading& r) { return !r.now().server(r.a()).up() && r.Lost(r.a()); }},
     {"A server had already committed {entries}.",
      [](const Reading& r) {
          return r.WasCommitted(r.past) ||
@@ -343,13 +372,104 @@ constexpr SentenceKind kSentenceKinds[] = {
 
 // Other tests check these: the causes in stated_causes_test.cpp, the situations of the lessons in
 // milestone_random_test.cpp, and the rest are the descriptions of single events and commands.
-bool IsCheckedElsewhere(const Milestone& milestone) {
-    using enum Milestone::Kind;
-    return (milestone.is_action() && milestone.explanation.empty()) ||
-           std::ranges::count(
-               std::array{kCandidacy, kSplitVote, kCannotWin, kStuck, kWaiting, kConfiguration,
-                          kAnswered, kStaleRead, kViolation, kStall, kOther, kApplied},
-               milestone.kind) > 0;
+bool IsCheckedElsewhere(const RunFact& milestone) {
+    using namespace facts;
+    return (milestone.is_action() && DescribeFact(milestone).remark.empty()) ||
+           milestone.Is<Campaigned, VoteSplit, CannotWin, Stuck, HeldBack, Waiting, Answered,
+                        ExecutedTwice, Violated, Stalled, Reported, Applied, Misplaced>();
+}
+
+// ---- The story as a whole ----
+
+struct Story {
+    std::span<const Cluster> states;
+    std::vector<std::string> sentences{};
+
+    // Returns the readings, at the end of the run, of those of `sentences` that match `pattern`.
+    [[nodiscard]] std::map<std::size_t, Reading> Find(const char* pattern) const {
+        std::map<std::size_t, Reading> found;
+        for (std::size_t i = 0; i < sentences.size(); ++i) {
+            Reading reading{states, {}};
+            if (why_not_test::MatchPattern(pattern, sentences[i], reading.values))
+                found.emplace(i, reading);
+        }
+        return found;
+    }
+    // Whether `test` holds for a server at some time.
+    template <class Test>
+    [[nodiscard]] bool Ever(Test test) const {
+        return std::ranges::any_of(states, [&](const Cluster& state) {
+            return std::ranges::any_of(state.servers(), test);
+        });
+    }
+};
+
+std::vector<std::string> SentencesOf(const LocalizedText& text) {
+    std::vector<std::string> sentences;
+    const std::string english = text.english() + " ";
+    for (std::size_t start = 0, end = 0; (end = english.find(". ", start)) != english.npos;
+         start = end + 2) {
+        std::string& sentence = sentences.emplace_back(english.substr(start, end + 1 - start));
+        // The servers in the name of a configuration are not those that the sentence is about.
+        for (std::size_t at = 0; (at = sentence.find(" (old: ")) != sentence.npos ||
+                                 (at = sentence.find(" (voters: ")) != sentence.npos;)
+            sentence.erase(at, sentence.find(')', at) + 1 - at);
+    }
+    return sentences;
+}
+
+void CheckNothingIsRefuted(const Story& story) {
+    for (const auto& found : story.Find("{a} appended {entries}, but {it} reached no other log.")) {
+        const Reading& r = found.second;
+        const auto has_received = [&](const Server& other) {
+            return other.id() != r.a() && !r.Lacks(other.node().log());
+        };
+        CHECK_MESSAGE(!story.Ever(has_received), "REFUTED: " << story.sentences[found.first]);
+    }
+    for (const auto& found : story.Find("Term {term} had a split vote{rest}")) {
+        // With a changed rule, a leader can move to the term without being elected in it.
+        const auto leads = [&](const Server& server) {
+            return server.node().voted_for() == server.id() &&
+                   server.node().role() == Role::kLeader &&
+                   server.node().current_term() == found.second.Number("term");
+        };
+        CHECK_MESSAGE(!story.Ever(leads), "REFUTED: " << story.sentences[found.first]);
+    }
+}
+
+// For each server, crashes and restarts alternate.
+void CheckRestartsHaveCrashes(const Story& story) {
+    const auto crashes = story.Find("{servers} crashed{rest}");
+    const auto restarts = story.Find("{servers} restarted.");
+    std::set<NodeId> down;
+    for (std::size_t i = 0; i < story.sentences.size(); ++i) {
+        if (crashes.contains(i)) {
+            for (const NodeId id : crashes.at(i).Servers("servers")) CHECK(down.insert(id).second);
+        }
+        if (restarts.contains(i)) {
+            for (const NodeId id : restarts.at(i).Servers("servers")) CHECK(down.erase(id) == 1);
+        }
+    }
+}
+
+// Between its first election and its last, a story has all of them, or says that it does not.
+void CheckOmissionsAreTold(const Story& story) {
+    std::vector<std::string> leaders;
+    for (std::size_t i = 1; i < story.states.size(); ++i) {
+        for (const Server& server : story.states[i - 1].servers()) {
+            const Node& node = story.states[i].server(server.id()).node();
+            if (server.node().role() != Role::kLeader && node.role() == Role::kLeader)
+                leaders.push_back(PrintServer(server.id()) + "/" +
+                                  std::to_string(node.current_term()));
+        }
+    }
+    auto elections = story.Find("{a} was elected leader of term {term} by {rest}");
+    elections.merge(story.Find("{a} became leader of term {term} by {rest}"));
+    std::vector<std::string> told;
+    for (const auto& [i, r] : elections)
+        told.push_back(r.values.at("a") + "/" + r.values.at("term"));
+    if (!HasSubstring(Join(leaders, " "), Join(told, " ")))
+        CHECK_FALSE(story.Find("{some} omitted.").empty());
 }
 
 struct Auditor {
@@ -366,15 +486,9 @@ struct Auditor {
         };
         int checked_count = 0;
         std::string subject;
-        const std::string english = text.english() + " ";
-        for (std::size_t start = 0, end = 0; (end = english.find(". ", start)) != english.npos;
-             start = end + 2) {
-            std::string sentence = english.substr(start, end + 1 - start);
-            // The ranges of servers in this name would be read as "replicated ... to".
-            for (std::size_t at = 0; (at = sentence.find(" (old: ")) != sentence.npos ||
-                                     (at = sentence.find(" (voters: ")) != sentence.npos;)
-                sentence.erase(at, sentence.find(')', at) + 1 - at);
-            if (sentence.starts_with('S')) subject = sentence.substr(0, 2);
+        for (const std::string& sentence : SentencesOf(text)) {
+            if (sentence.starts_with('S') && !HasSubstring(sentence, "that term by"))
+                subject = sentence.substr(0, 2);
             std::map<std::string, std::string> values;
             const auto* const kind =
                 std::ranges::find_if(kSentenceKinds, [&](const SentenceKind& one) {
@@ -440,7 +554,12 @@ std::vector<Cluster> StatesOfRandomRun(std::uint64_t seed) {
     };
     record();
     for (int number = 1; number <= 30; ++number) {
-        const std::string lines = AnyLines(rng, cluster, number);
+        std::string lines = AnyLines(rng, cluster, number);
+        // In some runs a server stays down for a while, so that its crash is a step of its own.
+        if (seed % 5 == 0 && number % 3 == 0)
+            lines += number % 2 == 0 ? ";restart S2" : ";crash S2";
+        // Others begin with more elections than a summary tells.
+        if (seed % 12 == 4 && number <= 20) lines = "timeout S" + std::to_string(1 + number % 3);
         for (const std::string_view line : SplitAt(lines, ';')) {
             const auto parsed = ParseLine(line);
             if (const auto* const command = std::get_if<Command>(&*parsed))
@@ -464,22 +583,29 @@ TEST_CASE("summary: each sentence about a random run is true") {
         INFO("seed ", seed);
         auditor.states = StatesOfRandomRun(seed);
         INFO("changed rules: ", BugNames(auditor.states.back().options(), " "));
-        MilestoneWriter writer(/*keeps_details=*/true);
+        FactLog fact_log(/*keeps_details=*/true);
         for (const Cluster& state : auditor.states) {
-            for (const Event& event : state.events()) writer.Add(event);
+            for (const Event& event : state.events()) fact_log.Add(event);
         }
-        for (const auto* const steps : {&writer.milestones(), &writer.details()}) {
-            for (const Milestone& step : *steps) {
-                const int checked_count = auditor.Check(step.Text(), step.event, step.event);
+        for (const auto* const steps : {&fact_log.milestones(), &fact_log.details()}) {
+            for (const RunFact& step : *steps) {
+                const int checked_count =
+                    auditor.Check(DescribeFact(step).WithRemark(), step.event, step.event);
                 CHECK_MESSAGE((checked_count > 0 || IsCheckedElsewhere(step)),
-                              "NO CHECK FOR: " << step.Text().english());
+                              "NO CHECK FOR: " << DescribeFact(step).WithRemark().english());
             }
         }
         EventId previous_event = 0;
-        for (const SummaryStep& step : Summarize(writer)) {
+        Story story{auditor.states};
+        for (const SummaryStep& step : Summarize(fact_log)) {
             CHECK(std::exchange(previous_event, step.last_event) < step.first_event);
             auditor.Check(step.text, std::min(step.first_event, step.last_event), step.last_event);
+            std::ranges::copy(SentencesOf(step.text), std::back_inserter(story.sentences));
         }
+        INFO(Join(story.sentences, " "));
+        CheckNothingIsRefuted(story);
+        CheckRestartsHaveCrashes(story);
+        CheckOmissionsAreTold(story);
     }
     for (const SentenceKind& kind : kSentenceKinds)
         CHECK_MESSAGE(auditor.counts[kind.pattern] > 0,

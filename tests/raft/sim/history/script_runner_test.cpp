@@ -112,7 +112,7 @@ TEST_CASE("script runner: IgnoreFailures skips failing lines") {
     CHECK_FALSE(history.cluster().servers()[1].up());
 }
 
-TEST_CASE("script runner: a single step runs one event or one script line, whichever is first") {
+TEST_CASE("script runner: a move runs one event or one script line, whichever is first") {
     History history{ExtendedCluster()};
     ScriptRunner runner(ScriptOf("set latency 10ms\ntimeout S1\nrun 5ms\ncrash S5\n"));
     runner.Advance(history, 0);
@@ -120,8 +120,10 @@ TEST_CASE("script runner: a single step runs one event or one script line, which
 
     REQUIRE(runner.StepOne(history));  // The write of S1's vote reaches the disk.
     CHECK(history.now() == kMillisecond);
-    REQUIRE(runner.StepOne(history));  // The script's line.
+    REQUIRE(runner.StepOne(history));  // Time passes up to the script's line.
     CHECK(history.now() == 5 * kMillisecond);
+    CHECK(history.cluster().servers()[4].up());
+    REQUIRE(runner.StepOne(history));  // That line.
     CHECK_FALSE(history.cluster().servers()[4].up());
 
     // Four requests left at once, one of them to S5; each step takes one that arrives.

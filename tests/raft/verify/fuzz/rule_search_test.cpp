@@ -92,7 +92,7 @@ TEST_CASE("rule search: an outline tells what the failure depends on, in a few s
     const std::pair<Bug, const char*> kCauses[] = {
         {Bug::kCountOldTerms, "but ended in a later term"},
         {Bug::kAlwaysTruncate, "late, after a newer message"},
-        {Bug::kTermFromLog, "although it had already voted for"},
+        {Bug::kTermFromLog, "despite an earlier vote for"},
         {Bug::kVoteBeforeDisk, "It had forgotten its vote"},
         {Bug::kCommitQuorum2, "was elected leader of term 2 by S"},
         {Bug::kAppendAll, "although its leader had put it at index"},

@@ -1,0 +1,203 @@
+// Step and Back in a `Document`, and the choice of the step that its caption tells.
+
+#include <utility>
+
+#include "app/session/runs/document.h"
+#include "raft/sim/events/summary.h"
+
+namespace app::session {
+
+using raft::sim::EventId;
+using raft::sim::Micros;
+using raft::sim::StepCaption;
+using raft::sim::StepSize;
+
+Document::Place Document::CurrentPlace() const {
+    return {history_.branch(), history_.position(),
+            history_.jump_count() + history_.restart_count()};
+}
+
+StepSize Document::CurrentStepSize() const {
+    return has_stepped_here() ? last_stop_.size : StepSize::kRound;
+}
+
+void Document::ForgetSteps() {
+    pending_step_.reset();
+    forward_steps_.clear();
+    last_stop_ = paused_caption_place_ = {};
+    fixed_speed_caption_.reset();
+    pacer_ = {};
+}
+
+// ---- Step ----
+
+void Document::StepForward(StepSize size, const TaskMove& task_move) {
+    playback_.Pause();
+    MarkNoticeOutdated();
+    // The caption of this position stays until the next stop.
+    if (animates_steps_) (void)StepToTell();
+    pending_step_ = Step{{history_, size}, CurrentStepSize()};
+    if (MakeMoves(animates_steps_ ? std::optional(history_.now()) : std::nullopt, task_move))
+        return EndStep();
+    const auto due = task_move ? history_.NextDue() : runner_.NextMoveDue(history_);
+    step_animation_.emplace(cluster(), size, *due);
+}
+
+void Document::ContinueStep(Micros elapsed, const TaskMove& task_move) {
+    const std::optional<Micros> time = step_animation_->Advance(elapsed);
+    if (MakeMoves(time, task_move)) return EndStep();
+    if (*time <= history_.now()) return;
+    if (task_move) {
+        history_.RunUntil(*time);
+        Sync();
+    } else {
+        Run(*time - history_.now());
+    }
+}
+
+bool Document::MakeMoves(std::optional<Micros> limit, const TaskMove& task_move) {
+    // A round has fewer, but any number of moves may emit no event.
+    constexpr int kMovesMax = 20'000;
+    const raft::sim::ForwardStep step = pending_step_->forward;
+    for (int i = 0; i < kMovesMax; ++i) {
+        const auto due = task_move ? history_.NextDue() : runner_.NextMoveDue(history_);
+        const auto* const next =
+            task_move ? history_.ActionAtCursor() : runner_.NextCommand(history_);
+        if (step.IsComplete(history_, next)) break;
+        if (limit && due && *due > *limit) return false;
+        if (!(task_move ? task_move() : StepOne())) break;
+    }
+    return true;
+}
+
+void Document::EndStep() {
+    constexpr std::size_t kStepsKept = 1000;
+    Step step = *std::exchange(pending_step_, std::nullopt);
+    ReportHistoryFailure();
+    if (step.forward.HasJumped(history_)) return forward_steps_.clear();
+    if (!step.forward.HasInput(history_) && notice_.is_outdated) {
+        notice_ = {cluster().is_draw_only() ? _("This state is only a drawing. It cannot be run.")
+                   : cluster().imported_trace()
+                       ? _("This is the end of the imported trace.")
+                       : _("Nothing more will happen until you act on the cluster.")};
+    }
+    const raft::sim::Position from = step.forward.start().position;
+    if (history_.position() == from) return;
+    if (!forward_steps_.empty() && forward_steps_.back().to != from) forward_steps_.clear();
+    if (forward_steps_.size() == kStepsKept) forward_steps_.erase(forward_steps_.begin());
+    step.to = history_.position();
+    step.history_change_count = history_.change_count();
+    forward_steps_.push_back(step);
+    last_stop_ = {CurrentPlace(), step.forward.size()};
+    last_command_.clear();
+}
+
+// ---- Back ----
+
+bool Document::CanReverseLastStep(StepSize size) const {
+    if (forward_steps_.empty()) return false;
+    const Step& step = forward_steps_.back();
+    return step.forward.size() == size && step.history_change_count == history_.change_count() &&
+           step.forward.start().branch == history_.branch() && step.to == history_.position();
+}
+
+std::optional<raft::sim::HistoryCursor> Document::PreviousStop(StepSize size) {
+    if (CanReverseLastStep(size)) return forward_steps_.back().forward.start();
+    return history_.PreviousStop(size);
+}
+
+void Document::StepBack(StepSize size) {
+    playback_.Pause();
+    const auto cursor = PreviousStop(size);
+    if (!cursor) return SetNotice({_("This is the start of the run.")});
+    StepSize told_size = size;
+    if (CanReverseLastStep(size)) {
+        told_size = forward_steps_.back().size_at_start;
+        forward_steps_.pop_back();
+    } else {
+        forward_steps_.clear();
+    }
+    StopAt(*cursor);
+    last_stop_ = {CurrentPlace(), told_size};
+    // The seek has restored any text of this instant, even that of an earlier step.
+    if (notice_.tone == raft::sim::Tone::kPlain && ScriptTextOfStep(cluster(), Finder()).empty())
+        MarkNoticeOutdated();
+}
+
+// ---- The caption ----
+
+Document::ToldStep Document::StepToTell() {
+    const raft::sim::RoundTracker& rounds = cluster().rounds();
+    if (playback_.playing()) {
+        const bool is_fixed = fixed_speed_caption_ && fixed_speed_caption_->step;
+        const StepCaption* const caption =
+            is_fixed ? &*fixed_speed_caption_->step : pacer_.caption();
+        if (caption == nullptr) return {};
+        const raft::sim::StepBoundary& start = rounds.start(StepSize::kRound);
+        const bool has_time_passed = history_.now() > start.at + caption->elapsed;
+        return {.caption = caption,
+                .is_past = caption->event <= start.event || (!is_fixed && has_time_passed)};
+    }
+    const StepPlace here{CurrentPlace(), CurrentStepSize()};
+    if (!is_stepping() && std::exchange(paused_caption_place_, here) != here) {
+        paused_caption_.reset();
+        if (history_.HasInputSinceStart() || !history_.position().is_quiescent)
+            paused_caption_ = feed_.DescribeStep(history_, here.size);
+    }
+    return {paused_caption_ ? &*paused_caption_ : nullptr, paused_caption_place_.size,
+            is_stepping()};
+}
+
+const raft::sim::Event* Document::EventOfStep() {
+    const ToldStep step = StepToTell();
+    if (step.caption == nullptr || Find(step.caption->event) == nullptr) return nullptr;
+    // A cluster that was paused while it was idle has nothing to point at.
+    if (step.caption->is_idle && last_stop_ != paused_caption_place_) return nullptr;
+    focus_event_ = *Find(MomentOfInput(Finder(), step.caption->event, cluster().last_event()));
+    return &focus_event_;
+}
+
+void Document::UpdateFixedSpeedCaption(Micros elapsed) {
+    constexpr Micros kSituationReadingTime = 2 * raft::sim::kSecond;
+    const raft::sim::RoundTracker& rounds = cluster().rounds();
+    const EventId round_start = rounds.start(StepSize::kRound).event;
+    const std::uint64_t jump_count = CurrentPlace().jump_count;
+    if (!fixed_speed_caption_ || fixed_speed_caption_->jump_count != jump_count)
+        fixed_speed_caption_ =
+            FixedSpeedCaption{.last_event = round_start, .jump_count = jump_count};
+    FixedSpeedCaption& caption = *fixed_speed_caption_;
+    caption.reading_time_left -= elapsed;
+    // A round is told only when it is complete.
+    const EventId last_event = rounds.has_ended() ? rounds.end().event : round_start;
+    if (caption.reading_time_left > 0 || last_event <= caption.last_event) return;
+    std::optional<StepCaption> step =
+        StepToTellAfter(std::exchange(caption.last_event, last_event));
+    caption.reading_time_left = step           ? ReadingTime(*step)
+                                : caption.step ? kSituationReadingTime
+                                               : 0;
+    caption.step = std::move(step);
+}
+
+// An important milestone that was left out comes before the latest round.
+std::optional<StepCaption> Document::StepToTellAfter(EventId event) {
+    const raft::sim::RoundTracker& rounds = cluster().rounds();
+    feed_.milestones().Update(history_, recent_events());
+    const raft::sim::RunFact* const fact = MilestoneToTell(feed_.milestones().past(), event);
+    if (fact != nullptr && fact->event <= rounds.start(StepSize::kRound).event) {
+        const raft::sim::Event* const cause = Find(fact->event);
+        if (!IsUnderLoad(cluster()) ||
+            (cause != nullptr && IsNotable(*cause, /*under_load=*/true))) {
+            const raft::sim::FactText text = DescribeFact(*fact);
+            return StepCaption{.sentence = text.sentence,
+                               .details = text.remark,
+                               .event = fact->event,
+                               .is_idle = false};
+        }
+    }
+    if (!rounds.has_ended() || rounds.effect() < raft::sim::RoundTracker::Effect::kChange ||
+        !history_.HasInputSinceStart())
+        return std::nullopt;
+    return RoundToTell(cluster(), Finder(), RoundDescriber());
+}
+
+}  // namespace app::session

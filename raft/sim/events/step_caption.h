@@ -1,0 +1,47 @@
+// The caption of a step: what one round or one input has changed, and why.
+#pragma once
+
+#include <cstddef>
+#include <span>
+#include <vector>
+
+#include "raft/base/i18n.h"
+#include "raft/sim/cluster/cluster.h"
+#include "raft/sim/cluster/rounds.h"
+#include "raft/sim/history/moments.h"
+
+namespace raft::sim {
+
+struct RunFact;
+
+struct StepCaption {
+    // The main change, in one sentence. It is empty if the step has nothing to tell, as before the
+    // run or after an idle leader's heartbeat; `DescribeSituation` then takes its place.
+    LocalizedText sentence{};
+    // The reason and the other changes, in about two lines. If it leaves out a change, it says so.
+    LocalizedText details{};
+    // An event of the input that made the main change, or 0 if there is none.
+    EventId event = 0;
+    // Equal for sentences that differ only in names and numbers, and so are read at a glance.
+    std::size_t pattern = 0;
+    bool is_idle = true;  // Only heartbeats, replies and lost messages have moved.
+    Micros elapsed = 0;   // Since the end of the previous step.
+    int heartbeat_count = 0;
+
+    // "+15 ms · 1 heartbeat". Empty if no time has passed and there was no heartbeat.
+    [[nodiscard]] LocalizedText ElapsedText() const;
+};
+
+// Returns the merged facts of the latest round or input of `cluster`, as far as that has run, with
+// the main change first. `milestones` are those of its `FactLog`; any after the cluster's last
+// event are ignored. Without them, the result lacks only what no single event shows.
+[[nodiscard]] std::vector<RunFact> FactsOfStep(const Cluster& cluster, StepSize size,
+                                               const FindEvent& find_event,
+                                               std::span<const RunFact> milestones);
+
+// Words the same facts. It costs about as much as simulating the step, so a view should keep it.
+[[nodiscard]] StepCaption DescribeStep(const Cluster& cluster, StepSize size,
+                                       const FindEvent& find_event,
+                                       std::span<const RunFact> milestones);
+
+}  // namespace raft::sim
