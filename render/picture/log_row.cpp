@@ -630,6 +630,8 @@ void MarkLatestCommit(const View& view, Canvas& canvas, std::span<const PlacedLo
     const Theme& theme = view.theme;
     const float alpha = std::min(4 - 4 * *progress, 1.0F);
     for (const PlacedLog& placed_log : logs) {
+        // A solid frame says that this server knows of the commit.
+        if (placed_log.server->node().commit_index() < commit.to) continue;
         const LogRowLayout& row = placed_log.row_layout;
         const raft::Log& log = placed_log.server->node().log();
         const Index first = std::max({commit.from + 1, log.first_index(), row.first_index});

@@ -120,7 +120,7 @@ void DrawLogHeader(const View& view, Canvas& canvas, const LogRowLayout& row, ra
 // of a log that differ from the committed ones.
 void DrawCommittedBand(const View& view, Canvas& canvas, std::span<const PlacedLog> logs,
                        Vec2 corner);
-// Frames the entries that a leader has just committed, in each of `logs` that holds them.
+// Frames the entries that a leader has just committed, in each of `logs` whose server knows that.
 void MarkLatestCommit(const View& view, Canvas& canvas, std::span<const PlacedLog> logs);
 
 // Draws the place of entries that a log does not have.
