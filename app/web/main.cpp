@@ -378,7 +378,8 @@ void WebApp::OpenView(const std::string& address, const std::string& suspended_s
     view_start = app::session::CurrentStop(workspace.saved_run());
     if (!resumes) return;
     view_start = {state.value("start-page", std::size_t{0}),
-                  state.value("start-us", raft::sim::Micros{0})};
+                  state.value("start-us", raft::sim::Micros{0}),
+                  state.value("start-moves", std::uint64_t{0})};
     if (link.ok()) app::session::ApplyLinkAppearance(view_link, ui);
     (void)app::session::ApplySettings(state.value("settings", ""), ui);
     if (state.value("start-open", false)) ui.Open(Page::kStart);
@@ -389,6 +390,7 @@ std::string WebApp::SuspendView() {
     workspace.KeepWhatIfRun();
     app::Json state{{"start-page", view_start.page},
                     {"start-us", view_start.at},
+                    {"start-moves", view_start.move_count},
                     {"start-open", IsCoursePage(ui.page)},
                     {"settings", app::session::SettingsText(ui)}};
     // A saved session keeps the narration only of lessons and built-in scenarios, so a view that

@@ -669,9 +669,10 @@ let isOnSlide = false;
 
 // Whether the embedding page handles this key. It steps the view with a clicker's keys, and a deck
 // also needs those that blank the screen or show all slides.
-function isForHost({key}, held) {
+function isForHost({key, shiftKey}, held) {
   if (held & 5) return false;
   if (/^Page(Up|Down)$/.test(key)) return true;
+  if (shiftKey && /^Arrow(Left|Right)$/.test(key)) return false;  // A small step.
   return isOnSlide && /^(Arrow.*|Escape|[ .b])$/.test(key) && !program._needs_keys();
 }
 

@@ -71,7 +71,7 @@ ClickerStop CurrentStop(const Run& run) {
     return {narrator.active() || run.lesson().has_left_page()
                 ? run.narration().page + (narrator.ended() ? 1 : 0)
                 : 0,
-            run.history().now()};
+            run.history().now(), run.history().position().move_count()};
 }
 
 bool ClickForward(Workspace& workspace, const Link& link, const ClickerStop& start) {
@@ -104,7 +104,8 @@ bool ClickBack(Workspace& workspace, const ClickerStop& start) {
     }
     raft::sim::History& history = run.history();
     const raft::sim::Position start_position = history.position();
-    if (start_position.at <= start.at) return false;
+    if (start_position.at <= start.at && start_position.move_count() <= start.move_count)
+        return false;
     workspace.Apply(views::StepBack{});
     if (history.now() < start.at) {
         history.SeekToTime(start.at);

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstddef>
+#include <cstdint>
 
 #include "app/session/scripts/link.h"
 #include "app/session/workspace/workspace.h"
@@ -13,6 +14,7 @@ namespace app::session {
 struct ClickerStop {
     std::size_t page = 0;  // From 1; a lesson's summary follows its last page. 0: no narration.
     raft::sim::Micros at = 0;
+    std::uint64_t move_count = 0;  // A round, such as an action, need not take time.
 };
 
 [[nodiscard]] ClickerStop CurrentStop(const Run& run);

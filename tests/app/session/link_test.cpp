@@ -177,6 +177,15 @@ TEST_CASE("links: without narration, a clicker stops whether or not the cluster 
     CHECK(ClickThrough("#do=crash+S1;crash+S2;crash+S3").at > 1000 * kMillisecond);
 }
 
+TEST_CASE("links: a clicker goes back over a round that takes no time") {
+    session::Workspace workspace = Opened("#do=timeout+S1");
+    const session::ClickerStop start = session::CurrentStop(workspace.saved_run());
+    workspace.Apply(views::RunCommandText{"crash S2"});
+    CHECK(session::ClickBack(workspace, start));
+    CHECK(workspace.run().cluster().server(raft::NodeId{2}).up());
+    CHECK_FALSE(session::ClickBack(workspace, start));
+}
+
 TEST_CASE("links: every text of every scenario opens by its number, with its question waiting") {
     for (const raft::course::Scenario& scenario : session::Scenarios()) {
         INFO(scenario.id);

@@ -146,8 +146,10 @@ TEST_CASE("saved script: it opens complete, and Step plays one round after the o
         workspace.Apply(views::StepForward{});
         REQUIRE(workspace.run().history().position() > stops.back());
     }
-    workspace.Apply(views::StepBack{});
-    CHECK(workspace.run().history().position() == stops.back());
+    for (; !stops.empty(); stops.pop_back()) {
+        workspace.Apply(views::StepBack{});
+        REQUIRE(workspace.run().history().position() == stops.back());
+    }
     CHECK(BranchesAndEvents(workspace.run().history()) ==
           BranchesAndEvents(staged.run().history()));
 }
