@@ -569,8 +569,9 @@ std::vector<Intent> DrawScreen(const UiContext& ui_context, const AppState& app_
     FollowWhyNot(context);
     if (IsCoursePage(ui.page) || (context.InLesson() && !context.OnSlide()))
         ui.in_present_mode = false;
-    // A page has no control that would show the caption again.
-    if (context.ShowsPageText() && !ui.is_screenshot) ui.caption_open = true;
+    // A page has no control that would show the caption again. An export has its own setting.
+    if (context.ShowsPageText() && !ui.is_screenshot && (!ui.slide || ui.slide->is_interactive))
+        ui.caption_open = true;
     LayOut(context, size);
     context.style = PictureStyleOf(context);  // It depends on the panels that are shown.
     const ScreenLayout layout = ui.layout;

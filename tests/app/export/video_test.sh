@@ -42,6 +42,14 @@ video one.gif --fps 2 --caption Later
 video two.gif --fps 2 --caption Sooner --caption '@250ms Later'
 cmp -s one.png two.png && ! cmp -s one.gif two.gif || fail "captions do not follow each other"
 
+# A script's text does not bring back a caption that is switched off.
+printf '%s\n' 'cluster 3' 'say "Hello there"' >said.raft
+for state in on off; do
+    "$program" render said.raft -o said-$state.gif --fps 1 --size 320x240 --panel caption=$state >/dev/null 2>&1 ||
+        fail "a narrated video with caption=$state"
+done
+! cmp -s said-on.png said-off.png || fail "--panel caption=off has no effect on a narrated video"
+
 # ---- A still picture is encoded once a second, and the video keeps its length ----
 
 printf 'cluster 3\nsay "one two three four five six seven eight nine ten eleven twelve"\n' >still.raft
