@@ -519,6 +519,13 @@ Items Merged(const Items& items, const Items& all) {
             continue;
         }
         Item told = item;
+        const auto tells_loss = [&](const Item& restart) {
+            return restart.needs == item.event && !IsListable(restart);
+        };
+        if (item.Is<Crashed>() && std::ranges::any_of(items, tells_loss)) {
+            told.As<Crashed>()->how.unsaved = {};
+            told.last_index = 0;
+        }
         if (auto* const append = told.As<Appended>()) append->stays_alone = StaysAlone(item, all);
         if (merged.empty() || !Enumerate(merged.back(), told)) merged.push_back(std::move(told));
     }
@@ -641,6 +648,12 @@ std::vector<SummaryStep> Summarize(const FactLog& log, const SummaryOptions& opt
     Items items = Merged(Selection(all, is_minimal).Selected(), all);
     ShortenStall(items);
     DropRepetitions(items);
+    // The last notice covers all that is omitted before it.
+    bool is_covered = false;
+    for (auto item = items.rbegin(); item != items.rend(); ++item) {
+        if (item->follows_omission && std::exchange(is_covered, true))
+            item->follows_omission = false;
+    }
     std::vector<SummaryStep> steps;
     auto first = items.begin();
     for (auto item = items.begin(); item != items.end(); ++item) {
