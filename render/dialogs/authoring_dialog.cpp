@@ -78,6 +78,7 @@ struct AuthoringDraft {
     // the page that it was filled from.
     void DetachFromPage() {
         replaces_page = false;
+        unchanged_commands.clear();
         for (AuthoredText* const text : {&slide_title, &caption, &note, &question})
             text->original = raft::LocalizedText();
         for (AuthoredText& text : points) text.original = raft::LocalizedText();
