@@ -201,7 +201,7 @@ TEST_CASE("logs: a partition shades the rows without a majority, and moves no en
     CHECK(shaded_after("isolate S2") == "");
 }
 
-TEST_CASE("logs: a commit frames the entry in the logs that hold it") {
+TEST_CASE("logs: a commit frames the entry only in the logs of servers that know of it") {
     HeadlessScreen screen;
     const auto frames_after = [&](const char* script) {
         screen.Play(script);
@@ -209,7 +209,7 @@ TEST_CASE("logs: a commit frames the entry in the logs that hold it") {
     };
     CHECK(frames_after("cluster 5\nset latency 10ms\ntimeout S1\nrun 100ms\ncrash S5\n"
                        "put x 1\nrun until S2 holds 1:x=1\n") == 0);
-    CHECK(frames_after("run until S1 commit 1") == 4);
+    CHECK(frames_after("run until S1 commit 1") == 1);
     screen.app_state.narration.asks_about_commit = true;
     CHECK(frames_after("run 0ms") == 0);
     screen.app_state.narration.asks_about_commit = false;
