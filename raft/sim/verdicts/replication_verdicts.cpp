@@ -361,8 +361,8 @@ constexpr VerdictSpec<SnapshotVerdict> kSnapshotVerdicts[] = {
      _("{server} installed {leader}'s snapshot up to {last}, replacing its entire log."),
      kInstalling},
     {SnapshotVerdict::kStored, "stored", kPlain, kDetail, {Rule::kAwaitChunks, kWaiting},
-     _("{server} received a {size}-byte chunk of {leader}'s snapshot up to {last}. Bytes so far: "
-       "{stored}."),
+     _("{server} received a chunk of {leader}'s snapshot up to {last}. Bytes: {size} in this "
+       "chunk, {stored} so far."),
      kChunks},
     {SnapshotVerdict::kWrongOffset, "wrong-offset", kNotable, kNormal,
      {Rule::kWriteChunk, kRejected},
