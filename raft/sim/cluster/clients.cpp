@@ -1155,7 +1155,6 @@ void Clients::AfterRead(Simulation& sim, Server& server, Request& request, const
         return ForwardOrReject(sim, request, input.origin, server.id(), node.leader(), input.cause);
     }
     Reply reply{request.id, input.origin, server.id(), RequestStatus::kDone};
-    reply.cause = input.cause;
     const Snapshot* const snapshot = server.node().snapshot().get();
     if (request.read_mode == ReadMode::kSnapshot && snapshot != nullptr) {
         reply.value = ValueIn(MachineFromSnapshot(snapshot), request.key);
@@ -1164,6 +1163,8 @@ void Clients::AfterRead(Simulation& sim, Server& server, Request& request, const
         reply.value = ValueIn(server.state_machine(), request.key);
         reply.last_applied_entry = StateOf(server);
     }
+    reply.cause = EmitRequestEvent(sim, server.id(), request, RequestStep::kReadServed, input.cause,
+                                   std::nullopt, reply.last_applied_entry);
     SendReply(sim, reply);
 }
 

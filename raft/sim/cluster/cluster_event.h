@@ -167,6 +167,7 @@ enum class RequestStatus : std::uint8_t {
 enum class RequestStep : std::uint8_t {
     kAsked,             // The client sent it to `Event::server`.
     kAppended,          // A leader appended it at `entry_id`.
+    kReadServed,        // The server answered a read that needs no confirmation.
     kRedirected,        // The server is not the leader; the client tries `leader_hint`.
     kForwarded,         // The server is not the leader and forwards it to `leader_hint`.
     kForwardLost,       // The request that the server forwarded did not reach `leader_hint`.

@@ -964,6 +964,7 @@ void RuleTracer::operator()(const RequestEvent& event) {
         case RequestStep::kForwarded:
             TraceCause();
             break;
+        case RequestStep::kReadServed:
         case RequestStep::kForwardLost:
         case RequestStep::kRelayLost:
         case RequestStep::kRejectedStale:

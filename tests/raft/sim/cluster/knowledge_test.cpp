@@ -45,8 +45,9 @@ std::map<NodeId, std::vector<Step>> StepsByActor(const Cluster& cluster) {
         } else if (const auto* request = std::get_if<RequestEvent>(&event.body)) {
             using enum RequestStep;
             const RequestStep step = request->step;
-            const bool is_at_server = step == kAppended || step == kForwarded ||
-                                      step == kRelayLost || step == kExecutedAgain;
+            const bool is_at_server = step == kAppended || step == kReadServed ||
+                                      step == kForwarded || step == kRelayLost ||
+                                      step == kExecutedAgain;
             NodeId actor = is_at_server ? *event.server : kAllClients;
             if (step == kForwardLost) actor = *request->leader_hint;
             steps[actor].push_back(

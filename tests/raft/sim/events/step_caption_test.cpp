@@ -239,4 +239,18 @@ TEST_CASE("step caption: a server whose disk is wiped is not said to have kept i
     CHECK_FALSE(HasSubstring(caption.details.english(), "lost only"));
 }
 
+TEST_CASE("step caption: a server's answer to a weak read is a step of either size") {
+    for (const char* const mode : {"local", "snapshot", "validated"}) {
+        RecordedRun run = RunAfter(kAtRest + "get x from S2 mode " + mode);
+        StepTo<Answered>(run);
+        const auto tells_answer = [](const RecordedStep& step) {
+            return !step.caption.is_idle &&
+                   HasSubstring(step.caption.sentence.english(),
+                                "S2 answered C1's \"read x\" from its own state");
+        };
+        for (const StepSize size : {StepSize::kInput, StepSize::kRound})
+            CHECK(std::ranges::count_if(run.Steps(size), tells_answer) == 1);
+    }
+}
+
 }  // namespace raft::sim::step_caption_test
