@@ -33,11 +33,17 @@ namespace {
 
 using raft::sim::WhatIfRun;
 
+// A place where the arrow keys stop before the runs diverge.
+struct ForkStop {
+    raft::sim::EventId event = 0;
+    raft::LocalizedText text{};
+    // Narration holds until the next text, but a milestone describes only this moment.
+    std::optional<Micros> only_at{};
+};
+
 // Text and stops that are too costly to compute in every frame.
 struct WhatIfPage {
-    // The events at which the arrow keys stop: narration steps if there is a narration, else role
-    // changes and commits.
-    std::vector<raft::sim::Event> stop_events{};
+    std::vector<ForkStop> stops{};
     std::string compared_branch_names{};  // The names that `difference_text` describes.
     std::string difference_text{};
     std::optional<std::string>
@@ -45,18 +51,19 @@ struct WhatIfPage {
     int last_drawn_frame = -2;  // The last frame in which the page was drawn.
 };
 
-std::vector<raft::sim::Event> WhatIfStops(const AppState& app_state) {
-    const bool has_narration = app_state.narration.state != Narration::State::kInactive;
-    std::vector<raft::sim::Event> stops;
-    for (const raft::sim::Event& event : app_state.recent_events.major_events()) {
-        const bool is_role_change_or_commit =
-            IsStep(event, StepUnit::kRole) || IsStep(event, StepUnit::kCommit);
-        if (has_narration ? !std::holds_alternative<raft::sim::SayEvent>(event.body)
-                          : !is_role_change_or_commit)
-            continue;
+// Returns the pages of the narration if there is one, or else the milestones.
+std::vector<ForkStop> WhatIfStops(const View& view) {
+    std::vector<ForkStop> stops;
+    if (view.app_state.narration.state == Narration::State::kInactive) {
+        for (const raft::sim::RunFact& fact : MilestonesOf(view).past())
+            stops.push_back({fact.event, DescribeFact(fact).sentence, fact.at});
+        return stops;
+    }
+    for (const raft::sim::Event& event : view.app_state.recent_events.major_events()) {
+        if (!std::holds_alternative<raft::sim::SayEvent>(event.body)) continue;
         // A text and the question after it are one step.
-        if (!stops.empty() && stops.back().id + 1 == event.id) stops.pop_back();
-        stops.push_back(event);
+        if (!stops.empty() && stops.back().event + 1 == event.id) stops.pop_back();
+        stops.push_back({event.id, DescribeInAllLanguages(event)});
     }
     return stops;
 }
@@ -323,13 +330,10 @@ std::string WriteDifferences(const View& view, WhatIfRun& runs) {
     return lines;
 }
 
-// Describes the events at which a step has stopped; empty if there are none.
-std::string StepCaption(const View& view, const WhatIfRun& runs) {
-    const auto describe = [&](const std::optional<raft::sim::Event>& event) {
-        return event ? view.translator.Describe(*event).text : std::string();
-    };
-    const std::string original_text = describe(runs.stopping_events()[0]);
-    const std::string alternative_text = describe(runs.stopping_events()[1]);
+// Tells the rounds with which a step has ended; empty if there are none.
+std::string CaptionOfBothRuns(const View& view, const WhatIfRun& runs) {
+    const std::string original_text = view.translator.Say(runs.step_sentences()[0]);
+    const std::string alternative_text = view.translator.Say(runs.step_sentences()[1]);
     const auto line = [&](const MsgId& text, const std::string& event) {
         return event.empty() ? "" : view.translator.Say(text, {{"event", event}});
     };
@@ -363,18 +367,16 @@ std::string WhatIfCaption(const View& view, WhatIfRun& runs, WhatIfPage& page) {
         }
         if (runs.finished())
             return WhatIfVerdict(view, runs.original_history().cluster()) + *page.write_differences;
-        if (!runs.playing()) return StepCaption(view, runs);
+        if (!runs.playing()) return CaptionOfBothRuns(view, runs);
         // A step is too brief for the note below to be read.
         if (runs.stepping()) return {};
         return view.Say(
             _("Later actions of the original run are repeated in both runs where possible."));
     }
-    for (auto stop = page.stop_events.rbegin(); stop != page.stop_events.rend(); ++stop) {
-        if (stop->id > view.cluster.last_event()) continue;
-        // Narration holds until the next text, but an event describes only its own moment.
-        const bool is_current = stop->at == view.cluster.now() ||
-                                std::holds_alternative<raft::sim::SayEvent>(stop->body);
-        return is_current ? view.translator.Describe(*stop).text : "";
+    for (auto stop = page.stops.rbegin(); stop != page.stops.rend(); ++stop) {
+        if (stop->event > view.cluster.last_event()) continue;
+        if (stop->only_at && *stop->only_at != view.cluster.now()) break;
+        return view.translator.Say(stop->text);
     }
     return {};
 }
@@ -399,7 +401,7 @@ void AddForkChooser(Form& form, WhatIfRun& runs) {
 
 void Steer(const View& view, const WhatIfPage& page, SteerWhatIf::Kind kind) {
     SteerWhatIf request{kind};
-    for (const raft::sim::Event& stop : page.stop_events) request.stop_event_ids.push_back(stop.id);
+    for (const ForkStop& stop : page.stops) request.stop_event_ids.push_back(stop.event);
     view.PostIntent(std::move(request));
 }
 
@@ -412,7 +414,7 @@ void AddWhatIfControls(Form& form, WhatIfRun& runs, const WhatIfPage& page) {
     const MsgId forward_label = !runs.diverged()                       ? _("Later →")
                                 : runs.playing() && !runs.stepping()   ? _("Pause", "what if")
                                 : compares_branches || runs.finished() ? _("Continue →")
-                                                                       : _("Next event →");
+                                                                       : _("Step →");
     form.Split({320, 0});
     if (form.Button(back_label, {.share = 0.5F, .id = "what-if-back"}))
         Steer(form.view, page, SteerWhatIf::Kind::kBack);
@@ -470,8 +472,7 @@ void DrawWhatIf(const View& view, const Rect& area) {
     if (view.app_state.what_if == nullptr) return;
     WhatIfRun& runs = *view.app_state.what_if;
     auto& page = view.SessionViewState<WhatIfPage>();
-    if (page.last_drawn_frame + 1 < ImGui::GetFrameCount())
-        page = {.stop_events = WhatIfStops(view.app_state)};
+    if (page.last_drawn_frame + 1 < ImGui::GetFrameCount()) page = {.stops = WhatIfStops(view)};
     page.last_drawn_frame = ImGui::GetFrameCount();
 
     RecentEvents no_events;

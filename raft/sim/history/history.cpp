@@ -705,19 +705,23 @@ std::optional<HistoryCursor> History::CursorOf(BranchId branch, EventId event) {
 }
 
 std::vector<Event> History::Events(BranchId branch, EventId first_event, EventId last_event) {
+    // A seek asks for thousands of events, which are costly to move. So no vector grows here.
     std::vector<Event> found_events;
-    for (const Event& event : construction_events_) {
-        if (event.id >= first_event && event.id <= last_event) found_events.push_back(event);
-    }
+    const EventId last_existing = std::min(last_event, branches_[branch].end_event);
+    if (first_event <= last_existing) found_events.reserve(last_existing - first_event + 1);
+    const auto collect = [&](const std::vector<Event>& events) {
+        for (const Event& event : events) {
+            if (event.id >= first_event && event.id <= last_event) found_events.push_back(event);
+        }
+    };
+    collect(construction_events_);
     Replay replay = StartReplayBeforeEvent(branch, first_event);
     replay.cluster.SetRecording(true);
     bool has_more = true;
     while (has_more && replay.cluster.last_event() < last_event) {
-        if (replay.cluster.last_event() < first_event) replay.cluster.ClearEvents();
         has_more = ReplayOneMove(replay);
-    }
-    for (const Event& event : replay.cluster.events()) {
-        if (event.id >= first_event && event.id <= last_event) found_events.push_back(event);
+        collect(replay.cluster.events());
+        replay.cluster.ClearEvents();
     }
     return found_events;
 }

@@ -11,7 +11,8 @@
 #include "raft/sim/cluster/print.h"
 #include "raft/sim/history/history_queries.h"
 #include "raft/sim/history/history_script.h"
-#include "raft/sim/history/moments.h"
+#include "raft/sim/history/playback.h"
+#include "raft/sim/history/stepping.h"
 #include "raft/sim/script/history_commands.h"
 #include "raft/sim/script/message_commands.h"
 
@@ -56,6 +57,29 @@ std::deque<HistoryAction> ActionsAfter(const History& history, const HistoryCurs
     return actions;
 }
 
+// Returns the sentence of the latest round of `run`; empty if it has changed nothing, or has only
+// served generated load.
+LocalizedText SentenceOfRound(History& run, BranchMilestones& milestones) {
+    const Cluster& cluster = run.cluster();
+    if (cluster.rounds().effect() < RoundTracker::Effect::kChange) return {};
+    const EventId first_event = cluster.rounds().start(StepSize::kRound).event + 1;
+    std::span<const Event> events = cluster.events();
+    std::vector<Event> replayed_events;  // The round may have begun before the step.
+    if (events.empty() || events.front().id > first_event) {
+        replayed_events = run.Events(run.branch(), first_event, cluster.last_event());
+        events = replayed_events;
+    }
+    const FindEvent find_event = [&](EventId id) {
+        const auto event = std::ranges::lower_bound(events, id, {}, &Event::id);
+        return event != events.end() && event->id == id ? &*event : nullptr;
+    };
+    const std::optional<StepCaption> caption = RoundToTell(cluster, find_event, [&] {
+        milestones.Update(run, RecentEvents());
+        return DescribeStep(cluster, StepSize::kRound, find_event, milestones.past());
+    });
+    return caption ? caption->sentence : LocalizedText();
+}
+
 }  // namespace
 
 std::vector<std::string> WritesCommittedOnlyIn(const Cluster& run, const Cluster& other) {
@@ -98,8 +122,9 @@ Status WhatIfRun::Do(const Command& command) {
     }
     if (!must_fork) RememberStep(std::move(before));
     actions_.push_back(command);
-    TakeEvents();
-    stopping_events_ = {};
+    ClearEvents();
+    for (BranchMilestones& milestones : milestones_) milestones.Invalidate();
+    step_sentences_ = {};
     PlanPlayback();
     play_until_ = alternative_cluster().now();
     has_started_ = false;
@@ -108,7 +133,7 @@ Status WhatIfRun::Do(const Command& command) {
 
 WhatIfRun::Step WhatIfRun::CurrentStep() const {
     return {original_.cursor(), alternative_,     actions_.size(), future_actions_,
-            stopping_events_,   comparison_time_, has_started_};
+            step_sentences_,    comparison_time_, has_started_};
 }
 
 void WhatIfRun::RememberStep(Step step) {
@@ -184,9 +209,10 @@ void WhatIfRun::Back(std::span<const EventId> stop_events) {
         original_.Go(step.original_cursor);
         original_.ClearEvents();
         alternative_ = std::move(step.alternative_history);
+        milestones_[1].Invalidate();
         while (actions_.size() > step.action_count) actions_.pop_back();
         future_actions_ = std::move(step.future_actions);
-        stopping_events_ = std::move(step.stopping_events);
+        step_sentences_ = std::move(step.step_sentences);
         play_until_ = alternative_.now();
         comparison_time_ = step.comparison_time;
         has_started_ = step.has_started;
@@ -222,7 +248,7 @@ void WhatIfRun::Forward(std::span<const EventId> stop_events) {
 void WhatIfRun::PlayOrPause() {
     if (playing()) {
         play_until_ = alternative_cluster().now();
-        stopping_events_ = {};
+        step_sentences_ = {};
         return;
     }
     if (!compares_branches_) RememberStep(CurrentStep());
@@ -247,7 +273,7 @@ void WhatIfRun::Play() {
     has_started_ = true;
     out_of_memory_ = false;
     step_elapsed_seconds_.reset();
-    stopping_events_ = {};
+    step_sentences_ = {};
 }
 
 void WhatIfRun::Advance(float seconds) {
@@ -278,30 +304,68 @@ void WhatIfRun::Advance(float seconds) {
         Micros next = std::min(target_time, at + 10 * kMillisecond);
         for (const History* const run : {&original_, &alternative_}) {
             if (step_elapsed_seconds_)
-                next = std::min(next, std::max(run->NextDue().value_or(next), at + 1));
+                next = std::min(next, std::max(run->NextDue().value_or(next), at));
         }
         at = next;
-        RunUntil(at);
-        out_of_memory_ = alternative_cluster().now() < at ||
+        bool has_moved = true;
+        // The runs are compared only after everything that is due at their last instant.
+        if (step_elapsed_seconds_ && at < comparison_time_) {
+            has_moved = MoveBothAt(at);
+        } else {
+            RunUntil(at);
+        }
+        out_of_memory_ = !has_moved || alternative_cluster().now() < at ||
                          (original_.is_budget_exhausted() && original_.now() < at);
         if (out_of_memory_) return;
-        if (!stopping_events_[0] && !stopping_events_[1]) continue;
+        if (step_sentences_[0].empty() && step_sentences_[1].empty()) continue;
         play_until_ = at;
         return;
     }
 }
 
-void WhatIfRun::TakeEvents() {
-    const auto take = [this](History& run, std::optional<Event>& main_event) {
-        for (const Event& event : run.cluster().events()) {
-            if (step_elapsed_seconds_ && IsMainEvent(event, IsUnderLoad(run.cluster())) &&
-                (!main_event || MomentRank(event) >= MomentRank(*main_event)))
-                main_event = event;
-        }
-        run.ClearEvents();
+bool WhatIfRun::MoveBothAt(Micros at) {
+    const auto make_move = [at](History& run) {
+        if (run.NextDue().value_or(at + 1) <= at) return run.StepEvent();
+        run.RunUntil(at);
+        return true;
     };
-    take(original_, stopping_events_[0]);
-    take(alternative_, stopping_events_[1]);
+    const std::array previous_ends{original_.cluster().rounds().end(),
+                                   alternative_.cluster().rounds().end()};
+    if (!make_move(original_)) return false;
+    const bool was_action =
+        !future_actions_.empty() &&
+        future_actions_.front().position.action_count < original_.position().action_count;
+    if (was_action) {
+        RepeatNextAction();
+    } else if (!make_move(alternative_)) {
+        return false;
+    }
+    static_cast<void>(alternative_.TakeFailure());  // As in `RunUntil`.
+    for (std::size_t i = 0; i < previous_ends.size(); ++i) {
+        History& run = i == 0 ? original_ : alternative_;
+        if (run.cluster().rounds().end() == previous_ends[i] || !IsRoundComplete(run)) continue;
+        step_sentences_[i] = SentenceOfRound(run, milestones_[i]);
+        run.ClearEvents();
+    }
+    return true;
+}
+
+bool WhatIfRun::IsRoundComplete(const History& run) const {
+    const std::optional<Micros> due = run.cluster().NextDue();
+    for (const HistoryAction& action : future_actions_) {
+        const bool is_before_next_input =
+            !due || action.position.at < *due ||
+            (action.position.at == run.now() &&
+             action.position.step_count == original_.position().step_count);
+        if (!is_before_next_input) break;
+        if (BeginsRound(run.cluster(), action.command)) return true;
+    }
+    return IsStop(run.cluster(), StepSize::kRound, /*next_command=*/nullptr);
+}
+
+void WhatIfRun::ClearEvents() {
+    original_.ClearEvents();
+    alternative_.ClearEvents();
 }
 
 void WhatIfRun::RunUntil(Micros t) {
@@ -309,7 +373,7 @@ void WhatIfRun::RunUntil(Micros t) {
         RepeatActionsAt(future_actions_.front().position.at);
     original_.RunUntil(t);
     alternative_.RunUntil(t);
-    TakeEvents();
+    ClearEvents();
     // `Advance` notices a limit by the time reached. A scheduled command may fail in either run.
     static_cast<void>(alternative_.TakeFailure());
 }
@@ -321,17 +385,22 @@ void WhatIfRun::RepeatActionsAt(Micros at) {
     }
     // Several events can be due in one microsecond; keep the action's order among them.
     std::uint64_t steps = original_.position().step_count;
-    for (; !future_actions_.empty() && future_actions_.front().position.at == at;
-         future_actions_.pop_front()) {
+    while (!future_actions_.empty() && future_actions_.front().position.at == at) {
         const HistoryAction& action = future_actions_.front();
         for (; steps < action.position.step_count; ++steps) {
             if (alternative_.NextDue() == at) alternative_.StepEvent();
         }
-        if (alternative_.now() < at) alternative_.RunUntil(at);
-        // May fail, e.g. crashing a server that is down.
-        static_cast<void>(alternative_.Do(action.command));
         steps = action.position_after.step_count;
+        RepeatNextAction();
     }
+}
+
+void WhatIfRun::RepeatNextAction() {
+    const HistoryAction& action = future_actions_.front();
+    if (alternative_.now() < action.position.at) alternative_.RunUntil(action.position.at);
+    // May fail, e.g. crashing a server that is down.
+    static_cast<void>(alternative_.Do(action.command));
+    future_actions_.pop_front();
 }
 
 void WhatIfRun::ReturnToFork() {

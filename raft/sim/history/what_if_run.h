@@ -13,6 +13,7 @@
 #include <string>
 #include <vector>
 
+#include "raft/sim/events/fact_log.h"
 #include "raft/sim/history/history.h"
 
 namespace raft::sim {
@@ -45,7 +46,7 @@ class WhatIfRun {
     [[nodiscard]] bool playing() const {
         return diverged() && !out_of_memory_ && alternative_cluster().now() < play_until_;
     }
-    // Whether playback will stop at the next main event.
+    // Whether playback will stop after the next round that changes something.
     [[nodiscard]] bool stepping() const { return playing() && step_elapsed_seconds_.has_value(); }
     // Whether an action has just been added, and the runs wait for the audience's prediction.
     [[nodiscard]] bool awaits_prediction() const {
@@ -55,9 +56,9 @@ class WhatIfRun {
     [[nodiscard]] bool finished() const {
         return diverged() && alternative_cluster().now() >= comparison_time_;
     }
-    // The main event of each run, in order, at which the latest step has stopped; nullopt if none.
-    [[nodiscard]] const std::array<std::optional<Event>, 2>& stopping_events() const {
-        return stopping_events_;
+    // For each run, in order, the sentence of the round that ended the latest step; empty if none.
+    [[nodiscard]] const std::array<LocalizedText, 2>& step_sentences() const {
+        return step_sentences_;
     }
     // Whether `Back` takes back a step or a later action, rather than the whole alternative run.
     [[nodiscard]] bool can_step_back() const { return !undo_steps_.empty(); }
@@ -68,11 +69,12 @@ class WhatIfRun {
     // changes nothing. Two branches accept no actions.
     Status Do(const Command& command);
     // Before the runs diverge, goes to the previous or next of the events `stop_events`, which are
-    // in order. Afterwards, `Forward` plays to the next main event of either run, and `Back` takes
-    // back a step or an action. Two branches are instead paused or continued, and replayed.
+    // in order. Afterwards, `Forward` plays until a round has changed something in either run, and
+    // `Back` takes back a step or an action. Two branches are instead paused or continued, and
+    // replayed.
     void Back(std::span<const EventId> stop_events);
     void Forward(std::span<const EventId> stop_events);
-    // Plays without stopping at events, or pauses. REQUIRES: `diverged()`.
+    // Plays without stopping after rounds, or pauses. REQUIRES: `diverged()`.
     void PlayOrPause();
     // Lets `seconds` of real time pass, if playback is running.
     void Advance(float seconds);
@@ -99,7 +101,7 @@ class WhatIfRun {
         History alternative_history;
         std::size_t action_count = 0;
         std::deque<HistoryAction> future_actions{};
-        std::array<std::optional<Event>, 2> stopping_events{};
+        std::array<LocalizedText, 2> step_sentences{};
         Micros comparison_time = 0;
         bool has_started = false;
     };
@@ -109,8 +111,13 @@ class WhatIfRun {
     // Sets `comparison_time_` and `play_duration_` for playback from the current time.
     void PlanPlayback();
     void Play();
-    // Notes the main events in `stopping_events_`, and clears the events of both runs.
-    void TakeEvents();
+    // Makes one move in each run that has one at time `at`, and notes a round that this completes.
+    // Unlike `RunUntil`, it can thus stop between two votes that arrive together. Returns false at
+    // a limit. REQUIRES: nothing is due earlier.
+    bool MoveBothAt(Micros at);
+    // Whether the latest round of `run` has ended, or an action is about to cut it short.
+    [[nodiscard]] bool IsRoundComplete(const History& run) const;
+    void ClearEvents();
     // Starts the branch for the alternative run at the cursor of `original_`.
     Status Fork();
     // Replaces the original's future by one with running timers, and releases those of the
@@ -119,6 +126,7 @@ class WhatIfRun {
     void ReturnToFork();
     // Repeats the actions in `future_actions_` that were executed at time `at`.
     void RepeatActionsAt(Micros at);
+    void RepeatNextAction();
 
     History original_;
     HistoryCursor source_cursor_;
@@ -138,8 +146,9 @@ class WhatIfRun {
     bool has_started_ = false;    // Playback has started since the latest action.
     // Real time since a step began; nullopt if not stepping.
     std::optional<double> step_elapsed_seconds_{};
-    std::array<std::optional<Event>, 2> stopping_events_{};
-    std::deque<Step> undo_steps_{};  // Oldest first.
+    std::array<LocalizedText, 2> step_sentences_{};
+    std::array<BranchMilestones, 2> milestones_{};  // A cache for `step_sentences_`.
+    std::deque<Step> undo_steps_{};                 // Oldest first.
     bool out_of_memory_ = false;
 };
 

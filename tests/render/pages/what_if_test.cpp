@@ -5,7 +5,9 @@
 #include <memory>
 
 #include "app/session/loop/frame.h"
+#include "raft/base/text.h"
 #include "raft/sim/history/what_if_run.h"
+#include "raft/sim/script/fault_commands.h"
 #include "tests/render/find_item.h"
 #include "tests/render/headless.h"
 
@@ -44,7 +46,7 @@ TEST_CASE("what if: a read from a deposed leader shows in the second run only") 
     CHECK_FALSE(screen.ShowsText("stale value"));
 }
 
-TEST_CASE("what if: waits for a prediction, and steps to each main event and back") {
+TEST_CASE("what if: waits for a prediction, and steps by rounds and back") {
     HeadlessScreen screen;
     screen.fonts = app::session::LoadFonts(1);
     screen.Play("cluster 3\ntimeout S1\nrun 100ms\n");
@@ -60,18 +62,55 @@ TEST_CASE("what if: waits for a prediction, and steps to each main event and bac
     CHECK(screen.ShowsText("Predict:"));
     CHECK(runs.alternative_cluster().now() == runs.fork_time());
     press(ImGuiKey_PageDown);
-    CHECK(screen.ShowsText("What-if run: S3's election timeout elapsed"));
+    CHECK(screen.ShowsText("What-if run: S2 and S3 timed out"));
     const Micros candidacy = runs.alternative_cluster().now();
     press(ImGuiKey_PageDown);
-    CHECK(screen.ShowsText("What-if run: S2's election timeout elapsed"));
+    CHECK(screen.ShowsText("What-if run: S2 refused"));
     CHECK_FALSE(screen.ShowsText("Result:"));
     press(ImGuiKey_PageUp);
-    CHECK(screen.ShowsText("What-if run: S3's election timeout elapsed"));
+    CHECK(screen.ShowsText("What-if run: S2 and S3 timed out"));
     CHECK(runs.alternative_cluster().now() == candidacy);
     CHECK(screen.app_state.what_if->original_history().now() == candidacy);
     for (int i = 0; i < 9 && !runs.finished(); ++i) press(ImGuiKey_PageDown);
     CHECK(screen.ShowsText("Result: only in the what-if run"));
     CHECK(FindItem(screen, {{0, 0}, {1280, 720}}, {"###return"}));
+}
+
+TEST_CASE("what if: a step ends with its round, even among messages that arrive together") {
+    HeadlessScreen screen;
+    screen.Play("seed 3\ncluster 5\nset latency 7ms\nrun 1ms\ntimeout S1\nrun 100ms\n");
+    raft::sim::WhatIfRun runs(screen.history);
+    runs.original_history().SeekToTime(500);
+    REQUIRE(runs.Do(raft::sim::Crash{raft::NodeId{5}}).ok());
+    raft::sim::WhatIfRun played = runs;
+    std::string original_story;
+    std::string alternative_story;
+    for (int press = 0; press < 20 && !runs.finished(); ++press) {
+        runs.Forward({});
+        while (runs.playing()) runs.Advance(1);
+        CHECK(runs.original_history().now() == runs.alternative_cluster().now());
+        original_story += runs.step_sentences()[0].english();
+        alternative_story += runs.step_sentences()[1].english();
+    }
+    REQUIRE(runs.finished());
+    CHECK(raft::HasSubstring(original_story, "S2, S3, S4 and S5 voted"));
+    CHECK(raft::HasSubstring(alternative_story, "S2, S3 and S4 voted"));
+    CHECK(raft::HasSubstring(original_story, "S1 was elected"));
+    CHECK(raft::HasSubstring(alternative_story, "S1 was elected"));
+    played.RunUntil(runs.alternative_cluster().now());
+    CHECK(played.alternative_cluster().last_event() == runs.alternative_cluster().last_event());
+}
+
+TEST_CASE("what if: the fork is chosen among the milestones") {
+    HeadlessScreen screen;
+    screen.fonts = app::session::LoadFonts(1);
+    screen.Play("cluster 3\ntimeout S1\nrun 100ms\ncrash S2\nrun 100ms\n");
+    screen.ui.Open(Page::kWhatIf);
+    screen.Frame();
+    screen.Press(ImGuiKey_LeftArrow);
+    screen.Frame();
+    CHECK(screen.ShowsText("S2 crashed"));
+    CHECK(screen.app_state.what_if->original_history().now() == 100 * raft::sim::kMillisecond);
 }
 
 TEST_CASE("what if: reports the writes that only one run has committed") {
