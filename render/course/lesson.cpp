@@ -350,11 +350,36 @@ class NarrationStrip {
                       {theme_.text_muted, theme_.font_size.small});
     }
 
+    [[nodiscard]] float LinkGap() const {
+        return IsNarrow() ? theme_.spacing.large : theme_.spacing.huge;
+    }
+
+    // Returns the links without those optional ones, from the right, for which `width` has no room.
+    [[nodiscard]] std::vector<PageLink> LinksThatFit(float width, const TextStyle& style) const {
+        const auto width_of = [&](const PageLink& link) {
+            return canvas_->MeasureText(view_.Say(link.label), style).x + LinkGap();
+        };
+        float needed_width = 0;
+        for (const PageLink& link : content_.links) needed_width += width_of(link);
+        if (!content_.main_label.empty() && !StacksFooter())
+            needed_width +=
+                canvas_->MeasureText(content_.main_label, style).x + 2 * theme_.spacing.small;
+        std::vector<PageLink> links;
+        for (const PageLink& link : content_.links) {
+            if (link.is_optional && needed_width > width) {
+                needed_width -= width_of(link);
+            } else {
+                links.push_back(link);
+            }
+        }
+        return links;
+    }
+
     // Draws the links at the right end. With large text, a link that would pass `min_x` starts
     // another row. Returns the left end of the last link.
     Vec2 DrawRightEnd(Vec2 end, float min_x, const TextStyle& style) {
         Vec2 left = end;
-        for (const PageLink& link : content_.links) {
+        for (const PageLink& link : LinksThatFit(end.x - min_x, style)) {
             const char* const text = view_.Say(link.label);
             const float width = canvas_->MeasureText(text, style).x;
             if (scrolls_ && end.x - width < min_x) {
@@ -362,7 +387,7 @@ class NarrationStrip {
                 min_x = area_.min.x;
             }
             left = end - Vec2{width, 0};
-            end.x = left.x - (IsNarrow() ? theme_.spacing.large : theme_.spacing.huge);
+            end.x = left.x - LinkGap();
             if (TextLink(view_, link.id, text, left, style).clicked) Follow(view_, link);
         }
         return left;

@@ -390,12 +390,9 @@ class PageWriter {
                  playing ? Intent{Pause{}} : Intent{Play{}});
         };
         if (narration_.in_side_run) {
-            if (!narrow) {
+            if (!narrow)
                 links.push_back({"###tell-sandbox", _("Open in sandbox"), {}, ShowAllPanels});
-                link("###tell-small-step", _("Small step"),
-                     StepForward{raft::sim::StepSize::kInput});
-                link("###tell-step", _("Step"), StepForward{});
-            }
+            AddStepLinks(links, /*are_optional=*/narrow);
             clock_link();
         } else if (narration_.asks_for_step) {
             if (narration_.state == State::kQuestion && narration_.selected_targets.empty())
@@ -415,6 +412,7 @@ class PageWriter {
             if (narration_.has_more_hints)
                 link("###tell-hint", _("Hint"), NarratorRequest{Navigation::kHint});
             if (!narrow) links.push_back({"###tell-command", _("Type a command"), {}, OpenPalette});
+            AddStepLinks(links, /*are_optional=*/true);
             clock_link();
         } else if (narration_.state == State::kEnded && narration_.is_scene) {
             link("###tell-again", _("Replay"), NarratorRequest{Navigation::kRetry});
@@ -430,6 +428,17 @@ class PageWriter {
             AddLinksAtLessonEnd(links, narrow);
         }
         return links;
+    }
+
+    static void AddStepLinks(std::vector<PageLink>& links, bool are_optional) {
+        links.push_back({.id = "###tell-small-step",
+                         .label = _("Small step"),
+                         .intent = StepForward{raft::sim::StepSize::kInput},
+                         .is_optional = are_optional});
+        links.push_back({.id = "###tell-step",
+                         .label = _("Step"),
+                         .intent = StepForward{},
+                         .is_optional = are_optional});
     }
 
     void AddLinksAtLessonEnd(std::vector<PageLink>& links, bool narrow) const {

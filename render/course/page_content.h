@@ -36,6 +36,7 @@ struct PageLink {
     MsgId label{};
     Intent intent{};
     void (*handler)(const View&) = nullptr;
+    bool is_optional = false;  // It is drawn only if its row has room.
 };
 void Follow(const View& view, const PageLink& link);
 

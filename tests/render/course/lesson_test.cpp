@@ -193,6 +193,13 @@ TEST_CASE("lesson: a task has a button that shows and toggles playback") {
     CHECK(lesson.ShowsText("Pause (Space)"));
 }
 
+TEST_CASE("lesson: a task has buttons for both sizes of step") {
+    Lesson lesson(State::kTask);
+    CHECK(ClickItem(lesson, kScreen, {"###tell-step"}) == Intents{StepForward{}});
+    CHECK(ClickItem(lesson, kScreen, {"###tell-small-step"}) ==
+          Intents{StepForward{raft::sim::StepSize::kInput}});
+}
+
 TEST_CASE("lesson: the controls of the sandbox are hidden, and terms until they are shown") {
     Lesson lesson(State::kWaiting);
     CHECK(lesson.ShowsText("S1 is the leader."));
