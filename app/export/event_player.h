@@ -4,7 +4,7 @@
 #include <optional>
 
 #include "app/session/runs/document.h"
-#include "raft/sim/history/playback.h"
+#include "raft/sim/events/playback.h"
 
 namespace app::exports {
 

@@ -16,6 +16,7 @@ raftarium_library(raft_sim
     events/fact_log.cpp
     events/fact_sentences.cpp
     events/member_and_read_sentences.cpp
+    events/playback.cpp
     events/replication_sentences.cpp
     events/rule_table.cpp
     events/rule_trace.cpp
@@ -24,6 +25,7 @@ raftarium_library(raft_sim
     events/step_caption.cpp
     events/summary.cpp
     events/translator.cpp
+    events/what_if_run.cpp
     events/why_not.cpp
     events/why_not_client.cpp
     events/why_not_commit.cpp
@@ -32,9 +34,7 @@ raftarium_library(raft_sim
     events/why_not_trace.cpp
     history/history_queries.cpp
     history/history_script.cpp
-    history/playback.cpp
     history/script_runner.cpp
-    history/what_if_run.cpp
     script/argument_types.cpp
     script/arguments.cpp
     script/bug_table.cpp

@@ -14,8 +14,8 @@
 
 #include "raft/course/what_if_title.h"
 #include "raft/sim/cluster/diagnosis.h"
+#include "raft/sim/events/what_if_run.h"
 #include "raft/sim/history/history_queries.h"
-#include "raft/sim/history/what_if_run.h"
 #include "raft/sim/script/bug_table.h"
 #include "render/actions/actions.h"
 #include "render/actions/context_menu.h"

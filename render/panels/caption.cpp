@@ -13,9 +13,9 @@
 #include <vector>
 
 #include "raft/base/text.h"
+#include "raft/sim/events/playback.h"
 #include "raft/sim/events/situation_sentence.h"
 #include "raft/sim/events/step_caption.h"
-#include "raft/sim/history/playback.h"
 #include "raft/sim/script/client_commands.h"
 #include "raft/sim/script/fault_commands.h"
 #include "raft/sim/script/protocol_commands.h"

@@ -9,11 +9,11 @@
 #include <vector>
 
 #include "raft/course/narration.h"
+#include "raft/sim/events/playback.h"
 #include "raft/sim/events/recent_events.h"
 #include "raft/sim/events/step_caption.h"
 #include "raft/sim/events/translator.h"
 #include "raft/sim/history/history.h"
-#include "raft/sim/history/playback.h"
 #include "render/state/intent.h"
 #include "render/widgets/display_list.h"
 

@@ -12,7 +12,7 @@
 #include "raft/course/narration.h"
 #include "raft/sim/cluster/command_args.h"
 #include "raft/sim/cluster/time.h"
-#include "raft/sim/history/playback.h"
+#include "raft/sim/events/playback.h"
 #include "render/widgets/geometry.h"
 #include "render/widgets/theme.h"
 

@@ -5,7 +5,7 @@
 #include <string>
 
 #include "app/session/runs/document.h"
-#include "raft/sim/history/what_if_run.h"
+#include "raft/sim/events/what_if_run.h"
 #include "render/state/intent.h"
 #include "render/state/ui_state.h"
 

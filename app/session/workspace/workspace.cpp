@@ -6,7 +6,7 @@
 #include <span>
 
 #include "app/session/scripts/link.h"
-#include "raft/sim/history/what_if_run.h"
+#include "raft/sim/events/what_if_run.h"
 #include "raft/sim/script/history_commands.h"
 #include "raft/sim/script/setup_commands.h"
 

@@ -4,7 +4,7 @@
 #include <string>
 
 #include "app/session/workspace/open_script.h"
-#include "raft/sim/history/what_if_run.h"
+#include "raft/sim/events/what_if_run.h"
 #include "raft/sim/script/fault_commands.h"
 #include "raft/sim/script/lesson_commands.h"
 #include "raft/sim/script/manual_commands.h"

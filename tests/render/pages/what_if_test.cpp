@@ -6,7 +6,7 @@
 
 #include "app/session/loop/frame.h"
 #include "raft/base/text.h"
-#include "raft/sim/history/what_if_run.h"
+#include "raft/sim/events/what_if_run.h"
 #include "raft/sim/script/fault_commands.h"
 #include "tests/render/find_item.h"
 #include "tests/render/headless.h"

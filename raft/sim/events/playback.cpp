@@ -1,5 +1,5 @@
 // Conversion from real to virtual time, and the speed presets.
-#include "raft/sim/history/playback.h"
+#include "raft/sim/events/playback.h"
 
 #include <algorithm>
 #include <cmath>

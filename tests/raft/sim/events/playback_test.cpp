@@ -1,5 +1,5 @@
 // Tests playback speed: virtual time depends only on elapsed real time, not on the frame rate.
-#include "raft/sim/history/playback.h"
+#include "raft/sim/events/playback.h"
 
 #include <doctest/doctest.h>
 

@@ -1,6 +1,6 @@
 // Advances the original run and its what-if alternative in lockstep.
 
-#include "raft/sim/history/what_if_run.h"
+#include "raft/sim/events/what_if_run.h"
 
 #include <algorithm>
 #include <cmath>
@@ -9,9 +9,9 @@
 #include <utility>
 
 #include "raft/sim/cluster/print.h"
+#include "raft/sim/events/playback.h"
 #include "raft/sim/history/history_queries.h"
 #include "raft/sim/history/history_script.h"
-#include "raft/sim/history/playback.h"
 #include "raft/sim/history/stepping.h"
 #include "raft/sim/script/history_commands.h"
 #include "raft/sim/script/message_commands.h"
