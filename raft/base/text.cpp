@@ -58,6 +58,9 @@ std::uint64_t Fnv1a(std::string_view bytes, std::uint64_t hash) {
 Utf8Char FirstUtf8Char(std::string_view text) {
     constexpr std::size_t kLongestChar = 4;
     if (text.empty()) return {};
+    // Every frame wraps its text character by character, and ASCII needs no validation.
+    if (const auto byte = static_cast<unsigned char>(text[0]); byte < 0x80)
+        return {byte, {text.data(), 1}};
     if (FindInvalidUtf8(text.substr(0, kLongestChar)) == 0U) return {0xFFFD, text.substr(0, 1)};
     const char* end = text.data();
     const char32_t code = utf8::unchecked::next(end);

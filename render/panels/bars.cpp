@@ -152,6 +152,18 @@ StatusPill SafetyPill(const View& view) {
     return NoViolationPill(view);
 }
 
+// Making the label parses settings, which is too slow for every frame.
+const ProtocolLabel& CurrentProtocolLabel(const View& view) {
+    struct Cache {
+        std::optional<raft::sim::ClusterOptions> options{};
+        ProtocolLabel label{};
+    };
+    auto& cache = view.ViewState<Cache>();
+    const raft::sim::ClusterOptions& options = view.cluster.options();
+    if (cache.options != options) cache = {options, ProtocolLabelOf(options)};
+    return cache.label;
+}
+
 // Returns the pills from right to left: the safety badge, an error in the script, injected bugs, a
 // failure to save, and which Raft runs.
 std::vector<StatusPill> StatusPills(const View& view) {
@@ -175,7 +187,7 @@ std::vector<StatusPill> StatusPills(const View& view) {
                          view.translator.Say(view.app_state.save_error)});
     }
     if (shows_run && !view.cluster.is_read_only()) {
-        const ProtocolLabel label = ProtocolLabelOf(view.cluster.options());
+        const ProtocolLabel& label = CurrentProtocolLabel(view);
         const std::string text = view.translator.Say(label.text);
         pills.push_back({.id = "###protocol",
                          .text = text,

@@ -201,37 +201,93 @@ struct CaptionParagraph {
     bool defines_terms = true;
 };
 
-// Draws centered `paragraphs` at the largest font size up to `size` at which they fit `box`.
-// `top_fraction` of the spare height is above them.
-void DrawCaptionParagraphs(const View& view, std::span<const CaptionParagraph> paragraphs,
-                           const Rect& box, float size, float top_fraction) {
+struct CaptionLayout {
+    float font_size = 0;
+    float spare_height = 0;
+    std::vector<std::vector<std::string>> lines{};  // By paragraph.
+};
+
+CaptionLayout LayOutCaption(const View& view, std::span<const CaptionParagraph> paragraphs,
+                            const Rect& box, float size) {
     constexpr float kFontSizeMin = 6;
     const auto wrap = [&](const CaptionParagraph& paragraph, float width) {
         if (paragraph.text.empty()) return std::vector<std::string_view>();
         return WrapLines(FontOf(view.fonts, paragraph.font), size, paragraph.text, width);
     };
-    const auto spare_height = [&] {
-        float height = box.height();
-        for (const CaptionParagraph& paragraph : paragraphs)
-            height -= size * static_cast<float>(wrap(paragraph, box.width()).size());
-        return height;
+    std::vector<std::vector<std::string_view>> wrapped(paragraphs.size());
+    float spare_height = 0;
+    for (;; size *= 0.94F) {
+        spare_height = box.height();
+        for (std::size_t i = 0; i < paragraphs.size(); ++i) {
+            wrapped[i] = wrap(paragraphs[i], box.width());
+            spare_height -= size * static_cast<float>(wrapped[i].size());
+        }
+        if (spare_height >= 0 || size <= kFontSizeMin) break;
+    }
+    CaptionLayout layout{size, spare_height};
+    for (std::size_t i = 0; i < paragraphs.size(); ++i) {
+        const CaptionParagraph& paragraph = paragraphs[i];
+        std::vector<std::string_view>& lines = wrapped[i];
+        // Balance the lines, so that the last one is not a single word. Wrapping is slow, so bisect
+        // for the least width, from half of the box up, that needs no further line.
+        constexpr int kWidthSteps = 20;
+        int too_narrow = kWidthSteps / 2 - 1;
+        for (int enough = kWidthSteps; lines.size() > 1 && enough - too_narrow > 1;) {
+            const int steps = (too_narrow + enough) / 2;
+            auto narrower = wrap(paragraph, box.width() * static_cast<float>(steps) / kWidthSteps);
+            if (narrower.size() > lines.size()) {
+                too_narrow = steps;
+            } else {
+                enough = steps;
+                lines = std::move(narrower);
+            }
+        }
+        layout.lines.emplace_back(lines.begin(), lines.end());
+    }
+    return layout;
+}
+
+// A caption stays for many frames, and its layout costs more than drawing it.
+const CaptionLayout& CachedCaptionLayout(const View& view,
+                                         std::span<const CaptionParagraph> paragraphs,
+                                         const Rect& box, float size) {
+    constexpr std::size_t kLayoutsMax = 8;
+    struct Cached {
+        Rect box{};
+        float size = 0;
+        // With their widths, which reveal a change of font.
+        std::vector<std::pair<std::string, float>> texts{};
+        CaptionLayout layout{};
     };
-    while (spare_height() < 0 && size > kFontSizeMin) size *= 0.94F;
+    Cached wanted{box, size};
     ImguiCanvas canvas = WindowCanvas(view);
-    Vec2 at{box.center().x, box.min.y + spare_height() * top_fraction + size / 2};
     for (const CaptionParagraph& paragraph : paragraphs) {
-        std::vector<std::string_view> lines = wrap(paragraph, box.width());
-        // Balance the lines, so that the last one is not a single word.
-        for (int percent = 95; lines.size() > 1 && percent >= 50; percent -= 5) {
-            auto narrower_lines = wrap(paragraph, box.width() * static_cast<float>(percent) / 100);
-            if (narrower_lines.size() > lines.size()) break;
-            lines = std::move(narrower_lines);
-        }
+        const float width = canvas.MeasureText(paragraph.text, {{}, size, paragraph.font}).x;
+        wanted.texts.emplace_back(paragraph.text, width);
+    }
+    auto& cache = view.ViewState<std::vector<Cached>>();
+    for (const Cached& cached : cache) {
+        if (cached.box == box && cached.size == size && cached.texts == wanted.texts)
+            return cached.layout;
+    }
+    if (cache.size() == kLayoutsMax) cache.clear();
+    wanted.layout = LayOutCaption(view, paragraphs, box, size);
+    return cache.emplace_back(std::move(wanted)).layout;
+}
+
+// Draws centered `paragraphs` at the largest font size up to `size` at which they fit `box`.
+// `top_fraction` of the spare height is above them.
+void DrawCaptionParagraphs(const View& view, std::span<const CaptionParagraph> paragraphs,
+                           const Rect& box, float size, float top_fraction) {
+    const CaptionLayout& layout = CachedCaptionLayout(view, paragraphs, box, size);
+    size = layout.font_size;
+    ImguiCanvas canvas = WindowCanvas(view);
+    Vec2 at{box.center().x, box.min.y + layout.spare_height * top_fraction + size / 2};
+    for (std::size_t i = 0; i < paragraphs.size(); ++i) {
+        const CaptionParagraph& paragraph = paragraphs[i];
+        const std::vector<std::string>& lines = layout.lines[i];
         const TextStyle style{paragraph.color, size, paragraph.font, Align::kCenter};
-        if (paragraph.defines_terms) {
-            DrawLinesWithTerms(view, canvas, std::vector<std::string>(lines.begin(), lines.end()),
-                               at, size, style);
-        }
+        if (paragraph.defines_terms) DrawLinesWithTerms(view, canvas, lines, at, size, style);
         for (const std::string_view line : lines) {
             if (!paragraph.defines_terms) canvas.Text(at, line, style);
             at.y += size;

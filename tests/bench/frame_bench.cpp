@@ -103,6 +103,10 @@ void FramesAfter(benchmark::State& state, IntentOf intent_of) {
     }
 }
 
+void FrameWhilePaused(benchmark::State& state) {
+    FramesAfter(state, [](int, raft::Micros) { return render::views::Pause{}; });
+}
+
 void FrameOfPlay(benchmark::State& state) {
     FramesAfter(state, [](int, raft::Micros) { return render::views::Play{}; });
 }
@@ -136,6 +140,7 @@ BENCHMARK(FrameWithAllPanelsOf5)
 BENCHMARK(FrameWithAllPanelsOf51)
     ->DenseRange(0, 2 * std::size(render::views::kViewSpecs) - 1)
     ->Unit(benchmark::kMicrosecond);
+BENCHMARK(FrameWhilePaused)->Apply(EarlyAndLate);
 BENCHMARK(FrameOfPlay)->Apply(EarlyAndLate);
 BENCHMARK(FrameAfterSeek)->Apply(EarlyAndLate);
 BENCHMARK(FrameAfterStep)->Apply(EarlyAndLate);
