@@ -58,8 +58,8 @@ std::deque<HistoryAction> ActionsAfter(const History& history, const HistoryCurs
 }
 
 // Returns the sentence of the latest round of `run`; empty if it has changed nothing, or has only
-// served generated load.
-LocalizedText SentenceOfRound(History& run, BranchMilestones& milestones) {
+// served generated load. Its events up to `fork_event` are left out, because both runs have them.
+LocalizedText SentenceOfRound(History& run, BranchMilestones& milestones, EventId fork_event) {
     const Cluster& cluster = run.cluster();
     if (cluster.rounds().effect() < RoundTracker::Effect::kChange) return {};
     const EventId first_event = cluster.rounds().start(StepSize::kRound).event + 1;
@@ -71,11 +71,14 @@ LocalizedText SentenceOfRound(History& run, BranchMilestones& milestones) {
     }
     const FindEvent find_event = [&](EventId id) {
         const auto event = std::ranges::lower_bound(events, id, {}, &Event::id);
-        return event != events.end() && event->id == id ? &*event : nullptr;
+        return event != events.end() && event->id == id && id > fork_event ? &*event : nullptr;
     };
     const std::optional<StepCaption> caption = RoundToTell(cluster, find_event, [&] {
         milestones.Update(run, RecentEvents());
-        return DescribeStep(cluster, StepSize::kRound, find_event, milestones.past());
+        const std::span<const RunFact> past = milestones.past();
+        return DescribeStep(
+            cluster, StepSize::kRound, find_event,
+            {std::ranges::upper_bound(past, fork_event, {}, &RunFact::event), past.end()});
     });
     return caption ? caption->sentence : LocalizedText();
 }
@@ -344,7 +347,8 @@ bool WhatIfRun::MoveBothAt(Micros at) {
     for (std::size_t i = 0; i < previous_ends.size(); ++i) {
         History& run = i == 0 ? original_ : alternative_;
         if (run.cluster().rounds().end() == previous_ends[i] || !IsRoundComplete(run)) continue;
-        step_sentences_[i] = SentenceOfRound(run, milestones_[i]);
+        step_sentences_[i] = SentenceOfRound(
+            run, milestones_[i], alternative_.branches()[alternative_.branch()].fork_event);
         run.ClearEvents();
     }
     return true;

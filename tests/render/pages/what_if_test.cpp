@@ -101,6 +101,16 @@ TEST_CASE("what if: a step ends with its round, even among messages that arrive 
     CHECK(played.alternative_cluster().last_event() == runs.alternative_cluster().last_event());
 }
 
+TEST_CASE("what if: a step does not tell what happened before the fork") {
+    HeadlessScreen screen;
+    screen.Play("cluster 3\nset latency 7ms\ntimeout S1\nstep\n");
+    raft::sim::WhatIfRun runs(screen.history);
+    REQUIRE(runs.Do(raft::sim::Crash{raft::NodeId{3}}).ok());
+    runs.Forward({});
+    while (runs.playing()) runs.Advance(1);
+    CHECK(runs.step_sentences()[0].english() == "S3 voted for S1 in term 1.");
+}
+
 TEST_CASE("what if: the fork is chosen among the milestones") {
     HeadlessScreen screen;
     screen.fonts = app::session::LoadFonts(1);
