@@ -198,7 +198,8 @@ void DrawSlideControls(const View& view, Vec2 screen) {
                               ? was_tapped
                               : reach.Contains(pointer) && view.ui.tooltip_seconds_left > 0;
     if (ImGui::IsMouseReleased(ImGuiMouseButton_Left)) was_tapped = reach.Contains(pointer);
-    if (!view.shows_controls || !is_shown) return;
+    // A side run has no other control for its steps.
+    if (!view.shows_controls || !(is_shown || view.app_state.narration.has_left_page())) return;
     BeginPanel("###slide-controls", bar, Color{0, 0, 0, 0});
     ImguiCanvas canvas = WindowCanvas(view);
     Vec2 at{bar.max.x, bar.center().y};
