@@ -273,7 +273,7 @@ void VideoTimeline::UpdateStep() {
     const raft::sim::RunFact* const milestone =
         MilestoneToTell(milestones.past(), std::exchange(told_event_, last_event));
     if (milestone == nullptr) return;
-    step_ = DescribeFact(*milestone).WithRemark();
+    step_ = DescribeFact(*milestone).WithExplanation();
     step_frames_left_ = FramesIn(pauses_for_captions_ ? kSecond : TimeToRead(step_.english()));
 }
 

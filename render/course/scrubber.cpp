@@ -38,9 +38,10 @@ std::string SentenceInLesson(const View& view, const RunFact& milestone) {
     if (milestone.Is<Committed, Stuck, HeldBack>() && !milestone.commits_configuration() &&
         !view.Shows(kCommit))
         return {};
-    if (milestone.Is<VoteDenied, Appended, Overwritten, SnapshotInstalled>() && !view.Shows(kLogs))
+    if (milestone.Is<VoteDenied, Appended, Replicated, Overwritten, SnapshotInstalled>() &&
+        !view.Shows(kLogs))
         return {};
-    return view.translator.Say(DescribeFact(milestone).WithRemark());
+    return view.translator.Say(DescribeFact(milestone).WithExplanation());
 }
 
 // Returns the fractions of the milestones on the scrubber, in ascending order.

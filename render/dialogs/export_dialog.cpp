@@ -170,7 +170,7 @@ void ListMoments(const View& view, ExportRange& range) {
         // One event is one picture, however many facts it has.
         if (moments.empty() || moments.back().event != milestone.event)
             moments.push_back(
-                {milestone.event, milestone.at, view.translator.Say(text.WithRemark())});
+                {milestone.event, milestone.at, view.translator.Say(text.WithExplanation())});
         if (moments.back().headline.empty())
             moments.back().headline = view.translator.Say(text.sentence);
         if (milestone.Is<Campaigned>() && !election_start) election_start = milestone.at;

@@ -170,7 +170,8 @@ void DrawLessonLink(const View& view, const sim::RunFact& milestone, float inden
 raft::LocalizedText TextOfEvent(std::span<const sim::RunFact> milestones, sim::EventId event) {
     raft::LocalizedText text;
     for (const sim::RunFact& fact : milestones) {
-        if (fact.event == event) text = sim::JoinSentences(text, DescribeFact(fact).WithRemark());
+        if (fact.event == event)
+            text = sim::JoinSentences(text, DescribeFact(fact).WithExplanation());
     }
     return text;
 }
@@ -343,6 +344,12 @@ void DrawEvents(const View& view, const Rect& rect) {
         milestones = LinesToList(
             view, milestones.first(std::min(milestones.size(), 2 * RecentEvents::kLinesMax)),
             &sim::RunFact::at);
+        // With the caption hidden, the class is to say what this step did.
+        if (!view.ui.caption_open && view.shows_controls && !view.ui.is_screenshot) {
+            const sim::EventId start = view.cluster.rounds().start(view.app_state.step_size).event;
+            milestones = {milestones.begin(),
+                          std::ranges::upper_bound(milestones, start, {}, &sim::RunFact::event)};
+        }
         if (branch.omits_start() || milestones.data() != branch.all().data())
             note = view.Say(_("Earlier milestones are not listed."));
     }

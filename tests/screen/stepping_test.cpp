@@ -87,6 +87,14 @@ TEST_CASE_FIXTURE(Classroom,
     CHECK(TextIn(ui.layout.tabbed_panel) != voter_rules);
 }
 
+TEST_CASE_FIXTURE(Classroom, "stepping: the Events tab does not give away a hidden caption") {
+    for (int i = 0; i < 5 && !Says("waselected"); ++i) Press(ImGuiKey_RightArrow);
+    CHECK(TextIn(ui.layout.tabbed_panel).find("waselected") != std::string::npos);
+    ui.caption_open = false;
+    Settle();
+    CHECK(TextIn(ui.layout.tabbed_panel).find("waselected") == std::string::npos);
+}
+
 TEST_CASE_FIXTURE(Classroom, "stepping: a hidden caption stays hidden, and moves nothing") {
     for (const bool is_presented : {false, true}) {
         ui.in_present_mode = is_presented;

@@ -189,7 +189,7 @@ std::optional<StepCaption> Document::StepToTellAfter(EventId event) {
             (cause != nullptr && IsNotable(*cause, /*under_load=*/true))) {
             const raft::sim::FactText text = DescribeFact(*fact);
             return StepCaption{.sentence = text.sentence,
-                               .details = text.remark,
+                               .details = text.explanation,
                                .event = fact->event,
                                .is_idle = false};
         }

@@ -347,10 +347,10 @@ bool MergeServers(RunFact& fact, const RunFact& later);
 // What has happened is in the past tense, so that it stays true as the run goes on.
 struct FactText {
     LocalizedText sentence{};
-    LocalizedText remark{};  // What was unusual about it; may be empty.
+    LocalizedText explanation{};  // What was unusual about it; may be empty.
     LocalizedText reason{};  // Why Raft does that, for a reader who is learning it; may be empty.
 
-    [[nodiscard]] LocalizedText WithRemark() const;
+    [[nodiscard]] LocalizedText WithExplanation() const;
 };
 [[nodiscard]] FactText DescribeFact(const RunFact& fact);
 [[nodiscard]] Tone ToneOf(const RunFact& fact);

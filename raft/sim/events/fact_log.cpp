@@ -394,6 +394,9 @@ void FactLog::AddMessage(const Event& event, const MessageEvent& body) {
         if (reply != nullptr && reply->vote_granted && !reply->is_pre_vote)
             Remember(servers_[message.from].votes, {message.term, message.to});
     }
+    if (body.fate == MessageFate::kLost && TypeOf(message) == MessageType::kAppendEntries &&
+        !IsHeartbeat(message))
+        servers_[message.to].has_missed_entries = true;
     if (keeps_details_ && !event.hide_reasons) AddDelivery(event, body);
     if (undescribed_command_ != 0 && event.cause == undescribed_command_ &&
         (body.fate == MessageFate::kDropped || body.fate == MessageFate::kDuplicated))
@@ -624,10 +627,17 @@ void FactLog::AddLogChange(const Event& event, const LogChanged& body) {
         if (CircumstancesHave(event, tracked.entry) && tracked.holders.insert(server).second)
             stored.push_back(tracked.entry);
     }
-    if (!keeps_details_) return;
-    AddMisplacedEntry(event, body);
+    if (keeps_details_) AddMisplacedEntry(event, body);
     if (stored.empty()) return;
-    SetRange(WriteDetail(PlainFact(event)), body.first_changed_index, body.last_changed_index);
+    RunFact fact = PlainFact(event);
+    SetRange(fact, body.first_changed_index, body.last_changed_index);
+    // A follower that is merely slow catches up after every write.
+    if (fact.As<facts::Replicated>()->catches_up &&
+        std::exchange(servers_[server].has_missed_entries, false)) {
+        Write(std::move(fact));
+    } else if (keeps_details_) {
+        WriteDetail(std::move(fact));
+    }
 }
 
 void FactLog::AddNewEntry(const Event& event, const NamedEntry& entry, LogReason reason) {

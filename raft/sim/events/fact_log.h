@@ -77,12 +77,13 @@ class FactLog {
     };
     struct ServerRecord {
         Term term = 0;
-        int election_count = 0;      // Since it last knew a leader.
-        Term candidacy_term = 0;     // Of the latest election that it was seen to start.
-        bool cannot_win = false;     // As of its last election timeout.
-        ServerMask voters_mask = 0;  // Counted in that election.
-        std::vector<Vote> votes{};   // The latest that it has sent, or counted for itself.
-        EventId crash_event = 0;     // Of its latest crash.
+        int election_count = 0;           // Since it last knew a leader.
+        Term candidacy_term = 0;          // Of the latest election that it was seen to start.
+        bool cannot_win = false;          // As of its last election timeout.
+        ServerMask voters_mask = 0;       // Counted in that election.
+        std::vector<Vote> votes{};        // The latest that it has sent, or counted for itself.
+        bool has_missed_entries = false;  // Since it last caught up.
+        EventId crash_event = 0;          // Of its latest crash.
         // By sender, the newest message that it has received. A copy has the id of its original.
         std::map<NodeId, MessageId> newest_messages{};
     };

@@ -1,4 +1,4 @@
-// The sentence of each kind of fact, with its remark and its reason.
+// The sentence of each kind of fact, with its explanation and its reason.
 #include <algorithm>
 #include <bit>
 
@@ -166,28 +166,28 @@ class FactWording {
                 Rule(_("Its term, its vote and its log were on disk. It lost only what it kept in "
                        "memory."));
         } else {
-            text.remark = Say(_("It lost {what}, which it had not saved to disk."),
-                              {{"what", JoinWithAnd(lost)}});
+            text.explanation = Say(_("It lost {what}, which it had not saved to disk."),
+                                   {{"what", JoinWithAnd(lost)}});
         }
         return text;
     }
     FactText operator()(const facts::Restarted& restart) const {
-        LocalizedText remark;
+        LocalizedText explanation;
         if (restart.forgotten_term != 0) {
-            remark = Say(_("Its term had gone back from {old} to {term}."),
-                         {{"old", restart.forgotten_term}, {"term", restart.saved_term}});
+            explanation = Say(_("Its term had gone back from {old} to {term}."),
+                              {{"old", restart.forgotten_term}, {"term", restart.saved_term}});
         }
         if (restart.forgotten_vote != NodeId{}) {
-            remark = JoinSentences(
-                remark, Say(_("It had forgotten its vote for {candidate} in term {term}."),
-                            {{"candidate", Whom(restart.forgotten_vote)},
-                             {"term", restart.forgotten_vote_term}}));
+            explanation = JoinSentences(
+                explanation, Say(_("It had forgotten its vote for {candidate} in term {term}."),
+                                 {{"candidate", Whom(restart.forgotten_vote)},
+                                  {"term", restart.forgotten_vote_term}}));
         }
         if (!fact_.entries.empty())
-            remark = JoinSentences(remark, Say(_("It no longer had {entries}.")));
+            explanation = JoinSentences(explanation, Say(_("It no longer had {entries}.")));
         return {Say(restart.includes_crash ? _("{server} crashed and restarted.")
                                            : _("{servers} restarted.")),
-                remark,
+                explanation,
                 Rule(_("A server restarts as a follower, with the term, the vote and the log on "
                        "its disk."))};
     }
@@ -315,7 +315,7 @@ class FactWording {
                               ? _("{server} was elected leader of term {term}.")
                               : _("{server} was elected leader of term {term} by {voters}."))};
         if (!election.other_leaders.empty()) {
-            text.remark =
+            text.explanation =
                 say(election.other_leaders.size() == 1
                         ? _("It was a second leader: {others} had not stepped down.")
                         : _("It was not the only leader: {others} had not stepped down."));
@@ -420,13 +420,14 @@ class FactWording {
                     "After a rejection, the leader goes back and retries until the logs match."))};
     }
     FactText operator()(const facts::Acknowledged& acknowledgement) const {
-        return {.sentence =
-                    Say(fact_.has_changed_rules
-                            ? _("{leader} set matchIndex for {servers} to {index}.")
-                            : _("{leader} learned that {servers} had its log up to index {index}."),
-                        {{"index", acknowledgement.match_index}}),
-                .reason = Rule(_("The leader records this in matchIndex, from which it counts the "
-                                 "copies of each entry."))};
+        return {
+            .sentence = Say(
+                fact_.has_changed_rules
+                    ? _("{leader} set matchIndex for {servers} to {index}.")
+                    : _("{leader} learned that {servers} had stored the log up to index {index}."),
+                {{"index", acknowledgement.match_index}}),
+            .reason = Rule(_("The leader records this in matchIndex, from which it counts the "
+                             "copies of each entry."))};
     }
     FactText operator()(const facts::Committed& committed) const {
         const CommitAdvanced& commit = committed.commit;
@@ -515,17 +516,17 @@ class FactWording {
                            {"value", QuoteIfLikeServer(reply.value.value_or(""))},
                            {"leader", PrintServer(reply.leader_hint.value_or(NodeId{}))}})};
         if (reply.is_stale && reply.read_mode >= ReadMode::kValidated) {
-            text.remark =
+            text.explanation =
                 Say(_("{server} answered from its own state, without asking another server."));
         } else if (reply.is_stale && answer.used_lease) {
-            text.remark =
+            text.explanation =
                 Say(_("{server} relied on its lease, which had not expired on its own clock."));
         } else if (reply.status == RequestStatus::kDone && reply.is_duplicate) {
-            text.remark = DescribeRetry(answer.operation);
+            text.explanation = DescribeRetry(answer.operation);
         }
         if (reply.status == RequestStatus::kRefused)
             text.reason = _("This answer reached the client, which did not try again.");
-        if (reply.status != RequestStatus::kDone || reply.is_duplicate || !text.remark.empty())
+        if (reply.status != RequestStatus::kDone || reply.is_duplicate || !text.explanation.empty())
             return text;
         text.reason = reply.read_mode
                           ? DescribeEvent(EventWith(reply)).reason
@@ -901,8 +902,8 @@ LocalizedText NamedEntry::Name() const {
     return LocalizedText(PrintEntryContent(content));
 }
 
-LocalizedText FactText::WithRemark() const {
-    return JoinSentences(sentence, remark);
+LocalizedText FactText::WithExplanation() const {
+    return JoinSentences(sentence, explanation);
 }
 
 FactText DescribeFact(const RunFact& fact) {

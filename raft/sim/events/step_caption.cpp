@@ -85,8 +85,10 @@ StepFacts CollectFacts(const StepEvents& events, const FindEvent& find_event,
     std::set<EventId> told;
     for (auto one = std::ranges::upper_bound(milestones, events.after, {}, &RunFact::event);
          one != milestones.end() && one->event <= events.last; ++one) {
-        // The milestone of repeated candidacies stands for later ones too.
-        if (one->Is<facts::VoteSplit, facts::Campaigned, facts::Omitted>()) continue;
+        // The milestone of repeated candidacies stands for later ones too. That of a catch-up
+        // would not merge with the plain facts of other followers.
+        if (one->Is<facts::VoteSplit, facts::Campaigned, facts::Replicated, facts::Omitted>())
+            continue;
         found.push_back(*one);
         told.insert({one->first_event, one->event});
     }
@@ -492,15 +494,15 @@ LocalizedText ReasonInState(const RunFact& main, const LocalizedText& reason,
     return better.empty() ? reason : better;
 }
 
-// Returns the small line: the reason and the remark of `main`, and then `others` in order of time.
-// REQUIRES: `others` are in order of weight.
+// Returns the small line: the reason and the explanation of `main`, and then `others` in order of
+// time. REQUIRES: `others` are in order of weight.
 LocalizedText DetailsOf(const FactText& main, std::span<const RunFact> others,
                         const Simulation& sim, bool is_cut) {
     // In characters of English. The same facts are told in every language.
     constexpr std::size_t kLengthMax = 200;
     // What may be left out is worth only a shorter line.
     constexpr std::size_t kLengthWithAsidesMax = 160;
-    std::size_t length = main.remark.english().size();
+    std::size_t length = main.explanation.english().size();
     const auto fits = [&](const LocalizedText& text, std::size_t limit) {
         const std::size_t longer = length + text.english().size();
         if (longer <= limit) length = longer;
@@ -520,7 +522,7 @@ LocalizedText DetailsOf(const FactText& main, std::span<const RunFact> others,
     };
     // The other changes have the first claim to the room, although the reason is read first.
     const bool is_complete = add_all(true, kLengthMax) && !is_cut;
-    LocalizedText text = main.remark;
+    LocalizedText text = main.explanation;
     if (is_complete) {
         if (fits(main.reason, kLengthMax)) text = JoinSentences(main.reason, text);
         add_all(false, kLengthWithAsidesMax);

@@ -96,7 +96,8 @@ Items Collect(const FactLog& log, const SummaryOptions& options) {
     Items items;
     for (const RunFact& note : options.notes) items.push_back({note, false, true});
     for (const RunFact& milestone : log.milestones())
-        items.push_back({milestone, /*is_detail=*/milestone.Is<facts::Appended>()});
+        items.push_back(
+            {milestone, /*is_detail=*/milestone.Is<facts::Appended, facts::Replicated>()});
     for (const RunFact& detail : log.details()) items.push_back({detail, true});
     std::erase_if(items, [&](const Item& item) {
         return item.event <= options.after_event && !item.is_required;
@@ -577,8 +578,11 @@ bool BeginsStep(const Item& item, std::span<const Item> step) {
     if (!previous.bugs.empty()) return true;
     // An acknowledgement belongs to its cause, and a late message to its effect.
     if ((item.Is<Answered>() && item.is_detail) || previous.Is<CameLate>()) return false;
-    const auto has_remark = [](const Item& one) { return !DescribeFact(one).remark.empty(); };
-    if (std::ssize(step) + std::ranges::count_if(step, has_remark) >= kSentencesMax) return true;
+    const auto has_explanation = [](const Item& one) {
+        return !DescribeFact(one).explanation.empty();
+    };
+    if (std::ssize(step) + std::ranges::count_if(step, has_explanation) >= kSentencesMax)
+        return true;
     if (item.Is<Violated>()) return false;
     if (item.Is<Overwritten>() || item.is_stale_read() || item.Is<Stalled>())
         return (previous.body.index() != item.body.index() ||
@@ -610,7 +614,7 @@ SummaryStep StepOf(std::span<const Item> items, EventId first_event) {
     for (const Item& item : items) {
         const FactText text = DescribeFact(item);
         if (item.input) step.text = JoinSentences(step.text, DescribeInput(*item.input, item));
-        step.text = JoinSentences(step.text, text.WithRemark());
+        step.text = JoinSentences(step.text, text.WithExplanation());
         if (Importance(item) >= importance && !text.sentence.empty()) {
             importance = Importance(item);
             step.headline = text.sentence;

@@ -22,7 +22,7 @@ using session::Workspace;
 std::string TextOf(std::span<const RunFact> milestones) {
     std::string text;
     for (const RunFact& milestone : milestones)
-        text += DescribeFact(milestone).WithRemark().english() + "\n";
+        text += DescribeFact(milestone).WithExplanation().english() + "\n";
     return text;
 }
 
@@ -62,8 +62,10 @@ TEST_CASE("milestones: a partition, two leaders and an overwritten entry, in pla
           "a majority is 3.\n"
           "The network was healed.\n"
           "S3 overwrote x=2 in S2's log. No server had committed the removed entry.\n"
+          "S2 caught up by appending x=3 from S3.\n"
           "S1 learned of term 2 and stepped down.\n"
-          "S3 overwrote x=2 in S1's log. No server had committed the removed entry.\n");
+          "S3 overwrote x=2 in S1's log. No server had committed the removed entry.\n"
+          "S1 caught up by appending x=3 from S3.\n");
 }
 
 TEST_CASE("milestones: a snapshot and a membership change") {

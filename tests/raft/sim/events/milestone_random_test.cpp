@@ -253,7 +253,7 @@ Situations ToldSince(const FactLog& fact_log, EventId first_event) {
     Situations told;
     const std::vector<RunFact>& all = fact_log.milestones();
     for (auto one = all.rbegin(); one != all.rend() && one->event >= first_event; ++one) {
-        const std::string text = DescribeFact(*one).WithRemark().english();
+        const std::string text = DescribeFact(*one).WithExplanation().english();
         const std::size_t old_size = told.size();
         for (const char* const words : kSituations) {
             for (auto at = text.find(words); at != text.npos; at = text.find(words, at + 1))
@@ -339,10 +339,11 @@ TEST_CASE("milestones: no fault of the fuzzer leads to script syntax or a missin
         }
         EventId previous_event = 0;
         for (const RunFact& milestone : fact_log.milestones()) {
-            INFO("seed ", seed, ": ", DescribeFact(milestone).WithRemark().english());
-            CHECK(ScriptSyntaxIn(DescribeFact(milestone).WithRemark().english()) == "");
-            CHECK(DescribeFact(milestone).WithRemark().english().find('"') == std::string::npos);
-            CheckChinese(DescribeFact(milestone).WithRemark());
+            INFO("seed ", seed, ": ", DescribeFact(milestone).WithExplanation().english());
+            CHECK(ScriptSyntaxIn(DescribeFact(milestone).WithExplanation().english()) == "");
+            CHECK(DescribeFact(milestone).WithExplanation().english().find('"') ==
+                  std::string::npos);
+            CheckChinese(DescribeFact(milestone).WithExplanation());
             // An event that has a milestone of its own can also settle split votes.
             CHECK(std::exchange(previous_event, milestone.event) <
                   milestone.event + (milestone.Is<facts::VoteSplit>() ? 1 : 0));

@@ -23,11 +23,11 @@ std::string Transcript(const std::string& setup, const std::string& commands) {
     for (const Event& event : cluster.events()) fact_log.Add(event);
     std::string text;
     for (const RunFact& milestone : fact_log.milestones()) {
-        CheckChinese(DescribeFact(milestone).WithRemark());
+        CheckChinese(DescribeFact(milestone).WithExplanation());
         if (milestone.event <= last_of_setup) continue;
         const std::string lesson(LessonAbout(milestone));
         if (!lesson.empty()) CHECK(std::filesystem::exists("assets/scenarios/" + lesson + ".raft"));
-        text += DescribeFact(milestone).WithRemark().english() +
+        text += DescribeFact(milestone).WithExplanation().english() +
                 (lesson.empty() ? "" : " [" + lesson + "]") + "\n";
     }
     return text;

@@ -328,8 +328,8 @@ struct Auditor {
     }
     void CheckFact(const RunFact& fact, const RecordedStep& step) {
         const FactText text = DescribeFact(fact);
-        INFO("fact: ", text.WithRemark().english());
-        for (const LocalizedText* const part : {&text.sentence, &text.remark, &text.reason})
+        INFO("fact: ", text.WithExplanation().english());
+        for (const LocalizedText* const part : {&text.sentence, &text.explanation, &text.reason})
             CheckText(*part);
         if (HidesStates(step)) return;
         const auto check = [&]<class Kind>(const Kind& body) {

@@ -374,7 +374,7 @@ constexpr SentenceKind kSentenceKinds[] = {
 // milestone_random_test.cpp, and the rest are the descriptions of single events and commands.
 bool IsCheckedElsewhere(const RunFact& milestone) {
     using namespace facts;
-    return (milestone.is_action() && DescribeFact(milestone).remark.empty()) ||
+    return (milestone.is_action() && DescribeFact(milestone).explanation.empty()) ||
            milestone.Is<Campaigned, VoteSplit, CannotWin, Stuck, HeldBack, Waiting, Answered,
                         ExecutedTwice, Violated, Stalled, Reported, Applied, Misplaced>();
 }
@@ -590,9 +590,9 @@ TEST_CASE("summary: each sentence about a random run is true") {
         for (const auto* const steps : {&fact_log.milestones(), &fact_log.details()}) {
             for (const RunFact& step : *steps) {
                 const int checked_count =
-                    auditor.Check(DescribeFact(step).WithRemark(), step.event, step.event);
+                    auditor.Check(DescribeFact(step).WithExplanation(), step.event, step.event);
                 CHECK_MESSAGE((checked_count > 0 || IsCheckedElsewhere(step)),
-                              "NO CHECK FOR: " << DescribeFact(step).WithRemark().english());
+                              "NO CHECK FOR: " << DescribeFact(step).WithExplanation().english());
             }
         }
         EventId previous_event = 0;
