@@ -11,6 +11,7 @@ raftarium_library(render_views
     state/intent.cpp
     state/layout.cpp
     state/picture_style.cpp
+    state/step_drafts.cpp
     state/ui_state.cpp
     state/view.cpp
     picture/annotations.cpp

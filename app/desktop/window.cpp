@@ -457,9 +457,7 @@ class ScriptReloader {
     }
     // Polls the file. Returns true if a redraw is needed.
     bool PollFile() {
-        // A reload would take the place of whatever is being loaded, and discard a typed step.
-        if (workspace_.pending_jobs() != nullptr || ui_.IsOpen(views::Dialog::kAuthoring))
-            return false;
+        if (!CanReloadNow()) return false;
         const std::string path = workspace_.watched_path();
         const session::Work& work = workspace_.script_work();
         // The file may have changed while its work was not on screen.
@@ -474,6 +472,12 @@ class ScriptReloader {
     }
 
   private:
+    // A reload would take the place of whatever is being loaded, and change what a dialog or a tool
+    // is about. Its shortcut does not work there either.
+    [[nodiscard]] bool CanReloadNow() const {
+        return workspace_.pending_jobs() == nullptr && views::CanStartOver(ui_);
+    }
+
     // Returns what the user should be told, if anything.
     raft::LocalizedText Reload(const std::string& path, const session::LoadedScript& script) {
         const session::FileChange change = workspace_.ReloadScript(script);
@@ -484,6 +488,8 @@ class ScriptReloader {
                 {{"file", path},
                  {"keys", views::ShortcutLabel(views::Action::kRestart, ui_.language)}});
         }
+        if (change == session::FileChange::kReplaced)
+            return raft::FormatText(_("{file} has changed, and was reloaded."), {{"file", path}});
         if (change == session::FileChange::kNone || !RecordsAnswers(script.kind)) return {};
         auto problem = raft::sim::CheckScript(script.script, raft::sim::kQuickCheckEvents);
         if (!problem) problem = raft::sim::CheckScenes(script.script, raft::sim::kQuickCheckEvents);

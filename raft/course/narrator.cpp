@@ -120,6 +120,42 @@ std::optional<Narrator::Page> Narrator::PageAt(std::size_t line) {
     return page;
 }
 
+void Narrator::Resume(Run run) {
+    auto& [history, runner] = run;
+    const auto& lines = script_.lines;
+    const auto executed = std::span(lines).first(
+        runner.finished(history) ? lines.size() : runner.next_line_index(history));
+    const sim::BranchId branch = history.branch();
+    const auto actions = ActionsTo(history, {branch, history.branches()[branch].end_position});
+    // Backwards, because the history lacks the texts of earlier clusters.
+    auto line = executed.rbegin();
+    for (auto action = actions.rbegin(); action != actions.rend(); ++action) {
+        const auto* const say = (*action)->command.As<sim::Say>();
+        if (say == nullptr) continue;
+        const auto found = std::find_if(line, executed.rend(), [&](const sim::Script::Line& one) {
+            if (const auto* question = one.command.As<sim::Question>())
+                return question->text == say->text;
+            return SayIn(one) != nullptr && SayIn(one)->text == say->text;
+        });
+        if (found == executed.rend()) continue;
+        line = found + 1;
+        std::optional<Page> page = PageAt(static_cast<std::size_t>(executed.rend() - line));
+        if (!page) continue;
+        page->cursor = {branch, (*action)->position_after};
+        pages_.insert(pages_.begin(), std::move(*page));
+    }
+    page_count_ = pages_.size();
+    if (pages_.empty()) return;
+    page_count_ +=
+        Narrator(sim::Script{.lines = {lines.begin() + std::ssize(executed), lines.end()}})
+            .page_count_;
+    while (page_index_ + 1 < pages_.size() &&
+           pages_[page_index_ + 1].cursor.position <= history.position())
+        page_index_ += 1;
+    NumberExamples(history, 0, history.cursor());
+    Arrive(run);
+}
+
 struct Narrator::LookAheadState {
     sim::HistoryCursor start_cursor{};
     PaceRecorder pace;

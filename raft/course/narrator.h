@@ -109,6 +109,10 @@ class Narrator {
         sim::ScriptRunner& runner;
     };
 
+    // Takes over a run that has come this far without this narrator. The pages are those whose
+    // texts the current branch has recorded; without any, it becomes inactive. REQUIRES: it has no
+    // page yet, the script has only texts and questions, and the runner has the same line indexes.
+    void Resume(Run run);
     // Advances animations and running tasks by `elapsed` microseconds of wall-clock time.
     void Advance(Run run, Micros elapsed);
     // Continues to the next page, or finishes the running animation. At an open question, submits

@@ -745,6 +745,11 @@ std::string ShortcutLabel(Action action, Language language) {
     return ShortcutLabel(SpecOf(action), language);
 }
 
+bool CanStartOver(const UiState& ui) {
+    if (ui.dialogs.empty()) return ui.page == Page::kSession || ui.page == Page::kWhatIf;
+    return ui.top_dialog() == Dialog::kEditSlides || ui.top_dialog() == Dialog::kAllSlides;
+}
+
 namespace {
 
 // Returns whether `chord` works with the user's settings. A single-key shortcut is one that types a
@@ -781,8 +786,8 @@ bool WorksWhileCovered(const View& view, const ActionSpec& spec) {
     if (IsJobActive(view)) return false;
     if (spec.id == Action::kSave) return ui.page == Page::kWhatIf && ui.dialogs.empty();
     // It reloads a file that has changed.
-    return spec.id == Action::kRestart &&
-           (ui.top_dialog() == Dialog::kEditSlides || ui.top_dialog() == Dialog::kAllSlides);
+    return spec.id == Action::kRestart && CanStartOver(ui) &&
+           (ui.page == Page::kWhatIf || !ui.dialogs.empty());
 }
 
 void HandleActions(const View& view) {

@@ -186,4 +186,7 @@ void HandleKeys(const View& view);
 // Handles the additional keys of the what-if page: digits, and cluster and appearance actions.
 void HandleWhatIfKeys(const View& view);
 
+// Returns whether the page and the dialogs on screen leave the shortcut of Start over enabled.
+[[nodiscard]] bool CanStartOver(const UiState& ui);
+
 }  // namespace render::views

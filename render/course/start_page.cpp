@@ -403,18 +403,7 @@ void DescribeFiles(Form& form) {
 
 void DescribeRecentItem(Form& form, const RecentItem& item, const FormText& tag) {
     const View& view = form.view;
-    std::string text = view.translator.Say(item.summary);
-    if (item.has_file_changed) {
-        text += " · " + view.translator.Say(_("{file} now holds another version"),
-                                            {{"file", item.file_name}});
-    } else if (!item.file_name.empty()) {
-        text +=
-            " · " + (item.differs_from_file ? view.translator.Say(_("{file}, with unsaved changes"),
-                                                                  {{"file", item.file_name}})
-                                            : item.file_name);
-    } else if (item.is_lecture && item.differs_from_file) {
-        text += std::string(" · ") + view.Say(_("Not saved as a file"));
-    }
+    const std::string text = DescriptionOf(view, item);
     if (!form.Row({.title = view.translator.Say(item.title),
                    .text = text,
                    .tag = tag,

@@ -1,7 +1,6 @@
 // The dialog that adds a caption, a note or a question at the current position, and saves or shares
 // the result.
 #include <algorithm>
-#include <array>
 #include <cstdint>
 #include <optional>
 #include <string>
@@ -14,81 +13,12 @@
 #include "render/actions/cluster_actions.h"
 #include "render/dialogs/dialogs.h"
 #include "render/state/form.h"
+#include "render/state/step_drafts.h"
 #include "render/state/view_kinds.h"
 
 namespace render::views {
 
 namespace {
-
-// A text that is being typed, and the text of the script that it replaces, if any.
-struct AuthoredText {
-    std::string typed{};
-    raft::LocalizedText original{};
-
-    void Set(const raft::LocalizedText& text, Language language) {
-        original = text;
-        typed = text.In(language);
-    }
-    [[nodiscard]] std::string trimmed() const { return std::string(raft::Trim(typed)); }
-    // Returns what was typed. A changed text loses its translations, which would no longer match.
-    [[nodiscard]] raft::LocalizedText Result(Language language) const {
-        return trimmed() == raft::Trim(original.In(language)) ? original
-                                                              : raft::LocalizedText(trimmed());
-    }
-    [[nodiscard]] bool LosesTranslation(Language language) const {
-        for (std::size_t i = 0; i < raft::Languages().size(); ++i) {
-            if (original.In(static_cast<Language>(i)) != original.In(language))
-                return Result(language) != original;
-        }
-        return false;
-    }
-};
-
-struct AuthoredChoice {
-    AuthoredText text{};
-    bool is_correct = false;
-    raft::sim::Choice original{};  // Keeps its feedback when a question is edited.
-};
-
-// What has been typed. It is kept when the dialog is closed, until it has been added.
-struct AuthoringDraft {
-    AuthoredText slide_title{};
-    std::vector<AuthoredText> points{};
-    std::vector<AuthoredText> speaker_notes{};
-    AuthoredText caption{};
-    AuthoredText note{};
-    raft::sim::ScreenTargets note_targets{};
-    AuthoredText question{};
-    std::vector<AuthoredChoice> choices = std::vector<AuthoredChoice>(2);
-    bool is_multi_select = false;
-    bool replaces_page = false;  // The draft was filled from the page on screen.
-    std::vector<raft::sim::Command> unchanged_commands{};  // Its result at that time.
-    bool is_in_use = false;  // False once an edit of the script has reset it.
-
-    [[nodiscard]] bool LosesTranslation(Language language) const {
-        const auto loses = [&](const AuthoredText& text) {
-            return text.LosesTranslation(language);
-        };
-        return loses(slide_title) || loses(caption) || loses(note) || loses(question) ||
-               std::ranges::any_of(points, loses) || std::ranges::any_of(speaker_notes, loses) ||
-               std::ranges::any_of(choices, loses, &AuthoredChoice::text);
-    }
-
-    // Makes the draft a new step: keeps the typed texts, but not the translations and feedback of
-    // the page that it was filled from.
-    void DetachFromPage() {
-        replaces_page = false;
-        unchanged_commands.clear();
-        for (AuthoredText* const text : {&slide_title, &caption, &note, &question})
-            text->original = raft::LocalizedText();
-        for (AuthoredText& text : points) text.original = raft::LocalizedText();
-        for (AuthoredText& text : speaker_notes) text.original = raft::LocalizedText();
-        for (AuthoredChoice& choice : choices) {
-            choice.text.original = raft::LocalizedText();
-            choice.original = {};
-        }
-    }
-};
 
 struct AuthoringState {
     enum class Tab : std::uint8_t { kCaption, kNote, kQuestion, kSave };
@@ -103,23 +33,18 @@ struct AuthoringState {
     std::string path{};
     bool as_lesson = false;
     bool in_one_language = false;
-    Language language{};  // When the dialog opened.
-
-    // The draft of a step that was being edited when the dialog closed.
-    struct UnfinishedEdit {
-        std::vector<raft::sim::Command> step_commands{};
-        Tab tab{};
-        Language language{};
-        AuthoringDraft draft{};
-    };
-    std::vector<UnfinishedEdit> unfinished_edits{};  // Editing the same step again continues it.
-    AuthoringDraft spare_draft{};  // What was typed, but not added. The next draft begins with it.
+    // The tab that shows the last of `StepDrafts::rewordings`. The others show the new step.
+    std::optional<Tab> rewording_tab{};
 };
+
+StepDrafts& DraftsOf(const View& view) {
+    StepDrafts* const drafts = view.app_state.drafts;
+    return drafts != nullptr ? *drafts : view.SessionViewState<StepDrafts>();
+}
 
 // Each choice has a digit key.
 constexpr std::size_t kAuthoredChoicesMax = 9;
 
-// The draft belongs to the session, so that it is empty again once a step has been added.
 class AuthoringDialog {
   public:
     using Tab = AuthoringState::Tab;
@@ -128,6 +53,13 @@ class AuthoringDialog {
 
     // Fills the draft from the page on screen, if it has a text or a question.
     void EditStepOnScreen() {
+        for (const Tab tab : {Tab::kCaption, Tab::kQuestion, Tab::kNote}) {
+            if (!CanEdit(tab)) continue;
+            FillFromStep(tab);
+            if (drafts_.rewordings.back().is_changed()) return;  // It was left unfinished.
+        }
+        state_.tab = state_.step_tab = Tab::kCaption;
+        state_.rewording_tab.reset();
         if (const std::optional<Tab> tab = EditingTab()) FillFromStep(*tab);
     }
 
@@ -145,6 +77,7 @@ class AuthoringDialog {
         if (state_.tab == Tab::kNote) AddNoteTab(form);
         if (state_.tab == Tab::kQuestion) AddQuestionTab(form);
         if (state_.tab == Tab::kSave) AddSaveTab(form);
+        if (is_rewording()) drafts_.rewordings.back().new_commands = Commands();
         form.Footer();
         if (state_.tab == Tab::kSave) {
             AddShareButtons(form);
@@ -154,6 +87,13 @@ class AuthoringDialog {
     }
 
   private:
+    [[nodiscard]] bool is_rewording() const {
+        return state_.rewording_tab == state_.step_tab && !drafts_.rewordings.empty();
+    }
+    [[nodiscard]] StepDraft& draft() const {
+        return is_rewording() ? drafts_.rewordings.back().draft : drafts_.new_step;
+    }
+
     // ---- The tabs ----
 
     void AddTabs(Form& form) {
@@ -162,12 +102,6 @@ class AuthoringDialog {
                                         std::pair(Tab::kQuestion, _("Question")),
                                         std::pair(Tab::kSave, _("Save and share"))}) {
             if (!form.Button(name, {.is_on = state_.tab == tab})) continue;
-            if (tab != Tab::kSave && tab != state_.step_tab) {
-                if (draft_.replaces_page)
-                    state_.unfinished_edits.push_back(
-                        {state_.step_commands, state_.step_tab, state_.language, draft_});
-                draft_.DetachFromPage();
-            }
             state_.tab = tab;
             state_.is_focus_pending = true;
         }
@@ -191,13 +125,13 @@ class AuthoringDialog {
 
     void AddSlideFields(Form& form) {
         form.Field(_("Slide title (optional; it also applies to the following steps)"),
-                   draft_.slide_title.typed);
-        AddFieldList(form, _("Points (optional; they replace the picture)"), draft_.points);
-        AddFieldList(form, _("Speaker notes (optional)"), draft_.speaker_notes);
+                   draft().slide_title.typed);
+        AddFieldList(form, _("Points (optional; they replace the picture)"), draft().points);
+        AddFieldList(form, _("Speaker notes (optional)"), draft().speaker_notes);
     }
 
     void AddCaptionTab(Form& form) {
-        AddFirstField(form, _("Caption"), draft_.caption.typed);
+        AddFirstField(form, _("Caption"), draft().caption.typed);
         form.Note(
             _("Playback stops at this moment and shows the caption. After a question, a caption "
               "explains its answer."));
@@ -206,7 +140,7 @@ class AuthoringDialog {
 
     void AddNoteTab(Form& form) {
         constexpr raft::Index kEntriesMax = 14;
-        AddFirstField(form, _("The note"), draft_.note.typed);
+        AddFirstField(form, _("The note"), draft().note.typed);
         form.Note(_("Click the entries or servers that it points at. Each entry shows its term."));
         const auto toggle = [&](const std::string& id, const std::string& text, auto& list,
                                 auto item) {
@@ -220,7 +154,7 @@ class AuthoringDialog {
         const raft::Index first_shown_index = last_index - std::min(last_index, kEntriesMax) + 1;
         for (const raft::sim::Server& server : view_.cluster.servers()) {
             const std::string id = raft::PrintServer(server.id());
-            toggle(id, view_.translator.Server(server.id()), draft_.note_targets.servers,
+            toggle(id, view_.translator.Server(server.id()), draft().note_targets.servers,
                    server.id());
             const raft::Log& log = server.node().log();
             for (auto index = first_shown_index; index <= log.last_index(); ++index) {
@@ -229,18 +163,31 @@ class AuthoringDialog {
                     continue;
                 }
                 toggle(id + "-" + std::to_string(index), std::to_string(log.At(index).term),
-                       draft_.note_targets.entries,
+                       draft().note_targets.entries,
                        raft::sim::ScreenTargets::EntryOf{server.id(), index});
             }
             form.NewLine();
         }
     }
 
+    // Returns the typed choices, and one for each server that is not among them.
+    [[nodiscard]] std::vector<AuthoredChoice> ChoicesWithServers() const {
+        const auto text_of = [](const AuthoredChoice& choice) { return choice.text.trimmed(); };
+        std::vector<AuthoredChoice> choices = draft().choices;
+        std::erase_if(choices,
+                      [&](const AuthoredChoice& choice) { return text_of(choice).empty(); });
+        for (const raft::sim::Server& server : view_.cluster.servers()) {
+            const std::string name = view_.translator.Server(server.id());
+            if (std::ranges::count(choices, name, text_of) == 0) choices.push_back({{name}});
+        }
+        return choices;
+    }
+
     void AddQuestionTab(Form& form) {
-        AddFirstField(form, _("The question"), draft_.question.typed);
+        AddFirstField(form, _("The question"), draft().question.typed);
         form.Note(_("The choices. Click Right beside each right one."));
-        for (std::size_t i = 0; i < draft_.choices.size(); ++i) {
-            AuthoredChoice& choice = draft_.choices[i];
+        for (std::size_t i = 0; i < draft().choices.size(); ++i) {
+            AuthoredChoice& choice = draft().choices[i];
             if (form.Choice(ChoiceKind::kManyOf, _("Right", "a choice"), choice.is_correct))
                 choice.is_correct = !choice.is_correct;
             form.Field(raft::FormatText(_("Choice {n}"), {{"n", i + 1}}), choice.text.typed,
@@ -248,17 +195,14 @@ class AuthoringDialog {
             form.NewLine();
         }
         if (form.Button(_("Add a choice"),
-                        {.is_enabled = draft_.choices.size() < kAuthoredChoicesMax}))
-            draft_.choices.emplace_back();
-        const auto& servers = view_.cluster.servers();
+                        {.is_enabled = draft().choices.size() < kAuthoredChoicesMax}))
+            draft().choices.emplace_back();
+        std::vector<AuthoredChoice> with_servers = ChoicesWithServers();
         if (form.Button(_("One choice per server"),
-                        {.is_enabled = servers.size() <= kAuthoredChoicesMax})) {
-            draft_.choices.assign(servers.size(), {});
-            for (std::size_t i = 0; i < servers.size(); ++i)
-                draft_.choices[i].text.typed = view_.translator.Server(servers[i].id());
-        }
+                        {.is_enabled = with_servers.size() <= kAuthoredChoicesMax}))
+            draft().choices = std::move(with_servers);
         if (form.Choice(ChoiceKind::kOnOff, _("Select all that apply"), SelectsAll()))
-            draft_.is_multi_select = !draft_.is_multi_select;
+            draft().is_multi_select = !draft().is_multi_select;
         AddSlideFields(form);
     }
 
@@ -283,33 +227,33 @@ class AuthoringDialog {
     // ---- The result ----
 
     [[nodiscard]] std::ptrdiff_t RightChoices() const {
-        return std::ranges::count_if(draft_.choices, [](const AuthoredChoice& choice) {
+        return std::ranges::count_if(draft().choices, [](const AuthoredChoice& choice) {
             return choice.is_correct && !choice.text.trimmed().empty();
         });
     }
-    [[nodiscard]] bool SelectsAll() const { return draft_.is_multi_select || RightChoices() > 1; }
+    [[nodiscard]] bool SelectsAll() const { return draft().is_multi_select || RightChoices() > 1; }
 
     // Returns what the draft still lacks; empty if it is complete.
     [[nodiscard]] MsgId WhyIncomplete() const {
         // The title's line also names the picture.
-        if (EditedCommand<raft::sim::SlideTitle>().view && draft_.slide_title.trimmed().empty())
+        if (EditedCommand<raft::sim::SlideTitle>().view && draft().slide_title.trimmed().empty())
             return _("This slide needs a title to keep its picture.");
         if (state_.step_tab == Tab::kCaption) {
-            return Unless(draft_.replaces_page || !draft_.caption.trimmed().empty() ||
-                              !draft_.slide_title.trimmed().empty(),
+            return Unless(is_rewording() || !draft().caption.trimmed().empty() ||
+                              !draft().slide_title.trimmed().empty(),
                           _("Type the caption."));
         }
         if (state_.step_tab == Tab::kNote) {
-            if (draft_.note.trimmed().empty()) return _("Type the note.");
+            if (draft().note.trimmed().empty()) return _("Type the note.");
             return Unless(
-                draft_.note_targets.servers.empty() != draft_.note_targets.entries.empty(),
+                draft().note_targets.servers.empty() != draft().note_targets.entries.empty(),
                 _("Click either entries or servers."));
         }
-        if (draft_.question.trimmed().empty()) return _("Type the question.");
+        if (draft().question.trimmed().empty()) return _("Type the question.");
         const auto has_text = [](const AuthoredChoice& choice) {
             return !choice.text.trimmed().empty();
         };
-        if (std::ranges::count_if(draft_.choices, has_text) < 2)
+        if (std::ranges::count_if(draft().choices, has_text) < 2)
             return _("Type at least two choices.");
         return Unless(RightChoices() > 0, _("Mark at least one choice as right."));
     }
@@ -319,34 +263,34 @@ class AuthoringDialog {
         using Verdict = raft::sim::Choice::Verdict;
         const Language language = view_.ui.language;
         if (state_.step_tab == Tab::kNote)
-            return {raft::sim::Annotation{.targets = draft_.note_targets,
-                                          .text = draft_.note.Result(language)}};
+            return {raft::sim::Annotation{.targets = draft().note_targets,
+                                          .text = draft().note.Result(language)}};
         std::vector<raft::sim::Command> commands;
-        if (!draft_.slide_title.trimmed().empty()) {
+        if (!draft().slide_title.trimmed().empty()) {
             const auto* const old_title = InStep<raft::sim::SlideTitle>();
             commands.emplace_back(raft::sim::SlideTitle{
-                draft_.slide_title.Result(language),
-                old_title != nullptr && draft_.replaces_page ? old_title->view : std::nullopt});
+                draft().slide_title.Result(language),
+                old_title != nullptr && is_rewording() ? old_title->view : std::nullopt});
         }
-        for (const AuthoredText& point : draft_.points) {
+        for (const AuthoredText& point : draft().points) {
             if (!point.trimmed().empty())
                 commands.emplace_back(raft::sim::SlidePoint{point.Result(language)});
         }
-        for (const AuthoredText& note : draft_.speaker_notes) {
+        for (const AuthoredText& note : draft().speaker_notes) {
             if (!note.trimmed().empty())
                 commands.emplace_back(raft::sim::SpeakerNote{note.Result(language)});
         }
         if (state_.step_tab == Tab::kCaption) {
             auto say = EditedCommand<raft::sim::Say>();
-            say.text = draft_.caption.Result(language);
+            say.text = draft().caption.Result(language);
             commands.emplace_back(std::move(say));
             return commands;
         }
         auto question = EditedCommand<raft::sim::Question>();
-        question.text = draft_.question.Result(language);
+        question.text = draft().question.Result(language);
         question.is_multi_select = SelectsAll();
         commands.emplace_back(std::move(question));
-        for (const AuthoredChoice& authored_choice : draft_.choices) {
+        for (const AuthoredChoice& authored_choice : draft().choices) {
             if (authored_choice.text.trimmed().empty()) continue;
             raft::sim::Choice choice = authored_choice.original;
             choice.text = authored_choice.text.Result(language);
@@ -363,29 +307,14 @@ class AuthoringDialog {
     }
 
     [[nodiscard]] EditStep DraftAsEdit() const {
-        return {draft_.replaces_page ? EditStep::Kind::kReplace : EditStep::Kind::kAdd, Commands()};
+        return {is_rewording() ? EditStep::Kind::kReplace : EditStep::Kind::kAdd, Commands()};
     }
 
-    // Call before the draft is reset. Keeps a new draft, except for the fields of `added_tab`.
-    void SetDraftAside(std::optional<Tab> added_tab = std::nullopt) {
-        if (!draft_.unchanged_commands.empty()) return;
-        AuthoringDraft& spare = state_.spare_draft = draft_;
-        if (added_tab == Tab::kNote) spare.note = {};
-        if (added_tab == Tab::kQuestion) spare = {.caption = draft_.caption, .note = draft_.note};
-        if (added_tab == Tab::kCaption) {
-            spare.caption = spare.slide_title = {};
-            spare.points.clear();
-            spare.speaker_notes.clear();
-        }
-    }
-
-    // Returns whether the user has typed something that the script lacks.
-    [[nodiscard]] bool HasPendingDraft() const {
-        if (!state_.has_shown_draft) return false;
-        if (draft_.replaces_page) return Commands() != draft_.unchanged_commands;
-        return std::ranges::any_of(
-            std::array{&draft_.slide_title, &draft_.caption, &draft_.note, &draft_.question},
-            [](const AuthoredText* text) { return !text->trimmed().empty(); });
+    // Returns the step that Save includes: the one that was being typed, if it is complete.
+    [[nodiscard]] std::optional<EditStep> EditToSave() const {
+        if (!state_.has_shown_draft || !WhyIncomplete().empty()) return std::nullopt;
+        if (is_rewording() && !drafts_.rewordings.back().is_changed()) return std::nullopt;
+        return DraftAsEdit();
     }
 
     // Returns the first such command of the page on screen, or null.
@@ -400,7 +329,7 @@ class AuthoringDialog {
     // For a new page, returns the defaults.
     template <class Struct>
     [[nodiscard]] Struct EditedCommand() const {
-        const Struct* const old_command = draft_.replaces_page ? InStep<Struct>() : nullptr;
+        const Struct* const old_command = is_rewording() ? InStep<Struct>() : nullptr;
         return old_command != nullptr ? *old_command : Struct{};
     }
 
@@ -423,50 +352,51 @@ class AuthoringDialog {
         return std::nullopt;
     }
 
+    // Opens a rewording of the page on screen, or continues an unfinished one.
     void FillFromStep(Tab tab) {
-        const Language language = view_.ui.language;
-        SetDraftAside();
-        draft_ = {.replaces_page = true, .is_in_use = true};
-        state_.tab = state_.step_tab = tab;
+        std::vector<Rewording>& all = drafts_.rewordings;
+        std::erase_if(all, [](const Rewording& one) { return !one.is_changed(); });
+        state_.rewording_tab = state_.tab = state_.step_tab = tab;
         state_.is_focus_pending = true;
-        const auto unfinished =
-            std::ranges::find_if(state_.unfinished_edits, [&](const auto& edit) {
-                return edit.step_commands == state_.step_commands && edit.tab == tab &&
-                       edit.language == language;
-            });
-        if (unfinished != state_.unfinished_edits.end()) {
-            draft_ = std::move(unfinished->draft);
-            state_.unfinished_edits.erase(unfinished);
-            return;
-        }
+        Rewording& opened = all.emplace_back(Rewording{.language = view_.ui.language});
+        CopyTextsOfStep();
+        opened.old_commands = opened.new_commands = Commands();
+        const auto unfinished = std::ranges::find_if(all, [&](const Rewording& one) {
+            return one.is_changed() && one.old_commands == opened.old_commands &&
+                   one.language == opened.language;
+        });
+        if (unfinished != all.end()) std::swap(*unfinished, opened);
+    }
+
+    void CopyTextsOfStep() {
+        const Language language = view_.ui.language;
         for (const raft::sim::Command& command : state_.step_commands) {
             if (const auto* point = command.As<raft::sim::SlidePoint>())
-                draft_.points.emplace_back().Set(point->text, language);
+                draft().points.emplace_back().Set(point->text, language);
             if (const auto* note = command.As<raft::sim::SpeakerNote>())
-                draft_.speaker_notes.emplace_back().Set(note->text, language);
+                draft().speaker_notes.emplace_back().Set(note->text, language);
         }
         if (const auto* slide = InStep<raft::sim::SlideTitle>())
-            draft_.slide_title.Set(slide->text, language);
-        if (const auto* say = InStep<raft::sim::Say>()) draft_.caption.Set(say->text, language);
+            draft().slide_title.Set(slide->text, language);
+        if (const auto* say = InStep<raft::sim::Say>()) draft().caption.Set(say->text, language);
         if (const auto* note = InStep<raft::sim::Annotation>()) {
-            draft_.note.Set(note->text, language);
-            draft_.note_targets = {note->targets.servers, note->targets.entries};
+            draft().note.Set(note->text, language);
+            draft().note_targets = {note->targets.servers, note->targets.entries};
         }
         if (const auto* question = InStep<raft::sim::Question>()) FillFromQuestion(*question);
-        draft_.unchanged_commands = Commands();
     }
 
     void FillFromQuestion(const raft::sim::Question& question) {
         const Language language = view_.ui.language;
-        draft_.question.Set(question.text, language);
-        draft_.is_multi_select = question.is_multi_select;
-        draft_.choices.clear();
+        draft().question.Set(question.text, language);
+        draft().is_multi_select = question.is_multi_select;
+        draft().choices.clear();
         for (const raft::sim::Command& command : state_.step_commands) {
             const auto* const choice = command.As<raft::sim::Choice>();
             if (choice == nullptr) continue;
-            draft_.choices.push_back(
+            draft().choices.push_back(
                 {{}, choice->verdict == raft::sim::Choice::Verdict::kRight, *choice});
-            draft_.choices.back().text.Set(choice->text, language);
+            draft().choices.back().text.Set(choice->text, language);
         }
     }
 
@@ -474,26 +404,20 @@ class AuthoringDialog {
     void AddStepButtons(Form& form) {
         using Kind = EditStep::Kind;
         const MsgId incomplete_reason = WhyIncomplete();
-        const bool warns = incomplete_reason.empty() && draft_.LosesTranslation(view_.ui.language);
+        const bool warns = incomplete_reason.empty() && draft().LosesTranslation(view_.ui.language);
         form.Note(warns ? _("A text that you have changed loses its translations.")
                         : incomplete_reason);
-        const auto submit = [&] {
-            SetDraftAside(state_.step_tab);
-            view_.PostIntent(DraftAsEdit());
-        };
-        const auto delete_step = [&] {
-            SetDraftAside();
-            view_.PostIntent(EditStep{Kind::kDelete});
-        };
+        const auto submit = [&] { view_.PostIntent(DraftAsEdit()); };
+        const auto delete_step = [&] { view_.PostIntent(EditStep{Kind::kDelete}); };
         const std::optional<Tab> tab = EditingTab();
         std::vector<DialogButton> buttons;
         if (!state_.step_commands.empty()) {
             buttons = {{"###delete-step", _("Delete this step"), delete_step},
                        {"###edit-step", _("Edit this step"), [&] { FillFromStep(*tab); },
-                        tab && !draft_.replaces_page}};
+                        tab && !is_rewording()}};
         }
-        buttons.push_back({"###add-step", draft_.replaces_page ? _("Replace") : _("Add here"),
-                           submit, incomplete_reason.empty()});
+        buttons.push_back({"###add-step", is_rewording() ? _("Replace") : _("Add here"), submit,
+                           incomplete_reason.empty()});
         form.Actions(buttons);
         // Whoever types a list or choices may well press Enter after each item.
         const bool accepts_enter = !is_in_list_ && state_.tab != Tab::kQuestion;
@@ -507,14 +431,15 @@ class AuthoringDialog {
         const std::string title = is_renamed ? state_.title.trimmed() : "";
         const auto only_language =
             state_.in_one_language ? std::optional(view_.ui.language) : std::nullopt;
-        std::optional<EditStep> edit;
-        if (HasPendingDraft()) {
-            if (WhyIncomplete().empty()) edit = DraftAsEdit();
-            form.Note(edit ? _("The step that you have typed is included.")
-                           : _("The step that you have typed is incomplete, and is left out."));
+        const std::optional<EditStep> edit = EditToSave();
+        StepDrafts left_out = drafts_;
+        if (edit) {
+            left_out.OnEdit(*edit);
+            form.Note(_("The step that you have typed is included."));
         }
+        if (left_out.has_text())
+            form.Note(_("Some text that you have typed is not in a step yet, and is left out."));
         const auto share = [&](const std::string& to) {
-            if (edit) SetDraftAside(state_.step_tab);
             view_.PostIntent(ShareScript{to, title, state_.as_lesson, only_language, edit});
         };
         if (!title.empty() && state_.title.LosesTranslation(view_.ui.language))
@@ -526,7 +451,7 @@ class AuthoringDialog {
 
     const View& view_;
     AuthoringState& state_ = view_.ViewState<AuthoringState>();
-    AuthoringDraft& draft_ = view_.SessionViewState<AuthoringDraft>();
+    StepDrafts& drafts_ = DraftsOf(view_);
     bool is_in_list_ = false;  // A point or a speaker note has the focus.
 };
 
@@ -534,17 +459,11 @@ class AuthoringDialog {
 
 void OpenAuthoringDialog(const View& view) {
     AuthoringState& state = view.ViewState<AuthoringState>();
-    AuthoringDraft& draft = view.SessionViewState<AuthoringDraft>();
+    StepDraft& draft = DraftsOf(view).new_step;
     // From the overview of a lecture, the dialog is opened to reword the slide.
     const bool is_rewording = view.ui.IsOpen(Dialog::kEditSlides);
-    if (draft.replaces_page) {
-        state.unfinished_edits.push_back(
-            {state.step_commands, state.step_tab, state.language, std::exchange(draft, {})});
-    }
-    if (!draft.is_in_use) draft = std::exchange(state.spare_draft, {});
-    draft.is_in_use = true;
+    state.rewording_tab.reset();
     state.step_commands = view.app_state.step_commands();
-    state.language = view.ui.language;
     state.tab = state.step_tab;
     const Target& selected = view.ui.selected_target;
     draft.note_targets = {};
@@ -557,13 +476,7 @@ void OpenAuthoringDialog(const View& view) {
     state.as_lesson = view.app_state.is_saved_as_lesson();
     state.in_one_language = state.has_shown_draft = false;
     state.path = view.app_state.default_save_path(".raft");
-    if (is_rewording) {
-        const auto unfinished = std::ranges::find(state.unfinished_edits, state.step_commands,
-                                                  &AuthoringState::UnfinishedEdit::step_commands);
-        state.tab = unfinished != state.unfinished_edits.end() ? unfinished->tab
-                                                               : AuthoringState::Tab::kCaption;
-        AuthoringDialog(view).EditStepOnScreen();
-    }
+    if (is_rewording) AuthoringDialog(view).EditStepOnScreen();
     view.ui.Open(Dialog::kAuthoring);
     if (view.app_state.playing) view.PostIntent(Pause{});
 }

@@ -83,11 +83,9 @@ void DescribeAddToLectureDialog(Form& form) {
           "its actions or captions."));
     AddToLecture& request = dialog.request;
     for (const RecentItem& lecture : dialog.own_lectures) {
-        if (form.Choice(
-                ChoiceKind::kOneOf, lecture.title, lecture.work_id == request.work_id,
-                {.note = form.view.translator.Say(lecture.summary) + " · " + lecture.used_at +
-                         (lecture.file_name.empty() ? "" : " · " + lecture.file_name),
-                 .has_own_line = true}))
+        if (form.Choice(ChoiceKind::kOneOf, lecture.title, lecture.work_id == request.work_id,
+                        {.note = DescriptionOf(form.view, lecture) + " · " + lecture.used_at,
+                         .has_own_line = true}))
             request.work_id = lecture.work_id;
     }
     for (std::size_t i = 0; i < dialog.new_lecture_titles.size(); ++i) {
@@ -140,7 +138,15 @@ void OpenAddToLectureDialog(const View& view) {
     auto& dialog = view.ViewState<AddToLectureDialog>();
     dialog = {view.app_state.recent_work(), view.app_state.new_lecture_titles()};
     std::erase_if(dialog.own_lectures, [](const RecentItem& item) { return !item.is_lecture; });
-    if (!dialog.own_lectures.empty()) dialog.request.work_id = dialog.own_lectures.front().work_id;
+    // An older version of a file may have been looked at more recently than the current one.
+    const auto& lectures = dialog.own_lectures;
+    const auto proposed = std::ranges::find_if(lectures, [&](const RecentItem& item) {
+        return !item.has_file_changed ||
+               std::ranges::none_of(lectures, [&](const RecentItem& other) {
+                   return other.file_name == item.file_name && !other.has_file_changed;
+               });
+    });
+    if (proposed != lectures.end()) dialog.request.work_id = proposed->work_id;
     view.ui.Open(Dialog::kAddToLecture);
     if (view.app_state.playing) view.PostIntent(Pause{});
 }

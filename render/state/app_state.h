@@ -138,6 +138,8 @@ struct RecentItem {
     bool is_on_screen = false;
 };
 
+struct StepDrafts;
+
 // The input of all views for one frame. Built in app/session/loop/frame.cpp.
 struct AppState {
     // Not const because queries about the past may re-simulate it. Views never change what
@@ -179,6 +181,7 @@ struct AppState {
     std::function<std::vector<raft::sim::Command>()> step_commands = [] {
         return std::vector<raft::sim::Command>();
     };
+    StepDrafts* drafts = nullptr;  // Those of the script on screen. Null without a workspace.
     // Returns the number of the first slide of each example of the open lecture, in order.
     std::function<std::vector<std::size_t>()> example_starts = [] {
         return std::vector<std::size_t>();

@@ -232,6 +232,22 @@ void PressReturnButton(const View& view) {
     view.ui.CloseTop();
 }
 
+std::string DescriptionOf(const View& view, const RecentItem& item) {
+    std::string text = view.translator.Say(item.summary);
+    if (item.has_file_changed) {
+        text += " · " + view.translator.Say(_("{file} now holds another version"),
+                                            {{"file", item.file_name}});
+    } else if (!item.file_name.empty()) {
+        text +=
+            " · " + (item.differs_from_file ? view.translator.Say(_("{file}, with unsaved changes"),
+                                                                  {{"file", item.file_name}})
+                                            : item.file_name);
+    } else if (item.is_lecture && item.differs_from_file) {
+        text += std::string(" · ") + view.Say(_("Not saved as a file"));
+    }
+    return text;
+}
+
 void OpenWhyNot(const View& view, const raft::sim::Goal& goal) {
     if (view.InLesson()) return;
     view.ui.why_not_goal = goal;

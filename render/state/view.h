@@ -209,6 +209,9 @@ void DrawProgress(const View& view, const Rect& bar, std::optional<float> fracti
 [[nodiscard]] bool NeedsReturnButton(const View& view);
 void PressReturnButton(const View& view);
 
+// Returns the summary of `item`, and how it differs from its file.
+[[nodiscard]] std::string DescriptionOf(const View& view, const RecentItem& item);
+
 // Opens the "why not?" card for `goal`. Does nothing in a lesson, where it would give away the
 // answers.
 void OpenWhyNot(const View& view, const raft::sim::Goal& goal);

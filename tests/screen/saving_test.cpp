@@ -11,6 +11,7 @@
 #include "app/session/scripts/scenarios.h"
 #include "app/session/workspace/authoring.h"
 #include "app/session/workspace/open_script.h"
+#include "app/session/workspace/start.h"
 #include "raft/base/text.h"
 #include "raft/sim/script/fault_commands.h"
 #include "render/state/html_state.h"
@@ -77,6 +78,23 @@ struct Window {
     void Open(const std::string& text) {
         folder.Write("a.raft", text);
         workspace.Apply(views::OpenScenario{"a.raft"});
+        Settle();
+    }
+    session::FileChange Reload() {
+        return workspace.ReloadScript(session::LoadScript("a.raft").value());
+    }
+    void OpenDialog(Dialog dialog) {
+        ui.toast_text.clear();
+        ui.requested_dialog = dialog;
+        Settle();
+    }
+    // Autosaves, and starts again with nothing in memory.
+    void Relaunch() {
+        const std::string store = folder.At("state/last.raft");
+        workspace.recent().UseStore(store);
+        workspace.Flush();
+        workspace = std::move(session::StartWorkspace({}, store).value());
+        workspace.Narrate();
         Settle();
     }
     void NextPage() {
@@ -375,9 +393,12 @@ TEST_CASE("saving: an older copy of the file does not take the place of saved ed
     window.AddCaption("Two");
     window.Save();
     window.folder.Write("a.raft", old_text);
-    CHECK(window.workspace.ReloadScript(session::LoadScript("a.raft").value()) ==
-          session::FileChange::kDeferred);
-    window.workspace.Apply(views::OpenScenario{"a.raft"});
+    SUBCASE("it is reloaded") {
+        CHECK(window.Reload() == session::FileChange::kReplaced);
+    }
+    SUBCASE("it is opened") {
+        window.workspace.Apply(views::OpenScenario{"a.raft"});
+    }
     window.Settle();
     CHECK(window.workspace.run().script().source_text == old_text);
     window.Click("Reopenthepreviousrun");
@@ -819,6 +840,166 @@ TEST_CASE("saving: adding the step of one tab keeps what was typed on another") 
     CHECK(FindFrameText("Typethecaption"));
     window.Click("Question");
     CHECK(FindFrameText("Unasked"));
+}
+
+TEST_CASE("saving: typed text stays with its work, and quitting asks about it") {
+    for (const bool is_rewording : {false, true}) {
+        CAPTURE(is_rewording);
+        Window window;
+        const auto open = [&](const std::string& path) {
+            window.workspace.Apply(views::OpenScenario{path});
+            window.Settle();
+            window.OpenDialog(Dialog::kAuthoring);
+            if (is_rewording) window.Click("Editthisstep");
+        };
+        for (const char* const name : {"a.raft", "b.raft"})
+            window.folder.Write(name, "cluster 3\nsay \"One\"\n");
+        open("a.raft");
+        window.driver.Type("Draft");
+        for (int i = 0; i < 2; ++i) window.Press(ImGuiKey_Escape);
+        open("b.raft");
+        CHECK_FALSE(FindFrameText("Draft"));
+        window.Save();
+        CHECK_FALSE(window.FileHas("b.raft", "Draft"));
+        CHECK_FALSE(window.Quit());
+        window.Press(ImGuiKey_Escape);
+        open("a.raft");
+        window.Save();
+        CHECK(window.FileHas("a.raft", "Draft"));
+        CHECK(window.Quit());
+    }
+}
+
+TEST_CASE("saving: a rewording stays with its version when the file changes") {
+    Window window;
+    window.Open("cluster 3\nsay \"One\"\n");
+    window.OpenDialog(Dialog::kAuthoring);
+    window.Click("Editthisstep");
+    window.driver.Type("Draft");
+    window.Press(ImGuiKey_Escape);
+    window.folder.Write("a.raft", "cluster 3\nsay \"Two\"\n");
+    REQUIRE(window.Reload() == session::FileChange::kDeferred);
+    window.workspace.Apply(views::Restart{});
+    window.Settle();
+    window.Click("Reopenthepreviousrun");
+    window.OpenDialog(Dialog::kAuthoring);
+    window.Click("Editthisstep");
+    CHECK(FindFrameText("Draft"));
+}
+
+TEST_CASE("saving: no other control discards a typed question") {
+    Window window;
+    window.Open("cluster 3\nrun 20ms\nsay \"One\"\n");
+    views::StepDraft& draft = window.workspace.work().drafts().new_step;
+    draft.question.typed = "Unasked";
+    draft.choices[0].text.typed = "Nobody";
+    SUBCASE("an edit that makes new work, and Start over") {
+        for (const char* const line : {"goto 10ms", "crash S1"}) window.Do(line);
+        window.AddCaption("Two");
+        window.workspace.Apply(views::Restart{});
+        window.Settle();
+    }
+    SUBCASE("a rewording, and the choices for servers") {
+        window.OpenDialog(Dialog::kAuthoring);
+        for (const char* const label : {"Editthisstep", "Question", "Onechoiceperserver"})
+            window.Click(label);
+    }
+    window.OpenDialog(Dialog::kAuthoring);
+    window.Click("Question");
+    CHECK(FindFrameText("Unasked"));
+    CHECK(FindFrameText("Nobody"));
+    window.Click("Saveandshare");
+    CHECK(FindFrameText("isleftout"));
+}
+
+TEST_CASE("saving: a resumed run with actions has its pages, even if its file is gone") {
+    Window window;
+    window.Open("cluster 3\nsay \"One\"\nrun 1s\nsay \"Two\"\nrun 1s\n" + kQuestion);
+    window.NextPage();
+    window.Do("crash S2");
+    std::filesystem::remove("a.raft");
+    const auto page = [&] { return window.workspace.run().narration(); };
+    window.Relaunch();
+    CHECK((page().page == 2 && page().page_count == 3));
+    CHECK(page().text.english() == "Two");
+    window.Press(ImGuiKey_PageUp);
+    CHECK(page().text.english() == "One");
+    for (int i = 0; i < 2; ++i) window.NextPage();
+    window.Relaunch();
+    CHECK(page().choices.size() == 2);
+    CHECK_FALSE(window.workspace.run().cluster().servers()[1].up());
+    window.Save("b");
+    CHECK(window.FileHas("b.raft", kQuestion));
+}
+
+TEST_CASE("saving: a scenario with an action goes on after a restart as it would have") {
+    for (const char* const id : {"first-election", "leader-crash", "figure-8", "split-vote"}) {
+        CAPTURE(std::string(id));
+        const auto later_texts = [&](bool relaunches) {
+            Window window(id);
+            window.NextPage();
+            window.Do("timeout S3");
+            if (relaunches) window.Relaunch();
+            std::string texts;
+            for (; window.workspace.run().narration().page > 0; window.NextPage())
+                texts += window.workspace.run().narration().text.english() + "\n";
+            return texts;
+        };
+        CHECK(later_texts(true) == later_texts(false));
+    }
+}
+
+TEST_CASE("saving: a file that was moved, as a download is, gets its unsaved edits back") {
+    Window window;
+    window.AddCaption("Saved");
+    window.Save("a");
+    window.AddCaption("Unsaved");
+    window.Do("cluster 5");
+    window.Relaunch();
+    std::filesystem::rename("a.raft", "a (1).raft");
+    window.workspace.Apply(views::OpenScenario{"a (1).raft"});
+    window.Settle();
+    window.Save();
+    CHECK(window.FileHas("a (1).raft", "Unsaved"));
+}
+
+TEST_CASE("saving: a saved lecture follows its file after a restart, and its saved version stays") {
+    Window window;
+    window.Open(kTwoSlides);
+    REQUIRE(
+        EditLecture(window.workspace, {.kind = views::EditLecture::Kind::kRename, .title = "Mine"})
+            .ok());
+    window.Settle();
+    window.Save();
+    window.Relaunch();
+    const session::WorkId id = window.workspace.work().id();
+    const std::string text = kTwoSlides + "say \"Outside\"\n";
+    SUBCASE("on screen") {
+        window.Open(window.folder.Read("a.raft"));
+        window.folder.Write("a.raft", text);
+        CHECK(window.Reload() == session::FileChange::kReplaced);
+    }
+    SUBCASE("when an example is added") {
+        window.Do("cluster 5");
+        window.folder.Write("a.raft", text);
+        REQUIRE(AddToLecture(window.workspace, {.work_id = id}).ok());
+    }
+    window.Settle();
+    CHECK(raft::HasSubstring(window.workspace.run().script().source_text, "Outside"));
+    CHECK(window.CountWorkWith("# title: Mine") == 1);
+}
+
+TEST_CASE("saving: Ctrl+R on the what-if page reloads the file, and offers the what-if run back") {
+    Window window;
+    window.Open("cluster 3\nrun 1s\n");
+    for (const ImGuiKey key : {ImGuiKey_W, ImGuiKey_2, ImGuiKey_C}) window.Press(key);
+    window.folder.Write("a.raft", "cluster 5\n");
+    REQUIRE(window.Reload() == session::FileChange::kDeferred);
+    window.driver.PressWith(ImGuiKey_LeftCtrl, ImGuiKey_R);
+    window.Settle();
+    CHECK(window.workspace.run().cluster().servers().size() == 5);
+    window.Click("Reopenthepreviousrun");
+    CHECK(raft::HasSubstring(SessionText(window.workspace.run()), "crash S2"));
 }
 
 }  // namespace app::saving_test

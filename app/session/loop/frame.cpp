@@ -192,6 +192,7 @@ void ResetForScript(Workspace& workspace, views::UiState& ui) {
     if (std::exchange(ui.preferences_session_id, workspace.script_id()) != 0) {
         ui.selected_target = {};
         ui.why_event_id.reset();
+        ui.Close(views::Dialog::kAuthoring);  // It has the step and the file of the previous one.
     }
     ui.recorded_answer_count = run.lesson().narrator().answers().size();
     ui.session_view_state = {};
@@ -482,7 +483,7 @@ void AddFigureCommands(Run& run, views::UiState& ui, views::AppState& app_state)
     const std::size_t line_count = SettingsLineCount(run);
     if (figure.document_id != run.document().id() || figure.language != ui.language ||
         figure.line_count != line_count || figure.has_left_page != run.lesson().has_left_page()) {
-        const raft::sim::Script& script = run.script().script;
+        const raft::sim::Script& script = run.lesson().paged_script();
         figure = {run.document().id(),
                   ui.language,
                   line_count,
@@ -526,6 +527,7 @@ views::AppState AppStateOf(Workspace& workspace, views::UiState& ui, views::UiSt
         return extension == ".raft" ? workspace.work().SuggestedPath()
                                     : workspace.run().document().SuggestedPath(extension);
     };
+    state.drafts = &workspace.script_work().drafts();
     state.analyses = workspace.analyses().jobs();
     state.what_if = workspace.comparison().runs();
     if (const auto& failure = workspace.load_failure()) {
@@ -637,6 +639,7 @@ struct Dispatcher {
             return Open(ForStudent(*request, ui));
         workspace.Apply(intent);
         if (std::holds_alternative<views::Restart>(intent)) {
+            if (ui.page == views::Page::kWhatIf) ui.Open(views::Page::kSession);
             // The user's tab stays, instead of the one that the script opens with.
             const views::ViewKind tab = ui.dock_view;
             FollowWorkspace(workspace, ui);
@@ -870,7 +873,12 @@ struct Dispatcher {
     void Handle(const views::EditStep& edit) const { (void)Edit(edit); }
     // Returns whether `edit` was carried out. If not, a toast says why.
     [[nodiscard]] bool Edit(const views::EditStep& edit) const {
+        // The edit may make new work, to which the other drafts then belong.
+        views::StepDrafts drafts = std::exchange(workspace.script_work().drafts(), {});
         const auto kept = EditStep(workspace, edit);
+        workspace.FinishWork();  // Canceling the load would discard the typed step.
+        if (kept.ok()) drafts.OnEdit(edit);
+        workspace.script_work().drafts() = std::move(drafts);
         const raft::LocalizedText message =
             !kept.ok() ? kept.error()
             : kept.value() == KeptBranches::kCurrent
@@ -888,7 +896,6 @@ struct Dispatcher {
         // A confirmation repeats `share`, which must not add the step again.
         if (const auto draft = std::exchange(share.draft, std::nullopt)) {
             if (!Edit(*draft)) return;
-            workspace.FinishWork();
             FollowWorkspace(workspace, ui);
         }
         Run& shared_run = workspace.saved_run();
@@ -940,6 +947,11 @@ std::optional<views::Confirmation> QuestionBeforeQuit(const Workspace& workspace
             _("Your changes to the steps of \"{title}\" are not saved as a script."),
             {{"title", work->run().script().title}}));
         question.offers_save = work == &workspace.work();
+    }
+    if (const Work* const work = workspace.recent().FindWithDraft()) {
+        reasons.push_back(raft::FormatText(_("Some text that you have typed for \"{title}\" is not "
+                                             "in a step yet. Quitting discards it."),
+                                           {{"title", work->run().script().title}}));
     }
     if (!workspace.save_error().empty() && workspace.HasWork()) {
         reasons.push_back(

@@ -297,13 +297,18 @@ void Document::RestoreSavedPosition() {
     runner_ = raft::sim::ScriptRunner();
     for (const PendingScript& pending_branch : script_.saved_session->pending_scripts) {
         const auto branch = history_.Find(pending_branch.branch_name);
-        if (branch && replay_succeeded)
-            runner_.Resume(history_, *branch, pending_branch.script, modified_);
+        if (!branch || !replay_succeeded) continue;
+        // The narrator finds its pages by the indexes of their lines, on any branch.
+        const auto& pending = pending_branch.script.lines;
+        auto script = script_.saved_session->narrated_script.value_or(pending_branch.script);
+        std::ranges::copy_backward(pending, script.lines.end());
+        const std::size_t line_index = script.lines.size() - pending.size();
+        runner_.Resume(history_, *branch, std::move(script), line_index, modified_);
     }
     feed_.Clear();
     feed_.MarkInSync(history_);
     feed_.Rebuild(history_, notice_);
-    // A resumed run has no narrator, so only the notice can show the caption of this moment.
+    // If the pages are not resumed, only the notice can show the caption of this moment.
     const auto is_shown_caption = [this](const raft::sim::HistoryAction* action) {
         const auto* const say = action->command.As<raft::sim::Say>();
         return say != nullptr && say->text == notice_.text && !notice_.is_outdated;

@@ -27,6 +27,18 @@ void LessonPlayer::Reset() {
                     : raft::course::Narrator();
 }
 
+void LessonPlayer::ResumePages() {
+    const auto& saved = document_.script().saved_session;
+    if (!narrates_ || narrator_.active() || !saved || !saved->narrated_script) return;
+    narrator_ = raft::course::Narrator(*saved->narrated_script);
+    narrator_.Resume(narrator_context());
+}
+
+const raft::sim::Script& LessonPlayer::paged_script() const {
+    const auto& saved = document_.script().saved_session;
+    return saved && saved->narrated_script ? *saved->narrated_script : document_.script().script;
+}
+
 // ---- Pages ----
 
 void LessonPlayer::WithNarrator(const std::function<void()>& action) {

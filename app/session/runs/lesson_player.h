@@ -38,6 +38,10 @@ class LessonPlayer {
     void SetNarrates(bool narrates) { narrates_ = narrates; }
     // Call after `Document::Reset`.
     void Reset();
+    // Call once a saved session has been replayed. Shows the page at which it was left, if any.
+    void ResumePages();
+    // The script whose lines the narrator and the runner count.
+    [[nodiscard]] const raft::sim::Script& paged_script() const;
 
     // ---- Pages ----
 

@@ -18,6 +18,7 @@ namespace {
 
 constexpr std::string_view kNamesLine = "# names: class";
 constexpr std::string_view kScenarioPrefix = "# scenario: ";
+constexpr std::string_view kOriginalPrefix = "# original: ";
 constexpr std::string_view kActedLine = "# acted: yes";
 constexpr std::string_view kPagePrefix = "# page: ";  // The current page of a scenario.
 constexpr std::string_view kBranchPrefix = "# branch: ";
@@ -91,6 +92,8 @@ struct SessionParser {
             }
         } else if (StripPrefix(line, kScenarioPrefix, rest)) {
             saved.scenario_source = rest;
+        } else if (StripPrefix(line, kOriginalPrefix, rest)) {
+            saved.original_link = rest;
         } else if (StripPrefix(line, kBranchPrefix, rest)) {
             saved.pending_scripts.push_back({.branch_name = std::string(rest)});
         } else if (StripPrefix(line, kThenPrefix, rest)) {
@@ -184,6 +187,10 @@ std::string WriteSession(const LoadedScript& script, bool user_acted,
         text.append(kPagePrefix).append(std::to_string(homework.page)).append("\n");
     }
     return text.append(kEndLine).append("\n");
+}
+
+void AddOriginalLink(std::string& session_text, const std::string& link) {
+    session_text.insert(session_text.rfind(kEndLine), std::string(kOriginalPrefix) + link + "\n");
 }
 
 }  // namespace app::session

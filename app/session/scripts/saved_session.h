@@ -14,6 +14,7 @@
 //
 //     # branch: main
 //     # then: run 2s           a script line not yet executed on that branch
+//     # original: #story=...   only in an autosave: the text of the scenario's file
 //     # end
 #pragma once
 
@@ -49,6 +50,10 @@ struct SavedSession {
     Homework homework{};  // Progress in a lesson. For other scenarios, only the current page.
     // Its scenario has questions or slide titles, which the commands lack. `ResumeWork` sets it.
     bool has_authored_steps = false;
+    std::string original_link{};  // The text that its file had, as a link; may be empty.
+    // Its scenario, if that was left at a page and can go on from there. Each pending script is
+    // then the end of it, apart from the first line, which may have begun. `ResumeWork` sets it.
+    std::optional<raft::sim::Script> narrated_script{};
 };
 
 // Parses the metadata of a saved session. Returns nullopt if `text` is not a saved session, and an
@@ -71,5 +76,7 @@ struct PendingLines {
                                        const Homework& homework = {},
                                        const raft::LocalizedText& error = {},
                                        const std::string& source = {});
+// Adds `SavedSession::original_link` to `session_text`, a result of `WriteSession`.
+void AddOriginalLink(std::string& session_text, const std::string& link);
 
 }  // namespace app::session

@@ -48,6 +48,8 @@ void VisitRecord(Record& record, const Visit& visit) {
     visit("file_hash", record.file.text_hash);
     visit("file_may_have_more", record.file.may_have_more);
     visit("unsaved", record.has_unsaved_changes);
+    visit("written", record.has_written_file);
+    visit("on_page", record.is_on_page);
 }
 
 std::string TranslatedName(const std::string& name, std::size_t language) {

@@ -67,6 +67,8 @@ struct WorkRecord {
     std::uint64_t answer_count = 0;
     UserFile file{};
     bool has_unsaved_changes = false;  // Since it was opened, or saved to `file`.
+    bool has_written_file = false;  // The text that `file` stands for was saved, and not only read.
+    bool is_on_page = false;
 };
 
 // Returns the record in the autosave at `path`; nullopt if that is unreadable or has none.

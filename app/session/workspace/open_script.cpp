@@ -28,12 +28,10 @@ OpenedScript OpenScript(const std::string& source) {
         const auto text = ReadScriptFile(source);
         if (!text.ok()) return Error{text.error()};
         OpenedScript opened = OpenScriptText(source, text.value());
-#ifndef __EMSCRIPTEN__  // A browser has only a copy of the file.
         if (auto* script = std::get_if<LoadedScript>(&opened);
             script != nullptr && !script->saved_session && source.ends_with(".raft")) {
             script->user_file = {ResolvePath(source), raft::Fnv1a(text.value())};
         }
-#endif
         return opened;
     }
     if (IsLink(source)) {
@@ -82,6 +80,16 @@ LoadedScript OriginalOf(const LoadedScript& script) {
     if (script.saved_session->scenario_source.empty()) return script;
     OpenedScript opened = OpenChosenScript(script.saved_session->scenario_source);
     auto* const original = std::get_if<LoadedScript>(&opened);
+    if (const std::string& link = script.saved_session->original_link;
+        link.starts_with(kStoryPrefix)) {
+        OpenedScript embedded = OpenChosenScript(link);
+        auto* const as_it_was = std::get_if<LoadedScript>(&embedded);
+        if (as_it_was != nullptr &&
+            (original == nullptr || original->source_text != as_it_was->source_text)) {
+            as_it_was->title = script.title;  // It may have come from the file's name.
+            return std::move(*as_it_was);
+        }
+    }
     if (original == nullptr || original->saved_session) return script;
     original->is_edited_in_app = script.is_edited_in_app;
     return std::move(*original);
@@ -132,12 +140,30 @@ static void LeadBackToLesson(LoadedScript& script, bool is_trusted) {
 }
 
 void ResumeSession(LoadedScript& script, bool is_trusted) {
+    if (!is_trusted) script.saved_session->original_link.clear();
     LeadBackToLesson(script, is_trusted);
     if (!script.saved_session || is_trusted) return;
     std::string& scenario = script.saved_session->scenario_source;
     if (FindScenario(scenario)) return;
     scenario.clear();
     if (script.kind == RunKind::kScenario) script.kind = RunKind::kSandbox;
+}
+
+// Returns whether `script` can be the `SavedSession::narrated_script` of `saved`.
+static bool CanResumePages(const raft::sim::Script& script, const SavedSession& saved) {
+    namespace sim = raft::sim;
+    using Line = sim::Script::Line;
+    const auto is_end_of_script = [&](const PendingScript& pending) {
+        const std::vector<Line>& rest = pending.script.lines;
+        return !rest.empty() && rest.size() <= script.lines.size() &&
+               std::equal(rest.rbegin(), rest.rend() - 1, script.lines.rbegin(),
+                          [](const Line& a, const Line& b) { return a.command == b.command; });
+    };
+    return script.scenes.empty() && std::ranges::all_of(saved.pending_scripts, is_end_of_script) &&
+           std::ranges::none_of(
+               script.lines,
+               &sim::Command::Is<sim::Task, sim::ActionPrompt, sim::PlayAsServer, sim::SlideTitle>,
+               &Line::command);
 }
 
 void ResumeWork(LoadedScript& script, const WorkRecord& record) {
@@ -155,6 +181,9 @@ void ResumeWork(LoadedScript& script, const WorkRecord& record) {
         const LoadedScript original = OriginalOf(script);
         script.saved_session->has_authored_steps =
             !RecordsAnswers(original.kind) && HasQuestionsOrSlides(original.script);
+        if (record.is_on_page && !original.saved_session &&
+            CanResumePages(original.script, *script.saved_session))
+            script.saved_session->narrated_script = original.script;
         return;
     }
     script.path_or_id = script.is_edited_in_app ? scenario : record.source;

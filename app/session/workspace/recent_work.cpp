@@ -28,6 +28,7 @@ Work& RecentWork::Add(std::unique_ptr<Work> work) {
         added = works_.emplace_back(std::move(work)).get();
     } else {
         work->SetOrigin(added->origin_id());
+        work->drafts() = std::move(added->drafts());
         *added = std::move(*work);
     }
     MarkUsed(*added);
@@ -49,7 +50,7 @@ void RecentWork::Trim(const std::vector<Work*>& open) {
     std::vector<Work*> closed;  // The oldest first.
     std::vector<Work*> dropped;
     for (const auto& work : works_) {
-        if (std::ranges::count(open, work.get()) > 0) continue;
+        if (std::ranges::count(open, work.get()) > 0 || work->has_draft()) continue;
         const bool is_from_scene = work->run().document().starts_from_cluster_copy();
         const bool has_content =
             is_from_scene ? work->effort() != Effort::kNone : work->is_storable();
@@ -85,6 +86,11 @@ Work* RecentWork::FindIf(bool (*is_wanted)(const Work&)) const {
         if (is_wanted(*work) && FindCurrent(work->id()) != nullptr) return work.get();
     }
     return nullptr;
+}
+
+const Work* RecentWork::FindWithDraft() const {
+    const auto found = std::ranges::find_if(works_, &Work::has_draft);
+    return found == works_.end() ? nullptr : found->get();
 }
 
 Work* RecentWork::FindCurrent(WorkId id) const {

@@ -3,10 +3,13 @@
 #include "app/session/workspace/work.h"
 
 #include <algorithm>
+#include <filesystem>
 
 #include "app/os/files.h"
 #include "app/session/runs/run_text.h"
 #include "app/session/scripts/link.h"
+#include "app/session/storage/export_paths.h"
+#include "app/session/workspace/open_script.h"
 #include "raft/base/text.h"
 #include "raft/sim/history/history_script.h"
 #include "raft/sim/script/message_commands.h"
@@ -60,6 +63,24 @@ bool HasLaterCluster(const LoadedScript& script) {
     return first != lines.end() && std::any_of(first + 1, lines.end(), is_cluster);
 }
 
+// A history lacks a script's choices and notes, and its file may have changed or be gone when the
+// run is resumed. The autosave therefore includes that file's text.
+std::string AutosaveText(const Run& run) {
+    const LoadedScript& script = run.script();
+    const bool is_from_file = !RecordsAnswers(script.kind) && !script.source_text.empty() &&
+                              !FindScenario(script.path_or_id) &&
+                              !script.path_or_id.starts_with(kStoryPrefix);
+    const auto link = [&] { return FormatLink({.embedded_script = script.source_text}); };
+    if (is_from_file && (IsOwnLecture(script) || run.lesson().homework().page > 0))
+        return SessionText(run, {.source = link()});
+    std::string text = SessionText(run);
+    if (is_from_file && (run.lesson().narrator().active() || HasQuestionsOrSlides(script.script)))
+        AddOriginalLink(text, link());
+    if (script.saved_session && !script.saved_session->original_link.empty())
+        AddOriginalLink(text, script.saved_session->original_link);
+    return text;
+}
+
 }  // namespace
 
 WorkRecord::Kind RecordKindOf(const Run& run) {
@@ -92,12 +113,14 @@ Work::Work(std::unique_ptr<Run> run, const WorkRecord& stored)
       version_file_(stored.file),
       loaded_answer_count_(run_->content().answer_count) {
     MarkSaved(stored.file);
+    NoteSaveOf(stored);
     if (stored.has_unsaved_changes) saved_content_.reset();
     if (stored.effort == Effort::kUnsavedEdit) saved_text_hash_ = 0;
 }
 
 Effort Work::effort() const {
     if (has_unsaved_edit()) return Effort::kUnsavedEdit;
+    if (has_written_file() && !RecordsAnswers(run_->script().kind)) return Effort::kOwnRun;
     const Effort least = file_.path.empty() ? Effort::kNone : Effort::kFewClicks;
     if (known_effort_ && known_effort_->first == run_->content())
         return std::max(least, known_effort_->second);
@@ -121,7 +144,9 @@ WorkRecord Work::Record() const {
             .attempt_id = run_->script().homework.session_id,
             .answer_count = run_->content().answer_count,
             .file = file_,
-            .has_unsaved_changes = has_unsaved_changes()};
+            .has_unsaved_changes = has_unsaved_changes(),
+            .has_written_file = has_written_file(),
+            .is_on_page = run_->lesson().narrator().active()};
 }
 
 void Work::MarkUsed(std::uint64_t now_ms) {
@@ -239,6 +264,15 @@ void Work::MarkSaved(UserFile file) {
     stored_revision_.reset();
 }
 
+void Work::NoteSaveOf(const WorkRecord& stored) {
+    if (stored.has_written_file) written_hash_ = stored.file.text_hash;
+}
+
+void Work::OnFileMoved(std::string path) {
+    file_.path = std::move(path);
+    stored_revision_.reset();
+}
+
 void Work::MarkEditsUnsaved() {
     saved_content_.reset();
     saved_text_hash_ = 0;
@@ -253,12 +287,19 @@ bool Work::has_unsaved_changes() const {
 }
 
 std::string Work::SuggestedPath() const {
-    return file_.path.empty() ? run_->document().SuggestedPath(".raft") : file_.path;
+    if (file_.path.empty()) return run_->document().SuggestedPath(".raft");
+#ifdef __EMSCRIPTEN__  // A browser has only a copy of the file, and saves by downloading another.
+    return FullPath(std::filesystem::path(file_.path).filename().string(), "");
+#else
+    return file_.path;
+#endif
 }
 
 Result<Done> Work::SaveAs(const std::string& path, const std::string& text) {
     Result<Done> written = WriteFileAtomically(path, text);
-    if (written.ok()) MarkSaved({path, raft::Fnv1a(text)});
+    if (!written.ok()) return written;
+    written_hash_ = raft::Fnv1a(text);
+    MarkSaved({path, written_hash_});
     return written;
 }
 
@@ -269,7 +310,7 @@ bool Work::is_storable() const {
     if (document.starts_from_cluster_copy()) return false;
     // A lesson gets its answers back only when it has reached its page again.
     if (run_->content().answer_count < loaded_answer_count_) return false;
-    if (is_kept_ || effort() != Effort::kNone) return true;
+    if (is_kept_ || has_draft() || effort() != Effort::kNone) return true;
     // Any web site can open links, and must not displace the last session in that way.
     return run_->has_advanced() && !run_->lesson().has_origin() && !run_->is_unchanged_since_link();
 }
@@ -295,19 +336,10 @@ WorkWrite Work::BeginAutosave() {
     version_file_ = file_;
     stored_revision_ = run_->revision();
     is_kept_ = true;
-    const LoadedScript& script = run_->script();
     const bool is_read_from_file = matches_file && is_reloaded_;
-    // A run on a page is resumed from its script, whose file may have changed or be gone by then.
-    const bool is_on_page = IsOwnLecture(script) || run_->lesson().homework().page > 0;
-    const bool embeds_script = is_on_page && !RecordsAnswers(script.kind) &&
-                               !script.source_text.empty() && !FindScenario(script.path_or_id) &&
-                               !script.path_or_id.starts_with(kStoryPrefix);
-    return {
-        .record = Record(),
-        .session_text = SessionText(
-            *run_,
-            {.source = embeds_script ? FormatLink({.embedded_script = script.source_text}) : ""}),
-        .has_own_changes = version_ != base_version_ && !is_read_from_file};
+    return {.record = Record(),
+            .session_text = AutosaveText(*run_),
+            .has_own_changes = version_ != base_version_ && !is_read_from_file};
 }
 
 void Work::EndAutosave(const Result<WorkId>& result) {

@@ -10,6 +10,7 @@
 
 #include "app/session/runs/run.h"
 #include "app/session/storage/work_store.h"
+#include "render/state/step_drafts.h"
 
 namespace app::session {
 
@@ -37,6 +38,10 @@ class Work {
     void SetOrigin(WorkId id);
     // Call when it leaves the stack. A side run becomes a run of its own.
     void Close();
+
+    // They outlast every change of the run, but are not autosaved.
+    [[nodiscard]] views::StepDrafts& drafts() { return drafts_; }
+    [[nodiscard]] bool has_draft() const { return drafts_.has_text(); }
 
     // ---- Changing the run ----
 
@@ -70,6 +75,13 @@ class Work {
     [[nodiscard]] bool has_unsaved_edit() const;
     // Whether that or the actions have changed, or there are answers, which no script holds.
     [[nodiscard]] bool has_unsaved_changes() const;
+    // Whether the text that `file()` stands for was saved from this work, and not only read.
+    [[nodiscard]] bool has_written_file() const {
+        return !file_.path.empty() && written_hash_ == file_.text_hash;
+    }
+    // Takes that from `stored`, a record of this work.
+    void NoteSaveOf(const WorkRecord& stored);
+    void OnFileMoved(std::string path);
     // Declares that `file` has the current content.
     void MarkSaved(UserFile file);
     // Declares that the file lacks edits of the script, so opening it must not replace them.
@@ -90,6 +102,8 @@ class Work {
     [[nodiscard]] bool is_storable() const;
     // Stores it even if nothing has happened.
     void Keep() { is_kept_ = true; }
+    // Stores it as long as a run with actions, although the run shows none.
+    void KeepAsOwnRun() { known_effort_ = {run_->content(), Effort::kOwnRun}; }
     [[nodiscard]] bool needs_autosave() const;
     // Whether another window has stored a newer version, and this one has nothing of its own.
     [[nodiscard]] bool IsSupersededBy(const WorkRecord& stored) const;
@@ -110,6 +124,7 @@ class Work {
     WorkId origin_id_ = 0;
     std::uint64_t used_at_ms_ = 0;
     std::unique_ptr<Run> run_;
+    views::StepDrafts drafts_{};
     std::vector<UndoStep> edits_{};  // In both, the nearest is last.
     std::vector<UndoStep> undone_edits_{};
     std::unique_ptr<Run> example_{};  // The copy for `TakeReplacedExample`.
@@ -118,6 +133,7 @@ class Work {
     std::optional<std::pair<Content, Effort>> known_effort_{};
 
     UserFile file_{};
+    std::uint64_t written_hash_ = 0;          // Of the text that was saved last.
     std::optional<Content> saved_content_{};  // As opened or saved; nullopt if it is unknown.
     std::uint64_t saved_text_hash_ = 0;       // The same for its text; 0 if it is unknown.
     std::optional<LoadedScript> deferred_reload_{};

@@ -70,6 +70,7 @@ void Workspace::MarkTopUsed() {
 // Whether the user may have replaced `closed` by mistake, and so is offered the way back.
 static bool MayBeMissed(const Work& closed, const Work& next) {
     if (!closed.is_storable()) return false;
+    if (closed.has_draft()) return true;
     const LoadedScript& script = closed.run().script();
     if (SourceOf(script) == SourceOf(next.run().script())) return true;  // As after Start over.
     // Moving on from one lesson to the next is no mistake.
@@ -193,7 +194,9 @@ void Workspace::Narrate() {
     ReturnToScript();
     LeaveRun();
     for (const Work* const open : stack_) {
-        if (IsScript(open)) open->run().Narrate();
+        if (!IsScript(open)) continue;
+        open->run().Narrate();
+        open->run().lesson().ResumePages();
     }
 }
 

@@ -41,7 +41,8 @@ struct Destination {
 enum class FileChange : std::uint8_t {
     kNone,  // The file has what was last read or written there.
     kReloaded,
-    kDeferred,  // There are unsaved changes, so it waits for Start over.
+    kReplaced,  // The same, and the version that was saved here has become other recent work.
+    kDeferred,  // It waits for Start over: there are unsaved changes, or the file is other work.
 };
 
 // A run that is being loaded. It is shown once its jobs are done, unless one fails or is canceled.

@@ -211,9 +211,13 @@ struct Workspace::IntentHandler {
     void operator()(const views::GoToSlide& jump) const {
         workspace.ReturnToScript();
         workspace.LeaveRun();
-        // The script starts over, without the user's actions.
-        if (!workspace.run().script().saved_session) workspace.KeepActions();
-        workspace.run().GoToPage(std::max<std::size_t>(jump.number, 1));
+        const std::size_t page = std::max<std::size_t>(jump.number, 1);
+        if (!workspace.run().script().saved_session) {
+            workspace.KeepActions();  // The script starts over, without them.
+        } else if (workspace.ReturnToPage(page)) {
+            return;
+        }
+        workspace.run().GoToPage(page);
     }
     void operator()(const views::GiveAnswer& answer) const { lesson.Answer(answer.choice_index); }
     void operator()(const views::ScrubPage& scrub) const { lesson.Scrub(scrub.fraction); }

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 #include <cstdint>
+#include <filesystem>
+#include <system_error>
 #include <variant>
 
 #include "app/session/scripts/input_files.h"
@@ -13,6 +15,18 @@
 #include "raft/sim/script/setup_commands.h"
 
 namespace app::session {
+
+// Returns the recent work. A file that is gone, and had the text of `file`, counts as moved there.
+// That is also how the web app recognizes a download, whatever the browser has named it.
+static std::vector<WorkRecord> ListWithMovedFile(const RecentWork& recent, const UserFile& file) {
+    std::vector<WorkRecord> all = recent.List();
+    for (WorkRecord& record : all) {
+        if (std::error_code error; record.file.text_hash == file.text_hash &&
+                                   !std::filesystem::exists(record.file.path, error))
+            record.file.path = file.path;
+    }
+    return all;
+}
 
 // ---- Loading ----
 
@@ -45,6 +59,7 @@ Result<Done> Workspace::StepOpening(const std::function<void(JobQueue&)>& step) 
         return Done{};
     }
     loaded.run->lesson().SetNarrates(run().lesson().narrates());
+    loaded.run->lesson().ResumePages();
     ShowLoaded(std::move(loaded.run), loaded.destination);
     Push(std::move(loaded.side_run));
     return Done{};
@@ -57,7 +72,7 @@ void Workspace::ShowLoaded(std::unique_ptr<Run> next, const Destination& to) {
         Show(recent_->Add(std::make_unique<Work>(std::move(next))), to.placement);
         if (work().file().path.empty()) return;
         // The user may have expected what they have last made of this file.
-        const std::vector<WorkRecord> all = recent_->List();
+        const std::vector<WorkRecord> all = ListWithMovedFile(*recent_, work().file());
         const auto other = std::ranges::find_if(all, [&](const WorkRecord& record) {
             return record.id != work().id() && record.file.path == work().file().path;
         });
@@ -109,20 +124,22 @@ static bool HasText(const WorkRecord& work, const UserFile& file) {
     return work.file.path == file.path && work.file.text_hash == file.text_hash;
 }
 
-// Whether `file`, the changed file of `work`, may take its place. What was made in the window
-// stays, because the file may be an older copy, unless another window has saved the same work
-// there. A lecture that was only read also stays if other work has been saved over its file.
-static bool MayReload(const WorkRecord& work, const UserFile& file,
-                      const std::vector<WorkRecord>& all) {
-    if (work.has_unsaved_changes) return false;
-    if (work.effort < Effort::kOwnRun) return true;
+// Returns how `file`, the changed file of `work`, may take its place. What was saved in the window
+// must stay, because the file may be an older copy, unless another window has saved the same work
+// there. Work does not follow a file over which other work has been saved.
+static FileChange JudgeChange(const WorkRecord& work, const UserFile& file,
+                              const std::vector<WorkRecord>& all) {
+    if (work.has_unsaved_changes) return FileChange::kDeferred;
+    if (work.effort < Effort::kOwnRun && !work.has_written_file) return FileChange::kReloaded;
     bool is_own_text = false;
     for (const WorkRecord& other : all) {
         if (!HasText(other, file)) continue;
-        if (other.id != work.id) return false;
+        if (other.id != work.id) return FileChange::kDeferred;
         is_own_text = true;
     }
-    return work.source == kStoryPrefix ? is_own_text : work.kind == WorkRecord::Kind::kOwnLecture;
+    const bool is_only_read = !work.has_written_file && work.source != kStoryPrefix &&
+                              work.kind == WorkRecord::Kind::kOwnLecture;
+    return is_own_text || is_only_read ? FileChange::kReloaded : FileChange::kReplaced;
 }
 
 std::optional<WorkRecord> Workspace::WorkWithScript(const LoadedScript& script) const {
@@ -130,7 +147,7 @@ std::optional<WorkRecord> Workspace::WorkWithScript(const LoadedScript& script) 
     if (script.is_edited_in_app || (file.path.empty() && !IsOwnLecture(script)))
         return std::nullopt;
     const std::uint64_t text_hash = TextHashOf(script);
-    const std::vector<WorkRecord> all = recent_->List();
+    const std::vector<WorkRecord> all = ListWithMovedFile(*recent_, file);
     // Unsaved edits come first, even if the saved version has been looked at since.
     for (const WorkRecord& record : all) {
         if (!file.path.empty() && HasText(record, file) && record.effort == Effort::kUnsavedEdit)
@@ -140,7 +157,11 @@ std::optional<WorkRecord> Workspace::WorkWithScript(const LoadedScript& script) 
         if (file.path.empty())
             return record.kind == WorkRecord::Kind::kOwnLecture && record.text_hash == text_hash;
         if (HasText(record, file)) return !record.has_unsaved_changes;
-        return record.file.path == file.path && MayReload(record, file, all);
+        // Its drafts may refer to steps that the file no longer has.
+        if (const Work* const open = recent_->Find(record.id); open != nullptr && open->has_draft())
+            return false;
+        return record.file.path == file.path &&
+               JudgeChange(record, file, all) == FileChange::kReloaded;
     });
     return found == all.end() ? std::nullopt : std::optional(*found);
 }
@@ -190,7 +211,7 @@ void Workspace::Open(OpenedScript opened, Placement placement, std::size_t page)
     if (has_file && to.work && to.work->has_unsaved_changes) {
         Reopen(to.work->id, placement);
         FinishWork();
-        if (work().id() == to.work->id) return;
+        if (work().id() == to.work->id) return work().OnFileMoved(script.user_file.path);
         to.work.reset();  // Its autosave is damaged, which must not keep the file from opening.
     }
     // Reopening a teacher's lesson resumes it.
@@ -270,16 +291,27 @@ FileChange Workspace::ReloadScript(LoadedScript script) {
                                     : script.user_file.text_hash == current.file().text_hash)
         return FileChange::kNone;
     if (script.saved_session) ResumeSession(script, /*is_trusted=*/false);
+    WorkRecord record = current.Record();
     // An author who pages through a lesson only skips its questions.
-    const bool has_changes = RecordsAnswers(current.run().script().kind)
-                                 ? current.has_unsaved_edit() ||
-                                       current.run().has_given_answers() ||
-                                       current.run().document().modified()
-                                 : !MayReload(current.Record(), script.user_file, recent_->List());
+    if (RecordsAnswers(current.run().script().kind)) {
+        record.has_unsaved_changes = current.has_unsaved_edit() ||
+                                     current.run().has_given_answers() ||
+                                     current.run().document().modified();
+    }
+    const FileChange change = JudgeChange(record, script.user_file, recent_->List());
+    // A rewording can be continued only as long as its step has the old text.
+    const bool has_changes = change == FileChange::kDeferred || current.has_draft();
     const bool has_what_if = comparison_.runs() != nullptr && comparison_.runs()->has_unkept_run();
     if (has_changes || has_what_if || (&work() != &current && run().has_actions())) {
         current.deferred_reload() = std::move(script);
         return FileChange::kDeferred;
+    }
+    // Another window may have saved this work there.
+    if (const auto stored = recent_->store() ? recent_->store()->Find(current.id()) : std::nullopt)
+        current.NoteSaveOf(*stored);
+    if (change == FileChange::kReplaced) {
+        KeepAsPrevious(current.run().Copy());
+        recent_->Find(previous_work_id_)->KeepAsOwnRun();
     }
     std::size_t page = current.run().narration().page;
     // The pages may have moved, and a student who is led past a question forfeits it.
@@ -287,7 +319,7 @@ FileChange Workspace::ReloadScript(LoadedScript script) {
         page = std::min(page, PageOfFirstQuestion(script.script));
     Load(std::move(script),
          {.placement = Placement::kInPlace, .change = Destination::Change::kReload}, page);
-    return FileChange::kReloaded;
+    return change;
 }
 
 // Returns a sandbox that begins with `start`, and has the seed and current options of `cluster`.

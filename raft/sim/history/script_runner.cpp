@@ -541,11 +541,12 @@ std::vector<Position> ScriptRunner::PausePositions(const History& history,
 
 // ---- Remaining lines ----
 
-void ScriptRunner::Resume(const History& history, BranchId branch, Script remaining_script,
-                          bool ignore_failures) {
+void ScriptRunner::Resume(const History& history, BranchId branch, Script script,
+                          std::size_t line_index, bool ignore_failures) {
     Follow(history, std::nullopt);
     BranchScriptState& track = branch_states_[branch];
-    track.state = State{.script = std::make_shared<const Script>(std::move(remaining_script)),
+    track.state = State{.script = std::make_shared<const Script>(std::move(script)),
+                        .next_line_index = line_index,
                         .ignore_failures = ignore_failures};
     track.position.reset();
     track.saved_states.push_back({history.branches()[branch].end_position, track.state});

@@ -84,9 +84,9 @@ class ScriptRunner {
     void IgnoreFailures(BranchId branch);
     // Skips the rest of the script on `branch`.
     void Abandon(BranchId branch);
-    // Makes `remaining_script` the script that continues from the end of `branch`. With
+    // Continues `script` from the end of `branch`, with its 0-based line `line_index`. With
     // `ignore_failures`, failing lines are skipped.
-    void Resume(const History& history, BranchId branch, Script remaining_script,
+    void Resume(const History& history, BranchId branch, Script script, std::size_t line_index,
                 bool ignore_failures);
 
     // Continues the script at the cursor with the 0-based line `line_index`.

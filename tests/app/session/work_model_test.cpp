@@ -6,6 +6,7 @@
 #include <filesystem>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -152,9 +153,7 @@ class Model {
     void Edit(Window& window) {
         // Adding to a lecture takes its newest version.
         if (window.item.is_lecture && items_.at(window.id) != window.item) Shows(window, window.id);
-        const auto records = window.workspace->recent().List();
-        const auto record = std::ranges::find(records, window.id, &session::WorkRecord::id);
-        if (FollowsFile(window, record->source == session::kStoryPrefix)) Reloads(window);
+        if (FollowsFile(window)) Reloads(window);
         const Words word = "w" + std::to_string(++word_count_) + "w";
         AddWord(window, word);
         Item item = window.item;
@@ -183,7 +182,7 @@ class Model {
             if (asks) return;
         }
         REQUIRE(work.SaveAs(folder_.At(item.file), text).ok());
-        files_[item.file] = item.file_words = item.words;
+        saved_words_[item.file] = files_[item.file] = item.file_words = item.words;
         Changes(window, item);
     }
     void ChangeFileElsewhere(const std::string& file) {
@@ -206,20 +205,15 @@ class Model {
         Item& item = window.item;
         if (!item.is_saved()) return;
         const auto script = session::LoadScript(window.workspace->watched_path());
-        const bool follows = FollowsFile(window, window.workspace->run().script().is_edited_in_app);
+        const session::FileChange change = window.workspace->ReloadScript(script.value());
         const bool is_reloaded =
-            window.workspace->ReloadScript(script.value()) == session::FileChange::kReloaded;
-        REQUIRE(is_reloaded == follows);
+            change == session::FileChange::kReloaded || change == session::FileChange::kReplaced;
+        REQUIRE(is_reloaded == FollowsFile(window));
         if (is_reloaded) Reloads(window);
     }
-    // A lecture follows its file, unless another item has been saved over that. If it was made in
-    // the window, it follows only its own Save in the other window.
-    [[nodiscard]] bool FollowsFile(const Window& window, bool is_made_here) const {
+    // A saved lecture follows its file, unless another item has been saved over that.
+    [[nodiscard]] bool FollowsFile(const Window& window) const {
         const Item& item = window.item;
-        const Item& stored = items_.at(window.id);
-        if (item.is_saved() && is_made_here &&
-            (stored.file != item.file || stored.file_words != files_.at(item.file)))
-            return false;
         return item.is_saved() && files_.at(item.file) != item.words &&
                std::ranges::none_of(items_, [&](const auto& other) {
                    return other.first != window.id && other.second.file == item.file &&
@@ -229,6 +223,9 @@ class Model {
     void Reloads(Window& window) {
         Item& item = window.item;
         const bool is_newest = items_.at(window.id) == item;
+        // What Save has written must stay, since the file may now be an older copy.
+        if (is_newest && saved_words_[item.file] == item.words) required_copies_.insert(item.words);
+        replaced_words_.insert(item.words);
         window.undo.clear();
         item.words = item.file_words = files_.at(item.file);
         if (is_newest) items_[window.id] = item;
@@ -239,10 +236,16 @@ class Model {
         REQUIRE(WordsOf(window.workspace->run()) == window.item.words);
         for (const auto& [name, words] : files_) REQUIRE(WordsIn(folder_.Read(name)) == words);
         std::size_t count = 0;
+        std::set<Words> missing_copies = required_copies_;
         for (const session::WorkRecord& record : window.workspace->recent().List()) {
             if (record.effort == session::Effort::kNone) continue;
+            if (!items_.contains(record.id)) {
+                const Words words = WordsOf(WindowWith(record.id).run());
+                REQUIRE((record.file.path.empty() && replaced_words_.contains(words)));
+                missing_copies.erase(words);
+                continue;
+            }
             count += 1;
-            REQUIRE(items_.contains(record.id));
             const Item& item = items_.at(record.id);
             REQUIRE(std::filesystem::path(record.file.path).filename().string() == item.file);
             const session::Workspace third = WindowWith(record.id);
@@ -250,6 +253,7 @@ class Model {
             REQUIRE(third.work().has_unsaved_edit() == (item.is_lecture && !item.is_saved()));
         }
         REQUIRE(count == items_.size());
+        REQUIRE(missing_copies.empty());
     }
 
     raft::Rng random_;
@@ -258,6 +262,9 @@ class Model {
     std::map<WorkId, Item> items_{};
     std::vector<WorkId> ids_{};  // In the order of creation, since their values are random.
     std::map<std::string, Words> files_{};
+    std::map<std::string, Words> saved_words_{};  // What Save has last written to each file.
+    std::set<Words> replaced_words_{};            // The versions that a reload has replaced.
+    std::set<Words> required_copies_{};
     int counter_ = 0;
     int word_count_ = 100;
 };
