@@ -10,6 +10,8 @@
 //     commits or confirms a read, or safety is violated. The viewer then sees three votes of five.
 //  3. When no message is moving and no disk is writing. A held message is not moving.
 //  4. Before a leader's second heartbeat of the round.
+//  5. Before an AppendEntries reaches a server that has become a candidate in the round, so that
+//     every candidacy is seen at some stop.
 //
 // An action or a script's text is a round of its own.
 //

@@ -358,6 +358,7 @@ Status Simulation::Do(const Command& command) {
     }
     RAFT_RETURN_IF_ERROR(CheckPermitted(command));
     const EventId outer_command_event = command_event;
+    const EventId previous_event = last_event;
     const bool is_action = KindOf(command) == CommandKind::kAction;
     command_event = 0;
     if (is_action) {
@@ -379,7 +380,10 @@ Status Simulation::Do(const Command& command) {
     if (!stepping_by_stages) servers.Drain(*this);
     Settle();
     // The program releases timers just after the user's action, which must remain the latest step.
-    if (status.ok() && KindOf(command) <= CommandKind::kSilentAction && !command.stages_timers()) {
+    const bool is_input = KindOf(command) <= CommandKind::kSilentAction && !command.stages_timers();
+    // The text of a question or a task would otherwise become a part of the next input.
+    const bool is_text = KindOf(command) == CommandKind::kLesson && last_event != previous_event;
+    if (status.ok() && (is_input || is_text)) {
         // The commands of a trace are what its servers did.
         if (!imported_trace) rounds.Note(RoundTracker::Effect::kAction);
         if (!stepping_by_stages && outer_command_event == 0) rounds.EndInput(*this);

@@ -13,6 +13,7 @@ namespace raft::sim {
 
 bool BeginsRound(const Cluster& cluster, const Command& command) {
     if (const auto* const say = command.As<Say>()) return !say->text.english().empty();
+    if (command.Is<Question, Task>()) return true;
     return KindOf(command) == CommandKind::kAction && !command.stages_timers() &&
            !cluster.imported_trace();
 }
