@@ -209,8 +209,16 @@ class NarrationStrip {
         return scrolls_ && area_.width() < 760 * theme_.scale;
     }
 
+    // Returns 0 unless Play and the steps have a row above the other links. That does not depend on
+    // the links that come and go during a task, so that the illustration stays where it is.
+    [[nodiscard]] float PlaybackRowHeight() const {
+        const bool has_row = !scrolls_ && area_.width() < 810 * theme_.scale &&
+                             std::ranges::any_of(content_.links, &PageLink::is_playback);
+        return has_row ? 26 * theme_.scale : 0;
+    }
+
     [[nodiscard]] float FooterHeight() const {
-        return view_.shows_controls ? 38 * theme_.scale : 0;
+        return view_.shows_controls ? 38 * theme_.scale + PlaybackRowHeight() : 0;
     }
 
     // Draws the prompt of an action without a mark in the picture, such as a client request, as the
@@ -279,12 +287,21 @@ class NarrationStrip {
     }
 
     // If the controls need further rows, it extends `area_` downwards.
-    void DrawFooter(const Rect& footer) {
+    void DrawFooter(Rect footer) {
         if (!view_.shows_controls) return;
         const TextStyle link_style{
             theme_.text_muted,
             view_.InLesson() && !IsOnPhone() ? theme_.font_size.large : theme_.font_size.body,
             FontKind::kSemiBold};
+        std::vector<PageLink> links = content_.links;
+        if (const float height = PlaybackRowHeight(); height > 0) {
+            std::vector<PageLink> playback_links = links;
+            std::erase_if(playback_links, [](const PageLink& link) { return !link.is_playback; });
+            std::erase_if(links, [](const PageLink& link) { return link.is_playback; });
+            DrawRightEnd(playback_links, {footer.max.x, footer.min.y + height / 2}, footer.min.x,
+                         link_style);
+            footer.min.y += height;
+        }
         float y = footer.center().y;
         if (StacksFooter() && !content_.main_label.empty()) {
             DrawNext(footer, link_style.size);
@@ -305,7 +322,7 @@ class NarrationStrip {
             if (link.clicked) view_.ui.shows_all_panels = true;
             free_area.min.x += link.width + theme_.spacing.medium;
         }
-        const Vec2 end = DrawRightEnd({footer.max.x, y}, free_area.min.x, link_style);
+        const Vec2 end = DrawRightEnd(links, {footer.max.x, y}, free_area.min.x, link_style);
         if (free_area != footer || end.x < footer.max.x)
             area_.max.y = std::max(area_.max.y, end.y + link_style.size / 2);
         if (StacksFooter()) return;
@@ -354,32 +371,12 @@ class NarrationStrip {
         return IsNarrow() ? theme_.spacing.large : theme_.spacing.huge;
     }
 
-    // Returns the links without those optional ones, from the right, for which `width` has no room.
-    [[nodiscard]] std::vector<PageLink> LinksThatFit(float width, const TextStyle& style) const {
-        const auto width_of = [&](const PageLink& link) {
-            return canvas_->MeasureText(view_.Say(link.label), style).x + LinkGap();
-        };
-        float needed_width = 0;
-        for (const PageLink& link : content_.links) needed_width += width_of(link);
-        if (!content_.main_label.empty() && !StacksFooter())
-            needed_width +=
-                canvas_->MeasureText(content_.main_label, style).x + 2 * theme_.spacing.small;
-        std::vector<PageLink> links;
-        for (const PageLink& link : content_.links) {
-            if (link.is_optional && needed_width > width) {
-                needed_width -= width_of(link);
-            } else {
-                links.push_back(link);
-            }
-        }
-        return links;
-    }
-
     // Draws the links at the right end. With large text, a link that would pass `min_x` starts
     // another row. Returns the left end of the last link.
-    Vec2 DrawRightEnd(Vec2 end, float min_x, const TextStyle& style) {
+    Vec2 DrawRightEnd(const std::vector<PageLink>& links, Vec2 end, float min_x,
+                      const TextStyle& style) {
         Vec2 left = end;
-        for (const PageLink& link : LinksThatFit(end.x - min_x, style)) {
+        for (const PageLink& link : links) {
             const char* const text = view_.Say(link.label);
             const float width = canvas_->MeasureText(text, style).x;
             if (scrolls_ && end.x - width < min_x) {

@@ -382,18 +382,10 @@ class PageWriter {
             links.push_back({id, label, intent});
         };
         const bool narrow = room_.is_narrow && !room_.scrolls;
-        const auto clock_link = [&] {
-            const bool playing = view_.app_state.playing;
-            const MsgId with_key = playing ? _("Pause (Space)") : _("Play (Space)");
-            const MsgId plain = playing ? _("Pause") : _("Play");
-            link("###tell-clock", room_.names_keys ? with_key : plain,
-                 playing ? Intent{Pause{}} : Intent{Play{}});
-        };
         if (narration_.in_side_run) {
             if (!narrow)
                 links.push_back({"###tell-sandbox", _("Open in sandbox"), {}, ShowAllPanels});
-            AddStepLinks(links, /*are_optional=*/narrow);
-            clock_link();
+            AddPlaybackLinks(links);
         } else if (narration_.asks_for_step) {
             if (narration_.state == State::kQuestion && narration_.selected_targets.empty())
                 link("###tell-skip", _("Skip"), NarratorRequest{Navigation::kNext});
@@ -412,8 +404,7 @@ class PageWriter {
             if (narration_.has_more_hints)
                 link("###tell-hint", _("Hint"), NarratorRequest{Navigation::kHint});
             if (!narrow) links.push_back({"###tell-command", _("Type a command"), {}, OpenPalette});
-            AddStepLinks(links, /*are_optional=*/true);
-            clock_link();
+            AddPlaybackLinks(links);
         } else if (narration_.state == State::kEnded && narration_.is_scene) {
             link("###tell-again", _("Replay"), NarratorRequest{Navigation::kRetry});
         } else if (narration_.kind == RunKind::kCounterexample) {
@@ -430,15 +421,17 @@ class PageWriter {
         return links;
     }
 
-    static void AddStepLinks(std::vector<PageLink>& links, bool are_optional) {
-        links.push_back({.id = "###tell-small-step",
-                         .label = _("Small step"),
-                         .intent = StepForward{raft::sim::StepSize::kInput},
-                         .is_optional = are_optional});
-        links.push_back({.id = "###tell-step",
-                         .label = _("Step"),
-                         .intent = StepForward{},
-                         .is_optional = are_optional});
+    void AddPlaybackLinks(std::vector<PageLink>& links) const {
+        const auto link = [&](const char* id, const MsgId& label, const Intent& intent) {
+            links.push_back({.id = id, .label = label, .intent = intent, .is_playback = true});
+        };
+        link("###tell-small-step", _("Small step"), StepForward{raft::sim::StepSize::kInput});
+        link("###tell-step", _("Step"), StepForward{});
+        if (view_.app_state.playing) {
+            link("###tell-clock", room_.names_keys ? _("Pause (Space)") : _("Pause"), Pause{});
+        } else {
+            link("###tell-clock", room_.names_keys ? _("Play (Space)") : _("Play"), Play{});
+        }
     }
 
     void AddLinksAtLessonEnd(std::vector<PageLink>& links, bool narrow) const {

@@ -36,7 +36,7 @@ struct PageLink {
     MsgId label{};
     Intent intent{};
     void (*handler)(const View&) = nullptr;
-    bool is_optional = false;  // It is drawn only if its row has room.
+    bool is_playback = false;  // Play or a step. A narrow page gives these a row of their own.
 };
 void Follow(const View& view, const PageLink& link);
 

@@ -215,8 +215,15 @@ void DrawSlideControls(const View& view, Vec2 screen) {
     if (view.app_state.narration.has_left_page()) {
         if (link("###small-step", _("Small step"))) Perform(view, Action::kSmallStep);
         if (link("###step", _("Step"))) Perform(view, Action::kStep);
+        if (link("###play", view.app_state.playing ? _("Pause") : _("Play")))
+            Perform(view, Action::kPlay);
+        if (link("###back", _("Back", "playback"))) Perform(view, Action::kBack);
+        // A phone needs the room for the caption's switch.
+        if (!IsPhoneWidth(screen.x, theme.scale) && link("###small-back", _("Small step back")))
+            Perform(view, Action::kSmallBack);
         if (link("###caption-switch", CaptionSwitchLabel(view.ui))) Perform(view, Action::kCaption);
     }
+    if (!is_shown) return EndPanel();
     if (link("###slides-all", _("All slides"))) Perform(view, Action::kAllSlides);
     if (!view.ui.is_touch_input && link("###presenter-view", _("Presenter view")))
         Perform(view, Action::kPresenterView);

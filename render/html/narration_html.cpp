@@ -169,7 +169,6 @@ void WritePageNavigation(const View& view, HtmlWriter& html, const PageContent& 
         narration.in_side_run ? ReturnToOrigin(view) : AdvanceNarration(view);
     html.Open("div");
     for (auto link = content.links.rbegin(); link != content.links.rend(); ++link) {
-        if (link->is_optional) continue;  // The text view has the step buttons.
         if (html.Button(link->id, view.Say(link->label), {{"class", "quiet"}})) Follow(view, *link);
     }
     html.Close();

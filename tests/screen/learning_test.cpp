@@ -163,12 +163,28 @@ TEST_CASE("learning: a task describes its own events, and not those that set it 
     student.ReadUpTo("Change one more clock");
     student.Wait(30);
     CHECK_FALSE(Student::Sees("was scheduled"));
-    // Rounds of lost heartbeats come first.
-    for (int i = 0; i < 8 && !Student::Sees("S2 timed out"); ++i) {
+    // A round of lost heartbeats comes first.
+    for (int press = 1; press <= 2; ++press) {
         student.driver.Press(ImGuiKey_RightArrow);
         student.Wait(10);
+        CHECK(Student::Sees("S2 timed out") == (press == 2));
     }
-    CHECK(Student::Sees("S2 timed out"));
+}
+
+TEST_CASE("learning: a task has its step buttons in a window of any width") {
+    for (const render::Vec2 size : {render::Vec2{844, 720}, render::Vec2{800, 600}, kSmallPhone}) {
+        Student student("lesson-18-leases", size);
+        student.ReadUpTo("Change one more clock");
+        student.Wait(kGlideTenths);
+        for (const std::string& word : ClippedWords(ReadFrameText())) FAIL_CHECK(word);
+        for (const std::string& pair : OverlappingWords(ReadFrameText())) FAIL_CHECK(pair);
+        for (const char* const label : {"Step", "Smallstep"}) {
+            const auto before = student.workspace.run().cluster().last_event();
+            student.Click(label);
+            student.Wait(10);
+            CHECK(student.workspace.run().cluster().last_event() > before);
+        }
+    }
 }
 
 TEST_CASE("learning: a task can be skipped at once") {

@@ -362,7 +362,27 @@ TEST_CASE("lecture: logs that outgrow the slide in a side run are still shown") 
     talk.Wait();
     REQUIRE(exports::PresentedPicture(talk.workspace.saved_run(), talk.ui) == nullptr);
     REQUIRE(talk.workspace.run().cluster().servers()[0].node().log().last_index() == 60);
-    CHECK(Shows("5960"));  // The last two indexes.
+    const std::vector<DrawnWord> words = ReadFrameText().words;
+    for (const char* const index : {"59", "60"})
+        CHECK(std::ranges::count(words, index, &DrawnWord::text) > 0);
+}
+
+TEST_CASE("lecture: a side run has visible controls to step, to go back and to play") {
+    Talk talk;
+    talk.GoTo("2");
+    talk.workspace.Apply(ScriptOf("crash S3").script.lines.back().command);
+    talk.Wait();
+    // Returns the last event after a click on the first of `labels`, which run from right to left.
+    const auto click = [&](const char* labels) {
+        talk.driver.Click(FindFrameText(labels).value());
+        for (int i = 0; i < 10; ++i) talk.driver.DrawFrame(200 * kMillisecond);
+        return talk.workspace.run().cluster().last_event();
+    };
+    const auto first_stop = click("StepPlay");
+    CHECK(click("StepPlay") > first_stop);
+    CHECK(click("BackSmallstep") == first_stop);
+    click("PlayBack");
+    CHECK(talk.workspace.run().playing());
 }
 
 TEST_CASE("lecture: random keys and clicks in windows of any size leave it presentable") {
