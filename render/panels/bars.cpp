@@ -371,11 +371,17 @@ class TopBar {
             if (IconButton(view_, id, icon, box, {.borderless = true})) Perform(view_, action);
             ActionTooltip(view_, action);
         };
-        button("###small-step", Icon::kCaretRight, Action::kSmallStep);
+        // Unlike the other icons, those of the small steps are not known from media players.
+        const auto small_button = [&](const char* id, Icon icon, Action action) {
+            if (rect_.width() < 900 * theme_.scale) return button(id, icon, action);
+            const MsgId& label = SpecOf(action).title;
+            Item(id, action, label, Right(Width(label)));
+        };
+        small_button("###small-step", Icon::kCaretRight, Action::kSmallStep);
         button("###step", Icon::kStep, Action::kStep);
         button("###play", view_.app_state.playing ? Icon::kPause : Icon::kPlay, Action::kPlay);
         button("###back", Icon::kBack, Action::kBack);
-        button("###small-back", Icon::kCaretLeft, Action::kSmallBack);
+        small_button("###small-back", Icon::kCaretLeft, Action::kSmallBack);
         if (!with_time) return;
         const Rect box = Right(104 * theme_.scale);
         canvas_.Text({box.max.x - theme_.spacing.small, box.center().y},
@@ -565,7 +571,7 @@ class PlaybackRow {
     // Draws the buttons that move through time, and the clock, at the left end.
     void DrawPlayback() {
         const bool playing = view_.app_state.playing;
-        Button("###small-back", Action::kSmallBack, Icon::kCaretLeft, {});
+        Button("###small-back", Action::kSmallBack, Icon::kCaretLeft, _("Small step back"));
         Button("###back", Action::kBack, Icon::kBack, _("Back", "playback"));
         Button("###play", Action::kPlay, playing ? Icon::kPause : Icon::kPlay,
                playing ? _("Pause") : _("Play"));
@@ -603,9 +609,16 @@ class PlaybackRow {
 
     void Button(const char* id, Action action, Icon icon, const MsgId& label) {
         const bool is_small = action == Action::kSmallStep || action == Action::kSmallBack;
-        const bool has_label = shows_labels_ && !label.empty();
-        const float width = has_label ? (is_small ? 100.0F : 84.0F) : (is_small ? 32.0F : 44.0F);
-        const Rect box = Slot(free_area_.min.x, width * theme_.scale);
+        TextStyle style{theme_.text, is_small ? theme_.font_size.small : theme_.font_size.large,
+                        FontKind::kSemiBold};
+        float width = (is_small ? 32.0F : 44.0F) * theme_.scale;
+        // The large buttons have one width, so that nothing moves when Play becomes Pause.
+        if (shows_labels_) {
+            width += is_small
+                         ? canvas_.MeasureText(view_.Say(label), style).x + theme_.spacing.tight
+                         : 40 * theme_.scale;
+        }
+        const Rect box = Slot(free_area_.min.x, width);
         free_area_.min.x = box.max.x + theme_.spacing.small * 0.75F;
         // In a drawing, Step only turns the pages of a narration. A dimmed button still takes
         // clicks, so that it can show the reason.
@@ -614,14 +627,12 @@ class PlaybackRow {
         const bool is_dimmed =
             view_.cluster.is_draw_only() && (action == Action::kPlay || (is_step && !has_pages));
         const bool primary = action == Action::kPlay && !is_dimmed;
-        const Color color = is_dimmed ? theme_.text_muted.WithAlpha(0.45F)
-                            : primary ? theme_.text_on_accent
-                                      : theme_.text;
+        style.color = is_dimmed ? theme_.text_muted.WithAlpha(0.45F)
+                      : primary ? theme_.text_on_accent
+                                : theme_.text;
         if (TextButton(view_, id, "", box, {.primary = primary})) Perform(view_, action);
         ActionTooltip(view_, action);
-        DrawLabel(box, icon, shows_labels_ ? label : MsgId(),
-                  {color, is_small ? theme_.font_size.small : theme_.font_size.large,
-                   FontKind::kSemiBold});
+        DrawLabel(box, icon, shows_labels_ ? label : MsgId(), style);
     }
 
     // Draws a borderless button at the right end. Clicking a disabled one shows the reason.

@@ -80,7 +80,7 @@ TEST_CASE("bars: the timeline shows that an action in the past has started a bra
     screen.Frame();
     CHECK_FALSE(screen.ShowsText("old future"));
     const Rect bar = screen.Layout().playback_bar;
-    const auto seek = [&] { return screen.Click({650, bar.center().y}); };
+    const auto seek = [&] { return screen.Click({750, bar.center().y}); };
     const auto before = seek();
     REQUIRE(before.size() == 1);
     screen.Play("crash S2\n");
