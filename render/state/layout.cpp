@@ -61,6 +61,11 @@ void PlaceSide(ScreenLayout& out, Rect column, const LayoutOptions& options) {
     out.tabbed_panel = column;
 }
 
+// The size of `window` relative to the one for which the layout is designed.
+float SizeRatio(Vec2 window) {
+    return std::min(window.x / 1280, window.y / 720);
+}
+
 // With `wide_actions`, the action bar also spans the right column.
 ScreenLayout PlacePanels(Vec2 size, const LayoutOptions& options, bool wide_actions = false) {
     const float scale = options.scale;
@@ -85,8 +90,11 @@ ScreenLayout PlacePanels(Vec2 size, const LayoutOptions& options, bool wide_acti
     }
     if (options.action_bar_height && !wide_actions)
         out.action_bar = CutTop(remaining_area, options.action_bar_height(remaining_area.width()));
+    // A class reads the caption from afar, so it keeps its share of a large window. Controls do
+    // not.
+    const float caption_scale = std::max(SizeRatio(size), scale);
     const float usual_caption_height =
-        (is_low_window ? (is_phone ? 80.0F : 60.0F) : (is_phone ? 104.0F : 88.0F)) * scale;
+        (is_low_window ? (is_phone ? 80.0F : 60.0F) : (is_phone ? 104.0F : 88.0F)) * caption_scale;
     const float caption_height = options.narration_height > 0 ? options.narration_height
                                  : options.shows_caption      ? usual_caption_height
                                                               : 0;
@@ -116,8 +124,7 @@ bool IsPhoneWidth(float width, float scale) {
 }
 
 float SuggestedScale(Vec2 window) {
-    const float size_ratio = std::min(window.x / 1280, window.y / 720);
-    const float scale = 1 + (size_ratio - 1) * 0.5F;
+    const float scale = 1 + (SizeRatio(window) - 1) * 0.5F;
     return Clamp(std::round(scale * 20) / 20, 1.0F, 4.0F);
 }
 

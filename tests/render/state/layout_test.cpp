@@ -77,4 +77,11 @@ TEST_CASE("layout: a small phone in landscape keeps the action bar and the capti
     CHECK_FALSE(layout.action_bar.Overlaps(layout.tabbed_panel));
 }
 
+TEST_CASE("layout: the caption keeps its share of a larger window") {
+    const auto share_of = [](Vec2 window) {
+        return LayOutScreen(window, {.scale = SuggestedScale(window)}).caption.height() / window.y;
+    };
+    CHECK(share_of({1920, 1080}) == doctest::Approx(share_of({1280, 720})));
+}
+
 }  // namespace render::views::layout_test
