@@ -72,6 +72,15 @@ std::string JoinValues(const std::string& first, const std::string& second) {
     return first.empty() || second.empty() ? first + second : first + "; " + second;
 }
 
+// Returns the handler with the rules of the server that makes the RPC of `message`.
+std::string_view HandlerOfCaller(const Message& message) {
+    using enum MessageType;
+    const MessageType type = TypeOf(message);
+    if (type == kRequestVote || type == kRequestVoteReply) return "candidate";
+    if (type == kPreVote || type == kPreVoteReply) return "pre-vote";
+    return type == kReadIndex || type == kReadIndexReply ? "read-index" : "leader";
+}
+
 // Builds the trace of one event. It has one `operator()` per kind of event.
 class RuleTracer {
   public:
@@ -86,7 +95,7 @@ class RuleTracer {
 
     RuleTrace Trace() && {
         if (event_.hide_reasons) {
-            Note("follower", kNoRuleNote);
+            Note("all-servers", kNoRuleNote);
             return std::move(trace_);
         }
         if (std::holds_alternative<NodeEvent>(event_.body)) {
@@ -96,7 +105,8 @@ class RuleTracer {
             CollectInput(event_.id + 1, /*forward=*/true, event_.cause);
         }
         VisitBody(event_, *this);
-        if (trace_.handler == nullptr) Note("follower", kNoRuleNote);
+        if (trace_.handler == nullptr) Note("all-servers", kNoRuleNote);
+        LeaderSends();
         return std::move(trace_);
     }
 
@@ -132,7 +142,7 @@ class RuleTracer {
     void operator()(const TimerFired& event);
     void operator()(const LinkEvent& event) {
         if (event.change == LinkChange::kCut && event.client == ClientId{})
-            Note("follower", kFaultNote);
+            Note("all-servers", kFaultNote);
     }
     void operator()(const EditEvent& /*event*/) { Note("persistent-state", kDiskNote); }
     void operator()(const ViolationEvent& /*event*/) {}  // For these two, see `NoteSuspects`.
@@ -269,6 +279,7 @@ class RuleTracer {
     void HighlightReceiverStep(std::optional<Rule> rule);
     void LeaderReply(const ProgressJudged& event);
     void LeaderCommit();
+    void LeaderSends();
     void HighlightCommitRule();
     void InstallSnapshotSteps(const SnapshotJudged& event);
     void AppendConfiguration(const ConfigurationChanged& event);
@@ -622,6 +633,26 @@ void RuleTracer::LeaderCommit() {
     }
 }
 
+// Among the leader's rules, records that the input has also sent entries. No verdict reports that.
+void RuleTracer::LeaderSends() {
+    if (!trace_.deciding_rule || trace_.handler != &HandlerOf(Rule::kReplicate) ||
+        trace_.Find(Rule::kReplicate) != nullptr ||
+        std::holds_alternative<MessageEvent>(event_.body))
+        return;
+    const EventId input =
+        std::holds_alternative<TimerFired>(event_.body) ? event_.id : event_.cause;
+    for (EventId id = event_.id + 1; id < event_.id + kRuleTraceLookaheadEvents / 2; ++id) {
+        const Event* const later = find_event_(id);
+        if (later == nullptr || later->at != event_.at) break;
+        const auto* const sent = std::get_if<MessageEvent>(&later->body);
+        if (sent == nullptr || sent->fate != MessageFate::kSent || later->cause != input ||
+            later->server != event_.server)
+            continue;
+        const auto* const append = std::get_if<AppendEntries>(&sent->message.body);
+        if (append != nullptr && !append->entries.empty()) return Step(Rule::kReplicate, kPassed);
+    }
+}
+
 void RuleTracer::operator()(const ProgressJudged& event) {
     LeaderReply(event);
     if (trace_.deciding_rule == Rule::kOnSuccess) LeaderCommit();
@@ -848,7 +879,8 @@ void RuleTracer::Send(const Message& message) {
 void RuleTracer::operator()(const MessageEvent& event) {
     if (event.fate == MessageFate::kSent) return Send(event.message);
     if (event.fate == MessageFate::kInjected || event.fate == MessageFate::kReleased) return;
-    if (event.fate != MessageFate::kDelivered) return Note("follower", kFaultNote);
+    if (event.fate != MessageFate::kDelivered)
+        return Note(HandlerOfCaller(event.message), kFaultNote);
     CollectInput(event_.id + 1, /*forward=*/true, event_.id);
     if (input_events_.empty())
         return Note("all-servers", _("The message waits in the input queue of {server}."));
@@ -886,7 +918,7 @@ void RuleTracer::operator()(const LifecycleEvent& event) {
         case LifecycleChange::kRestarted:
             return DecideByRow(event.change, DiskValues(event.hard_state, event.last_index));
         case LifecycleChange::kPaused:
-            return Note("follower", kFaultNote);
+            return Note("all-servers", kFaultNote);
         case LifecycleChange::kWiped:
             return Note("persistent-state", kDiskNote);
         case LifecycleChange::kResumed:
@@ -938,7 +970,7 @@ void RuleTracer::Answer(const RequestEvent& event) {
 }
 
 void RuleTracer::operator()(const RequestEvent& event) {
-    const char* const handler = event.read_mode.has_value() ? "read-index" : "leader";
+    const char* const handler = event.read_mode.has_value() ? "read-index" : "client-sessions";
     if (event.read_mode == ReadMode::kLocal) {
         return Note(handler, _("A local read skips all of these steps, so it is not guaranteed to "
                                "be linearizable."));

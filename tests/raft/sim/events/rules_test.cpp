@@ -364,6 +364,8 @@ std::optional<bool> AgreesOnReplication(const RuleStep& step, const Handled& in)
                                    ", lastIncludedTerm = " + Text(log.base().term));
         case kHeartbeat:
             return in.before.role() == Role::kLeader;
+        case kReplicate:
+            return in.after.role() == Role::kLeader && log.last_index() >= log.first_index();
         case kInitProgress:
             return in.before.role() != Role::kLeader && in.after.role() == Role::kLeader;
         case kNoop:
@@ -824,6 +826,33 @@ TEST_CASE("rules: a violation or a stall is attributed only to bugs that have ac
           "No rule runs for this event.");
     CHECK(trace_of("break count-old-terms\nbreak ignore-heartbeats\nrun 10s\n").handler ==
           &HandlerOf(kResetOnLeader));
+}
+
+TEST_CASE("rules: a new entry is marked as sent only if the leader has sent it") {
+    // The second entry waits for the replies to the first.
+    const Cluster cluster =
+        Play("cluster 3\nset latency 7ms\ntimeout S1\nrun 30ms\nput x 1\nput x 2\nrun 50ms\n");
+    std::set<std::pair<Index, bool>> marks;
+    for (const Event& event : cluster.events()) {
+        const auto* const change = NodeEventAs<LogChanged>(event);
+        if (change == nullptr || change->reason != LogReason::kProposed) continue;
+        const RuleTrace trace = TraceRules(&event, LookupIn(cluster), cluster, Language::kEnglish);
+        marks.emplace(change->last_changed_index, trace.Find(kReplicate) != nullptr);
+    }
+    CHECK((marks == std::set<std::pair<Index, bool>>{{1, true}, {2, false}}));
+}
+
+TEST_CASE("rules: an event without a rule does not show the rules of another role") {
+    const auto handler_after = [](const std::string& script) {
+        const Cluster cluster = Play("cluster 3\ntimeout S1\nrun 35ms\n" + script);
+        const Event& event = cluster.events().back();
+        return std::string(
+            TraceRules(&event, LookupIn(cluster), cluster, Language::kEnglish).handler->id);
+    };
+    CHECK(handler_after("put x 1 to S2\n") == "client-sessions");
+    CHECK(handler_after("isolate S3\ntimeout S3\nrun 10ms\n") == "candidate");
+    CHECK(handler_after("isolate S1\nrun 50ms\n") == "leader");
+    CHECK(handler_after("pause S1\n") == "all-servers");
 }
 
 }  // namespace raft::sim::rules_test
