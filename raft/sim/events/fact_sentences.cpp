@@ -274,7 +274,7 @@ class FactWording {
         };
         if (fact_.servers.empty())
             return {say(_("{candidate} was refused by {others}, and still had {count}."))};
-        return {say(_("With {servers}, {candidate} had {count}.")),
+        return {say(TextOfReceivedVotes(tally)),
                 votes.denied_by.empty() ? LocalizedText() : say(_("{others} had refused."))};
     }
     FactText operator()(const facts::VotesCameLate& /*votes*/) const {
@@ -720,6 +720,15 @@ class FactWording {
         return fact_.is_unsaved
                    ? _("{servers} voted for {candidate}, but had not saved the vote yet.")
                    : _("{servers} voted for {candidate} in term {term}.");
+    }
+    [[nodiscard]] MsgId TextOfReceivedVotes(const VoteCounted& tally) const {
+        if (tally.is_pre_vote) {
+            return is_singular()
+                       ? _("{candidate} received {server}'s pre-vote, and had {count}.")
+                       : _("{candidate} received pre-votes from {servers}, and had {count}.");
+        }
+        return is_singular() ? _("{candidate} received {server}'s vote, and had {count}.")
+                             : _("{candidate} received votes from {servers}, and had {count}.");
     }
     static MsgId WhyDenied(const facts::VoteDenied& denial) {
         switch (denial.verdict) {

@@ -9,6 +9,7 @@
 #include "raft/sim/cluster/print.h"
 #include "raft/sim/events/fact.h"
 #include "raft/sim/events/translator.h"
+#include "raft/sim/script/client_commands.h"
 
 namespace raft::sim {
 
@@ -229,6 +230,25 @@ bool IsMessage(const RunFact& fact, MessageFate fate) {
     return fact.Is<facts::Messaged>() && fact.As<facts::Messaged>()->fate == fate;
 }
 
+// Whether `fact` says that `candidate` has won an election or a pre-vote.
+bool IsWinOf(NodeId candidate, const RunFact& fact) {
+    const auto* const campaign = fact.As<facts::Campaigned>();
+    return fact.server() == candidate &&
+           (fact.Is<facts::Elected>() ||
+            (campaign != nullptr && campaign->reason == RoleReason::kPreVoteWon));
+}
+
+bool IsReportImpliedBy(const Event& event, const RunFact& other) {
+    // The report of a vote that was not counted has a tally, which the win has made obsolete.
+    if (NodeEventAs<VoteCounted>(event) != nullptr) return IsWinOf(*event.server, other);
+    // The sending of a write only adds its receiver, which the action may have named.
+    const auto* const request = std::get_if<RequestEvent>(&event.body);
+    const auto* const action = other.As<facts::Requested>();
+    const auto* const write = action ? action->command.As<ClientCommand>() : nullptr;
+    return request != nullptr && write != nullptr && request->step == RequestStep::kAsked &&
+           !request->is_implicit_registration && write->to == event.server;
+}
+
 // Whether a reader who is told `other` also knows `fact`. Each is still about one server.
 bool IsImpliedBy(const RunFact& fact, const RunFact& other) {
     using namespace facts;
@@ -252,12 +272,9 @@ bool IsImpliedBy(const RunFact& fact, const RunFact& other) {
         return other.Is<Voted, LeaderLearned, SteppedDown>() && other.servers == fact.servers &&
                other.term == fact.term;
     }
-    if (fact.Is<VotesArrived>()) {
-        const auto* const campaign = other.As<Campaigned>();
-        return other.server() == fact.peer &&
-               (other.Is<Elected>() ||
-                (campaign != nullptr && campaign->reason == RoleReason::kPreVoteWon));
-    }
+    if (fact.Is<VotesArrived>()) return IsWinOf(fact.peer, other);
+    if (const auto* const report = fact.As<Reported>())
+        return IsReportImpliedBy(*report->event, other);
     // That reply has ended the candidacy itself.
     if (fact.Is<VotesCameLate>()) return other.Is<TermAdopted>() && other.cause == fact.cause;
     if (const auto* const acknowledged = fact.As<Acknowledged>()) {
@@ -283,7 +300,7 @@ void RemoveImplied(StepFacts& step) {
     StepFacts kept;
     for (const RunFact& fact : step) {
         if (!fact.Is<facts::Messaged, facts::TermAdopted, facts::VotesArrived, facts::Acknowledged,
-                     facts::VotesCameLate, facts::Applied, facts::Acted>() ||
+                     facts::VotesCameLate, facts::Applied, facts::Acted, facts::Reported>() ||
             std::ranges::none_of(step, [&](const auto& other) { return IsImpliedBy(fact, other); }))
             kept.push_back(fact);
     }
@@ -318,6 +335,11 @@ Weight WeightOfReport(const Event& event) {
     const auto* const lifecycle = std::get_if<LifecycleEvent>(&event.body);
     if (lifecycle != nullptr && lifecycle->change == LifecycleChange::kWiped)
         return Weight::kFailure;
+    // The picture now marks the client's write as overwritten, which no other fact explains.
+    const auto* const request = std::get_if<RequestEvent>(&event.body);
+    if (request != nullptr && request->step == RequestStep::kAnswered &&
+        request->status == RequestStatus::kLost)
+        return Weight::kLoss;
     const auto* const catch_up = NodeEventAs<CatchUpEvent>(event);
     if (catch_up != nullptr && catch_up->reason != CatchUpReason::kRoundBegun)
         return Weight::kAnswer;
@@ -471,6 +493,25 @@ MsgId DescribeCommitInState(const RunFact& commit, const Simulation& sim) {
                : MsgId();
 }
 
+// Empty unless too few voters are up for a majority.
+LocalizedText DescribeLostMajority(const Simulation& sim) {
+    // The crashed server may not know the latest configuration.
+    const auto log_end = [](const Server& server) { return server.node().log().last(); };
+    const auto& servers = sim.servers.all();
+    const Configuration& configuration =
+        std::ranges::max_element(servers, {}, log_end)->node().configuration();
+    const auto is_up = [&](NodeId id) { return sim.servers.Has(id) && sim.servers[id].up(); };
+    if (configuration.voters.empty() || MajorityAgrees(configuration, is_up)) return {};
+    return FormatText(
+        configuration.joint()
+            ? _("Too few servers were still up for a majority of the old voters and of the new.")
+            : _("That left {count} of {all} voters up. Elections and commits need a majority, "
+                "which is {needed}."),
+        {{"count", std::ranges::count_if(configuration.voters, is_up)},
+         {"all", configuration.voters.size()},
+         {"needed", configuration.voters.size() / 2 + 1}});
+}
+
 // Returns a better reason than the general `reason` of `main`, if the state after the step has one.
 LocalizedText ReasonInState(const RunFact& main, const LocalizedText& reason,
                             const Simulation& sim) {
@@ -490,6 +531,8 @@ LocalizedText ReasonInState(const RunFact& main, const LocalizedText& reason,
         better = DescribeNewEntry(node);
     } else if (main.Is<facts::Replicated>()) {
         better = DescribeNewConfiguration(node, main);
+    } else if (main.Is<facts::Crashed>()) {
+        better = DescribeLostMajority(sim);
     }
     return better.empty() ? reason : better;
 }

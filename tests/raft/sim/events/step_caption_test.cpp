@@ -253,4 +253,24 @@ TEST_CASE("step caption: a server's answer to a weak read is a step of either si
     }
 }
 
+TEST_CASE("step caption: a crash that costs the majority says so") {
+    CHECK_FALSE(HasSubstring(LossOf(RunAfter(kAtRest + "crash S5"), "S4"), "majority"));
+    CHECK(HasSubstring(LossOf(RunAfter(kAtRest + "crash S5; crash S4"), "S3"), "2 of 5 voters"));
+}
+
+TEST_CASE("step caption: a win is not told with an earlier tally") {
+    RecordedRun run = RunAfter("set ignore-empty-votes on; timeout S1");
+    CHECK_FALSE(HasSubstring(StepTo<Elected>(run).caption.details.english(), "still"));
+}
+
+TEST_CASE("step caption: the receiver of a write is named once") {
+    for (const char* const write : {"put x 1", "put x 1 to S1"}) {
+        RecordedRun run = RunAfter(kAtRest);
+        run.DoAll(write);
+        const StepCaption caption = run.Steps(StepSize::kRound).back().caption;
+        CHECK(HasSubstring(caption.sentence.english(), "to S1") !=
+              HasSubstring(caption.details.english(), "to S1"));
+    }
+}
+
 }  // namespace raft::sim::step_caption_test
