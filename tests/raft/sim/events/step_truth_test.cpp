@@ -258,6 +258,25 @@ void CheckAtEnd(const RunFact& fact, const RecordedStep& step) {
         CheckClaims(fact, Applied{}, step);
 }
 
+// `told` has the numbers of the sentence about the copies of entry `index`.
+void CheckMissingCopies(const Node& leader, Index index,
+                        const std::map<std::string, std::string>& told) {
+    const auto has_copy = [&](NodeId id) {
+        return index <= (id == leader.id() ? leader.saved_index()
+                                           : leader.leading()->ProgressOf(id)->match_index);
+    };
+    const auto check = [&](const std::vector<NodeId>& voters, const char* count,
+                           const char* needed) {
+        CHECK(std::stol(told.at(count)) == std::ranges::count_if(voters, has_copy));
+        CHECK(std::stoul(told.at(needed)) == voters.size() / 2 + 1);
+    };
+    const Configuration& configuration = leader.configuration();
+    REQUIRE(told.contains("old") == configuration.joint());
+    check(configuration.voters, "count", "needed");
+    if (configuration.joint()) check(configuration.outgoing_voters, "old", "old_needed");
+    CHECK(leader.commit_index() < index);
+}
+
 // The reasons that a caption takes from the state, and not from a fact.
 void CheckReason(const RecordedStep& step) {
     const std::string text = " " + step.caption.details.english() + " ";
@@ -267,17 +286,19 @@ void CheckReason(const RecordedStep& step) {
         return why_not_test::MatchPattern("{before}" + pattern + "{after}", text, values);
     };
     const RunFact& main = step.facts.front();
-    if (main.Is<Acknowledged>() && says("knew of {count} of the {needed} copies")) {
-        const Node& leader = step.after().server(main.peer).node();
-        const Index index = main.As<Acknowledged>()->match_index;
-        const std::vector<NodeId>& voters = leader.configuration().voters;
-        const auto has_copy = [&](NodeId id) {
-            return index <= (id == main.peer ? leader.saved_index()
-                                             : leader.leading()->ProgressOf(id)->match_index);
-        };
-        CHECK(std::stol(values["count"]) == std::ranges::count_if(voters, has_copy));
-        CHECK(std::stoul(values["needed"]) == voters.size() / 2 + 1);
-        CHECK(leader.commit_index() < index);
+    if (main.Is<Acknowledged>() &&
+        (says("knew of {count} of the {needed} copies") ||
+         says("it had {old} of the {old_needed} old and {count} of the {needed} new"))) {
+        CheckMissingCopies(step.after().server(main.peer).node(),
+                           main.As<Acknowledged>()->match_index, values);
+    } else if (main.Is<Appended>() && says("a retry of entry {index},")) {
+        const Log& log = step.after().server(main.server()).node().log();
+        const Index index = std::stoul(values["index"]);
+        const LogCommand& original = *log.At(index).command();
+        const LogCommand& retry = *log.At(main.last_index).command();
+        CHECK(index < main.last_index);
+        CHECK((original.client == retry.client && original.serial == retry.serial &&
+               original.operation == retry.operation));
     } else if (main.Is<Committed>() && says("No follower knew")) {
         for (const Server& other : step.after().servers())
             CHECK((other.id() == main.server() || other.node().commit_index() < main.last_index));
@@ -378,6 +399,22 @@ void CheckEndOfRound(const RecordedStep& input) {
     }
 }
 
+// Checks each step of `script`, which begins with S1 leading five servers. Returns the captions.
+std::string AuditedCaptions(const std::string& script) {
+    RecordedRun run(Cluster({.spare_count = 1}, 3));
+    run.DoAll("set latency 7ms; timeout S1; run 30ms; " + script);
+    run.StepRound();
+    Auditor auditor;
+    std::string captions;
+    for (const StepSize size : {StepSize::kRound, StepSize::kInput}) {
+        for (const RecordedStep& step : run.Steps(size)) {
+            auditor.CheckStep(step, size);
+            captions += JoinSentences(step.caption.sentence, step.caption.details).english() + "\n";
+        }
+    }
+    return captions;
+}
+
 template <class... Kinds>
 std::vector<bool> WhichAreClaimed(const std::variant<Kinds...>& /*body*/) {
     return {IsClaimed<Kinds>...};
@@ -404,6 +441,25 @@ TEST_CASE("steps: in random runs, each change is told once, and each fact is tru
                       "NEVER TOLD: kind " << kind);
     CHECK(auditor.unsaved_count > 0);
     CHECK(auditor.lossy_crash_count > 0);
+}
+
+TEST_CASE("steps: reasons that random runs seldom have are true") {
+    CHECK(HasSubstring(AuditedCaptions("add S6; run 200ms"), "of the 3 old and 2 of the 4 new"));
+    CHECK(
+        HasSubstring(AuditedCaptions("set client-sessions on; set client-retry on; register C1; "
+                                     "run 50ms; cut S1 -> C1; put x 1; run 22ms; crash S1; run 2s"),
+                     "a retry of entry 2"));
+}
+
+TEST_CASE("steps: more uncommitted writes than a fact log remembers are told in full") {
+    std::string writes = "isolate S1; ";
+    for (int i = 0; i < 70; ++i) writes += "put x " + std::to_string(i) + " to S1; ";
+    const std::string overwritten =
+        AuditedCaptions(writes + "run 500ms; put y 1 to leader as C2; run 50ms; heal; run 100ms");
+    CHECK(HasSubstring(overwritten, "S1 could not commit entries 1 to 70"));
+    CHECK(HasSubstring(overwritten, "overwrote entries 1 to 70"));
+    CHECK(
+        HasSubstring(AuditedCaptions(writes + "run 20ms; heal; run 150ms"), "to 70, known to be"));
 }
 
 }  // namespace raft::sim::step_truth_test
