@@ -228,19 +228,11 @@ CaptionLayout LayOutCaption(const View& view, std::span<const CaptionParagraph> 
     for (std::size_t i = 0; i < paragraphs.size(); ++i) {
         const CaptionParagraph& paragraph = paragraphs[i];
         std::vector<std::string_view>& lines = wrapped[i];
-        // Balance the lines, so that the last one is not a single word. Wrapping is slow, so bisect
-        // for the least width, from half of the box up, that needs no further line.
-        constexpr int kWidthSteps = 20;
-        int too_narrow = kWidthSteps / 2 - 1;
-        for (int enough = kWidthSteps; lines.size() > 1 && enough - too_narrow > 1;) {
-            const int steps = (too_narrow + enough) / 2;
-            auto narrower = wrap(paragraph, box.width() * static_cast<float>(steps) / kWidthSteps);
-            if (narrower.size() > lines.size()) {
-                too_narrow = steps;
-            } else {
-                enough = steps;
-                lines = std::move(narrower);
-            }
+        // Balance the lines, so that the last one is not a single word.
+        for (int percent = 95; percent >= 50 && lines.size() > 1; percent -= 5) {
+            auto narrower = wrap(paragraph, box.width() * static_cast<float>(percent) / 100);
+            if (narrower.size() > lines.size()) break;
+            lines = std::move(narrower);
         }
         layout.lines.emplace_back(lines.begin(), lines.end());
     }
@@ -407,6 +399,10 @@ std::string DetailText(const View& view) {
     if (view.ShowsPageText()) return sentence;
     const std::optional<std::string> other_text = OverridingText(view);
     return other_text && *other_text != sentence ? sentence : view.translator.Say(step->details);
+}
+
+bool HidesStep(const View& view) {
+    return !view.ui.caption_open && view.shows_controls && !view.ui.is_screenshot;
 }
 
 std::string ElapsedText(const View& view) {

@@ -313,6 +313,13 @@ std::span<const Line> LinesToList(const View& view, std::span<const Line> lines,
                : lines.last(std::min(lines.size(), kDefaultLineCount));
 }
 
+template <class Line, class EventOf>
+std::span<const Line> LinesBeforeStep(const View& view, std::span<const Line> lines,
+                                      EventOf event_of) {
+    const EventId start = view.cluster.rounds().start(view.app_state.step_size).event;
+    return {lines.begin(), std::ranges::upper_bound(lines, start, {}, event_of)};
+}
+
 }  // namespace
 
 void DrawEvents(const View& view, const Rect& rect) {
@@ -344,14 +351,13 @@ void DrawEvents(const View& view, const Rect& rect) {
         milestones = LinesToList(
             view, milestones.first(std::min(milestones.size(), 2 * RecentEvents::kLinesMax)),
             &sim::RunFact::at);
-        // With the caption hidden, the class is to say what this step did.
-        if (!view.ui.caption_open && view.shows_controls && !view.ui.is_screenshot) {
-            const sim::EventId start = view.cluster.rounds().start(view.app_state.step_size).event;
-            milestones = {milestones.begin(),
-                          std::ranges::upper_bound(milestones, start, {}, &sim::RunFact::event)};
-        }
         if (branch.omits_start() || milestones.data() != branch.all().data())
             note = view.Say(_("Earlier milestones are not listed."));
+    }
+    if (HidesStep(view)) {
+        lines = LinesBeforeStep(view, lines, [](const EventLine* line) { return line->event.id; });
+        milestones = LinesBeforeStep(view, milestones, &sim::RunFact::event);
+        note = view.Say(kHiddenStepNote);
     }
     BeginPanel("###events", rect, theme.panel_fill);
     DrawEventsHeader(view, rect, note);
@@ -365,7 +371,7 @@ void DrawEvents(const View& view, const Rect& rect) {
         body.max.y = top - theme.spacing.small;
     }
     body.max.x -= 2;
-    if (lines.empty() && milestones.empty()) {
+    if (lines.empty() && milestones.empty() && !HidesStep(view)) {
         DrawWrappedText(view, body.min + Vec2{theme.spacing.large, theme.spacing.tight},
                         view.Say(view.app_state.playing || !view.shows_controls
                                      ? _("Nothing has happened yet.")

@@ -87,6 +87,10 @@ void DrawFocusedMessage(const View& view, const Rect& area);
 [[nodiscard]] std::string CaptionText(const View& view);
 // Returns the step's reason and other changes, or its sentence if the caption has another text.
 [[nodiscard]] std::string DetailText(const View& view);
+// Returns whether the user has hidden the caption, to ask what the latest step did. The tabs then
+// withhold that step too, and say so with `kHiddenStepNote`.
+[[nodiscard]] bool HidesStep(const View& view);
+inline constexpr MsgId kHiddenStepNote = _("This step is hidden with the caption.");
 // Returns "+15 ms · 1 heartbeat"; empty if no step is told.
 [[nodiscard]] std::string ElapsedText(const View& view);
 // Returns the label of a control for `Action::kCaption`.

@@ -387,6 +387,7 @@ struct RuleTraceKey {
     raft::BugSet bugs{};
     bool pipelining = false;
     bool has_leader = false;
+    bool hides_step = false;
     Language language{};
 
     bool operator==(const RuleTraceKey&) const = default;
@@ -421,6 +422,7 @@ const raft::sim::Event* EventToExplain(const View& view, RulesPanelState& state)
         state.shows_selected = selected_id != 0;
         if (selected_id != 0) state.browsed_handler = nullptr;
     }
+    if (HidesStep(view)) focus = nullptr;
     if (!state.shows_selected || !view.app_state.find_event) return focus;
     const raft::sim::Event* const event = view.app_state.find_event(selected_id);
     return event != nullptr ? event : focus;
@@ -439,9 +441,11 @@ bool UpdateRuleTrace(const View& view, RulesPanelState& state) {
                            view.cluster.options().node.bugs,
                            view.cluster.options().node.UsesPipelining(),
                            view.cluster.leader().has_value(),
+                           HidesStep(view),
                            view.translator.language()};
     if (std::exchange(state.trace_key, key) == key) return false;
     state.trace = TraceRules(event, view.app_state.find_event, view.cluster, key.language);
+    if (event == nullptr && key.hides_step) state.trace.note = view.Say(kHiddenStepNote);
     const bool shows_browsed =
         state.trace.deciding_rule.has_value() && state.trace.handler == state.browsed_handler;
     if (state.browsed_handler != nullptr && !shows_browsed)

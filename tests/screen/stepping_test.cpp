@@ -60,6 +60,7 @@ TEST_CASE_FIXTURE(Classroom, "stepping: each press has its own caption, and Back
             CHECK(Says("+7.0ms"));
         }
         CHECK(workspace.run().cluster().leader());
+        CHECK(FindFrameText("Smallstepback").has_value());
         for (const ImGuiKey key : {ImGuiKey_LeftArrow, ImGuiKey_PageUp}) {
             Press(key);
             CHECK(Caption() == captions.back());
@@ -87,12 +88,23 @@ TEST_CASE_FIXTURE(Classroom,
     CHECK(TextIn(ui.layout.tabbed_panel) != voter_rules);
 }
 
-TEST_CASE_FIXTURE(Classroom, "stepping: the Events tab does not give away a hidden caption") {
+TEST_CASE_FIXTURE(Classroom, "stepping: the tabs do not give away a hidden caption") {
     for (int i = 0; i < 5 && !Says("waselected"); ++i) Press(ImGuiKey_RightArrow);
-    CHECK(TextIn(ui.layout.tabbed_panel).find("waselected") != std::string::npos);
-    ui.caption_open = false;
-    Settle();
-    CHECK(TextIn(ui.layout.tabbed_panel).find("waselected") == std::string::npos);
+    const auto check_tab = [&](const char* answer) {
+        for (const bool is_open : {true, false}) {
+            ui.caption_open = is_open;
+            Settle();
+            const std::string text = TextIn(ui.layout.tabbed_panel);
+            INFO(text);
+            CHECK((text.find(answer) != std::string::npos) == is_open);
+            CHECK((text.find("Thisstepishidden") == std::string::npos) == is_open);
+        }
+    };
+    check_tab("waselected");
+    ui.lists_events = true;
+    check_tab("leader");
+    ui.dock_view = views::ViewById("rules");
+    check_tab("3of3requiredvotes");
 }
 
 TEST_CASE_FIXTURE(Classroom, "stepping: a hidden caption stays hidden, and moves nothing") {

@@ -19,7 +19,6 @@ void Show(HeadlessScreen& screen, const char* script) {
     screen.Play(script);
     // Use the widest panel, so that no text is truncated.
     screen.ui.stage_view = ViewById("server");
-    screen.ui.caption_open = false;
     screen.Frame();
     screen.Frame();
 }
