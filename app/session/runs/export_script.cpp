@@ -23,7 +23,7 @@ namespace {
 std::string StyleLinesHere(Run& run) {
     std::string text;
     for (const raft::sim::Script::Line& line :
-         std::span(run.script().script.lines).first(SettingsLineCount(run))) {
+         std::span(run.lesson().paged_script().lines).first(SettingsLineCount(run))) {
         if (line.command.Is<raft::sim::MakeCluster>()) text.clear();
         // See `FigureSettingsHere`.
         if (line.command.Is<raft::sim::Hide>() && run.lesson().has_left_page()) continue;
@@ -40,7 +40,7 @@ std::string BookmarkLines(Run& run, const views::FigureMoment& moment) {
     if (moment.position == run.history().position()) {
         lines = AnnotationsHere(run);
     } else if (!moment.source_bookmark.empty()) {
-        lines = AnnotationsBefore(run.script().script, moment.source_bookmark);
+        lines = AnnotationsBefore(run.lesson().paged_script(), moment.source_bookmark);
     }
     for (const raft::sim::Script::Line* line : lines)
         text += raft::sim::Print(line->command) + "\n";

@@ -332,7 +332,7 @@ std::optional<LessonPlayer::Scene> LessonPlayer::TakeScene() {
     if (script.kind == RunKind::kLecture) script.kind = RunKind::kScenario;
     // Keep the names, the fields and what is visible, until the scene changes them.
     auto at = scene.lines.begin();
-    for (const auto* const line : LinesInForce(script.script, narrator_.page_end_line())) {
+    for (const auto* const line : LinesInForce(paged_script(), narrator_.page_end_line())) {
         if (EffectOf(line->command) == raft::sim::CommandEffect::kFigureStyle)
             at = scene.lines.insert(at, *line) + 1;
     }
