@@ -13,6 +13,7 @@
 #include "raft/course/requested_action.h"
 #include "raft/course/script_pages.h"
 #include "raft/sim/history/history_script.h"
+#include "raft/sim/history/recorded_lines.h"
 #include "raft/sim/script/command_table.h"
 #include "raft/sim/script/history_commands.h"
 #include "raft/sim/script/message_commands.h"
@@ -125,24 +126,11 @@ void Narrator::Resume(Run run) {
     const auto& lines = script_.lines;
     const auto executed = std::span(lines).first(
         runner.finished(history) ? lines.size() : runner.next_line_index(history));
-    const sim::BranchId branch = history.branch();
-    const auto actions = ActionsTo(history, {branch, history.branches()[branch].end_position});
-    // Backwards, because the history lacks the texts of earlier clusters.
-    auto line = executed.rbegin();
-    for (auto action = actions.rbegin(); action != actions.rend(); ++action) {
-        const auto* const say = (*action)->command.As<sim::Say>();
-        if (say == nullptr) continue;
-        const auto found = std::find_if(line, executed.rend(), [&](const sim::Script::Line& one) {
-            if (const auto* question = one.command.As<sim::Question>())
-                return question->text == say->text;
-            return SayIn(one) != nullptr && SayIn(one)->text == say->text;
-        });
-        if (found == executed.rend()) continue;
-        line = found + 1;
-        std::optional<Page> page = PageAt(static_cast<std::size_t>(executed.rend() - line));
+    for (const sim::RecordedLine& line : FindRecordedLines(history, history.branch(), executed)) {
+        std::optional<Page> page = PageAt(line.line_index);
         if (!page) continue;
-        page->cursor = {branch, (*action)->position_after};
-        pages_.insert(pages_.begin(), std::move(*page));
+        page->cursor = {history.branch(), line.position_after};
+        pages_.push_back(std::move(*page));
     }
     page_count_ = pages_.size();
     if (pages_.empty()) return;

@@ -34,6 +34,7 @@ raftarium_library(raft_sim
     events/why_not_trace.cpp
     history/history_queries.cpp
     history/history_script.cpp
+    history/recorded_lines.cpp
     history/script_runner.cpp
     script/argument_types.cpp
     script/arguments.cpp

@@ -288,23 +288,37 @@ bool Document::ReplaySlice() {
     return runner_.finished(history_);
 }
 
+// Returns a runner that continues each branch of `history`, which is the replay of `saved`.
+static raft::sim::ScriptRunner ResumedRunner(const raft::sim::History& history,
+                                             const SavedSession& saved) {
+    raft::sim::ScriptRunner runner;
+    for (raft::sim::BranchId branch = 0; branch < history.branches().size(); ++branch) {
+        raft::sim::Script rest;
+        for (const PendingScript& pending : saved.pending_scripts) {
+            if (history.Find(pending.branch_name) == branch) rest = pending.script;
+        }
+        // The narrator finds its pages by the indexes of their lines, on any branch.
+        raft::sim::Script script = saved.narrated_script.value_or(rest);
+        if (script.lines.empty()) continue;
+        const std::size_t line_index = script.lines.size() - rest.lines.size();
+        runner.Resume(history, branch, script, line_index, saved.user_acted);
+        if (rest.lines.empty() || rest.lines.front().command == script.lines[line_index].command)
+            continue;
+        // This line has partly run. Only a fork in the past still runs all of it.
+        script.lines[line_index] = rest.lines.front();
+        runner.Resume(history, branch, std::move(script), line_index, saved.user_acted);
+    }
+    return runner;
+}
+
 void Document::RestoreSavedPosition() {
     was_resumed_ = true;
     modified_ = script_.saved_session->user_acted;
     user_controls_timers_ = modified_;  // The first action has released those of the script.
     playback_.Pause();
     const bool replay_succeeded = !script_problem_.has_value();
-    runner_ = raft::sim::ScriptRunner();
-    for (const PendingScript& pending_branch : script_.saved_session->pending_scripts) {
-        const auto branch = history_.Find(pending_branch.branch_name);
-        if (!branch || !replay_succeeded) continue;
-        // The narrator finds its pages by the indexes of their lines, on any branch.
-        const auto& pending = pending_branch.script.lines;
-        auto script = script_.saved_session->narrated_script.value_or(pending_branch.script);
-        std::ranges::copy_backward(pending, script.lines.end());
-        const std::size_t line_index = script.lines.size() - pending.size();
-        runner_.Resume(history_, *branch, std::move(script), line_index, modified_);
-    }
+    runner_ = replay_succeeded ? ResumedRunner(history_, *script_.saved_session)
+                               : raft::sim::ScriptRunner();
     feed_.Clear();
     feed_.MarkInSync(history_);
     feed_.Rebuild(history_, notice_);

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "raft/sim/history/history_queries.h"
+#include "raft/sim/history/recorded_lines.h"
 #include "raft/sim/script/display_settings.h"
 #include "raft/sim/script/expect_commands.h"
 #include "raft/sim/script/figure_commands.h"
@@ -545,11 +546,25 @@ void ScriptRunner::Resume(const History& history, BranchId branch, Script script
                           std::size_t line_index, bool ignore_failures) {
     Follow(history, std::nullopt);
     BranchScriptState& track = branch_states_[branch];
+    const bool knows_past = track.state.script != nullptr;
     track.state = State{.script = std::make_shared<const Script>(std::move(script)),
                         .next_line_index = line_index,
                         .ignore_failures = ignore_failures};
     track.position.reset();
-    track.saved_states.push_back({history.branches()[branch].end_position, track.state});
+    const auto save_state = [&](const Position& position, std::size_t next_line_index) {
+        track.saved_states.push_back({position, track.state});
+        track.saved_states.back().state.next_line_index = next_line_index;
+    };
+    if (!knows_past) {
+        // A fork in the past continues after the last line that is recorded before it.
+        const auto recorded = FindRecordedLines(
+            history, branch, std::span(track.state.script->lines).first(line_index));
+        track.saved_states.clear();
+        if (!recorded.empty()) save_state({}, recorded.front().line_index);
+        for (const RecordedLine& line : recorded)
+            save_state(line.position_after, line.line_index + 1);
+    }
+    save_state(history.branches()[branch].end_position, line_index);
 }
 
 std::vector<std::string> ScriptRunner::RemainingLines(const History& history,
