@@ -502,6 +502,12 @@ LocalizedText DescribeLostMajority(const Simulation& sim) {
         std::ranges::max_element(servers, {}, log_end)->node().configuration();
     const auto is_up = [&](NodeId id) { return sim.servers.Has(id) && sim.servers[id].up(); };
     if (configuration.voters.empty() || MajorityAgrees(configuration, is_up)) return {};
+    // A server that lacks that configuration may still be elected under its own.
+    const auto has_majority = [&](const Server& server) {
+        const Configuration& own = server.node().configuration();
+        return server.up() && !own.voters.empty() && MajorityAgrees(own, is_up);
+    };
+    if (std::ranges::any_of(servers, has_majority)) return {};
     return FormatText(
         configuration.joint()
             ? _("Too few servers were still up for a majority of the old voters and of the new.")

@@ -258,6 +258,13 @@ TEST_CASE("step caption: a crash that costs the majority says so") {
     CHECK(HasSubstring(LossOf(RunAfter(kAtRest + "crash S5; crash S4"), "S3"), "2 of 5 voters"));
 }
 
+TEST_CASE("step caption: no majority is lost under a configuration that no running server has") {
+    Cluster cluster({.voter_count = 3}, 3);
+    DoAll(cluster, "timeout S1; run 50ms; put x 1; run 50ms; isolate S1; remove S3; run 20ms");
+    REQUIRE(cluster.servers()[0].node().configuration().voters.size() == 2);
+    CHECK_FALSE(HasSubstring(LossOf(RecordedRun(std::move(cluster)), "S1"), "majority"));
+}
+
 TEST_CASE("step caption: a win is not told with an earlier tally") {
     RecordedRun run = RunAfter("set ignore-empty-votes on; timeout S1");
     CHECK_FALSE(HasSubstring(StepTo<Elected>(run).caption.details.english(), "still"));

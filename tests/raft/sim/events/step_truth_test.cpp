@@ -277,6 +277,23 @@ void CheckMissingCopies(const Node& leader, Index index,
     CHECK(leader.commit_index() < index);
 }
 
+// `told` has the numbers of the sentence, which has none for a joint configuration.
+void CheckLostMajority(const Cluster& cluster, const std::map<std::string, std::string>& told) {
+    const auto is_up = [&](NodeId id) {
+        return cluster.simulation().servers.Has(id) && cluster.server(id).up();
+    };
+    for (const Server& server : cluster.servers()) {
+        const Configuration& own = server.node().configuration();
+        if (server.up() && own.IsVoter(server.id())) CHECK_FALSE(MajorityAgrees(own, is_up));
+    }
+    CHECK(std::ranges::any_of(cluster.servers(), [&](const Server& server) {
+        const Configuration& own = server.node().configuration();
+        if (!told.contains("all")) return own.joint();
+        return std::stoul(told.at("all")) == own.voters.size() &&
+               std::stol(told.at("count")) == std::ranges::count_if(own.voters, is_up);
+    }));
+}
+
 // The reasons that a caption takes from the state, and not from a fact.
 void CheckReason(const RecordedStep& step) {
     const std::string text = " " + step.caption.details.english() + " ";
@@ -299,6 +316,9 @@ void CheckReason(const RecordedStep& step) {
         CHECK(index < main.last_index);
         CHECK((original.client == retry.client && original.serial == retry.serial &&
                original.operation == retry.operation));
+    } else if (says("That left {count} of {all} voters up") ||
+               says("Too few servers were still up")) {
+        CheckLostMajority(step.after(), values);
     } else if (main.Is<Committed>() && says("No follower knew")) {
         for (const Server& other : step.after().servers())
             CHECK((other.id() == main.server() || other.node().commit_index() < main.last_index));
@@ -444,6 +464,7 @@ TEST_CASE("steps: in random runs, each change is told once, and each fact is tru
 }
 
 TEST_CASE("steps: reasons that random runs seldom have are true") {
+    CHECK(HasSubstring(AuditedCaptions("crash S5; crash S4; crash S3"), "2 of 5 voters up"));
     CHECK(HasSubstring(AuditedCaptions("add S6; run 200ms"), "of the 3 old and 2 of the 4 new"));
     CHECK(
         HasSubstring(AuditedCaptions("set client-sessions on; set client-retry on; register C1; "
