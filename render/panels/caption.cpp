@@ -228,11 +228,20 @@ CaptionLayout LayOutCaption(const View& view, std::span<const CaptionParagraph> 
     for (std::size_t i = 0; i < paragraphs.size(); ++i) {
         const CaptionParagraph& paragraph = paragraphs[i];
         std::vector<std::string_view>& lines = wrapped[i];
-        // Balance the lines, so that the last one is not a single word.
-        for (int percent = 95; percent >= 50 && lines.size() > 1; percent -= 5) {
-            auto narrower = wrap(paragraph, box.width() * static_cast<float>(percent) / 100);
-            if (narrower.size() > lines.size()) break;
-            lines = std::move(narrower);
+        // Balance the lines, so that the last one is not a single word. Bisect for the least width,
+        // from half of the box up, that needs no further line: wrapping at every width would take a
+        // frame with a new caption over its budget.
+        constexpr int kWidthSteps = 20;
+        int too_narrow = kWidthSteps / 2 - 1;
+        for (int enough = kWidthSteps; lines.size() > 1 && enough - too_narrow > 1;) {
+            const int steps = (too_narrow + enough) / 2;
+            auto narrower = wrap(paragraph, box.width() * static_cast<float>(steps) / kWidthSteps);
+            if (narrower.size() > lines.size()) {
+                too_narrow = steps;
+            } else {
+                enough = steps;
+                lines = std::move(narrower);
+            }
         }
         layout.lines.emplace_back(lines.begin(), lines.end());
     }
