@@ -601,6 +601,13 @@ function deliverDownloads() {
   }
 }
 
+// The program takes a new text at a known path for a change of that file. Uploads with the same
+// name may be unrelated, so each text gets a folder of its own, named by its FNV-1a hash.
+function folderOfScript(bytes) {
+  const hash = bytes.reduce((sum, byte) => Math.imul(sum ^ byte, 0x01000193), 0x811c9dc5);
+  return `/tmp/${(hash >>> 0).toString(16)}`;
+}
+
 // Opens a script or a JSON trace. A trace stays in memory until the next files are opened.
 let opened = [];
 async function openFiles(files) {
@@ -613,7 +620,10 @@ async function openFiles(files) {
   opened = [];
   files.forEach((file, i) => {
     const name = file.name.replaceAll('/', '-');
-    const path = opened.includes(`/tmp/${name}`) ? `/tmp/${i + 1}-${name}` : `/tmp/${name}`;
+    const folder = name.endsWith('.raft') ? folderOfScript(all[i]) : '/tmp';
+    const prefix = opened.includes(`${folder}/${name}`) ? `${i + 1}-` : '';
+    const path = `${folder}/${prefix}${name}`;
+    program.FS.mkdirTree(folder);
     program.FS.writeFile(path, all[i], {canOwn: true});
     opened.push(path);
     call('dropped', path);
