@@ -183,6 +183,7 @@ class Model {
         }
         REQUIRE(work.SaveAs(folder_.At(item.file), text).ok());
         saved_words_[item.file] = files_[item.file] = item.file_words = item.words;
+        ever_saved_words_.insert(item.words);
         Changes(window, item);
     }
     void ChangeFileElsewhere(const std::string& file) {
@@ -242,6 +243,8 @@ class Model {
             if (!items_.contains(record.id)) {
                 const Words words = WordsOf(WindowWith(record.id).run());
                 REQUIRE((record.file.path.empty() && replaced_words_.contains(words)));
+                // A version that was only read makes no copy.
+                REQUIRE(ever_saved_words_.contains(words));
                 missing_copies.erase(words);
                 continue;
             }
@@ -264,6 +267,7 @@ class Model {
     std::map<std::string, Words> files_{};
     std::map<std::string, Words> saved_words_{};  // What Save has last written to each file.
     std::set<Words> replaced_words_{};            // The versions that a reload has replaced.
+    std::set<Words> ever_saved_words_{};
     std::set<Words> required_copies_{};
     int counter_ = 0;
     int word_count_ = 100;

@@ -40,6 +40,7 @@ struct Handled {
     const Node& before;
     const Node& after;
     const Message* message = nullptr;
+    bool has_sent_entries = false;
 
     [[nodiscard]] bool Has(Bug bug) const { return before.options().bugs.Has(bug); }
     template <class Body>
@@ -365,7 +366,7 @@ std::optional<bool> AgreesOnReplication(const RuleStep& step, const Handled& in)
         case kHeartbeat:
             return in.before.role() == Role::kLeader;
         case kReplicate:
-            return in.after.role() == Role::kLeader && log.last_index() >= log.first_index();
+            return in.after.role() == Role::kLeader && in.has_sent_entries;
         case kInitProgress:
             return in.before.role() != Role::kLeader && in.after.role() == Role::kLeader;
         case kNoop:
@@ -556,10 +557,23 @@ class RunChecker {
             const Input input = *next->current_input();
             cluster_.StepStage();
             const Handled handled{before, next->node(),
-                                  input.kind == Input::Kind::kMessage ? &input.message : nullptr};
+                                  input.kind == Input::Kind::kMessage ? &input.message : nullptr,
+                                  HasSentEntriesAfter(last, next->id())};
             CheckEventsAfter(last, &handled, input.cause);
         }
         cluster_.RunUntil(at);
+    }
+
+    bool HasSentEntriesAfter(EventId last, NodeId server) {
+        for (EventId id = last + 1; id <= cluster_.last_event(); ++id) {
+            const Event* const event = Find(id);
+            const auto* const sent = event ? std::get_if<MessageEvent>(&event->body) : nullptr;
+            if (sent == nullptr || sent->fate != MessageFate::kSent || sent->message.from != server)
+                continue;
+            const auto* const append = std::get_if<AppendEntries>(&sent->message.body);
+            if (append != nullptr && !append->entries.empty()) return true;
+        }
+        return false;
     }
 
     // A command runs to completion, so only the inputs that it causes directly can be checked.
@@ -573,7 +587,8 @@ class RunChecker {
             if (event == nullptr || event->cause != last + 1 || !event->server) continue;
             if (Number(*event->server) > before.size()) continue;  // The command created it.
             const Handled handled{before.at(Number(*event->server) - 1),
-                                  cluster_.server(*event->server).node()};
+                                  cluster_.server(*event->server).node(), nullptr,
+                                  HasSentEntriesAfter(last, *event->server)};
             const bool protocol = std::holds_alternative<NodeEvent>(event->body);
             if (protocol && !cluster_.server(*event->server).up()) continue;  // It then crashed.
             if (protocol || std::holds_alternative<LifecycleEvent>(event->body) ||
