@@ -352,6 +352,20 @@ class AuthoringDialog {
         return std::nullopt;
     }
 
+    // Returns the commands of the page on screen that `tab` edits. REQUIRES: `CanEdit(tab)`.
+    [[nodiscard]] std::vector<raft::sim::Command> CommandsEditedBy(Tab tab) const {
+        namespace sim = raft::sim;
+        if (tab == Tab::kNote) return {*InStep<sim::Annotation>()};
+        std::vector<sim::Command> commands;
+        for (const sim::Command& command : state_.step_commands) {
+            const bool is_text = tab == Tab::kCaption ? command.Is<sim::Say>()
+                                                      : command.Is<sim::Question, sim::Choice>();
+            if (is_text || command.Is<sim::SlideTitle, sim::SlidePoint, sim::SpeakerNote>())
+                commands.push_back(command);
+        }
+        return commands;
+    }
+
     // Opens a rewording of the page on screen, or continues an unfinished one.
     void FillFromStep(Tab tab) {
         std::vector<Rewording>& all = drafts_.rewordings;
@@ -361,6 +375,7 @@ class AuthoringDialog {
         Rewording& opened = all.emplace_back(Rewording{.language = view_.ui.language});
         CopyTextsOfStep();
         opened.old_commands = opened.new_commands = Commands();
+        opened.script_commands = CommandsEditedBy(tab);
         const auto unfinished = std::ranges::find_if(all, [&](const Rewording& one) {
             return one.is_changed() && one.old_commands == opened.old_commands &&
                    one.language == opened.language;
@@ -416,6 +431,14 @@ class AuthoringDialog {
                        {"###edit-step", _("Edit this step"), [&] { FillFromStep(*tab); },
                         tab && !is_rewording()}};
         }
+        if (is_rewording()) {
+            const auto discard = [&] {
+                drafts_.rewordings.pop_back();
+                FillFromStep(state_.step_tab);
+            };
+            buttons.insert(buttons.begin(), {"###discard-draft", _("Discard draft"), discard,
+                                             drafts_.rewordings.back().is_changed()});
+        }
         buttons.push_back({"###add-step", is_rewording() ? _("Replace") : _("Add here"), submit,
                            incomplete_reason.empty()});
         form.Actions(buttons);
@@ -444,8 +467,13 @@ class AuthoringDialog {
         };
         if (!title.empty() && state_.title.LosesTranslation(view_.ui.language))
             form.Note(_("A text that you have changed loses its translations."));
-        form.Actions({{"###copy-link", _("Copy link"), [&] { share(""); }},
-                      {"###save", _("Save"), [&] { share(path); }, !path.empty()}});
+        std::vector<DialogButton> buttons;
+        if (left_out.has_text())
+            buttons.push_back(
+                {"###discard-drafts", _("Discard all drafts"), [&] { drafts_ = {}; }});
+        buttons.push_back({"###copy-link", _("Copy link"), [&] { share(""); }});
+        buttons.push_back({"###save", _("Save"), [&] { share(path); }, !path.empty()});
+        form.Actions(buttons);
         if (form.Entered() && !path.empty()) share(path);
     }
 

@@ -24,7 +24,23 @@ bool StepDraft::LosesTranslation(raft::Language language) const {
 }
 
 bool StepDrafts::has_text() const {
-    return new_step.has_text() || std::ranges::any_of(rewordings, &Rewording::is_changed);
+    return new_step.has_text() || std::ranges::any_of(rewordings, &Rewording::is_pending);
+}
+
+static bool HasStepOf(const Rewording& rewording, const raft::sim::Script& script) {
+    return std::ranges::all_of(rewording.script_commands, [&](const raft::sim::Command& command) {
+        return std::ranges::count(script.lines, command, &raft::sim::Script::Line::command) > 0;
+    });
+}
+
+bool StepDrafts::CanContinueIn(const raft::sim::Script& script) const {
+    return std::ranges::all_of(rewordings, [&](const Rewording& one) {
+        return !one.is_pending() || HasStepOf(one, script);
+    });
+}
+
+void StepDrafts::OnScript(const raft::sim::Script& script) {
+    for (Rewording& one : rewordings) one.is_step_gone = !HasStepOf(one, script);
 }
 
 void StepDrafts::OnEdit(const EditStep& edit) {

@@ -8,6 +8,7 @@
 #include "raft/base/text.h"
 #include "raft/sim/script/figure_commands.h"
 #include "raft/sim/script/lesson_commands.h"
+#include "raft/sim/script/script.h"
 #include "render/state/intent.h"
 
 namespace render::views {
@@ -65,16 +66,26 @@ struct Rewording {
     std::vector<raft::sim::Command> new_commands{};
     raft::Language language{};
     StepDraft draft{};
+    // `old_commands` as the script has them; the dialog normalizes some of their fields.
+    std::vector<raft::sim::Command> script_commands{};
+    bool is_step_gone = false;  // It is kept, because Undo or Redo may bring the step back.
 
     [[nodiscard]] bool is_changed() const { return new_commands != old_commands; }
+    [[nodiscard]] bool is_pending() const { return is_changed() && !is_step_gone; }
 };
 
-// Text leaves it only through `OnEdit`, so closing the dialog or a failed edit discards nothing.
+// Text leaves it only through `OnEdit` or a Discard button, so closing the dialog or a failed edit
+// discards nothing.
 struct StepDrafts {
     StepDraft new_step{};
     std::vector<Rewording> rewordings{};  // The one that was opened last is last.
 
+    // A rewording whose step is gone does not count.
     [[nodiscard]] bool has_text() const;
+    // Returns whether all pending rewordings could be continued in `script`.
+    [[nodiscard]] bool CanContinueIn(const raft::sim::Script& script) const;
+    // Call when `script` becomes that of the work.
+    void OnScript(const raft::sim::Script& script);
     // Call once the script has `edit`. Removes the text that it was made of.
     void OnEdit(const EditStep& edit);
 };

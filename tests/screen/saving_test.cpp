@@ -2,6 +2,7 @@
 // shows on every screen.
 #include <doctest/doctest.h>
 
+#include <algorithm>
 #include <filesystem>
 #include <string>
 #include <utility>
@@ -87,6 +88,14 @@ struct Window {
         ui.toast_text.clear();
         ui.requested_dialog = dialog;
         Settle();
+    }
+    // Types `text` over the step on screen, and closes the dialog without replacing the step.
+    void BeginRewording(const std::string& text) {
+        OpenDialog(Dialog::kAuthoring);
+        Click("Editthisstep");
+        driver.Type(text);
+        for (int i = 0; i < 2 && !ui.dialogs.empty(); ++i) Press(ImGuiKey_Escape);
+        REQUIRE(workspace.work().has_draft());
     }
     // Autosaves, and starts again with nothing in memory.
     void Relaunch() {
@@ -873,10 +882,7 @@ TEST_CASE("saving: typed text stays with its work, and quitting asks about it") 
 TEST_CASE("saving: a rewording stays with its version when the file changes") {
     Window window;
     window.Open("cluster 3\nsay \"One\"\n");
-    window.OpenDialog(Dialog::kAuthoring);
-    window.Click("Editthisstep");
-    window.driver.Type("Draft");
-    window.Press(ImGuiKey_Escape);
+    window.BeginRewording("Draft");
     window.folder.Write("a.raft", "cluster 3\nsay \"Two\"\n");
     REQUIRE(window.Reload() == session::FileChange::kDeferred);
     window.workspace.Apply(views::Restart{});
@@ -885,6 +891,42 @@ TEST_CASE("saving: a rewording stays with its version when the file changes") {
     window.OpenDialog(Dialog::kAuthoring);
     window.Click("Editthisstep");
     CHECK(FindFrameText("Draft"));
+}
+
+TEST_CASE("saving: a rewording can be discarded, and does not count while its step is gone") {
+    Window window;
+    window.Open("cluster 3\nsay \"One\"\nrun 1s\nsay \"Two\"\n");
+    window.BeginRewording("Typed");
+    window.OpenDialog(Dialog::kAuthoring);
+    SUBCASE("on its step") {
+        for (const char* const label : {"Editthisstep", "Discarddraft"}) window.Click(label);
+        CHECK_FALSE(FindFrameText("Typed"));
+    }
+    SUBCASE("with all others") {
+        for (const char* const label : {"Saveandshare", "Discardalldrafts"}) window.Click(label);
+    }
+    SUBCASE("its step is deleted") {
+        window.Click("Deletethisstep");
+        CHECK_FALSE(window.workspace.work().has_draft());
+        window.Do("undo");
+        CHECK(window.workspace.work().has_draft());
+        window.Do("redo");
+    }
+    CHECK(window.workspace.recent().FindWithDraft() == nullptr);
+}
+
+TEST_CASE("saving: drafts that fit a lecture's changed file do not keep it from being reloaded") {
+    Window window;
+    window.Open(kTwoSlides);
+    window.BeginRewording("Typed");
+    window.workspace.work().drafts().new_step.question.typed = "Unasked";
+    const session::WorkId id = window.workspace.work().id();
+    window.Do("cluster 5");
+    window.folder.Write("a.raft", kTwoSlides + "say \"Outside\"\n");
+    REQUIRE(AddToLecture(window.workspace, {.work_id = id}).ok());
+    CHECK(raft::HasSubstring(window.workspace.run().script().source_text, "Outside"));
+    const views::StepDrafts& drafts = window.workspace.work().drafts();
+    CHECK((drafts.new_step.has_text() && drafts.rewordings.at(0).is_pending()));
 }
 
 TEST_CASE("saving: no other control discards a typed question") {
@@ -932,6 +974,50 @@ TEST_CASE("saving: a resumed run with actions has its pages, even if its file is
     CHECK(window.FileHas("b.raft", kQuestion));
 }
 
+TEST_CASE("saving: the export of a resumed run has the style of its script") {
+    Window window;
+    // The script has more lines than the autosave replays.
+    std::string text = "cluster 3\nhide commands\n";
+    for (int i = 0; i < 50; ++i) text += "say \"Page\"\nrun 1ms\n";
+    window.Open(text);
+    window.Do("crash S2");
+    const auto exported = [&] {
+        return ExportScriptText(window.workspace.run(), window.ui, {}).value();
+    };
+    const std::string expected = exported();
+    REQUIRE(raft::HasSubstring(expected, "hide commands"));
+    window.Relaunch();
+    CHECK(exported() == expected);
+}
+
+TEST_CASE("saving: an action in the past of a resumed run keeps the later pages") {
+    for (const bool is_finished : {false, true}) {
+        for (const bool is_between_pages : {false, true}) {
+            CAPTURE(is_finished);
+            CAPTURE(is_between_pages);
+            Window window;
+            window.Open("cluster 3\nsay \"One\"\nrun 1s\nput x 1\nrun 1s\nsay \"Two\"\n" +
+                        (is_finished ? "" : "run 1s\n" + kQuestion));
+            window.NextPage();
+            window.Do("crash S2");
+            window.Relaunch();
+            window.Press(ImGuiKey_PageUp);
+            if (is_between_pages) window.Do("goto 1500ms");
+            window.Do("crash S3");
+            const std::string saved = AuthoredScriptText(window.workspace.run(), "", false,
+                                                         session::KeptBranches::kCurrent)
+                                          .value();
+            CAPTURE(saved);
+            CHECK(raft::HasSubstring(saved, is_finished ? "Two" : kQuestion));
+            CHECK((raft::HasSubstring(saved, "put x") &&
+                   saved.find("put x") == saved.rfind("put x")));
+            window.NextPage();
+            CHECK(window.workspace.run().narration().text.english() == "Two");
+            CHECK_FALSE(window.workspace.run().cluster().servers()[2].up());
+        }
+    }
+}
+
 TEST_CASE("saving: a scenario with an action goes on after a restart as it would have") {
     for (const char* const id : {"first-election", "leader-crash", "figure-8", "split-vote"}) {
         CAPTURE(std::string(id));
@@ -945,7 +1031,9 @@ TEST_CASE("saving: a scenario with an action goes on after a restart as it would
                 texts += window.workspace.run().narration().text.english() + "\n";
             return texts;
         };
-        CHECK(later_texts(true) == later_texts(false));
+        const std::string expected = later_texts(false);
+        REQUIRE(std::ranges::count(expected, '\n') > 1);
+        CHECK(later_texts(true) == expected);
     }
 }
 
@@ -961,6 +1049,18 @@ TEST_CASE("saving: a file that was moved, as a download is, gets its unsaved edi
     window.Settle();
     window.Save();
     CHECK(window.FileHas("a (1).raft", "Unsaved"));
+}
+
+TEST_CASE("saving: a file that cannot be examined does not count as moved") {
+    Window window;
+    window.Open("cluster 3\nsay \"One\"\n");
+    window.AddCaption("Unsaved");
+    const session::WorkId id = window.workspace.work().id();
+    std::filesystem::rename("a.raft", "b.raft");
+    std::filesystem::create_symlink("a.raft", "a.raft");
+    window.workspace.Apply(views::OpenScenario{"b.raft"});
+    window.Settle();
+    CHECK(window.workspace.work().id() != id);
 }
 
 TEST_CASE("saving: a saved lecture follows its file after a restart, and its saved version stays") {

@@ -878,7 +878,7 @@ struct Dispatcher {
         const auto kept = EditStep(workspace, edit);
         workspace.FinishWork();  // Canceling the load would discard the typed step.
         if (kept.ok()) drafts.OnEdit(edit);
-        workspace.script_work().drafts() = std::move(drafts);
+        workspace.script_work().SetDrafts(std::move(drafts));
         const raft::LocalizedText message =
             !kept.ok() ? kept.error()
             : kept.value() == KeptBranches::kCurrent

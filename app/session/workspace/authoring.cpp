@@ -846,7 +846,8 @@ Result<Done> AddToLecture(Workspace& workspace, const views::AddToLecture& reque
         workspace.NarrateLaterScripts();
         workspace.Reopen(request.work_id, Placement::kInPlace);
         workspace.FinishWork();
-        // Its file may have changed while it was closed.
+        // Its file may have changed while it was closed. If the reload has to wait, the example
+        // joins the user's version; the window then offers the reload, and Save asks.
         if (auto file = LoadScript(workspace.work().file().path); file.ok())
             workspace.ReloadScript(std::move(file.value()));
         workspace.FinishWork();

@@ -28,7 +28,7 @@ Work& RecentWork::Add(std::unique_ptr<Work> work) {
         added = works_.emplace_back(std::move(work)).get();
     } else {
         work->SetOrigin(added->origin_id());
-        work->drafts() = std::move(added->drafts());
+        work->SetDrafts(std::move(added->drafts()));
         *added = std::move(*work);
     }
     MarkUsed(*added);

@@ -168,6 +168,11 @@ void Work::Close() {
     run_->lesson().Detach();
 }
 
+void Work::SetDrafts(views::StepDrafts drafts) {
+    drafts_ = std::move(drafts);
+    drafts_.OnScript(run_->lesson().paged_script());
+}
+
 // ---- Changing the run ----
 
 std::unique_ptr<Run> Work::ExchangeRun(std::unique_ptr<Run> next) {
@@ -177,6 +182,7 @@ std::unique_ptr<Run> Work::ExchangeRun(std::unique_ptr<Run> next) {
     is_kept_ = is_kept_ || is_storable();
     if (next->document().id() != run_->document().id())
         loaded_answer_count_ = next->content().answer_count;
+    drafts_.OnScript(next->lesson().paged_script());
     return std::exchange(run_, std::move(next));
 }
 

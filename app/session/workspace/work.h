@@ -41,6 +41,7 @@ class Work {
 
     // They outlast every change of the run, but are not autosaved.
     [[nodiscard]] views::StepDrafts& drafts() { return drafts_; }
+    void SetDrafts(views::StepDrafts drafts);
     [[nodiscard]] bool has_draft() const { return drafts_.has_text(); }
 
     // ---- Changing the run ----

@@ -22,7 +22,7 @@ static std::vector<WorkRecord> ListWithMovedFile(const RecentWork& recent, const
     std::vector<WorkRecord> all = recent.List();
     for (WorkRecord& record : all) {
         if (std::error_code error; record.file.text_hash == file.text_hash &&
-                                   !std::filesystem::exists(record.file.path, error))
+                                   !std::filesystem::exists(record.file.path, error) && !error)
             record.file.path = file.path;
     }
     return all;
@@ -158,7 +158,8 @@ std::optional<WorkRecord> Workspace::WorkWithScript(const LoadedScript& script) 
             return record.kind == WorkRecord::Kind::kOwnLecture && record.text_hash == text_hash;
         if (HasText(record, file)) return !record.has_unsaved_changes;
         // Its drafts may refer to steps that the file no longer has.
-        if (const Work* const open = recent_->Find(record.id); open != nullptr && open->has_draft())
+        if (Work* const open = recent_->Find(record.id);
+            open != nullptr && !open->drafts().CanContinueIn(script.script))
             return false;
         return record.file.path == file.path &&
                JudgeChange(record, file, all) == FileChange::kReloaded;
@@ -300,7 +301,8 @@ FileChange Workspace::ReloadScript(LoadedScript script) {
     }
     const FileChange change = JudgeChange(record, script.user_file, recent_->List());
     // A rewording can be continued only as long as its step has the old text.
-    const bool has_changes = change == FileChange::kDeferred || current.has_draft();
+    const bool has_changes =
+        change == FileChange::kDeferred || !current.drafts().CanContinueIn(script.script);
     const bool has_what_if = comparison_.runs() != nullptr && comparison_.runs()->has_unkept_run();
     if (has_changes || has_what_if || (&work() != &current && run().has_actions())) {
         current.deferred_reload() = std::move(script);
