@@ -35,6 +35,7 @@
 #include "app/session/workspace/workspace.h"
 #include "imgui.h"
 #include "imgui_impl_glfw.h"
+#include "raft/sim/cluster/print.h"
 #include "raft/sim/events/translator.h"
 #include "raft/sim/history/script_runner.h"
 #include "render/actions/actions.h"
@@ -488,9 +489,20 @@ class ScriptReloader {
                 {{"file", path},
                  {"keys", views::ShortcutLabel(views::Action::kRestart, ui_.language)}});
         }
-        if (change == session::FileChange::kReplaced)
-            return raft::FormatText(_("{file} has changed, and was reloaded."), {{"file", path}});
-        if (change == session::FileChange::kNone || !RecordsAnswers(script.kind)) return {};
+        if (change == session::FileChange::kNone) return {};
+        raft::LocalizedText problem = DescribeProblem(path, script);
+        if (change != session::FileChange::kReplaced) return problem;
+        return raft::sim::JoinSentences(
+            raft::FormatText(_("{file} has changed, and was reloaded. The "
+                               "version that you saved is in Recent work."),
+                             {{"file", path}}),
+            problem);
+    }
+
+    // Empty unless `script` is a lesson with a line that fails.
+    static raft::LocalizedText DescribeProblem(const std::string& path,
+                                               const session::LoadedScript& script) {
+        if (!RecordsAnswers(script.kind)) return {};
         auto problem = raft::sim::CheckScript(script.script, raft::sim::kQuickCheckEvents);
         if (!problem) problem = raft::sim::CheckScenes(script.script, raft::sim::kQuickCheckEvents);
         if (!problem) return {};
