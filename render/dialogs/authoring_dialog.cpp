@@ -42,6 +42,22 @@ StepDrafts& DraftsOf(const View& view) {
     return drafts != nullptr ? *drafts : view.SessionViewState<StepDrafts>();
 }
 
+// Gives `draft` the texts that its `step` has gained since the rewording began. For example, a step
+// gets the title and the points of a deleted one whose slide it shared.
+void AddGainedTexts(const StepDraft& step, StepDraft& draft) {
+    if (draft.slide_title.original.empty() && draft.slide_title.trimmed().empty())
+        draft.slide_title = step.slide_title;
+    const auto add_missing = []<class Item>(const std::vector<Item>& from, std::vector<Item>& to) {
+        for (auto item = from.begin(); item != from.end(); ++item) {
+            if (std::ranges::count(to, item->original, &Item::original) == 0)
+                to.insert(to.begin() + std::min(item - from.begin(), std::ssize(to)), *item);
+        }
+    };
+    add_missing(step.points, draft.points);
+    add_missing(step.speaker_notes, draft.speaker_notes);
+    add_missing(step.choices, draft.choices);
+}
+
 // Each choice has a digit key.
 constexpr std::size_t kAuthoredChoicesMax = 9;
 
@@ -376,11 +392,19 @@ class AuthoringDialog {
         CopyTextsOfStep();
         opened.old_commands = opened.new_commands = Commands();
         opened.script_commands = CommandsEditedBy(tab);
+        const auto is_in_step = [&](const raft::sim::Command& command) {
+            return std::ranges::count(opened.script_commands, command) > 0;
+        };
         const auto unfinished = std::ranges::find_if(all, [&](const Rewording& one) {
-            return one.is_changed() && one.old_commands == opened.old_commands &&
-                   one.language == opened.language;
+            return one.is_changed() && one.language == opened.language &&
+                   std::ranges::all_of(one.script_commands, is_in_step);
         });
-        if (unfinished != all.end()) std::swap(*unfinished, opened);
+        if (unfinished == all.end()) return;
+        if (unfinished->script_commands != opened.script_commands)
+            AddGainedTexts(opened.draft, unfinished->draft);
+        opened.draft = std::move(unfinished->draft);
+        opened.new_commands = Commands();
+        all.erase(unfinished);
     }
 
     void CopyTextsOfStep() {
@@ -415,6 +439,13 @@ class AuthoringDialog {
         }
     }
 
+    // What was typed on the other tabs stays.
+    void DiscardDraft() {
+        if (!is_rewording()) return drafts_.OnEdit(DraftAsEdit());
+        drafts_.rewordings.pop_back();
+        FillFromStep(state_.step_tab);
+    }
+
     // Adds what the draft lacks, and the buttons.
     void AddStepButtons(Form& form) {
         using Kind = EditStep::Kind;
@@ -425,19 +456,14 @@ class AuthoringDialog {
         const auto submit = [&] { view_.PostIntent(DraftAsEdit()); };
         const auto delete_step = [&] { view_.PostIntent(EditStep{Kind::kDelete}); };
         const std::optional<Tab> tab = EditingTab();
-        std::vector<DialogButton> buttons;
+        const bool has_draft =
+            is_rewording() ? drafts_.rewordings.back().is_changed() : draft().has_text();
+        std::vector<DialogButton> buttons{
+            {"###discard-draft", _("Discard draft"), [&] { DiscardDraft(); }, has_draft}};
         if (!state_.step_commands.empty()) {
-            buttons = {{"###delete-step", _("Delete this step"), delete_step},
-                       {"###edit-step", _("Edit this step"), [&] { FillFromStep(*tab); },
-                        tab && !is_rewording()}};
-        }
-        if (is_rewording()) {
-            const auto discard = [&] {
-                drafts_.rewordings.pop_back();
-                FillFromStep(state_.step_tab);
-            };
-            buttons.insert(buttons.begin(), {"###discard-draft", _("Discard draft"), discard,
-                                             drafts_.rewordings.back().is_changed()});
+            buttons.push_back({"###delete-step", _("Delete this step"), delete_step});
+            buttons.push_back({"###edit-step", _("Edit this step"), [&] { FillFromStep(*tab); },
+                               tab && !is_rewording()});
         }
         buttons.push_back({"###add-step", is_rewording() ? _("Replace") : _("Add here"), submit,
                            incomplete_reason.empty()});

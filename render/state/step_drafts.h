@@ -61,12 +61,12 @@ struct StepDraft {
 
 // A draft that was filled from an existing step.
 struct Rewording {
-    // What it replaces. That identifies the step, even after other steps were added or moved.
+    // What the draft gave before anything was typed, and what it gives now.
     std::vector<raft::sim::Command> old_commands{};
     std::vector<raft::sim::Command> new_commands{};
     raft::Language language{};
     StepDraft draft{};
-    // `old_commands` as the script has them; the dialog normalizes some of their fields.
+    // What it replaces. That identifies the step, even after other steps were added or moved.
     std::vector<raft::sim::Command> script_commands{};
     bool is_step_gone = false;  // It is kept, because Undo or Redo may bring the step back.
 
