@@ -929,6 +929,21 @@ TEST_CASE("saving: drafts that fit a lecture's changed file do not keep it from 
     CHECK((drafts.new_step.has_text() && drafts.rewordings.at(0).is_pending()));
 }
 
+TEST_CASE("saving: a rewording continues when its step gets the title of a deleted one") {
+    Window window;
+    window.Open("cluster 3\nslide \"Shared\"\nsay \"One\"\nrun 1s\nsay \"Two\"\n");
+    window.NextPage();
+    window.BeginRewording("Typed");
+    window.Press(ImGuiKey_PageUp);
+    for (const char* const label : {"Deletethisstep", "Editthisstep"}) {
+        window.OpenDialog(Dialog::kAuthoring);
+        window.Click(label);
+    }
+    window.Click("Replace");
+    CHECK(window.workspace.run().narration().text.english() == "Typed");
+    CHECK(window.workspace.run().narration().slide.title.english() == "Shared");
+}
+
 TEST_CASE("saving: no other control discards a typed question") {
     Window window;
     window.Open("cluster 3\nrun 20ms\nsay \"One\"\n");
@@ -1100,6 +1115,45 @@ TEST_CASE("saving: Ctrl+R on the what-if page reloads the file, and offers the w
     CHECK(window.workspace.run().cluster().servers().size() == 5);
     window.Click("Reopenthepreviousrun");
     CHECK(raft::HasSubstring(SessionText(window.workspace.run()), "crash S2"));
+}
+
+TEST_CASE("saving: Back on the what-if page keeps the later actions") {
+    Window window;
+    window.Open("cluster 5\nrun 1s\n");
+    for (const ImGuiKey key : {ImGuiKey_W, ImGuiKey_2, ImGuiKey_C, ImGuiKey_RightArrow, ImGuiKey_3,
+                               ImGuiKey_C, ImGuiKey_LeftArrow, ImGuiKey_LeftArrow})
+        window.Press(key);
+    const auto action_count = [&] {
+        return window.workspace.comparison().runs()->actions().size();
+    };
+    REQUIRE(action_count() == 1);
+    SUBCASE("stepping forward") {
+        for (int i = 0; i < 2; ++i) window.Press(ImGuiKey_RightArrow);
+        CHECK(action_count() == 2);
+    }
+    SUBCASE("playing") {
+        window.Press(ImGuiKey_Space);
+        CHECK(action_count() == 2);
+    }
+    SUBCASE("undoing the first action") {
+        window.Press(ImGuiKey_LeftArrow);
+        CHECK(action_count() == 0);
+    }
+    SUBCASE("closing the page at once") {}
+    window.ui.Open(Page::kSession);
+    window.Settle();
+    CHECK(window.CountWorkWith("crash S3") == 1);
+}
+
+TEST_CASE("saving: a run that Options has replaced is offered back when that closes") {
+    Window window;
+    window.Do("crash S2");
+    window.ui.Open(Dialog::kOptions);
+    window.workspace.Apply(views::ResizeCluster{7});
+    window.Settle();
+    window.Press(ImGuiKey_Escape);
+    window.Click("Reopenthepreviousrun");
+    CHECK(window.workspace.run().cluster().servers().size() == 3);
 }
 
 }  // namespace app::saving_test

@@ -130,7 +130,9 @@ struct ShownWork {
 void ShowWorkToast(Workspace& workspace, views::UiState& ui, bool has_returned) {
     const Work& work = workspace.script_work();
     const bool is_new = std::exchange(ui.view_state.Of<ShownWork>().work, &work) != &work;
-    const WorkId previous_id = workspace.TakePreviousWork();
+    // Options stays open when it replaces the run, so the offer waits until it closes.
+    const WorkId previous_id =
+        ui.IsOpen(views::Dialog::kOptions) ? 0 : workspace.TakePreviousWork();
     if (is_new || previous_id != 0) {
         // The button was for the work that has left the screen.
         if (std::exchange(ui.toast_button, {}).toast_text == ui.toast_text) ui.toast_text.clear();
@@ -251,6 +253,16 @@ void FollowWorkspace(Workspace& workspace, views::UiState& ui) {
     NoteRestarts(workspace.saved_run(), ui);
     NoteProgress(workspace, ui);
     FollowSideRun(workspace, ui);
+}
+
+// Undoing the first action of a what-if run must not discard the later ones with it.
+void KeepWhatIfRunBefore(const views::SteerWhatIf& steer, Workspace& workspace,
+                         views::UiState& ui) {
+    const raft::sim::WhatIfRun* const runs = workspace.comparison().runs();
+    if (steer.kind != views::SteerWhatIf::Kind::kBack || runs == nullptr || runs->can_step_back())
+        return;
+    if (runs->has_actions_ahead() || runs->actions().size() > 1)
+        ui.toast_text = workspace.KeepWhatIfRun().In(ui.language);
 }
 
 // Keeps the run of the what-if page, which has been closed, and says where to find it.
@@ -928,7 +940,10 @@ struct Dispatcher {
             AdoptSavedTitle(workspace, shared_text);
         }
     }
-    void Handle(const views::SteerWhatIf& request) const { workspace.comparison().Steer(request); }
+    void Handle(const views::SteerWhatIf& request) const {
+        KeepWhatIfRunBefore(request, workspace, ui);
+        workspace.comparison().Steer(request);
+    }
     void Handle(const views::ActOnDemo& act) const { DemoOf(ui)->Act(act.command); }
 };
 

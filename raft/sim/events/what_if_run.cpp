@@ -124,6 +124,7 @@ Status WhatIfRun::Do(const Command& command) {
         return status;
     }
     if (!must_fork) RememberStep(std::move(before));
+    redo_steps_.clear();
     actions_.push_back(command);
     ClearEvents();
     for (BranchMilestones& milestones : milestones_) milestones.Invalidate();
@@ -135,7 +136,7 @@ Status WhatIfRun::Do(const Command& command) {
 }
 
 WhatIfRun::Step WhatIfRun::CurrentStep() const {
-    return {original_.cursor(), alternative_,     actions_.size(), future_actions_,
+    return {original_.cursor(), alternative_,     actions_,    future_actions_,
             step_sentences_,    comparison_time_, has_started_};
 }
 
@@ -148,6 +149,25 @@ void WhatIfRun::RememberStep(Step step) {
     while (undo_steps_.size() > kUndoStepsMax ||
            undo_steps_.size() * bytes_per_step > kUndoBytesMax)
         undo_steps_.pop_front();
+}
+
+void WhatIfRun::RestoreStep(Step step) {
+    original_.Go(step.original_cursor);
+    original_.ClearEvents();
+    alternative_ = std::move(step.alternative_history);
+    milestones_[1].Invalidate();
+    actions_ = std::move(step.actions);
+    future_actions_ = std::move(step.future_actions);
+    step_sentences_ = std::move(step.step_sentences);
+    play_until_ = alternative_.now();
+    comparison_time_ = step.comparison_time;
+    has_started_ = step.has_started;
+}
+
+void WhatIfRun::RedoStep() {
+    RememberStep(CurrentStep());
+    RestoreStep(std::move(redo_steps_.back()));
+    redo_steps_.pop_back();
 }
 
 Status WhatIfRun::Fork() {
@@ -194,6 +214,7 @@ bool WhatIfRun::Matches(const History& source) const {
 }
 
 BranchId WhatIfRun::KeepAsBranch(History& source) {
+    while (has_actions_ahead()) RedoStep();
     // Observers of `source` must see that its cursor has jumped.
     const std::uint64_t jumps = source.jump_count();
     source = alternative_;
@@ -208,17 +229,9 @@ BranchId WhatIfRun::KeepAsBranch(History& source) {
 
 void WhatIfRun::Back(std::span<const EventId> stop_events) {
     if (!undo_steps_.empty()) {
-        Step& step = undo_steps_.back();
-        original_.Go(step.original_cursor);
-        original_.ClearEvents();
-        alternative_ = std::move(step.alternative_history);
-        milestones_[1].Invalidate();
-        while (actions_.size() > step.action_count) actions_.pop_back();
-        future_actions_ = std::move(step.future_actions);
-        step_sentences_ = std::move(step.step_sentences);
-        play_until_ = alternative_.now();
-        comparison_time_ = step.comparison_time;
-        has_started_ = step.has_started;
+        if (has_actions_ahead() || undo_steps_.back().actions.size() < actions_.size())
+            redo_steps_.push_back(CurrentStep());
+        RestoreStep(std::move(undo_steps_.back()));
         return undo_steps_.pop_back();
     }
     if (diverged()) return ReturnToFork();
@@ -231,6 +244,7 @@ void WhatIfRun::Back(std::span<const EventId> stop_events) {
 }
 
 void WhatIfRun::Forward(std::span<const EventId> stop_events) {
+    if (has_actions_ahead()) return RedoStep();
     if (playing() && step_elapsed_seconds_) {
         step_elapsed_seconds_ = kWhatIfSeconds;  // A second press completes the step.
         return;
@@ -254,6 +268,7 @@ void WhatIfRun::PlayOrPause() {
         step_sentences_ = {};
         return;
     }
+    while (has_actions_ahead()) RedoStep();
     if (!compares_branches_) RememberStep(CurrentStep());
     if (finished()) PlanPlayback();
     Play();
@@ -412,6 +427,7 @@ void WhatIfRun::ReturnToFork() {
     actions_.clear();
     future_actions_.clear();
     undo_steps_.clear();
+    redo_steps_.clear();
     if (!compares_branches_) {
         const std::string name = alternative_.branches()[alternative_.branch()].name;
         alternative_.Go(source_cursor_);

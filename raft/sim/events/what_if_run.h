@@ -62,6 +62,9 @@ class WhatIfRun {
     }
     // Whether `Back` takes back a step or a later action, rather than the whole alternative run.
     [[nodiscard]] bool can_step_back() const { return !undo_steps_.empty(); }
+    // Whether `Back` has passed later actions. Going forward or keeping the run restores them, and
+    // `Do` discards them.
+    [[nodiscard]] bool has_actions_ahead() const { return !redo_steps_.empty(); }
     // Whether playback stopped early because a run reached its `HistoryLimits`.
     [[nodiscard]] bool out_of_memory() const { return diverged() && out_of_memory_; }
 
@@ -87,7 +90,7 @@ class WhatIfRun {
     [[nodiscard]] bool Matches(const History& source) const;
     // Whether the alternative run has actions or time that `KeepAsBranch` has not yet kept.
     [[nodiscard]] bool has_unkept_run() const {
-        return !actions_.empty() && kept_until_ != alternative_.position();
+        return has_actions_ahead() || (!actions_.empty() && kept_until_ != alternative_.position());
     }
     // Adds the alternative run to `source` as a branch, or extends the branch that an earlier call
     // has added. The cursor of `source` stays where it is. REQUIRES: `has_unkept_run()` and
@@ -99,7 +102,7 @@ class WhatIfRun {
     struct Step {
         HistoryCursor original_cursor{};
         History alternative_history;
-        std::size_t action_count = 0;
+        std::vector<Command> actions{};
         std::deque<HistoryAction> future_actions{};
         std::array<LocalizedText, 2> step_sentences{};
         Micros comparison_time = 0;
@@ -108,6 +111,8 @@ class WhatIfRun {
 
     [[nodiscard]] Step CurrentStep() const;
     void RememberStep(Step step);
+    void RestoreStep(Step step);
+    void RedoStep();  // REQUIRES: `has_actions_ahead()`.
     // Sets `comparison_time_` and `play_duration_` for playback from the current time.
     void PlanPlayback();
     void Play();
@@ -149,6 +154,7 @@ class WhatIfRun {
     std::array<LocalizedText, 2> step_sentences_{};
     std::array<BranchMilestones, 2> milestones_{};  // A cache for `step_sentences_`.
     std::deque<Step> undo_steps_{};                 // Oldest first.
+    std::vector<Step> redo_steps_{};                // Up to the last action; the nearest is last.
     bool out_of_memory_ = false;
 };
 
