@@ -29,7 +29,6 @@ raftarium_library(render_views
     picture/members.cpp
     picture/message_fields.cpp
     picture/ring.cpp
-    picture/ring_areas.cpp
     picture/ring_labels.cpp
     picture/ring_layout.cpp
     picture/ring_messages.cpp
@@ -38,6 +37,7 @@ raftarium_library(render_views
     picture/roles.cpp
     picture/shapes.cpp
     picture/symbols.cpp
+    picture/tally.cpp
     picture/terms.cpp
     picture/time_axis.cpp
     actions/actions.cpp

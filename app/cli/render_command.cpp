@@ -217,7 +217,7 @@ void AddFigureOnlyFlags(CommandLine& args, RenderOptions& options, exports::Figu
     args.Add("--fields", figure.lists_fields,
              _("Label the messages of a sequence diagram with their fields"));
     args.Add("--focus", figure.shows_focus,
-             _("Mark the latest event: its message, or its check of a log"));
+             _("Show the latest event: its message's fields, or its check of a log"));
     AddFigureFlags(args, figure.width_mm, figure.use_serif_font);
     args.Add("--text", ChoiceSyntax<bool>({{"paths", true}, {"text", false}}),
              options.text_as_paths,

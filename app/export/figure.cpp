@@ -71,9 +71,9 @@ struct Shot {
     const raft::sim::Cluster* earlier_cluster = nullptr;  // As in `FigurePanel`.
     std::vector<views::ViewKind> views;
     std::vector<raft::sim::ScreenPart> hidden_parts;
-    // Of a step of a summary: its topic, and the writes that it names.
+    // Of a step of a summary: its topic, and the longest labels of the entries that it names.
     std::optional<Topic> topic{};
-    std::vector<std::string> writes{};
+    std::vector<std::string> labels{};
     bool hides_messages = false;  // From the ring and, on a slide, with the event in focus.
 };
 
@@ -235,7 +235,8 @@ Result<std::vector<Shot>> ShotsOfSummary(session::Run& run, const FigureOptions&
             shot.earlier_cluster = std::exchange(earlier_logs, &shot.run->cluster());
         shot.topic = step.topic;
         for (const raft::sim::NamedEntry& entry : step.entries) {
-            if (entry.content.command() != nullptr) shot.writes.push_back(entry.Name().english());
+            if (entry.content.command() != nullptr) shot.labels.push_back(entry.Name().english());
+            if (entry.content.configuration() != nullptr) shot.labels.emplace_back("C_old,new");
         }
         shot.heading =
             "(" + LetterOf(shots.size() - 1) + ") " +
@@ -358,8 +359,6 @@ class FigureLayout {
         if (Has(views::ViewById("ring"))) ChooseRingHeight(panel_width);
         std::vector<Drawing> panels;
         for (const Shot& shot : shots_) {
-            // Only logs that stand side by side need their rows level.
-            if (columns == 1 || options_.views.size() > 1) log_columns_.overwritten_servers.clear();
             auto drawn = PanelsOf(shot, panel_width);
             if (!drawn.ok()) return Error{drawn.error()};
             std::ranges::move(drawn.value(), std::back_inserter(panels));
@@ -406,6 +405,11 @@ class FigureLayout {
             for (const Shot& shot : shots_)
                 RunView(shot, panel, &views::DrawLogs, {width_, kHeightMax});
             log_columns_ = panel.log_columns;
+        }
+        // The steps of a what-if are not known yet. Its rows stay in place for up to two tallies.
+        if (shots_.front().run->narration().has_left_page()) {
+            log_columns_.tally_count = 2;
+            log_columns_.overwritten_servers.clear();
         }
         if (Has(views::ViewById("ring"))) ShowRingAllShots(slide_size_);
         FigureSteps result;
@@ -474,21 +478,21 @@ class FigureLayout {
     // Finds the least height at which the text of the cluster has its full size, as far as height
     // helps. The first guess is enough for the discs alone.
     void ChooseRingHeight(float panel_width) {
-        const float height_max = panel_width * 0.85F + 55;
+        const float height_max = panel_width * 0.85F + 85;
         const auto server_count = shots_.back().run->cluster().servers().size();
         ring_height_ = std::min(70 + 32 * static_cast<float>(server_count), height_max);
         while (ShowRingAllShots({panel_width, ring_height_}) && ring_height_ < height_max)
             ring_height_ = std::min(ring_height_ * 1.12F, height_max);
     }
 
-    // Returns the least width at which the logs show the writes that the steps name, or else the
+    // Returns the least width at which the logs show the entries that the steps name, or else the
     // whole width. Also sets `log_columns_`.
     float ChooseLogsWidth() {
         float entry_width = kEntryWidthMin;
         for (const Shot& shot : shots_) {
-            for (const std::string& write : shot.writes)
+            for (const std::string& label : shot.labels)
                 entry_width = std::max(
-                    entry_width, metrics_.MeasureText(write, {{}, theme_.font_size.tiny}).x + 4);
+                    entry_width, metrics_.MeasureText(label, {{}, theme_.font_size.tiny}).x + 4);
         }
         for (float width = 110;; width = std::min(width * 1.05F, width_)) {
             views::FigurePanel panel;
@@ -648,7 +652,7 @@ class FigureLayout {
         if (!follows_motion_) ui_.session_view_state = {};
         const bool hides_messages = shot.hides_messages && draw == &views::DrawRing;
         panel.settings = hides_messages ? &shot.settings_without_messages : &shot.settings;
-        panel.tally_shown_elsewhere = HasLogs() || Has(views::ViewById("members"));
+        panel.has_logs = std::ranges::count(shot.views, views::ViewById("logs")) > 0;
         panel.lists_fields = options_.lists_fields;
         panel.is_slide = panel.names_groups_inside = drawing_slides_;
         // The rules are those of the event in focus.
@@ -656,7 +660,11 @@ class FigureLayout {
                             draw != &views::DrawRules;
         panel.annotations = AnnotationsIn(shot.annotations);
         panel.earlier_cluster = shot.earlier_cluster;
-        panel.omitted_parts = shot.hidden_parts;
+        // The Membership view has the tally of copies, and a second one would shrink the ring.
+        omitted_parts_ = shot.hidden_parts;
+        if (draw == &views::DrawRing && Has(shot, views::ViewById("members")))
+            omitted_parts_.push_back(raft::sim::ScreenPart::kCommit);
+        panel.omitted_parts = omitted_parts_;
         const views::FigurePanel initial_panel = panel;
         Drawing drawing;
         // The layout settles in the second frame; only the last frame is used.
@@ -872,6 +880,7 @@ class FigureLayout {
     ImDrawList draw_list_;
     render::ImguiCanvas metrics_;
     views::LogColumns log_columns_{};
+    std::vector<raft::sim::ScreenPart> omitted_parts_{};  // Of the panel that was drawn last.
     AnnotationLines omitted_annotations_{};
     std::vector<raft::LocalizedText> warnings_{};
     std::size_t omitted_label_count_ = 0;
@@ -913,6 +922,8 @@ void ChooseContent(std::vector<Shot>& shots, views::UiState& ui, FigureOptions& 
             shot.views = {shot.topic == Topic::kLogs ? views::ViewById("logs")
                                                      : views::ViewById("ring")};
         if (shot.topic == Topic::kClients) std::erase(shot.hidden_parts, kClients);
+        // Beside a sentence about entries, a tally of votes would be read as one of copies.
+        if (shot.topic == Topic::kLogs) shot.hidden_parts.push_back(kVotes);
     }
 }
 
@@ -1018,7 +1029,10 @@ Result<FigureSteps> DrawFigureSteps(const std::vector<FigureStep>& steps, const 
     std::vector<Shot>& shots = state->shots;
     raft::sim::Micros last_time = 1;
     for (const FigureStep& step : steps) {
+        const raft::sim::Cluster* const earlier_cluster =
+            step.is_panel ? EarlierClusterOf(*step.run, shots) : nullptr;
         Shot& shot = shots.emplace_back(*step.run, options, ui.language);
+        shot.earlier_cluster = earlier_cluster;
         for (std::size_t i = step.first_line; i < step.end_line; ++i) {
             const raft::sim::Script::Line& line = step.run->script().script.lines[i];
             if (line.command.Is<raft::sim::Annotation>()) shot.annotations.push_back(&line);

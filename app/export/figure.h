@@ -58,6 +58,7 @@ struct FigureStep {
     std::size_t end_line = 0;
     // Otherwise it shows only the state, without the messages and the event in focus.
     bool is_about_messages = true;
+    bool is_panel = false;  // It stands beside the earlier steps, and highlights its new entries.
 };
 
 // The parts of a sequence of figures. They are neither cropped nor arranged, and all logs have the

@@ -777,7 +777,7 @@ Result<Done> DrawRecap(std::span<const SlideStep> steps, const DeckPart& part,
     const float pitch = (size.x + kGap) / static_cast<float>(steps.size());
     const Vec2 room{pitch - kGap, size.y - kTitleHeight - kGap};
     std::vector<FigureStep> wanted;  // Without the annotations, for which there is no room.
-    for (const SlideStep& step : steps) wanted.push_back({step.run.get()});
+    for (const SlideStep& step : steps) wanted.push_back({.run = step.run.get(), .is_panel = true});
     const FigureOptions figure_options{.views = {views::ViewById("logs")},
                                        .hidden_parts = options.hidden_parts};
     const auto drawn = DrawFigureSteps(wanted, SlideUiState(part, options), figure_options,

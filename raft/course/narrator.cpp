@@ -927,6 +927,15 @@ static Narration::JudgedAnswer WithoutRightAnswer(Narration::JudgedAnswer answer
     return answer;
 }
 
+const sim::HistoryCursor* Narrator::PreviousPageCursor() const {
+    if (!active() || ended() || page_index_ == 0) return nullptr;
+    const Page& page = pages_[page_index_];
+    const Page& previous = pages_[page_index_ - 1];
+    const bool continues = page.example.change == Example::Change::kNone &&
+                           previous.cluster_index == page.cluster_index;
+    return continues ? &previous.cursor : nullptr;
+}
+
 Narration::JudgedAnswer Narrator::AnswerOfScene() const {
     const Page& page = current_page();
     if (!page.supposed_choice) return WithoutRightAnswer(JudgedAt(page));
@@ -1022,6 +1031,9 @@ static void AdaptNarrationToSideRun(Narration& narration, Micros start_time) {
         std::ranges::count(*parts, sim::ScreenPart::kClients) == 0)
         narration.first_shown_request_time = start_time;
     AdaptToSideRun(*parts);
+    // A slide's annotations told of its votes and commits, and they no longer apply.
+    if (!narration.slide.title.empty() && std::ranges::count(*parts, sim::ScreenPart::kLogs) > 0)
+        parts->insert(parts->end(), {sim::ScreenPart::kVotes, sim::ScreenPart::kCommit});
 }
 
 // Returns whether a chosen answer is not right, and has a reply or a scene that says so.
@@ -1053,9 +1065,8 @@ Narration Narrator::CurrentNarration() const {
         return narration;
     }
     narration.allows_side_run = AllowsSideRun();
-    if (!ended() && page_index_ > 0 && page.example.change == Example::Change::kNone &&
-        pages_[page_index_ - 1].cluster_index == page.cluster_index)
-        narration.previous_page_time = pages_[page_index_ - 1].cursor.position.at;
+    if (const auto* const cursor = PreviousPageCursor())
+        narration.previous_page_time = cursor->position.at;
     // The text above a task describes the state before it.
     const bool is_solved = page.kind == Page::Kind::kTask && page.is_finished;
     narration.text = is_solved ? FeedbackOnTask(script_, page.line_after_task) : page.text;

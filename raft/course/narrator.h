@@ -174,6 +174,8 @@ class Narrator {
     [[nodiscard]] Narration::JudgedAnswer judged_answer() const { return JudgedAt(current_page()); }
     // Returns what the scene of the current question responds to, without the right answer.
     [[nodiscard]] Narration::JudgedAnswer AnswerOfScene() const;
+    // Where the previous page ended, if the page on screen continues its run; otherwise null.
+    [[nodiscard]] const sim::HistoryCursor* PreviousPageCursor() const;
     // Returns the first attempt at each question and task, in the order of answering.
     [[nodiscard]] const std::vector<AnswerRecord>& answers() const { return answers_; }
     // Returns the choices that the `choice_index` of `record` refers to. There are none for a task,

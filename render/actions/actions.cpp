@@ -452,8 +452,6 @@ std::vector<ActionSpec> ViewActions() {
         CaptionAction(),
         Switch(_("Show nextIndex"), _("Mark the leader's nextIndex and matchIndex in each log."),
                &UiState::logs_show_progress),
-        Switch(_("Show state machines"), _("Show each server's keys and values beside it."),
-               &UiState::show_state_machines),
         Switch(_("Show disk and memory"),
                _("Show what each server has persisted, and what a crash would lose."),
                &UiState::show_disks),

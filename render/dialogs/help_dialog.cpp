@@ -1,7 +1,7 @@
 // The list of shortcuts and mouse gestures, and the legend.
 #include <algorithm>
 #include <array>
-#include <iterator>
+#include <functional>
 #include <string>
 #include <vector>
 
@@ -9,6 +9,7 @@
 #include "render/dialogs/dialogs.h"
 #include "render/picture/cluster_display.h"
 #include "render/picture/symbols.h"
+#include "render/picture/tally.h"
 #include "render/state/form.h"
 
 namespace render::views {
@@ -75,144 +76,156 @@ void DescribeHelp(Form& form) {
 // ---- The legend ----
 
 struct LegendRow {
-    std::optional<LegendMark> mark;  // nullopt for what every picture has.
+    // Draws an example around a point. Empty if the text describes the mark.
+    using Example = std::function<void(Canvas&, Vec2)>;
+
+    LegendMark mark;
     MsgId text;
-    std::vector<MessageSymbol> symbols{};
-    MessagePlacement placement{};
-    std::optional<MarkShape> tally_shape{};
-    bool is_highlighted = false;
+    Example example{};
 };
 
-// Adds the rows that have no symbol, by calling `add` with rows and, optionally, their screen part.
-void AddLegendSentences(const auto& add) {
-    using raft::sim::ScreenPart;
-    add({{std::nullopt, _("A color is a term. A solid server is a leader. It turns pale if a later "
-                          "term has a leader too.")}},
-        ScreenPart::kTerms);
-    add({{std::nullopt, _("The arc around a server is the time left on its election timer.")}},
-        ScreenPart::kTimers);
-    add({{LegendMark::kFocusedServer,
-          _("A gray halo marks the server at which the latest event happened.")},
-         {LegendMark::kFadedServer, _("A faded server is not a member of the cluster.")},
-         {LegendMark::kVoterSet,
-          _("A majority is needed in each shaded configuration, but not in a dotted one.")},
-         {LegendMark::kVoterSet, _("A configuration is dashed until its entry is committed.")}});
-    add({{LegendMark::kDashedEntry,
-          _("A solid entry is committed. A dashed one is not, as far as its server knows.")},
-         {LegendMark::kCommittedBand,
-          _("A green band behind the logs marks the committed entries.")}},
-        ScreenPart::kCommit);
-    add({{LegendMark::kCut, _("A red zigzag is a partition, or a cut link.")},
-         {LegendMark::kClient,
-          _("C1 and C2 are clients, each beside the server that it has asked.")}});
-}
+constexpr float kExampleSize = 22;
+constexpr float kExampleColumnWidth = 100;
 
-std::vector<MessageSymbol> BothReplies(raft::MessageType type, raft::Term term) {
-    return {{.type = type, .term = term}, {.type = type, .term = term, .is_success = false}};
-}
-
-// Returns the rows for the marks that this run has shown, and that a lesson has introduced.
-std::vector<LegendRow> LegendRows(const View& view) {
-    using enum raft::MessageType;
-    using raft::sim::ScreenPart;
-    const raft::Term term = ColorTermOf(view, 2);
-    const MessageSymbol vote{.type = kRequestVote, .term = term, .candidate = "S1"};
-    std::vector<LegendRow> rows;
-    const auto add = [&](std::initializer_list<LegendRow> more,
-                         std::optional<ScreenPart> part = {}) {
-        if (part && view.InLesson() && !view.Shows(*part)) return;
-        std::ranges::copy_if(more, std::back_inserter(rows), [&](const LegendRow& row) {
-            return !row.mark || WasShown(view, *row.mark);
-        });
+std::vector<LegendRow> MessageRows(const View& view) {
+    using enum LegendMark;
+    using Type = raft::MessageType;
+    const auto message = [&](const MessageSymbol& symbol, MessagePlacement placement = {}) {
+        return [&theme = view.theme, symbol, placement](Canvas& canvas, Vec2 at) mutable {
+            placement.center = at;
+            placement.size = kExampleSize * theme.scale;
+            placement.direction = {1, 0};
+            placement.command_font_size = theme.font_size.tiny;
+            DrawMessage(canvas, theme, symbol, placement);
+        };
     };
-    add({{LegendMark::kVoteRequest, _("RequestVote, with its candidate"), {vote}},
-         {LegendMark::kVoteReply, _("Vote granted, vote denied"),
-          BothReplies(kRequestVoteReply, term)},
-         {LegendMark::kVoteTally,
-          _("Votes; the line marks a majority"),
-          {},
-          {},
-          MarkShape::kSquare}});
-    add({{LegendMark::kEntries,
-          _("AppendEntries, with its entries"),
-          {{.term = 2, .cells = {{.term = 2, .label = "x=1"}}}}},
-         {LegendMark::kEntriesReply, _("Entries accepted, entries rejected"),
-          BothReplies(kAppendEntriesReply, term)},
-         {LegendMark::kAcknowledgementTally,
-          _("Acknowledgements of an uncommitted entry"),
-          {},
-          {},
-          MarkShape::kCircle}},
-        ScreenPart::kTerms);
-    add({{LegendMark::kHeartbeat,
-          _("Heartbeat, and its reply"),
-          {{kAppendEntries, term, true, true}, {kAppendEntriesReply, term, true, true}}},
-         {LegendMark::kFocusedMessage,
-          _("The message in focus; the line leads to its sender"),
-          {vote},
-          {},
-          {},
-          true}});
-    add({{LegendMark::kPreVote,
-          _("PreVote, and its replies"),
-          {{.type = kPreVote, .term = 2, .candidate = "S1"},
-           {kPreVoteReply},
-           {kPreVoteReply, 2, false}}},
-         {LegendMark::kSnapshot,
-          _("InstallSnapshot, with its snapshot"),
-          {{.type = kInstallSnapshot,
-            .snapshot = SnapshotBlock{{.term = 2, .index = 5}, view.Say(_("snapshot"))}}}},
-         {LegendMark::kSnapshot, _("Snapshot accepted, snapshot rejected"),
-          BothReplies(kInstallSnapshotReply, term)},
-         {LegendMark::kReadIndex,
-          _("ReadIndex, and its reply"),
-          {{kReadIndex, 2}, {kReadIndexReply}}},
-         {LegendMark::kTimeoutNow, _("TimeoutNow: a leadership transfer"), {{kTimeoutNow, 2}}}},
-        ScreenPart::kTerms);
-    add({{LegendMark::kClientMessage,
-          _("A client's request, and the reply"),
-          {{.client_type = raft::sim::ClientMessageType::kRequest},
-           {.client_type = raft::sim::ClientMessageType::kReply}}}},
-        ScreenPart::kClients);
-    add({{LegendMark::kLostMessage,
-          _("A lost message"),
-          {vote},
-          {.fade_fraction = 0.4F, .lost = true}},
-         {LegendMark::kHeldMessage, _("A held message"), {vote}, {.held = true}},
-         {LegendMark::kMessageCount, _("Three messages in one place"), {vote}, {.count = 3}}});
-    AddLegendSentences(add);
+    const raft::Term term = ColorTermOf(view, std::max<raft::Term>(view.cluster.highest_term(), 1));
+    const MessageSymbol vote{.type = Type::kRequestVote, .term = term, .candidate = "S1"};
+    const MessageSymbol plain{.term = term};
+    const MessageSymbol entries{.term = term, .cells = {{.term = term, .label = "x=1"}}};
+    return {
+        {kVoteRequest, _("RequestVote, with its candidate"), message(vote)},
+        {kPreVote, _("PreVote, with its candidate"),
+         message({.type = Type::kPreVote, .term = term, .candidate = "S1"})},
+        {kEntries, _("AppendEntries, with its entries"),
+         message(view.Shows(raft::sim::ScreenPart::kTerms) ? entries : plain)},
+        {kHeartbeat, _("Heartbeat"), message({.term = term, .is_routine = true})},
+        {kSnapshot, _("InstallSnapshot, with its snapshot"),
+         message({.type = Type::kInstallSnapshot,
+                  .term = term,
+                  .snapshot = BlockOf(view, {.term = term, .index = 5})})},
+        {kReadIndex, _("ReadIndex: a follower asks what it must apply before a read"),
+         message({Type::kReadIndex, term})},
+        {kTimeoutNow, _("TimeoutNow: a leadership transfer"), message({Type::kTimeoutNow, term})},
+        {kYes, _("A reply that says yes. A small one answers a heartbeat."),
+         message({Type::kAppendEntriesReply})},
+        {kNo, _("A reply that says no"),
+         message({.type = Type::kAppendEntriesReply, .is_success = false})},
+        {kClientMessage, _("A client's request. The reply is solid."),
+         message({.client_type = raft::sim::ClientMessageType::kRequest})},
+        {kLostMessage, _("A lost message"), message(plain, {.fade_fraction = 0.4F, .lost = true})},
+        {kHeldMessage, _("A held message"), message(plain, {.held = true})},
+        {kMessageCount, _("Three messages in one place"), message(plain, {.count = 3})}};
+}
+
+std::vector<LegendRow> ServerRows(const Theme& theme) {
+    using enum LegendMark;
+    const auto icon = [&](Icon shape, Color color) {
+        return [=, size = 18 * theme.scale](Canvas& canvas, Vec2 at) {
+            DrawIcon(canvas, shape, at, size, color);
+        };
+    };
+    return {
+        {kCrown, _("Leader"), icon(Icon::kCrown, theme.text)},
+        {kBallot, _("Candidate"), icon(Icon::kBallot, theme.text)},
+        {kCrashed, _("Crashed"), icon(Icon::kCross, theme.alarm)},
+        {kPaused, _("A paused server, a held timer or a link that holds messages"),
+         icon(Icon::kPause, theme.text)},
+        {kDiskWrite, _("The server is writing to its disk."), icon(Icon::kDisk, theme.text_muted)},
+        {kViolation, _("The server has a part in a safety violation."),
+         icon(Icon::kWarning, theme.alarm)},
+        {kTermColor, _("The color of a server or an entry stands for its term.")},
+        {kLeader, _("A solid server is a leader.")},
+        {kStaleLeader, _("A leader is pale if a later term has a leader too.")},
+        {kTimer, _("The arc around a server is the time left on its election timer.")},
+        {kFadedServer, _("A faded server is not a member of the cluster.")},
+        {kCut, _("A red zigzag is a partition, or a cut link.")},
+        {kClient, _("C1 and C2 are clients, each beside the server that it has asked.")},
+        {kSubject, _("An outline marks the server or the message that the text is about.")}};
+}
+
+std::vector<LegendRow> LogRows(const Theme& theme) {
+    using enum LegendMark;
+    const auto entry = [&](EntryCell cell) {
+        cell.term = 1;
+        cell.label = "x=1";
+        return [&theme, cell](Canvas& canvas, Vec2 at) {
+            const Vec2 half = Vec2{20, 16} * theme.scale;
+            DrawEntry(canvas, theme, cell, {at - half, at + half},
+                      {.command = theme.font_size.tiny});
+        };
+    };
+    return {
+        {kDashedEntry, _("An entry with its term. This server does not know it to be committed."),
+         entry({})},
+        {kSolidEntry, _("An entry with its term. This server knows that it is committed."),
+         entry({.is_known_committed = true})},
+        {kUnsavedEntry, _("A pale entry is not on disk yet."), entry({.is_durable = false})},
+        {kSkippedEntry, _("The state machine has skipped this entry."),
+         entry({.is_known_committed = true, .was_skipped = true})},
+        {kDamagedEntry, _("The disk can no longer read this."), entry({.is_damaged = true})},
+        {kCommitIndex, _("The bar in a log is that server's commitIndex.")},
+        {kStateColumn, _("The last column shows the values that each server has applied.")},
+        {kSnapshotBlock, _("A snapshot replaces the entries up to its last index with the state "
+                           "that they produce.")},
+        {kFoldedEntries, _("A block such as \"×6\" stands for six older entries.")},
+        {kLostEntry, _("A red entry that is struck out has been deleted.")},
+        {kSubjectEntry, _("A blue glow marks the entries that the text is about.")},
+        {kProgress, _("Below a log, the dot is the leader's matchIndex for it, and the triangle "
+                      "its nextIndex.")},
+        {kComparison, _("The outlined entries were compared. A check means that the request "
+                        "passed, and a cross that it failed.")},
+        {kConflict, _("Entries with a red outline contradict each other.")},
+        {kShadedRow, _("A shaded log is on a side of the partition that has no majority.")}};
+}
+
+// Returns the rows for the marks on screen, those with an example first.
+std::vector<LegendRow> LegendRows(const View& view) {
+    using enum raft::VoteResponse;
+    const auto change = [&](Canvas& canvas, Vec2 at) {
+        const Vec2 half = Vec2{20, 10} * view.theme.scale;
+        HighlightChange(view, canvas, {at - half, at + half});
+    };
+    const auto tally = [&](Canvas& canvas, Vec2 at) {
+        const QuorumTally example{
+            .voters = {{NodeAt(0), kYes}, {NodeAt(1), kNone}, {NodeAt(2), kNo}}};
+        const float size = view.theme.font_size.small;
+        DrawTally(view, canvas, example, at - Vec2{TallyWidth(example, size) / 2, 0}, size);
+    };
+    std::vector<LegendRow> rows{
+        {LegendMark::kChange, _("Changed in this step"), change},
+        {LegendMark::kTally,
+         _("Votes or copies: counted, not counted yet, denied. The line marks a majority."),
+         tally}};
+    for (const auto& more : {MessageRows(view), LogRows(view.theme), ServerRows(view.theme)})
+        rows.insert(rows.end(), more.begin(), more.end());
+    std::erase_if(rows, [&](const LegendRow& row) { return !IsShown(view, row.mark); });
+    std::ranges::stable_sort(rows, {}, [](const LegendRow& row) { return !row.example; });
     return rows;
 }
 
-void DrawLegendRow(const View& view, Canvas& canvas, const LegendRow& row, Vec2 at, float width) {
-    const Theme& theme = view.theme;
-    const float size = 22 * theme.scale;
-    const float indent = row.symbols.empty() && !row.tally_shape ? 0 : 4.4F * size;
-    MessagePlacement placement = row.placement;
-    placement.size = size;
-    placement.command_font_size = theme.font_size.tiny;
-    placement.center = at + Vec2{(row.is_highlighted ? 2.2F : 0.7F) * size, 0};
-    if (row.is_highlighted) {
-        canvas.Line(at, placement.center, {theme.text, theme.normal_stroke});
-        DrawHighlight(canvas, theme, Rect{placement.center, placement.center}.Inset(-0.75F * size),
-                      size);
-    }
-    for (const MessageSymbol& symbol : row.symbols) {
-        placement.center.x += (SizeOf(symbol, placement).x - size) / 2;
-        DrawMessage(canvas, theme, symbol, placement);
-        placement.center.x += 1.4F * size;
-    }
-    if (row.tally_shape) {
-        const QuorumTally tally{*row.tally_shape,
-                                {{{2, row.tally_shape == MarkShape::kSquare ? 1U : 0U}, 5}}};
-        const float mark_size = 0.63F * size;
-        DrawTally(view, canvas, tally,
-                  at - Vec2{0, TallySize(view, canvas, tally, mark_size).y / 2}, mark_size);
-    }
-    const float height = WrappedHeight(view, view.Say(row.text), FontKind::kRegular,
-                                       theme.font_size.body, width - indent);
-    DrawWrappedText(view, at + Vec2{indent, -height / 2}, view.Say(row.text), FontKind::kRegular,
-                    theme.font_size.body, theme.text, width - indent);
+float IndentOf(const View& view, const LegendRow& row) {
+    return row.example ? kExampleColumnWidth * view.theme.scale : 0;
+}
+
+float TextHeightOf(const View& view, const LegendRow& row, float width) {
+    return WrappedHeight(view, view.Say(row.text), FontKind::kRegular, view.theme.font_size.body,
+                         width - IndentOf(view, row));
+}
+
+float HeightOf(const View& view, const LegendRow& row, float width) {
+    return std::max(TextHeightOf(view, row, width), row.example ? 28 * view.theme.scale : 0) +
+           view.theme.spacing.small;
 }
 
 }  // namespace
@@ -225,19 +238,34 @@ void DrawHelpDialog(const View& view, Vec2 /*screen*/) {
 void DrawLegendDialog(const View& view, Vec2 /*screen*/) {
     const std::vector<LegendRow> rows = LegendRows(view);
     const Theme& theme = view.theme;
-    const float pitch = 42 * theme.scale;
-    const float height = pitch * static_cast<float>(rows.size());
-    const Rect content = BeginTitledDialog(
-        view, "###legend-sheet", view.Say(_("Legend")), {440 * theme.scale, height + 1},
-        {.kind = DialogStyle::Kind::kPanel, .alignment = {1, 0}, .area = AreaBesideCluster(view)});
+    // Where it can, it covers the tabs, and leaves visible all that it explains.
+    const ScreenLayout& layout = view.ui.layout;
+    const bool covers_tabs =
+        !view.InLesson() && layout.logs.height() > 0 && layout.tabbed_panel.height() > 0;
+    const Rect area =
+        covers_tabs ? Rect{layout.tabbed_panel.min, {layout.tabbed_panel.max.x, WindowSize().y}}
+                    : AreaBesideCluster(view);
+    const float wanted_width = (covers_tabs ? 520.0F : 440.0F) * theme.scale;
+    float height = 1;
+    for (const LegendRow& row : rows) height += HeightOf(view, row, wanted_width * 0.9F);
+    const Rect content =
+        BeginTitledDialog(view, "###legend-sheet", view.Say(_("Legend")), {wanted_width, height},
+                          {.kind = DialogStyle::Kind::kPanel, .alignment = {1, 0}, .area = area});
     BeginPanel("###legend-rows", content, theme.button_fill, true);
     ImguiCanvas canvas = WindowCanvas(view);
-    Vec2 at = FromImgui(ImGui::GetCursorScreenPos()) + Vec2{0, pitch / 2};
+    const Vec2 corner = FromImgui(ImGui::GetCursorScreenPos());
+    const float width = content.width() - theme.spacing.medium;  // Without the scrollbar.
+    float y = 0;
     for (const LegendRow& row : rows) {
-        DrawLegendRow(view, canvas, row, at, ImGui::GetContentRegionAvail().x);
-        at.y += pitch;
+        const float indent = IndentOf(view, row);
+        const Vec2 at = corner + Vec2{0, y + HeightOf(view, row, width) / 2};
+        if (row.example) row.example(canvas, at + Vec2{indent * 0.42F, 0});
+        DrawWrappedText(view, at + Vec2{indent, -TextHeightOf(view, row, width) / 2},
+                        view.Say(row.text), FontKind::kRegular, theme.font_size.body, theme.text,
+                        width - indent);
+        y += HeightOf(view, row, width);
     }
-    ImGui::Dummy({1, height});
+    ImGui::Dummy({1, y});
     EndPanel();
     EndDialog();
 }

@@ -95,11 +95,8 @@ std::string RingLabelText(const View& view, const RingLabel& label) {
     const RingLabel::Line* header = nullptr;  // The line that names the columns of a table.
     for (const RingLabel::Line& line : label.lines) {
         std::string values;
-        if (line.tally) {
-            values = TallyText(view, *line.tally);
-            for (std::size_t i = 1; i < label.tooltip_lines.size(); ++i)
-                AppendPhrase(view, values, label.tooltip_lines[i]);
-        } else if (line.text.empty()) {
+        if (line.tally) continue;  // They have their own list.
+        if (line.text.empty()) {
             header = &line;
             continue;
         }
@@ -108,8 +105,7 @@ std::string RingLabelText(const View& view, const RingLabel& label) {
             AppendPhrase(view, values,
                          (is_named ? header->cells[i].text + " " : "") + line.cells[i].text);
         }
-        AppendClause(view, text,
-                     Labeled(view, line.tally ? label.tooltip_lines.front() : line.text, values));
+        AppendClause(view, text, Labeled(view, line.text, values));
     }
     return text;
 }
@@ -132,11 +128,10 @@ std::string ServerNotes(const View& view, const Server& server,
         if (label.spec.kind <= LabelSpec::Kind::kCaption && NodeAt(label.spec.owner) == server.id())
             AppendClause(view, notes, RingLabelText(view, label));
     }
-    if (view.Shows(ScreenPart::kLogs) &&
-        (view.Shows(ScreenPart::kCommit) || view.Shows(ScreenPart::kVotes)) &&
-        HasLogNote(view, server)) {
-        const std::string note = LogNoteText(view, server);
-        if (notes.find(note) == std::string::npos) AppendClause(view, notes, note);
+    if (HasStateColumn(view)) {
+        AppendClause(view, notes,
+                     view.translator.Say(_("State machine: {values}"),
+                                         {{"values", StateMachineText(view, server)}}));
     }
     if (view.app_state.narration.played_server == server.id()) {
         const auto vote = node.voted_for();
@@ -211,7 +206,7 @@ std::string LogEntryText(const View& view, const raft::Node& node, raft::Index i
             AppendPhrase(view, text, view.Say(_("lost from the disk")));
         if (index != log.base().index) return text;
         AppendPhrase(view, text, term_text(log.base().term));
-        AppendPhrase(view, text, SnapshotValues(view, node));
+        AppendPhrase(view, text, raft::Join(SnapshotItems(view, node), " "));
         return text;
     }
     if (raft::sim::IsHole(log.At(index))) return view.Say(_("Unknown"));
@@ -517,7 +512,7 @@ void WritePicture(const View& view, HtmlWriter& html) {
     const bool has_ring = view.Shows(ScreenPart::kRing);
     std::vector<RingLabel> labels;
     if (has_ring || view.Shows(ScreenPart::kClients))
-        labels = RingLabelsOf(view, OutsidersOf(view), {});
+        labels = RingLabelsOf(view, OutsidersOf(view));
     WriteServerTable(view, html, labels);
     if (IsRequestedPart(view, ScreenPart::kBranches)) {
         WriteLogTable(
@@ -528,13 +523,9 @@ void WritePicture(const View& view, HtmlWriter& html) {
                (view.Shows(ScreenPart::kLogs) || narration.played_server)) {
         WriteLogTable(view, html, _("Logs"));
     }
-    std::vector<std::string> configurations;
-    for (const VoterSet& set : has_ring ? VoterSetsOf(view) : std::vector<VoterSet>{}) {
-        std::string& item = configurations.emplace_back();
-        for (const std::string& clause : VoterSetDescription(view, set))
-            AppendClause(view, item, clause);
-    }
-    WriteTitledList(view, html, _("Membership change"), configurations);
+    std::vector<std::string> tallies;
+    for (const QuorumTally& tally : TalliesOf(view)) tallies.push_back(TallyText(view, tally));
+    WriteTitledList(view, html, _("Tallies"), tallies);
     if (IsRequestedPart(view, ScreenPart::kWaiting)) WriteTimeoutTradeoff(view, html);
     WriteTitledList(view, html, _("Network"), NetworkItems(view, labels));
     if (has_ring || narration.played_server)

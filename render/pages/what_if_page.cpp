@@ -172,7 +172,6 @@ void DrawLogEnds(const View& view, const Rect& area) {
                     view.translator.Server(server.id()), name_style);
         row_layout.top_left.y += row_layout.row_pitch;
     }
-    DrawCommittedBand(view, canvas, logs, corner);
     for (const PlacedLog& log : logs) DrawLog(view, canvas, log.server->node(), log.row_layout);
     if (const auto conflict = ConflictIn(view, row_layout.first_index, last_index))
         DrawConflict(view, canvas, *conflict, logs);

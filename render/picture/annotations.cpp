@@ -803,12 +803,12 @@ class Annotator {
     }
 
     // Draws an arrow, curved so that it differs from messages and links. Returns its midpoint, as
-    // an
-    // empty rectangle.
+    // an empty rectangle.
     Rect DrawArrow(const Rect& from, const Rect& to, bool ends_are_servers) {
         constexpr int kSteps = 16;
         constexpr float kHeadLength = 7;
-        const bool side_by_side = from.min.x >= to.max.x || to.min.x >= from.max.x;
+        const bool side_by_side =
+            std::abs(from.center().x - to.center().x) > std::max(from.width(), to.width()) / 2;
         const auto [a, b, c, d] =
             side_by_side ? CurveAcross(from, to) : CurveInColumn(from, to, ends_are_servers);
         std::vector<Vec2> points = BezierPoints(a, b, c, d, kSteps);

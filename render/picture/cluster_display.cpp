@@ -18,19 +18,56 @@ namespace render::views {
 
 namespace {
 
-std::string KindLabel(const raft::Entry& entry, const Translator& translator) {
-    if (entry.open_session() != nullptr)
-        return translator.Say(_("session", "a log entry that opens a session, in a narrow cell"));
-    const raft::Configuration* const configuration = entry.configuration();
-    if (configuration == nullptr) return "";
-    if (!configuration->joint() && !configuration->learners.empty())
-        return translator.Say(_("learner"));
-    return translator.Say(configuration->joint()
-                              ? _("joint", "a configuration entry, in a narrow cell")
-                              : _("config", "a configuration entry, in a narrow cell"));
+// Returns "S1–S3,S5". Other names than these have no order, and are all listed.
+std::string ServerRanges(const View& view, const std::vector<raft::NodeId>& ids) {
+    std::string text;
+    for (std::size_t first = 0; first < ids.size(); ++first) {
+        const std::string name = ShortName(view, ids[first]);
+        text += (text.empty() ? "" : ",") + name;
+        std::size_t last = first;
+        while (last + 1 < ids.size() && raft::Number(ids[last + 1]) == raft::Number(ids[last]) + 1)
+            ++last;
+        if (last < first + 2 || name != raft::PrintServer(ids[first])) continue;
+        text += "–" + ShortName(view, ids[last]);
+        first = last;
+    }
+    return text;
 }
 
-// Returns a short label for a log cell: "x=1", "no-op" or "{S1 S2 S3}".
+// Names a configuration entry as the paper does (§6), unless it `is_for_learners` alone.
+void NameConfiguration(const View& view, const raft::Configuration& configuration,
+                       bool is_for_learners, EntryCell& cell) {
+    if (configuration.joint()) {
+        cell.label = "C_old,new";
+        cell.short_label = view.Say(_("joint", "a configuration entry, in a narrow cell"));
+        return;
+    }
+    const std::string voters = ServerRanges(view, configuration.voters);
+    if (is_for_learners) {
+        cell.short_label = view.Say(_("learner"));
+        cell.label = cell.short_label + " " + ServerRanges(view, configuration.learners);
+        // A lesson has wide cells, and its text refers to the voters.
+        if (view.style.stretches_entries && !view.OnSlide())
+            cell.label = voters + " + " + cell.label;
+        return;
+    }
+    // After a few single-server changes, the old configurations would all be called C_new.
+    const bool is_named = view.cluster.options().node.membership_method == raft::Membership::kJoint;
+    cell.short_label = is_named ? "C_new" : voters;
+    cell.label = is_named ? "C_new " + voters : raft::PrintSet(configuration.voters);
+}
+
+// Returns whether the configuration entry at `index` is known to change the voters.
+bool ChangesVoters(const raft::Log& log, raft::Index index) {
+    constexpr raft::Index kScannedMax = 200;  // The search runs in every frame.
+    for (raft::Index i = index - 1; i >= log.first_index() && index - i < kScannedMax; --i) {
+        if (const raft::Configuration* const previous = log.At(i).configuration())
+            return previous->joint() || previous->voters != log.At(index).configuration()->voters;
+    }
+    return false;
+}
+
+// Returns a short label for a log cell: "x=1" or "no-op".
 std::string Label(const raft::Entry& entry, const Translator& translator) {
     if (entry.is_noop()) return translator.Say(_("no-op"));
     if (const auto* label = entry.label()) return label->text;
@@ -38,8 +75,6 @@ std::string Label(const raft::Entry& entry, const Translator& translator) {
         return translator.Say(_("session {client}", "a log entry that opens a session"),
                               {{"client", raft::PrintClient(session->client)}});
     }
-    if (const auto* configuration = entry.configuration())
-        return translator.Say(raft::sim::ConfigurationText(*configuration));
     return raft::sim::PrintEntryContent(entry);
 }
 
@@ -111,14 +146,19 @@ bool IsTitledNonMember(const raft::sim::Cluster& cluster, const raft::sim::Serve
            !(leader && cluster.server(*leader).node().configuration().IsMember(server.id()));
 }
 
-std::string ServerTitle(const View& view, const raft::sim::Server& server) {
+std::string ServerTitle(const raft::sim::Cluster& cluster, const raft::sim::Server& server,
+                        const Translator& translator) {
     const DisplayRole role = DisplayRoleOf(server);
-    if (role != DisplayRole::kFollower || !IsNonVoter(view.cluster, server))
-        return RoleTitle(role, view.translator);
+    if (role != DisplayRole::kFollower || !IsNonVoter(cluster, server))
+        return RoleTitle(role, translator);
     // The entry that adds a learner can be committed before that server has it.
-    if (raft::sim::CommittedMembers(view.cluster).IsLearner(server.id()))
-        return RoleTitle(DisplayRole::kLearner, view.translator);
-    return view.Say(IsTitledNonMember(view.cluster, server) ? _("Non-member") : _("Joining"));
+    if (raft::sim::CommittedMembers(cluster).IsLearner(server.id()))
+        return RoleTitle(DisplayRole::kLearner, translator);
+    return translator.Say(IsTitledNonMember(cluster, server) ? _("Non-member") : _("Joining"));
+}
+
+std::string ServerTitle(const View& view, const raft::sim::Server& server) {
+    return ServerTitle(view.cluster, server, view.translator);
 }
 
 std::vector<std::size_t> PartitionSidesOf(const raft::sim::Cluster& cluster) {
@@ -157,14 +197,37 @@ bool IsStaleLeader(const View& view, const raft::sim::Server& server) {
     return server.node().current_term() < latest.current_term();
 }
 
-bool IsUnrankedLeader(const View& view, const raft::sim::Server& server) {
-    if (RoleOf(server) != DisplayRole::kLeader || view.style.shows_majorities ||
-        !view.cluster.Knows(Knowledge::kInternals))
-        return false;
-    return std::ranges::any_of(view.cluster.servers(), [&](const raft::sim::Server& other) {
-        return RoleOf(other) == DisplayRole::kLeader &&
-               other.node().current_term() != server.node().current_term();
+const raft::sim::Server* ServerBeforeStep(const View& view, raft::NodeId id) {
+    const raft::sim::Cluster* const earlier = view.style.earlier_cluster;
+    return earlier != nullptr && earlier->Has(id) ? &earlier->server(id) : nullptr;
+}
+
+bool AsksQuestion(const View& view) {
+    const Narration& narration = view.app_state.narration;
+    return view.IsQuestionOpen() || (!narration.feedback.empty() && !narration.task_failed) ||
+           narration.played_server.has_value();
+}
+
+std::optional<Micros> FinishedDuration(const View& view) {
+    constexpr Micros kPlaybackMs = 5'000;
+    if (view.style.keeps_finished || view.app_state.narration.state != Narration::State::kInactive)
+        return std::nullopt;
+    // The automatic speed is slow only while something happens.
+    return kPlaybackMs *
+           (view.app_state.auto_speed ? raft::sim::kSpeedDefault : view.app_state.speed);
+}
+
+std::string ShortName(const View& view, raft::NodeId id) {
+    const std::string name = view.translator.Server(id);
+    if (name.size() <= 3) return name;
+    const std::string_view initial = raft::FirstUtf8Char(name).bytes;
+    const bool is_shared = std::ranges::any_of(view.cluster.servers(), [&](const auto& other) {
+        return other.id() != id && view.translator.Server(other.id()).starts_with(initial);
     });
+    if (!is_shared) return std::string(initial);
+    // Such names differ at their ends, like "follower A" and "node2".
+    const bool ends_in_ascii = static_cast<unsigned char>(name.back()) < 0x80;
+    return ends_in_ascii ? std::string(initial) + name.back() : raft::PrintServer(id);
 }
 
 std::optional<Micros> LeaseLeft(const raft::sim::Cluster& cluster,
@@ -226,23 +289,6 @@ MsgId StatusTitle(raft::sim::RequestStatus status) {
     RAFT_CHECK(false);
 }
 
-raft::VoteResponse AnswerOf(const raft::Node& server, raft::NodeId id) {
-    if (const auto* leader = server.leading()) {
-        const raft::Index last_index = server.log().last_index();
-        const raft::Progress* const progress = leader->ProgressOf(id);
-        const bool has_last_entry =
-            id == server.id() ? server.saved_index() >= last_index
-                              : progress != nullptr && progress->match_index >= last_index;
-        return has_last_entry ? raft::VoteResponse::kYes : raft::VoteResponse::kNone;
-    }
-    // A candidate has voted for itself at once, although it counts that vote only when it is
-    // durable.
-    if (const auto* votes = server.candidate_votes())
-        return id == server.id() ? raft::VoteResponse::kYes : votes->ResponseOf(id);
-    return server.pre_candidate_votes() != nullptr ? server.pre_candidate_votes()->ResponseOf(id)
-                                                   : raft::VoteResponse::kNone;
-}
-
 const raft::sim::Server* ServerAt(const raft::sim::Cluster& cluster, const Target& target) {
     if (target.kind != TargetKind::kServer) return nullptr;
     if (target.id >= cluster.servers().size()) return nullptr;
@@ -269,26 +315,59 @@ std::string ClientMessageTitle(const raft::sim::ClientHop& hop) {
            raft::sim::PrintEnd(hop.to, hop.client);
 }
 
-std::string Abbreviated(std::string text) {
-    constexpr std::size_t kBytesMax = 18;
-    if (text.size() <= kBytesMax) return text;
-    return std::string(raft::TruncateUtf8(text, kBytesMax - 1)) + "…";
+std::string Abbreviated(std::string text, std::size_t max_bytes) {
+    if (text.size() <= max_bytes) return text;
+    return std::string(raft::TruncateUtf8(text, max_bytes - 1)) + "…";
 }
 
-std::string StateMachineText(const raft::StateMachine& machine) {
-    constexpr std::size_t kLengthMax = 14;
-    std::string text;
-    for (const auto& [key, value] : machine.values()) {
-        const std::string item = Abbreviated(key + "=" + value);
-        if (!text.empty() && text.size() + item.size() >= kLengthMax) return text + " …";
-        text += (text.empty() ? "" : " ") + item;
-    }
-    return text;
+std::vector<std::string> StateItems(const raft::StateMachine& machine, std::size_t max_count,
+                                    const std::string& latest_key) {
+    constexpr std::size_t kKeyBytesMax = 7;  // Leaves room for the value.
+    const auto& values = machine.values();
+    const auto text_of = [](const auto& item) {
+        return Abbreviated(Abbreviated(item.first, kKeyBytesMax) + "=" + item.second);
+    };
+    std::vector<std::string> items;
+    auto next = values.begin();
+    for (; next != values.end() && items.size() < max_count; ++next)
+        items.push_back(text_of(*next));
+    if (next == values.end()) return items;
+    const auto latest = values.find(latest_key);
+    if (latest != values.end() && latest_key >= next->first && !items.empty())
+        items.back() = text_of(*latest);
+    items.push_back("…");
+    return items;
+}
+
+std::vector<std::string> StateItems(const raft::sim::Server& server, std::size_t max_count) {
+    if (!server.up()) return {};
+    const raft::Log& log = server.node().log();
+    const raft::Index index = server.state_machine().last_applied();
+    const raft::LogCommand* const command =
+        index >= log.first_index() && index <= log.last_index() ? log.At(index).command() : nullptr;
+    return StateItems(server.state_machine(), max_count,
+                      command != nullptr ? command->operation.key : "");
+}
+
+bool HasStateColumn(const View& view) {
+    // Logs of bare terms, like those of the paper's figures, need the width and have no values.
+    const bool has_commands = !SettingsOf(view).hides_commands && !HasLongLogs(view);
+    // What a server has applied tells what it knows to be committed.
+    const bool is_usual = has_commands && !HidesCommitment(view);
+    return view.style.logs_show_state_machines && view.cluster.Knows(Knowledge::kInternals) &&
+           (is_usual || view.Shows(raft::sim::ScreenPart::kValues));
+}
+
+bool HasStateChanged(const View& view, const raft::sim::Server& server) {
+    const raft::sim::Server* const earlier = ServerBeforeStep(view, server.id());
+    return earlier != nullptr &&
+           earlier->state_machine().last_applied() != server.state_machine().last_applied() &&
+           earlier->state_machine().values() != server.state_machine().values();
 }
 
 std::string StateMachineText(const View& view, const raft::sim::Server& server) {
     if (!server.up()) return view.translator.Say(_("lost", "a crashed server's state machine"));
-    const std::string values = StateMachineText(server.state_machine());
+    const std::string values = raft::Join(StateItems(server, 3), " ");
     return values.empty() ? view.translator.Say(_("empty")) : values;
 }
 
@@ -301,17 +380,27 @@ EntryCell CellOf(const View& view, const raft::Entry& entry) {
     const std::uint64_t serial = entry.command() != nullptr ? entry.command()->serial : 0;
     const bool is_bare = entry.is_noop() && view.Shows(raft::sim::ScreenPart::kTerms) &&
                          std::ranges::binary_search(SettingsOf(view).bare_terms, entry.term);
-    return {.term = entry.term,
-            .label = is_bare ? "" : Label(entry, view.translator) + SerialSuffix(view, serial),
-            .short_label = is_bare ? "" : KindLabel(entry, view.translator),
-            .is_configuration = entry.configuration() != nullptr,
-            .shows_term = view.Shows(raft::sim::ScreenPart::kTerms),
-            .has_outline = !HidesCommitment(view)};
+    EntryCell cell{.term = entry.term,
+                   .shows_term = view.Shows(raft::sim::ScreenPart::kTerms),
+                   .has_outline = !HidesCommitment(view)};
+    if (const raft::Configuration* const configuration = entry.configuration()) {
+        NameConfiguration(view, *configuration, !configuration->learners.empty(), cell);
+    } else if (!is_bare) {
+        cell.label = Label(entry, view.translator) + SerialSuffix(view, serial);
+    }
+    if (entry.open_session() != nullptr)
+        cell.short_label =
+            view.Say(_("session", "a log entry that opens a session, in a narrow cell"));
+    return cell;
 }
 
 EntryCell CellOf(const View& view, const raft::Node& node, raft::Index index) {
     const raft::sim::Server& server = view.cluster.server(node.id());
     EntryCell cell = CellOf(view, node.log().At(index));
+    const raft::Configuration* const configuration = node.log().At(index).configuration();
+    if (configuration != nullptr && !configuration->learners.empty() &&
+        ChangesVoters(node.log(), index))
+        NameConfiguration(view, *configuration, /*is_for_learners=*/false, cell);
     cell.is_known_committed = index <= node.commit_index();
     const bool is_saved = index <= node.saved_index();
     cell.is_durable = is_saved || !view.style.shows_disk_writes;

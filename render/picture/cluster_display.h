@@ -17,15 +17,14 @@ using DisplayRole = raft::sim::StateBand::State;
 // What a log cell displays for one entry.
 struct EntryCell {
     raft::Term term = 0;
-    std::string label{};        // "x=1", or for a configuration its members: "{1–3,5}"
+    std::string label{};        // "x=1", or for a configuration "C_new S1–S3,S5".
     std::string short_label{};  // One word for a cell too narrow for `label`; empty for a command.
     bool is_known_committed = false;  // This server's commitIndex has reached it.
     bool is_durable = true;           // False until the entry is durable on this server's disk.
     bool was_skipped = false;         // This server's state machine did not execute its command.
     bool is_damaged = false;          // This server's disk can no longer read it.
-    bool is_configuration = false;
-    bool shows_term = true;   // False until a lesson has introduced terms.
-    bool has_outline = true;  // False if the view does not say what is committed.
+    bool shows_term = true;           // False until a lesson has introduced terms.
+    bool has_outline = true;          // False if the view does not say what is committed.
 };
 
 // Returns the hue index for `Theme::Term`: `term` - 1, or `kNoTermHue` for term 0.
@@ -47,6 +46,9 @@ struct EntryCell {
 [[nodiscard]] bool IsNonVoter(const raft::sim::Cluster& cluster, const raft::sim::Server& server);
 // Returns the title of the server's role. A non-voter is "Joining", "Learner" or "Non-member".
 [[nodiscard]] std::string ServerTitle(const View& view, const raft::sim::Server& server);
+[[nodiscard]] std::string ServerTitle(const raft::sim::Cluster& cluster,
+                                      const raft::sim::Server& server,
+                                      const Translator& translator);
 // Returns whether that title is "Non-member".
 [[nodiscard]] bool IsTitledNonMember(const raft::sim::Cluster& cluster,
                                      const raft::sim::Server& server);
@@ -67,29 +69,43 @@ struct PartitionSide {
 // Returns whether `server` leads an earlier term than another leader. False where the view must
 // not give away who can commit.
 [[nodiscard]] bool IsStaleLeader(const View& view, const raft::sim::Server& server);
-// Returns whether `server` is one of the leaders of several terms, and the view must not give away
-// which of them is stale.
-[[nodiscard]] bool IsUnrankedLeader(const View& view, const raft::sim::Server& server);
+// Returns server `id` as it was before the latest step, or null if no change is highlighted.
+[[nodiscard]] const raft::sim::Server* ServerBeforeStep(const View& view, raft::NodeId id);
+// Returns whether the page asks a question. Also true during the feedback on an answer, so that the
+// picture stays as it was.
+[[nodiscard]] bool AsksQuestion(const View& view);
+// Returns how long the picture keeps what is finished, in simulated time: a few seconds of
+// playback. Returns nullopt on a page or in a figure, which may be about it.
+[[nodiscard]] std::optional<Micros> FinishedDuration(const View& view);
+// Returns the name of a server if it fits in a symbol, and otherwise one or two characters.
+[[nodiscard]] std::string ShortName(const View& view, raft::NodeId id);
 // Returns how a request ended, such as "acknowledged". Empty for `kWaiting`.
 [[nodiscard]] MsgId StatusTitle(raft::sim::RequestStatus status);
 // Returns " #7" for serial number 7, or "" if there is none or the view does not show sessions.
 [[nodiscard]] std::string SerialSuffix(const View& view, std::uint64_t serial);
-// Formats the first values of a state machine, such as "x=1 y=2 …".
-[[nodiscard]] std::string StateMachineText(const raft::StateMachine& machine);
-// The same for that of `server`, with words for an empty one and for one that a crash has erased.
+// Returns at most `max_count` values of a state machine, such as "x=1", in the order of their keys,
+// and then "…" if it has more. The value of `latest_key` is among them.
+[[nodiscard]] std::vector<std::string> StateItems(const raft::StateMachine& machine,
+                                                  std::size_t max_count,
+                                                  const std::string& latest_key = {});
+// The same for that of `server`, with the key that it has applied last. Empty if it is down.
+[[nodiscard]] std::vector<std::string> StateItems(const raft::sim::Server& server,
+                                                  std::size_t max_count);
+// Returns whether the logs have a column for the state machines.
+[[nodiscard]] bool HasStateColumn(const View& view);
+// Returns whether the latest step has changed the values in the state machine of `server`.
+[[nodiscard]] bool HasStateChanged(const View& view, const raft::sim::Server& server);
+// Returns a few values on one line, or a word for an empty state machine or for a crashed one.
 [[nodiscard]] std::string StateMachineText(const View& view, const raft::sim::Server& server);
 // Names each fault of `disk` in a few words, such as "Disk full". Empty if it has none.
 [[nodiscard]] std::vector<std::string> DiskFaultTexts(const raft::sim::Disk& disk,
                                                       const Translator& translator);
 // Shortens a long key or value, so that it does not widen a label.
-[[nodiscard]] std::string Abbreviated(std::string text);
+[[nodiscard]] std::string Abbreviated(std::string text, std::size_t max_bytes = 18);
 // Describes `entry` as it is anywhere, without what a particular server knows about it.
 [[nodiscard]] EntryCell CellOf(const View& view, const raft::Entry& entry);
 // Describes the log entry at `index`. REQUIRES: `node` is in the view's cluster and has that entry.
 [[nodiscard]] EntryCell CellOf(const View& view, const raft::Node& node, raft::Index index);
-// Returns how server `id` counts toward `server`'s majority: its vote if `server` is a candidate or
-// pre-candidate, or `kYes` if `server` is leader and knows that `id` stores its last entry.
-[[nodiscard]] raft::VoteResponse AnswerOf(const raft::Node& server, raft::NodeId id);
 // Returns the server that `target` refers to, or null.
 [[nodiscard]] const raft::sim::Server* ServerAt(const raft::sim::Cluster& cluster,
                                                 const Target& target);

@@ -5,6 +5,7 @@
 #include <span>
 #include <utility>
 
+#include "raft/base/text.h"
 #include "render/picture/cluster_display.h"
 #include "render/picture/log_scene.h"
 #include "render/picture/shapes.h"
@@ -26,12 +27,13 @@ void MarkSelection(const View& view, Canvas& canvas, const Target& target, const
 
 // Points at the entry in `box` if the lesson does. An outline would say that it is committed.
 // `tab_overhang` is set if the entry has a tab, which takes the place of the arrowhead.
-void MarkHighlight(const View& view, Canvas& canvas, const Target& target, Rect box,
-                   std::optional<float> tab_overhang) {
+void MarkSubject(const View& view, Canvas& canvas, const Target& target, Rect box,
+                 std::optional<float> tab_overhang) {
     const Theme& theme = view.theme;
     if (!view.IsHighlighted(target) ||
         std::ranges::count(view.app_state.narration.selected_targets, target) > 0)
         return;
+    NoteShown(view, LegendMark::kSubjectEntry);
     box.min.y -= tab_overhang.value_or(0);
     const float side = std::min(box.width(), box.height());
     const float width = Clamp(side * 0.06F, theme.normal_stroke, theme.thick_stroke);
@@ -63,7 +65,7 @@ void DrawRowHead(const View& view, Canvas& canvas, const LogScene& scene, const 
     const float name_gap = scene.is_paper_style ? 0 : scene.font_size * kNameGap;
     const Rect box{{scene.left, y - half}, {scene.entries_left() - name_gap, y + half}};
     Color icon_color = theme.Term(HueOf(ColorTermOf(view, current_term))).outline;
-    if (!scene.is_paper_style && (IsStaleLeader(view, server) || IsUnrankedLeader(view, server))) {
+    if (!scene.is_paper_style && IsStaleLeader(view, server)) {
         canvas.StrokeRect(box, style.padding * 1.4F, {icon_color, theme.normal_stroke});
     } else if (!scene.is_paper_style && RoleOf(server) == DisplayRole::kLeader) {
         canvas.FillRect(box, style.padding * 1.4F, icon_color);
@@ -76,6 +78,7 @@ void DrawRowHead(const View& view, Canvas& canvas, const LogScene& scene, const 
     DrawRoleIcon(canvas, theme, DisplayRoleOf(server),
                  at + Vec2{canvas.MeasureText(name, style.name).x + style.name.size * 0.5F, 0},
                  style.name.size * 0.68F, icon_color);
+    NoteMarksOfServer(view, server, /*has_role_icon=*/true);
     if (!two_lines) style.term.align = Align::kRight;
     canvas.Text(
         two_lines ? Vec2{at.x, y + style.name.size * 0.46F} : Vec2{box.max.x - style.padding, y},
@@ -155,10 +158,6 @@ void DrawLabeledProgress(const View& view, Canvas& canvas, const LogScene& scene
     };
     const float match_x = x_of(progress.match_index);
     const float next_x = x_of(progress.next_index);
-    DrawTrail(canvas, theme, row, NextIndexTrail(view, *view.cluster.leader(), progress),
-              mark_y - size * 0.1F, std::min(size * 0.4F, row.column_pitch / 4));
-    DrawMatch(canvas, theme, {match_x, mark_y}, size * 0.5F);
-    DrawNext(canvas, theme, {next_x, mark_y}, size * 0.7F);
     const std::string match = "matchIndex = " + std::to_string(progress.match_index);
     const std::string next = "nextIndex = " + std::to_string(progress.next_index);
     const TextStyle match_style{theme.success, std::max(std::round(size * 0.8F), scene.font_size),
@@ -172,8 +171,17 @@ void DrawLabeledProgress(const View& view, Canvas& canvas, const LogScene& scene
                                   scene.right - next_width);
     const float match_left =
         Clamp(match_x - match_width / 2 + size * 0.3F, scene.left, next_left - match_width);
-    canvas.Text({match_left, mark_y + size * 0.85F}, match, match_style);
-    canvas.Text({next_left, mark_y + size * 0.85F}, next, next_style);
+    const Server* const earlier = ServerBeforeStep(view, *view.cluster.leader());
+    const raft::Leader* const leader = earlier != nullptr ? earlier->node().leading() : nullptr;
+    const raft::Progress* const old = leader != nullptr ? leader->ProgressOf(progress.id) : nullptr;
+    DrawValue(view, canvas, {match_left, mark_y + size * 0.85F}, match, match_style,
+              old != nullptr && old->match_index != progress.match_index);
+    DrawValue(view, canvas, {next_left, mark_y + size * 0.85F}, next, next_style,
+              old != nullptr && old->next_index != progress.next_index);
+    DrawTrail(canvas, theme, row, NextIndexTrail(view, *view.cluster.leader(), progress),
+              mark_y - size * 0.1F, std::min(size * 0.4F, row.column_pitch / 4));
+    DrawMatch(canvas, theme, {match_x, mark_y}, size * 0.5F);
+    DrawNext(canvas, theme, {next_x, mark_y}, size * 0.7F);
 }
 
 // Draws the leader's matchIndex and nextIndex for a server below its log. Column `crossed_index`
@@ -185,6 +193,7 @@ void DrawProgress(const View& view, Canvas& canvas, const LogScene& scene, const
     const raft::Progress* const progress = LeaderProgressOf(view, log.server->id());
     // The slides of one cluster share their scene, but not their marks.
     if (progress == nullptr || !view.Shows(Part::kProgress)) return;
+    NoteShown(view, LegendMark::kProgress);
     if (scene.labels_progress()) return DrawLabeledProgress(view, canvas, scene, row, *progress);
     const float y = row.top_left.y + row.cell_height +
                     std::max(scene.progress_strip_height / 2, 4 * theme.scale);
@@ -221,7 +230,7 @@ void DrawProgress(const View& view, Canvas& canvas, const LogScene& scene, const
     mark(progress->next_index, "nextIndex", "next", theme.accent, DrawNext);
 }
 
-// Draws one row without its note. Returns the result of `DrawLog`.
+// Draws one row. Returns the result of `DrawLog`.
 std::size_t DrawLogRow(const View& view, Canvas& canvas, const LogScene& scene,
                        const PlacedLog& placed_log, std::optional<Index> crossed_index) {
     const Theme& theme = view.theme;
@@ -255,15 +264,15 @@ std::size_t DrawLogRow(const View& view, Canvas& canvas, const LogScene& scene,
          ++index) {
         const Target target{TargetKind::kEntry, SlotOf(view.cluster, node.id()), index};
         const bool has_tab = row.earlier.IsLost(node.log(), index);
-        MarkHighlight(view, canvas, target, CellRect(theme, row, index),
-                      has_tab ? std::optional(row.tab_overhang) : std::nullopt);
+        MarkSubject(view, canvas, target, CellRect(theme, row, index),
+                    has_tab ? std::optional(row.tab_overhang) : std::nullopt);
         MarkSelection(view, canvas, target, CellRect(theme, row, index));
     }
     if (scrolling) canvas.PopClip();
     return truncated_count;
 }
 
-// Draws the slots after the end of a log, up to its note.
+// Draws the slots after the end of a log.
 void DrawEmptySlots(const View& view, Canvas& canvas, const LogScene& scene,
                     const PlacedLog& placed_log) {
     const LogRowLayout& row = placed_log.row_layout;
@@ -273,12 +282,11 @@ void DrawEmptySlots(const View& view, Canvas& canvas, const LogScene& scene,
     for (Index index = std::max(last_index + 1, row.first_index);
          index < row.first_index + scene.slot_count; ++index) {
         const Rect box = CellRect(view.theme, row, index);
-        if (placed_log.note_box && box.Overlaps(*placed_log.note_box)) return;
         if (box.min.x >= scene.row.top_left.x) DrawEmptySlot(canvas, view.theme, box);
     }
 }
 
-// Draws what lies behind the entries: the shading of rows, and the band of committed columns.
+// Draws what lies behind the entries: the shading of rows, the empty slots and the highlights.
 void DrawRowBackgrounds(const View& view, Canvas& canvas, const LogScene& scene) {
     const Vec2 margin{scene.scrolls ? view.theme.spacing.tight : 0,
                       std::min(scene.gap() * 0.4F, scene.font_size / 3)};
@@ -289,26 +297,101 @@ void DrawRowBackgrounds(const View& view, Canvas& canvas, const LogScene& scene)
                        Vec2{scene.right, top + log.row_layout.cell_height} + margin};
         canvas.FillRect(row, view.theme.corner_radius_small, view.theme.down_fill);
         view.ReportBackground(row);
+        NoteShown(view, LegendMark::kShadedRow);
     }
-    DrawCommittedBand(view, canvas, scene.logs, {scene.entries_left(), scene.body.min.y});
+    for (const PlacedLog& log : scene.logs) DrawEmptySlots(view, canvas, scene, log);
+    for (const PlacedLog& log : scene.logs)
+        HighlightLogChanges(view, canvas, log.server->node(), log.row_layout, scene.entries_left());
+}
+
+// Draws a partition between the rows if no ring shows it, and the rows of each side are adjacent.
+void DrawPartitionInLogs(const View& view, Canvas& canvas, const LogScene& scene) {
+    const std::vector<std::size_t> sides = PartitionSidesOf(view.cluster);
+    if (view.Shows(Part::kRing) || sides.empty() || !std::ranges::is_sorted(sides)) return;
+    const auto side_of = [&](std::size_t row) {
+        return sides[SlotOf(view.cluster, scene.logs[row].server->id())];
+    };
+    for (std::size_t row = 1; row < scene.logs.size(); ++row) {
+        if (side_of(row - 1) == side_of(row)) continue;
+        const float y = scene.logs[row].row_layout.top_left.y - scene.gap() / 2;
+        DrawPartitionLine(canvas, view.theme, {scene.left, y}, {scene.right, y},
+                          scene.font_size / 2);
+        NoteShown(view, LegendMark::kCut);
+    }
+}
+
+constexpr std::size_t kStateItemsMax = 6;
+using StateLine = std::vector<std::string>;  // Of `StateItems`.
+
+// Returns as many values of `server` as fit on `max_lines` lines of `width`, and at least one.
+std::vector<StateLine> StateLines(Canvas& canvas, const Server& server, const TextStyle& style,
+                                  float width, std::size_t max_lines) {
+    for (std::size_t count = kStateItemsMax;; --count) {
+        std::vector<StateLine> lines;
+        for (const std::string& item : StateItems(server, count)) {
+            const bool is_forced = count == 1 && lines.size() == max_lines;
+            if (lines.empty() ||
+                (!is_forced &&
+                 canvas.MeasureText(raft::Join(lines.back(), " ") + " " + item, style).x > width))
+                lines.emplace_back();
+            lines.back().push_back(item);
+        }
+        if (lines.size() <= max_lines) return lines;
+    }
+}
+
+// Draws `line` around `center`, and highlights the values of `server` that are new.
+void DrawStateLine(const View& view, Canvas& canvas, const Server& server, const StateLine& line,
+                   Vec2 center, const TextStyle& style, float width) {
+    const std::string text = raft::Join(line, " ");
+    const float text_width = canvas.MeasureText(text, style).x;
+    const bool has_changed = HasStateChanged(view, server);
+    if (!has_changed || text_width > width)
+        return DrawValue(view, canvas, center, Ellipsize(canvas, text, style, width), style,
+                         has_changed);
+    const StateLine earlier = StateItems(*ServerBeforeStep(view, server.id()), 2 * kStateItemsMax);
+    Vec2 at{center.x - text_width / 2, center.y};
+    for (const std::string& item : line) {
+        DrawValue(view, canvas, at, item, {style.color, style.size, style.font},
+                  item != "…" && std::ranges::count(earlier, item) == 0);
+        at.x += canvas.MeasureText(item + " ", style).x;
+    }
 }
 
 // Draws the column of state machines, each in the row of the log that it executes.
 void DrawStateMachines(const View& view, Canvas& canvas, const LogScene& scene) {
     const Theme& theme = view.theme;
+    if (scene.logs.empty()) return;
+    NoteShown(view, LegendMark::kStateColumn);
+    const float height = scene.row.cell_height;
+    const float rule_x = scene.state_left + scene.font_size * 0.3F;
+    canvas.Line({rule_x, scene.logs.front().row_layout.top_left.y},
+                {rule_x, scene.logs.back().row_layout.top_left.y + height},
+                {theme.link_color, theme.thin_stroke});
+    const float width = scene.state_width - scene.font_size;
+    const float large_size = std::floor(std::min(height * 0.42F, width / 4));
+    const TextStyle style{theme.text, std::max(scene.scrolls ? large_size : 0, scene.font_size),
+                          FontKind::kSemiBold, Align::kCenter};
     for (const PlacedLog& log : scene.logs) {
-        const float top = log.row_layout.top_left.y;
-        const Rect box{{*scene.state_machines_left, top},
-                       {scene.body.max.x - 1, top + log.row_layout.cell_height}};
-        FramedRect(canvas, box, theme.corner_radius, theme.panel_fill,
-                   {theme.no_term_hue.outline, theme.thin_stroke});
-        const std::string text = StateMachineText(view, *log.server);
-        const bool has_values = log.server->up() && !log.server->state_machine().values().empty();
-        const TextStyle style{has_values ? theme.text : theme.text_muted, scene.font_size,
-                              has_values ? FontKind::kSemiBold : FontKind::kRegular,
-                              Align::kCenter};
-        canvas.Text(box.center(), text,
-                    FittedStyle(canvas, text, style, box.width() - theme.spacing.tight, 1));
+        const std::vector<StateLine> lines =
+            StateLines(canvas, *log.server, style, width, height >= 2 * style.size ? 2 : 1);
+        Vec2 at{(rule_x + scene.state_left + scene.state_width) / 2,
+                log.row_layout.top_left.y + height / 2};
+        if (lines.empty()) {
+            DrawValue(view, canvas, at,
+                      log.server->up() || log.server->node().log().last_index() == 0
+                          ? "–"
+                          : StateMachineText(view, *log.server),
+                      {theme.text_muted, style.size, FontKind::kRegular, Align::kCenter},
+                      HasStateChanged(view, *log.server));
+        }
+        if (lines.size() == 2) at.y -= style.size / 2;
+        for (const StateLine& line : lines) {
+            DrawStateLine(view, canvas, *log.server, line, at,
+                          FittedStyle(canvas, raft::Join(line, " "), style, width, scene.font_size),
+                          width);
+            at.y += style.size;
+        }
     }
 }
 
@@ -322,11 +405,13 @@ void PaintLogHeader(const View& view, Canvas& canvas, const LogScene& scene) {
     }
     DrawLogHeader(view, canvas, scene.header_row, scene.last_numbered_index, scene.header,
                   {scene.entries_left(), scene.row.top_left.x}, scene.font_size);
-    if (!scene.state_machines_left) return;
-    canvas.Text({(*scene.state_machines_left + scene.body.max.x) / 2,
-                 scene.body.min.y - scene.font_size * 0.5F},
-                view.Say(_("State machine")),
-                {theme.text_muted, scene.font_size * 0.86F, FontKind::kRegular, Align::kCenter});
+    if (scene.state_width == 0) return;
+    const TextStyle style{theme.text_muted, scene.font_size, FontKind::kRegular, Align::kCenter};
+    const char* const name = view.Say(_("State machine"));
+    const bool fits = canvas.MeasureText(name, style).x + scene.font_size / 3 <= scene.state_width;
+    canvas.Text({scene.state_left + scene.state_width / 2 + scene.font_size * 0.15F,
+                 scene.header.center().y},
+                fits ? name : view.Say(_("State", "a narrow column for the state machine")), style);
 }
 
 std::size_t PaintLogRows(const View& view, Canvas& canvas, const LogScene& scene) {
@@ -334,22 +419,20 @@ std::size_t PaintLogRows(const View& view, Canvas& canvas, const LogScene& scene
     DrawRowBackgrounds(view, canvas, scene);
     std::size_t truncated_count = 0;
     for (const PlacedLog& log : scene.logs) {
-        DrawEmptySlots(view, canvas, scene, log);
         truncated_count += DrawLogRow(view, canvas, scene, log,
                                       comparison ? comparison->sender_log_index : std::nullopt);
-        if (log.note_box && !DrawLogNote(view, canvas, *log.server, *log.note_box, scene.font_size))
-            view.ReportOmittedLabels(1);
     }
-    MarkLatestCommit(view, canvas, scene.logs);
+    DrawPartitionInLogs(view, canvas, scene);
     if (comparison)
         DrawComparison(view, canvas, *comparison, scene.logs, scene.gap(),
                        scene.font_size * kNameGap);
     if (scene.conflict) DrawConflict(view, canvas, *scene.conflict, scene.logs);
-    if (scene.state_machines_left) DrawStateMachines(view, canvas, scene);
+    if (scene.state_width > 0) DrawStateMachines(view, canvas, scene);
     return truncated_count;
 }
 
 void PaintLogFooter(const View& view, Canvas& canvas, const LogScene& scene, float right) {
+    DrawTallies(view, canvas, scene.tallies, scene.tally_box, scene.tally_line_count);
     if (scene.footer.height() <= 0) return;
     // The line begins below the names, unless it needs the margin of centered logs.
     const Vec2 start{Clamp(right - 42 * scene.font_size, scene.footer.min.x, scene.left),
@@ -387,8 +470,14 @@ void DrawLogsKey(const View& view, Canvas& canvas, Vec2 start, float right, floa
             DrawNext(canvas, theme, *mark, 8 * theme.scale);
     };
     if (!wraps) write_progress_marks();
+    if (const raft::sim::StepCaption* const step = view.app_state.step; step != nullptr && !wraps) {
+        write(step->is_idle && step->elapsed > 0, view.Say(_("only timers changed")), 0);
+        if (const auto mark = write(!step->is_idle && view.style.earlier_cluster != nullptr,
+                                    view.Say(_("just changed")), size * 0.7F))
+            canvas.FillRect(Rect{*mark, *mark}.Inset(-0.4F * size), 2, theme.change_fill);
+    }
     if (const auto mark = write(used_marks.has_new_entries, view.Say(_("new entry")), size * 0.6F))
-        DrawNewMark(canvas, theme, *mark, size * 0.36F);
+        HighlightChange(view, canvas, Rect{*mark, *mark}.Inset(-0.4F * size));
     write(used_marks.has_lost_entries, view.Say(_("red, struck out: deleted")), 0);
     write(used_marks.has_skipped_entries && view.Shows(Part::kTerms),
           view.translator.Say(_("struck out: skipped, not executed")), 0);
@@ -402,11 +491,6 @@ void DrawLogsKey(const View& view, Canvas& canvas, Vec2 start, float right, floa
     if (const auto mark = write(used_marks.has_commit_mark, "commitIndex", theme.spacing.small)) {
         const Vec2 half{0, 7 * theme.scale};
         canvas.FillRect({*mark - half, *mark + half + Vec2{theme.thick_stroke, 0}}, 0, theme.text);
-    }
-    if (const auto mark = write(used_marks.has_commit_mark && used_marks.has_outlines,
-                                view.Say(_("committed")), size * 1.2F)) {
-        DrawBandPart(canvas, theme,
-                     {*mark - Vec2{0, size * 0.45F}, *mark + Vec2{size * 0.9F, size * 0.45F}});
     }
     if (wraps) write_progress_marks();
 }

@@ -2,11 +2,10 @@
 #include "render/picture/log_row.h"
 
 #include <algorithm>
-#include <array>
 #include <cmath>
 #include <vector>
 
-#include "raft/sim/history/moments.h"
+#include "raft/base/text.h"
 #include "render/picture/annotations.h"
 #include "render/picture/shapes.h"
 #include "render/picture/symbols.h"
@@ -26,9 +25,13 @@ bool DrawCommand(Canvas& canvas, const EntryCell& cell, Vec2 at, float width,
                  const TextStyle& full_style, float min_size) {
     for (const std::string* const text : {&cell.label, &cell.short_label}) {
         if (text->empty()) continue;
-        const TextStyle style = FittedStyle(canvas, *text, full_style, width * 0.94F, min_size);
-        if (style.size == min_size && canvas.MeasureText(*text, style).x > width) continue;
-        canvas.Text(at, *text, style);
+        // A subscript is narrower than the text that stands for it.
+        const float room = text->starts_with("C_")
+                               ? width + min_size * (*text == "C_old,new" ? 1.15F : 0.75F)
+                               : width;
+        const TextStyle style = FittedStyle(canvas, *text, full_style, room * 0.94F, min_size);
+        if (style.size == min_size && canvas.MeasureText(*text, style).x > room) continue;
+        DrawWithSubscripts(canvas, at, *text, style);
         return text == &cell.label;
     }
     return cell.label.empty();
@@ -92,29 +95,13 @@ bool DrawCellText(Canvas& canvas, const Theme& theme, const EntryCell& cell, con
 
 void DrawCellShape(Canvas& canvas, const Theme& theme, const EntryCell& cell, const Rect& box) {
     const TermHue& hue = theme.Term(HueOf(cell.shows_term ? cell.term : 1));
-    const Color fill = cell.is_durable ? hue.fill : hue.fill.WithAlpha(0.45F);
+    const Color fill = cell.is_durable ? hue.fill : Mix(theme.panel_fill, hue.fill, 0.45F);
     const float side = std::min(box.width(), box.height());
     const float outline_width = Clamp(side * 0.05F, theme.thin_stroke, theme.normal_stroke * 1.3F);
     const float dash = cell.is_known_committed ? 0 : outline_width * 2.6F;
     const Stroke outline{hue.outline, outline_width, dash, dash * 0.75F};
-    if (!cell.is_configuration) {
-        canvas.FillRect(box, side * 0.12F, fill);
-        if (cell.has_outline) canvas.StrokeRect(box, side * 0.12F, outline);
-        return;
-    }
-    // Cutting only the upper corners leaves the command its full width.
-    const float corner_cut = side * 0.3F;
-    const Rect inner = box.Inset(0.5F);
-    const Vec2 start{inner.min.x, inner.min.y + corner_cut};
-    const std::array<Vec2, 7> corners{{start,
-                                       {inner.min.x + corner_cut, inner.min.y},
-                                       {inner.max.x - corner_cut, inner.min.y},
-                                       {inner.max.x, start.y},
-                                       inner.max,
-                                       {inner.min.x, inner.max.y},
-                                       start}};
-    canvas.Polygon(std::span(corners).first(6), fill);
-    if (cell.has_outline) canvas.Polyline(corners, outline);
+    canvas.FillRect(box, side * 0.12F, fill);
+    if (cell.has_outline) canvas.StrokeRect(box, side * 0.12F, outline);
 }
 
 // Crosses out an entry or a snapshot that the disk has lost.
@@ -150,24 +137,23 @@ Rect DrawLostEntry(const View& view, Canvas& canvas, const LogRowLayout& layout,
                    bool was_replaced) {
     const Theme& theme = view.theme;
     EntryCell cell = CellOf(view, layout.earlier.log->At(index));
+    NoteShown(view, LegendMark::kLostEntry);
     const Rect slot = CellRect(theme, layout, index);
     const float tab_top = slot.min.y - layout.tab_overhang;
     const float tab_bottom = tab_top + layout.tab_font_size * kTabHeight;
-    const float way = (layout.loss_progress - kLeaveStart) / (kLeaveEnd - kLeaveStart);
-    const float moved = was_replaced ? Clamp(way, 0.0F, 1.0F) : 0;
-    const Rect box{{slot.min.x, std::lerp(slot.min.y, tab_top, moved)},
-                   {slot.max.x, std::lerp(slot.max.y, tab_bottom, moved)}};
+    const Rect box = was_replaced ? Rect{{slot.min.x, tab_top}, {slot.max.x, tab_bottom}} : slot;
     const float radius = std::min(slot.width(), slot.height()) * 0.12F;
     // It has no outline, which would say whether it was committed.
     canvas.FillRect(box, radius, Mix(theme.panel_fill, theme.alarm, 0.16F));
-    if (moved == 0) {
+    if (!was_replaced) {
         DrawCellText(canvas, theme, cell, box, layout.fonts, theme.alarm);
     } else {
         if (layout.fonts.command == 0 && cell.shows_term) cell.label.clear();
         const TextStyle style{theme.alarm, layout.tab_font_size, FontKind::kSemiBold,
                               Align::kCenter};
         const std::string text = TabText(canvas, cell, style, box.width());
-        canvas.Text(box.center(), text, FittedStyle(canvas, text, style, box.width(), 1));
+        DrawWithSubscripts(canvas, box.center(), text,
+                           FittedStyle(canvas, text, style, box.width(), 1));
     }
     const Rect inner = box.Inset(radius / 2);
     canvas.Line({inner.min.x, inner.max.y}, {inner.max.x, inner.min.y},
@@ -175,113 +161,72 @@ Rect DrawLostEntry(const View& view, Canvas& canvas, const LogRowLayout& layout,
     return {{slot.min.x, tab_bottom}, slot.max};
 }
 
-// Draws `cell` as it grows into `box`, which is lower than the row if it is below a tab. `progress`
-// is in [0, 1]. Returns the result of `DrawEntry`.
-bool DrawArrivingEntry(Canvas& canvas, const Theme& theme, const EntryCell& cell, const Rect& box,
-                       LogRowLayout layout, float progress) {
+// Returns the fonts for an entry in `box`, which is lower than the row if it is below a tab.
+CellFonts FontsFor(const Rect& box, LogRowLayout layout) {
     if (layout.fonts.command > 0 && box.height() < layout.cell_height - 1) {
         layout.cell_height = box.height();
         FitCommands(layout,
                     layout.fonts.min_command > 0 ? layout.fonts.min_command : layout.fonts.command);
     }
-    const CellFonts& fonts = layout.fonts;
-    if (progress >= 1) return DrawEntry(canvas, theme, cell, box, fonts);
-    const float scale = std::lerp(0.7F, 1.0F, progress);
-    const Vec2 half_size = (box.max - box.min) * (scale / 2);
-    DrawEntry(canvas, theme, cell, {box.center() - half_size, box.center() + half_size},
-              {std::floor(fonts.command * scale), std::floor(fonts.min_command * scale),
-               fonts.min_term * scale});
-    return true;
+    return layout.fonts;
 }
 
-// A comparison draws other clusters than the one that the recent events belong to.
-bool ShowsRecentChanges(const View& view) {
-    return &view.cluster == &view.app_state.history.cluster();
-}
-
-// Returns the progress, in [0, 1], with which a snapshot from the leader arrives in `node`'s log.
-float SnapshotArrival(const View& view, const raft::Node& node) {
-    constexpr AnimationSpec kArrivalAnimation{1200, 0.5F};
-    const auto is_installation = [](const raft::sim::Event& event) {
-        const auto* const judged = raft::sim::NodeEventAs<raft::SnapshotJudged>(event);
-        return judged != nullptr && judged->verdict == raft::SnapshotVerdict::kInstalled;
-    };
-    if (!ShowsRecentChanges(view)) return 1;
-    return AnimationProgress(view, view.cluster.server(node.id()), kArrivalAnimation,
-                             is_installation)
-        .value_or(1);
-}
-
-// Outlines the block in `box` while its snapshot arrives.
-void MarkArrival(Canvas& canvas, const Theme& theme, const Rect& box, float progress) {
-    if (progress >= 1) return;
-    canvas.StrokeRect(box.Inset(-theme.normal_stroke), theme.corner_radius_small,
-                      {theme.text.WithAlpha(std::min(2 - 2 * progress, 1.0F)), theme.thick_stroke});
-}
-
-// Draws the entries that a snapshot replaced as one block. One that arrives grows from its last
-// column to its full width.
+// Draws the entries that a snapshot replaced as one block, from x = `left`.
 void DrawSnapshotInLog(const View& view, Canvas& canvas, const raft::Node& node,
                        const LogRowLayout& layout, float left) {
     const Theme& theme = view.theme;
-    const SnapshotBlock block{node.log().base(), view.Say(_("snapshot")),
-                              SnapshotValues(view, node)};
-    const Index last_shown_index =
-        std::min(block.last_included.index, layout.first_index + layout.column_count - 1);
-    const Rect last_cell = CellRect(theme, layout, last_shown_index);
-    Rect box = last_cell;
-    const float arrival = SnapshotArrival(view, node);
-    box.min.x = std::lerp(last_cell.min.x, left, std::min(3 * arrival, 1.0F));
-    const float cell_width = last_shown_index == block.last_included.index ? last_cell.width() : 0;
-    TextStyle style{
-        {}, std::min(std::max(layout.fonts.command, theme.font_size.tiny), layout.cell_height)};
-    if (view.style.stretches_entries) {
-        // Enlarge the label, as far as the block allows.
-        const float width = std::max({canvas.MeasureText(block.name, style).x,
-                                      canvas.MeasureText(block.values, style).x, 1.0F});
-        const float widest_size =
-            style.size * (box.width() - cell_width - theme.spacing.large) / width;
-        style.size = std::max(style.size, std::min(layout.cell_height * 0.36F, widest_size * 0.9F));
-    }
-    DrawSnapshot(canvas, theme, block, box, cell_width, layout.fonts, style.size);
-    if (view.cluster.server(node.id()).disk().lacks_snapshot()) DrawLostMark(canvas, theme, box);
-    MarkArrival(canvas, theme, box, arrival);
+    SnapshotBlock block = BlockOf(view, node.log().base());
+    block.items = SnapshotItems(view, node);
+    Rect box =
+        CellRect(theme, layout,
+                 std::min(node.log().base().index, layout.first_index + layout.column_count - 1));
+    box.min.x = left;
+    const float large_size = std::floor(std::min(box.height() * 0.38F, box.width() / 11));
+    DrawSnapshot(canvas, theme, block, box,
+                 std::max({large_size, layout.fonts.min_command, theme.font_size.tiny}));
+    NoteShown(view, LegendMark::kSnapshotBlock);
+    if (!view.cluster.server(node.id()).disk().lacks_snapshot()) return;
+    DrawLostMark(canvas, theme, box);
+    NoteShown(view, LegendMark::kDamagedEntry);
 }
 
-void DrawCommitIndex(Canvas& canvas, const Theme& theme, const raft::Node& node,
+void NoteMarksOfEntry(const View& view, const EntryCell& cell) {
+    if (cell.has_outline)
+        NoteShown(view,
+                  cell.is_known_committed ? LegendMark::kSolidEntry : LegendMark::kDashedEntry);
+    if (!cell.is_durable) NoteShown(view, LegendMark::kUnsavedEntry);
+    if (cell.was_skipped) NoteShown(view, LegendMark::kSkippedEntry);
+    if (cell.is_damaged) NoteShown(view, LegendMark::kDamagedEntry);
+}
+
+// Returns whether `node` has gained its slot `index`, or has learned more about it, since
+// `earlier`.
+bool HasSlotChanged(const View& view, const raft::Node& node, const raft::Node& earlier,
+                    Index index) {
+    const raft::Log& log = node.log();
+    if (index < log.first_index()) return log.base() != earlier.log().base();
+    const auto has_passed = [&](Index before, Index now) { return before < index && index <= now; };
+    return HasOnly(log, earlier.log(), index) ||
+           (view.style.shows_disk_writes &&
+            has_passed(earlier.saved_index(), node.saved_index())) ||
+           (!HidesCommitment(view) && has_passed(earlier.commit_index(), node.commit_index()));
+}
+
+void DrawCommitIndex(const View& view, Canvas& canvas, const raft::Node& node,
                      const LogRowLayout& layout) {
+    const Theme& theme = view.theme;
     const Index commit_index = node.commit_index();
     if (commit_index == 0 || commit_index + 1 < layout.first_index ||
         commit_index >= layout.first_index + layout.column_count)
         return;
-    float x = ColumnLeftX(layout, commit_index + 1);
-    if (layout.commit_animation_progress < 1) {
-        const float previous_x = ColumnLeftX(layout, layout.previous_commit_index + 1);
-        x = std::max(previous_x + (x - previous_x) * layout.commit_animation_progress,
-                     layout.top_left.x);
-    }
+    const float x = ColumnLeftX(layout, commit_index + 1);
     const float half_width =
         Clamp(layout.column_pitch * 0.04F, theme.thick_stroke * 0.4F, theme.thick_stroke * 0.7F);
     canvas.FillRect(
         {{x - half_width, layout.top_left.y - theme.normal_stroke},
          {x + half_width, layout.top_left.y + layout.cell_height + theme.normal_stroke}},
         half_width, theme.text);
-}
-
-// Returns the last committed index, or 0 if the view does not say what is committed.
-Index LastCommittedIndex(const View& view) {
-    if (HidesCommitment(view)) return 0;
-    Index last = view.cluster.simulation().safety_monitor.committed_log().last_index();
-    for (const raft::sim::Server& server : view.cluster.servers())
-        last = std::max(last, server.node().commit_index());
-    return last;
-}
-
-// Returns the x at which a band that covers the indexes up to `last` ends in `row`. It begins at
-// `left`, and is empty if it would end among the folded entries.
-float BandEndX(const LogRowLayout& row, Index last, float left) {
-    if (last == 0 || last + 1 < row.first_index) return left;
-    return std::round(ColumnLeftX(row, std::min(last + 1, row.first_index + row.column_count)));
+    NoteShown(view, LegendMark::kCommitIndex);
 }
 
 // Like `Log::FirstIndexOfTermAt`, but a binary search, because it runs in every frame.
@@ -314,8 +259,7 @@ void DrawFoldedBlock(const View& view, Canvas& canvas, const raft::Node& node, I
     if (!HidesCommitment(view))
         canvas.StrokeRect(box, theme.corner_radius_small,
                           {hue.outline, theme.thin_stroke, dash, dash * 0.75F});
-    if (is_compacted && log.base().index > 0)
-        MarkArrival(canvas, theme, box, SnapshotArrival(view, node));
+    NoteShown(view, LegendMark::kFoldedEntries);
     const std::string terms = (has_one_term ? "" : "≤") + std::to_string(last_term);
     // A count would read as a number of snapshots.
     const bool is_snapshot = last <= log.base().index;
@@ -360,19 +304,6 @@ void DrawEmptySlot(Canvas& canvas, const Theme& theme, const Rect& box) {
                     theme.track_fill.WithAlpha(0.55F));
 }
 
-void DrawNewMark(Canvas& canvas, const Theme& theme, Vec2 center, float radius) {
-    canvas.Disc(center, radius, theme.text);
-    const Stroke stroke{theme.panel_fill, radius * 0.3F};
-    for (const Vec2 half : {Vec2{radius * 0.6F, 0}, Vec2{0, radius * 0.6F}})
-        canvas.Line(center - half, center + half, stroke);
-}
-
-void DrawBandPart(Canvas& canvas, const Theme& theme, const Rect& part) {
-    canvas.FillRect(part, 0, theme.success.WithAlpha(0.12F));
-    // The tint is too pale to show everyone where the band ends.
-    canvas.Line({part.max.x, part.min.y}, part.max, {theme.success, theme.thin_stroke});
-}
-
 bool DrawEntry(Canvas& canvas, const Theme& theme, const EntryCell& cell, const Rect& box,
                const CellFonts& fonts) {
     DrawCellShape(canvas, theme, cell, box);
@@ -389,32 +320,50 @@ void DrawPlainEntry(Canvas& canvas, const Theme& theme, raft::Term term, const s
               {.command = size, .min_command = size / 2});
 }
 
+SnapshotBlock BlockOf(const View& view, raft::EntryId last_included) {
+    return {last_included, view.Say(_("snapshot")),
+            view.translator.Say(_("last index {index}, term {term}"),
+                                {{"index", std::to_string(last_included.index)},
+                                 {"term", std::to_string(last_included.term)}})};
+}
+
 void DrawSnapshot(Canvas& canvas, const Theme& theme, const SnapshotBlock& block, const Rect& box,
-                  float cell_width, const CellFonts& fonts, float font_size) {
-    FramedRect(canvas, box, 0, theme.down_fill, {theme.text_muted, theme.thin_stroke});
-    const std::string index_label = "≤" + std::to_string(block.last_included.index);
-    const std::string text = cell_width > 0 ? block.name : block.name + " " + index_label;
-    const Rect label_area{box.min, box.max - Vec2{cell_width, 0}};
-    const TextStyle style{theme.text, font_size, FontKind::kRegular, Align::kCenter};
-    const auto fits = [&](const std::string& line) {
-        return font_size > 0 && !line.empty() &&
-               canvas.MeasureText(line, style).x + theme.spacing.tight < label_area.width();
+                  float font_size) {
+    const raft::EntryId last = block.last_included;
+    DrawCellShape(canvas, theme, {.term = last.term, .is_known_committed = true}, box);
+    // Writes the first of `texts` that fits, and returns whether there was one.
+    const auto write = [&](const std::vector<std::string>& texts, float y, FontKind font) {
+        const TextStyle style{theme.text_on_term, std::min(font_size, box.height()), font,
+                              Align::kCenter};
+        const auto text = std::ranges::find_if(texts, [&](const std::string& candidate) {
+            return canvas.MeasureText(candidate, style).x + theme.spacing.tight <= box.width();
+        });
+        if (text != texts.end()) canvas.Text(box.center() + Vec2{0, y}, *text, style);
+        return text != texts.end();
     };
-    const float icon_size = std::min(box.height() * 0.6F, theme.font_size.title);
-    if (fits(text)) {
-        const bool has_values = fits(block.values) && box.height() > 2.2F * font_size;
-        const Vec2 half_line{0, has_values ? font_size * 0.55F : 0};
-        canvas.Text(label_area.center() - half_line, text, style);
-        if (has_values) canvas.Text(label_area.center() + half_line, block.values, style);
-    } else if (label_area.width() > icon_size) {
-        DrawIcon(canvas, Icon::kDisk, label_area.center(), icon_size, theme.text);
+    const std::string index = "≤" + std::to_string(last.index);
+    const std::string extent = index + " t" + std::to_string(last.term);
+    const std::string values = raft::Join(block.items, " ");
+    std::vector<std::string> titles;  // From the most complete.
+    for (std::vector<std::string> items = block.items; !items.empty(); items.pop_back())
+        titles.push_back(block.name + ": " + raft::Join(items, " ") + (titles.empty() ? "" : " …"));
+    if (box.height() < 2.1F * font_size) {
+        if (!titles.empty())
+            titles.insert(titles.begin(), block.name + " " + extent + ": " + values);
+        titles.insert(titles.end(), {block.name + " " + extent, block.name, extent, index});
+        write(titles, 0, FontKind::kRegular);
+        return;
     }
-    if (cell_width == 0) return;
-    const EntryCell cell{.term = block.last_included.term,
-                         .label = label_area.width() > icon_size ? index_label : block.name,
-                         .short_label = index_label};
-    DrawCellText(canvas, theme, cell, {{label_area.max.x, box.min.y}, box.max}, fonts,
-                 theme.text_on_term);
+    std::vector<std::string> details{block.extent, extent, index};
+    const float half_line = font_size * 0.52F;
+    if (titles.empty() || !write({titles.front()}, -half_line, FontKind::kSemiBold)) {
+        // The values move to the second line, since they matter more than the words for the extent.
+        write({block.name + (values.empty() ? "" : " " + extent), block.name, index}, -half_line,
+              FontKind::kSemiBold);
+        for (std::string& title : titles) title.erase(0, block.name.size() + 2);
+        details.insert(details.begin(), titles.begin(), titles.end());
+    }
+    write(details, half_line, FontKind::kRegular);
 }
 
 void FitCommands(LogRowLayout& layout, float min_font_size) {
@@ -425,14 +374,16 @@ void FitCommands(LogRowLayout& layout, float min_font_size) {
     layout.fonts.min_command = min_font_size;
 }
 
-std::string SnapshotValues(const View& view, const raft::Node& node) {
+std::vector<std::string> SnapshotItems(const View& view, const raft::Node& node) {
     constexpr std::size_t kBytesMax = 1024;  // The snapshot is parsed in every frame.
+    constexpr std::size_t kItemsMax = 4;
     const auto& snapshot = node.snapshot();
-    if (!view.Shows(raft::sim::ScreenPart::kValues) || !snapshot ||
-        snapshot->data->size() > kBytesMax)
-        return {};
+    const bool hides_values = (view.IsQuestionOpen() || SettingsOf(view).hides_commands) &&
+                              !view.Shows(raft::sim::ScreenPart::kValues);
+    if (!snapshot || hides_values || !view.cluster.Knows(Knowledge::kInternals)) return {};
+    if (snapshot->data->size() > kBytesMax) return {raft::sim::PrintSize(snapshot->data->size())};
     const auto machine = raft::StateMachine::Restored(*snapshot->data, node.log().base().index);
-    return machine ? StateMachineText(*machine) : "";
+    return machine ? StateItems(*machine, kItemsMax) : std::vector<std::string>();
 }
 
 bool HasLongLogs(const View& view) {
@@ -492,20 +443,14 @@ std::size_t DrawLog(const View& view, Canvas& canvas, const raft::Node& node,
     const Index last = std::min(end - 1, log.last_index());
     for (Index index = std::max(layout.first_index, log.first_index()); index < end; ++index) {
         Rect box = CellRect(theme, layout, index);
-        float arrival = index >= layout.first_arriving_index ? layout.arrival_progress : 1;
-        if (layout.earlier.IsLost(log, index)) {
+        if (layout.earlier.IsLost(log, index))
             box = DrawLostEntry(view, canvas, layout, index, index <= last);
-            arrival = (layout.loss_progress - kLeaveEnd) / (1 - kLeaveEnd);
-        }
-        if (index > last || arrival < 0 || raft::sim::IsHole(log.At(index))) continue;
-        if (!DrawArrivingEntry(canvas, theme, CellOf(view, node, index), box, layout, arrival))
-            ++truncated_count;
-        if (!layout.earlier.IsNew(log, index)) continue;
-        const float radius = std::max(std::min(box.width(), box.height()) * 0.16F, 3.2F);
-        DrawNewMark(canvas, theme, {box.max.x - radius * 0.8F, box.min.y + radius * 0.6F}, radius);
+        if (index > last || raft::sim::IsHole(log.At(index))) continue;
+        const EntryCell cell = CellOf(view, node, index);
+        if (!DrawEntry(canvas, theme, cell, box, FontsFor(box, layout))) ++truncated_count;
+        NoteMarksOfEntry(view, cell);
     }
-    if (IsDashed(view, node, last)) NoteShown(view, LegendMark::kDashedEntry);
-    if (view.Shows(raft::sim::ScreenPart::kCommit)) DrawCommitIndex(canvas, theme, node, layout);
+    if (view.Shows(raft::sim::ScreenPart::kCommit)) DrawCommitIndex(view, canvas, node, layout);
     return truncated_count;
 }
 
@@ -545,15 +490,6 @@ void DrawLogHeader(const View& view, Canvas& canvas, const LogRowLayout& row, In
     const float y = strip.center().y;
     const float left = std::round(fold_xs.first);
     const float fold_width = fold_xs.second - fold_xs.first;
-    if (const float right = BandEndX(row, LastCommittedIndex(view), left); right > left) {
-        const char* const name = view.Say(_("committed"));
-        const TextStyle style{theme.success, font_size, FontKind::kSemiBold};
-        const float name_width = canvas.MeasureText(name, style).x + theme.spacing.tight;
-        const bool is_named = left - name_width >= strip.min.x;
-        DrawBandPart(canvas, theme,
-                     {{is_named ? left - name_width : left, strip.min.y}, {right, strip.max.y}});
-        if (is_named) canvas.Text({left - name_width + theme.spacing.tight, y}, name, style);
-    }
     const TextStyle style{theme.text_muted, font_size, FontKind::kRegular, Align::kCenter};
     if (fold_width > 0 && row.first_index > 1) {
         DrawEllipsized(canvas, {left + fold_width / 2, y},
@@ -574,77 +510,31 @@ void DrawLogHeader(const View& view, Canvas& canvas, const LogRowLayout& row, In
     }
 }
 
-void DrawCommittedBand(const View& view, Canvas& canvas, std::span<const PlacedLog> logs,
-                       Vec2 corner) {
-    const Index last_committed = LastCommittedIndex(view);
-    if (last_committed == 0) return;
-    NoteShown(view, LegendMark::kCommittedBand);
-    corner.x = std::round(corner.x);
-    const auto end_x = [&](const PlacedLog& placed_log) {
-        const LogRowLayout& row = placed_log.row_layout;
-        const raft::Log& log = placed_log.server->node().log();
-        const Index last =
-            std::min({last_committed, log.last_index(), row.first_index + row.column_count - 1});
-        for (Index index = std::max(std::min(row.first_index - 1, last), log.first_index());
-             index <= last; ++index) {
-            const bool shows_lost = row.awaits_new_entries() && row.earlier.IsLost(log, index);
-            if (shows_lost ||
-                (!raft::sim::IsHole(log.At(index)) && !view.cluster.IsCommitted(log, index)))
-                return BandEndX(row, index - 1, corner.x);
-        }
-        return BandEndX(row, last_committed, corner.x);
+void HighlightLogChanges(const View& view, Canvas& canvas, const raft::Node& node,
+                         const LogRowLayout& layout, float left) {
+    const raft::sim::Server* const earlier = ServerBeforeStep(view, node.id());
+    const Index last =
+        std::min(layout.first_index + layout.column_count - 1, node.log().last_index());
+    const auto has_changed = [&](Index index) {
+        return layout.earlier.IsNew(node.log(), index) ||
+               (earlier != nullptr && HasSlotChanged(view, node, earlier->node(), index));
     };
-    // Rows of equal width share a rectangle, because some SVG viewers show the seams.
-    float next_right = logs.empty() ? 0 : end_x(logs.front());
-    for (std::size_t i = 0; i < logs.size(); ++i) {
-        const float right = next_right;
-        const bool is_last = i + 1 == logs.size();
-        next_right = is_last ? -1 : end_x(logs[i + 1]);
-        if (next_right == right) continue;
-        const LogRowLayout& row = logs[i].row_layout;
-        const float margin = std::min((row.row_pitch - row.cell_height) / 2, row.cell_height / 8);
-        const Rect band{corner,
-                        {right, std::round(is_last ? row.top_left.y + row.cell_height + margin
-                                                   : logs[i + 1].row_layout.top_left.y - margin)}};
-        corner.y = band.max.y;
-        if (band.width() <= 0) continue;
-        DrawBandPart(canvas, view.theme, band);
-        view.ReportBackground(band);
-    }
-}
-
-void MarkLatestCommit(const View& view, Canvas& canvas, std::span<const PlacedLog> logs) {
-    constexpr AnimationSpec kCommitAnimation{1800, 0};
-    const auto leader = view.cluster.leader();
-    if (!leader || !ShowsRecentChanges(view) || HidesCommitment(view) || IsUnderLoad(view.cluster))
-        return;
-    raft::CommitAdvanced commit;
-    const auto is_commit = [&](const raft::sim::Event& event) {
-        const auto* const advanced = raft::sim::NodeEventAs<raft::CommitAdvanced>(event);
-        if (advanced != nullptr) commit = *advanced;
-        return advanced != nullptr && advanced->reason == raft::CommitReason::kMajority;
-    };
-    const auto progress =
-        AnimationProgress(view, view.cluster.server(*leader), kCommitAnimation, is_commit);
-    if (!progress) return;
-    const Theme& theme = view.theme;
-    const float alpha = std::min(4 - 4 * *progress, 1.0F);
-    for (const PlacedLog& placed_log : logs) {
-        // A solid frame says that this server knows of the commit.
-        if (placed_log.server->node().commit_index() < commit.to) continue;
-        const LogRowLayout& row = placed_log.row_layout;
-        const raft::Log& log = placed_log.server->node().log();
-        const Index first = std::max({commit.from + 1, log.first_index(), row.first_index});
-        Index last =
-            std::min({commit.to, log.last_index(), row.first_index + row.column_count - 1});
-        while (last >= first && !view.cluster.IsCommitted(log, last)) --last;
-        if (last < first || row.awaits_new_entries()) continue;
-        const Rect box = Union(CellRect(theme, row, first), CellRect(theme, row, last));
-        const float size = std::min(box.height(), row.column_pitch) * 0.42F;
-        canvas.StrokeRect(box, size * 0.3F, {theme.success.WithAlpha(alpha), size * 0.3F});
-        const Vec2 badge{box.max.x - size * 0.25F, box.min.y + size * 0.25F};
-        canvas.Disc(badge, size / 2, theme.success.WithAlpha(alpha));
-        DrawIcon(canvas, Icon::kCheck, badge, size * 0.65F, theme.panel_fill.WithAlpha(alpha));
+    const float margin =
+        Clamp(layout.cell_height * 0.13F, 2.5F * view.theme.scale, 6 * view.theme.scale);
+    // The last of the folded entries stands for them all.
+    const bool has_fold = left < layout.top_left.x - 1 && last > 0;
+    Index index =
+        has_fold ? std::max<Index>(std::min(layout.first_index - 1, last), 1) : layout.first_index;
+    for (; index <= last; ++index) {
+        if (!has_changed(index)) continue;
+        const float x =
+            index < layout.first_index ? left : CellRect(view.theme, layout, index).min.x;
+        while (index < last && has_changed(index + 1)) ++index;
+        Rect box = CellRect(view.theme, layout, std::max(index, layout.first_index - 1));
+        box.min.x = std::max(x, left);
+        HighlightChange(view, canvas, box.Inset(-margin));
+        // Without this gap, the highlight would fill in a dashed outline.
+        canvas.FillRect(box.Inset(-margin * 0.25F), margin * 1.3F, view.theme.panel_fill);
     }
 }
 

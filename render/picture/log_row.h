@@ -2,9 +2,9 @@
 #pragma once
 
 #include <cstddef>
-#include <span>
 #include <string>
 #include <utility>
+#include <vector>
 
 #include "render/picture/cluster_display.h"
 #include "render/state/view.h"
@@ -32,15 +32,17 @@ void DrawPlainEntry(Canvas& canvas, const Theme& theme, raft::Term term, const s
 // What the block of a snapshot shows.
 struct SnapshotBlock {
     raft::EntryId last_included{};
-    std::string name{};    // "snapshot", or the word for a part of one.
-    std::string values{};  // The contents of the state machine; may be empty.
+    std::string name{};                // "snapshot", or the word for a part of one.
+    std::string extent{};              // "last index 3, term 1"
+    std::vector<std::string> items{};  // Of its state machine, as from `StateItems`; may be empty.
 };
 
-// Draws a snapshot, in a log or in a message, as a gray block. Its right end, `cell_width` wide,
-// shows lastIncludedTerm and lastIncludedIndex as a cell would; 0 if that end is out of view. The
-// rest has the name at `font_size`, or a disk if that does not fit.
+// Describes a snapshot without its contents.
+[[nodiscard]] SnapshotBlock BlockOf(const View& view, raft::EntryId last_included);
+// Draws a snapshot, in a log or in a message, as one block in the color of its last term. It has as
+// much of its text as fits at `font_size`.
 void DrawSnapshot(Canvas& canvas, const Theme& theme, const SnapshotBlock& block, const Rect& box,
-                  float cell_width, const CellFonts& fonts, float font_size);
+                  float font_size);
 
 // An earlier state of a log. A row shows how the log differs from it.
 struct EarlierLog {
@@ -54,11 +56,6 @@ struct EarlierLog {
     [[nodiscard]] bool IsNew(const raft::Log& current, raft::Index index) const;
 };
 
-// The values of `LogRowLayout::loss_progress` between which an overwritten entry moves to its tab.
-// Before, it is red in its place, and afterwards the new entry arrives.
-inline constexpr float kLeaveStart = 0.4F;
-inline constexpr float kLeaveEnd = 0.7F;
-
 // The position, cell size and visible index range of one log row. Lengths are in pixels.
 struct LogRowLayout {
     Vec2 top_left{};              // Top left of the first column.
@@ -68,21 +65,11 @@ struct LogRowLayout {
     float row_pitch = 0;
     float cell_height = 0;
     CellFonts fonts{};
-    // While commitIndex is animated: its old value, and the progress in [0, 1].
-    raft::Index previous_commit_index = 0;
-    float commit_animation_progress = 1;
-    // While entries arrive: the first of them, and the progress in [0, 1].
-    raft::Index first_arriving_index = 0;
-    float arrival_progress = 1;
     EarlierLog earlier{};
     // An overwritten entry is a tab on top of the new one, with text of this size. The tab begins
     // `tab_overhang` above the row, and takes the rest of its height from the new entry.
     float tab_font_size = 0;
     float tab_overhang = 0;
-    float loss_progress = 1;  // In [0, 1], while the overwritten entries move to their tabs.
-
-    // Whether the lost entries are still in their slots. No mark may then call those committed.
-    [[nodiscard]] bool awaits_new_entries() const { return loss_progress < kLeaveEnd; }
 };
 
 // The height of a tab, divided by the size of its text.
@@ -92,13 +79,12 @@ inline constexpr float kTabHeight = 1.1F;
 struct PlacedLog {
     const raft::sim::Server* server = nullptr;
     LogRowLayout row_layout{};
-    bool is_shaded = false;          // Its side of a partition has no majority.
-    std::optional<Rect> note_box{};  // For a tally or a vote after the log.
+    bool is_shaded = false;  // Its side of a partition has no majority.
 };
 
 // Draws what `node` knows of its log. An entry shows its term and its command. It is dashed until
 // this server's commitIndex, a bar, reaches it, and pale until it is on this server's disk. A
-// configuration entry has cut corners, and a snapshot is one gray block. What the disk has lost is
+// snapshot is one block. What the disk has lost is
 // crossed out, and a deleted entry is red and struck out, in its own column. Returns how many
 // commands were shortened or omitted for lack of space. With `snapshot_left`, the block of a
 // snapshot begins at that x, to cover folded entries too.
@@ -111,24 +97,17 @@ std::size_t DrawLog(const View& view, Canvas& canvas, const raft::Node& node,
 // REQUIRES: the terms of the log do not decrease.
 void DrawFoldedEntries(const View& view, Canvas& canvas, const raft::Node& node, raft::Index end,
                        std::size_t max_blocks, const Rect& box, float font_size);
-// Draws the indexes of `row` up to `last` in `strip`, with the top of the band of committed
-// columns. `fold_xs` are the left and right edges of the folded entries, or twice the x at which
-// the columns begin. The band is named left of them if `strip` has room.
+// Draws the indexes of `row` up to `last` in `strip`. `fold_xs` are the left and right edges of the
+// folded entries, or twice the x at which the columns begin.
 void DrawLogHeader(const View& view, Canvas& canvas, const LogRowLayout& row, raft::Index last,
                    const Rect& strip, std::pair<float, float> fold_xs, float font_size);
-// Draws the rest of that band behind `logs`, from the top left `corner`. It leaves out the entries
-// of a log that differ from the committed ones.
-void DrawCommittedBand(const View& view, Canvas& canvas, std::span<const PlacedLog> logs,
-                       Vec2 corner);
-// Frames the entries that a leader has just committed, in each of `logs` whose server knows that.
-void MarkLatestCommit(const View& view, Canvas& canvas, std::span<const PlacedLog> logs);
+// Highlights the entries that `node` has stored, saved, compacted or learned to be committed in the
+// latest step. Call it for all rows before `DrawLog`. `left` is the x at which its entries begin.
+void HighlightLogChanges(const View& view, Canvas& canvas, const raft::Node& node,
+                         const LogRowLayout& layout, float left);
 
 // Draws the place of entries that a log does not have.
 void DrawEmptySlot(Canvas& canvas, const Theme& theme, const Rect& box);
-// Draws the mark of an entry that is new: a plus sign in a disc.
-void DrawNewMark(Canvas& canvas, const Theme& theme, Vec2 center, float radius);
-// Draws a part of the band of committed columns: a tint, and a line at its right end.
-void DrawBandPart(Canvas& canvas, const Theme& theme, const Rect& part);
 // Returns whether two entries are known to differ. An imported trace may not show an entry.
 [[nodiscard]] bool AreDifferent(const raft::Entry& a, const raft::Entry& b);
 // Returns whether the example starts with logs that need more width than the cluster picture.
@@ -148,7 +127,7 @@ void FitColumns(LogRowLayout& layout, float available_width, const Theme& theme)
 [[nodiscard]] float ColumnLeftX(const LogRowLayout& layout, raft::Index index);
 [[nodiscard]] Rect CellRect(const Theme& theme, const LogRowLayout& layout, raft::Index index);
 
-// Returns the values in the node's snapshot if the view shows state machines, and otherwise "".
-[[nodiscard]] std::string SnapshotValues(const View& view, const raft::Node& node);
+// Returns the values in the node's snapshot, as from `StateItems`, or the size of a large one.
+[[nodiscard]] std::vector<std::string> SnapshotItems(const View& view, const raft::Node& node);
 
 }  // namespace render::views

@@ -1,4 +1,4 @@
-// Reads comparisons of logs from the event in focus, and draws them and the notes after the logs.
+// Reads comparisons of logs from the event in focus, and draws them.
 #include "render/picture/log_rules.h"
 
 #include <algorithm>
@@ -9,7 +9,6 @@
 
 #include "render/picture/annotations.h"
 #include "render/picture/cluster_display.h"
-#include "render/picture/ring_areas.h"
 
 namespace render::views {
 
@@ -20,13 +19,6 @@ using raft::VoteResponse;
 using raft::sim::Event;
 using raft::sim::EventId;
 using raft::sim::Server;
-
-// Also true during the feedback on an answer, so that the picture stays as it was.
-bool AsksQuestion(const View& view) {
-    const Narration& narration = view.app_state.narration;
-    return view.IsQuestionOpen() || (!narration.feedback.empty() && !narration.task_failed) ||
-           narration.played_server.has_value();
-}
 
 // ---- Reading a comparison ----
 
@@ -154,7 +146,6 @@ std::optional<LogComparison> ComparisonOf(const View& view, const Server& voter,
                                  : candidate_value > voter_value ? " > "
                                                                  : " = ";
     return LogComparison{
-        .shape = vote.is_pre_vote ? MarkShape::kDashedSquare : MarkShape::kSquare,
         .check_result = vote.verdict == kGranted ? VoteResponse::kYes : VoteResponse::kNo,
         .sender = vote.candidacy.candidate_id,
         .sender_log_index = IndexInSender(view, vote.candidacy.candidate_id, candidate_last_log),
@@ -168,6 +159,21 @@ std::optional<LogComparison> ComparisonOf(const View& view, const Server& voter,
                                                            : _("{server}'s last term {number}"),
                                             {{"server", view.translator.Server(voter.id())},
                                              {"number", std::to_string(voter_value)}})};
+}
+
+// Returns whether `comparison` has passed in a step that changed other receivers too. Drawing only
+// this one would suggest that it is special.
+bool IsOneOfMany(const View& view, const std::optional<LogComparison>& comparison) {
+    if (!comparison || comparison->check_result != VoteResponse::kYes ||
+        view.app_state.step == nullptr)
+        return false;
+    return std::ranges::any_of(view.cluster.servers(), [&](const Server& server) {
+        const Server* const earlier = ServerBeforeStep(view, server.id());
+        return earlier != nullptr && server.id() != comparison->receiver &&
+               server.id() != comparison->sender &&
+               (earlier->node().log().last() != server.node().log().last() ||
+                earlier->node().voted_for() != server.node().voted_for());
+    });
 }
 
 // ---- Drawing a comparison ----
@@ -278,55 +284,6 @@ const raft::Entry* ContradictedEntry(const raft::sim::Cluster& cluster,
     return lacks_it && must_have_it ? committed : nullptr;
 }
 
-// ---- Notes ----
-
-bool CountsAcknowledgements(const View& view, const Server& server) {
-    const raft::Node& node = server.node();
-    const raft::Log& log = node.log();
-    if (!view.style.shows_log_tally) return false;
-    return node.leading() != nullptr && view.Shows(raft::sim::ScreenPart::kCommit) &&
-           !AsksQuestion(view) && log.last_index() > node.commit_index() &&
-           !view.cluster.IsCommitted(log, log.last_index());
-}
-
-std::string VoteText(const View& view, raft::NodeId candidate) {
-    return view.translator.Say(_("voted for {server}"),
-                               {{"server", view.translator.Server(candidate)}});
-}
-
-// Draws the tally of the leader's last entry, below a heading if there is room for that. It
-// counts the replies that have arrived, which can be fewer than the replicas in the picture.
-// Returns false if they do not fit.
-bool DrawAcknowledgements(const View& view, Canvas& canvas, const raft::Node& leader,
-                          const Rect& box, float font_size) {
-    QuorumTally tally = CountAnswers(MarkShape::kCircle, leader.configuration(),
-                                     [&](raft::NodeId id) { return AnswerOf(leader, id); });
-    tally.name_font_size = font_size;
-    // A majority does not commit an entry from an earlier term (§5.4.2).
-    tally.shows_majority_line = leader.log().last().term == leader.current_term();
-    float mark_size = font_size * 0.95F;
-    while (mark_size > font_size / 3 && TallySize(view, canvas, tally, mark_size).x > box.width())
-        mark_size -= 0.5F;
-    const Vec2 size = TallySize(view, canvas, tally, mark_size);
-    if (size.x > box.width()) return false;
-    // A leader counts its own copy only once that is durable, which leaves the tally empty.
-    const bool awaits_disk = leader.saved_index() < leader.log().last_index() &&
-                             std::ranges::all_of(tally.rows, [](const QuorumTally::Row& row) {
-                                 return row.votes.granted_count == 0;
-                             });
-    const std::string heading = view.translator.Say(!tally.shows_majority_line ? _("earlier term")
-                                                    : awaits_disk              ? _("not on disk")
-                                                                               : _("known copies"));
-    const TextStyle style{view.theme.text_muted, font_size};
-    const bool shows_heading =
-        size.y + font_size <= box.height() && canvas.MeasureText(heading, style).x <= box.width();
-    const float heading_height = shows_heading ? font_size : 0;
-    const Vec2 corner{box.min.x, box.center().y - (size.y + heading_height) / 2};
-    if (shows_heading) canvas.Text(corner + Vec2{0, font_size / 2}, heading, style);
-    DrawTally(view, canvas, tally, corner + Vec2{0, heading_height}, mark_size);
-    return true;
-}
-
 }  // namespace
 
 bool IsAnnotatedFigure(const View& view) {
@@ -356,13 +313,15 @@ std::optional<LogComparison> ComparisonInFocus(const View& view) {
             if (!subjects.empty() && std::ranges::none_of(subjects, takes_part)) break;
             auto comparison = ComparisonOf(view, receiver, *append, events);
             // Entries that are overwritten are a milestone.
-            return (comparison && comparison->has_deleted) || !hides_checks ? comparison
-                                                                            : std::nullopt;
+            if (comparison && comparison->has_deleted) return comparison;
+            return hides_checks || IsOneOfMany(view, comparison) ? std::nullopt : comparison;
         }
         const auto* const vote = raft::sim::NodeEventAs<raft::VoteJudged>(*event);
         if (vote != nullptr && !hides_checks &&
-            !OmitsField(view, raft::sim::RpcField::kLastLogTerm))
-            return ComparisonOf(view, receiver, *vote, event->bugs);
+            !OmitsField(view, raft::sim::RpcField::kLastLogTerm)) {
+            auto comparison = ComparisonOf(view, receiver, *vote, event->bugs);
+            return IsOneOfMany(view, comparison) ? std::nullopt : comparison;
+        }
     }
     return std::nullopt;
 }
@@ -387,7 +346,7 @@ void DrawComparison(const View& view, Canvas& canvas, const LogComparison& compa
                         theme.normal_stroke * 1.5F};
     const bool points_down = !from || from->min.y < to->min.y;
     const float gap_y = row.top_left.y - gap / 2 + (points_down ? 0 : row.row_pitch);
-    const Vec2 verdict_center{to->center().x, gap_y};
+    const Vec2 approach{to->center().x, gap_y};
     if (from) {
         const Vec2 start{from->center().x, points_down ? from->max.y : from->min.y};
         const bool passes_entry = std::ranges::any_of(logs, [&](const PlacedLog& other) {
@@ -403,25 +362,26 @@ void DrawComparison(const View& view, Canvas& canvas, const LogComparison& compa
             const float turn_y =
                 sender->row_layout.top_left.y - gap / 2 + (points_down ? row.row_pitch : 0);
             path.insert(path.end(),
-                        {{start.x, turn_y}, {side_x, turn_y}, {side_x, gap_y}, verdict_center});
-        } else if (start.x != verdict_center.x) {
-            path.insert(path.end(), {{start.x, gap_y}, verdict_center});
+                        {{start.x, turn_y}, {side_x, turn_y}, {side_x, gap_y}, approach});
+        } else if (start.x != approach.x) {
+            path.insert(path.end(), {{start.x, gap_y}, approach});
         }
-        path.push_back({verdict_center.x, points_down ? to->min.y : to->max.y});
+        path.push_back({approach.x, points_down ? to->min.y : to->max.y});
         canvas.Polyline(path, stroke);
         OutlineSlot(view, canvas, *sender, *comparison.sender_log_index, *from, stroke);
     }
     OutlineSlot(view, canvas, *receiver, comparison.receiver_log_index, *to, stroke);
-    const float mark_size =
-        Clamp(gap + row.cell_height * 0.16F, 13 * theme.scale, 30 * theme.scale);
-    DrawAnswer(canvas, theme, comparison.shape, comparison.check_result, verdict_center, mark_size);
+    const float mark_size = Clamp(row.cell_height * 0.4F, 13 * theme.scale, 30 * theme.scale);
+    // At a corner, it covers neither the entry's text nor the marks between the rows.
+    DrawAnswer(canvas, theme, comparison.check_result,
+               {to->max.x - mark_size * 0.1F, to->min.y + mark_size * 0.35F}, mark_size);
+    NoteShown(view, LegendMark::kComparison);
 }
 
 void DrawComparisonText(const View& view, Canvas& canvas, const LogComparison& comparison,
                         Vec2 start, float right, float font_size) {
     const Theme& theme = view.theme;
-    DrawAnswer(canvas, theme, comparison.shape, comparison.check_result,
-               start + Vec2{font_size / 2, 0}, font_size);
+    DrawAnswer(canvas, theme, comparison.check_result, start + Vec2{font_size / 2, 0}, font_size);
     start.x += font_size * 1.35F;
     const TextStyle style{theme.text, font_size, FontKind::kSemiBold};
     const auto with_rule_name = [&](const std::string& sentence) {
@@ -509,14 +469,14 @@ void DrawConflict(const View& view, Canvas& canvas, const LogConflict& conflict,
     for (const PlacedLog& log : logs) {
         const raft::Log& entries = log.server->node().log();
         is_last_column &= entries.last_index() <= conflict.index &&
-                          !log.row_layout.earlier.IsLost(entries, conflict.index + 1) &&
-                          !HasLogNote(view, *log.server);
+                          !log.row_layout.earlier.IsLost(entries, conflict.index + 1);
         const bool is_violator = conflict.violators.contains(log.server->id());
         if (!is_violator && !conflict.witnesses.contains(log.server->id())) continue;
         const auto box = OutlineOf(theme, log, conflict.index, 0);
         if (!box) continue;
         OutlineSlot(view, canvas, log, conflict.index, *box, stroke);
         if (above && !pair && is_violator != was_violator) pair = {*above, *box};
+        NoteShown(view, LegendMark::kConflict);
         above = box;
         was_violator = is_violator;
     }
@@ -537,53 +497,6 @@ void DrawConflict(const View& view, Canvas& canvas, const LogConflict& conflict,
     for (const float y : {-0.22F, 0.22F})
         canvas.Line(sign + Vec2{-0.55F, y} * r, sign + Vec2{0.55F, y} * r, ink);
     canvas.Line(sign + Vec2{-0.25F, 0.6F} * r, sign + Vec2{0.25F, -0.6F} * r, ink);
-}
-
-bool HasLogNote(const View& view, const Server& server) {
-    const raft::Node& node = server.node();
-    if (!view.cluster.Knows(Knowledge::kInternals)) return false;
-    if (node.leading() != nullptr) return server.up() && CountsAcknowledgements(view, server);
-    if (!node.voted_for() || !view.Shows(raft::sim::ScreenPart::kVotes)) return false;
-    return std::ranges::any_of(view.cluster.servers(), [&](const Server& other) {
-        return other.up() && other.node().candidate_votes() != nullptr &&
-               other.node().current_term() == node.current_term();
-    });
-}
-
-std::string LogNoteText(const View& view, const Server& server) {
-    const raft::Node& node = server.node();
-    if (node.leading() == nullptr) return VoteText(view, *node.voted_for());
-    const QuorumTally tally = CountAnswers(MarkShape::kCircle, node.configuration(),
-                                           [&](raft::NodeId id) { return AnswerOf(node, id); });
-    return view.translator.Say(
-        _("known copies of entry {index}: {count}"),
-        {{"index", std::to_string(node.log().last_index())}, {"count", TallyText(view, tally)}});
-}
-
-float LogNoteWidth(const View& view, Canvas& canvas, float font_size) {
-    const auto& servers = view.cluster.servers();
-    const bool is_joint = std::ranges::any_of(
-        servers, [](const Server& server) { return server.node().configuration().joint(); });
-    const QuorumTally::Row tally_row{.voter_count = servers.size()};
-    const QuorumTally tally{.rows = std::vector(is_joint ? 2 : 1, tally_row),
-                            .name_font_size = font_size};
-    const TextStyle style{{}, font_size};
-    return std::max(
-        {TallySize(view, canvas, tally, font_size * (servers.size() > 5 ? 0.65F : 0.8F)).x,
-         canvas.MeasureText(VoteText(view, servers.back().id()), style).x + font_size / 4,
-         canvas.MeasureText(view.translator.Say(_("known copies")), style).x,
-         canvas.MeasureText(view.translator.Say(_("earlier term")), style).x});
-}
-
-bool DrawLogNote(const View& view, Canvas& canvas, const Server& server, const Rect& box,
-                 float font_size) {
-    const raft::Node& node = server.node();
-    if (node.leading() != nullptr) return DrawAcknowledgements(view, canvas, node, box, font_size);
-    const std::string vote = VoteText(view, *node.voted_for());
-    const TextStyle style{view.theme.text_muted, font_size};
-    if (canvas.MeasureText(vote, style).x > box.width()) return false;
-    canvas.Text({box.min.x, box.center().y}, vote, style);
-    return true;
 }
 
 }  // namespace render::views

@@ -1,6 +1,6 @@
 // Shows Raft's rules in the logs view: the consistency check and the deletion of a conflicting
-// suffix (§5.3), the up-to-date comparison (§5.4.1), votedFor, a leader's acknowledgements, and the
-// entries that conflict in a safety violation.
+// suffix (§5.3), the up-to-date comparison (§5.4.1), and the entries that conflict in a safety
+// violation.
 //
 // Verdicts are copied from events, and violations from the safety monitor. No rule is evaluated
 // here.
@@ -21,7 +21,6 @@ namespace render::views {
 // A comparison between an entry that a request names and the receiver's log. Index 0 is the start
 // of a log.
 struct LogComparison {
-    MarkShape shape = MarkShape::kCircle;  // A circle for AppendEntries, a square for a vote.
     // `kNone` if a bug skipped the check.
     raft::VoteResponse check_result = raft::VoteResponse::kNone;
     raft::NodeId sender{};
@@ -43,7 +42,7 @@ struct LogComparison {
 // receiver's log no longer shows it, or if it could give away an answer.
 [[nodiscard]] std::optional<LogComparison> ComparisonInFocus(const View& view);
 
-// Outlines the two entries in `logs`, and joins them with a line that carries the verdict. `gap` is
+// Outlines the two entries in `logs`, joins them, and puts the verdict on the receiver's. `gap` is
 // the free height above a row, and `index_zero_width` the width of the slot for index 0.
 void DrawComparison(const View& view, Canvas& canvas, const LogComparison& comparison,
                     std::span<const PlacedLog> logs, float gap, float index_zero_width);
@@ -69,17 +68,5 @@ struct LogConflict {
 // Outlines the slots of `conflict` in `logs`, and joins them with a "not equal" sign.
 void DrawConflict(const View& view, Canvas& canvas, const LogConflict& conflict,
                   std::span<const PlacedLog> logs);
-
-// Returns whether `server` has a note to draw after its log: as a leader the acknowledgements of
-// its last entry, until that is committed, or else votedFor while an election in its term is open.
-[[nodiscard]] bool HasLogNote(const View& view, const raft::sim::Server& server);
-// Returns that note in words. REQUIRES: `HasLogNote`.
-[[nodiscard]] std::string LogNoteText(const View& view, const raft::sim::Server& server);
-// Returns the width that any note in this cluster needs at font size `font_size`.
-[[nodiscard]] float LogNoteWidth(const View& view, Canvas& canvas, float font_size);
-// Draws that note at the left of `box` if it fits, and returns whether it did.
-// REQUIRES: `HasLogNote`.
-[[nodiscard]] bool DrawLogNote(const View& view, Canvas& canvas, const raft::sim::Server& server,
-                               const Rect& box, float font_size);
 
 }  // namespace render::views

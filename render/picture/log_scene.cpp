@@ -27,9 +27,9 @@ constexpr float kNormalCellHeight = 2.5F;      // Enough for a term above a comm
 constexpr float kCellHeightMin = 1.2F;         // The least at which a term is readable.
 constexpr float kCommandPitchMin = 3.45F;      // Enough for "no-op".
 constexpr float kFoldedBlockWidth = 3.5F;      // Enough for "term 12".
-constexpr float kStateMachineWidth = 5.6F;     // Enough for "State machine" in a small font.
-constexpr float kGroupNameWidth = 8.5F;        // For the name of a group, after the logs.
-constexpr float kGridColumnCount = 10;         // The columns of a grid, if they are legible.
+constexpr float kStateWidthMin = 3.2F;         // Enough for "x=12".
+constexpr float kAnnotationWidth = 9.5F;       // For the text of an annotation, after the logs.
+constexpr float kGridColumnCount = 7;          // The columns of a grid, if they are legible.
 // As multiples of the height of a cell.
 constexpr float kRowGapMin = 0.14F;
 constexpr float kRowGapMax = 0.32F;
@@ -46,12 +46,14 @@ bool AsksForProgress(const View& view) {
     return parts && std::ranges::count(*parts, Part::kProgress) > 0 && view.Shows(Part::kProgress);
 }
 
-// Returns the first column that `log` needs. Its compacted entries share one, unless the script has
-// left them out, or they are few enough to keep theirs, where the snapshot shows its contents.
+// Returns the first column that `log` needs. Its compacted entries share a few, unless the script
+// has left them out, or they are few enough to keep theirs.
 Index FirstColumnOf(const View& view, const raft::Log& log) {
     constexpr Index kSnapshotColumnsMax = 8;
+    constexpr Index kSharedColumns = 3;  // Enough for the contents of the snapshot.
     const bool keeps_columns = log.base().index <= kSnapshotColumnsMax;
-    return std::max(keeps_columns ? 1 : log.base().index, view.cluster.omitted_entry_count() + 1);
+    return std::max(keeps_columns ? 1 : log.base().index + 1 - kSharedColumns,
+                    view.cluster.omitted_entry_count() + 1);
 }
 
 // Notes in `columns` what the log of `server` has gained and lost since `earlier`.
@@ -116,6 +118,7 @@ class LogLayouter {
 
     [[nodiscard]] std::optional<LogScene> Run() {
         ChooseContent();
+        ChooseTallies();
         LayOutRows();
         LayOutColumns();
         // In print, the cells are low if not even a short command such as "x=1" fits.
@@ -138,13 +141,8 @@ class LogLayouter {
         scene_.scrolls = style_.shared_log_columns == nullptr;
         scene_.is_paper_style = IsPaperStyle(view_);
         scene_.font_size = scene_.scrolls ? style_.log_font_size : theme_.font_size.tiny;
-        // The outline of a group would run through the notes.
-        const bool has_group =
-            std::ranges::count(view_.app_state.annotations, raft::sim::Annotation::Kind::kGroup,
-                               &raft::sim::Annotation::kind) > 0;
-        shows_notes_ =
-            scene_.scrolls ? !has_group : !IsAnnotatedFigure(view_) && !scene_.is_paper_style;
-        if (scene_.scrolls || shows_notes_) scene_.comparison = ComparisonInFocus(view_);
+        if (!IsAnnotatedFigure(view_) && !scene_.is_paper_style)
+            scene_.comparison = ComparisonInFocus(view_);
         if (scene_.scrolls) columns_.last_index = 0;
         MeasureLogs(view_, columns_);
         if (scene_.comparison)
@@ -167,7 +165,37 @@ class LogLayouter {
                      std::max(scene_.last_index, view_.cluster.omitted_entry_count() + 1));
     }
 
-    // Adds what all panels of a figure must have room for: nextIndex, commands, notes and
+    // Keeps lines free for the tallies if the rows can spare them, so that they stay in place.
+    void ChooseTallies() {
+        constexpr std::size_t kLinesMax = 5;
+        const bool has_tallies = style_.logs_show_tallies && !scene_.is_paper_style &&
+                                 view_.cluster.Knows(Knowledge::kInternals) &&
+                                 (view_.Shows(Part::kVotes) || view_.Shows(Part::kCommit));
+        if (has_tallies) scene_.tallies = TalliesOf(view_);
+        columns_.tally_count = std::max(columns_.tally_count, scene_.tallies.size());
+        std::size_t& line_count = scene_.tally_line_count;
+        line_count = std::min(columns_.tally_count, kLinesMax);
+        const float line_height = scene_.font_size * kTallyLineHeight;
+        tallies_height_ = static_cast<float>(line_count) * line_height;
+        if (!scene_.scrolls || !has_tallies) return;
+        const float rows_height =
+            static_cast<float>(columns_.row_count) * kNormalCellHeight * (1 + kRowGapMin);
+        const float spare_height =
+            area_.height() - (rows_height + 3 * kIndexRowHeight) * scene_.font_size;
+        const bool is_large =
+            style_.stretches_entries || (style_.has_large_terms && style_.shows_controls);
+        const float large_height = line_height * (style_.has_large_terms ? 1.1F : 1.3F);
+        const float free_lines =
+            Clamp(std::floor(spare_height / large_height), 0.0F, is_large ? 1.0F : 2.0F);
+        line_count = std::max(line_count, static_cast<std::size_t>(free_lines));
+        // The rows keep most of a low panel.
+        while (line_count > 2 && static_cast<float>(line_count) * line_height > area_.height() / 3)
+            --line_count;
+        tallies_height_ =
+            std::max(static_cast<float>(line_count) * line_height, free_lines * large_height);
+    }
+
+    // Adds what all panels of a figure must have room for: nextIndex, commands, states and
     // annotations.
     void MeasureForFigure() {
         constexpr Index kMeasuredMax = 1000;  // No figure has space for more.
@@ -184,8 +212,13 @@ class LogLayouter {
             // Print has no room for the mark of index 0.
             columns_.has_match_marks |=
                 progress != nullptr && (progress->match_index > 0 || !is_printed_);
-            if (shows_notes_ && HasLogNote(view_, server))
-                columns_.note_width = std::max(columns_.note_width, NoteWidth());
+            if (HasStateColumn(view_)) {
+                const float width =
+                    metrics_.MeasureText(StateMachineText(view_, server), label_style).x;
+                columns_.state_width =
+                    std::max({columns_.state_width, width + 1.5F * scene_.font_size,
+                              kStateWidthMin * scene_.font_size});
+            }
             const Index last = std::min(log.last_index(), log.first_index() + kMeasuredMax);
             for (Index index = log.first_index(); index <= last; ++index) {
                 if (raft::sim::IsHole(log.At(index))) continue;
@@ -196,7 +229,7 @@ class LogLayouter {
         }
         // For the bracket of a conflict.
         if (!view_.cluster.violations().empty() && !IsAnnotatedFigure(view_))
-            columns_.note_width = std::max(columns_.note_width, 1.6F * scene_.font_size);
+            columns_.bracket_width = std::max(columns_.bracket_width, 1.6F * scene_.font_size);
         MeasureAnnotations(view_, metrics_, columns_);
     }
 
@@ -253,8 +286,8 @@ class LogLayouter {
 
     // Returns the height that a row needs for its tabs, unless its cells can spare that.
     [[nodiscard]] float WantedTabRoom() const {
-        constexpr float kSparingHeightMin = 3.2F;  // Leaves room for a term above a command.
-        const bool can_spare = scene_.row.cell_height >= scene_.font_size * kSparingHeightMin;
+        const float height_min = shows_commands_ ? 3.2F : 2.4F;  // Leaves room for their text.
+        const bool can_spare = scene_.row.cell_height >= scene_.font_size * height_min;
         if (can_spare || columns_.overwritten_servers.empty()) return 0;
         // A gap above the tab says to which row it belongs. The progress strip is such a gap.
         const float gap = theme_.spacing.hairline;
@@ -269,17 +302,22 @@ class LogLayouter {
         // Give up the footer if that saves the rows from scrolling, or if the panel is very low.
         const float footer_height =
             std::max(font_size * 1.5F, style_.shows_controls ? 26 * theme_.scale : 0);
-        const float spare_height =
-            area_.height() - header_height - rows * (1 + kRowGapMin) * font_size * kCellHeightMin;
-        const bool needs_room = spare_height >= 0 || area_.height() < 5 * footer_height;
+        const float spare_height = area_.height() - header_height - tallies_height_ -
+                                   rows * (1 + kRowGapMin) * font_size * kCellHeightMin;
+        const bool needs_room =
+            spare_height >= -tallies_height_ || area_.height() < 5 * footer_height;
         footer_height_ = needs_room && spare_height < footer_height && !view_.ui.logs_show_progress
                              ? 0
                              : footer_height;
+        // On a phone, the tallies of a lesson take the place of the key.
+        if (style_.stretches_entries && !scene_.tallies.empty() && !scene_.comparison &&
+            spare_height < 5 * footer_height)
+            footer_height_ = 0;
         const float title_height = theme_.font_size.body * 1.4F;
         const bool has_title =
             area_ == style_.titled_log_area && spare_height >= footer_height + title_height;
         title_height_ = has_title ? title_height : 0;
-        return area_.height() - title_height_ - header_height - footer_height_;
+        return area_.height() - title_height_ - header_height - tallies_height_ - footer_height_;
     }
 
     void LayOutRows() {
@@ -287,9 +325,10 @@ class LogLayouter {
         const float font_size = scene_.font_size;
         const auto tabbed_rows = static_cast<float>(columns_.overwritten_servers.size());
         // The line below the rows of a slide describes a comparison.
-        const float height = scene_.scrolls
-                                 ? DivideWindow()
-                                 : columns_.slide_size.y - font_size * (kIndexRowHeight + 1.2F);
+        const float height =
+            scene_.scrolls
+                ? DivideWindow()
+                : columns_.slide_size.y - font_size * (kIndexRowHeight + 1.2F) - tallies_height_;
         float tab_room = 0;
         if (is_printed_) {
             row.cell_height = shows_commands_ ? kPrintedCellHeight : kPrintedTermHeight;
@@ -335,17 +374,20 @@ class LogLayouter {
         const bool centers_rows = style_.stretches_entries || style_.has_large_terms;
         const float vertical_margin =
             centers_rows ? std::max(height - scene_.rows_height, 0.0F) / 2 : 0;
-        scene_.body = {
-            {area_.min.x, std::round(area_.min.y + title_height_ + vertical_margin +
-                                     font_size * (kIndexRowHeight - 0.25F))},
-            {area_.max.x - theme_.spacing.tight, area_.max.y - vertical_margin - footer_height_}};
+        scene_.body = {{area_.min.x, std::round(area_.min.y + title_height_ + vertical_margin +
+                                                font_size * (kIndexRowHeight - 0.25F))},
+                       {area_.max.x - theme_.spacing.tight,
+                        area_.max.y - vertical_margin - tallies_height_ - footer_height_}};
         scene_.row.top_left.y = scene_.body.min.y + font_size / 2;
         scene_.left = area_.min.x + theme_.spacing.medium;
         scene_.right = area_.max.x - theme_.spacing.medium;
-        if (!style_.logs_show_state_machines) return;
-        scene_.state_machines_left = scene_.body.max.x - kStateMachineWidth * font_size;
-        scene_.left = area_.min.x + theme_.spacing.small;
-        scene_.right = *scene_.state_machines_left - theme_.spacing.tight;
+        if (!HasStateColumn(view_)) return;
+        // Its width does not depend on the values, so that a write moves no entry.
+        const float share = style_.stretches_entries ? 0.19F : 0.17F;
+        scene_.state_width = std::max(area_.width() * share, kStateWidthMin * font_size);
+        scene_.right = scene_.body.max.x - scene_.state_width;
+        if (scene_.rows_height > scene_.body.height())
+            scene_.right -= theme_.spacing.medium;  // For the scroll bar.
     }
 
     // ---- Widths ----
@@ -389,10 +431,6 @@ class LogLayouter {
         return metrics_.MeasureText(widest, style).x / kShareOfPitch;
     }
 
-    [[nodiscard]] float NoteWidth() const {
-        return LogNoteWidth(view_, metrics_, scene_.font_size) + scene_.font_size / 3;
-    }
-
     void LayOutColumns() {
         scene_.head_style = HeadStyle();
         columns_.name_width = std::max(columns_.name_width, RowHeadWidth());
@@ -407,8 +445,8 @@ class LogLayouter {
     // ---- The columns of a figure ----
 
     // Returns the distance between `count` columns of a figure in width `available`. Commands come
-    // first, then the notes after the logs; annotations get their space unless that would crowd the
-    // terms.
+    // first, then the bracket of a conflict; annotations get their space unless that would crowd
+    // the terms.
     [[nodiscard]] float FigurePitch(float available, float count) const {
         constexpr float kCommandPitchMax = 130;  // Longer commands are omitted.
         constexpr float kTermPitchPreferred = 17;
@@ -416,7 +454,7 @@ class LogLayouter {
         view_.report->is_crowded = spare_width < columns_.margin_right;
         const float annotation_width = Clamp(spare_width, 0.0F, columns_.margin_right);
         const float reserved_width =
-            std::max(annotation_width, Clamp(spare_width, 0.0F, columns_.note_width));
+            std::max(annotation_width, Clamp(spare_width, 0.0F, columns_.bracket_width));
         const float full_pitch =
             Clamp(columns_.label_width + 12, kPrintedCellHeight * 1.1F, kCommandPitchMax);
         if (is_printed_) {
@@ -435,7 +473,8 @@ class LogLayouter {
         // A slide leaves the rest of `available` to the cluster, unless the terms would have to
         // shrink.
         const float slide_width =
-            std::min(available, columns_.slide_size.x - (scene_.row.top_left.x - scene_.left));
+            std::min(available, columns_.slide_size.x - (scene_.row.top_left.x - scene_.left) -
+                                    columns_.state_width);
         const float min_pitch =
             std::min(columns_.full_size_column_pitch, (available - reserved_width) / count);
         return Clamp((slide_width - reserved_width) / count, min_pitch,
@@ -448,18 +487,23 @@ class LogLayouter {
         row.column_count = std::max(scene_.last_index, row.first_index) - row.first_index + 1;
         columns_.full_size_column_pitch =
             std::max(columns_.full_size_column_pitch, PitchForTerms());
-        const float available = area_.max.x - row.top_left.x - theme_.spacing.hairline;
+        const float available =
+            area_.max.x - row.top_left.x - theme_.spacing.hairline - columns_.state_width;
         row.column_pitch = FigurePitch(available, static_cast<float>(row.column_count));
         row.fonts.command = shows_commands_ ? scene_.font_size : 0;
         if (!is_printed_ && shows_commands_) FitCommands(row, scene_.font_size);
         const float end = ColumnLeftX(row, row.first_index + row.column_count);
-        scene_.right = std::min(end + columns_.note_width + theme_.spacing.hairline, area_.max.x);
+        scene_.right =
+            std::min(end + columns_.bracket_width + theme_.spacing.hairline, area_.max.x);
+        scene_.state_left = scene_.right;
+        scene_.state_width = HasStateColumn(view_) ? columns_.state_width : 0;
     }
 
     // Reports an error and returns false if the columns are too narrow even for the terms.
     [[nodiscard]] bool CheckTermsFit() const {
         const LogRowLayout& row = scene_.row;
-        const float available = area_.max.x - row.top_left.x - theme_.spacing.hairline;
+        const float available =
+            area_.max.x - row.top_left.x - theme_.spacing.hairline - columns_.state_width;
         const TextStyle style{{}, theme_.font_size.small, FontKind::kSemiBold};
         const float min_pitch =
             metrics_.MeasureText(std::to_string(view_.cluster.highest_term()), style).x + 4;
@@ -501,28 +545,32 @@ class LogLayouter {
 
     // Moves the logs to the middle. The columns that an example is likely to add are counted in
     // advance, so that a new entry rarely moves the others.
-    void Center(float columns, float note_width) {
+    void Center(float columns, float margin_width) {
         LogRowLayout& row = scene_.row;
         const std::size_t given_length = SettingsOf(view_).given_log_length;
         const std::size_t expected_length = given_length > 0 ? given_length + 1 : 3;
         const float spare_width = scene_.right - row.top_left.x - columns * row.column_pitch;
         float unused_width =
             std::max(static_cast<float>(expected_length) - columns, 0.0F) * row.column_pitch;
-        // If they do not fit, they will move the others anyway.
-        if (unused_width > spare_width) unused_width = 0;
+        // If they do not fit, they will move the others anyway. The state column stays in place.
+        if (unused_width > spare_width && scene_.state_width == 0) unused_width = 0;
         const float margin =
-            std::max(std::min((spare_width - unused_width) / 2, spare_width - note_width), 0.0F);
+            std::max(std::min((spare_width - unused_width) / 2, spare_width - margin_width), 0.0F);
         const float shift = std::round(EaseToward(motion_.left_margin, margin, 0.3F));
         scene_.left += shift;
-        scene_.right -= std::max(shift - note_width, 0.0F);
+        scene_.right -= std::max(shift - margin_width, 0.0F);
         row.top_left.x += shift;
     }
 
-    // Returns the width that is wanted after the logs: for their notes, or for the names of groups.
-    [[nodiscard]] float WantedNoteWidth() const {
-        if (!shows_notes_) return kGroupNameWidth * scene_.font_size;
-        if (!view_.Shows(Part::kCommit) && !view_.Shows(Part::kVotes)) return 0;
-        return NoteWidth();
+    // Returns the width that is wanted after the logs: for the texts of annotations, or
+    // for the bracket of a conflict.
+    [[nodiscard]] float WantedMargin() const {
+        const auto has_text = [](const auto* annotation) { return !annotation->text.empty(); };
+        if (std::ranges::any_of(view_.app_state.annotations, has_text))
+            return kAnnotationWidth * scene_.font_size;
+        if (style_.stretches_entries && scene_.state_width == 0 && view_.Shows(Part::kCommit))
+            return 5 * scene_.font_size;
+        return view_.cluster.violations().empty() ? 0 : 2 * scene_.font_size;
     }
 
     // Without a grid, widens the columns until they fill the width or are much wider than high. If
@@ -538,15 +586,15 @@ class LogLayouter {
         const bool shows_all = count * 15 * theme_.scale <= available && PrefersAllColumns(count);
         const bool fits = count * legible_pitch <= available;
         const float grid_width = available;
-        // The notes get what these columns leave. A lesson's text names the commands, and may refer
-        // to the notes, which keep their room if the commands cannot have theirs.
+        // The margin gets what these columns leave. It keeps its room if the commands of a lesson
+        // cannot have theirs anyway.
         const float commands_width = has_grid ? 0 : count * PitchForCommands();
         const float needed_width =
             std::max({shows_all ? count * 22 * theme_.scale : 0,
                       has_grid ? (fits ? count : 5) * legible_pitch : 0,
                       commands_width * 0.85F <= available ? commands_width : 0});
-        const float note_width = Clamp(available - needed_width, 0.0F, WantedNoteWidth());
-        available -= note_width;
+        const float margin_width = Clamp(available - needed_width, 0.0F, WantedMargin());
+        available -= margin_width;
         // A drawing may have any terms, and so has no runs of them to summarize.
         if (!shows_all && (has_grid ? !fits : count * legible_pitch > available) &&
             !view_.cluster.is_draw_only()) {
@@ -557,7 +605,7 @@ class LogLayouter {
             row.top_left.x += scene_.fold_width;
             available = std::max(available - scene_.fold_width, 1.0F);
         }
-        // A grid fills the width. The notes lie on its empty slots, until the logs need those.
+        // A grid fills the width. The margin lies on its empty slots, until the logs need those.
         const float usual_pitch = std::max(
             legible_pitch,
             has_grid ? std::min(grid_width / kGridColumnCount, row.cell_height * 1.5F) : 0);
@@ -578,7 +626,8 @@ class LogLayouter {
         row.column_pitch =
             EaseToward(motion_.column_pitch, std::min(available / columns, max_pitch), 0.1F);
         row.column_count = static_cast<Index>(columns);
-        if (!has_grid && !scene_.state_machines_left) Center(columns, note_width);
+        if (!has_grid) Center(columns, margin_width);
+        scene_.state_left = scene_.right;
         row.cell_height = std::min(
             row.cell_height, std::max(row.column_pitch * 1.6F, font_size * kProjectedCellHeight));
         if (!shows_commands_) return;
@@ -684,64 +733,6 @@ class LogLayouter {
 
     // ---- Rows ----
 
-    // Animates the entries that a follower has just received.
-    void AnimateArrival(PlacedLog& log, LogMotion::Row& state) const {
-        const raft::Node& node = log.server->node();
-        const raft::EntryId previous_last_entry =
-            std::exchange(state.last_entry, node.log().last());
-        const bool in_focus = scene_.comparison && scene_.comparison->receiver == node.id();
-        if (previous_last_entry != state.last_entry && node.leading() == nullptr &&
-            (view_.app_state.playing || in_focus)) {
-            state.first_arriving_index = previous_last_entry.index + 1;
-            state.arrival_progress = 0;
-        }
-        log.row_layout.first_arriving_index = state.first_arriving_index;
-        log.row_layout.arrival_progress = EaseToward(state.arrival_progress, 1, 0.05F);
-    }
-
-    // Animates the overwritten entries leaving their row.
-    void AnimateLoss(PlacedLog& log, LogMotion::Row& state) const {
-        constexpr float kSeconds = 1.4F;
-        const raft::sim::EventId deletion = log.row_layout.earlier.deletion;
-        if (std::exchange(state.deletion, deletion) < deletion) state.loss_progress = 0;
-        const float step = motion_.elapsed_seconds.value_or(kSeconds) / kSeconds;
-        state.loss_progress = std::min(state.loss_progress + step, 1.0F);
-        if (state.loss_progress < 1) motion_.is_moving = true;
-        log.row_layout.loss_progress = state.loss_progress;
-    }
-
-    // Animates the bar moving to a higher commitIndex.
-    void AnimateCommit(PlacedLog& log, LogMotion::Row& state) const {
-        const Index previous_commit_index =
-            std::exchange(state.commit_index, log.server->node().commit_index());
-        if (previous_commit_index != state.commit_index) {
-            state.previous_commit_index = std::min(previous_commit_index, state.commit_index);
-            state.commit_animation_progress = 0;
-        }
-        log.row_layout.previous_commit_index = state.previous_commit_index;
-        if (!log.row_layout.awaits_new_entries())
-            EaseToward(state.commit_animation_progress, 1, 0.01F);
-        log.row_layout.commit_animation_progress = state.commit_animation_progress;
-    }
-
-    // Returns the box for the note of a row, if it has one. A tally follows the entry that it
-    // counts. Votes line up after the last column, where no line of a comparison crosses them.
-    [[nodiscard]] std::optional<Rect> NoteBoxOf(const PlacedLog& placed_log) const {
-        if (!shows_notes_ || !HasLogNote(view_, *placed_log.server)) return std::nullopt;
-        const LogRowLayout& row = placed_log.row_layout;
-        const raft::Node& node = placed_log.server->node();
-        Index last = scene_.last_index;
-        const Index end = row.first_index + row.column_count;
-        if (node.leading() != nullptr) {
-            last = node.log().last_index();
-            if (last < row.first_index || last >= end) return std::nullopt;
-            while (row.earlier.IsLost(node.log(), last + 1)) ++last;
-        }
-        const float left =
-            ColumnLeftX(row, Clamp(last + 1, row.first_index, end)) + scene_.font_size / 3;
-        return Rect{{left, row.top_left.y}, {scene_.right, row.top_left.y + row.cell_height}};
-    }
-
     // Returns the height that the row of `log` must add for the braces below it, in any panel.
     [[nodiscard]] float BraceRoom(const PlacedLog& log) const {
         std::vector<float>& margins = columns_.margin_below;
@@ -767,22 +758,20 @@ class LogLayouter {
     void PlaceRows() {
         const std::vector<EarlierLog> earlier_logs = EarlierLogsOf(view_);
         const std::vector<raft::NodeId> shaded = ShadedServers(view_);
-        motion_.rows.resize(view_.cluster.servers().size());
         LogRowLayout row = scene_.header_row =
             scene_.scrolls ? ScrolledRow(scene_.row) : scene_.row;
         const Index end = row.first_index + row.column_count;
         ForgetAnchors();
         for (const Slot slot : ShownSlots(view_)) {
             const Server& server = view_.cluster.servers()[slot];
-            if (columns_.overwritten_servers.contains(server.id()))
+            // Room without a tab would look like a partition, but a slide's rows must not move.
+            LogColumns changes = is_printed_ ? LogColumns{} : columns_;
+            NoteChanges(server, earlier_logs[slot], changes);
+            if (changes.overwritten_servers.contains(server.id()))
                 row.top_left.y += motion_.tab_room;
             row.earlier = earlier_logs[slot];
             PlacedLog& log = scene_.logs.emplace_back(PlacedLog{&server, row});
             log.is_shaded = raft::Contains(shaded, server.id());
-            log.note_box = NoteBoxOf(log);
-            AnimateArrival(log, motion_.rows[slot]);
-            AnimateLoss(log, motion_.rows[slot]);
-            AnimateCommit(log, motion_.rows[slot]);
             for (Index index = std::max(row.first_index, server.node().log().first_index());
                  index < end; ++index)
                 columns_.has_skipped_entries |= server.WhySkipped(index).has_value();
@@ -801,7 +790,12 @@ class LogLayouter {
             scene_.last_numbered_index = scene_.last_index;
             scene_.header = {area_.min, {area_.max.x, body.min.y}};
             if (scene_.logs.empty()) return;
-            const float top = scene_.logs.back().row_layout.top_left.y + scene_.row.row_pitch;
+            float top = scene_.logs.back().row_layout.top_left.y + scene_.row.row_pitch;
+            const float tallies_right =
+                scene_.left + TalliesWidth(view_, metrics_, scene_.tallies, font_size);
+            scene_.tally_box = {{scene_.left, top},
+                                {std::min(tallies_right, area_.max.x), top + tallies_height_}};
+            if (!scene_.tallies.empty()) top += tallies_height_;
             const Vec2 slide_end = area_.min + columns_.slide_size;
             // Many rows can fill a slide down to its key.
             if (!is_printed_ && top + font_size * 0.6F > slide_end.y) return;
@@ -813,8 +807,13 @@ class LogLayouter {
             std::max(LastColumn(), header.first_index + scene_.slot_count - 1);
         scene_.title = {area_.min, {area_.max.x, area_.min.y + title_height_}};
         scene_.header = {{area_.min.x, body.min.y - font_size * 1.15F}, {body.max.x, body.min.y}};
-        scene_.footer = {{area_.min.x + theme_.spacing.medium, body.max.y},
-                         {area_.max.x - theme_.spacing.medium, body.max.y + footer_height_}};
+        const float top = body.max.y + tallies_height_;
+        scene_.footer = {{area_.min.x + theme_.spacing.medium, top},
+                         {area_.max.x - theme_.spacing.medium, top + footer_height_}};
+        // The tallies begin below the names, unless they need the margin of centered logs.
+        const float left =
+            Clamp(scene_.footer.max.x - 32 * font_size, scene_.footer.min.x, scene_.left);
+        scene_.tally_box = {{left, body.max.y}, {scene_.footer.max.x, top}};
         // These marks come and go with every write, and the key should not.
         scene_.used_marks = columns_;
         scene_.used_marks.has_dashed_entries = scene_.used_marks.has_match_marks = true;
@@ -833,7 +832,7 @@ class LogLayouter {
         style_.shared_log_columns != nullptr ? *style_.shared_log_columns : own_columns_;
     const bool is_printed_ = style_.shared_log_columns != nullptr && columns_.slide_size.x == 0;
     bool is_about_progress_ = false;  // matchIndex and nextIndex are the subject, and so are large.
-    bool shows_notes_ = true;         // Tallies and votes follow the logs.
+    float tallies_height_ = 0;
     bool shows_commands_ = true;
     float title_height_ = 0;   // 0 if there is no title.
     float footer_height_ = 0;  // 0 if there is no footer.
@@ -849,11 +848,7 @@ std::optional<LogScene> LogSceneOf(const View& view, Canvas& metrics, const Rect
 }
 
 void ScrollRows(LogScene& scene, float distance) {
-    const Vec2 shift{0, -distance};
-    for (PlacedLog& log : scene.logs) {
-        log.row_layout.top_left.y -= distance;
-        if (log.note_box) log.note_box = {log.note_box->min + shift, log.note_box->max + shift};
-    }
+    for (PlacedLog& log : scene.logs) log.row_layout.top_left.y -= distance;
     std::erase_if(scene.logs, [&](const PlacedLog& log) {
         return log.row_layout.top_left.y + log.row_layout.row_pitch < scene.body.min.y ||
                log.row_layout.top_left.y > scene.body.max.y;

@@ -9,6 +9,7 @@
 
 #include "render/picture/log_row.h"
 #include "render/picture/log_rules.h"
+#include "render/picture/tally.h"
 #include "render/state/view.h"
 
 namespace render::views {
@@ -27,15 +28,16 @@ struct RowHeadStyle {
 
 // Lengths are in pixels. The pointers are valid as long as the view's cluster does not change.
 struct LogScene {
-    float font_size = 0;  // Of indexes, notes and the key.
+    float font_size = 0;  // Of indexes and the key.
     float left = 0;       // The left edge of the servers' names.
-    float right = 0;      // The right edge of the notes.
+    float right = 0;      // The right edge of the room for entries.
 
     // ---- From top to bottom ----
-    Rect title{};   // Without height if there is none.
-    Rect header{};  // For the indexes.
-    Rect body{};    // The rows scroll within it if they are higher.
-    Rect footer{};  // For the key or the text of a comparison; without height if there is none.
+    Rect title{};      // Without height if there is none.
+    Rect header{};     // For the indexes.
+    Rect body{};       // The rows scroll within it if they are higher.
+    Rect tally_box{};  // For `tally_line_count` lines, which may be 0.
+    Rect footer{};     // For the key or the text of a comparison; without height if there is none.
 
     // ---- Columns ----
     // The columns and the sizes of all rows at rest; `top_left` is that of the top one.
@@ -48,7 +50,8 @@ struct LogScene {
     // The summary of the entries before the first column; 0 and 0 if there is none.
     float fold_width = 0;
     std::size_t fold_block_count = 0;
-    std::optional<float> state_machines_left{};  // The x of their column, if there is one.
+    float state_left = 0;  // The column of state machines; without width if there is none.
+    float state_width = 0;
 
     // ---- Rows ----
     std::vector<PlacedLog> logs{};  // From top to bottom.
@@ -60,6 +63,8 @@ struct LogScene {
     bool scrolls = false;  // Otherwise all entries are drawn, and annotations may use the slots.
 
     // ---- Marks ----
+    std::vector<QuorumTally> tallies{};
+    std::size_t tally_line_count = 0;
     std::optional<LogComparison> comparison{};
     std::optional<LogConflict> conflict{};
     LogColumns used_marks{};  // For the key.
@@ -79,18 +84,6 @@ struct LogScene {
 // What the layout remembers between frames: how far the columns have scrolled, and the values that
 // glide to their targets. A still needs only a default one.
 struct LogMotion {
-    // One server's row.
-    struct Row {
-        raft::EntryId last_entry{};  // The end of its log in the previous frame.
-        raft::Index first_arriving_index = 0;
-        float arrival_progress = 1;
-        raft::Index commit_index = 0;  // Its commitIndex in the previous frame.
-        raft::Index previous_commit_index = 0;
-        float commit_animation_progress = 1;
-        raft::sim::EventId deletion = 0;  // As in `EarlierLog`, in the previous frame.
-        float loss_progress = 1;
-    };
-
     // The real time since the previous frame. Without it, every value is at its target.
     std::optional<float> elapsed_seconds{};
     bool is_moving = false;  // Set if a value has not reached its target.
@@ -109,7 +102,6 @@ struct LogMotion {
     raft::Index shown_first_index = 1;
     // Columns by which the view is still to the right of `shown_first_index`.
     float scroll_offset = 0;
-    std::vector<Row> rows{};  // By slot.
 };
 
 // Lays out the view's logs in `area`, and advances `motion`. `metrics` only measures text. With
@@ -134,7 +126,7 @@ void AnchorRow(const View& view, const LogScene& scene, const PlacedLog& log);
 void PaintLogHeader(const View& view, Canvas& canvas, const LogScene& scene);
 // Paints the rows and their marks. Returns how many commands were shortened or omitted.
 std::size_t PaintLogRows(const View& view, Canvas& canvas, const LogScene& scene);
-// Paints the text of the comparison or, in a window, the key, up to x = `right`.
+// Paints the tallies, and the text of the comparison or, in a window, the key, up to x = `right`.
 void PaintLogFooter(const View& view, Canvas& canvas, const LogScene& scene, float right);
 // Draws the key to `used_marks`, at font size `size`. Items beyond `right` go to the next line if
 // it `wraps`, and are otherwise omitted.

@@ -280,10 +280,8 @@ void AddLogsPanel(Form& form, const View& view, std::span<const raft::sim::Clust
     const auto view_of = [&](std::size_t i) {
         View still{view, clusters[i], app_state, view.translator, view.ui, view.intents};
         still.report = &panel;
-        still.style = {.shows_selection = false,
-                       .shows_disk_writes = false,
-                       .shared_log_columns = &columns,
-                       .shows_log_tally = false};
+        still.style = {
+            .shows_selection = false, .shows_disk_writes = false, .shared_log_columns = &columns};
         for (const Part part : {Part::kLogs, Part::kTerms, Part::kCommit})
             still.style.parts |= 1U << static_cast<unsigned>(part);
         panel.earlier_cluster = i > 0 ? &clusters[i - 1] : nullptr;

@@ -7,7 +7,7 @@
 #include "render/picture/cluster_display.h"
 #include "render/picture/picture.h"
 #include "render/picture/shapes.h"
-#include "render/picture/symbols.h"
+#include "render/picture/tally.h"
 
 namespace render::views {
 
@@ -21,7 +21,6 @@ using raft::sim::Server;
 
 constexpr float kHeaderHeight = 24;
 constexpr float kMemberRowHeight = 27;
-constexpr float kAnswerIconWidth = 16;
 constexpr float kWideLayoutMinWidth = 640;  // From this width, notes are beside the boxes.
 
 // A rule and its citation, shown in a tooltip.
@@ -94,21 +93,6 @@ const Node& HolderOf(const raft::sim::Cluster& cluster) {
     return std::ranges::max_element(cluster.servers(), {}, rank)->node();
 }
 
-std::string WhatIsCounted(const View& view, const Node& node) {
-    const Placeholders placeholders{{"i", Text(node.log().last_index())},
-                                    {"server", view.translator.Server(node.id())},
-                                    {"t", Text(node.current_term())}};
-    const bool is_leader = node.leading() != nullptr;
-    const bool is_committed = node.log().last_index() <= node.commit_index();
-    return view.translator.Say(
-        is_leader && is_committed ? _("Counting replicas of entry {i}, which is committed")
-        : is_leader               ? _("Counting replicas of entry {i}")
-        : node.candidate_votes() != nullptr     ? _("Counting votes for {server} in term {t}")
-        : node.pre_candidate_votes() != nullptr ? _("Counting pre-votes for {server}")
-                                                : _("There is no active leader or candidate."),
-        placeholders);
-}
-
 std::string Title(const View& view, const Node& node) {
     const Index index = node.configuration_index();
     const Placeholders placeholders{{"server", view.translator.Server(node.id())},
@@ -136,8 +120,7 @@ bool HaveDisjointMajorities(const std::vector<NodeId>& a, const std::vector<Node
 }
 
 float WidthOf(const View& view, Canvas& canvas, NodeId id) {
-    return TokenSize(view, canvas, view.cluster.server(id)).x +
-           (kAnswerIconWidth + 10) * view.theme.scale;
+    return TokenSize(view, canvas, view.cluster.server(id)).x + view.theme.spacing.small;
 }
 
 // Returns how many rows the servers fill at this width.
@@ -155,13 +138,13 @@ int RowsOf(const View& view, Canvas& canvas, const std::vector<NodeId>& ids, flo
     return rows;
 }
 
-// Draws the servers in rows. With a `node`, centers them and shows each one's answer to it.
+// Draws the servers in rows.
 void DrawServers(const View& view, Canvas& canvas, const std::vector<NodeId>& ids,
-                 const Rect& bounds, const Node* node) {
+                 const Rect& bounds, Align align) {
     const Theme& theme = view.theme;
     float total_width = 0;
     for (const NodeId id : ids) total_width += WidthOf(view, canvas, id);
-    const float indent = node != nullptr ? std::max(bounds.width() - total_width, 0.0F) / 2 : 0;
+    const float indent = std::max(bounds.width() - total_width, 0.0F) * AlignFraction(align);
     Vec2 at = bounds.min + Vec2{indent, 0};
     for (const NodeId id : ids) {
         const Server& server = view.cluster.server(id);
@@ -172,14 +155,7 @@ void DrawServers(const View& view, Canvas& canvas, const std::vector<NodeId>& id
         }
         size.x = std::min(size.x, bounds.max.x - at.x);
         TokenItem(view, canvas, server, {at, at + size}, TokenClick::kOpensMenu);
-        if (node != nullptr) {
-            DrawAnswer(
-                canvas, theme, node->leading() != nullptr ? MarkShape::kCircle : MarkShape::kSquare,
-                AnswerOf(*node, id),
-                {at.x + size.x + (kAnswerIconWidth / 2 + 1) * theme.scale, at.y + size.y / 2},
-                12 * theme.scale);
-        }
-        at.x += node != nullptr ? width : size.x + theme.spacing.small;
+        at.x += width;
     }
 }
 
@@ -192,27 +168,17 @@ void ExplainOver(const View& view, const std::string& id, const Rect& rect,
     TooltipOver(view, id, rect, lines);
 }
 
-// Draws the box of one voter set, with its name and count at the top or bottom edge.
+// Draws the box of one voter set, with its name and its majority at the top or bottom edge.
 void DrawQuorumBox(const View& view, Canvas& canvas, const Node& node,
                    const std::vector<NodeId>& voters, const MsgId& phrase, const Rect& quorum_box,
                    Color color, bool name_below) {
     const Theme& theme = view.theme;
-    const std::size_t yes_count =
-        raft::VotesOf(voters, [&](NodeId id) { return AnswerOf(node, id); }).granted_count;
-    const std::size_t needed = raft::MajorityOf(voters.size());
-    const bool has_majority = yes_count >= needed;
-    // A follower counts neither votes nor replicas.
-    const bool counts_quorum = node.role() != raft::Role::kFollower;
     const std::string name = view.translator.Say(phrase);
-    const Placeholders counts{{"n", Text(counts_quorum ? yes_count : needed)},
-                              {"all", Text(voters.size())},
-                              {"more", Text(has_majority ? 0 : needed - yes_count)}};
-    std::string text = view.translator.Say(!counts_quorum ? _("a majority is {n} of {all}")
-                                           : has_majority ? _("{n} of {all} · majority")
-                                                          : _("{n} of {all} · needs {more} more"),
-                                           counts);
+    const std::string text = view.translator.Say(
+        _("a majority is {n} of {all}"),
+        {{"n", Text(raft::MajorityOf(voters.size()))}, {"all", Text(voters.size())}});
     FramedRect(canvas, quorum_box, theme.corner_radius_large, color.WithAlpha(0.07F),
-               has_majority ? Stroke{color, theme.thick_stroke} : Stroke{color, theme.thin_stroke});
+               {color, theme.normal_stroke});
     const float header_height = kHeaderHeight * theme.scale;
     const Rect line{
         {quorum_box.min.x, name_below ? quorum_box.max.y - header_height : quorum_box.min.y},
@@ -221,19 +187,12 @@ void DrawQuorumBox(const View& view, Canvas& canvas, const Node& node,
                 node.configuration().joint() ? kJoint : kMajority);
 
     const TextStyle name_style{color, theme.font_size.small, FontKind::kSemiBold};
-    const TextStyle count_style{has_majority ? theme.success : theme.text, theme.font_size.small,
-                                FontKind::kSemiBold};
-    const float pad = theme.spacing.medium;
-    const float icon_width = has_majority ? 16 * theme.scale : 0;
+    const float pad = theme.spacing.small;
     const float y = line.center().y;
     DrawWithSubscripts(canvas, {line.min.x + pad, y}, name, name_style);
-    const float room = line.width() - 2 * pad - canvas.MeasureText(name, name_style).x - icon_width;
-    if (counts_quorum && canvas.MeasureText(text, count_style).x > room)
-        text = view.translator.Say(_("{n} of {all}"), counts);
-    const float x = line.max.x - pad - std::min(canvas.MeasureText(text, count_style).x, room);
-    if (has_majority)
-        DrawIcon(canvas, Icon::kCheck, {x - icon_width / 2, y}, 12 * theme.scale, theme.success);
-    DrawEllipsized(canvas, {x, y}, text, count_style, line.max.x - pad / 2 - x);
+    DrawEllipsized(canvas, {line.max.x - pad, y}, text,
+                   {theme.text, theme.font_size.small, FontKind::kRegular, Align::kRight},
+                   line.width() - 2 * pad - canvas.MeasureText(name, name_style).x);
 }
 
 // Draws the voter set, or the two overlapping sets of joint consensus. Returns the bottom y.
@@ -252,7 +211,7 @@ float DrawQuorumBoxes(const View& view, Canvas& canvas, const Node& node, const 
                       theme.quorum_new, false);
         DrawServers(view, canvas, shown_configuration.voters,
                     {quorum_box.min + Vec2{pad, header_height}, quorum_box.max - Vec2{pad, 0}},
-                    &node);
+                    Align::kCenter);
         return quorum_box.max.y;
     }
     std::vector<NodeId> sets[3];  // Only old, both, only new.
@@ -286,7 +245,8 @@ float DrawQuorumBoxes(const View& view, Canvas& canvas, const Node& node, const 
     const float top = bounds.min.y + header_height + pad * 0.7F;
     for (int i = 0; i < 3; ++i) {
         DrawServers(view, canvas, sets[i],
-                    {{column_edges[i] + pad, top}, {column_edges[i + 1] - pad, end}}, &node);
+                    {{column_edges[i] + pad, top}, {column_edges[i + 1] - pad, end}},
+                    Align::kCenter);
     }
     return end;
 }
@@ -306,7 +266,7 @@ float DrawGroup(const View& view, Canvas& canvas, const MsgId& phrase, const Cit
     const Rect tokens{
         bounds.min + Vec2{width + theme.spacing.medium, (kMemberRowHeight - 22) / 2 * theme.scale},
         bounds.max};
-    DrawServers(view, canvas, ids, tokens, nullptr);
+    DrawServers(view, canvas, ids, tokens, Align::kLeft);
     return bounds.min.y +
            row_height * static_cast<float>(RowsOf(view, canvas, ids, tokens.width()));
 }
@@ -520,9 +480,7 @@ void DrawMembers(const View& view, const Rect& area) {
     const float line_height = theme.font_size.small * 1.3F;
     DrawEllipsized(canvas, bounds.min + Vec2{0, line_height / 2}, Title(view, node),
                    {theme.text, theme.font_size.small, FontKind::kSemiBold}, bounds.width());
-    DrawEllipsized(canvas, bounds.min + Vec2{0, line_height * 1.45F}, WhatIsCounted(view, node),
-                   {theme.text_muted, theme.font_size.tiny}, bounds.width());
-    bounds.min.y += line_height * 2 + theme.spacing.tight;
+    bounds.min.y += line_height + theme.spacing.tight;
     Rect notes_area = bounds;
     const bool wide = area.width() >= kWideLayoutMinWidth * theme.scale;
     if (wide) {
@@ -530,6 +488,15 @@ void DrawMembers(const View& view, const Rect& area) {
         bounds.max.x = bounds.min.x + bounds.width() * 0.6F - theme.spacing.medium;
     }
     bounds.min.y = DrawQuorumBoxes(view, canvas, node, bounds) + theme.spacing.tight;
+    if (!view.style.logs_show_tallies) {
+        std::vector<QuorumTally> tallies = TalliesOf(view);
+        std::erase_if(tallies,
+                      [&](const QuorumTally& tally) { return tally.counter != node.id(); });
+        const Vec2 corner = bounds.min;
+        bounds.min.y +=
+            static_cast<float>(tallies.size()) * kTallyLineHeight * theme.font_size.small;
+        DrawTallies(view, canvas, tallies, {corner, {bounds.max.x, bounds.min.y}}, tallies.size());
+    }
     std::vector<NodeId> non_members;
     for (const Server& server : view.cluster.servers()) {
         if (!node.configuration().IsMember(server.id())) non_members.push_back(server.id());

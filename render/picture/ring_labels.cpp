@@ -35,41 +35,30 @@ TextStyle LabelStyle(bool is_bold, float font_size, Color color = {}, Align alig
     return {color, font_size, is_bold ? FontKind::kSemiBold : FontKind::kRegular, align};
 }
 
-// More voters get smaller marks, so that a row keeps its width.
-float MarkSizeOf(const QuorumTally& tally, float font_size) {
-    std::size_t voters = 1;
-    for (const QuorumTally::Row& row : tally.rows) voters = std::max(voters, row.voter_count);
-    return font_size * Clamp(5.2F / static_cast<float>(voters), 0.62F, 1.0F);
-}
-
-// Returns `tally` with the names of its rows in the label's font.
-QuorumTally InFont(QuorumTally tally, float font_size) {
-    tally.name_font_size = font_size;
-    return tally;
-}
-
 // Draws `line` at the top of `bounds`, and returns its height.
 float DrawLabelLine(const View& view, Canvas& canvas, const Line& line,
                     const std::vector<float>& column_widths, float font_size, const Rect& bounds) {
     if (line.tally) {
-        const QuorumTally tally = InFont(*line.tally, font_size);
-        const float mark_size = MarkSizeOf(tally, font_size);
-        const Vec2 size = TallySize(view, canvas, tally, mark_size);
-        DrawTally(view, canvas, tally, {bounds.center().x - size.x / 2, bounds.min.y}, mark_size);
-        return size.y;
+        const float height = font_size * kTallyLineHeight;
+        DrawTally(
+            view, canvas, *line.tally,
+            {bounds.center().x - TallyWidth(*line.tally, font_size) / 2, bounds.min.y + height / 2},
+            font_size);
+        return height;
     }
     const float y = bounds.min.y + kLabelLineHeight * font_size / 2;
     const bool is_table_row = !line.cells.empty();
-    DrawWithSubscripts(canvas, {is_table_row ? bounds.min.x : bounds.center().x, y}, line.text,
-                       LabelStyle(line.is_bold, font_size, line.color,
-                                  is_table_row ? Align::kLeft : Align::kCenter));
+    DrawValue(view, canvas, {is_table_row ? bounds.min.x : bounds.center().x, y}, line.text,
+              LabelStyle(line.is_bold, font_size, line.color,
+                         is_table_row ? Align::kLeft : Align::kCenter),
+              line.has_changed && !is_table_row);
     float right = bounds.max.x;
     for (const float column : column_widths) right -= column;
     for (std::size_t i = 0; i < line.cells.size(); ++i) {
         const Line::Cell& cell = line.cells[i];
         right += column_widths[i];
-        canvas.Text({right, y}, cell.text,
-                    LabelStyle(cell.is_bold, font_size, cell.color, Align::kRight));
+        DrawValue(view, canvas, {right, y}, cell.text,
+                  LabelStyle(cell.is_bold, font_size, cell.color, Align::kRight), line.has_changed);
     }
     if (!line.gauge_fraction) return kLabelLineHeight * font_size;
     const float top = bounds.min.y + kLabelLineHeight * font_size;
@@ -83,83 +72,71 @@ float DrawLabelLine(const View& view, Canvas& canvas, const Line& line,
 
 // ---- A server's caption: its votes, its lease and its clock ----
 
-// Adds a tally of the servers' answers. Its tooltip is `title`, and who has given which answer.
-void AddTally(const View& view, const raft::Node& node, MarkShape shape, std::string title,
-              const std::function<raft::VoteResponse(raft::NodeId)>& answer_of, RingLabel& label) {
-    label.lines.push_back({.tally = CountAnswers(shape, node.configuration(), answer_of)});
-    label.tooltip_lines = {std::move(title)};
-    for (const raft::VoteResponse answer : {raft::VoteResponse::kYes, raft::VoteResponse::kNo}) {
-        std::vector<raft::NodeId> servers = node.configuration().Members();
-        std::erase_if(servers, [&](raft::NodeId id) {
-            return !node.configuration().IsVoter(id) || answer_of(id) != answer;
-        });
-        if (servers.empty()) continue;
-        const MsgId text = shape == MarkShape::kCircle          ? _("known copies: {servers}")
-                           : answer == raft::VoteResponse::kYes ? _("granted: {servers}")
-                                                                : _("denied: {servers}");
-        label.tooltip_lines.push_back(
-            view.translator.Say(text, {{"servers", view.translator.Servers(servers)}}));
+void AddTallyLines(const View& view, const raft::Node& node,
+                   const std::vector<QuorumTally>& tallies, RingLabel& label) {
+    std::string title;
+    for (const QuorumTally& tally : tallies) {
+        if (tally.counter != node.id()) continue;
+        if (std::exchange(title, tally.title) != tally.title)
+            label.lines.push_back({tally.title, view.theme.text_muted, true});
+        label.lines.push_back({.tally = tally});
+        // So many names have no room between so many servers.
+        if (tally.voters.size() > 7) label.lines.back().tally->box_count_max = 4;
+        label.tooltip_lines.push_back(TallyText(view, tally));
     }
 }
 
-// Shows the acknowledgements of an uncommitted entry, or else the votes of a new leader.
-void AddLeaderLines(const View& view, const raft::Node& node, RingLabel& label) {
-    const raft::Log& log = node.log();
-    const raft::Index last_index = log.last_index();
-    const bool last_is_own_term = log.last().term == node.current_term();
-    const bool only_noop =
-        !last_is_own_term || (last_index >= log.first_index() && log.At(last_index).is_noop());
-    const bool uncommitted =
-        last_index > node.commit_index() && !view.cluster.IsCommitted(log, last_index);
-    if (uncommitted && !only_noop && view.Shows(ScreenPart::kCommit) &&
-        view.style.shows_acknowledgements) {
-        const Placeholders index_values{{"index", std::to_string(last_index)}};
-        label.lines.push_back(
-            {view.translator.Say(_("entry {index}"), index_values), view.theme.text_muted, true});
-        return AddTally(
-            view, node, MarkShape::kCircle,
-            view.translator.Say(_("Acknowledgements of entry {index}"), index_values),
-            [&](raft::NodeId id) { return AnswerOf(node, id); }, label);
-    }
-    const std::vector<raft::NodeId>& votes = node.leading()->elected_by;
-    // The votes stay until the election's no-op is committed, or else until the second heartbeat.
-    // The election itself counts as round 1.
-    const raft::Leader& leader = *node.leading();
-    const bool is_settled = last_is_own_term
-                                ? leader.noop_reason || node.commit_index() == last_index
-                                : leader.heartbeat_round > 2;
-    // The old votes of a leader that has lost its majority would suggest that it still has one.
-    const bool reaches_majority = ReachesMajority(view.cluster.simulation(), node.id());
-    if (!only_noop || is_settled || !reaches_majority || votes.size() < 2) return;
-    const auto answer_of = [&](raft::NodeId id) {
-        return std::ranges::count(votes, id) > 0 ? raft::VoteResponse::kYes
-                                                 : raft::VoteResponse::kNone;
+// Adds the changes of a step that have no mark of their own: a follower has learned who leads, or a
+// leader has learned something about a log that its tally does not count.
+void AddStepLines(const View& view, const raft::Node& node, RingLabel& label) {
+    constexpr std::size_t kLinesMax = 4;
+    const Server* const earlier = ServerBeforeStep(view, node.id());
+    if (earlier == nullptr || view.app_state.step == nullptr || !view.Shows(ScreenPart::kProgress))
+        return;
+    const auto add = [&](std::string text) {
+        if (label.lines.size() <= kLinesMax)
+            label.lines.push_back({.text = label.lines.size() < kLinesMax ? std::move(text) : "…",
+                                   .is_bold = true,
+                                   .has_changed = true});
     };
-    AddTally(view, node, MarkShape::kSquare, view.translator.Say(_("Votes")), answer_of, label);
+    if (node.leading() == nullptr && node.leader() && node.leader() != earlier->node().leader())
+        add(view.translator.Say(_("follows {server}"),
+                                {{"server", view.translator.Server(*node.leader())}}));
+    if (node.leading() == nullptr || earlier->node().leading() == nullptr) return;
+    for (const raft::Progress& now : node.leading()->progress) {
+        const raft::Progress* const before = earlier->node().leading()->ProgressOf(now.id);
+        if (before == nullptr) continue;
+        const std::string subscript = "[" + view.translator.Server(now.id) + "] = ";
+        const bool is_counted = earlier->node().configuration().IsVoter(now.id) &&
+                                now.match_index >= earlier->node().log().last_index();
+        if (now.next_index < before->next_index) {
+            add("nextIndex" + subscript + std::to_string(now.next_index));
+        } else if (now.match_index > before->match_index && !is_counted) {
+            add("matchIndex" + subscript + std::to_string(now.match_index));
+        }
+    }
 }
 
-void AddVoteLines(const View& view, const raft::Node& node, RingLabel& label) {
-    if (node.leading() != nullptr) return AddLeaderLines(view, node, label);
-    if (node.role() != raft::Role::kFollower) {
-        const bool is_candidate = node.candidate_votes() != nullptr;
-        return AddTally(
-            view, node, is_candidate ? MarkShape::kSquare : MarkShape::kDashedSquare,
-            view.translator.Say(is_candidate ? _("Votes") : _("Pre-votes")),
-            [&](raft::NodeId id) { return AnswerOf(node, id); }, label);
-    }
+void AddVoteLine(const View& view, const raft::Node& node, RingLabel& label) {
+    if (node.role() != raft::Role::kFollower) return;
+    const Server* const earlier = ServerBeforeStep(view, node.id());
+    const bool is_new =
+        earlier != nullptr && (earlier->node().voted_for() != node.voted_for() ||
+                               earlier->node().current_term() != node.current_term());
     // A vote matters while the election of its term is undecided.
     const auto term_has = [&](DisplayRole role) {
         return std::ranges::any_of(view.cluster.servers(), [&](const Server& other) {
             return RoleOf(other) == role && other.node().current_term() == node.current_term();
         });
     };
-    if (!node.voted_for() || !term_has(DisplayRole::kCandidate) || term_has(DisplayRole::kLeader))
-        return;
+    const bool is_undecided = term_has(DisplayRole::kCandidate) && !term_has(DisplayRole::kLeader);
+    if (!node.voted_for() || !(is_undecided || (is_new && view.app_state.step != nullptr))) return;
     label.spec.is_optional = label.lines.empty();
     label.lines.push_back(
         {view.translator.Say(_("voted for {server}"),
                              {{"server", view.translator.Server(*node.voted_for())}}),
          view.theme.text_muted, true});
+    label.lines.back().has_changed = is_new;
 }
 
 void AddLeaseLine(const View& view, const Server& server, RingLabel& label) {
@@ -183,7 +160,8 @@ void AddDiskFaultLines(const View& view, const Server& server, RingLabel& label)
         label.lines.push_back({std::move(fault), view.theme.alarm, true});
 }
 
-RingLabel CaptionLabel(const View& view, const Server& server, bool is_non_member) {
+RingLabel CaptionLabel(const View& view, const Server& server, bool is_non_member,
+                       const std::vector<QuorumTally>& tallies) {
     const Theme& theme = view.theme;
     const Slot slot = SlotOf(view.cluster, server.id());
     RingLabel label{{LabelSpec::Kind::kCaption, slot}};
@@ -203,7 +181,8 @@ RingLabel CaptionLabel(const View& view, const Server& server, bool is_non_membe
         if (const auto last_applied = view.cluster.ReportedLastApplied(server.id()))
             label.lines.push_back({"lastApplied " + std::to_string(*last_applied), theme.text});
     }
-    if (server.up() && view.Shows(ScreenPart::kVotes)) AddVoteLines(view, node, label);
+    AddTallyLines(view, node, tallies, label);
+    if (server.up() && view.Shows(ScreenPart::kVotes)) AddVoteLine(view, node, label);
     // A lease matters only to client reads.
     if (server.up() && view.Shows(ScreenPart::kClients) && view.Shows(ScreenPart::kLeases))
         AddLeaseLine(view, server, label);
@@ -297,7 +276,7 @@ RingLabel StateLabel(const View& view, const Server& server) {
         {LabelSpec::Kind::kState, slot}, {}, {theme.no_term_hue.outline, theme.thin_stroke}};
     if (view.Shows(ScreenPart::kDisks)) AddDiskLines(view, server, label);
     if (!view.Shows(ScreenPart::kValues) || !view.cluster.Knows(Knowledge::kInternals) ||
-        view.style.logs_show_state_machines)
+        (HasStateColumn(view) && !view.Shows(ScreenPart::kSessions)))
         return label;
     const std::string values_text = StateMachineText(view, server);
     const bool has_values = server.up() && !server.state_machine().values().empty();
@@ -309,6 +288,7 @@ RingLabel StateLabel(const View& view, const Server& server) {
         label.lines = {{view.translator.Say(_("State machine")), theme.text_muted},
                        {values_text, has_values ? theme.text : theme.text_muted, has_values}};
     }
+    label.lines.back().has_changed = HasStateChanged(view, server);
     if (server.up() && view.Shows(ScreenPart::kSessions)) AddSessionLines(view, server, label);
     return label;
 }
@@ -348,6 +328,14 @@ Line::Cell StatusOf(const View& view, const raft::sim::Request& request) {
     if (request.violates_linearizability)
         return {value + " " + view.translator.Say(_("(wrong)")), theme.alarm, true};
     return {value, theme.success, true};
+}
+
+bool HasNewStatus(const View& view, const raft::sim::Request& request) {
+    if (view.style.earlier_cluster == nullptr) return false;
+    const auto& requests = view.style.earlier_cluster->requests();
+    const auto earlier = std::ranges::find(requests, request.id, &raft::sim::Request::id);
+    return earlier == requests.end() ||
+           StatusOf(view, *earlier).text != StatusOf(view, request).text;
 }
 
 // Removes each acknowledged put that a later acknowledged put of the same key has replaced.
@@ -400,6 +388,7 @@ RingLabel ClientLabel(const View& view, std::vector<const raft::sim::Request*> r
                             SerialSuffix(view, current.serial),
                         theme.text, true},
                        {status.text, status.color, true}};
+        label.lines.back().has_changed = HasNewStatus(view, current);
         return label;
     }
     label.lines = {
@@ -411,6 +400,7 @@ RingLabel ClientLabel(const View& view, std::vector<const raft::sim::Request*> r
             view.cluster.Has(request->last_contacted_server))
             command += " (" + view.translator.Server(request->last_contacted_server) + ")";
         label.lines.push_back({command, theme.text, false, {StatusOf(view, *request)}});
+        label.lines.back().has_changed = HasNewStatus(view, *request);
     }
     if (omitted_count > 0) {
         label.lines.push_back({view.translator.Say(_("and {n} more", "requests"),
@@ -517,12 +507,20 @@ RingLabel HeadingOf(const View& view, const std::vector<std::size_t>& sides, std
         .lines = {{view.Say(side.has_majority ? _("Majority") : _("No majority")), color, true}},
         .is_majority = side.has_majority};
     const raft::Node& node = side.representative->node();
-    std::string count = TallyText(
-        view, CountAnswers(MarkShape::kCircle, node.configuration(), [&](raft::NodeId id) {
-            return AreConnected(view.cluster.simulation(), side.best_connected, id)
-                       ? raft::VoteResponse::kYes
-                       : raft::VoteResponse::kNo;
+    const auto connected_count = [&](const std::vector<raft::NodeId>& ids) {
+        return std::to_string(std::ranges::count_if(ids, [&](raft::NodeId id) {
+            return AreConnected(view.cluster.simulation(), side.best_connected, id);
         }));
+    };
+    const auto& voters = node.configuration().voters;
+    const auto& old_voters = node.configuration().outgoing_voters;
+    std::string count = view.translator.Say(
+        old_voters.empty() ? _("{yes} of {all}")
+                           : _("old {old_yes} of {old_all}, new {yes} of {all}"),
+        {{"old_yes", connected_count(old_voters)},
+         {"old_all", std::to_string(old_voters.size())},
+         {"yes", connected_count(voters)},
+         {"all", std::to_string(voters.size())}});
     if (side.has_majority && RoleOf(*side.representative) != DisplayRole::kLeader)
         count = view.translator.Say(_("{majority}, no leader"), {{"majority", count}});
     // A cut within the side can cost its leader the majority that another server has.
@@ -532,7 +530,7 @@ RingLabel HeadingOf(const View& view, const std::vector<std::size_t>& sides, std
             _("{majority}, but not for {leader}"),
             {{"majority", count}, {"leader", view.translator.Server(node.id())}});
     }
-    if (!count.empty()) label.lines.push_back({std::move(count), color});
+    if (!voters.empty()) label.lines.push_back({std::move(count), color});
     return label;
 }
 
@@ -546,17 +544,6 @@ void AddSideHeadings(const View& view, std::vector<RingLabel>& labels) {
     const std::set<std::size_t> indexes(sides.begin(), sides.end());
     if (indexes.size() > kSidesMax) return;
     for (const std::size_t index : indexes) labels.push_back(HeadingOf(view, sides, index));
-}
-
-void AddAreaNames(const View& view, const std::vector<VoterSet>& sets,
-                  std::vector<RingLabel>& labels) {
-    for (std::size_t i = 0; i < sets.size(); ++i) {
-        const Color color = VoterSetColor(view.theme, sets[i]);
-        labels.push_back({{LabelSpec::Kind::kAreaName, i},
-                          {{VoterSetName(view, sets[i]), color, true}},
-                          {color, view.theme.thin_stroke},
-                          VoterSetDescription(view, sets[i])});
-    }
 }
 
 // Returns whether the page highlights servers or entries, but neither end of `message`.
@@ -576,41 +563,45 @@ bool IsProminent(const View& view, Slot slot) {
            role == DisplayRole::kPreCandidate || view.IsSelected({TargetKind::kServer, slot, 0});
 }
 
-std::vector<RingLabel> RingLabelsOf(const View& view, const std::vector<Slot>& outsiders,
-                                    const std::vector<VoterSet>& voter_sets) {
+std::vector<RingLabel> RingLabelsOf(const View& view, const std::vector<Slot>& outsiders) {
     constexpr std::size_t kAllLabeledMax = 9;
     const std::vector<Server>& servers = view.cluster.servers();
+    const auto tallies =
+        view.style.logs_show_tallies ? std::vector<QuorumTally>() : TalliesOf(view);
     std::vector<RingLabel> labels;
     for (const Slot slot : ShownSlots(view)) {
         if (servers.size() > kAllLabeledMax && !IsProminent(view, slot)) continue;
         labels.push_back(
-            CaptionLabel(view, servers[slot], std::ranges::count(outsiders, slot) > 0));
+            CaptionLabel(view, servers[slot], std::ranges::count(outsiders, slot) > 0, tallies));
         labels.push_back(StateLabel(view, servers[slot]));
     }
     std::erase_if(labels, [](const RingLabel& label) { return label.lines.empty(); });
     if (view.Shows(ScreenPart::kClients)) AddClientLabels(view, labels);
     AddSideHeadings(view, labels);
-    AddAreaNames(view, voter_sets, labels);
     // An election alone does not shrink the ring, but a page or a crowded picture may.
     const bool needs_all = view.app_state.narration.state != Narration::State::kInactive ||
                            std::ranges::any_of(labels, [](const RingLabel& label) {
                                return label.spec.kind > LabelSpec::Kind::kCaption;
                            });
     for (RingLabel& label : labels) label.spec.is_optional = label.spec.is_optional && !needs_all;
+    // These last for one step, so they take what room is left, and move nothing.
+    for (const Slot slot : ShownSlots(view)) {
+        if (servers.size() > kAllLabeledMax && !IsProminent(view, slot)) continue;
+        RingLabel label{{.owner = slot, .is_optional = true}};
+        AddStepLines(view, servers[slot].node(), label);
+        if (!label.lines.empty()) labels.push_back(std::move(label));
+    }
     std::ranges::stable_sort(labels, {}, [](const RingLabel& label) { return label.spec.kind; });
     return labels;
 }
 
-LabelMetrics MeasureLabel(const View& view, Canvas& canvas, const RingLabel& label,
-                          float font_size) {
+LabelMetrics MeasureLabel(Canvas& canvas, const RingLabel& label, float font_size) {
     LabelMetrics metrics;
     float table_width = 0;  // The width of the table's first column.
     for (const Line& line : label.lines) {
         Vec2 size{canvas.MeasureText(line.text, LabelStyle(line.is_bold, font_size)).x,
                   kLabelLineHeight * font_size};
-        if (line.tally)
-            size = TallySize(view, canvas, InFont(*line.tally, font_size),
-                             MarkSizeOf(*line.tally, font_size));
+        if (line.tally) size = {TallyWidth(*line.tally, font_size), font_size * kTallyLineHeight};
         // A gauge has a fixed width, so that it does not jitter as its number counts down.
         if (line.gauge_fraction)
             size = {std::max(size.x, 6 * font_size), size.y + kLabelGaugeHeight * font_size};

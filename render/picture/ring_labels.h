@@ -6,9 +6,9 @@
 #include <string>
 #include <vector>
 
-#include "render/picture/ring_areas.h"
 #include "render/picture/ring_layout.h"
 #include "render/picture/symbols.h"
+#include "render/picture/tally.h"
 #include "render/state/view.h"
 
 namespace render::views {
@@ -30,6 +30,7 @@ struct RingLabel {
         // Draws a bar below the text, filled to this fraction.
         std::optional<float> gauge_fraction{};
         std::optional<QuorumTally> tally{};
+        bool has_changed = false;  // In the latest step. Of a table row, its last cell.
     };
 
     LabelSpec spec{};
@@ -42,12 +43,11 @@ struct RingLabel {
 
 // Returns whether the server leads, campaigns or is selected.
 [[nodiscard]] bool IsProminent(const View& view, Slot slot);
-// Returns the labels of all visible servers, clients, sides and `voter_sets`, sorted by kind and
+// Returns the labels of all visible servers, clients and sides, sorted by kind and
 // without their sizes. `outsiders` are the slots of non-members. In a large cluster, only prominent
 // servers get labels.
 [[nodiscard]] std::vector<RingLabel> RingLabelsOf(const View& view,
-                                                  const std::vector<Slot>& outsiders,
-                                                  const std::vector<VoterSet>& voter_sets);
+                                                  const std::vector<Slot>& outsiders);
 
 // The extent of a label, in pixels.
 struct LabelMetrics {
@@ -55,8 +55,7 @@ struct LabelMetrics {
     std::vector<float> column_widths{};  // Of the cells of its table.
 };
 
-[[nodiscard]] LabelMetrics MeasureLabel(const View& view, Canvas& canvas, const RingLabel& label,
-                                        float font_size);
+[[nodiscard]] LabelMetrics MeasureLabel(Canvas& canvas, const RingLabel& label, float font_size);
 // Draws `label` in `box`. The size of `box` and `column_widths` are those of `MeasureLabel`.
 void DrawRingLabel(const View& view, Canvas& canvas, const RingLabel& label, float font_size,
                    const Rect& box, const std::vector<float>& column_widths);

@@ -31,8 +31,6 @@ constexpr float kTightestSpacing = 2.7F;
 constexpr float kCutClearanceMin = 1.29F;  // Of a straight cut. A nearer one bends instead,
 constexpr float kBentCutClearance = 1.4F;  // and passes at this distance.
 constexpr float kSideAreaRadius = 1.28F;
-// A server that is in both sets of voters shows both outlines.
-constexpr std::array kVoterAreaRadii{1.28F, 1.41F};
 
 Vec2 UnitVector(Vec2 vector) {
     return vector * (1 / std::max(Distance({}, vector), 1e-3F));
@@ -148,7 +146,7 @@ class Circle {
 
     float scale_;
     float tight_spacing_ = kTightSpacing;
-    float margin_ = kVoterAreaRadii[1];  // From a center to the edge of the room, in disc radii.
+    float margin_ = 1.41F;  // From a center to the edge of the room, in disc radii.
     Vec2 room_{};
     Rect bounds_{};    // Of the seats on a circle of radius 1,
     float chord_ = 0;  // and the distance between two of them.
@@ -387,21 +385,7 @@ Outline WithinCuts(const RingLayout& ring, const Outline& outline, Vec2 middle) 
 void PlaceAreas(RingLayout& ring, const RingSpec& spec) {
     const float r = ring.node_radius;
     ring.areas.clear();
-    for (const std::vector<Slot>& voters : spec.voter_sets) {
-        std::vector<Vec2> members;
-        std::vector<Obstacle> others;
-        for (Slot slot = 0; slot < spec.server_count; ++slot) {
-            if (std::ranges::count(voters, slot) > 0) {
-                members.push_back(ring.node_centers[slot]);
-            } else {
-                others.push_back({ring.node_centers[slot], kVoterAreaRadii[0] * r});
-            }
-        }
-        const float radius = kVoterAreaRadii.at(ring.areas.size()) * r;
-        ring.areas.push_back(members.empty() ? std::vector<Outline>{}
-                                             : OutlinesAround(members, radius, others));
-    }
-    if (!spec.has_areas || !spec.voter_sets.empty()) return;
+    if (!spec.has_areas) return;
     ring.areas.resize(spec.partition_sides.size());
     for (std::size_t side = 0; side < ring.areas.size(); ++side) {
         std::vector<Vec2> members;
@@ -410,7 +394,7 @@ void PlaceAreas(RingLayout& ring, const RingSpec& spec) {
             if (spec.partition_sides[slot] == side)
                 sum = sum + members.emplace_back(ring.node_centers[slot]);
         }
-        // An area around a lone server would look like the halo of the server in focus.
+        // An area around a lone server would look like its timer.
         if (members.size() < 2) continue;
         ring.areas[side] = OutlinesAround(members, kSideAreaRadius * r, {});
         if (ring.cuts.size() > 1)
@@ -434,16 +418,6 @@ std::vector<Post> PostsOf(const RingLayout& ring, const RingSpec& spec, const La
     };
     if (label.is_beside_server()) return {post_of(label.owner)};
     std::vector<Post> posts;
-    if (label.kind == LabelSpec::Kind::kAreaName) {
-        // Beside a voter that the other set lacks, it is clear which outline is named.
-        std::vector<Slot> voters = spec.voter_sets[label.owner];
-        const std::vector<Slot>& other = spec.voter_sets[spec.voter_sets.size() - 1 - label.owner];
-        std::erase(voters, kNonServerSlot);
-        std::ranges::stable_sort(voters, {},
-                                 [&](Slot slot) { return std::ranges::count(other, slot); });
-        for (const Slot slot : voters) posts.push_back(post_of(slot));
-        return posts;
-    }
     Vec2 middle{};
     for (Slot slot = 0; slot < spec.server_count; ++slot) {
         if (spec.partition_sides[slot] != label.owner) continue;
@@ -506,6 +480,10 @@ class LabelPlaces {
                     const Vec2 center = NearestIn({bounds.min + half, bounds.max - half},
                                                   post.center + direction * gap + to_center);
                     const Rect box{center - half, center + half};
+                    // The edge of the picture may have pushed a client too near for its messages.
+                    if (label.kind == LabelSpec::Kind::kClient && !is_last_resort &&
+                        Distance(post.center, NearestIn(box, post.center)) < 0.9F * gap)
+                        continue;
                     if (!IsFree(ring_, box) || box.Overlaps(reserved_) || IsOnLine(box) ||
                         !BelongsTo(post.center, box, label.kind))
                         continue;
@@ -525,9 +503,11 @@ class LabelPlaces {
     [[nodiscard]] std::vector<float> GapsOf(const LabelSpec& label) const {
         const float r = ring_.node_radius;
         const float em = ring_.label_font_size;
-        const float rim = r * (spec_.voter_sets.empty() ? kSideAreaRadius : kVoterAreaRadii[1]) + 2;
-        if (label.kind == LabelSpec::Kind::kAreaName) return {r * kVoterAreaRadii.at(label.owner)};
+        const float rim = r * kSideAreaRadius + 2;
         if (label.kind == LabelSpec::Kind::kCaption) return {rim, rim + 0.8F * em};
+        // The line to a client should have room for a message and its arrowhead.
+        if (label.kind == LabelSpec::Kind::kClient)
+            return {rim + 3 * em, rim + 2 * em, rim + 0.7F * em, rim + 4 * em, rim + 7 * em};
         return {rim + 0.7F * em, rim + 2.2F * em, rim + 4 * em, rim + 7 * em};
     }
 
@@ -789,8 +769,6 @@ void MoveServer(RingLayout& ring, const RingSpec& spec, Slot slot, Vec2 to) {
     }
     ring.node_centers[slot] = center;
     ring.is_custom = true;
-    // The areas of the sides stay, since the server may be on its way to another.
-    if (!spec.voter_sets.empty()) PlaceAreas(ring, spec);
 }
 
 std::vector<Vec2> ManualPositions(const RingLayout& ring) {
@@ -884,7 +862,8 @@ Lane LaneOf(const RingLayout& ring, Slot from, Slot to) {
     if (length <= 0) return link;
     const Vec2 right = RightOf(link) * (ring.node_radius * kLaneShift);
     // Trim less than half at each end, so that the path keeps its direction on a small ring.
-    const float margin = std::min(ring.node_radius * 1.4F, length * 0.42F) / length;
+    // A long link has a larger margin, so that a broadcast is spread out as it leaves.
+    const float margin = Clamp(ring.node_radius * 1.5F / length, 0.27F, 0.42F);
     const float start = from < ring.node_centers.size() ? margin : 0;
     const float end = to < ring.node_centers.size() ? 1 - margin : 1;
     // A section of a parabola is a flatter parabola.

@@ -17,15 +17,14 @@ namespace render::views {
 struct LabelSpec {
     // Labels take their places in this order.
     enum class Kind : std::uint8_t {
-        kState,     // A card with a server's state machine or disk.
-        kCaption,   // Touches its server.
-        kClient,    // A card. Like the first, it is joined to its server by a line.
-        kHeading,   // Stands outside any server of its side of a partition.
-        kAreaName,  // Stands on the outline of a set of voters.
+        kState,    // A card with a server's state machine or disk.
+        kCaption,  // Touches its server.
+        kClient,   // A card. Like the first, it is joined to its server by a line.
+        kHeading,  // Stands outside any server of its side of a partition.
     };
 
     Kind kind = Kind::kCaption;
-    std::size_t owner = 0;  // The server's slot, the side, or the index of the set of voters.
+    std::size_t owner = 0;  // The server's slot, or the side.
     Vec2 size_in_ems{};     // In multiples of the font size.
     // Other labels say the same, so the ring does not shrink for it.
     bool is_optional = false;
@@ -45,8 +44,7 @@ struct RingSpec {
     float min_font_size = 14;         // The smallest font size, unless the labels would not fit.
     bool keeps_font_size = false;     // The ring shrinks before that font does.
     std::vector<LabelSpec> labels{};  // Sorted by kind.
-    bool has_areas = false;           // Whether `voter_sets`, or else the sides, get areas.
-    std::vector<std::vector<Slot>> voter_sets{};  // C_old and C_new, as far as they are shown.
+    bool has_areas = false;           // Whether the sides get areas.
     float caption_room = 0;  // The width that the ring leaves free, half of it on each side.
     Rect hyperlink_room{};   // No server may cover it, so that none moves when a link appears.
     Rect hyperlink_area{};   // The part that links take now. No label may cover it,
@@ -79,8 +77,7 @@ struct RingLayout {
     std::vector<Lane> cuts{};   // The straight pieces of the lines between the sides.
     std::vector<std::optional<Rect>> label_boxes{};  // As in the spec; nullopt if there is no room.
     std::size_t omitted_count = 0;  // The labels without room, not counting those in motion.
-    // The outlines of each set of voters or, without those, of each side at the index of its first
-    // slot.
+    // The outlines of each side, at the index of its first slot.
     std::vector<std::vector<Outline>> areas{};
     Rect hyperlink_area{};  // As in the spec.
 };

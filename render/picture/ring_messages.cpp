@@ -6,7 +6,6 @@
 #include <tuple>
 #include <unordered_map>
 #include <utility>
-#include <variant>
 
 #include "raft/sim/history/moments.h"
 #include "render/picture/annotations.h"
@@ -22,19 +21,21 @@ using raft::NodeId;
 // Held messages wait in the sender's half of their link, so that none looks delivered.
 constexpr float kHeldProgress = 0.4F;
 
-// A symbol shows the first of its messages in this order. The first three are never hidden in a
-// count, and the first of those is in focus.
+// Up to this many symbols make way for each other.
+constexpr std::size_t kSpreadMax = 24;
+
+// A symbol shows the first of its messages in this order. The first two are never hidden in a
+// count.
 enum class Rank : std::uint8_t {
     kSelected,
     kPointedAt,  // By the page.
-    kFocused,
     kOther,
     kLost,
     kRoutine,
     kLostRoutine,
 };
 
-// A message in flight, or one that was just lost or delivered.
+// A message in flight, or one that was just lost.
 struct Traveler {
     const raft::Message* message = nullptr;  // Null for a client's request or reply.
     raft::sim::ClientHop client_hop{};       // If `message` is null.
@@ -47,8 +48,6 @@ struct Traveler {
     Rank rank = Rank::kOther;
     NodeId from = message != nullptr ? message->from : client_hop.from;
     NodeId to = message != nullptr ? message->to : client_hop.to;
-
-    [[nodiscard]] bool is_delivered() const { return !is_in_flight && !fade_progress; }
 };
 
 float ProgressOf(Micros from, Micros to, Micros now) {
@@ -138,37 +137,29 @@ bool IsPointedAt(const View& view, const Traveler& traveler) {
     return traveler.is_in_flight && (view.IsHighlighted(target) || IsActionTarget(view, target));
 }
 
-// `focus` is the message of the event in focus, or null.
-Rank RankOf(const View& view, const Traveler& traveler, const raft::sim::MessageEvent* focus) {
+Rank RankOf(const View& view, const Traveler& traveler) {
     const Target& selected = view.ui.selected_target;
     if (traveler.is_in_flight && selected.kind == TargetKind::kMessage &&
         selected.id == traveler.id)
         return Rank::kSelected;
     if (IsPointedAt(view, traveler)) return Rank::kPointedAt;
-    if (focus != nullptr && traveler.id == focus->id) return Rank::kFocused;
     if (traveler.message != nullptr && raft::sim::IsRoutine(*traveler.message))
         return traveler.is_in_flight ? Rank::kRoutine : Rank::kLostRoutine;
     return traveler.is_in_flight ? Rank::kOther : Rank::kLost;
 }
 
 std::vector<Traveler> TravelersOf(const View& view) {
-    const raft::sim::Event* const event = FocusedMessageEvent(view);
-    const auto* const focus =
-        event != nullptr ? &std::get<raft::sim::MessageEvent>(event->body) : nullptr;
     std::vector<Traveler> travelers;
     travelers.reserve(2 * view.cluster.network().size());
     AddMessagesInFlight(view, travelers);
     if (view.style.shows_lost_messages) AddLostMessages(view, travelers);
-    if (focus != nullptr && focus->fate == raft::sim::MessageFate::kDelivered)
-        travelers.push_back(
-            {.message = &focus->message, .id = focus->id, .progress = 1, .is_in_flight = false});
     if (!SettingsOf(view).hidden_servers.empty() || !SettingsOf(view).hidden_messages.empty()) {
         std::erase_if(travelers, [&](const Traveler& traveler) {
             return IsHidden(view, raft::TypeOf(*traveler.message), traveler.from, traveler.to);
         });
     }
     if (view.Shows(raft::sim::ScreenPart::kClients)) AddClientMessages(view, travelers);
-    for (Traveler& traveler : travelers) traveler.rank = RankOf(view, traveler, focus);
+    for (Traveler& traveler : travelers) traveler.rank = RankOf(view, traveler);
     return travelers;
 }
 
@@ -196,8 +187,9 @@ Lane LaneToClient(const View& view, const RingScene& scene, const raft::sim::Cli
             ? NearestIn(card->box.Inset(-margin), center)
             : NearestIn(ring.area.Inset(margin),
                         center + ring.outward_directions[slot] * (1.7F * ring.node_radius));
-    const Vec2 rim = Lerp(center, client,
-                          ring.node_radius / std::max(Distance(center, client), ring.node_radius));
+    // The lane keeps a length, and so a direction, however near the card is.
+    const float length = std::max(Distance(center, client), 3.0F);
+    const Vec2 rim = Lerp(center, client, std::min(ring.node_radius + margin, length - 2) / length);
     return hop.from == NodeId{} ? Lane{client, rim} : Lane{rim, client};
 }
 
@@ -230,7 +222,6 @@ class MessageGroups {
                 if (traveler.rank == static_cast<Rank>(rank)) Add(traveler);
             }
         }
-        scene_.has_focused_message = !shown_.empty() && shown_.front()->rank <= Rank::kFocused;
     }
 
   private:
@@ -249,7 +240,7 @@ class MessageGroups {
         // The simulator drops a message on a cut link when it is due. Until then it waits there.
         if (traveler.is_stopped) return std::min(2.5F * EasedProgress(traveler.progress), 1.0F);
         if (!is_crowded_ || traveler.message == nullptr || traveler.is_held ||
-            traveler.rank <= Rank::kFocused)
+            traveler.rank <= Rank::kPointedAt)
             return EasedProgress(traveler.progress);
         // A symbol for a whole link stands still, away from the requester, where all links meet.
         return raft::IsReply(raft::TypeOf(*traveler.message)) ? 0.15F : 0.6F;
@@ -263,25 +254,27 @@ class MessageGroups {
         for (const auto& [other_fraction, index] : route.symbols) {
             const float gap = std::abs(other_fraction - fraction) * route.length;
             const bool is_near = is_crowded_ || gap < (traveler.is_stopped ? 1.6F : 0.7F) * size_;
-            // A page may speak of either of two different messages.
-            const bool stays_apart =
-                view_.style.spreads_messages && !traveler.is_stopped &&
-                traveler.message != nullptr &&
-                raft::TypeOf(*traveler.message) != scene_.messages[index].symbol.type;
+            // Among a few messages, a count would be read as several of the kind that is shown.
+            const MessageSymbol& shown = scene_.messages[index].symbol;
+            const bool stays_apart = travelers_.size() <= kSpreadMax && !traveler.is_stopped &&
+                                     traveler.message != nullptr &&
+                                     (raft::TypeOf(*traveler.message) != shown.type ||
+                                      raft::sim::IsRoutine(*traveler.message) != shown.is_routine);
             if (is_near && !stays_apart && Join(index, traveler)) return;
         }
         route.symbols.emplace_back(fraction,
                                    AddSymbol(traveler, Place(traveler, route.lane, fraction)));
     }
 
-    // Returns the index of the symbol that counts `traveler`. Requests that cover each other as
-    // they leave their sender share one, and so do replies as they reach it.
+    // Returns the index of the symbol that counts `traveler`. Among many messages, requests that
+    // cover each other as they leave their sender share one, and so do replies as they reach it.
     std::size_t AddSymbol(const Traveler& traveler, SceneMessage own) {
         const auto look = [](const MessageSymbol& symbol, const Traveler& shown) {
             return std::tuple(symbol.type, symbol.term, symbol.is_success, symbol.is_routine,
                               shown.is_stopped, shown.is_held);
         };
-        if (traveler.message != nullptr && !view_.style.spreads_messages) {
+        if (traveler.message != nullptr && !view_.style.spreads_messages &&
+            travelers_.size() > kSpreadMax) {
             auto& others =
                 by_requester_[raft::IsReply(own.symbol.type) ? traveler.to : traveler.from];
             const Rect core = own.box.Inset(1);
@@ -305,9 +298,7 @@ class MessageGroups {
         const Traveler& shown = *shown_[index];
         const bool share_fate = shown.is_in_flight == traveler.is_in_flight ||
                                 (shown.is_stopped && traveler.is_stopped);
-        if (!share_fate || shown.is_delivered() || traveler.is_delivered() ||
-            traveler.rank <= Rank::kFocused)
-            return false;
+        if (!share_fate || traveler.rank <= Rank::kPointedAt) return false;
         SceneMessage& symbol = scene_.messages[index];
         symbol.placement.count += 1;
         if (traveler.message != nullptr) symbol.members.push_back(traveler.message);
@@ -347,8 +338,11 @@ class MessageGroups {
         const float font_size = view_.style.keeps_ring_font ? scene_.spec.min_font_size
                                                             : std::max(view_.theme.font_size.tiny,
                                                                        std::round(size_ * 0.55F));
-        const bool has_room = scene_.layout.detail_level == DetailLevel::kFull &&
-                              scene_.layout.ring_radius > 5 * font_size;
+        // An entry with its command must fit between two neighbors.
+        const RingLayout& ring = scene_.layout;
+        const float gap =
+            Distance(ring.node_centers.front(), ring.node_centers.back()) - 2 * ring.node_radius;
+        const bool has_room = ring.detail_level == DetailLevel::kFull && gap > 3 * font_size;
         // Entries that will be lost must not cover their sender, or those that matter.
         const bool is_cramped = traveler.is_stopped && lane_length < 2 * font_size;
         return has_room && !is_cramped ? font_size : 0;
@@ -365,54 +359,39 @@ class MessageGroups {
                                        : length < 6 * size_ || traveler.is_stopped ? 1
                                                                                    : 2;
         const Vec2 along = DirectionOn(lane, fraction);
-        const float traveled = length * fraction;
         const PictureStyle& style = view_.style;
         SceneMessage result{
             .message = traveler.message,
             .id = traveler.id,
             .is_in_flight = traveler.is_in_flight,
-            .is_highlighted = IsPointedAt(view_, traveler),
+            .is_stopped = traveler.is_stopped,
             .symbol = traveler.message != nullptr
                           ? SymbolOf(view_, *traveler.message, cell_count)
                           : MessageSymbol{.client_type = traveler.client_hop.type},
             .placement = {.center = PointOn(lane, fraction),
                           .size = size_,
-                          .trail_offset = along * -std::min(2.2F * size_, traveled + size_),
+                          .direction = along,
                           .fade_fraction =
-                              traveler.fade_progress ? 0.3F + 0.7F * *traveler.fade_progress : 0,
+                              traveler.fade_progress ? 0.2F + 0.4F * *traveler.fade_progress : 0,
                           .held = traveler.is_held,
                           .lost = traveler.fade_progress.has_value(),
+                          .is_outlined = IsPointedAt(view_, traveler),
                           .command_font_size = CommandFontSize(traveler, length),
                           .count_font_size_min = style.keeps_ring_font ? style.ring_font_min : 0},
             .lane = lane,
             .fraction = fraction};
         if (traveler.message != nullptr) result.members = {traveler.message};
         MessagePlacement& placement = result.placement;
-        // The symbol of a heartbeat fills only a part of its size.
-        const Vec2 half =
-            SizeOf(result.symbol, placement) * (result.symbol.is_routine ? 0.28F : 0.5F);
+        const Vec2 half = SizeOf(result.symbol, placement) * 0.5F;
         const auto reach = [&](Vec2 direction) {
             return std::abs(direction.x) * half.x + std::abs(direction.y) * half.y;
         };
         // Entries are larger than the room at the ends of their lane.
         const float r = scene_.layout.node_radius;
-        const float overhang = Clamp(reach(along) - 0.4F * r, 0.0F, length / 2);
+        const float overhang = Clamp(reach(along) - 0.5F * r, 0.0F, length / 2);
         const float shift =
             traveler.is_stopped ? std::max(reach(along) - 0.6F * size_, 0.0F) : overhang;
         placement.center = placement.center + along * (shift * (1 - 2 * fraction));
-        if (traveler.is_delivered() && !raft::IsReply(result.symbol.type)) {
-            // It makes way for its reply, which has just left, and keeps its highlight off the
-            // receiver.
-            const Vec2 right{-along.y, along.x};
-            const bool has_reply = std::ranges::any_of(travelers_, [&](const Traveler& other) {
-                return other.from == traveler.to && other.to == traveler.from &&
-                       other.progress < 0.5F;
-            });
-            const float gap = std::max(reach(right) + 0.85F * size_ - 2 * kLaneShift * r, 0.0F);
-            placement.center = placement.center + right * (has_reply ? gap : 0) -
-                               along * std::min(0.45F * size_, traveled / 3);
-            placement.trail_offset = {};
-        }
         result.box = {placement.center - half, placement.center + half};
         return result;
     }
@@ -428,50 +407,75 @@ class MessageGroups {
     std::vector<const Traveler*> shown_{};                       // For each symbol.
 };
 
-// Returns how far `box` must move, straight away from the center of `other`, to leave it.
-Vec2 WayOut(const Rect& box, const Rect& other) {
-    constexpr float kGap = 2;
-    // The small offset gives boxes with the same center a direction.
-    const Vec2 apart = box.center() - other.center() + Vec2{0.02F, 0.01F};
-    const float share =
-        std::max({std::abs(apart.x) / ((box.width() + other.width()) / 2 + kGap),
-                  std::abs(apart.y) / ((box.height() + other.height()) / 2 + kGap), 1e-4F});
-    return apart * (1 / std::min(share, 1.0F) - 1);
+NodeId RequesterOf(const SceneMessage& symbol) {
+    return raft::IsReply(symbol.symbol.type) ? symbol.message->to : symbol.message->from;
 }
 
-// Moves the symbols between servers off each other, the servers and the labels.
-void SpreadMessages(RingScene& scene) {
-    constexpr int kRounds = 12;
-    constexpr std::size_t kSpreadMax = 24;
+// Returns about how much of the servers and the labels `box` covers.
+float AreaOnCluster(const RingScene& scene, const Rect& box) {
+    float depth = 0;
+    for (const Vec2 center : scene.layout.node_centers)
+        depth +=
+            std::max(scene.layout.node_radius - Distance(center, NearestIn(box, center)), 0.0F);
+    for (const SceneLabel& label : scene.labels) {
+        if (label.box.Overlaps(box)) depth += Intersection(label.box, box).height();
+    }
+    return depth * box.width();
+}
+
+// Slides each symbol along its own lane, by as little as takes it off the symbols placed so far.
+// Unless it `avoids_all`, it avoids only those on its lane or of the same RPC and requester.
+// It merely waits for those, while it would have to jump across one that crosses its lane.
+void SpreadMessages(RingScene& scene, bool avoids_all) {
+    constexpr int kPlaces = 24;
+    constexpr int kRows = 25;
+    const auto alternate = [](int i) {
+        return std::trunc(static_cast<float>(i % 2 == 0 ? i : -i) / 2);
+    };
     std::vector<SceneMessage*> symbols;
     for (SceneMessage& symbol : scene.messages) {
-        // Pushed off its short way to a card, a client's message would seem to be on a link.
         if (symbol.message != nullptr) symbols.push_back(&symbol);
     }
-    const auto move = [](SceneMessage* symbol, Vec2 offset) {
-        symbol->placement.center = symbol->placement.center + offset;
-        symbol->box = {symbol->box.min + offset, symbol->box.max + offset};
-    };
-    const auto extent = [](const SceneMessage* symbol) {
-        return symbol->box.Inset(symbol->is_highlighted ? -0.2F * symbol->placement.size : 0);
-    };
-    for (int round = 0; round < kRounds && symbols.size() <= kSpreadMax; ++round) {
-        for (std::size_t i = 0; i < symbols.size(); ++i) {
-            for (std::size_t other = 0; other < i; ++other) {
-                const Vec2 push = WayOut(extent(symbols[i]), extent(symbols[other])) * 0.5F;
-                move(symbols[i], push);
-                move(symbols[other], push * -1);
+    // A short lane has the fewest places, so its symbol chooses first.
+    std::ranges::stable_sort(symbols, {}, [](const SceneMessage* symbol) {
+        return std::lround(Distance(symbol->lane.from, symbol->lane.to));
+    });
+    for (SceneMessage* const symbol : symbols) {
+        const auto offset_to = [&](float fraction) {
+            return PointOn(symbol->lane, fraction) - PointOn(symbol->lane, symbol->fraction);
+        };
+        const auto covered_area = [&](Vec2 offset) {
+            const Rect box = Rect{symbol->box.min + offset, symbol->box.max + offset}.Inset(-2);
+            float area = avoids_all ? AreaOnCluster(scene, box.Inset(2)) : 0;
+            for (const SceneMessage* const other : symbols) {
+                if (other == symbol) break;
+                if (!other->box.Overlaps(box)) continue;
+                const Rect common = Intersection(other->box, box);
+                if (avoids_all || other->lane.from == symbol->lane.from ||
+                    (other->symbol.type == symbol->symbol.type &&
+                     RequesterOf(*other) == RequesterOf(*symbol)))
+                    area += common.width() * common.height();
+            }
+            return area;
+        };
+        Vec2 best{};
+        float least_area = covered_area(best);
+        // On a phone, a lane may be too short for its symbols, which then stand beside it.
+        const bool is_short =
+            Distance(symbol->lane.from, symbol->lane.to) < 2 * symbol->placement.size;
+        const int row_count = avoids_all && is_short ? kRows : 1;
+        const Vec2 along = symbol->placement.direction * (symbol->placement.size / 4);
+        for (int row = 1; row <= row_count && least_area > 0; ++row) {
+            for (int i = 1; i < 2 * kPlaces && least_area > 0; ++i) {
+                const float fraction = symbol->fraction + alternate(i) / kPlaces;
+                const Vec2 offset = offset_to(fraction) + Vec2{-along.y, along.x} * alternate(row);
+                if (fraction < 0 || fraction > 1 || covered_area(offset) >= least_area) continue;
+                best = offset;
+                least_area = covered_area(best);
             }
         }
-        for (SceneMessage* const symbol : symbols) {
-            for (const SceneLabel& label : scene.labels)
-                move(symbol, WayOut(extent(symbol), label.box));
-            for (const Vec2 server : scene.layout.node_centers) {
-                const Vec2 away = NearestIn(extent(symbol), server) - server;
-                const float share = Distance({}, away) / (scene.layout.node_radius + 2);
-                if (share > 0 && share < 1) move(symbol, away * (1 / share - 1));
-            }
-        }
+        symbol->placement.center = symbol->placement.center + best;
+        symbol->box = {symbol->box.min + best, symbol->box.max + best};
     }
 }
 
@@ -497,16 +501,11 @@ void AddSizes(const View& view, Canvas& metrics, RingScene& scene) {
 
 void AddMessages(const View& view, Canvas& metrics, RingScene& scene) {
     MessageGroups(view, scene).AddAll();
-    if (view.style.spreads_messages) SpreadMessages(scene);
+    if (scene.messages.size() <= kSpreadMax) SpreadMessages(scene, view.style.spreads_messages);
     AddSizes(view, metrics, scene);
     for (const auto& [hop, cut_event] : view.cluster.network().client_cuts()) {
         if (CardOf(view, scene, hop) == nullptr) continue;
-        Lane lane = LaneToClient(view, scene, hop);
-        if (hop.from != NodeId{}) std::swap(lane.from, lane.to);
-        const Vec2 along = DirectionOn(lane, 0.5F) * (0.8F * MessageSizeOf(scene));
-        const Vec2 middle = PointOn(lane, 0.5F);
-        scene.client_cuts.push_back(
-            {middle + Vec2{along.y, -along.x}, middle + Vec2{-along.y, along.x}});
+        scene.client_cuts.push_back(LaneToClient(view, scene, hop));
     }
 }
 

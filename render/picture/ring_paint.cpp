@@ -38,20 +38,7 @@ void PaintArea(const View& view, Canvas& canvas, const std::vector<Outline>& out
 void PaintAreas(const View& view, Canvas& canvas, const RingScene& scene) {
     const Theme& theme = view.theme;
     const std::vector<std::vector<Outline>>& areas = scene.layout.areas;
-    for (std::size_t i = 0; i < scene.voter_sets.size(); ++i) {
-        NoteShown(view, LegendMark::kVoterSet);
-        const VoterSet& set = scene.voter_sets[i];
-        const Color color = VoterSetColor(theme, set);
-        const float width = theme.normal_stroke * 1.4F;
-        if (set.state == VoterSet::State::kNotInEffect) {
-            PaintArea(view, canvas, areas[i], color.WithAlpha(0), {color, width, width, 2 * width});
-            continue;
-        }
-        const bool is_dashed = set.state == VoterSet::State::kUncommitted && !HidesCommitment(view);
-        PaintArea(view, canvas, areas[i], color.WithAlpha(0.13F),
-                  {color, width, is_dashed ? 5 * width : 0, 2.5F * width});
-    }
-    if (!scene.voter_sets.empty() || scene.layout.is_reseating) return;
+    if (scene.layout.is_reseating) return;
     for (std::size_t side = 0; side < areas.size(); ++side) {
         const auto verdict = scene.is_majority_by_side.find(side);
         if (verdict == scene.is_majority_by_side.end()) {
@@ -67,16 +54,25 @@ void PaintAreas(const View& view, Canvas& canvas, const RingScene& scene) {
     }
 }
 
-// Paints a halo behind the server at which the event in focus happened.
-void PaintFocusedServer(const View& view, Canvas& canvas, const RingScene& scene) {
-    const raft::sim::Event* const focus = view.app_state.focused_event;
-    if (focus == nullptr || !view.style.shows_focused_server ||
-        &view.cluster != &view.app_state.history.cluster())
+// Highlights the partition and the links that the latest step has cut or healed.
+void PaintNetworkChanges(const View& view, Canvas& canvas, const RingScene& scene) {
+    const raft::sim::Cluster* const earlier = view.style.earlier_cluster;
+    if (earlier == nullptr || earlier->servers().size() != scene.spec.server_count ||
+        scene.layout.is_reseating)
         return;
-    for (const auto& [slot, placement, is_prominent] : scene.servers) {
-        if (focus->server != NodeAt(slot)) continue;
-        NoteShown(view, LegendMark::kFocusedServer);
-        canvas.Disc(placement.center, placement.radius * 1.31F, view.theme.text.WithAlpha(0.09F));
+    const auto highlight = [&](const Lane& lane, float width) {
+        PaintLane(canvas, lane, {view.theme.change_fill, scene.layout.node_radius * width});
+        NoteShown(view, LegendMark::kChange);
+    };
+    if (PartitionSidesOf(*earlier) != scene.spec.partition_sides) {
+        for (const Lane& cut : scene.layout.cuts) highlight(cut, 0.3F);
+    }
+    for (const SceneLink& link : scene.links) {
+        const raft::NodeId a = NodeAt(link.a);
+        const raft::NodeId b = NodeAt(link.b);
+        if (link.is_drawn && (earlier->network().IsCut(a, b) != link.is_cut_forward ||
+                              earlier->network().IsCut(b, a) != link.is_cut_backward))
+            highlight(link.lane, 0.12F);
     }
 }
 
@@ -105,6 +101,15 @@ void PaintLink(const View& view, Canvas& canvas, const RingScene& scene, const S
     PaintLane(canvas, link.lane, stroke);
 }
 
+// Paints a break across a line. If that `is_one_way`, an arrow in `direction` ends at the break.
+void PaintBreak(const Theme& theme, Canvas& canvas, Vec2 middle, Vec2 direction, float size,
+                bool is_one_way) {
+    const Vec2 tip = middle - direction * (size * 0.3F);
+    if (is_one_way) DrawArrowHead(canvas, tip - direction, tip, size, 0.5F, theme.alarm);
+    const Vec2 across = Vec2{-direction.y, direction.x} * (size * 1.1F);
+    DrawPartitionLine(canvas, theme, middle - across, middle + across, size * 0.54F);
+}
+
 // Paints a break at the middle of a cut link, or a pause icon if it holds messages.
 void PaintLinkSign(const Theme& theme, Canvas& canvas, const RingLayout& ring,
                    const SceneLink& link) {
@@ -117,32 +122,8 @@ void PaintLinkSign(const Theme& theme, Canvas& canvas, const RingLayout& ring,
     }
     if (ring.detail_level == DetailLevel::kSmall) return;
     const Vec2 along = DirectionOn(link.lane, 0.5F);
-    if (link.is_cut_forward != link.is_cut_backward) {
-        // An arrow ends at the break, in the direction that is cut.
-        const Vec2 direction = link.is_cut_forward ? along : along * -1;
-        const Vec2 tip = middle - direction * (size * 0.3F);
-        DrawArrowHead(canvas, tip - direction, tip, size, 0.5F, theme.alarm);
-    }
-    const Vec2 across = Vec2{-along.y, along.x} * (size * 1.1F);
-    DrawPartitionLine(canvas, theme, middle - across, middle + across, size * 0.54F);
-}
-
-// Returns the message under the pointer, or else the one in focus, or null.
-const SceneMessage* MarkedMessage(const RingScene& scene, const Target& pointed_target) {
-    for (const SceneMessage& symbol : scene.messages) {
-        if (symbol.is_in_flight && symbol.target() == pointed_target) return &symbol;
-    }
-    return scene.has_focused_message ? &scene.messages.front() : nullptr;
-}
-
-// Paints the way that a message has come so far, to show its sender.
-void PaintPath(const View& view, Canvas& canvas, const RingLayout& ring,
-               const SceneMessage& symbol) {
-    const float trimmed = view.cluster.Has(symbol.message->from) ? ring.node_radius / 2 : 0;
-    PaintLane(canvas,
-              {symbol.lane.from - DirectionOn(symbol.lane, 0) * trimmed, symbol.placement.center,
-               symbol.lane.midpoint_offset * symbol.fraction * symbol.fraction},
-              {view.theme.text, view.theme.normal_stroke});
+    PaintBreak(theme, canvas, middle, link.is_cut_forward ? along : along * -1, size,
+               link.is_cut_forward != link.is_cut_backward);
 }
 
 void PaintLabel(const View& view, Canvas& canvas, const RingLayout& ring, const SceneLabel& label) {
@@ -167,22 +148,19 @@ void PaintHeader(const View& view, Canvas& canvas, const RingScene& scene) {
                    {theme.text_muted, scene.spec.min_font_size}, bounds.width());
 }
 
-// Paints a symbol. While `marked` is not null, all others recede.
 void PaintMessage(const View& view, Canvas& canvas, const SceneMessage& symbol,
-                  const SceneMessage* marked) {
-    constexpr float kRecededFade = 0.35F;
-    const bool is_highlighted = &symbol == marked || symbol.is_highlighted;
+                  const Target& pointed_target) {
+    const bool is_highlighted =
+        symbol.placement.is_outlined || (symbol.is_in_flight && symbol.target() == pointed_target);
     MessagePlacement placement = symbol.placement;
-    if (marked != nullptr && !is_highlighted)
-        placement.fade_fraction = std::max(placement.fade_fraction, kRecededFade);
-    if (&symbol == marked)
-        placement.fade_fraction = std::min(placement.fade_fraction, kRecededFade);
+    // The messages at a cut were sent at different times, so their number tells nothing.
+    if (symbol.is_stopped) placement.count = 1;
     const Rect outline = symbol.box.Inset(-0.25F * placement.size);
     const bool is_requested = symbol.is_in_flight && IsActionTarget(view, symbol.target());
     const bool is_selected = symbol.is_in_flight && view.IsSelected(symbol.target());
     if (is_highlighted && !is_requested && !is_selected) {
         const bool is_round = symbol.symbol.cells.empty() && !symbol.symbol.snapshot;
-        DrawHighlight(canvas, view.theme, outline, placement.size * (is_round ? 0.8F : 0.4F));
+        DrawSubjectOutline(view, canvas, outline, placement.size * (is_round ? 0.8F : 0.4F));
     }
     const Rect box = DrawMessage(canvas, view.theme, symbol.symbol, placement);
     if (is_requested) MarkIfActionTarget(view, symbol.target(), outline);
@@ -196,7 +174,6 @@ void PaintMessage(const View& view, Canvas& canvas, const SceneMessage& symbol,
     if (placement.lost) NoteShown(view, LegendMark::kLostMessage);
     if (placement.held) NoteShown(view, LegendMark::kHeldMessage);
     if (placement.count > 1) NoteShown(view, LegendMark::kMessageCount);
-    if (is_highlighted) NoteShown(view, LegendMark::kFocusedMessage);
 }
 
 }  // namespace
@@ -206,7 +183,7 @@ void PaintCluster(const View& view, Canvas& canvas, const RingScene& scene,
     const Theme& theme = view.theme;
     const RingLayout& ring = scene.layout;
     PaintAreas(view, canvas, scene);
-    PaintFocusedServer(view, canvas, scene);
+    PaintNetworkChanges(view, canvas, scene);
     if (view.cluster.network().has_cuts()) NoteShown(view, LegendMark::kCut);
     for (const Lane& cut : ring.cuts) {
         if (ring.is_reseating) break;  // A server that passes through a cut would contradict it.
@@ -214,10 +191,9 @@ void PaintCluster(const View& view, Canvas& canvas, const RingScene& scene,
                           Clamp(ring.node_radius * 0.3F, 6.0F, 14 * scene.spec.scale));
     }
     for (const SceneLink& link : scene.links) PaintLink(view, canvas, scene, link, pointed_target);
-    const SceneMessage* const marked = MarkedMessage(scene, pointed_target);
-    if (marked != nullptr && marked->message != nullptr) PaintPath(view, canvas, ring, *marked);
     for (const SceneLink& link : scene.links) {
         if (link.is_drawn) PaintLinkSign(theme, canvas, ring, link);
+        if (link.is_drawn && link.is_held) NoteShown(view, LegendMark::kPaused);
     }
     for (const SceneLabel& label : scene.labels) PaintLabel(view, canvas, ring, label);
     for (const auto& [slot, placement, is_prominent] : scene.servers) {
@@ -227,8 +203,13 @@ void PaintCluster(const View& view, Canvas& canvas, const RingScene& scene,
             view, {TargetKind::kServer, slot, 0},
             Rect{placement.center, placement.center}.Inset(-1.3F * placement.radius));
     }
-    for (const Lane& cut : scene.client_cuts)
-        DrawPartitionLine(canvas, theme, cut.from, cut.to, MessageSizeOf(scene) * 0.36F);
+    for (const Lane& cut : scene.client_cuts) {
+        const auto reverse = std::ranges::find(scene.client_cuts, cut.to, &Lane::from);
+        const bool is_one_way = reverse == scene.client_cuts.end();
+        if (is_one_way || &cut < &*reverse)
+            PaintBreak(theme, canvas, PointOn(cut, 0.5F), DirectionOn(cut, 0.5F),
+                       MessageSizeOf(scene) * 0.6F, is_one_way);
+    }
     for (const SceneLink& link : scene.links) {
         const Rect& box = link.note.box;
         if (!link.note.text.empty() && DistanceTo(link.lane, box.center()) > box.height() / 2)
@@ -243,11 +224,8 @@ void PaintCluster(const View& view, Canvas& canvas, const RingScene& scene,
 
 void PaintMessages(const View& view, Canvas& canvas, const RingScene& scene,
                    const Target& pointed_target) {
-    const SceneMessage* const marked = MarkedMessage(scene, pointed_target);
-    for (auto symbol = scene.messages.rbegin(); symbol != scene.messages.rend(); ++symbol) {
-        if (&*symbol != marked) PaintMessage(view, canvas, *symbol, marked);
-    }
-    if (marked != nullptr) PaintMessage(view, canvas, *marked, marked);
+    for (auto symbol = scene.messages.rbegin(); symbol != scene.messages.rend(); ++symbol)
+        PaintMessage(view, canvas, *symbol, pointed_target);
 }
 
 void DrawBugBanner(const View& view, Canvas& canvas, const Rect& bounds) {

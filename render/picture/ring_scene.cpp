@@ -38,14 +38,11 @@ RingSpec RingSpecOf(const View& view, Canvas& metrics, const Rect& area, RingSce
                   .prefers_large_discs = style.prefers_large_discs,
                   .min_font_size = font_size,
                   .keeps_font_size = style.keeps_ring_font,
-                  .has_areas = ShowsAreas(view)};
+                  // An area would give away a hidden server.
+                  .has_areas = style.shows_areas && SettingsOf(view).hidden_servers.empty()};
     if (style.can_move_servers &&
         view.ui.UsesCustomPositions(view.cluster.initial_membership().server_count()))
         spec.custom_positions = view.ui.custom_server_positions;
-    for (const VoterSet& set : scene.voter_sets) {
-        std::vector<Slot>& slots = spec.voter_sets.emplace_back();
-        for (const raft::NodeId id : set.voters) slots.push_back(SlotOf(view.cluster, id));
-    }
     // An election must move no server. Figures are laid out for all their labels in advance.
     if (!style.shares_ring_layout) spec.caption_room = std::min(6 * font_size, 0.2F * area.width());
     const Rect inner = spec.area.Inset(view.theme.spacing.small);
@@ -152,7 +149,7 @@ void AddLinks(const View& view, Canvas& metrics, RingScene& scene) {
 }
 
 // Draws each label in the part of its place that is nearest to its server.
-void AddLabels(const View& view, Canvas& metrics, std::vector<RingLabel> labels, RingScene& scene) {
+void AddLabels(Canvas& metrics, std::vector<RingLabel> labels, RingScene& scene) {
     const RingLayout& ring = scene.layout;
     for (std::size_t i = 0; i < labels.size(); ++i) {
         const LabelSpec spec = labels[i].spec;
@@ -160,7 +157,7 @@ void AddLabels(const View& view, Canvas& metrics, std::vector<RingLabel> labels,
             scene.is_majority_by_side[spec.owner] = labels[i].is_majority;
         const std::optional<Rect>& place = ring.label_boxes[i];
         if (!place) continue;
-        LabelMetrics measured = MeasureLabel(view, metrics, labels[i], ring.label_font_size);
+        LabelMetrics measured = MeasureLabel(metrics, labels[i], ring.label_font_size);
         const Vec2 half = measured.size * 0.5F;
         const Vec2 center =
             spec.is_beside_server()
@@ -183,21 +180,21 @@ HitArea HitAreaOf(const SceneMessage& symbol) {
 
 RingScene RingSceneOf(const View& view, Canvas& metrics, const Rect& area,
                       const std::function<RingLayout(const RingSpec&)>& lay_out) {
-    RingScene scene{.voter_sets = VoterSetsOf(view)};
+    RingScene scene;
     scene.spec = RingSpecOf(view, metrics, area, scene);
     const std::vector<Slot> outsiders = OutsidersOf(view);
-    std::vector<RingLabel> labels = RingLabelsOf(view, outsiders, scene.voter_sets);
+    std::vector<RingLabel> labels = RingLabelsOf(view, outsiders);
     const float em = scene.spec.min_font_size;
     for (RingLabel& label : labels) {
         // Rounding up to half an em keeps most changes of text from changing the layout.
-        const Vec2 half_ems = MeasureLabel(view, metrics, label, em).size * (2 / em);
+        const Vec2 half_ems = MeasureLabel(metrics, label, em).size * (2 / em);
         label.spec.size_in_ems = {std::ceil(half_ems.x) / 2, std::ceil(half_ems.y) / 2};
         scene.spec.labels.push_back(label.spec);
     }
     scene.layout = lay_out(scene.spec);
     scene.omitted_count = scene.layout.omitted_count;
     if (scene.omitted_count > 0) scene.layout.label_boxes.emplace_back(scene.spec.omission_area);
-    AddLabels(view, metrics, std::move(labels), scene);
+    AddLabels(metrics, std::move(labels), scene);
     AddServers(view, metrics, outsiders, scene);
     AddLinks(view, metrics, scene);
     if (scene.omitted_count > 0 && view.style.counts_omitted_labels) {

@@ -8,7 +8,6 @@
 #include <string>
 #include <vector>
 
-#include "render/picture/ring_areas.h"
 #include "render/picture/ring_labels.h"
 #include "render/picture/ring_layout.h"
 #include "render/picture/symbols.h"
@@ -56,8 +55,8 @@ struct SceneLink {
 struct SceneMessage {
     const raft::Message* message = nullptr;  // Null for a client's request or reply.
     raft::sim::MessageId id = 0;
-    bool is_in_flight = true;     // Otherwise it was just lost or delivered.
-    bool is_highlighted = false;  // The page points at it.
+    bool is_in_flight = true;  // Otherwise it was just lost.
+    bool is_stopped = false;   // By a cut.
     MessageSymbol symbol{};
     MessagePlacement placement{};
     Rect box{};
@@ -75,15 +74,13 @@ struct RingScene {
     Rect header_area{};  // For the bug banner or the modes; without height if there are none.
     RingSpec spec{};
     RingLayout layout{};
-    std::vector<VoterSet> voter_sets{};  // Those of `layout.areas`, if it does not have the sides.
     // For each side of a partition about which the picture says so, whether it is a majority.
     std::map<std::size_t, bool> is_majority_by_side{};
     std::vector<SceneServer> servers{};
     std::vector<SceneLink> links{};
-    std::vector<Lane> client_cuts{};  // The breaks in the lines to clients.
+    std::vector<Lane> client_cuts{};  // The lines to and from clients that are cut.
     std::vector<SceneLabel> labels{};
     std::vector<SceneMessage> messages{};  // From front to back.
-    bool has_focused_message = false;      // It is the first.
     std::size_t omitted_count = 0;         // Labels and notes that have no room.
     SceneText omission_note{};             // "2 labels omitted".
 };

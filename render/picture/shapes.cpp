@@ -18,7 +18,6 @@ constexpr float kTokenIconSize = 13;
 
 // The font size of the role and the term, divided by the disc radius.
 constexpr float kTermFontRatio = 0.37F;
-constexpr AnimationSpec kCrashAnimation{600, 0.7F};
 
 bool IsCampaigning(DisplayRole role) {
     return role == DisplayRole::kCandidate || role == DisplayRole::kPreCandidate;
@@ -37,7 +36,7 @@ struct ServerColors {
 };
 
 // A leader is solid, a follower is tinted, and a candidate or a non-voter is hollow. A stale leader
-// is between the first two, and one that may be stale has the color of its term only on its rim.
+// is between the first two.
 ServerColors ColorsOf(const View& view, const Server& server, bool is_faded = false) {
     const Theme& theme = view.theme;
     const TermHue& hue = theme.Term(HueOf(ColorTermOf(view, server.node().current_term())));
@@ -46,8 +45,6 @@ ServerColors ColorsOf(const View& view, const Server& server, bool is_faded = fa
         return {theme.stage_fill, Mix(hue.outline, theme.stage_fill, 0.65F), theme.text_muted};
     if (IsStaleLeader(view, server))
         return {Mix(hue.fill, hue.outline, 0.25F), hue.outline, theme.text_on_term};
-    if (IsUnrankedLeader(view, server))
-        return {theme.text_muted, Mix(hue.fill, hue.outline, 0.5F), theme.panel_fill};
     if (role == DisplayRole::kLeader) return {hue.outline, hue.outline, theme.text_on_accent};
     if (IsCampaigning(role) || IsNonVoter(view.cluster, server))
         return {theme.panel_fill, hue.outline, theme.text};
@@ -90,6 +87,7 @@ void DrawElectionTimer(const View& view, Canvas& canvas, const Server& server,
     // A pause symbol takes the place of the start of a held timer's arc.
     const float start = server.timer_held() ? 0.04F : 0;
     const float end = server.timer_held() ? std::min(fraction, 1 - start) : fraction;
+    NoteShown(view, LegendMark::kTimer);
     if (start < end) canvas.Arc(placement.center, radius, {start, end}, stroke);
     if (!server.timer_held()) return;
     for (const float x : {-0.8F * width, 0.8F * width}) {
@@ -99,20 +97,36 @@ void DrawElectionTimer(const View& view, Canvas& canvas, const Server& server,
     }
 }
 
+struct ServerChanges {
+    bool has_new_role = false;
+    bool has_new_term = false;
+};
+
+ServerChanges ChangesOf(const View& view, const Server& server) {
+    const Server* const earlier = ServerBeforeStep(view, server.id());
+    if (earlier == nullptr) return {.has_new_role = view.style.earlier_cluster != nullptr};
+    return {ServerTitle(*view.style.earlier_cluster, *earlier, view.translator) !=
+                ServerTitle(view, server),
+            earlier->node().current_term() != server.node().current_term() &&
+                view.Shows(raft::sim::ScreenPart::kTerms)};
+}
+
 // Draws the name, the role and the term on three lines, each as large as the disc allows.
 void DrawDiscText(const View& view, Canvas& canvas, const Server& server,
                   const ServerPlacement& placement) {
     const ServerColors colors = ColorsOf(view, server, placement.is_faded);
     const float r = placement.radius;
-    const auto write = [&](const std::string& text, float y, float width, const TextStyle& style) {
-        canvas.Text(placement.center + Vec2{0, y * r}, text,
-                    FittedStyle(canvas, text, style, width * r, 1));
+    const auto write = [&](const std::string& text, float y, float width, const TextStyle& style,
+                           bool has_changed = false) {
+        DrawValue(view, canvas, placement.center + Vec2{0, y * r}, text,
+                  FittedStyle(canvas, text, style, width * r, 1), has_changed);
     };
     const auto style = [&](float size, FontKind font) {
         return TextStyle{colors.text_color, std::round(size * r), font, Align::kCenter};
     };
     const std::string name = view.translator.Server(server.id());
     const raft::Term term = server.node().current_term();
+    const ServerChanges changes = ChangesOf(view, server);
     const bool shows_term = view.Shows(raft::sim::ScreenPart::kTerms);
     // Until a lesson has introduced terms, a role only tells a running server from the others.
     const bool is_only_server = !shows_term && server.up() && view.cluster.servers().size() == 1;
@@ -127,7 +141,8 @@ void DrawDiscText(const View& view, Canvas& canvas, const Server& server,
         return write(name, 0, 1.6F, style(0.68F, FontKind::kSemiBold));
     if (placement.detail_level == DetailLevel::kCompact) {
         write(name, -0.27F, 1.6F, style(0.68F, FontKind::kSemiBold));
-        return write("t" + TermNumber(view, term), 0.38F, 1.5F, style(0.6F, FontKind::kRegular));
+        return write("t" + TermNumber(view, term), 0.38F, 1.5F, style(0.6F, FontKind::kRegular),
+                     changes.has_new_term);
     }
     // Unless it is known to have crashed, the server may have shut down gracefully.
     const std::string title = !view.cluster.Knows(Knowledge::kInternals) && !server.up()
@@ -136,9 +151,11 @@ void DrawDiscText(const View& view, Canvas& canvas, const Server& server,
     const float small_font_ratio = Clamp(placement.min_font_size / r, kTermFontRatio, 0.44F);
     const float shift = shows_term ? 0 : 0.22F;
     write(name, shift - 0.48F, 1.3F, style(0.58F, FontKind::kSemiBold));
-    write(title, shift + 0.02F, 1.74F, style(small_font_ratio, FontKind::kSemiBold));
+    write(title, shift + 0.02F, 1.74F, style(small_font_ratio, FontKind::kSemiBold),
+          changes.has_new_role);
     if (shows_term)
-        write(TermText(view, term), 0.45F, 1.4F, style(small_font_ratio, FontKind::kRegular));
+        write(TermText(view, term), 0.45F, 1.4F, style(small_font_ratio, FontKind::kRegular),
+              changes.has_new_term);
 }
 
 // Draws icons on the edge of the disc, for a fault, a violation and a pending disk write.
@@ -163,9 +180,11 @@ void DrawBadges(const View& view, Canvas& canvas, const Server& server,
     }
     if (IsViolating(view, server.id()))
         DrawIcon(canvas, Icon::kWarning, badge({-1, -1}), size * 1.4F, theme.alarm);
-    if (server.disk().has_pending_writes() && view.style.shows_disk_badge &&
-        view.style.shows_disk_writes && placement.detail_level == DetailLevel::kFull)
+    if (server.disk().has_pending_writes() && view.style.shows_disk_writes &&
+        placement.detail_level == DetailLevel::kFull) {
         DrawIcon(canvas, Icon::kDisk, badge({1, 1}), size * 0.85F, theme.text_muted);
+        NoteShown(view, LegendMark::kDiskWrite);
+    }
 }
 
 }  // namespace
@@ -248,6 +267,19 @@ void DrawRoleIcon(Canvas& canvas, const Theme& theme, DisplayRole role, Vec2 cen
         DrawIcon(canvas, Icon::kCross, center, size * 0.75F, theme.alarm);
 }
 
+void NoteMarksOfServer(const View& view, const Server& server, bool has_role_icon) {
+    const DisplayRole role = DisplayRoleOf(server);
+    if (view.Shows(raft::sim::ScreenPart::kTerms)) NoteShown(view, LegendMark::kTermColor);
+    if (RoleOf(server) == DisplayRole::kLeader)
+        NoteShown(view,
+                  IsStaleLeader(view, server) ? LegendMark::kStaleLeader : LegendMark::kLeader);
+    if (has_role_icon && role == DisplayRole::kLeader) NoteShown(view, LegendMark::kCrown);
+    if (has_role_icon && IsCampaigning(role)) NoteShown(view, LegendMark::kBallot);
+    if (role == DisplayRole::kDown) NoteShown(view, LegendMark::kCrashed);
+    if (role == DisplayRole::kPaused || server.timer_held()) NoteShown(view, LegendMark::kPaused);
+    if (IsViolating(view, server.id())) NoteShown(view, LegendMark::kViolation);
+}
+
 Vec2 TokenSize(const View& view, Canvas& canvas, const Server& server) {
     const Theme& theme = view.theme;
     const std::string name = view.translator.Server(server.id());
@@ -327,21 +359,18 @@ void DrawServer(const View& view, Canvas& canvas, const Server& server,
     const Theme& theme = view.theme;
     const float r = placement.radius;
     const Target target{TargetKind::kServer, SlotOf(view.cluster, server.id()), 0};
-    ServerColors colors = ColorsOf(view, server, placement.is_faded);
-    if (!server.up()) {
-        const auto crash_progress =
-            AnimationProgress(view, server, kCrashAnimation, [](const raft::sim::Event& event) {
-                const auto* lifecycle = std::get_if<raft::sim::LifecycleEvent>(&event.body);
-                return lifecycle != nullptr &&
-                       lifecycle->change == raft::sim::LifecycleChange::kCrashed;
-            });
-        colors.fill = Mix(theme.Term(HueOf(ColorTermOf(view, server.node().current_term()))).fill,
-                          colors.fill, crash_progress.value_or(1));
+    const ServerColors colors = ColorsOf(view, server, placement.is_faded);
+    NoteMarksOfServer(view, server, placement.detail_level != DetailLevel::kFull);
+    // Without its role or its term in writing, the server is highlighted as a whole.
+    const ServerChanges changes = ChangesOf(view, server);
+    if ((changes.has_new_role && placement.detail_level != DetailLevel::kFull) ||
+        (changes.has_new_term && placement.detail_level == DetailLevel::kSmall)) {
+        canvas.Disc(placement.center, r * (kTimerRadiusFactor + 0.15F), theme.change_fill);
+        NoteShown(view, LegendMark::kChange);
     }
     // The outline is a larger disc underneath, which is cheaper to draw than an arc.
     canvas.Disc(placement.center, r, colors.outline);
-    const bool has_rim = IsCampaigning(RoleOf(server)) || IsStaleLeader(view, server) ||
-                         IsUnrankedLeader(view, server);
+    const bool has_rim = IsCampaigning(RoleOf(server)) || IsStaleLeader(view, server);
     const float outline_width = has_rim ? r * 0.1F : std::min(theme.normal_stroke, r * 0.08F);
     canvas.Disc(placement.center, r - outline_width, colors.fill);
     DrawElectionTimer(view, canvas, server, placement);
@@ -351,10 +380,10 @@ void DrawServer(const View& view, Canvas& canvas, const Server& server,
         DrawSelection(view, canvas, target, highlight_box);
     } else if (view.app_state.narration.played_server == server.id()) {
         // It is round, since a corner would reach into the label "You".
-        DrawHighlight(canvas, theme, highlight_box, highlight_box.height() / 2);
+        DrawSubjectOutline(view, canvas, highlight_box, highlight_box.height() / 2);
     } else if (view.IsHighlighted(target) && !view.AsksForTarget()) {
         // While servers can be picked as an answer, a highlight would be taken for a selection.
-        DrawHighlight(canvas, theme, highlight_box, r * 0.7F);
+        DrawSubjectOutline(view, canvas, highlight_box, r * 0.7F);
     }
     view.AnchorAt(disc, server.id());
     DrawBadges(view, canvas, server, placement);
@@ -364,26 +393,6 @@ void DrawServer(const View& view, Canvas& canvas, const Server& server,
     canvas.Text(OuterNameRect(view, canvas, server, placement).center(),
                 OuterNameText(view, server),
                 {theme.text, theme.font_size.tiny, FontKind::kSemiBold, Align::kCenter});
-}
-
-std::optional<float> AnimationProgress(
-    const View& view, const Server& server, const AnimationSpec& spec,
-    const std::function<bool(const raft::sim::Event&)>& matches) {
-    // Bounds the search in a busy cluster at high speed.
-    constexpr std::size_t kEventsMax = 400;
-    if (view.ui.reduced_motion) return std::nullopt;
-    const auto& events = view.app_state.recent_events.major_events();
-    const Micros duration = spec.duration_ms * view.app_state.speed;
-    std::size_t scanned_count = 0;
-    for (auto event = events.rbegin(); event != events.rend() && scanned_count < kEventsMax;
-         ++event, ++scanned_count) {
-        const Micros age = view.cluster.now() - event->at;
-        if (view.app_state.playing ? age >= duration : age != 0) break;
-        if (event->server != server.id() || !matches(*event)) continue;
-        return view.app_state.playing ? static_cast<float>(age) / static_cast<float>(duration)
-                                      : spec.progress_when_paused;
-    }
-    return std::nullopt;
 }
 
 void DrawUnknownInterval(Canvas& canvas, const Theme& theme, float from, float to, float y) {

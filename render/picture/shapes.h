@@ -1,11 +1,10 @@
 // Draws servers and messages, so that they look the same in every view.
 //
 // Each symbol has one meaning: a hue is a term, a solid fill is a leader, a ring is a timer, a
-// dashed outline is an entry not known to be committed, and corner brackets are a selection.
+// dashed outline is an entry not known to be committed, yellow is a change, and corner brackets are
+// a selection.
 #pragma once
 
-#include <functional>
-#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -39,6 +38,8 @@ void DrawSelection(const View& view, Canvas& canvas, const Target& target, const
 // candidate, pause bars, or a red cross for a crashed server. Other roles have none.
 void DrawRoleIcon(Canvas& canvas, const Theme& theme, DisplayRole role, Vec2 center, float size,
                   Color color);
+// Tells the legend which marks `server` has on its disc, or on the head of its log.
+void NoteMarksOfServer(const View& view, const raft::sim::Server& server, bool has_role_icon);
 
 // ---- Tokens: a server as a small pill in the color of its term ----
 
@@ -86,21 +87,6 @@ void DrawServer(const View& view, Canvas& canvas, const raft::sim::Server& serve
 // Returns whether server `id` has a part in a safety violation: it was detected there, or conflicts
 // with a recent event of that server, such as the first of two commits.
 [[nodiscard]] bool IsViolating(const View& view, raft::NodeId id);
-
-// ---- Short animations of recent events ----
-
-// `duration_ms` is the duration in real milliseconds. `progress_when_paused` is shown when playback
-// is paused at the exact time of the event.
-struct AnimationSpec {
-    Micros duration_ms = 0;
-    float progress_when_paused = 0;
-};
-
-// Returns the progress, in [0, 1], of the animation for `server`'s latest event that satisfies
-// `matches`. Returns nullopt if none is running or reduced motion is on.
-[[nodiscard]] std::optional<float> AnimationProgress(
-    const View& view, const raft::sim::Server& server, const AnimationSpec& spec,
-    const std::function<bool(const raft::sim::Event&)>& matches);
 
 // Draws question marks from x = `from` to `to`, for an interval missing from an imported trace.
 void DrawUnknownInterval(Canvas& canvas, const Theme& theme, float from, float to, float y);

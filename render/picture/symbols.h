@@ -1,13 +1,11 @@
-// The symbols of the cluster picture and the logs: messages, log cells, majorities and focus.
+// The symbols of the cluster picture and the logs: messages, answers, cuts and the highlight.
 //
-// The shape gives the RPC: a square belongs to an election, and a circle to replication. A solid
-// mark with a check means yes, and a hollow one with a cross means no, so that neither depends on
-// color.
+// Every reply is a yes or a no: a solid disc with a check, or a hollow one with a cross, so that
+// neither depends on color.
 #pragma once
 
 #include <cstddef>
 #include <cstdint>
-#include <functional>
 #include <optional>
 #include <string>
 #include <vector>
@@ -19,48 +17,65 @@
 
 namespace render::views {
 
-enum class MarkShape : std::uint8_t {
-    kSquare,        // A vote.
-    kDashedSquare,  // A pre-vote.
-    kCircle,        // An acknowledgement, or the result of a consistency check.
-    kHexagon,       // The reply to a snapshot.
-    kDiamond,       // A read.
-};
-
-// The marks that the legend explains once they have been shown.
+// The marks that the legend explains while they are on screen.
 enum class LegendMark : std::uint8_t {
+    kChange,
+    kTally,
+    // Messages.
     kVoteRequest,
-    kVoteReply,
-    kVoteTally,
-    kEntries,
-    kEntriesReply,
-    kAcknowledgementTally,
-    kHeartbeat,
-    kFocusedMessage,
     kPreVote,
+    kEntries,
+    kHeartbeat,
     kSnapshot,
     kReadIndex,
     kTimeoutNow,
+    kYes,
+    kNo,
     kClientMessage,
     kLostMessage,
     kHeldMessage,
     kMessageCount,
-    kFocusedServer,
+    // Servers.
+    kTermColor,
+    kLeader,
+    kStaleLeader,
+    kCrown,
+    kBallot,
+    kCrashed,
+    kPaused,
+    kTimer,
+    kDiskWrite,
     kFadedServer,
-    kDashedEntry,
-    kCommittedBand,
+    kViolation,
     kCut,
     kClient,
-    kVoterSet,
+    kSubject,
+    // Logs.
+    kDashedEntry,
+    kSolidEntry,
+    kCommitIndex,
+    kUnsavedEntry,
+    kSkippedEntry,
+    kLostEntry,
+    kDamagedEntry,
+    kSubjectEntry,
+    kSnapshotBlock,
+    kFoldedEntries,
+    kStateColumn,
+    kProgress,
+    kComparison,
+    kConflict,
+    kShadedRow,
 };
 
-// Record and return whether the window has shown `mark` in this run.
+// Record that `mark` has been drawn, and return whether it is on screen. During playback, a mark
+// counts for a few seconds longer, so that the legend can be read.
 void NoteShown(const View& view, LegendMark mark);
-[[nodiscard]] bool WasShown(const View& view, LegendMark mark);
+[[nodiscard]] bool IsShown(const View& view, LegendMark mark);
 
 // Draws a reply in a square of side `size` around `center`. `kNone` is an empty outline.
-void DrawAnswer(Canvas& canvas, const Theme& theme, MarkShape shape, raft::VoteResponse answer,
-                Vec2 center, float size);
+void DrawAnswer(Canvas& canvas, const Theme& theme, raft::VoteResponse answer, Vec2 center,
+                float size);
 
 // What the symbol of a message shows.
 struct MessageSymbol {
@@ -86,53 +101,33 @@ struct MessageSymbol {
 struct MessagePlacement {
     Vec2 center{};
     float size = 24;              // The side of a square symbol.
-    Vec2 trail_offset{};          // From `center` to the end of its trail.
+    Vec2 direction{};             // A unit vector toward the receiver; zero for no arrowhead.
     float fade_fraction = 0;      // From 0, fully visible, to 1, invisible.
-    bool held = false;            // Waits on its link, and so has no trail.
+    bool held = false;            // Waits on its link.
     bool lost = false;            // Struck through.
+    bool is_outlined = false;     // The page points at it. Its arrowhead lies beyond the outline.
     float command_font_size = 0;  // In the entries that it carries; 0 omits their commands.
     std::size_t count = 1;        // The number of messages that the symbol stands for.
     float count_font_size_min = 0;
 };
 
-// Returns the size of the symbol without its trail. A heartbeat fills only a part of it.
+// Returns the size of the symbol without its arrowhead.
 [[nodiscard]] Vec2 SizeOf(const MessageSymbol& symbol, const MessagePlacement& placement);
 
-// Draws `symbol`, and returns its bounds without the trail.
+// Draws `symbol`, and returns its bounds without the arrowhead.
 Rect DrawMessage(Canvas& canvas, const Theme& theme, const MessageSymbol& symbol,
                  const MessagePlacement& placement);
 
-// The replies that a candidate or a leader has counted toward a majority.
-struct QuorumTally {
-    struct Row {
-        raft::Votes votes{};
-        std::size_t voter_count = 0;
-    };
+// Fills `box` with the highlight. Call it before drawing what has changed, so that it covers
+// nothing.
+void HighlightChange(const View& view, Canvas& canvas, const Rect& box);
+// Draws `text`, on the highlight if it `has_changed`.
+void DrawValue(const View& view, Canvas& canvas, Vec2 at, std::string_view text, TextStyle style,
+               bool has_changed);
 
-    MarkShape shape = MarkShape::kSquare;
-    std::vector<Row> rows{};          // One; in a joint configuration C_old, then C_new.
-    bool shows_majority_line = true;  // If false, there is no majority line.
-    float name_font_size = 0;  // The font size of "old" and "new"; 0 to derive it from the marks.
-};
-
-// Counts `answer_of` over the voters of `configuration`.
-[[nodiscard]] QuorumTally CountAnswers(
-    MarkShape shape, const raft::Configuration& configuration,
-    const std::function<raft::VoteResponse(raft::NodeId)>& answer_of);
-// Returns "2 of 5" or, for a joint configuration, "old 2 of 3, new 1 of 5".
-[[nodiscard]] std::string TallyText(const View& view, const QuorumTally& tally);
-// Returns the size of `tally` if each of its marks has the side `mark_size`.
-[[nodiscard]] Vec2 TallySize(const View& view, Canvas& canvas, const QuorumTally& tally,
-                             float mark_size);
-// Draws a row of marks per set of voters, from the top left `corner`: yes from the left, no from
-// the right, and a line after the mark that completes a majority. Two rows are named "old" and
-// "new". A row of more than nine voters is a bar.
-void DrawTally(const View& view, Canvas& canvas, const QuorumTally& tally, Vec2 corner,
-               float mark_size);
-
-// Outlines what the event in focus or the lesson is about. The user's own selection looks
+// Outlines the server or the message that a page is about. The user's own selection looks
 // different; see `DrawSelection`. It is not for entries, whose outline says what is committed.
-void DrawHighlight(Canvas& canvas, const Theme& theme, const Rect& rect, float corner_radius);
+void DrawSubjectOutline(const View& view, Canvas& canvas, const Rect& rect, float corner_radius);
 
 // Draws the zigzag line between two sides of a partition. `segment_length` is the length of one
 // segment.

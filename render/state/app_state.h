@@ -228,8 +228,11 @@ struct AppState {
     const raft::sim::StepCaption* step = nullptr;
     // The cluster is on its way to the next stop, so `step` describes an earlier state.
     bool is_animating_step = false;
-    // The event that the Rules panel and the highlighted message describe, or null. It is the main
-    // event of `step` wherever the user steps; for pages and figures, see `FocusOf` in
+    // The state before the latest step, or on the previous page; null if no change is to be
+    // highlighted. Valid for the whole frame.
+    const raft::sim::Cluster* earlier_cluster = nullptr;
+    // The event that the Rules panel and the check between two logs describe, or null. It is the
+    // main event of `step` wherever the user steps; for pages and figures, see `FocusOf` in
     // raft/sim/history/moments.h. Valid for the whole frame.
     const raft::sim::Event* focused_event = nullptr;
     Notice notice{};

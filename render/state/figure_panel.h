@@ -32,7 +32,9 @@ struct LogColumns {
     float name_width = 0;              // Of the widest server name with its term.
     float label_width = 0;             // Of the longest command.
     float full_size_column_pitch = 0;  // At which terms have their full size.
-    float note_width = 0;              // For a tally or a vote after a log; 0 if there is none.
+    float bracket_width = 0;           // For the bracket of a conflict after the logs.
+    float state_width = 0;             // Of the column of state machines; 0 if there is none.
+    std::size_t tally_count = 0;       // The lines of tallies below the logs.
     // Their rows need room for the entries that were overwritten.
     std::set<raft::NodeId> overwritten_servers{};
     // On a slide, the size that the logs should fill; zero in print.
@@ -81,13 +83,13 @@ struct FigurePanel {
     std::span<const raft::sim::ScreenPart> omitted_parts{};
     bool shows_legend = true;  // Set for only one panel of a figure.
     LogColumns log_columns{};
-    bool is_slide = false;               // It will be projected.
-    bool names_groups_inside = false;    // Within the outline around their discs, if possible.
-    bool hides_focus = false;            // Draw the cluster as if no event were in focus.
-    bool lists_fields = false;           // In a sequence diagram, even if the script selects none.
-    bool tally_shown_elsewhere = false;  // The figure also has the logs or the Members view.
-    // An earlier state of the same run, or null. The logs mark the entries that are new since then,
-    // and strike out those that are lost.
+    bool is_slide = false;             // It will be projected.
+    bool names_groups_inside = false;  // Within the outline around their discs, if possible.
+    bool hides_focus = false;          // Draw the cluster as if no event were in focus.
+    bool lists_fields = false;         // In a sequence diagram, even if the script selects none.
+    bool has_logs = false;             // This panel or another one of the same time shows the logs.
+    // An earlier state of the same run, or null. The logs highlight the entries that are new since
+    // then, and strike out those that are lost.
     const raft::sim::Cluster* earlier_cluster = nullptr;
     const FigureSettings* settings = nullptr;  // Never null while a view draws.
     // The annotations that may be added to the panel, so that the view can leave space for them.

@@ -14,10 +14,11 @@ constexpr float kLowHeight = 600;  // A lower window gets slimmer bars.
 // divide with the stage.
 constexpr float kPhoneDockFraction = 0.455F;
 constexpr float kPhoneLogsFraction = 0.4F;
-constexpr float kSideWidthFraction = 0.4375F;    // Ten log columns at 1280x720.
-constexpr float kPresentedLogsFraction = 0.49F;  // Eight in Present mode.
+constexpr float kSideWidthFraction = 0.4375F;  // Eight log columns at 1280x720.
+constexpr float kPresentedLogsFraction = 0.49F;
 
 constexpr float kLogHeaderHeight = 70;  // The title and the index row.
+constexpr float kTalliesHeight = 56;    // Two lines.
 constexpr float kLogRowPreferredHeight = 44;
 constexpr float kLogRowMinHeight = 26;
 constexpr float kDockMinHeight = 236;
@@ -51,9 +52,10 @@ void PlaceSide(ScreenLayout& out, Rect column, const LayoutOptions& options) {
     out.is_compact = max_height < min_height;
     if (!out.is_compact) {
         const float preferred_height =
-            options.logs_height > 0
-                ? options.logs_height
-                : kLogHeaderHeight + std::max(rows, 4.5F) * kLogRowPreferredHeight;
+            options.logs_height > 0 ? options.logs_height
+                                    : std::max(kLogHeaderHeight + kTalliesHeight +
+                                                   std::max(rows, 4.5F) * kLogRowPreferredHeight,
+                                               column.height() * 0.52F / options.scale);
         out.logs = CutTop(column, options.has_tall_dock ? min_height
                                                         : Clamp(preferred_height * options.scale,
                                                                 min_height, max_height));

@@ -15,8 +15,8 @@ namespace {
 
 using raft::sim::ScreenPart;
 
-// Lessons hide the parts that they have not introduced, and the cluster may not know a part. State
-// machines, disks and sessions are drawn only if the script or the user asks for them.
+// Lessons hide the parts that they have not introduced, and the cluster may not know a part. Cards
+// for state machines, disks and sessions are drawn only if the script or the user asks for them.
 bool HasPart(const View& view, ScreenPart part) {
     using enum ScreenPart;
     if (view.figure_panel != nullptr &&
@@ -42,6 +42,14 @@ bool HasGroup(std::span<const raft::sim::Annotation* const> annotations) {
                               &raft::sim::Annotation::kind) > 0;
 }
 
+// A page that points at something has chosen its subject, and a highlight could answer a question.
+bool HighlightsChanges(const View& view) {
+    const Narration& page = view.app_state.narration;
+    return &view.cluster == &view.app_state.history.cluster() &&
+           view.app_state.annotations.empty() && page.highlighted_targets.entries.empty() &&
+           !view.IsQuestionOpen() && !page.played_server;
+}
+
 PictureStyle SandboxStyle(const View& view, bool is_phone) {
     const UiState& ui = view.ui;
     const FontSizes& fonts = view.theme.font_size;
@@ -53,12 +61,19 @@ PictureStyle SandboxStyle(const View& view, bool is_phone) {
     style.shows_majorities = !view.IsQuestionOpen() && page.kind != RunKind::kExercise &&
                              view.cluster.Knows(Knowledge::kInternals);
     style.shows_areas = !HasGroup(view.app_state.annotations);
-    style.shows_focused_server = style.shows_all_checks = !view.HidesDetails();
+    style.shows_all_checks = !view.HidesDetails();
     // A round has many messages, and its caption is about all of them.
     style.shows_focused_message = view.app_state.step == nullptr || view.ShowsPageText() ||
                                   view.app_state.step_size == raft::sim::StepSize::kInput;
-    // The logs and the Membership view count the same acknowledgements.
-    style.shows_acknowledgements = !Shows(ui, ViewById("logs")) && !Shows(ui, ViewById("members"));
+    if (HighlightsChanges(view)) style.earlier_cluster = view.app_state.earlier_cluster;
+    style.logs_show_tallies = ui.page == Page::kSession && Shows(ui, ViewById("logs"));
+    style.logs_show_state_machines = style.logs_show_tallies && !view.cluster.is_draw_only();
+    // A phone's logs have room for the tally of only one server.
+    const auto counts = [](const raft::sim::Server& server) {
+        return server.up() && server.node().role() != raft::Role::kFollower;
+    };
+    if (is_phone && std::ranges::count_if(view.cluster.servers(), counts) > 1)
+        style.logs_show_tallies = false;
     style.keeps_clients_of_earlier_pages =
         !HasLessonLayout(page.kind) || !page.prompt.empty() || page.IsAbout(ScreenPart::kClients);
     style.log_background = view.theme.panel_fill;
@@ -87,11 +102,17 @@ void AdaptToLesson(PictureStyle& style, const View& view, bool is_phone) {
     const Theme& theme = view.theme;
     // The lesson has its own banner, and no caption that would explain other marks.
     style.shows_bug_banner = style.shows_modes = false;
-    style.shows_focused_server = style.shows_disk_badge = false;
     style.focuses_past_messages = false;
     // On a page, a slow link is mere staging. In a side run, it explains what happens.
     style.shows_link_notes = view.app_state.narration.has_left_page();
-    style.shows_acknowledgements = !style.Shows(kLogs);
+    // The cards of a server that the student plays take the place of the logs.
+    const bool has_logs = style.Shows(kLogs) && !view.app_state.narration.played_server;
+    // On a phone, more than three rows leave no line for a tally. An inset has narrow logs.
+    const bool are_logs_full = is_phone && style.Shows(kRing) && view.cluster.servers().size() > 3;
+    style.logs_show_tallies =
+        has_logs && !are_logs_full && view.app_state.narration.kind != RunKind::kInset;
+    // A session table is part of the state machine, and only a card has room for it.
+    style.logs_show_state_machines = style.Shows(kValues) && has_logs && !style.Shows(kSessions);
     style.shows_progress = style.abbreviates_disk_table = false;
     // The text may refer to any of these.
     style.lists_finished_requests = true;
@@ -112,10 +133,6 @@ void AdaptToLesson(PictureStyle& style, const View& view, bool is_phone) {
     style.accepts_actions = view.AcceptsActions();
     if (view.OnSlide()) return;
     style.has_red_annotations = false;  // Red would be read as a failed check or a violation.
-    // A phone has no room for the state machines around the ring.
-    style.logs_show_state_machines = is_phone && style.Shows(kValues) && style.Shows(kLogs) &&
-                                     style.Shows(kRing) && !style.Shows(kSessions) &&
-                                     view.cluster.Knows(Knowledge::kInternals);
 }
 
 void AdaptToSlide(PictureStyle& style) {
@@ -148,18 +165,22 @@ void AdaptToFigure(PictureStyle& style, const View& view, FigurePanel& panel) {
     style.shared_log_columns = &panel.log_columns;
     style.shows_key = panel.shows_legend;
     style.shows_areas = style.shows_areas && !HasGroup(panel.annotations);
-    style.shows_acknowledgements = !panel.tally_shown_elsewhere;
+    // The script's own marks take the place of those that would compete with them.
+    if (!panel.annotations.empty()) style.earlier_cluster = nullptr;
+    style.logs_show_tallies = panel.has_logs && panel.annotations.empty();
     // A figure shows one instant, and has no caption for an earlier event.
-    style.shows_selection = style.shows_focused_server = false;
+    style.shows_selection = false;
     style.shows_all_checks = style.keeps_finished = true;
     // These change with each event, but an annotation may point at a lost message.
-    style.shows_log_tally = !panel.hides_focus;
+    style.counts_copies =
+        !panel.has_logs || (style.logs_show_tallies && (panel.is_slide || !panel.hides_focus));
     style.shows_disk_writes = !panel.hides_focus || style.Shows(ScreenPart::kDisks);
     style.shows_lost_messages = !panel.hides_focus || !panel.annotations.empty();
     style.shows_focused_message = !view.OnSlide();  // A slide has no line for its fields.
     style.spreads_messages = false;
     style.counts_omitted_labels = false;
-    style.logs_show_state_machines = false;
+    style.logs_show_state_machines =
+        panel.has_logs && style.Shows(ScreenPart::kValues) && !style.Shows(ScreenPart::kSessions);
     style.adds_term_to_names = true;  // It may be printed without color.
     style.shares_ring_layout = true;
     style.ring_font_min = style.ring_font_max = panel.is_slide ? std::ceil(font_size) : font_size;

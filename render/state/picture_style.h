@@ -23,31 +23,31 @@ struct PictureStyle {
     // ---- Parts ----
     std::uint32_t parts = 0;                   // One bit for each `ScreenPart`; see `Shows`.
     const FigureSettings* settings = nullptr;  // The script's figure commands; null for none.
-    bool shows_majorities = true;              // Which servers form one, and which sets of voters.
-    bool shows_areas = true;                   // Behind the sides of a partition and those sets.
+    bool shows_majorities = true;              // Which servers form one.
+    bool shows_areas = true;                   // Behind the sides of a partition.
+    // The picture highlights what differs from this state of the cluster. May be null.
+    const raft::sim::Cluster* earlier_cluster = nullptr;
+    bool counts_copies = true;  // Otherwise there are tallies only for votes.
     bool shows_selection = true;
     bool shows_disk_writes = true;  // An entry is pale until it is durable.
     bool shows_key = true;          // To the colors of the terms and of the clients' operations.
-    // Answered clients and the outline of C_new. Otherwise they leave after a few seconds.
+    // Answered clients. Otherwise they leave after a few seconds.
     bool keeps_finished = false;
     bool shows_bug_banner = false;
     bool names_bugs = true;   // Otherwise the banner says only that a rule is broken.
     bool shows_modes = true;  // Such as "Manual clock".
 
     // ---- Servers ----
-    bool shows_focused_server = true;  // A halo behind the server of the event in focus.
-    bool shows_disk_badge = true;
     bool always_names_roles = true;      // Even if there are only followers and no terms.
     bool adds_term_to_names = false;     // Where a disc is too small for its text.
-    bool shows_acknowledgements = true;  // A tally beside the leader.
     bool abbreviates_disk_table = true;  // Otherwise it has fewer columns, with full names.
     bool counts_omitted_labels = true;   // "2 labels omitted".
 
     // ---- Links and messages ----
     bool shows_link_notes = true;  // Latency, loss and bandwidth.
     bool shows_lost_messages = true;
-    bool spreads_messages = false;      // Moves overlapping symbols apart.
-    bool shows_focused_message = true;  // The message of the event in focus.
+    bool spreads_messages = false;      // Also keeps apart those of different requesters.
+    bool shows_focused_message = true;  // The fields of the message of the event in focus.
     bool focuses_past_messages = true;  // Also one that was lost, or checked a while ago.
 
     // ---- Clients ----
@@ -62,9 +62,9 @@ struct PictureStyle {
     Rect titled_log_area{};  // Logs in this area get a title. Elsewhere, a tab names them.
     // A few columns fill the area, instead of a grid of slots, and commands shrink to fit them.
     bool stretches_entries = false;
+    bool logs_show_tallies = false;         // Below the logs, and not beside each server.
     bool logs_show_state_machines = false;  // After each log, and not beside each server.
     bool shows_progress = false;            // nextIndex and matchIndex, if `kProgress` is a part.
-    bool shows_log_tally = true;            // The acknowledgements after the leader's log.
     bool shows_all_checks = true;  // Otherwise only a consistency check that deletes entries.
 
     // ---- Views with a time axis, and the roles ----

@@ -314,8 +314,8 @@ struct UiState {
     std::string requested_rule_id{};  // From `ShowRules`, until that page has shown the rule.
 
     bool logs_show_progress = false;     // Mark matchIndex and nextIndex in the logs.
-    bool show_state_machines = false;    // Draw each server's state machine beside it.
-    bool show_disks = false;             // The same for its disk and memory.
+    bool show_state_machines = false;    // An export asks for the state machines.
+    bool show_disks = false;             // Draw each server's disk and memory beside it.
     bool lists_events = false;           // The Events view lists events instead of milestones.
     bool shows_minor_events = false;     // It lists all events, even minor ones.
     bool scroll_to_why_event = false;    // Requests a scroll to `why_event_id`.

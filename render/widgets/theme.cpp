@@ -50,6 +50,8 @@ constexpr auto kColors = std::to_array<ColorRow>({
     {&Theme::accent_border, {0xC4DDF7, 0x24476F, 0x0047AB}},
     {&Theme::success, {0x06724A, 0x4FD6A0, 0x00522F}},
     {&Theme::success_soft, {0xE2F3EA, 0x0F2F25, 0xDDF2E5}},
+    {&Theme::change_fill, {0xE6B400, 0xA88A00, 0xE3B000}},
+    {&Theme::text_on_change, {0x000000, 0x000000, 0x000000}},
     {&Theme::alarm, {0xC4262B, 0xFF7372, 0xB00010}},
     {&Theme::alarm_soft, {0xFDEBEA, 0x3A1A1F, 0xFFE3E1}},
     {&Theme::bug_banner, {0xB3141B, 0xFF6160, 0xA0000E}},

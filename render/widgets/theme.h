@@ -83,6 +83,11 @@ struct Theme {
     Color success{};
     Color success_soft{};
 
+    // Behind what the latest step has changed. In grayscale, it lies between the fills and the
+    // outlines of all terms.
+    Color change_fill{};
+    Color text_on_change{};
+
     // Faults and violations.
     Color alarm{};
     Color alarm_soft{};

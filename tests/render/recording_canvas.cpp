@@ -50,6 +50,7 @@ void RecordingCanvas::StrokeRect(const Rect& rect, float /*corner_radius*/, cons
 
 void RecordingCanvas::Polygon(std::span<const Vec2> points, Color fill) {
     shapes_.push_back({ShapeKind::kPolygon, fill, BoundsOf(points), false, 0, 0, {}});
+    shapes_.back().corners.assign(points.begin(), points.end());
 }
 
 void RecordingCanvas::Text(Vec2 at, std::string_view text, const TextStyle& style) {
@@ -95,6 +96,11 @@ bool RecordingCanvas::HasText(std::string_view text) const {
     return std::any_of(shapes_.begin(), shapes_.end(), [&](const Shape& shape) {
         return shape.kind == ShapeKind::kText && shape.text == text;
     });
+}
+
+bool RecordingCanvas::HasTextWith(std::string_view part) const {
+    return std::ranges::any_of(
+        shapes_, [&](const Shape& shape) { return shape.text.find(part) != std::string::npos; });
 }
 
 Shape RecordingCanvas::First(ShapeKind kind, Color color) const {

@@ -19,6 +19,7 @@ struct Shape {
     float share = 0;   // Of a circle, for arcs.
     float radius = 0;  // For discs and arcs.
     std::string text{};
+    std::vector<Vec2> corners{};  // For polygons.
 };
 
 class RecordingCanvas final : public Canvas {
@@ -48,6 +49,7 @@ class RecordingCanvas final : public Canvas {
     // Counts the dashed arcs, strokes or lines of the given kind and color.
     [[nodiscard]] std::size_t CountDashed(ShapeKind kind, Color color) const;
     [[nodiscard]] bool HasText(std::string_view text) const;
+    [[nodiscard]] bool HasTextWith(std::string_view part) const;
     // Returns the first shape of the given kind and color. Fails the test if there is none.
     [[nodiscard]] Shape First(ShapeKind kind, Color color) const;
 

@@ -251,7 +251,7 @@ TEST_CASE("HTML: the text form shows what lesson 1 has introduced, and no more")
     CHECK_FALSE(Has(reader.TextView(), "Votes"));
     CHECK(Has(reader.TextView(), "S2 S3: votes counted"));
     reader.Press("3</button>");
-    CHECK(Has(reader.TextView(), "Votes: 2 of 5"));
+    CHECK(Has(reader.TextView(), "Votes for S3: 2 of 5"));
     CHECK_FALSE(Has(reader.TextView(), "term"));
 }
 

@@ -482,8 +482,13 @@ TEST_CASE("start page: the live cluster's captions use only the terms of the fir
     }
     CHECK(captions.size() == 9);
     for (const std::string& caption : captions) {
-        for (const auto& match : raft::course::FindGlossaryTerms(caption))
-            CHECK_MESSAGE(std::stoi(match.entry->lesson_number) <= 1, caption);
+        for (const auto& match : raft::course::FindGlossaryTerms(caption)) {
+            // The caption of a commit explains that term, without which it would be false.
+            const bool is_explained =
+                caption.ends_with("so it will not be lost.") &&
+                match.entry == raft::course::FindGlossaryTerms("committed").at(0).entry;
+            CHECK_MESSAGE((is_explained || std::stoi(match.entry->lesson_number) <= 1), caption);
+        }
     }
     Student student(Device::kKeys, "lesson-01-leader-election");
     student.Use("###home");

@@ -237,7 +237,7 @@ TEST_CASE("learning: a snapshot keeps its columns and contents once every server
         return logs;
     }() + "say \"Compacted.\"\n"));
     CHECK(Student::Sees("1 2 3 4"));
-    CHECK(Student::Sees("snapshot x=3 y=7"));
+    CHECK(Student::Sees("snapshot: x=3 y=7"));
 }
 
 TEST_CASE("learning: two runs are compared with the rows of the ordinary logs") {
@@ -307,7 +307,7 @@ TEST_CASE("learning: terms, fields and checks are drawn only once a lesson has i
     student.ReadUpTo("With S3's reply");
     CHECK(Student::Sees("a majority has it"));
     CHECK_FALSE(Student::Sees("matchIndex"));
-    student.ReadUpTo("Every AppendEntries, including");
+    student.ReadUpTo("Every AppendEntries, even");
     CHECK(Student::Sees("leaderCommit=1"));
 }
 
@@ -377,14 +377,7 @@ TEST_CASE("learning: on a question about entries, Tab and Enter pick an entry") 
         student.Wait(0);
     }
     CHECK(student.now().judged_answer.verdict == Verdict::kPartlyRight);  // S1's first entry.
-    CHECK_FALSE(Student::Sees("known copies"));
-}
-
-TEST_CASE("learning: the outline of a group does not run through the notes of the logs") {
-    Student student("lesson-09-leader-completeness");
-    student.ReadUpTo("Only S1 and S3 can");
-    CHECK(Student::Sees("S5 needs"));
-    CHECK_FALSE(Student::Sees("voted for S5"));
+    CHECK_FALSE(Student::Sees("knows entry"));
 }
 
 TEST_CASE("learning: a lesson's text keeps its proportion in a large window") {

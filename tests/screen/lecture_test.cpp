@@ -321,14 +321,9 @@ TEST_CASE(
     CHECK((Shows("writex=24") && !Shows("writex=23") && Shows("numberinentry")));
     for (int i = 0; i < 2; ++i) driver.Press(ImGuiKey_PageDown);
     for (int i = 0; i < 3; ++i) driver.DrawFrame();
-    CHECK((Shows("entry10matches") && !Shows("numberinentry")));
-}
-
-TEST_CASE("lecture: a new candidate has its own vote before that is durable") {
-    const session::Workspace workspace = PlayedToEnd("cluster 3\nset fsync 1ms\ntimeout S1\n");
-    const raft::Node& candidate = workspace.saved_run().cluster().servers()[0].node();
-    REQUIRE(candidate.candidate_votes()->ResponseOf(candidate.id()) == raft::VoteResponse::kNone);
-    CHECK(views::AnswerOf(candidate, candidate.id()) == raft::VoteResponse::kYes);
+    // The key is a line below the comparison.
+    CHECK(FindFrameText("numberinentry").value().y >
+          FindFrameText("prevLogIndex10,prevLogTerm6").value().y + 20);
 }
 
 TEST_CASE("lecture: a side run keeps the servers in place, and a slide's number ends it") {

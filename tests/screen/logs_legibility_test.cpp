@@ -76,9 +76,9 @@ TEST_CASE(
     }
 }
 
-TEST_CASE("logs: at 1280x720, five servers have ten readable columns, and eight in Present mode") {
+TEST_CASE("logs: at 1280x720, eight columns fit beside the states, and six in Present mode") {
     for (const bool is_presented : {false, true}) {
-        const int column_count = is_presented ? 8 : 10;
+        const int column_count = is_presented ? 6 : 8;
         std::string script = "cluster 5\ntimeout S1\nrun 100ms\n";
         for (int index = 1; index <= column_count; ++index) script += "put x 1\nrun 100ms\n";
         session::Workspace workspace = PlayedToEnd(script);

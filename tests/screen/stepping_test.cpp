@@ -27,6 +27,19 @@ std::string TextIn(const render::Rect& area) {
     return all;
 }
 
+// Returns where the last frame has vertices in the color of the highlight.
+std::vector<float> HighlightCoordinates() {
+    const render::Color fill = render::MakeTheme(render::ThemeKind::kLight).change_fill;
+    std::vector<float> coordinates;
+    for (const ImDrawList* list : ImGui::GetDrawData()->CmdLists) {
+        for (const ImDrawVert& vertex : list->VtxBuffer) {
+            if (vertex.col == IM_COL32(fill.r, fill.g, fill.b, fill.a))
+                coordinates.insert(coordinates.end(), {vertex.pos.x, vertex.pos.y});
+        }
+    }
+    return coordinates;
+}
+
 struct Classroom {
     session::Workspace workspace = PlayedToEnd(kCandidacy);
     views::UiState ui{};
@@ -153,6 +166,18 @@ TEST_CASE("stepping: captions and controls are whole, on a projector and on a ph
             for (const std::string& pair : OverlappingWords(text)) FAIL_CHECK(pair);
         }
     }
+}
+
+TEST_CASE_FIXTURE(Classroom, "stepping: the window highlights a step, and again after Back") {
+    Press(ImGuiKey_RightArrow);
+    const std::vector<float> votes = HighlightCoordinates();
+    CHECK_FALSE(votes.empty());
+    Press(ImGuiKey_RightArrow);
+    CHECK(HighlightCoordinates() != votes);
+    Press(ImGuiKey_LeftArrow);
+    CHECK(HighlightCoordinates() == votes);
+    for (int i = 0; i < 6; ++i) Press(ImGuiKey_RightArrow);
+    CHECK(HighlightCoordinates().empty());  // A heartbeat changes nothing.
 }
 
 }  // namespace app::stepping_test

@@ -479,6 +479,36 @@ void AddStep(Run& run, const views::UiState& ui, views::AppState& app_state) {
     app_state.focused_event = document.EventOfStep();
 }
 
+// Returns whether highlighting all changes since `earlier` would bury the subject of a page. An
+// election together with new entries changes nearly everything, and a violation has its own marks.
+bool HasTooManyChanges(const raft::sim::Cluster& earlier, const raft::sim::Cluster& cluster) {
+    if (cluster.violations().size() > earlier.violations().size()) return true;
+    const auto last_entry = [](const raft::sim::Server& server) {
+        return server.node().log().last();
+    };
+    return cluster.highest_term() > earlier.highest_term() &&
+           !std::ranges::equal(earlier.servers(), cluster.servers(), {}, last_entry, last_entry);
+}
+
+// Adds the state before the latest step or, on a page, that of the previous page.
+void AddEarlierCluster(Run& run, views::AppState& app_state) {
+    if (app_state.scrubber.is_rewound) return;
+    Document& document = run.document();
+    const Activity activity = run.lesson().activity();
+    if (activity == Activity::kOnPage || activity == Activity::kInScene) {
+        const auto* const cursor = run.lesson().narrator().PreviousPageCursor();
+        const auto* const earlier = cursor != nullptr ? document.ClusterAt(*cursor) : nullptr;
+        if (earlier != nullptr && !HasTooManyChanges(*earlier, run.cluster()))
+            app_state.earlier_cluster = earlier;
+        return;
+    }
+    // A highlight that does not wait to be read would only flicker.
+    if (run.playing() && (app_state.step == nullptr || !document.is_paced())) return;
+    // Dragging the timeline passes many steps, and must stay smooth.
+    app_state.earlier_cluster =
+        document.ClusterBeforeStep(run.playing() || !ImGui::IsAnyItemActive());
+}
+
 // What the views take from the figure commands of the script that was shown last.
 struct ScriptFigure {
     std::size_t document_id = 0;
@@ -527,6 +557,7 @@ views::AppState AppStateOf(Workspace& workspace, views::UiState& ui, views::UiSt
                            const Platform& platform) {
     views::AppState state = AppStateOf(workspace.run(), ui, platform);
     AddStep(workspace.run(), ui, state);
+    AddEarlierCluster(workspace.run(), state);
     AddFigureCommands(workspace.run(), ui, state);
     state.save_error = workspace.save_error();
     state.undo_text = workspace.undo_text();
@@ -1136,7 +1167,13 @@ void RunFigureView(Run& run, views::UiState& ui, const render::UiContext& ui_con
     render::ApplyStyle(ui_context.theme);
     const Platform empty_platform;
     views::AppState app_state = AppStateOf(run, ui, empty_platform);
-    if (!panel.hides_focus) AddMoment(run, app_state);
+    const Activity activity = run.lesson().activity();
+    if (panel.is_slide && activity == Activity::kInSideRun) {
+        AddStep(run, ui, app_state);
+    } else if (!panel.hides_focus) {
+        AddMoment(run, app_state);
+    }
+    if (panel.is_slide && activity != Activity::kFree) AddEarlierCluster(run, app_state);
     views::DrawViewForFigure(ui_context, app_state, ui, panel, draw, area);
 }
 

@@ -121,6 +121,12 @@ class Document {
     [[nodiscard]] ToldStep StepToTell();
     // The main event of that step, or null. The pointer is valid as that of `FocusedEvent` is.
     [[nodiscard]] const raft::sim::Event* EventOfStep();
+    // Return the cluster before the latest step, and at the earlier `cursor` of this branch, so
+    // that a picture can highlight what has changed since. Null if there is nothing to highlight.
+    // The pointer is valid until the next call of either. A new result costs a replay, which after
+    // a seek needs `may_replay`.
+    [[nodiscard]] const raft::sim::Cluster* ClusterBeforeStep(bool may_replay);
+    [[nodiscard]] const raft::sim::Cluster* ClusterAt(const raft::sim::HistoryCursor& cursor);
 
     // ---- Recording changes that were made through `history()` and `runner()` ----
 
@@ -293,6 +299,10 @@ class Document {
     StepPlace last_stop_{};              // Of the last Step or Back.
     std::optional<raft::sim::StepCaption> paused_caption_{};
     StepPlace paused_caption_place_{};
+    // The latest result of `ClusterBeforeStep` or `ClusterAt`, and the event or the place before
+    // which it lies.
+    std::shared_ptr<const raft::sim::Cluster> earlier_cluster_{};
+    std::pair<Place, raft::sim::EventId> earlier_cluster_key_{Place{}, 0};
 
     std::uint64_t text_hash_ = 0;
     std::uint64_t change_count_ = 0;

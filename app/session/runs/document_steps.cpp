@@ -1,5 +1,7 @@
 // Step and Back in a `Document`, and the choice of the step that its caption tells.
 
+#include <algorithm>
+#include <memory>
 #include <utility>
 
 #include "app/session/runs/document.h"
@@ -26,6 +28,7 @@ void Document::ForgetSteps() {
     forward_steps_.clear();
     last_stop_ = paused_caption_place_ = {};
     fixed_speed_caption_.reset();
+    earlier_cluster_.reset();
     pacer_ = {};
 }
 
@@ -122,6 +125,45 @@ void Document::StepBack(StepSize size) {
     // The seek has restored any text of this instant, even that of an earlier step.
     if (notice_.tone == raft::sim::Tone::kPlain && ScriptTextOfStep(cluster(), Finder()).empty())
         MarkNoticeOutdated();
+}
+
+// ---- What has changed ----
+
+const raft::sim::Cluster* Document::ClusterBeforeStep(bool may_replay) {
+    const raft::sim::RoundTracker& rounds = cluster().rounds();
+    const bool is_quiescent = history_.position().is_quiescent;
+    if (is_quiescent && (rounds.effect() < raft::sim::RoundTracker::Effect::kChange ||
+                         !history_.HasInputSinceStart()))
+        return nullptr;
+    // Unless the user steps, the rounds of a load pass too quickly to be seen.
+    if (IsUnderLoad(cluster()) && !has_stepped_here()) return nullptr;
+    StepSize size = CurrentStepSize();
+    if (is_stepping()) {
+        const bool has_begun = pending_step_->forward.HasInput(history_);
+        size = has_begun ? pending_step_->forward.size() : pending_step_->size_at_start;
+    }
+    const std::pair key(Place{history_.branch(), {}, CurrentPlace().jump_count},
+                        is_quiescent ? rounds.start(size).event : rounds.end().event);
+    if (earlier_cluster_ == nullptr || earlier_cluster_key_ != key) {
+        if (!may_replay && !is_stepping() && !has_stepped_here()) return nullptr;
+        earlier_cluster_ = std::make_shared<raft::sim::Cluster>(history_.BeforeStep(size));
+        earlier_cluster_key_ = key;
+    }
+    return earlier_cluster_.get();
+}
+
+const raft::sim::Cluster* Document::ClusterAt(const raft::sim::HistoryCursor& cursor) {
+    const std::vector<raft::sim::BranchId> path = history_.PathTo(history_.branch());
+    if (cursor.position > history_.position() || std::ranges::count(path, cursor.branch) == 0 ||
+        cursor.position > history_.EndPositionOn(cursor.branch, history_.branch()))
+        return nullptr;
+    const std::pair key(Place{cursor.branch, cursor.position, CurrentPlace().jump_count},
+                        EventId{0});
+    if (earlier_cluster_ == nullptr || earlier_cluster_key_ != key) {
+        earlier_cluster_ = std::make_shared<raft::sim::Cluster>(history_.At(cursor));
+        earlier_cluster_key_ = key;
+    }
+    return earlier_cluster_.get();
 }
 
 // ---- The caption ----

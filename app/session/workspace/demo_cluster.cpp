@@ -87,7 +87,7 @@ raft::LocalizedText DemoCluster::Caption() const {
         if (tour_ == Tour::kWritten && !node.log().empty()) {
             text = node.commit_index() == 0
                        ? _("{server} sends the write x=1 to the other servers.")
-                       : _("{server} has stored the write x=1 on a majority, so it is safe.");
+                       : _("{server} has committed the write x=1, so it will not be lost.");
         } else if (tour_ == Tour::kCrashed) {
             text =
                 _("{server} is the new leader, and it has x=1. The write has survived the crash.");

@@ -601,12 +601,19 @@ int CountHeartbeats(const StepEvents& events, const FindEvent& find_event) {
 }
 
 // Describes a step that has no facts, if it ends with a timer.
-LocalizedText DescribeSilentTimer(const StepEvents& events, const FindEvent& find_event) {
+LocalizedText DescribeSilentTimer(const Simulation& sim, const StepEvents& events,
+                                  const FindEvent& find_event) {
     const Event* const event = events.last > events.after ? find_event(events.last) : nullptr;
     const auto* const fired = event ? std::get_if<TimerFired>(&event->body) : nullptr;
     if (fired == nullptr) return {};
     if (fired->timer != Timer::kHeartbeat) return DescribeInAllLanguages(*event);
-    return About(*event->server, _("{server}'s heartbeat timer expired, and no message was due."));
+    // See `Node::RequestReplacesHeartbeat`.
+    const bool has_followers =
+        sim.servers[*event->server].node().configuration().Members().size() > 1;
+    return About(*event->server,
+                 has_followers ? _("{server} skipped a heartbeat, which would only have repeated "
+                                   "the request that it had just sent.")
+                               : _("{server}'s heartbeat timer expired, and no message was due."));
 }
 
 // Says why an idle step that has lost a leader's message will not stay idle; may be empty.
@@ -667,7 +674,7 @@ StepCaption DescribeStep(const Cluster& cluster, StepSize size, const FindEvent&
                         .heartbeat_count = CountHeartbeats(events, find_event)};
     StepFacts step = FactsOfStep(cluster, size, find_event, milestones);
     if (step.empty()) {
-        caption.details = DescribeSilentTimer(events, find_event);
+        caption.details = DescribeSilentTimer(sim, events, find_event);
         return caption;
     }
     const RunFact main = step.front();

@@ -258,6 +258,8 @@ class History {
     // Where Back leads (see stepping.h): to the stop before the latest round or input, or else to
     // the start. Nullopt at the start.
     [[nodiscard]] std::optional<HistoryCursor> PreviousStop(StepSize size);
+    // Returns the cluster as it was before the latest round or input, without events.
+    [[nodiscard]] Cluster BeforeStep(StepSize size);
     // Replays and returns the events [first, last] on the path to `branch`, omitting any that do
     // not exist.
     [[nodiscard]] std::vector<Event> Events(BranchId branch, EventId first_event,

@@ -89,6 +89,18 @@ std::optional<HistoryCursor> History::PreviousStop(StepSize size) {
     }
 }
 
+Cluster History::BeforeStep(StepSize size) {
+    const RoundTracker& rounds = cluster().rounds();
+    const EventId event = position().is_quiescent ? rounds.start(size).event : rounds.end().event;
+    Replay replay = StartReplayBeforeEvent(branch(), event);
+    if (const Position start = StartOf(branch()); replay.position() < start)
+        ReplayTo(replay, start);
+    while (replay.cluster.rounds().end().event < event) {
+        if (!PassToNextAction(replay) && !ReplayOneMove(replay)) break;
+    }
+    return std::move(replay.cluster);
+}
+
 std::optional<Position> History::ReplayToFindStop(Replay& replay, StepSize size,
                                                   EventId last_event) const {
     std::optional<Position> stop;

@@ -189,9 +189,14 @@ TEST_CASE("figure: lost messages and disk writes are left out by default") {
 
     const std::string writing = led + "set fsync 1ms\nput x 1\nrun until S2 holds 1:x=1\n";
     const std::vector logs{views::ViewById("logs")};
-    const std::string pale = "fill-opacity=\"0.45\"";
-    CHECK_FALSE(Has(DrawnAs(writing, {.views = logs}), pale));
-    CHECK(Has(DrawnAs(writing + "show disks\n", {.views = logs}), pale));
+    const auto fills = [&](const std::string& script) {
+        const render::Color fill = render::MakeTheme(render::ThemeKind::kLight).Term(0).fill;
+        char color[8];
+        std::snprintf(color, sizeof color, "#%02X%02X%02X", fill.r, fill.g, fill.b);
+        return Times(DrawnAs(script, {.views = logs}), color);
+    };
+    CHECK(fills(writing) == 2);
+    CHECK(fills(writing + "show disks\n") == 1);  // S2's entry is pale.
     const auto discs = [](const std::string& script) {
         return Times(DrawnAs(script, {.hidden_parts = {raft::sim::ScreenPart::kCommit},
                                       .hides_messages = true}),
@@ -415,7 +420,7 @@ TEST_CASE("figure: panels are arranged to fit a page, or else a warning states t
               std::to_string(std::lround(std::ceil(tall.height_mm()))) + " mm high"));
 }
 
-TEST_CASE("figure: a warning counts the names, votes and commands that have no room") {
+TEST_CASE("figure: a warning counts the names and commands that have no room") {
     const exports::Figure crowd = FigureOf("cluster 51\n", Of("ring", 60));
     const std::size_t name_count = Times(exports::SvgOf(crowd), " t0<");
     CHECK(Has(WarningsOf(crowd),
@@ -423,8 +428,7 @@ TEST_CASE("figure: a warning counts the names, votes and commands that have no r
     std::string script = "cluster 3\ngiven S1 term 1 log [";
     for (int i = 0; i < 15; ++i) script += "1:x=1 ";
     const exports::Figure logs = FigureOf(script + "]\ntimeout S1\nrun 2ms\n", Of("logs", 88.9));
-    CHECK_FALSE(Has(exports::SvgOf(logs), "voted for"));
-    CHECK(Has(WarningsOf(logs), "no room for 1 of its labels"));
+    CHECK(Has(exports::SvgOf(logs), "Votes for S1"));
     CHECK(Has(WarningsOf(logs), "shorten or omit 15 of their commands"));
     // Of the indexes 1 to 20, only 1, 5, 10, 15 and 20 have room.
     for (int i = 0; i < 5; ++i) script += "1:x=1 ";
@@ -605,8 +609,8 @@ TEST_CASE("figure: joint consensus names both sets of voters in a column, with s
     options.times = {At("350ms")};
     const std::string svg =
         DrawnAs(ReadWholeFile("assets/scenarios/joint-consensus.raft").value(), options);
-    CHECK(Times(svg, ">old<") == 1);
-    CHECK(Times(svg, ">new<") == 2);  // Also in the note below the sets.
+    CHECK(Times(svg, ">old<") == 2);  // On the set, and on its tally.
+    CHECK(Times(svg, ">new<") == 3);  // Also in the note below the sets.
     CHECK_FALSE(Has(svg, "C_"));
 }
 

@@ -42,31 +42,31 @@ bool Has(const std::string& text, std::string_view part) {
     return text.find(part) != std::string::npos;
 }
 
-// Returns whether the text at offset `at` is the candidate's name on the symbol of a RequestVote or
-// PreVote. That name directly follows the outline of a square with the same center, and fills
+// Returns whether the text at offset `at` is a name in a tally, or on the symbol of a RequestVote
+// or PreVote. That name follows the outline of a nearly square box with the same center, and fills
 // most of it, unlike the name of a highlighted server.
-bool IsOnVoteRequest(const std::string& svg, std::size_t at) {
-    const std::size_t previous = svg.rfind('<', at - 1);
-    if (svg.compare(previous, 6, "<rect ") != 0) return false;
+bool IsInSmallBox(const std::string& svg, std::size_t at) {
+    const std::size_t previous = svg.rfind("<rect ", at);
+    if (previous == svg.npos) return false;
     const auto number = [&](std::size_t element, const std::string& name) {
         return std::stof(svg.substr(svg.find(" " + name + "=", element) + name.size() + 3, 12));
     };
     const float side = number(previous, "width");
     const float below_top = number(at, "y") - number(previous, "y");
-    return std::abs(number(previous, "height") - side) < 0.1F &&
+    return std::abs(number(previous, "height") - side) < side / 8 &&
            std::abs(number(previous, "x") + side / 2 - number(at, "x")) < 0.1F && below_top > 0 &&
            below_top < side && number(at, "font-size") > side / 2;
 }
 
 // Returns the coordinates of each text in the figure that consists of a server's name, except
-// for those on requests for votes, which move.
+// for those in tallies and on requests for votes, which move.
 std::multimap<std::string, std::string> NamePositions(const exports::Slide& slide) {
     const std::string svg = exports::SvgOf(slide.figure);
     std::multimap<std::string, std::string> positions;
     for (auto at = svg.find("<text "); at != svg.npos; at = svg.find("<text ", at + 1)) {
         const std::size_t begin = svg.find('>', at) + 1;
         const std::string text = svg.substr(begin, svg.find('<', begin) - begin);
-        if (text.size() != 2 || text[0] != 'S' || IsOnVoteRequest(svg, at)) continue;
+        if (text.size() != 2 || text[0] != 'S' || IsInSmallBox(svg, at)) continue;
         positions.emplace(text, svg.substr(at, svg.find(" font-size", at) - at));
     }
     return positions;
@@ -239,7 +239,7 @@ TEST_CASE("slides: a text that is marked as a question has no title or mark that
         deck.slides, "Question", [](const exports::Slide& slide) { return slide.content.title; });
     REQUIRE(asks != deck.slides.end());
     CHECK(asks->content.caption.back().ends_with("Is it committed?"));
-    for (const char* mark : {"known copies", "acknowledged", "Majority", "commitIndex", "solid"})
+    for (const char* mark : {"knows entry", "acknowledged", "Majority", "commitIndex", "solid"})
         CHECK_FALSE_MESSAGE(Has(exports::SvgOf(asks->figure), mark), mark);
     CHECK(Has(exports::SvgOf((asks + 1)->figure), "knows it is committed"));
 }

@@ -4,6 +4,7 @@
 #include <doctest/doctest.h>
 
 #include <algorithm>
+#include <sstream>
 #include <string>
 #include <variant>
 #include <vector>
@@ -52,6 +53,39 @@ std::vector<Stop> StopsToEnd(sim::History& history, sim::ScriptRunner& runner, S
     return stops;
 }
 
+// Returns what a highlight compares: the state without the clock, the timers and the messages.
+std::string HighlightedState(const sim::Cluster& cluster) {
+    std::ostringstream text;
+    for (const sim::Server& server : cluster.servers()) {
+        const raft::Node& node = server.node();
+        text << server.up() << server.paused() << static_cast<int>(node.role()) << " term "
+             << node.current_term() << " vote "
+             << raft::Number(node.voted_for().value_or(raft::NodeId{})) << " log "
+             << node.log().base().index << '-' << node.log().last_index() << ':'
+             << node.log().last().term << " saved " << node.saved_index() << " commit "
+             << node.commit_index() << " applied " << server.state_machine().last_applied()
+             << " cuts ";
+        for (const sim::Server& other : cluster.servers()) {
+            if (&other != &server) text << cluster.network().IsCut(server.id(), other.id());
+        }
+        text << '\n';
+    }
+    return text.str();
+}
+
+// Takes a step, and checks that `BeforeStep` has the state from which it began.
+void TakeCheckedStep(sim::History& history, StepSize size) {
+    const Stop from = StopAtCursor(history);
+    const std::string before = HighlightedState(history.cluster());
+    sim::ScriptRunner no_script;
+    TakeStep(history, no_script, size);
+    // Like the caption, the highlight is about the latest round or input. A step differs from that
+    // if it begins inside one, or if an action interrupts an input.
+    if (from.position.is_quiescent && history.position().is_quiescent &&
+        history.cluster().rounds().start(size).event == from.event)
+        CHECK(HighlightedState(history.BeforeStep(size)) == before);
+}
+
 // Checks that Back retraces the stops of the current branch, and that both directions find them
 // after a seek. Returns them, without the start.
 std::vector<Stop> CheckBranch(sim::History& history, StepSize size, sim::CommandGenerator& random) {
@@ -66,7 +100,7 @@ std::vector<Stop> CheckBranch(sim::History& history, StepSize size, sim::Command
     };
     history.Go({branch, start});
     for (auto stop = stops.begin(); stop != stops.end(); ++stop) {
-        TakeStep(history, no_script, size);
+        TakeCheckedStep(history, size);
         INFO("stop at event ", stop->event);
         REQUIRE(history.PreviousStop(size).value().position == before(stop));
     }
@@ -84,7 +118,7 @@ std::vector<Stop> CheckBranch(sim::History& history, StepSize size, sim::Command
         CHECK(history.PreviousStop(size).value_or(history.cursor()).position == before(on_screen));
         const auto next = std::ranges::upper_bound(stops, here.event, {}, &Stop::event);
         if (next == stops.end()) continue;
-        TakeStep(history, no_script, size);
+        TakeCheckedStep(history, size);
         CHECK(history.position() == next->position);
     }
     return stops;
@@ -123,6 +157,12 @@ void TryLine(sim::History& history, const std::string& line) {
         sim::ParseLine(line, {static_cast<std::uint32_t>(history.cluster().servers().size())});
     if (const auto* const command = std::get_if<sim::Command>(&*parsed)) (void)history.Do(*command);
     history.ClearEvents();
+}
+
+// Returns the state with which the picture compares the present one.
+std::string BaseOfHighlight(Workspace& workspace) {
+    const sim::Cluster* const earlier = workspace.run().document().ClusterBeforeStep(true);
+    return HighlightedState(earlier != nullptr ? *earlier : workspace.run().cluster());
 }
 
 std::string Sentence(Workspace& workspace) {
@@ -255,6 +295,41 @@ TEST_CASE("step: says why nothing more can happen") {
     CHECK(notice_after("cluster 3\nrecorded\n") == "This is the end of the imported trace.");
     CHECK(notice_after("cluster 3\ngiven S1 term 1 draw-only\n")
               .starts_with("This state is only a drawing."));
+}
+
+TEST_CASE("step: the highlight is the same after Step, Back, a seek, a new branch and Undo") {
+    for (std::uint64_t seed = 1; seed <= 8; ++seed) {
+        Workspace workspace = PlayedToEnd("seed " + std::to_string(seed) + "\nset fsync " +
+                                          std::to_string(seed % 3) + "ms\ntimeout S1\n");
+        const StepSize size = seed % 2 == 0 ? StepSize::kRound : StepSize::kInput;
+        // Applies `intent`, which must highlight exactly what it changes.
+        const auto advance = [&](const views::SessionIntent& intent) {
+            std::string before = HighlightedState(workspace.run().cluster());
+            workspace.Apply(intent);
+            CHECK(BaseOfHighlight(workspace) == before);
+            return before;
+        };
+        for (int press = 1; press <= 30; ++press) {
+            INFO("seed ", seed, ", press ", press);
+            if (press % 9 == 0) advance(views::RunCommandText{"put x " + std::to_string(press)});
+            const std::string base = advance(views::StepForward{size});
+            const sim::HistoryCursor stop = workspace.run().history().cursor();
+            advance(views::StepForward{size});
+            workspace.Apply(views::StepBack{size});
+            CHECK(BaseOfHighlight(workspace) == base);
+            // After a jump, the caption and the highlight are those of a whole round.
+            if (size == StepSize::kInput) continue;
+            advance(views::RunCommandText{"crash S" + std::to_string(press % 5 + 1)});
+            REQUIRE(workspace.run().history().branch() != stop.branch);
+            advance(views::StepForward{size});
+            workspace.Apply(views::RunCommandText{"undo"});
+            CHECK(BaseOfHighlight(workspace) == base);
+            workspace.Apply(views::GoToTime{stop.position.at / 2});
+            (void)BaseOfHighlight(workspace);  // Replaces the cached state.
+            workspace.run().document().StopAt(stop);
+            CHECK(BaseOfHighlight(workspace) == base);
+        }
+    }
 }
 
 }  // namespace app::stepping_test

@@ -224,7 +224,7 @@ TEST_CASE("lesson: colors and the legend do not tell terms apart until terms are
         CHECK((canvas.Count(ShapeKind::kDisc, second_term) > 0) == shows_terms);
         lesson.Show();
         CHECK(lesson.ShowsText("A red zigzag"));
-        CHECK(lesson.ShowsText("A color is a term") == shows_terms);
+        CHECK(lesson.ShowsText("stands for its term") == shows_terms);
     }
 }
 

@@ -182,7 +182,7 @@ TEST_CASE("what if: shows a verdict, injected bugs and configurations, but no ol
     screen.Frame();
     CHECK_FALSE(screen.ShowsText("learned from leaderCommit"));
     CHECK(screen.ShowsText("Bug injected: forget-vote"));
-    CHECK(screen.ShowsText("config"));
+    CHECK(screen.ShowsText("Cnew"));
     screen.ui.selected_target = {TargetKind::kServer, 2, 0};
     screen.Press(ImGuiKey_C);
     Finish(screen);

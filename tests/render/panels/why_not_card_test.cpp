@@ -54,9 +54,10 @@ TEST_CASE("why not: opens from the cluster, a client, an entry, an empty slot or
     const Vec2 first = screen.Layout().logs.min + Vec2{85, 60};
     screen.Click(first);
     CHECK_FALSE(screen.ui.why_not_goal);
-    screen.Click(first + Vec2{47, 0});
-    CHECK(screen.ui.why_not_goal == Goal{kCommit, raft::NodeId{1}, 2});
-    screen.Click(first + Vec2{47, 45});
+    screen.Click(first + Vec2{60, 0});
+    CHECK(std::exchange(screen.ui.why_not_goal, {}) == Goal{kCommit, raft::NodeId{1}, 2});
+    Settle(screen);  // The card has taken room from the logs.
+    screen.Click(first + Vec2{60, 65});
     CHECK(screen.ui.why_not_goal == Goal{kApplied, raft::NodeId{2}, 2});
     screen.Draw([](const View& view) {
         ApplyToUiState(view.ui,

@@ -52,15 +52,8 @@ struct DrawnLogs {
     RecordingCanvas canvas{};
 
     explicit DrawnLogs(HeadlessScreen& screen, const Rect& area = kArea) {
+        screen.ui.stage_view = ViewById("logs");
         screen.DrawOn(canvas, [&](const View& view) { DrawLogs(view, area); });
-    }
-    // Whether the band of committed entries lies behind the first `text`.
-    [[nodiscard]] bool IsInBand(const std::string& text) const {
-        return std::ranges::any_of(canvas.shapes(), [&](const Shape& shape) {
-            return shape.kind == ShapeKind::kFill &&
-                   shape.color == kTheme.success.WithAlpha(0.12F) &&
-                   shape.bounds.Contains(BoxOf(text).center());
-        });
     }
     // Returns the bounds of the first red text that ends in `text`.
     [[nodiscard]] std::optional<Rect> RedText(const std::string& text) const {
@@ -100,22 +93,17 @@ TEST_CASE("logs: a log that ends before the visible indices does not look empty"
     CHECK(screen.ShowsTextOnStage("ends at index 1"));
 }
 
-TEST_CASE("logs: a band marks what is committed, even if no server knows it any more") {
+TEST_CASE("logs: a committed entry is dashed again once no server knows of the commit") {
     HeadlessScreen screen;
     screen.ui.reduced_motion = true;
     screen.Play(
-        "cluster 3\nset clock manual\ngiven S1 term 3 log [1:a=1 3:b=2 3:c=3] commit 2\n"
-        "given S2 term 3 log [1:a=1 3:b=2]\ngiven S3 term 2 log [1:a=1 2:z=9]\n");
-    for (const char* const script : {"", "crash S1\nrestart S1\n"}) {
-        if (*script != 0) screen.Play(script);
-        const DrawnLogs logs(screen);
-        CHECK((logs.IsInBand("a=1") && logs.IsInBand("b=2") && logs.IsInBand("committed")));
-        CHECK_FALSE(logs.IsInBand("c=3"));
-        CHECK_FALSE(logs.IsInBand("z=9"));  // Another entry is committed at its index.
-        CHECK(logs.canvas.HasText("solid: this server knows it is committed"));
-    }
-    screen.app_state.narration.asks_about_commit = true;
-    CHECK(DrawnLogs(screen).canvas.Count(ShapeKind::kFill, kTheme.success.WithAlpha(0.12F)) == 0);
+        "cluster 3\nset clock manual\ngiven S1 term 1 log [1:a=1 1:b=2 1:c=3] commit 2\n"
+        "given S2 term 1 log [1:a=1 1:b=2]\n");
+    const Color outline = kTheme.Term(0).outline;
+    CHECK(DrawnLogs(screen).canvas.CountDashed(ShapeKind::kStroke, outline) == 3);
+    CHECK(DrawnLogs(screen).canvas.HasText("solid: this server knows it is committed"));
+    screen.Play("crash S1\nrestart S1\n");
+    CHECK(DrawnLogs(screen).canvas.CountDashed(ShapeKind::kStroke, outline) == 5);
 }
 
 TEST_CASE("logs: all twelve columns of Figure 7 fit in a window, on a projector and on a phone") {
@@ -168,8 +156,11 @@ TEST_CASE("logs: a snapshot is one block, whether or not it ends among the folde
                     "snapshot S2\nrun 1s\n" + rest);
         const DrawnLogs logs(screen);
         const auto index = screen.history.cluster().servers()[1].node().log().base().index;
-        CHECK(std::ranges::count(logs.canvas.shapes(), "snapshot", &Shape::text) == 1);
-        CHECK(logs.canvas.HasText("≤" + std::to_string(index)));
+        CHECK(std::ranges::count_if(logs.canvas.shapes(), [](const Shape& shape) {
+                  return shape.text.starts_with("snapshot");
+              }) == 1);
+        CHECK((logs.canvas.HasTextWith("≤" + std::to_string(index)) ||
+               logs.canvas.HasTextWith("last index " + std::to_string(index))));
     }
 }
 
@@ -199,21 +190,6 @@ TEST_CASE("logs: a partition shades the rows without a majority, and moves no en
     CHECK(shaded_after("resume S4\nheal\ncut S1 S2") == "");
     screen.app_state.narration.is_open_question = true;
     CHECK(shaded_after("isolate S2") == "");
-}
-
-TEST_CASE("logs: a commit frames the entry only in the logs of servers that know of it") {
-    HeadlessScreen screen;
-    const auto frames_after = [&](const char* script) {
-        screen.Play(script);
-        return DrawnLogs(screen).canvas.Count(ShapeKind::kStroke, kTheme.success);
-    };
-    CHECK(frames_after("cluster 5\nset latency 10ms\ntimeout S1\nrun 100ms\ncrash S5\n"
-                       "put x 1\nrun until S2 holds 1:x=1\n") == 0);
-    CHECK(frames_after("run until S1 commit 1") == 1);
-    screen.app_state.narration.asks_about_commit = true;
-    CHECK(frames_after("run 0ms") == 0);
-    screen.app_state.narration.asks_about_commit = false;
-    CHECK(frames_after("run 200ms") == 0);
 }
 
 TEST_CASE("logs: a panel as low as a phone's has five rows instead of the key") {
@@ -316,14 +292,16 @@ TEST_CASE("logs: matchIndex and nextIndex appear on request") {
     CHECK(screen.ShowsTextOnStage("match"));
 }
 
-TEST_CASE("logs: a configuration entry is as wide as any other") {
+TEST_CASE("logs: a configuration entry is as wide as any other, and has the paper's name") {
     HeadlessScreen screen;
     screen.Play("timeout S1\nrun until leader S1\nrun 100ms\nchange {S1 S2 S3}\nrun 200ms\n");
     const DrawnLogs logs(screen);
     const float entry = logs.canvas.First(ShapeKind::kFill, kTheme.Term(0).fill).bounds.width();
-    CHECK(logs.canvas.First(ShapeKind::kPolygon, kTheme.Term(0).fill).bounds.width() ==
-          doctest::Approx(entry - 1));
-    CHECK(logs.canvas.HasText("config"));
+    for (const Shape& shape : logs.canvas.shapes()) {
+        if (shape.color == kTheme.Term(0).fill)
+            CHECK(shape.bounds.width() == doctest::Approx(entry));
+    }
+    CHECK(logs.BoxOf("old,new").max.x < logs.BoxOf("new").min.x);
 }
 
 TEST_CASE("logs: the consistency check joins the entries that it compared") {
@@ -409,7 +387,6 @@ TEST_CASE("logs: an overwritten entry does not look committed while it leaves") 
     screen.Play(kRetry);
     REQUIRE(screen.history.cluster().servers()[1].node().commit_index() == 2);
     const DrawnLogs logs(screen);
-    CHECK_FALSE(logs.IsInBand("y=2"));
     for (const Shape& shape : logs.canvas.shapes()) {
         const bool is_bar = shape.kind == ShapeKind::kFill && shape.color == kTheme.text;
         CHECK((!is_bar || shape.bounds.max.y < old.min.y || shape.bounds.max.x < old.min.x));
@@ -469,16 +446,6 @@ TEST_CASE("logs: a folded block is as long as its share of the folded entries") 
     CHECK(block_width("S4") / block_width("S1") == doctest::Approx(0.3).epsilon(0.04));
 }
 
-TEST_CASE("logs: a vote is not printed across empty slots") {
-    HeadlessScreen screen;
-    screen.Play("cluster 5\ntimeout S3\nrun until delivered RequestVote S3 S1\n");
-    const DrawnLogs logs(screen);
-    for (const Shape& shape : logs.canvas.shapes()) {
-        if (shape.color == kTheme.track_fill.WithAlpha(0.55F))
-            CHECK_FALSE(shape.bounds.Overlaps(logs.BoxOf("voted for S3")));
-    }
-}
-
 TEST_CASE("logs: a comparison is not drawn once it would be false, or give something away") {
     HeadlessScreen screen;
     REQUIRE(Compared(screen, kDiverged + kSend));
@@ -510,10 +477,8 @@ TEST_CASE("logs: a vote compares the last entries, unless it was decided before 
     CHECK(Compared(screen, "run until delivered RequestVote S1 S3\n").value().outcome_text ==
           "lastLogIndex 3 > S3's last index 2");
     CHECK_FALSE(Compared(screen, "run until delivered RequestVote S1 S4\n"));
-    CHECK(DrawnLogs(screen).canvas.HasText("voted for S5"));
+    CHECK_FALSE(DrawnLogs(screen).canvas.HasTextWith("voted for"));  // A vote is not an entry.
     CHECK(DrawnLogs(screen).canvas.HasText("term 4"));
-    screen.Play("run until leader\n");
-    CHECK_FALSE(DrawnLogs(screen).canvas.HasText("voted for S1"));
 }
 
 TEST_CASE("logs: a tally has a majority line only for an entry of the leader's term") {
@@ -523,7 +488,7 @@ TEST_CASE("logs: a tally has a majority line only for an entry of the leader's t
     HeadlessScreen screen;
     screen.ui.reduced_motion = true;
     screen.Play("cluster 3\ngiven S1 term 3 vote S1 role leader log [1:x=1]\n");
-    CHECK(DrawnLogs(screen).canvas.HasText("earlier term"));
+    CHECK(DrawnLogs(screen).canvas.HasTextWith("old-term"));
     CHECK(majority_lines(screen) == 0);
     screen.Play("put y 2 to S1\nrun until log S1 [1 3]\n");
     CHECK(majority_lines(screen) == 1);
@@ -534,29 +499,6 @@ TEST_CASE("logs: a tally has a majority line only for an entry of the leader's t
     CHECK(majority_lines(screen) == 0);
     screen.Play("change {S1 S2}\nrun 1ms\n");
     CHECK(majority_lines(screen) == 2);
-}
-
-TEST_CASE("logs: an entry grows into the follower's log, unless motion is reduced") {
-    for (const bool reduced : {false, true}) {
-        HeadlessScreen screen;
-        screen.ui.reduced_motion = reduced;
-        screen.Play(kLeader + "given S2 term 3 log [1:x=1]\ncrash S3\n" + kSend);
-        // Returns the height of the command in each log that has the entry.
-        const auto heights = [&] {
-            const DrawnLogs logs(screen);
-            std::vector<float> found;
-            for (const Shape& shape : logs.canvas.shapes()) {
-                if (shape.text == "y=3") found.push_back(shape.bounds.height());
-            }
-            return found;
-        };
-        CHECK(heights().size() == 1);
-        screen.Play(kRetry);
-        const std::vector<float> arriving = heights();
-        CHECK((arriving.at(1) == arriving.at(0)) == reduced);
-        for (int i = 0; i < 5; ++i) heights();
-        CHECK(heights().at(1) == arriving.at(0));
-    }
 }
 
 TEST_CASE("logs: the view scrolls back to a consistency check") {

@@ -31,17 +31,17 @@ void Show(HeadlessScreen& screen, const char* script) {
 TEST_CASE("members: one quorum counts who stores the newest entry") {
     HeadlessScreen screen;
     Show(screen,
-         "cluster 3\ntimeout S1\nrun until leader S1\nrun 200ms\nisolate S3\nput x 1\n"
-         "run 100ms\n");
-    CHECK(screen.ShowsText("2 of 3 · majority"));
+         "cluster 3\ntimeout S1\nrun until leader S1\nrun 200ms\nisolate S3\nput x 1 to S1\n"
+         "run until S1 commit 1\n");
+    CHECK(screen.ShowsText("entry 1 is on S1 S2 S3 2 of 3"));
 }
 
 TEST_CASE("members: during an election, the candidate's votes are counted") {
     HeadlessScreen screen;
     Show(screen,
          "cluster 5\nset election-timeout 20s..30s\nrun 10ms\nisolate S1\ntimeout S1\nrun 50ms\n");
-    CHECK(screen.ShowsText("Counting votes for S1 in term 1"));
-    CHECK(screen.ShowsText("1 of 5 · needs 2 more"));
+    CHECK(screen.ShowsText("Votes for S1"));
+    CHECK(screen.ShowsText("1 of 5"));
 }
 
 TEST_CASE("members: without a leader or a candidate, nothing is counted") {
@@ -54,8 +54,8 @@ TEST_CASE("members: a joint configuration shows two separate majorities") {
     HeadlessScreen screen;
     Show(screen, kJoint);
     CHECK(screen.ShowsText("not committed"));
-    CHECK(screen.ShowsText("3 of 3 · majority"));
-    CHECK(screen.ShowsText("1 of 3 · needs 1 more"));
+    CHECK(screen.ShowsText("3 of 3"));
+    CHECK(screen.ShowsText("1 of 3"));
     CHECK(screen.ShowsText("Both majorities are needed"));
     CHECK(screen.ShowsText("S4 still uses {S1 S2 S3} + learners S4 and S5"));
     const Rect stage = screen.Layout().main_view;

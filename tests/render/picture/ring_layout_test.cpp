@@ -187,12 +187,14 @@ TEST_CASE("custom arrangement: a link curves around a server that lies on it") {
     CHECK(LinkOf(moved, 0, 2).midpoint_offset == 0);
 }
 
-TEST_CASE("lane: a curved lane joins the two discs, apart from the opposite lane") {
+TEST_CASE("lane: a curved lane runs between the two discs, apart from the opposite lane") {
     const RingLayout line = Row(3);
     const Lane there = LaneOf(line, 0, 2);
     const Lane back = LaneOf(line, 2, 0);
-    CHECK(Distance(there.from, line.node_centers[0]) < line.node_radius * 1.6F);
-    CHECK(Distance(there.to, line.node_centers[2]) < line.node_radius * 1.6F);
+    // A long lane begins away from its disc, so that the messages of a broadcast are apart.
+    const float margin_max = Distance(line.node_centers[0], line.node_centers[2]) / 3;
+    CHECK(Distance(there.from, line.node_centers[0]) < margin_max);
+    CHECK(Distance(there.to, line.node_centers[2]) < margin_max);
     CHECK(Distance(PointOn(there, 0.5F), PointOn(back, 0.5F)) > line.node_radius * 0.3F);
     CHECK(DirectionOn(there, 0.1F).y < 0);
     CHECK(DirectionOn(there, 0.9F).y > 0);
@@ -372,8 +374,25 @@ TEST_CASE("partition: servers that were placed by hand stay if a straight line p
     CHECK(LayOutRing(spec).node_centers == Circle(kStage, 3).node_centers);
 }
 
-TEST_CASE("areas: any set of voters is enclosed, and no other server is touched") {
-    const auto check = [](const RingLayout& ring, std::size_t area, const std::vector<Slot>& set) {
+// Returns the outlines of a group of servers, as an annotation draws them.
+static std::vector<Outline> OutlinesOf(const RingLayout& ring, const std::vector<Slot>& group,
+                                       float radius_factor) {
+    std::vector<Vec2> members;
+    std::vector<Obstacle> others;
+    for (Slot slot = 0; slot < ring.node_centers.size(); ++slot) {
+        if (std::ranges::count(group, slot) > 0) {
+            members.push_back(ring.node_centers[slot]);
+        } else {
+            others.push_back({ring.node_centers[slot], 1.28F * ring.node_radius});
+        }
+    }
+    return OutlinesAround(members, radius_factor * ring.node_radius, others);
+}
+
+TEST_CASE("areas: any group of servers is enclosed, and no other server is touched") {
+    const auto check = [](const RingLayout& ring, float radius_factor,
+                          const std::vector<Slot>& set) {
+        const std::vector<Outline> outlines = OutlinesOf(ring, set, radius_factor);
         for (Slot slot = 0; slot < ring.node_centers.size(); ++slot) {
             int enclosed_count = 0;
             for (int i = 0; i < 12; ++i) {
@@ -381,7 +400,7 @@ TEST_CASE("areas: any set of voters is enclosed, and no other server is touched"
                 const Vec2 rim =
                     Rotated(center + Vec2{ring.node_radius, 0}, center, static_cast<float>(i) / 12);
                 enclosed_count += std::ranges::any_of(
-                    ring.areas[area], [&](const Outline& one) { return Encloses(one, rim); });
+                    outlines, [&](const Outline& one) { return Encloses(one, rim); });
             }
             CHECK(enclosed_count == (std::ranges::count(set, slot) > 0 ? 12 : 0));
         }
@@ -394,22 +413,21 @@ TEST_CASE("areas: any set of voters is enclosed, and no other server is touched"
             for (Slot slot = 0; slot < count; ++slot) {
                 if ((bits >> slot & 1U) != 0) set.push_back(slot);
             }
-            for (RingSpec spec : {RingSpec{kStage, count}, RingSpec{{{0, 0}, {390, 150}}, count},
-                                  RingSpec{kStage, count, 1, ManualPositions(Row(count))}}) {
+            for (const RingSpec& spec :
+                 {RingSpec{kStage, count}, RingSpec{{{0, 0}, {390, 150}}, count},
+                  RingSpec{kStage, count, 1, ManualPositions(Row(count))}}) {
                 if (!spec.custom_positions.empty() && count > 5) continue;
-                spec.voter_sets = {set, set};
                 const RingLayout ring = LayOutRing(spec);
-                check(ring, 0, set);
-                check(ring, 1, set);
+                check(ring, 1.28F, set);
+                check(ring, 1.41F, set);
             }
         }
     }
 }
 
 TEST_CASE("areas: an outline bends around the servers between its members") {
-    const RingLayout ring =
-        LayOutRing({.area = kStage, .server_count = 9, .voter_sets = {{0, 2, 3, 5, 7}}});
-    CHECK(ring.areas.at(0).size() == 1);
+    const RingLayout ring = LayOutRing({.area = kStage, .server_count = 9});
+    CHECK(OutlinesOf(ring, {0, 2, 3, 5, 7}, 1.28F).size() == 1);
 }
 
 TEST_CASE("areas: a side has one, and no cut runs through it") {

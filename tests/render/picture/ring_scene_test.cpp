@@ -11,13 +11,13 @@
 #include <vector>
 
 #include "app/session/loop/frame.h"
-#include "raft/sim/script/script.h"
 #include "render/picture/annotations.h"
 #include "render/picture/cluster_display.h"
 #include "render/picture/diagram_scene.h"
 #include "render/picture/log_scene.h"
 #include "render/picture/picture.h"
 #include "tests/render/headless.h"
+#include "tests/render/picture/random_commands.h"
 #include "tests/render/recording_canvas.h"
 #include "tests/seeds.h"
 #include "tests/translation_checks.h"
@@ -25,54 +25,6 @@
 namespace render::views::ring_scene_test {
 
 namespace {
-
-// Returns a few commands: faults, requests, snapshots and changes of membership, and then a wait.
-std::string RandomStep(std::mt19937_64& random, std::uint64_t server_count) {
-    const auto server = [&] { return "S" + std::to_string(random() % server_count + 1); };
-    const auto client = [&] { return " as C" + std::to_string(random() % 3 + 1); };
-    const auto groups = [&](std::size_t group_count) {
-        std::vector<std::string> texts(group_count);
-        for (std::uint64_t i = 1; i <= server_count; ++i)
-            texts[random() % group_count] += " S" + std::to_string(i);
-        std::erase(texts, "");
-        return texts;
-    };
-    std::string script;
-    for (std::uint64_t count = random() % 3 + 1; count > 0; --count) {
-        const std::uint64_t choice = random() % 16;
-        if (choice < 3) {
-            script += "partition";
-            for (const std::string& side : groups(choice == 0 ? 3 : 2))
-                script += " {" + side + " }";
-        } else if (choice < 7) {
-            script += "put x " + std::to_string(count) + " to " + server();
-            script += client();
-        } else if (choice == 7) {
-            script += "get x from " + server();
-            script += client();
-        } else if (choice == 8) {
-            script += "change {" + groups(2).front() + " }";
-        } else if (choice == 9) {
-            script += "heal";
-        } else {
-            constexpr std::array kVerbs{"snapshot ", "crash ",  "restart ",
-                                        "timeout ",  "remove ", "isolate "};
-            script += kVerbs.at(choice - 10) + server();
-        }
-        script += "\n";
-    }
-    const std::uint64_t milliseconds_max = random() % 2 == 0 ? 25 : 300;
-    return script + "run " + std::to_string(random() % milliseconds_max + 1) + "ms\n";
-}
-
-// Like `HeadlessScreen::Play`, but the cluster may reject a command.
-void TryToPlay(HeadlessScreen& screen, const std::string& script) {
-    const auto parsed = raft::sim::ParseScript(script);
-    if (const auto* const valid = std::get_if<raft::sim::Script>(&parsed)) {
-        for (const auto& line : valid->lines) static_cast<void>(screen.history.Do(line.command));
-    }
-    screen.Play("run 1us\n");
-}
 
 // Returns the least font size of `text`: that of the labels, with three exceptions.
 float FontMinOf(const RingScene& scene, const std::string& text, bool is_in_disc, bool follows_c) {
@@ -145,8 +97,7 @@ std::vector<std::string> SilentOmissions(const View& view, const RingScene& scen
                 faults.emplace_back("a cut is missing");
         }
     }
-    if (scene.labels.size() + scene.omitted_count !=
-        RingLabelsOf(view, OutsidersOf(view), scene.voter_sets).size())
+    if (scene.labels.size() + scene.omitted_count != RingLabelsOf(view, OutsidersOf(view)).size())
         faults.emplace_back("a label is neither shown nor counted");
     if (scene.omitted_count > 0 && !paper.HasText(scene.omission_note.text))
         faults.emplace_back("the count of omitted labels is not shown");
@@ -175,8 +126,9 @@ std::vector<std::string> LogTextFaults(const LogScene& scene, const Rect& area,
         const auto report = [&](const std::string& fault) { faults.push_back(shape.text + fault); };
         // The term in a low cell shares the height with its outline.
         const bool is_number = shape.text.find_first_not_of("0123456789") == std::string::npos;
-        if (shape.bounds.height() < (is_number ? 0.8F : 1) * scene.font_size - 0.01F)
-            report(" is too small");
+        const bool is_subscript = !texts.empty() && texts.back().first == "C";
+        const float share = is_subscript ? 0.75F : is_number ? 0.8F : 1;
+        if (shape.bounds.height() < share * scene.font_size - 0.01F) report(" is too small");
         if (ink.min.x < area.min.x || ink.max.x > area.max.x || ink.min.y < area.min.y)
             report(" leaves the area");
         for (const auto& [text, other] : texts) {
@@ -218,7 +170,7 @@ std::vector<std::string> LogOmissions(const View& view, const LogScene& scene,
 void CheckLogs(View view, Canvas& metrics, const Rect& area,
                const raft::sim::Cluster* earlier_cluster) {
     const FigureSettings settings;
-    FigurePanel panel{.earlier_cluster = earlier_cluster, .settings = &settings};
+    FigurePanel panel{.has_logs = true, .earlier_cluster = earlier_cluster, .settings = &settings};
     if (earlier_cluster != nullptr) {
         view.report = view.figure_panel = &panel;
         view.style = PictureStyleOf(view);
@@ -466,7 +418,7 @@ TEST_CASE("ring scene: only the leader of the latest term is solid, unless a que
     };
     CHECK(solid_terms() == std::vector<std::size_t>{2});
     screen.app_state.narration.state = Narration::State::kQuestion;
-    CHECK(solid_terms().empty());
+    CHECK(solid_terms() == std::vector<std::size_t>{1, 2});
 }
 
 TEST_CASE("ring scene: while a question is open, neither a side nor a leader shows an answer") {
@@ -480,7 +432,9 @@ TEST_CASE("ring scene: while a question is open, neither a side nor a leader sho
             const Theme& theme = view.theme;
             for (const Color fill : {theme.panel_fill, theme.text.WithAlpha(0.07F)})
                 CHECK(paper.Count(ShapeKind::kPolygon, fill) == (is_open ? 0 : 1));
-            CHECK(paper.Count(ShapeKind::kDisc, theme.text_muted) == (is_open ? 2 : 0));
+            CHECK(IsStaleLeader(view, view.cluster.servers()[0]) == !is_open);
+            // Gray means crashed.
+            CHECK(paper.Count(ShapeKind::kDisc, theme.text_muted) == 0);
         });
     }
 }
@@ -521,14 +475,14 @@ TEST_CASE("ring scene: what one server has sent against a cut is one symbol, on 
     CHECK(HitAreasOf(scene).size() == 2 + scene.links.size());
 }
 
-TEST_CASE("ring scene: entries that leave a leader together share symbols until they part") {
+TEST_CASE("ring scene: entries that leave a leader together do not cover each other") {
     HeadlessScreen screen;
     screen.Play(
         "cluster 9\nset heartbeat 140ms\nset latency 10ms\ntimeout S1\n"
         "run 100ms\nput x 1 to S1\nrun until log S1 [1]\nrun 100us\n");
     screen.app_state.focused_event = nullptr;
     const RingScene scene = SceneOf(screen);
-    CHECK(scene.messages.size() < screen.history.cluster().network().size());
+
     for (const SceneMessage& a : scene.messages) {
         for (const SceneMessage& b : scene.messages)
             CHECK((&a == &b || !a.box.Inset(1).Overlaps(b.box.Inset(1))));
@@ -543,14 +497,11 @@ TEST_CASE("ring scene: entries that leave a leader together share symbols until 
 TEST_CASE("ring scene: what is finished leaves after a few seconds, but not from a page") {
     HeadlessScreen screen;
     screen.Play("cluster 5 spare 1\ntimeout S1\nrun 100ms\nput x 1\nrun 60ms\nadd S6\nrun 150ms\n");
-    CHECK(SceneOf(screen).voter_sets.size() == 1);
-    CHECK(SceneOf(screen).labels.size() == 2);
+    CHECK(SceneOf(screen).labels.size() == 1);
     screen.Play("run 1s\n");
-    CHECK(SceneOf(screen).voter_sets.empty());
     CHECK(SceneOf(screen).labels.empty());
     screen.app_state.narration.state = Narration::State::kWaiting;
-    CHECK(SceneOf(screen).voter_sets.size() == 1);
-    CHECK(SceneOf(screen).labels.size() == 2);
+    CHECK(SceneOf(screen).labels.size() == 1);
 }
 
 TEST_CASE("ring scene: the projector theme does not make the servers smaller") {

@@ -36,7 +36,7 @@ void Show(HeadlessScreen& screen, std::string_view script) {
     static_cast<void>(screen.Ring());
 }
 
-// Replies look like the marks of a tally, and may cross one.
+// Entries look like the marks of a tally, and may cross one.
 const FigureSettings kWithoutAppends{.hidden_messages = {{raft::MessageType::kAppendEntries},
                                                          {raft::MessageType::kAppendEntriesReply}}};
 
@@ -52,6 +52,7 @@ void Record(HeadlessScreen& screen, RecordingCanvas& paper, RingLayout& ring) {
 // Returns the marks of the tally beside server `slot`, from left to right and top to bottom: y for
 // yes, n for no, . for no answer and | for the majority line.
 std::string TallyBeside(HeadlessScreen& screen, Slot slot) {
+    screen.ui.layout = {};  // Logs on screen would have the tally.
     screen.app_state.figure_settings = &kWithoutAppends;
     screen.app_state.narration.first_shown_request_time = screen.history.now();  // No clients.
     RecordingCanvas paper;
@@ -67,7 +68,7 @@ std::string TallyBeside(HeadlessScreen& screen, Slot slot) {
     for (const Shape& shape : paper.shapes()) {
         const Vec2 at = shape.bounds.center();
         if (caption == ring.label_boxes.end() || !(*caption)->Contains(at)) continue;
-        const bool outline = shape.kind == ShapeKind::kStroke || shape.kind == ShapeKind::kDisc;
+        const bool outline = shape.kind == ShapeKind::kStroke;
         const char mark = shape.kind == ShapeKind::kLine && shape.color == kTheme.text ? '|'
                           : !outline || shape.color == kTheme.panel_fill               ? '\0'
                           : shape.color == kTheme.text                                 ? 'y'
@@ -395,7 +396,7 @@ TEST_CASE("ring: a new server is not called a follower before it is a voter") {
     CHECK(titles == std::vector<std::string>{"Joining", "Learner", "Follower"});
 }
 
-TEST_CASE("ring: during Play, a message disappears when it arrives") {
+TEST_CASE("ring: a message disappears when it arrives") {
     HeadlessScreen screen;
     screen.Play("cluster 2\nset latency 10ms\ntimeout S1\nrun until delivered RequestVote S1 S2\n");
     for (const bool playing : {false, true}) {
@@ -403,7 +404,7 @@ TEST_CASE("ring: during Play, a message disappears when it arrives") {
         RecordingCanvas paper;
         RingLayout ring;
         Record(screen, paper, ring);
-        CHECK((paper.Count(ShapeKind::kFill, kTheme.Term(0).outline) == 0) == playing);
+        CHECK(paper.Count(ShapeKind::kFill, kTheme.Term(0).outline) == 0);
     }
 }
 
@@ -447,7 +448,12 @@ TEST_CASE("ring: a leader's votes go away, and a no-op on demand does not bring 
         screen.Play("run 70ms\n");
         CHECK(TallyBeside(screen, 0).empty());
         screen.Play("get x from S1\nrun 10ms\nexpect log S1 [1]\n");
-        CHECK(TallyBeside(screen, 0).empty());
+        screen.Draw([](const View& view) {
+            const auto is_of_votes = [](const QuorumTally& tally) {
+                return tally.title.starts_with("Votes");
+            };
+            CHECK(std::ranges::none_of(TalliesOf(view), is_of_votes));
+        });
     }
 }
 
@@ -459,13 +465,16 @@ TEST_CASE("ring: a joint configuration has two rows of votes") {
     CHECK(TallyBeside(screen, 0) == "y.|.y.|");
 }
 
-TEST_CASE("ring: state machines and disks are drawn only on request") {
+TEST_CASE("ring: cards for state machines and disks are drawn only on request") {
     HeadlessScreen screen;
     Show(screen, "cluster 3\n" + std::string(kLed) + "put x 7\nrun 100ms\n");
     CHECK_FALSE(screen.ShowsTextOnStage("State machine"));
-    screen.Run("Show state machines");
-    Show(screen, "");
-    CHECK(screen.ShowsTextOnStage("State machine x=7"));
+    screen.app_state.narration.visible_parts = {raft::sim::ScreenPart::kValues};
+    screen.ui.layout = {};  // Logs on screen would have a column for them.
+    RecordingCanvas paper;
+    RingLayout ring;
+    Record(screen, paper, ring);
+    CHECK((paper.HasText("State machine") && paper.HasText("x=7")));
     screen.app_state.narration.visible_parts = {raft::sim::ScreenPart::kDisks};
     Show(screen, "set fsync 50ms\ntimeout S2\nrun 1ms\ncrash S3\n");
     CHECK(screen.ShowsTextOnStage("Memory 2 S2 1 1 Disk 1 S1 1"));
@@ -531,20 +540,19 @@ TEST_CASE("ring: labels that change in every frame do not stall the servers") {
     CHECK(centers == screen.Ring().node_centers);
 }
 
-TEST_CASE("ring: the legend is one click away, and lists what the run has shown") {
+TEST_CASE("ring: the legend is one click away, and lists what is on screen") {
     HeadlessScreen screen;
     Show(screen, kVoting);
     const Rect stage = screen.Layout().main_view;
     ClickItem(screen, {stage.center(), stage.max}, {"###legend"});
     Show(screen, "");
-    CHECK_FALSE(screen.ShowsText("Vote granted, vote denied"));
+    CHECK_FALSE(screen.ShowsText("A reply that says yes"));
     Show(screen, "run 10ms\n");
-    CHECK(screen.ShowsText("Vote granted, vote denied"));
-    Show(screen, "run 200ms\n");
-    CHECK(screen.ShowsText("Vote granted, vote denied"));
+    CHECK(screen.ShowsText("A reply that says yes"));
+    CHECK_FALSE(screen.ShowsText("RequestVote, with its candidate"));
     CHECK_FALSE(screen.ShowsText("InstallSnapshot, with its snapshot"));
     Show(screen, "cluster 3\n");
-    CHECK_FALSE(screen.ShowsText("Vote granted, vote denied"));
+    CHECK_FALSE(screen.ShowsText("A reply that says yes"));
     screen.Press(ImGuiKey_Escape);
     CHECK_FALSE(screen.ui.IsOpen(Dialog::kLegend));
 }
@@ -582,7 +590,7 @@ TEST_CASE("ring: every message in flight is drawn, and stops before a cut") {
 }
 
 TEST_CASE(
-    "ring: of the messages that a cut has stopped on one link, one is drawn, with their count") {
+    "ring: of the messages that a cut has stopped on one link, one is drawn, without a count") {
     HeadlessScreen screen;
     screen.app_state.speed = 1000;  // Losses stay visible for 900 ms of playback.
     screen.Play("cluster 3\ntimeout S1\nrun 100ms\ncut S1 S2\nrun 120ms\n");
@@ -602,7 +610,7 @@ TEST_CASE(
     CHECK(std::ranges::count_if(paper.shapes(), [&](const Shape& shape) {
               return shape.color == badge_text && !shape.text.empty() &&
                      shape.text.find_first_not_of("0123456789") == std::string::npos;
-          }) == 1);
+          }) == 0);
 }
 
 TEST_CASE("ring: a client shows its request, its retries, its result and a stale read") {
@@ -825,63 +833,6 @@ TEST_CASE("ring: old client cards are left out") {
     CHECK(screen.Ring().node_centers == centers);
 }
 
-namespace {
-
-// Describes C_old and C_new without their text: "-" for no area, and else "filled" or "empty" with
-// "solid" or "broken" for the outline.
-std::string AreasShown(HeadlessScreen& screen) {
-    RecordingCanvas paper;
-    RingLayout ring;
-    Record(screen, paper, ring);
-    std::string text;
-    for (const Color color : {kTheme.quorum_old, kTheme.quorum_new}) {
-        if (!text.empty()) text += ", ";
-        if (paper.Count(ShapeKind::kPolyline, color) == 0) {
-            text += "-";
-            continue;
-        }
-        text += paper.Count(ShapeKind::kPolygon, color.WithAlpha(0.13F)) > 0 ? "filled" : "empty";
-        text += paper.CountDashed(ShapeKind::kPolyline, color) > 0 ? " broken" : " solid";
-    }
-    return text;
-}
-
-}  // namespace
-
-TEST_CASE("ring: each phase of a membership change has areas of its own") {
-    for (const bool is_joint : {true, false}) {
-        CAPTURE(is_joint);
-        HeadlessScreen screen;
-        screen.Play(std::string("cluster 3 spare 2\nhold election timers\n") + kLed +
-                    "put y 1\nrun 100ms\n");
-        CHECK(AreasShown(screen) == "-, -");
-        screen.Play(is_joint ? "change {S1 S4 S5}\n" : "set membership single\nadd S4\n");
-        CHECK(AreasShown(screen) == "filled solid, empty broken");
-        screen.Play("run until log S1 [1 1 1]\n");
-        if (is_joint) {
-            CHECK(AreasShown(screen) == "filled broken, filled broken");
-            screen.Play("run until log S1 [1 1 1 1]\n");
-        }
-        CHECK(AreasShown(screen) == "empty broken, filled broken");
-        screen.Play("run 100ms\n");
-        CHECK(AreasShown(screen) == "-, filled solid");
-        screen.Play("put x 1\nrun 100ms\n");
-        CHECK(AreasShown(screen) == "-, -");
-    }
-}
-
-TEST_CASE("ring: a new learner changes no voters, and a question hides the configurations") {
-    HeadlessScreen screen;
-    screen.Play(std::string("cluster 3 spare 2\n") + kLed + "add S4 learner\n");
-    CHECK(AreasShown(screen) == "-, -");
-    screen.Play("run 100ms\n");
-    CHECK(AreasShown(screen) == "-, -");
-    screen.Play("add S5\n");
-    CHECK(AreasShown(screen) != "-, -");
-    screen.app_state.narration.is_open_question = true;
-    CHECK(AreasShown(screen) == "-, -");
-}
-
 TEST_CASE("ring: InstallSnapshot carries the block that then arrives in the follower's log") {
     HeadlessScreen screen;
     Show(screen, std::string("cluster 3\nhold election timers\n") + kLed +
@@ -889,24 +840,21 @@ TEST_CASE("ring: InstallSnapshot carries the block that then arrives in the foll
                      "run until sent InstallSnapshot S1 S3\nrun 4ms\n");
     RecordingCanvas paper;
     screen.app_state.focused_event = nullptr;
-    screen.DrawOn(paper, [](const View& view) { DrawRing(view, kPaper); });
+    screen.Draw(
+        [&](const View& view) { PaintMessages(view, paper, RingSceneOf(view, paper, kPaper)); });
     CHECK(paper.HasText("snapshot"));
-    CHECK(paper.HasText("≤1"));
-    CHECK(paper.Count(ShapeKind::kFill, kTheme.down_fill) == 1);
-    const auto outlined_count = [&] {
+    CHECK(paper.HasTextWith("≤1"));
+    const auto has_block = [&] {
         RecordingCanvas logs;
-        screen.app_state.focused_event = nullptr;
         screen.Draw([&](const View& view) {
             const raft::Node& node = view.cluster.server(NodeAt(2)).node();
             DrawLog(view, logs, node, {.column_count = 4, .column_pitch = 100, .cell_height = 40});
         });
-        return logs.Count(ShapeKind::kStroke, kTheme.text);
+        return logs.HasTextWith("snapshot") && logs.HasTextWith("x=1");
     };
-    CHECK(outlined_count() == 0);
+    CHECK_FALSE(has_block());
     screen.Play("run until delivered InstallSnapshot S1 S3\n");
-    CHECK(outlined_count() == 1);
-    screen.Play("run 5ms\n");
-    CHECK(outlined_count() == 0);
+    CHECK(has_block());
 }
 
 TEST_CASE("ring: on a phone it is round") {
@@ -934,18 +882,6 @@ TEST_CASE("ring: on a phone it is round") {
             CHECK((spacing > 3 || spacing == doctest::Approx(3)));
         }
     }
-}
-
-TEST_CASE("ring: a delivered request leaves its reply visible") {
-    HeadlessScreen screen;
-    screen.Play("set latency 10ms\ntimeout S1\nrun until delivered RequestVote S1 S2\n");
-    RecordingCanvas paper;
-    RingLayout ring;
-    Record(screen, paper, ring);
-    // The highlight is the first outline in the color of text.
-    const Rect request = paper.First(ShapeKind::kStroke, kTheme.text).bounds;
-    const Vec2 reply = LaneOf(ring, 1, 0).from;
-    CHECK(Distance(reply, NearestIn(request, reply)) > 0.25F * ring.node_radius);
 }
 
 }  // namespace render::views::ring_test

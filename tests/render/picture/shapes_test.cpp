@@ -1,7 +1,7 @@
 // Tests that state is distinguishable by shape, not only by color.
 //
 // Covers roles, timers, message markers and committed entries, drawn on a
-// `RecordingCanvas`. Animation length must not depend on playback speed.
+// `RecordingCanvas`.
 #include "render/picture/shapes.h"
 
 #include <doctest/doctest.h>
@@ -60,12 +60,13 @@ struct DrawnMessage {
         });
     }
 
-    // Describes the shapes without their colors.
+    // Describes the shapes without their hues.
     [[nodiscard]] std::string Outline() const {
         std::string text;
         for (const Shape& shape : canvas.shapes()) {
             text += std::to_string(static_cast<int>(shape.kind)) + (shape.dashed ? "d" : ":") +
-                    std::to_string(static_cast<int>(shape.bounds.width())) + shape.text + " ";
+                    std::to_string(static_cast<int>(shape.bounds.width())) + shape.text +
+                    (shape.color == kTheme.panel_fill ? " hollow " : " ");
         }
         return text;
     }
@@ -136,29 +137,29 @@ TEST_CASE("server: a held timer stands still, and begins with a pause symbol") {
     CHECK(server.canvas.Count(ShapeKind::kLine, color) == 2);
 }
 
-TEST_CASE("message: every RPC and every answer has a shape of its own") {
+TEST_CASE("message: every request has a shape of its own, and every reply is a yes or a no") {
     using namespace raft;
     const std::vector<MessageBody> bodies{
         RequestVote{},
         RequestVote{.is_pre_vote = true},
-        RequestVoteReply{true},
-        RequestVoteReply{false},
-        RequestVoteReply{true, true},
-        RequestVoteReply{false, true},
         AppendEntries{},
         AppendEntries{.entries = Entries(std::vector<Entry>{{.term = 3}})},
         AppendEntriesReply{true},
         AppendEntriesReply{true, 1},
         AppendEntriesReply{false},
         InstallSnapshot{},
-        InstallSnapshotReply{true},
-        InstallSnapshotReply{false},
         TimeoutNow{},
-        ReadIndex{},
-        ReadIndexReply{}};
+        ReadIndex{}};
     std::set<std::string> outlines;
     for (const MessageBody& body : bodies) outlines.insert(DrawnMessage(body).Outline());
     CHECK(outlines.size() == bodies.size());
+    for (const bool is_yes : {false, true}) {
+        const std::string answer = DrawnMessage(AppendEntriesReply{is_yes, 1}).Outline();
+        for (const MessageBody& body :
+             std::vector<MessageBody>{RequestVoteReply{is_yes}, RequestVoteReply{is_yes, true},
+                                      InstallSnapshotReply{is_yes}})
+            CHECK(DrawnMessage(body).Outline() == answer);
+    }
 }
 
 TEST_CASE("message: entries travel as cells in the colors of their own terms") {
@@ -224,81 +225,20 @@ TEST_CASE("log: an entry is solid only up to this server's commitIndex, which th
           0);
 }
 
-TEST_CASE("log: what a snapshot replaced is one grey block, and long labels are left out") {
+TEST_CASE("log: what a snapshot replaced is one block, and long labels are left out") {
     const DrawnLog log(
         "cluster 3\nset clock manual\n"
-        "given S1 term 2 log [1:x=1 1:y=2 2:key=a-long-value] commit 3 snapshot 2\n");
-    CHECK(log.canvas.First(ShapeKind::kFill, kTheme.down_fill).bounds.max.x ==
-          doctest::Approx(200).epsilon(0.02));
-    CHECK(log.canvas.HasText("≤2"));
+        "given S1 term 2 log [1:x=1 1:y=1 1:y=2 2:key=a-long-value] commit 4 snapshot 3\n");
+    CHECK(log.canvas.First(ShapeKind::kFill, kTheme.Term(0).fill).bounds.max.x ==
+          doctest::Approx(250).epsilon(0.02));
+    CHECK(log.canvas.HasText("last index 3, term 1"));
+    CHECK(log.canvas.HasText("snapshot: x=1 y=2"));
     CHECK_FALSE(log.canvas.HasText("y=2"));
     for (const Shape& shape : log.canvas.shapes()) CHECK_FALSE(shape.text.starts_with("k"));
     for (const Shape& shape : log.canvas.shapes()) {
-        if (shape.kind == ShapeKind::kText && shape.bounds.min.x > 200)
-            CHECK(shape.bounds.max.x <= 250);
+        if (shape.kind == ShapeKind::kText && shape.bounds.min.x > 250)
+            CHECK(shape.bounds.max.x <= 300);
     }
-}
-
-TEST_CASE("log: a commit sweeps over the entries from left to right") {
-    const auto line = [](float sweep) {
-        const std::string script =
-            "cluster 3\ngiven S1 term 1 log [1:a=1 1:b=1 1:c=1 1:d=1] commit 4\n";
-        const DrawnLog log(script,
-                           {.previous_commit_index = 1, .commit_animation_progress = sweep});
-        return log.canvas.First(ShapeKind::kFill, kTheme.text).bounds.center().x;
-    };
-    CHECK(line(0.05F) < line(0.3F));
-    CHECK(line(0.3F) < 300);
-    CHECK(line(1.0F) == doctest::Approx(300));
-}
-
-TEST_CASE("motion: an election animates for 0.8 s of real time, at any speed") {
-    for (const raft::sim::Speed speed : {10, 50, 1000}) {
-        CAPTURE(speed);
-        HeadlessScreen screen;
-        screen.Play("cluster 3\nseed 1\nrun until leader\n");
-        screen.app_state.playing = true;
-        screen.app_state.speed = speed;
-        const auto share = [&] {
-            std::optional<float> found;
-            screen.Draw([&](const View& view) {
-                found = AnimationProgress(
-                    view, view.cluster.server(*view.cluster.leader()), {800, 0.35F},
-                    [](const raft::sim::Event& event) {
-                        const auto* inner = std::get_if<raft::NodeEvent>(&event.body);
-                        return inner != nullptr &&
-                               std::holds_alternative<raft::RoleChanged>(*inner);
-                    });
-            });
-            return found;
-        };
-        const auto run = [&](raft::Micros real_ms) {
-            screen.Play("run " + std::to_string(real_ms * speed) + "us\n");
-        };
-        CHECK(share() == 0.0F);
-        run(400);
-        CHECK(share().value_or(0) == doctest::Approx(0.5F));
-        run(401);
-        CHECK_FALSE(share().has_value());
-
-        screen.app_state.playing = false;
-        CHECK_FALSE(share().has_value());  // Only the present moment stays marked.
-    }
-}
-
-TEST_CASE("motion: a crash fades to gray, instantly with reduced motion") {
-    HeadlessScreen screen;
-    screen.Play(kLed + "crash S2\n");
-    const auto drained = [&] {
-        RecordingCanvas canvas;
-        screen.Draw([&](const View& view) {
-            DrawServer(view, canvas, view.cluster.servers()[1], {.radius = 40});
-        });
-        return canvas.Count(ShapeKind::kDisc, kTheme.down_fill) == 1;
-    };
-    CHECK_FALSE(drained());
-    screen.ui.reduced_motion = true;
-    CHECK(drained());
 }
 
 }  // namespace render::views::shapes_test

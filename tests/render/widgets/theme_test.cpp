@@ -61,6 +61,7 @@ std::vector<Pair> TextPairs(const Theme& t) {
         {t.text, t.down_fill},
         {t.text_muted, t.down_fill},
         {t.text_on_accent, t.accent},
+        {t.text_on_change, t.change_fill},
         {t.accent, t.accent_soft},
         {t.success, t.success_soft},
         {t.success, t.panel_fill},
@@ -99,6 +100,7 @@ std::vector<Color> NonAlarmColors(const Theme& t) {
             t.accent,
             t.accent_soft,
             t.accent_border,
+            t.change_fill,
             t.success,
             t.success_soft,
             t.request_input,
@@ -347,6 +349,22 @@ TEST_CASE("theme: a hue beyond the palette wraps, and every size grows with the 
     for (const auto type : kTypes) check([type](const Theme& t) { return t.font_size.*type; });
     for (const auto space : kSpaces) check([space](const Theme& t) { return t.spacing.*space; });
     for (const auto line : kLines) check([line](const Theme& t) { return t.*line; });
+}
+
+TEST_CASE("theme: the highlight differs from every term and surface, also in grayscale") {
+    ForEachTheme([](const Theme& theme) {
+        std::vector<Color> others = Surfaces(theme);
+        for (const TermHue& term : AllTerms(theme))
+            others.insert(others.end(), {term.fill, term.outline});
+        for (const Color other : others) {
+            INFO("RGB ", int{other.r}, " ", int{other.g}, " ", int{other.b});
+            CHECK(Distance(theme.change_fill, other) >= kApart);
+            CHECK(std::abs(LchOf(theme.change_fill).lightness - LchOf(other).lightness) >=
+                  kGreyApart);
+            for (const VisionModel& vision : VisionModels())
+                CHECK(Distance(theme.change_fill, other, vision) >= kDifferent);
+        }
+    });
 }
 
 }  // namespace render::views::theme_test

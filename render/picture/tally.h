@@ -1,0 +1,55 @@
+// The tally: the voters that a candidate or a leader has counted, by name, with a line at the
+// majority. It is the same for votes and for copies of an entry, below the logs and in the ring.
+#pragma once
+
+#include <cstddef>
+#include <string>
+#include <vector>
+
+#include "render/state/view.h"
+
+namespace render::views {
+
+// The count in one set of voters. A joint configuration has two.
+struct QuorumTally {
+    struct Voter {
+        raft::NodeId id{};
+        raft::VoteResponse answer = raft::VoteResponse::kNone;
+        bool is_new = false;  // The answer is a change of this step.
+    };
+
+    raft::NodeId counter{};  // The candidate or leader.
+    std::string title{};     // "Votes for S1"
+    std::string set_name{};  // "C_old" or "C_new" in a joint configuration; otherwise empty.
+    // First those that said yes, the latest last, and at the end those that said no.
+    std::vector<Voter> voters{};
+    bool has_majority_line = true;  // False if a majority would decide nothing.
+    std::size_t box_count_max = 9;  // More voters are a bar of this length, without names.
+};
+
+// Returns what the servers that are shown are counting, in the order of the servers. A tally stays
+// through the step that decides it.
+[[nodiscard]] std::vector<QuorumTally> TalliesOf(const View& view);
+
+// Returns "2 of 5".
+[[nodiscard]] std::string CountText(const View& view, const QuorumTally& tally);
+// Returns "Votes for S1: 2 of 5 (S1 and S2); denied: S4".
+[[nodiscard]] std::string TallyText(const View& view, const QuorumTally& tally);
+
+// The height of a line with a tally, divided by the font size of its names.
+inline constexpr float kTallyLineHeight = 1.7F;
+
+// Returns the width of the boxes and of the name of their set.
+[[nodiscard]] float TallyWidth(const QuorumTally& tally, float font_size);
+// Draws those, from the middle of their left edge at `start`.
+void DrawTally(const View& view, Canvas& canvas, const QuorumTally& tally, Vec2 start,
+               float font_size);
+// Draws one of `tallies` on each of `line_count` lines of `box`, with its title and its count. The
+// last line says how many are left out.
+void DrawTallies(const View& view, Canvas& canvas, const std::vector<QuorumTally>& tallies,
+                 const Rect& box, std::size_t line_count);
+// Returns the width that `DrawTallies` needs for this font size.
+[[nodiscard]] float TalliesWidth(const View& view, Canvas& canvas,
+                                 const std::vector<QuorumTally>& tallies, float font_size);
+
+}  // namespace render::views
