@@ -47,7 +47,7 @@ void NameConfiguration(const View& view, const raft::Configuration& configuratio
         cell.short_label = view.Say(_("learner"));
         cell.label = cell.short_label + " " + ServerRanges(view, configuration.learners);
         // A lesson has wide cells, and its text refers to the voters.
-        if (view.style.stretches_entries && !view.OnSlide())
+        if (view.style.stretches_entries && !view.style.has_large_terms)
             cell.label = voters + " + " + cell.label;
         return;
     }

@@ -350,10 +350,11 @@ void DrawStateLine(const View& view, Canvas& canvas, const Server& server, const
         return DrawValue(view, canvas, center, Ellipsize(canvas, text, style, width), style,
                          has_changed);
     const StateLine earlier = StateItems(*ServerBeforeStep(view, server.id()), 2 * kStateItemsMax);
+    const bool has_lost_key = earlier.size() > StateItems(server, 2 * kStateItemsMax).size();
     Vec2 at{center.x - text_width / 2, center.y};
     for (const std::string& item : line) {
         DrawValue(view, canvas, at, item, {style.color, style.size, style.font},
-                  item != "…" && std::ranges::count(earlier, item) == 0);
+                  has_lost_key || (item != "…" && std::ranges::count(earlier, item) == 0));
         at.x += canvas.MeasureText(item + " ", style).x;
     }
 }
@@ -470,12 +471,10 @@ void DrawLogsKey(const View& view, Canvas& canvas, Vec2 start, float right, floa
             DrawNext(canvas, theme, *mark, 8 * theme.scale);
     };
     if (!wraps) write_progress_marks();
-    if (const raft::sim::StepCaption* const step = view.app_state.step; step != nullptr && !wraps) {
-        write(step->is_idle && step->elapsed > 0, view.Say(_("only timers changed")), 0);
-        if (const auto mark = write(!step->is_idle && view.style.earlier_cluster != nullptr,
-                                    view.Say(_("just changed")), size * 0.7F))
-            canvas.FillRect(Rect{*mark, *mark}.Inset(-0.4F * size), 2, theme.change_fill);
-    }
+    if (const auto mark =
+            write(!wraps && view.app_state.step != nullptr && view.style.earlier_cluster != nullptr,
+                  view.Say(_("just changed")), size * 0.7F))
+        canvas.FillRect(Rect{*mark, *mark}.Inset(-0.4F * size), 2, theme.change_fill);
     if (const auto mark = write(used_marks.has_new_entries, view.Say(_("new entry")), size * 0.6F))
         HighlightChange(view, canvas, Rect{*mark, *mark}.Inset(-0.4F * size));
     write(used_marks.has_lost_entries, view.Say(_("red, struck out: deleted")), 0);

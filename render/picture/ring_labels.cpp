@@ -11,6 +11,7 @@
 #include "raft/sim/cluster/diagnosis.h"
 #include "raft/sim/cluster/goal.h"
 #include "raft/sim/cluster/print.h"
+#include "raft/sim/history/moments.h"
 #include "raft/sim/script/script.h"
 #include "render/picture/annotations.h"
 #include "render/picture/cluster_display.h"
@@ -115,6 +116,33 @@ void AddStepLines(const View& view, const raft::Node& node, RingLabel& label) {
             add("matchIndex" + subscript + std::to_string(now.match_index));
         }
     }
+}
+
+// A step that only completes a heartbeat would otherwise leave no trace in the picture.
+void AddHeartbeatLines(const View& view, const raft::Node& node, RingLabel& label) {
+    const AppState& state = view.app_state;
+    if (node.leading() == nullptr || state.step == nullptr || !state.step->is_idle ||
+        state.playing || state.is_animating_step || &view.cluster != &state.history.cluster() ||
+        !view.Shows(ScreenPart::kProgress))
+        return;
+    std::set<raft::NodeId> followers;
+    for (auto id = view.cluster.last_event();
+         id > view.cluster.rounds().start(state.step_size).event; --id) {
+        const raft::sim::Event* const event = state.recent_events.Find(id);
+        const auto* const reply =
+            event != nullptr ? std::get_if<raft::sim::MessageEvent>(&event->body) : nullptr;
+        if (reply != nullptr && reply->fate == raft::sim::MessageFate::kDelivered &&
+            reply->message.to == node.id() && raft::IsReply(raft::TypeOf(reply->message)) &&
+            raft::sim::IsRoutine(reply->message))
+            followers.insert(reply->message.from);
+    }
+    if (followers.empty() || followers.size() > 4) return;  // More names would have no room.
+    const std::string names =
+        view.translator.Servers(std::vector(followers.begin(), followers.end()));
+    label.lines = {
+        {view.Say(_("heartbeat answered")), view.theme.text_muted, true},
+        {view.translator.Say(_("by {servers}", "after: heartbeat answered"), {{"servers", names}}),
+         view.theme.text_muted}};
 }
 
 void AddVoteLine(const View& view, const raft::Node& node, RingLabel& label) {
@@ -587,7 +615,8 @@ std::vector<RingLabel> RingLabelsOf(const View& view, const std::vector<Slot>& o
     // These last for one step, so they take what room is left, and move nothing.
     for (const Slot slot : ShownSlots(view)) {
         if (servers.size() > kAllLabeledMax && !IsProminent(view, slot)) continue;
-        RingLabel label{{.owner = slot, .is_optional = true}};
+        RingLabel label{{.owner = slot, .is_optional = true, .repeats_caption = true}};
+        AddHeartbeatLines(view, servers[slot].node(), label);
         AddStepLines(view, servers[slot].node(), label);
         if (!label.lines.empty()) labels.push_back(std::move(label));
     }

@@ -444,6 +444,7 @@ class LabelPlaces {
     // Returns the number of labels without a place, not counting optional ones.
     std::size_t PlaceAll() {
         std::size_t missing_count = 0;
+        ring_.omitted_count = 0;
         ring_.label_boxes.assign(spec_.labels.size(), std::nullopt);
         for (const bool is_optional : {false, true}) {
             for (std::size_t i = 0; i < spec_.labels.size(); ++i) {
@@ -451,6 +452,8 @@ class LabelPlaces {
                 ring_.label_boxes[i] = Place(spec_.labels[i], false);
                 if (!ring_.label_boxes[i]) ring_.label_boxes[i] = Place(spec_.labels[i], true);
                 if (!ring_.label_boxes[i] && !is_optional) missing_count += 1;
+                if (!ring_.label_boxes[i] && !spec_.labels[i].repeats_caption)
+                    ring_.omitted_count += 1;
             }
         }
         return missing_count;
@@ -567,11 +570,9 @@ std::size_t PlaceCutsAndLabels(RingLayout& ring, const RingSpec& spec) {
     }
     ring.cuts = cuts.pieces;
     std::size_t fault_count = LabelPlaces(ring, spec, cuts.tails, {}).PlaceAll();
-    const bool omits_labels = std::ranges::count(ring.label_boxes, std::optional<Rect>()) > 0;
+    const bool omits_labels = ring.omitted_count > 0;
     const Rect reserved = omits_labels ? spec.omission_area : Rect{};
     if (omits_labels) fault_count = LabelPlaces(ring, spec, cuts.tails, reserved).PlaceAll();
-    ring.omitted_count =
-        static_cast<std::size_t>(std::ranges::count(ring.label_boxes, std::optional<Rect>()));
     ProlongCuts(ring, cuts.tails, reserved);
     const bool covers_links = !ring.is_custom && spec.hyperlink_room.width() > 0 &&
                               CoversServer(ring, spec.hyperlink_room);

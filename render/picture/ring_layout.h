@@ -28,6 +28,7 @@ struct LabelSpec {
     Vec2 size_in_ems{};     // In multiples of the font size.
     // Other labels say the same, so the ring does not shrink for it.
     bool is_optional = false;
+    bool repeats_caption = false;  // Without room, it then does not count as omitted.
 
     [[nodiscard]] bool is_beside_server() const { return kind < Kind::kHeading; }
     bool operator==(const LabelSpec&) const = default;

@@ -50,7 +50,8 @@ std::map<NodeId, Decisions> LatestDecisions(const View& view) {
     for (auto event = events.rbegin(); event != events.rend(); ++event) {
         // The text of a page is a round of its own, just after the one that it describes.
         const bool is_described =
-            (view.app_state.step == nullptr || view.InLesson()) && event->at == view.cluster.now();
+            (view.app_state.step == nullptr || view.app_state.narration.is_shown()) &&
+            event->at == view.cluster.now();
         if (event->id <= start && !is_described) break;
         const auto* const commit = NodeEventAs<raft::CommitAdvanced>(*event);
         if (commit != nullptr && commit->is_by_leader())

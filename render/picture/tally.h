@@ -33,7 +33,7 @@ struct QuorumTally {
 
 // Returns "2 of 5".
 [[nodiscard]] std::string CountText(const View& view, const QuorumTally& tally);
-// Returns "Votes for S1: 2 of 5 (S1 and S2); denied: S4".
+// Returns "Votes for S1: 2 of 5 (S1 S2); denied: S4".
 [[nodiscard]] std::string TallyText(const View& view, const QuorumTally& tally);
 
 // The height of a line with a tally, divided by the font size of its names.

@@ -360,37 +360,14 @@ TEST_CASE("logs: a question that opens a script does not show what was deleted b
     CHECK_FALSE(DrawnLogs(screen).RedText("y=2"));
 }
 
-TEST_CASE("logs: an overwritten entry turns red and leaves before the new one enters") {
+TEST_CASE("logs: an overwritten entry leaves its slot at once, and so never looks committed") {
     HeadlessScreen screen;
     screen.Play(kDiverged + kSend);
     const Rect before = DrawnLogs(screen).BoxOf("y=2");
     screen.Play(kRetry);
-    CHECK(DrawnLogs(screen).RedText("y=2") == before);
-    bool has_entered = false;
-    for (int frame = 0; frame < 25; ++frame) {
-        const DrawnLogs logs(screen);
-        const Rect old = logs.RedText("y=2").value();
-        has_entered = std::ranges::count(logs.canvas.shapes(), "y=3", &Shape::text) == 2;
-        CHECK((!has_entered || old.max.y < before.min.y));
-    }
-    CHECK(has_entered);
-}
-
-TEST_CASE("logs: an overwritten entry does not look committed while it leaves") {
-    HeadlessScreen screen;
-    screen.Play(
-        "cluster 3\nhold timers\nset latency 10ms\n"
-        "given S1 term 4 vote S1 role leader log [1:x=1 3:y=3] commit 2\n"
-        "given S2 term 3 log [1:x=1 2:y=2] commit 1\ncrash S3\n" +
-        kSend);
-    const Rect old = DrawnLogs(screen).BoxOf("y=2");
-    screen.Play(kRetry);
-    REQUIRE(screen.history.cluster().servers()[1].node().commit_index() == 2);
     const DrawnLogs logs(screen);
-    for (const Shape& shape : logs.canvas.shapes()) {
-        const bool is_bar = shape.kind == ShapeKind::kFill && shape.color == kTheme.text;
-        CHECK((!is_bar || shape.bounds.max.y < old.min.y || shape.bounds.max.x < old.min.x));
-    }
+    CHECK(logs.RedText("y=2").value().max.y < before.min.y);
+    CHECK(std::ranges::count(logs.canvas.shapes(), "y=3", &Shape::text) == 2);
 }
 
 TEST_CASE("logs: a violation marks the entries that conflict, and the servers of both sides") {

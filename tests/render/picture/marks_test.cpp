@@ -31,8 +31,8 @@ using raft::sim::StepSize;
 const Theme kTheme = MakeTheme(ThemeKind::kLight);
 constexpr Rect kRingArea{{0, 0}, {720, 520}};
 constexpr Rect kLogsArea{{720, 0}, {1280, 520}};
-const std::string kCalm = "set latency 7ms\nhold election timers\n";
-const std::string kLed = kCalm + "timeout S1\nrun 100ms\nput y 1\nrun 90ms\n";
+const std::string kFixedTiming = "set latency 7ms\nhold election timers\n";
+const std::string kLed = kFixedTiming + "timeout S1\nrun 100ms\nput y 1\nrun 90ms\n";
 
 // The ring and the logs, side by side.
 struct Picture {
@@ -288,7 +288,9 @@ TEST_CASE("highlight: an entry or a state machine has it exactly if the step has
                       (base != before.log().base().index));
             const bool has_new_values =
                 log.server->state_machine().values() != earlier.state_machine().values();
-            CHECK(picture.IsHighlighted(picture.StateBox(log).center()) == has_new_values);
+            const auto fills = picture.ShapesIn(picture.StateBox(log), ShapeKind::kFill);
+            CHECK((std::ranges::count(fills, kTheme.change_fill, &Shape::color) > 0) ==
+                  has_new_values);
             if (has_new_values) seen.insert("applied");
         }
     });
@@ -390,7 +392,7 @@ TEST_CASE("tally: in random runs, each win and each commit shows a majority that
 
 TEST_CASE_FIXTURE(SteppedScreen,
                   "tally: it names the voters, and stays through the win and the commit") {
-    Play(kCalm + "crash S2\n");
+    Play(kFixedTiming + "crash S2\n");
     Act("timeout S1");
     CHECK(Tallies() == "Votes for S1 [S1]* S2 S3 S4 S5 1 of 5");
     Step();  // The votes are on their way.
@@ -424,7 +426,7 @@ TEST_CASE_FIXTURE(SteppedScreen,
 
 TEST_CASE_FIXTURE(SteppedScreen,
                   "tally: the pre-votes stay in the step in which they begin an election") {
-    Play("cluster 3\nset prevote on\n" + kCalm + "crash S2\n");
+    Play("cluster 3\nset prevote on\n" + kFixedTiming + "crash S2\n");
     Act("timeout S1");
     CHECK(Tallies() == "Pre-votes for S1 [S1]* S2 S3 1 of 3");
     for (int i = 0; i < 2; ++i) Step();
@@ -494,7 +496,27 @@ TEST_CASE("state: the column and a snapshot shorten with many keys, and say that
     }
 }
 
+TEST_CASE_FIXTURE(SteppedScreen, "state: only the value that has changed is highlighted") {
+    Play(kLed);
+    Act("put z 2 to S1");
+    StepUntilCommit(2);
+    Draw([&](const View& view) {
+        const Picture picture(view);
+        const auto texts =
+            picture.ShapesIn(picture.StateBox(picture.logs.logs[0]), ShapeKind::kText);
+        REQUIRE(texts.size() == 2);
+        for (const Shape& text : texts)
+            CHECK(picture.IsHighlighted(text.bounds.center()) == (text.text == "z=2"));
+    });
+}
+
 // ---- Messages and the legend ----
+
+TEST_CASE_FIXTURE(SteppedScreen, "marks: after a heartbeat, the leader shows who has answered") {
+    Play(kLed + "crash S2\ncrash S5\nrun 100ms\n");
+    for (int i = 0; i < 2; ++i) Step();
+    Draw([&](const View& view) { CHECK(Picture(view).paper.HasText("by S3 S4")); });
+}
 
 TEST_CASE("marks: each message lies on its own link, with an arrowhead toward its receiver") {
     ForEachRandomStep([&](const View& view, const Picture& picture) {
