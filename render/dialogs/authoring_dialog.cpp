@@ -11,6 +11,7 @@
 #include "raft/sim/script/figure_commands.h"
 #include "raft/sim/script/lesson_commands.h"
 #include "render/actions/cluster_actions.h"
+#include "render/dialogs/authoring_queries.h"
 #include "render/dialogs/dialogs.h"
 #include "render/state/form.h"
 #include "render/state/step_drafts.h"
@@ -29,6 +30,7 @@ struct AuthoringState {
     bool has_shown_draft = false;   // Since the dialog opened. An abandoned draft is not saved.
     // `AppState::step_commands` when the dialog opened.
     std::vector<raft::sim::Command> step_commands{};
+    bool can_add_step = true;
     AuthoredText title{};
     std::string path{};
     bool as_lesson = false;
@@ -249,8 +251,13 @@ class AuthoringDialog {
     }
     [[nodiscard]] bool SelectsAll() const { return draft().is_multi_select || RightChoices() > 1; }
 
-    // Returns what the draft still lacks; empty if it is complete.
+    // Returns why the draft cannot become a step yet; empty if it can.
     [[nodiscard]] MsgId WhyIncomplete() const {
+        if (!state_.can_add_step) {
+            return _(
+                "No step can be added here, because this script has several clusters, branches or "
+                "tasks. Return to one of its steps; your text stays as a draft.");
+        }
         // The title's line also names the picture.
         if (EditedCommand<raft::sim::SlideTitle>().view && draft().slide_title.trimmed().empty())
             return _("This slide needs a title to keep its picture.");
@@ -488,6 +495,7 @@ class AuthoringDialog {
         }
         if (left_out.has_text())
             form.Note(_("Some text that you have typed is not in a step yet, and is left out."));
+        if (left_out.has_text() && !state_.can_add_step) form.Note(WhyIncomplete());
         const auto share = [&](const std::string& to) {
             view_.PostIntent(ShareScript{to, title, state_.as_lesson, only_language, edit});
         };
@@ -518,6 +526,8 @@ void OpenAuthoringDialog(const View& view) {
     const bool is_rewording = view.ui.IsOpen(Dialog::kEditSlides);
     state.rewording_tab.reset();
     state.step_commands = view.app_state.step_commands();
+    state.can_add_step =
+        !state.step_commands.empty() || view.ViewState<AuthoringQueries>().can_add_step();
     state.tab = state.step_tab;
     const Target& selected = view.ui.selected_target;
     draft.note_targets = {};

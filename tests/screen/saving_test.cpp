@@ -1156,4 +1156,24 @@ TEST_CASE("saving: a run that Options has replaced is offered back when that clo
     CHECK(window.workspace.run().cluster().servers().size() == 3);
 }
 
+TEST_CASE("saving: a step that the script cannot take stays a draft, and the run is saved") {
+    for (const std::string& text : {kTwoSlides + kTwoSlides, kTwoBranches}) {
+        CAPTURE(text);
+        Window window;
+        window.Open(text);
+        window.Do("crash S2");
+        window.OpenDialog(Dialog::kAuthoring);
+        CHECK(FindFrameText("Nostepcanbeadded"));
+        window.driver.Type("Typed");
+        window.driver.PressWith(ImGuiKey_LeftCtrl, ImGuiKey_S);
+        window.Settle();
+        CHECK_FALSE(FindFrameText("isincluded"));
+        CHECK(FindFrameText("isleftout"));
+        window.Save("b");
+        CHECK(window.FileHas("b.raft", "crash S2"));
+        CHECK(window.folder.Read("a.raft") == text);
+        CHECK(window.workspace.script_work().has_draft());
+    }
+}
+
 }  // namespace app::saving_test

@@ -744,6 +744,10 @@ std::vector<sim::Command> StepCommands(const Run& run) {
     return commands;
 }
 
+bool CanAddStep(const Run& run) {
+    return EditableLines(run).ok();
+}
+
 Result<KeptBranches> EditStep(Workspace& workspace, const views::EditStep& edit) {
     using Kind = views::EditStep::Kind;
     Run& run = workspace.saved_run();

@@ -26,6 +26,9 @@ namespace app::session {
 // no page is shown, or the user has acted or moved in time since.
 [[nodiscard]] std::vector<raft::sim::Command> StepCommands(const Run& run);
 
+// Returns whether `EditStep` can add a step at the current position. It replays the script.
+[[nodiscard]] bool CanAddStep(const Run& run);
+
 // Which branches of a run a script has.
 enum class KeptBranches : std::uint8_t { kCurrent, kAll };
 
