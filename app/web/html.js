@@ -92,7 +92,9 @@ function followForms() {
   const field = (dialog.open ? dialog : content).querySelector('[autofocus]');
   if (!field || (embedded && !document.hasFocus())) return;
   field.focus();
-  field.select();
+  // Typing continues a draft, but replaces a proposed text.
+  if (field.dataset.key?.endsWith(' (draft)')) field.setSelectionRange(field.value.length, field.value.length);
+  else field.select();
 }
 
 // One for each `HtmlPage::Part`.

@@ -7,6 +7,7 @@
 #include <utility>
 #include <vector>
 
+#include "imgui_internal.h"
 #include "raft/base/text.h"
 #include "raft/sim/script/figure_commands.h"
 #include "raft/sim/script/lesson_commands.h"
@@ -25,9 +26,11 @@ struct AuthoringState {
     enum class Tab : std::uint8_t { kCaption, kNote, kQuestion, kSave };
 
     Tab tab = Tab::kCaption;
-    Tab step_tab = Tab::kCaption;   // The last that was open, other than kSave.
-    bool is_focus_pending = false;  // The tab's first field is yet to be focused.
-    bool has_shown_draft = false;   // Since the dialog opened. An abandoned draft is not saved.
+    Tab step_tab = Tab::kCaption;    // The last that was open, other than kSave.
+    bool is_focus_pending = false;   // The tab's first field is yet to be focused.
+    bool continues_draft = false;    // That field had the user's own text when it was focused.
+    bool is_cursor_pending = false;  // Its cursor is yet to be moved to the end.
+    bool has_shown_draft = false;    // Since the dialog opened. An abandoned draft is not saved.
     // `AppState::step_commands` when the dialog opened.
     std::vector<raft::sim::Command> step_commands{};
     bool can_add_step = true;
@@ -125,10 +128,23 @@ class AuthoringDialog {
         }
     }
 
-    void AddFirstField(Form& form, const MsgId& label, std::string& text) {
+    // A proposed text is selected, so that typing replaces it. A draft is continued at its end.
+    void AddFirstField(Form& form, const MsgId& label, std::string& text, bool is_draft) {
         const bool takes_focus = state_.is_focus_pending && !ImGui::IsAnyMouseDown();
-        if (takes_focus) state_.is_focus_pending = false;
-        form.Field(label, text, {.takes_focus = takes_focus});
+        if (takes_focus) {
+            state_.is_focus_pending = false;
+            state_.continues_draft = state_.is_cursor_pending = is_draft;
+        }
+        // In a browser, app/web/html.js places the cursor of a field with this suffix.
+        const std::string id = state_.continues_draft ? FormText(label).english() + " (draft)" : "";
+        const FieldState field = form.Field(label, text, {.takes_focus = takes_focus, .id = id});
+        if (!field.has_focus || !std::exchange(state_.is_cursor_pending, false)) return;
+        if (ImGuiInputTextState* const input = ImGui::GetInputTextState(ImGui::GetActiveID()))
+            input->ReloadUserBufAndMoveToEnd();
+    }
+
+    void AddFirstField(Form& form, const MsgId& label, AuthoredText& text) {
+        AddFirstField(form, label, text.typed, text.typed != text.original.In(view_.ui.language));
     }
 
     // Adds one field for each of `texts`, and an empty one for the next.
@@ -149,7 +165,7 @@ class AuthoringDialog {
     }
 
     void AddCaptionTab(Form& form) {
-        AddFirstField(form, _("Caption"), draft().caption.typed);
+        AddFirstField(form, _("Caption"), draft().caption);
         form.Note(
             _("Playback stops at this moment and shows the caption. After a question, a caption "
               "explains its answer."));
@@ -158,7 +174,7 @@ class AuthoringDialog {
 
     void AddNoteTab(Form& form) {
         constexpr raft::Index kEntriesMax = 14;
-        AddFirstField(form, _("The note"), draft().note.typed);
+        AddFirstField(form, _("The note"), draft().note);
         form.Note(_("Click the entries or servers that it points at. Each entry shows its term."));
         const auto toggle = [&](const std::string& id, const std::string& text, auto& list,
                                 auto item) {
@@ -202,7 +218,7 @@ class AuthoringDialog {
     }
 
     void AddQuestionTab(Form& form) {
-        AddFirstField(form, _("The question"), draft().question.typed);
+        AddFirstField(form, _("The question"), draft().question);
         form.Note(_("The choices. Click Right beside each right one."));
         for (std::size_t i = 0; i < draft().choices.size(); ++i) {
             AuthoredChoice& choice = draft().choices[i];
@@ -225,7 +241,7 @@ class AuthoringDialog {
     }
 
     void AddSaveTab(Form& form) {
-        AddFirstField(form, _("File"), state_.path);
+        AddFirstField(form, _("File"), state_.path, /*is_draft=*/false);
         form.Field(_("Title"), state_.title.typed);
         form.Group(_("Save as"));
         if (form.Choice(ChoiceKind::kOneOf, _("Scenario"), !state_.as_lesson,

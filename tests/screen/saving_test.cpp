@@ -1176,4 +1176,26 @@ TEST_CASE("saving: a step that the script cannot take stays a draft, and the run
     }
 }
 
+TEST_CASE("saving: typing continues a reopened draft") {
+    for (const std::string button : {"Caption", "Note", "Question", "Editthisstep"}) {
+        CAPTURE(button);
+        Window window;
+        window.Open("cluster 3\nsay \"One\"\n");
+        for (const std::string part : {"Begun", "Continued"}) {
+            window.OpenDialog(Dialog::kAuthoring);
+            // The dialog opens on the caption, and later on the tab that was used last.
+            if (button == "Editthisstep" || (part == "Begun" && button != "Caption"))
+                window.Click(button);
+            window.driver.Type(part);
+            window.Settle();
+            REQUIRE(window.workspace.work().has_draft());
+            for (int i = 0; i < 2 && !window.ui.dialogs.empty(); ++i) window.Press(ImGuiKey_Escape);
+        }
+        const views::StepDrafts& drafts = window.workspace.work().drafts();
+        const views::StepDraft& draft =
+            drafts.rewordings.empty() ? drafts.new_step : drafts.rewordings.back().draft;
+        CHECK(draft.caption.typed + draft.note.typed + draft.question.typed == "BegunContinued");
+    }
+}
+
 }  // namespace app::saving_test
