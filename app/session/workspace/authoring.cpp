@@ -471,6 +471,24 @@ void DeleteAnswer(ScriptInLines& script, const Run& run) {
     script.lines = std::move(answer_page.lines);
 }
 
+// Returns whether the page on screen answers a question, and another slide would take that role
+// without it. A script has no way to say that the text after a question is not its answer.
+bool SeparatesQuestionFromNextSlide(const Run& run) {
+    const sim::Script& script = run.script().script;
+    const std::size_t start = run.lesson().narrator().page_start_line();
+    const std::size_t end = run.lesson().narrator().page_end_line();
+    const bool is_answer = start > 0 && script.lines[start - 1].command.Is<sim::Choice>() &&
+                           run.narration().prompt.empty() &&
+                           raft::course::ExplainedNext(script, start);
+    if (!is_answer || !raft::course::ExplainedNext(script, end)) return false;
+    // A text under the same title continues the answer.
+    bool has_own_title = false;
+    std::size_t line = end;
+    for (; !script.lines[line].command.Is<sim::Say>(); ++line)
+        has_own_title |= script.lines[line].command.Is<sim::SlideTitle>();
+    return has_own_title && !raft::course::AskedNext(script, line + 1);
+}
+
 // ---- The examples of a lecture ----
 
 // The text of a lecture, cut into examples that each state their seed and so can be in any order.
@@ -756,7 +774,14 @@ Result<KeptBranches> EditStep(Workspace& workspace, const views::EditStep& edit)
     auto script_in_lines = EditableLines(source);
     if (!script_in_lines.ok()) return Error{script_in_lines.error()};
     ScriptInLines& script = script_in_lines.value();
-    if (edit.kind == Kind::kDelete && script.page_start_index) DeleteAnswer(script, source);
+    if (edit.kind == Kind::kDelete && script.page_start_index) {
+        if (SeparatesQuestionFromNextSlide(source)) {
+            return Error{
+                _("Without this slide, the next one would show the question's answer. Reword this "
+                  "slide, or drop the question, which drops both.")};
+        }
+        DeleteAnswer(script, source);
+    }
     EnsureTitle(script, run);
     if (script.page_start_index &&
         (edit.kind != Kind::kAdd || edit.commands.front().Is<sim::Annotation>())) {
