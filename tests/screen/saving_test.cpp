@@ -1221,4 +1221,17 @@ TEST_CASE("saving: dropping an answer does not make another slide the answer") {
     CHECK(drops_answer_before(""));
 }
 
+TEST_CASE("saving: Recent work says that a file is missing") {
+    Window window;
+    window.AddCaption("Saved");
+    window.Save("a");
+    window.Relaunch();
+    window.OpenDialog(Dialog::kRecentWork);
+    CHECK_FALSE(FindFrameText("ismissing"));
+    std::filesystem::remove("a.raft");
+    window.driver.DrawFrame(2 * raft::sim::kSecond);
+    window.Settle();
+    CHECK(FindFrameText("a.raftismissing"));
+}
+
 }  // namespace app::saving_test

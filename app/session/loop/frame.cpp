@@ -379,7 +379,17 @@ struct RecentItems {
     std::vector<views::RecentItem> items{};
 };
 
-std::vector<views::RecentItem> RecentItemsOf(const Workspace& workspace, views::UiState& ui) {
+// If `file` is gone, makes `item` say so and count as work without a file.
+void NoteMissingFile(const UserFile& file, views::RecentItem& item) {
+    std::error_code error;
+    if (file.path.empty() || std::filesystem::exists(file.path, error) || error) return;
+    item.summary = raft::FormatText(_("{summary} · {file} is missing"),
+                                    {{"summary", item.summary}, {"file", item.file_name}});
+    item.file_name.clear();
+}
+
+std::vector<views::RecentItem> RecentItemsOf(const Workspace& workspace, views::UiState& ui,
+                                             const Platform& platform) {
     RecentItems& cache = ui.view_state.Of<RecentItems>();
     if (cache.read_at_seconds && ImGui::GetTime() < *cache.read_at_seconds + 1) return cache.items;
     cache = {ImGui::GetTime()};
@@ -399,6 +409,8 @@ std::vector<views::RecentItem> RecentItemsOf(const Workspace& workspace, views::
              .is_lecture = record.kind == WorkRecord::Kind::kOwnLecture,
              .is_only_watched = record.effort == Effort::kNone,
              .is_on_screen = record.id == workspace.work().id()});
+        // A browser has only temporary copies of the user's files.
+        if (!platform.choose_file) NoteMissingFile(record.file, cache.items.back());
     }
     return cache.items;
 }
@@ -590,7 +602,7 @@ views::AppState AppStateOf(Workspace& workspace, views::UiState& ui, views::UiSt
     state.is_own_lecture = IsOwnLecture(run.script());
     state.example_starts = [&] { return ExampleStarts(run.script()); };
     state.new_lecture_titles = NewLectureTitles;
-    state.recent_work = [&] { return RecentItemsOf(workspace, ui); };
+    state.recent_work = [&] { return RecentItemsOf(workspace, ui, platform); };
     if (!platform.slide_picture) return state;
     state.slide_picture = [&] { return platform.slide_picture(run, slides_ui); };
     state.slide_at = [&](std::size_t number) { return platform.slide_at(run, slides_ui, number); };
