@@ -93,7 +93,7 @@ function followForms() {
   if (!field || (embedded && !document.hasFocus())) return;
   field.focus();
   // Typing continues a draft, but replaces a proposed text.
-  if (field.dataset.key?.endsWith(' (draft)')) field.setSelectionRange(field.value.length, field.value.length);
+  if (field.dataset.draft) field.setSelectionRange(field.value.length, field.value.length);
   else field.select();
 }
 

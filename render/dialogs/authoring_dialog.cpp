@@ -7,12 +7,10 @@
 #include <utility>
 #include <vector>
 
-#include "imgui_internal.h"
 #include "raft/base/text.h"
 #include "raft/sim/script/figure_commands.h"
 #include "raft/sim/script/lesson_commands.h"
 #include "render/actions/cluster_actions.h"
-#include "render/dialogs/authoring_queries.h"
 #include "render/dialogs/dialogs.h"
 #include "render/state/form.h"
 #include "render/state/step_drafts.h"
@@ -26,11 +24,9 @@ struct AuthoringState {
     enum class Tab : std::uint8_t { kCaption, kNote, kQuestion, kSave };
 
     Tab tab = Tab::kCaption;
-    Tab step_tab = Tab::kCaption;    // The last that was open, other than kSave.
-    bool is_focus_pending = false;   // The tab's first field is yet to be focused.
-    bool continues_draft = false;    // That field had the user's own text when it was focused.
-    bool is_cursor_pending = false;  // Its cursor is yet to be moved to the end.
-    bool has_shown_draft = false;    // Since the dialog opened. An abandoned draft is not saved.
+    Tab step_tab = Tab::kCaption;   // The last that was open, other than kSave.
+    bool is_focus_pending = false;  // The tab's first field is yet to be focused.
+    bool has_shown_draft = false;   // Since the dialog opened. An abandoned draft is not saved.
     // `AppState::step_commands` when the dialog opened.
     std::vector<raft::sim::Command> step_commands{};
     bool can_add_step = true;
@@ -131,16 +127,8 @@ class AuthoringDialog {
     // A proposed text is selected, so that typing replaces it. A draft is continued at its end.
     void AddFirstField(Form& form, const MsgId& label, std::string& text, bool is_draft) {
         const bool takes_focus = state_.is_focus_pending && !ImGui::IsAnyMouseDown();
-        if (takes_focus) {
-            state_.is_focus_pending = false;
-            state_.continues_draft = state_.is_cursor_pending = is_draft;
-        }
-        // In a browser, app/web/html.js places the cursor of a field with this suffix.
-        const std::string id = state_.continues_draft ? FormText(label).english() + " (draft)" : "";
-        const FieldState field = form.Field(label, text, {.takes_focus = takes_focus, .id = id});
-        if (!field.has_focus || !std::exchange(state_.is_cursor_pending, false)) return;
-        if (ImGuiInputTextState* const input = ImGui::GetInputTextState(ImGui::GetActiveID()))
-            input->ReloadUserBufAndMoveToEnd();
+        if (takes_focus) state_.is_focus_pending = false;
+        form.Field(label, text, {.takes_focus = takes_focus, .is_draft = is_draft});
     }
 
     void AddFirstField(Form& form, const MsgId& label, AuthoredText& text) {
@@ -542,8 +530,7 @@ void OpenAuthoringDialog(const View& view) {
     const bool is_rewording = view.ui.IsOpen(Dialog::kEditSlides);
     state.rewording_tab.reset();
     state.step_commands = view.app_state.step_commands();
-    state.can_add_step =
-        !state.step_commands.empty() || view.ViewState<AuthoringQueries>().can_add_step();
+    state.can_add_step = !state.step_commands.empty() || view.app_state.can_add_step();
     state.tab = state.step_tab;
     const Target& selected = view.ui.selected_target;
     draft.note_targets = {};

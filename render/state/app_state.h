@@ -177,6 +177,8 @@ struct AppState {
     };
     // Reads the file of the work on screen.
     std::function<bool()> is_saved_as_lesson = [] { return false; };
+    // Returns whether the script can take a new step at the current position.
+    std::function<bool()> can_add_step = [] { return true; };
     // Returns the commands of the page on screen; empty if there is none that can be edited.
     std::function<std::vector<raft::sim::Command>()> step_commands = [] {
         return std::vector<raft::sim::Command>();

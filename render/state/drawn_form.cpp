@@ -229,6 +229,10 @@ class DrawnForm final : public Form {
             ImGui::InputTextWithHint(("###" + KeyOf(label, look.id)).c_str(), hint.c_str(), &text,
                                      look.is_search ? ImGuiInputTextFlags_EscapeClearsAll : 0);
         ImGui::GetIO().ConfigInputTextEnterKeepActive = false;
+        if (look.is_draft && ImGui::IsItemActivated() && !ImGui::IsAnyMouseDown()) {
+            if (ImGuiInputTextState* const input = ImGui::GetInputTextState(ImGui::GetItemID()))
+                input->ReloadUserBufAndMoveToEnd();
+        }
         ImGui::PopStyleColor();
         ImGui::PopStyleVar();
         if (Noted(is_edited)) text.resize(raft::TruncateUtf8(text, kFieldBytesMax).size());

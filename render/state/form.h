@@ -99,6 +99,7 @@ struct FieldStyle {
     bool is_search = false;  // Escape clears it.
     bool has_error = false;
     bool takes_focus = false;  // In this frame.
+    bool is_draft = false;     // With the focus, it gets a cursor at its end, and is not selected.
     std::string id{};          // A new id makes the field reload its text, even while it is edited.
 };
 

@@ -195,6 +195,7 @@ class HtmlForm final : public Form {
                                {"aria-invalid", style.has_error ? "true" : ""},
                                {"placeholder", Say(style.hint)},
                                {"autofocus", style.takes_focus && is_visible_ ? "autofocus" : ""},
+                               {"data-draft", style.is_draft ? "true" : ""},
                                {"autocapitalize", "off"},
                                {"spellcheck", "false"},
                                {"value", text}});

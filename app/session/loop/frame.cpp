@@ -49,7 +49,6 @@
 #include "raft/sim/script/profiles.h"
 #include "raft/sim/script/setup_commands.h"
 #include "render/actions/actions.h"
-#include "render/dialogs/authoring_queries.h"
 #include "render/panels/panels.h"
 #include "render/picture/annotations.h"
 #include "render/picture/cluster_display.h"
@@ -584,9 +583,7 @@ views::AppState AppStateOf(Workspace& workspace, views::UiState& ui, views::UiSt
                                     : workspace.run().document().SuggestedPath(extension);
     };
     state.drafts = &workspace.script_work().drafts();
-    ui.view_state.Of<views::AuthoringQueries>().can_add_step = [&workspace] {
-        return CanAddStep(workspace.saved_run());
-    };
+    state.can_add_step = [&workspace] { return CanAddStep(workspace.saved_run()); };
     state.analyses = workspace.analyses().jobs();
     state.what_if = workspace.comparison().runs();
     if (const auto& failure = workspace.load_failure()) {
