@@ -326,17 +326,23 @@ using StateLine = std::vector<std::string>;  // Of `StateItems`.
 // Returns as many values of `server` as fit on `max_lines` lines of `width`, and at least one.
 std::vector<StateLine> StateLines(Canvas& canvas, const Server& server, const TextStyle& style,
                                   float width, std::size_t max_lines) {
-    for (std::size_t count = kStateItemsMax;; --count) {
+    for (std::size_t count = kStateItemsMax;;) {
         std::vector<StateLine> lines;
-        for (const std::string& item : StateItems(server, count)) {
-            const bool is_forced = count == 1 && lines.size() == max_lines;
-            if (lines.empty() ||
-                (!is_forced &&
-                 canvas.MeasureText(raft::Join(lines.back(), " ") + " " + item, style).x > width))
+        std::size_t placed_count = 0;
+        float x = width;
+        for (std::string& item : StateItems(server, count)) {
+            const float item_width = canvas.MeasureText(item, style).x;
+            x += style.size / 4 + item_width;  // At least a space.
+            if (x > width && (count > 1 || lines.size() < max_lines)) {
                 lines.emplace_back();
-            lines.back().push_back(item);
+                x = item_width;
+            }
+            if (lines.size() > max_lines) break;
+            lines.back().push_back(std::move(item));
+            placed_count += 1;
         }
         if (lines.size() <= max_lines) return lines;
+        count = std::min(count - 1, placed_count);
     }
 }
 

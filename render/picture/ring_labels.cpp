@@ -502,7 +502,8 @@ void AddClientLabels(const View& view, std::vector<RingLabel>& labels) {
             request.created_at < view.app_state.narration.first_shown_request_time)
             continue;
         const bool is_listed = requests_by_client.contains(request.client);
-        if (!is_listed && HasExpired(view, request)) continue;
+        if (!is_listed && (omitted_clients.contains(request.client) || HasExpired(view, request)))
+            continue;
         if (!is_listed && requests_by_client.size() == kClientsMax) {
             omitted_clients.insert(request.client);
         } else if (auto& client_requests = requests_by_client[request.client];
