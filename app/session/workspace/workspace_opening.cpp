@@ -212,7 +212,12 @@ void Workspace::Open(OpenedScript opened, Placement placement, std::size_t page)
     if (has_file && to.work && to.work->has_unsaved_changes) {
         Reopen(to.work->id, placement);
         FinishWork();
-        if (work().id() == to.work->id) return work().OnFileMoved(script.user_file.path);
+        if (work().id() == to.work->id) {
+            run().document().SetNotice(
+                {.text = _("Your unsaved changes to this file were restored."),
+                 .is_user_response = true});
+            return work().OnFileMoved(script.user_file.path);
+        }
         to.work.reset();  // Its autosave is damaged, which must not keep the file from opening.
     }
     // Reopening a teacher's lesson resumes it.
