@@ -478,7 +478,7 @@ void DrawLogsKey(const View& view, Canvas& canvas, Vec2 start, float right, floa
     };
     if (!wraps) write_progress_marks();
     if (const auto mark =
-            write(!wraps && view.app_state.step != nullptr && view.style.earlier_cluster != nullptr,
+            write(!wraps && view.app_state.step != nullptr && IsShown(view, LegendMark::kChange),
                   view.Say(_("just changed")), size * 0.7F))
         canvas.FillRect(Rect{*mark, *mark}.Inset(-0.4F * size), 2, theme.change_fill);
     if (const auto mark = write(used_marks.has_new_entries, view.Say(_("new entry")), size * 0.6F))

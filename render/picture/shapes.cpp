@@ -90,6 +90,7 @@ void DrawElectionTimer(const View& view, Canvas& canvas, const Server& server,
     NoteShown(view, LegendMark::kTimer);
     if (start < end) canvas.Arc(placement.center, radius, {start, end}, stroke);
     if (!server.timer_held()) return;
+    NoteShown(view, LegendMark::kPaused);
     for (const float x : {-0.8F * width, 0.8F * width}) {
         const Vec2 middle = placement.center + Vec2{x, -radius - 0.3F * width};
         canvas.Line(middle - Vec2{0, 1.2F * width}, middle + Vec2{0, 1.2F * width},
@@ -276,7 +277,7 @@ void NoteMarksOfServer(const View& view, const Server& server, bool has_role_ico
     if (has_role_icon && role == DisplayRole::kLeader) NoteShown(view, LegendMark::kCrown);
     if (has_role_icon && IsCampaigning(role)) NoteShown(view, LegendMark::kBallot);
     if (role == DisplayRole::kDown) NoteShown(view, LegendMark::kCrashed);
-    if (role == DisplayRole::kPaused || server.timer_held()) NoteShown(view, LegendMark::kPaused);
+    if (role == DisplayRole::kPaused) NoteShown(view, LegendMark::kPaused);
     if (IsViolating(view, server.id())) NoteShown(view, LegendMark::kViolation);
 }
 

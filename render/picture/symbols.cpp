@@ -131,7 +131,9 @@ struct ShownMarks {
 }  // namespace
 
 void NoteShown(const View& view, LegendMark mark) {
-    if (view.ui.IsOpen(Dialog::kLegend))
+    // The key below the logs also asks for the highlight.
+    if (view.ui.IsOpen(Dialog::kLegend) ||
+        (mark == LegendMark::kChange && view.app_state.step != nullptr))
         view.SessionViewState<ShownMarks>().last_frames[mark] = ImGui::GetFrameCount();
 }
 
