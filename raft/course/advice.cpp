@@ -35,7 +35,7 @@ MsgId UnmetCountText(const sim::Fact& fact, const sim::Cluster& cluster) {
                         : _("Fewer than {n} servers consider themselves leader.");
     }
     return too_many && fact.count_bound != sim::Fact::Bound::kAtLeast
-               ? _("Crash another server: the goal is to have only {n} running.")
+               ? _("Crash a server: the goal is to have only {n} running.")
                : _("Restart a server: the goal is to have {n} running.");
 }
 
@@ -109,6 +109,8 @@ MsgId UnmetFactText(const sim::Fact& fact, const sim::Cluster& cluster) {
         case kWaiting:
             return _("No client request has been waiting long enough yet.");
         case kCommit:
+            if (fact.operand == sim::Fact::kWholeLog)
+                return _("Not every running server has committed the whole log yet.");
             return _("Not every running server has committed entry {n} yet.");
         case kServerCommit:
             return _("{server} has not committed entry {n} yet.");

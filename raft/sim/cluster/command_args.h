@@ -25,6 +25,9 @@ struct LogItem {
 
 // One predicate about a cluster. `kind` determines which other fields are used.
 struct Fact {
+    // The operand of "commit all", which stands for the last index of the leader's log.
+    static constexpr std::uint64_t kWholeLog = UINT64_MAX;
+
     enum class Kind : std::uint8_t {
         kLeader,        // "leader": some server that is up and not paused is a leader.
         kLeaderIs,      // "leader S1".
@@ -37,7 +40,7 @@ struct Fact {
         kNext,    // "S1 next S2 4": the nextIndex that S1, a leader, has for S2.
         kMatch,   // "S1 match S2 3": its matchIndex.
         kTimer,   // "S2 timer 50ms": S2's timer has at least that long left.
-        kCommit,  // "commit 3": at least, on every member that is up.
+        kCommit,  // "commit 3": at least, on every member that is up. Or "commit all".
         kIdle,    // No messages, client traffic, disk writes or inputs are outstanding.
         kSent,    // "sent TYPE [S1 [S2]]": since the condition began to be watched.
         kDelivered,

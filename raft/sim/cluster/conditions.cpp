@@ -146,6 +146,7 @@ bool CommittedEverywhere(const Simulation& sim, Index index) {
     }
     if (const auto leader_id = sim.servers.leader()) latest_server = &sim.servers[*leader_id];
     if (latest_server == nullptr) return false;
+    if (index == Fact::kWholeLog) index = latest_server->node().log().last_index();
     bool any_member_up = false;
     for (const NodeId id : latest_server->node().configuration().Members()) {
         if (!sim.servers.Has(id) || !sim.servers[id].up()) continue;

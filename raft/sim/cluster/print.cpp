@@ -253,7 +253,7 @@ std::string PrintFact(const Fact& fact) {
             return PrintServer(fact.server) + " timer " +
                    PrintDuration(static_cast<Micros>(fact.operand));
         case Fact::Kind::kCommit:
-            return "commit " + number;
+            return fact.operand == Fact::kWholeLog ? "commit all" : "commit " + number;
         case Fact::Kind::kIdle:
             return "idle";
         case Fact::Kind::kSent:

@@ -108,7 +108,7 @@ Bug ReadBug(TokenReader& reader);
 inline constexpr MsgId kConditionDetails = _(
     "CONDITION: leader, leader S1, leader for TIME, no leader, S1 "
     "follower|precandidate|candidate|\n"
-    "leader|learner|crashed, term N, S1 term N, S1 commit N, S1 applied N, commit N (on every\n"
+    "leader|learner|crashed, term N, S1 term N, S1 commit N, S1 applied N, commit N|all (on every\n"
     "running member), S2 voted S1, S2 timer TIME (at least TIME is left), S1 next S2 4,\n"
     "S1 match S2 3 (a leader's nextIndex and matchIndex), log S3 [1 3], S3 holds 2:x=2,\n"
     "leader holds 2:x=2, committed 2:x=2 (*:x=2 for any term), leaders [at-least|at-most] N,\n"

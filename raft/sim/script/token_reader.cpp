@@ -1078,7 +1078,7 @@ Fact ReadFact(TokenReader& reader) {
         fact.operand = ReadNumber(reader, kATerm);
     } else if (reader.TakeWord("commit")) {
         fact.kind = Fact::Kind::kCommit;
-        fact.operand = ReadNumber(reader, kAnIndex);
+        fact.operand = reader.TakeWord("all") ? Fact::kWholeLog : ReadNumber(reader, kAnIndex);
     } else if (reader.TakeWord("idle")) {
         fact.kind = Fact::Kind::kIdle;
     } else if (reader.TakeWord("sent")) {
