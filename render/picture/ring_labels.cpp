@@ -498,7 +498,10 @@ void AddClientLabels(const View& view, std::vector<RingLabel>& labels) {
     std::set<raft::ClientId> omitted_clients;
     for (std::size_t age = 0; age < all_requests.size(); ++age) {
         const raft::sim::Request& request = all_requests[all_requests.size() - 1 - age];
-        if (request.is_implicit_registration ||
+        const bool is_old_load = age >= kScannedMax && request.is_generated_load &&
+                                 !request.waiting() && !request.is_stale &&
+                                 !request.violates_linearizability && !view.style.keeps_finished;
+        if (is_old_load || request.is_implicit_registration ||
             request.created_at < view.app_state.narration.first_shown_request_time)
             continue;
         const bool is_listed = requests_by_client.contains(request.client);
