@@ -39,6 +39,12 @@ MsgId UnmetCountText(const sim::Fact& fact, const sim::Cluster& cluster) {
                : _("Restart a server: the goal is to have {n} running.");
 }
 
+MsgId UnmetCommitText(const sim::Fact& fact) {
+    if (fact.operand == sim::Fact::kWholeLog)
+        return _("Not every running server has committed the whole log yet.");
+    return _("Not every running server has committed entry {n} yet.");
+}
+
 // Returns whether `fact` asks for a log that the server's log has since extended.
 bool HasOutgrown(const sim::Fact& fact, const sim::Cluster& cluster) {
     if (fact.kind != sim::Fact::Kind::kLog || fact.negated || fact.log.empty() ||
@@ -109,9 +115,7 @@ MsgId UnmetFactText(const sim::Fact& fact, const sim::Cluster& cluster) {
         case kWaiting:
             return _("No client request has been waiting long enough yet.");
         case kCommit:
-            if (fact.operand == sim::Fact::kWholeLog)
-                return _("Not every running server has committed the whole log yet.");
-            return _("Not every running server has committed entry {n} yet.");
+            return UnmetCommitText(fact);
         case kServerCommit:
             return _("{server} has not committed entry {n} yet.");
         case kServerApplied:

@@ -218,7 +218,7 @@ std::optional<Micros> FinishedDuration(const View& view) {
 }
 
 std::string ShortName(const View& view, raft::NodeId id) {
-    const std::string name = view.translator.Server(id);
+    std::string name = view.translator.Server(id);
     if (name.size() <= 3) return name;
     const std::string_view initial = raft::FirstUtf8Char(name).bytes;
     const bool is_shared = std::ranges::any_of(view.cluster.servers(), [&](const auto& other) {
