@@ -66,6 +66,7 @@ open_window
 wait_for "the replay to fail" is_idle
 press 990
 wait_for "the good part" has_new_work '^load 200/s$'
+say Escape  # The clicks after the one on the button may have opened something behind the dialog.
 say 3 c
 wait_for "the good part to go on" kept '^crash S3$'
 kept '^load 200/s$' || fail "what goes on is not the good part"
