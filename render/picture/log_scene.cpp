@@ -30,6 +30,7 @@ constexpr float kFoldedBlockWidth = 3.5F;      // Enough for "term 12".
 constexpr float kStateWidthMin = 3.2F;         // Enough for "x=12".
 constexpr float kAnnotationWidth = 9.5F;       // For the text of an annotation, after the logs.
 constexpr float kGridColumnCount = 7;          // The columns of a grid, if they are legible.
+constexpr float kFoldedGridColumnCount = 9;    // The same for logs that do not fit.
 // As multiples of the height of a cell.
 constexpr float kRowGapMin = 0.14F;
 constexpr float kRowGapMax = 0.32F;
@@ -606,9 +607,10 @@ class LogLayouter {
             available = std::max(available - scene_.fold_width, 1.0F);
         }
         // A grid fills the width. The margin lies on its empty slots, until the logs need those.
-        const float usual_pitch = std::max(
-            legible_pitch,
-            has_grid ? std::min(grid_width / kGridColumnCount, row.cell_height * 1.5F) : 0);
+        const float wanted_count = fits ? kGridColumnCount : kFoldedGridColumnCount;
+        const float usual_pitch =
+            std::max(legible_pitch,
+                     has_grid ? std::min(grid_width / wanted_count, row.cell_height * 1.5F) : 0);
         const auto count_within = [&](float width) {
             return std::max(std::floor(width / usual_pitch + 0.01F), 1.0F);
         };
