@@ -573,13 +573,18 @@ void RunLoop(GLFWwindow* window, session::MainLoop& loop, session::Workspace& wo
             if (IsMinimized(window)) glfwRestoreWindow(window);
             loop.Wake();
         }
-        const bool watches_file = reloader.watches_file();
+        // Another window may replace the autosave while this one is idle.
+        const bool watches_file =
+            reloader.watches_file() || workspace.script_work().depends_on_autosave();
         Wait(loop, !IsMinimized(window) || projector.is_open(), watches_file);
         projector.Follow(full_screen);
         if (reloader.PollFile()) loop.Wake();
         if (recorder.Follow(ui)) loop.Wake();
         // Do not redraw after waking only to poll the file.
-        if (watches_file && !loop.is_frame_due()) continue;
+        if (watches_file && !loop.is_frame_due()) {
+            loop.Save();
+            continue;
+        }
         if (IsEmpty(window) && !projector.is_open()) {
             loop.Save();
             glfwWaitEventsTimeout(kMinimizedWaitSeconds);

@@ -35,11 +35,15 @@ Work& RecentWork::Add(std::unique_ptr<Work> work) {
     return *added;
 }
 
-void RecentWork::MarkUsed(Work& work) {
+std::uint64_t RecentWork::NextTimeMs() {
     const auto now = std::chrono::system_clock::now().time_since_epoch();
     clock_ms_ =
         std::max(clock_ms_ + 1, static_cast<std::uint64_t>(now / std::chrono::milliseconds(1)));
-    work.MarkUsed(clock_ms_);
+    return clock_ms_;
+}
+
+void RecentWork::MarkUsed(Work& work) {
+    work.MarkUsed(NextTimeMs());
     const auto found = std::ranges::find(works_, &work, &std::unique_ptr<Work>::get);
     std::rotate(works_.begin(), found, found + 1);
 }
@@ -142,8 +146,24 @@ WorkId RecentWork::FindBySource(const std::function<bool(std::string_view)>& is_
 
 // ---- Autosave ----
 
+void RecentWork::RestoreLostAutosaves() {
+    if (!store_ || std::ranges::none_of(works_, &Work::depends_on_autosave)) return;
+    Finish();
+    for (const auto& work : works_) {
+        if (!work->depends_on_autosave()) continue;
+        const std::optional<WorkRecord> stored = store_->Find(work->id());
+        if (!work->HasLostAutosave(stored)) continue;
+        // Evicted work must not be the next to go, but a copy must not pass for the newer version.
+        if (!stored) work->MarkUsed(NextTimeMs());
+        work->ForgetAutosave();
+        pending_.push_back({.work = work.get(), .result = store_->Write(work->BeginAutosave())});
+    }
+    Finish();
+}
+
 void RecentWork::BeginSave() {
     if (!store_) return;
+    RestoreLostAutosaves();
     if (works_.front()->needs_autosave()) MarkUsed(*works_.front());  // It is on screen.
     const auto last = std::ranges::find_if(works_, &Work::is_storable);
     // The oldest first, so that the store has a run before it has the one that replaced it.

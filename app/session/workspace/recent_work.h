@@ -53,6 +53,10 @@ class RecentWork {
 
     // Call once per frame; saves changes twice a second. `elapsed` is the time since the last call.
     void SaveIfDue(raft::Micros elapsed);
+    // Stores again each version that `Work::depends_on_autosave`, if another window has replaced or
+    // evicted it. A replaced one gets a new id. Every save does this; also call it before a run
+    // leaves the screen.
+    void RestoreLostAutosaves();
     // Waits for the save in progress.
     void Finish();
     // Saves all changes, and waits for the writes.
@@ -71,6 +75,8 @@ class RecentWork {
         Result<WorkId> result = Error{};
     };
 
+    // Returns the time since 1970, which is later at each call.
+    std::uint64_t NextTimeMs();
     void BeginSave();
 
     std::vector<std::unique_ptr<Work>> works_{};  // The most recently used first.

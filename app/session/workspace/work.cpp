@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <filesystem>
+#include <system_error>
 
 #include "app/os/files.h"
 #include "app/session/runs/run_text.h"
@@ -159,6 +160,7 @@ void Work::SetOrigin(WorkId id) {
 }
 
 void Work::Close() {
+    is_open_ = false;
     SetOrigin(0);
     run_->document().Pause();
     if (!run_->lesson().has_origin()) return;
@@ -331,6 +333,24 @@ bool Work::has_changed_since_version() const {
 
 bool Work::IsSupersededBy(const WorkRecord& stored) const {
     return stored.version != version_ && version_ == base_version_ && !has_changed_since_version();
+}
+
+bool Work::depends_on_autosave() const {
+    if (!is_open_ || !is_storable()) return false;
+    if (has_unsaved_edit() || has_draft() || deferred_reload_) return true;
+    if (RecordKindOf(*run_) == WorkRecord::Kind::kLesson) return false;
+    std::error_code error;
+    return std::filesystem::exists(file_.path, error) ? has_unsaved_changes()
+                                                      : effort() != Effort::kNone;
+}
+
+bool Work::HasLostAutosave(const std::optional<WorkRecord>& stored) const {
+    return stored ? IsSupersededBy(*stored) : base_version_ != 0;
+}
+
+void Work::ForgetAutosave() {
+    base_version_ = 0;
+    is_reloaded_ = false;
 }
 
 WorkWrite Work::BeginAutosave() {

@@ -25,7 +25,7 @@ class Work {
     // Stored work, from which `run` was loaded.
     Work(std::unique_ptr<Run> run, const WorkRecord& stored);
 
-    // It changes only if two windows have changed the work; see `WorkStore::Write`.
+    // It changes only if two windows have different versions; see `WorkStore::Write`.
     [[nodiscard]] WorkId id() const { return id_; }
     [[nodiscard]] Run& run() const { return *run_; }
     [[nodiscard]] Effort effort() const;
@@ -36,6 +36,8 @@ class Work {
     // The work below it, which the next start of the program opens too; 0 if there is none.
     [[nodiscard]] WorkId origin_id() const { return origin_id_; }
     void SetOrigin(WorkId id);
+    // Call when it enters the stack.
+    void Open() { is_open_ = true; }
     // Call when it leaves the stack. A side run becomes a run of its own.
     void Close();
 
@@ -108,6 +110,13 @@ class Work {
     [[nodiscard]] bool needs_autosave() const;
     // Whether another window has stored a newer version, and this one has nothing of its own.
     [[nodiscard]] bool IsSupersededBy(const WorkRecord& stored) const;
+    // Whether it is open, and no file could bring back the version that it shows. Answers do not
+    // count, since another window can only add to them.
+    [[nodiscard]] bool depends_on_autosave() const;
+    // Whether the store has had this version, and now has `stored`, which is another one or none.
+    [[nodiscard]] bool HasLostAutosave(const std::optional<WorkRecord>& stored) const;
+    // Makes the next autosave treat the whole version as a change of this window.
+    void ForgetAutosave();
     [[nodiscard]] WorkWrite BeginAutosave();
     // Takes the result of that write. After an error, the work needs an autosave again.
     void EndAutosave(const Result<WorkId>& result);
@@ -123,6 +132,7 @@ class Work {
 
     WorkId id_;
     WorkId origin_id_ = 0;
+    bool is_open_ = false;
     std::uint64_t used_at_ms_ = 0;
     std::unique_ptr<Run> run_;
     views::StepDrafts drafts_{};

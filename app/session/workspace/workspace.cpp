@@ -15,6 +15,7 @@ namespace app::session {
 Workspace::Workspace(LoadedScript script, raft::sim::HistoryLimits limits) {
     auto first = std::make_unique<Run>(std::move(script), std::move(limits));
     stack_.push_back(&recent_->Add(std::make_unique<Work>(std::move(first))));
+    work().Open();
 }
 
 // Defined here so that they are compiled only once.
@@ -55,6 +56,7 @@ bool Workspace::IsOpen(const Work& wanted) const {
 void Workspace::LeaveRun() {
     run().lesson().FinishStep();
     KeepWhatIfRun();
+    recent_->RestoreLostAutosaves();
     comparison_.Discard();
     deferred_intents_.clear();
 }
@@ -104,6 +106,7 @@ void Workspace::Show(Work& next, Placement placement) {
         stack_.erase(first, stack_.end());
     }
     stack_.push_back(&next);
+    next.Open();
     MarkTopUsed();
     recent_->Trim(stack_);
 }

@@ -195,7 +195,8 @@ class Workspace {
     // Returns until `wanted` is on screen, if it is open.
     void ReturnTo(const Work& wanted);
     void ReturnToScript() { ReturnTo(script_work()); }
-    // Call before `run()` leaves the screen. Keeps its what-if run, and drops what was waiting.
+    // Call before `run()` leaves the screen. Keeps its version and its what-if run, and drops what
+    // was waiting.
     void LeaveRun();
     void MarkTopUsed();
 

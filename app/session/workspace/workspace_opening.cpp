@@ -350,6 +350,7 @@ void Workspace::Resize(std::uint32_t voter_count) {
 }
 
 void Workspace::Restart() {
+    recent_->RestoreLostAutosaves();  // Which work the file continues depends on the result.
     Work& current = script_work();
     if (auto changed = std::exchange(current.deferred_reload(), std::nullopt)) {
         std::size_t page = current.run().narration().page;
