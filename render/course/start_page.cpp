@@ -518,8 +518,8 @@ void DescribeIntroduction(Form& form) {
     const auto lectures = std::ranges::find(app_state.topics, 'L', &Topic::code_letter);
     if (lists_lectures && lectures != app_state.topics.end()) DescribeTopic(form, *lectures);
     form.DrawnArea(view.theme.spacing.medium);
-    const bool has_work =
-        app_state.is_restored_session || app_state.is_modified || app_state.narration.page > 1;
+    const bool has_work = app_state.is_restored_session || app_state.is_modified ||
+                          app_state.is_own_lecture || app_state.narration.page > 1;
     if (has_work && app_state.script_path_or_id != step.request.path &&
         form.Row({.title = raft::FormatText(_("Resume: {title}"), {{"title", app_state.title}}),
                   .icon = Icon::kPlay,

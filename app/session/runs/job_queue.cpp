@@ -315,7 +315,9 @@ void JobQueue::PrependCommands(const std::vector<std::string>& lines) {
 void JobQueue::ResumeLesson() {
     Homework& homework = document_.homework();
     if (!RecordsAnswers(document_.script().kind)) {
-        if (const std::size_t page = std::exchange(homework.page, 0); page > 1) SeekPage(page);
+        const std::size_t page = std::exchange(homework.page, 0);
+        document_.SetResumed(page > 0);
+        if (page > 1) SeekPage(page);
         return;
     }
     Homework saved = std::exchange(homework, {.lesson_text = homework.lesson_text});
