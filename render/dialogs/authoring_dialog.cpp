@@ -86,6 +86,7 @@ class AuthoringDialog {
             state_.is_focus_pending = true;
         }
         AddTabs(form);
+        if (state_.tab != Tab::kSave) AddOrphans(form);
         if (state_.tab != Tab::kSave) {
             state_.step_tab = state_.tab;
             state_.has_shown_draft = true;
@@ -122,6 +123,47 @@ class AuthoringDialog {
             state_.tab = tab;
             state_.is_focus_pending = true;
         }
+    }
+
+    // Offers the drafts whose steps are gone. None takes the place of other typed text.
+    void AddOrphans(Form& form) {
+        std::vector<Rewording>& all = drafts_.rewordings;
+        const std::size_t count = all.size() - (state_.rewording_tab && !all.empty() ? 1 : 0);
+        for (std::size_t i = 0; i < count; ++i) {
+            if (!all[i].is_orphan()) continue;
+            const Tab tab = TabOf(all[i]);
+            StepDraft orphan = FieldsOf(tab, all[i].draft);
+            form.Note(raft::FormatText(
+                _("The step of this draft was changed or deleted: {text}"),
+                {{"text", orphan.caption.typed + orphan.note.typed + orphan.question.typed}}));
+            const bool is_free = state_.rewording_tab == tab ? !all.back().is_changed()
+                                                             : !drafts_.new_step.has_text();
+            const std::string id = "orphan-" + std::to_string(i);
+            const bool is_chosen =
+                form.Button(_("Continue it here"), {.is_enabled = is_free, .id = id});
+            form.NewLine();
+            if (!is_chosen) continue;
+            all.erase(all.begin() + static_cast<std::ptrdiff_t>(i));
+            state_.tab = state_.step_tab = tab;
+            state_.is_focus_pending = true;
+            draft() = std::move(orphan);
+            return;
+        }
+    }
+
+    [[nodiscard]] static Tab TabOf(const Rewording& rewording) {
+        const raft::sim::Command& last = rewording.old_commands.back();
+        if (last.Is<raft::sim::Annotation>()) return Tab::kNote;
+        return last.Is<raft::sim::Say>() ? Tab::kCaption : Tab::kQuestion;
+    }
+
+    // Returns `all` without the fields that `tab` does not show.
+    [[nodiscard]] static StepDraft FieldsOf(Tab tab, StepDraft all) {
+        if (tab == Tab::kNote) return {.note = all.note};  // Its targets may not exist here.
+        if (tab == Tab::kCaption)
+            return {all.slide_title, all.points, all.speaker_notes, all.caption};
+        all.caption = all.note = {};
+        return all;
     }
 
     // A proposed text is selected, so that typing replaces it. A draft is continued at its end.
@@ -265,6 +307,11 @@ class AuthoringDialog {
         // The title's line also names the picture.
         if (EditedCommand<raft::sim::SlideTitle>().view && draft().slide_title.trimmed().empty())
             return _("This slide needs a title to keep its picture.");
+        const bool has_title = !draft().slide_title.trimmed().empty() ||
+                               !view_.app_state.narration.slide.title.empty();
+        if (!has_title &&
+            std::ranges::any_of(Commands(), &raft::sim::Command::Is<raft::sim::SlidePoint>))
+            return _("Points need a slide title.");
         if (state_.step_tab == Tab::kCaption) {
             return Unless(is_rewording() || !draft().caption.trimmed().empty() ||
                               !draft().slide_title.trimmed().empty(),

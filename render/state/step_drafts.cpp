@@ -24,7 +24,7 @@ bool StepDraft::LosesTranslation(raft::Language language) const {
 }
 
 bool StepDrafts::has_text() const {
-    return new_step.has_text() || std::ranges::any_of(rewordings, &Rewording::is_pending);
+    return new_step.has_text() || std::ranges::any_of(rewordings, &Rewording::is_changed);
 }
 
 static bool HasStepOf(const Rewording& rewording, const raft::sim::Script& script) {

@@ -68,10 +68,11 @@ struct Rewording {
     StepDraft draft{};
     // What it replaces. That identifies the step, even after other steps were added or moved.
     std::vector<raft::sim::Command> script_commands{};
-    bool is_step_gone = false;  // It is kept, because Undo or Redo may bring the step back.
+    bool is_step_gone = false;  // It was changed or deleted. Undo or Redo may bring it back.
 
     [[nodiscard]] bool is_changed() const { return new_commands != old_commands; }
     [[nodiscard]] bool is_pending() const { return is_changed() && !is_step_gone; }
+    [[nodiscard]] bool is_orphan() const { return is_changed() && is_step_gone; }
 };
 
 // Text leaves it only through `OnEdit` or a Discard button, so closing the dialog or a failed edit
@@ -80,7 +81,6 @@ struct StepDrafts {
     StepDraft new_step{};
     std::vector<Rewording> rewordings{};  // The one that was opened last is last.
 
-    // A rewording whose step is gone does not count.
     [[nodiscard]] bool has_text() const;
     // Returns whether all pending rewordings could be continued in `script`.
     [[nodiscard]] bool CanContinueIn(const raft::sim::Script& script) const;

@@ -226,7 +226,8 @@ TEST_CASE("saving: a file that was opened gets a question only if something in i
         question = "changedelsewhere";
     }
     for (const char* const rest :
-         {"# Why.\n", "expect leader\n", "run 1s\ncrash S2\n", "cluster 5\n"}) {
+         {"# Why.\n", "expect leader\n", "run 1s\ncrash S2\n", "cluster 5\n", "  # Indented.\n",
+          "run 1s # Why.\n", "# titles\n", "#\n", "run until leader\n", "bookmark \"later\"\n"}) {
         SUBCASE(rest) {
             open(script + rest);
             question = "thisrunlacks";
@@ -893,7 +894,7 @@ TEST_CASE("saving: a rewording stays with its version when the file changes") {
     CHECK(FindFrameText("Draft"));
 }
 
-TEST_CASE("saving: a rewording can be discarded, and does not count while its step is gone") {
+TEST_CASE("saving: a rewording can be discarded, also once its step is gone") {
     Window window;
     window.Open("cluster 3\nsay \"One\"\nrun 1s\nsay \"Two\"\n");
     window.BeginRewording("Typed");
@@ -907,10 +908,9 @@ TEST_CASE("saving: a rewording can be discarded, and does not count while its st
     }
     SUBCASE("its step is deleted") {
         window.Click("Deletethisstep");
-        CHECK_FALSE(window.workspace.work().has_draft());
-        window.Do("undo");
         CHECK(window.workspace.work().has_draft());
-        window.Do("redo");
+        window.OpenDialog(Dialog::kAuthoring);
+        for (const char* const label : {"Continueithere", "Discarddraft"}) window.Click(label);
     }
     CHECK(window.workspace.recent().FindWithDraft() == nullptr);
 }
@@ -1219,6 +1219,124 @@ TEST_CASE("saving: dropping an answer does not make another slide the answer") {
     CHECK(drops_answer_before("slide \"Other\"\nsay \"Next\"\n" + kQuestion));
     CHECK(drops_answer_before(kTwoSlides));
     CHECK(drops_answer_before(""));
+}
+
+TEST_CASE("saving: dropping a question does not give the previous one an answer") {
+    Window window;
+    window.Open("cluster 3\nslide \"Q\"\n" + kQuestion + kQuestion +
+                "say \"Because\"\nslide \"Other\"\nsay \"Unrelated\"\n");
+    window.workspace.run().GoToPage(2);
+    const auto result = EditStep(window.workspace, {views::EditStep::Kind::kDelete});
+    REQUIRE_FALSE(result.ok());
+    CHECK(raft::HasSubstring(result.error().english(), "the previous question"));
+}
+
+TEST_CASE("saving: it asks before it rewrites lines that have run") {
+    for (const std::string line :
+         {"put a 1", "put a 1 # why", "crash leader", "run until leader"}) {
+        CAPTURE(line);
+        Window window;
+        window.Open("cluster 3\nrun 1s\n" + line + "\nrun 1s\n");
+        window.workspace.run().document().FinishScript();
+        window.Do("put b 2");
+        window.Save();
+        CHECK(window.FileHas("a.raft", line));
+        if (line == "put a 1") CHECK_FALSE(window.asks());
+    }
+}
+
+TEST_CASE("saving: a caption leaves the lines of a script that was only watched") {
+    const std::string start = "cluster 3\nrun until leader # Wait.\n\n# Why.\nput a 1\n";
+    const std::string end = "run 2s\ncrash S1\n";
+    const std::string half = "run 999.999ms\nstep\n";  // Each second ends with an event.
+    const raft::Micros crash_time = PlayedToEnd(start + end).run().cluster().now();
+    for (const raft::Micros time : {crash_time - raft::sim::kSecond, crash_time + 1000}) {
+        Window window;
+        window.Open(start + end);
+        window.workspace.run().document().SkipTo(time);
+        window.workspace.run().document().Pause();
+        window.AddCaption("Here");
+        CHECK(window.workspace.run().cluster().now() == time);
+        window.Save();
+        CHECK(window.FileHas(
+            "a.raft", start + (time < crash_time ? half + "say \"Here\"\n" + half + "crash S1\n"
+                                                 : end + "run 1ms\nsay \"Here\"\n")));
+    }
+}
+
+TEST_CASE("saving: a draft outlasts the Undo of its step, and Recent work marks it") {
+    Window window;
+    window.Open("cluster 3\nsay \"One\"\n");
+    window.BeginRewording("Reworded");
+    window.OpenDialog(Dialog::kAuthoring);
+    for (const char* const label : {"Editthisstep", "Replace"}) window.Click(label);
+    window.BeginRewording("Typed");
+    window.Do("undo");
+    CHECK(QuestionBeforeQuit(window.workspace, window.ui));
+    window.OpenDialog(Dialog::kRecentWork);
+    CHECK(FindFrameText("Hasadraft"));
+    window.Press(ImGuiKey_Escape);
+    window.OpenDialog(Dialog::kAuthoring);
+    for (const char* const label : {"Editthisstep", "Continueithere", "Replace"})
+        window.Click(label);
+    CHECK(window.workspace.run().narration().text.english() == "Typed");
+    CHECK_FALSE(window.workspace.work().has_draft());
+}
+
+TEST_CASE("saving: the dialog says that points need a title") {
+    Window window;
+    window.workspace.work().drafts().new_step = {.points = {{"Point"}}, .caption = {"Caption"}};
+    window.OpenDialog(Dialog::kAuthoring);
+    CHECK(FindFrameText("Pointsneedaslidetitle"));
+}
+
+TEST_CASE("saving: the start page resumes work that was left at its first step") {
+    for (const std::string& text : {kTwoSlides, "cluster 3\n" + kQuestion}) {
+        Window window;
+        window.Open(text);
+        window.Relaunch();
+        window.ui.Open(Page::kStart);
+        window.Settle();
+        CHECK(FindFrameText("Resume:"));
+    }
+}
+
+TEST_CASE("saving: a version on screen outlasts what another window does to its autosave") {
+    Window window;
+    const std::string store = window.folder.At("state/last.raft");
+    window.Open(kTwoSlides);
+    const raft::sim::Say caption{raft::LocalizedText("Mine")};
+    REQUIRE(EditStep(window.workspace, {views::EditStep::Kind::kAdd, {caption}}).ok());
+    window.Settle();
+    window.Relaunch();
+    session::Workspace other = std::move(session::StartWorkspace({}, store).value());
+    other.Narrate();
+    other.FinishWork();
+    REQUIRE(EditStep(other, {views::EditStep::Kind::kDelete}).ok());
+    other.FinishWork();
+    REQUIRE(other.work().SaveAs(other.work().file().path, other.run().script().source_text).ok());
+    other.Flush();
+    SUBCASE("it is idle") {
+        window.workspace.recent().SaveIfDue(raft::sim::kSecond);
+        window.workspace.recent().Finish();
+    }
+    SUBCASE("it reloads the file") {
+        REQUIRE(window.Reload() == session::FileChange::kDeferred);
+        window.workspace.Apply(views::Restart{});
+        window.workspace.FinishWork();
+        CHECK_FALSE(raft::HasSubstring(window.workspace.run().script().source_text, "Mine"));
+    }
+    SUBCASE("it opens something else") {
+        window.workspace.Apply(views::OpenScenario{"first-election"});
+        window.workspace.FinishWork();
+    }
+    SUBCASE("it quits after an eviction") {
+        std::filesystem::remove(other.recent().store()->PathOf(other.work().id()));
+        window.workspace.Flush();
+    }
+    CHECK(std::ranges::count(
+              other.recent().store()->List(), "Mine",
+              [](const session::WorkRecord& record) { return record.summary.page_text; }) == 1);
 }
 
 TEST_CASE("saving: Recent work says that a file is missing") {

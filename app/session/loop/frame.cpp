@@ -410,6 +410,13 @@ std::vector<views::RecentItem> RecentItemsOf(const Workspace& workspace, views::
              .is_on_screen = record.id == workspace.work().id()});
         // A browser has only temporary copies of the user's files.
         if (!platform.choose_file) NoteMissingFile(record.file, cache.items.back());
+        if (const Work* const work = workspace.recent().Find(record.id);
+            work != nullptr && work->has_draft()) {
+            views::RecentItem& item = cache.items.back();
+            item.summary =
+                raft::FormatText(_("Has a draft · {summary}"), {{"summary", item.summary}});
+            item.is_only_watched = false;
+        }
     }
     return cache.items;
 }

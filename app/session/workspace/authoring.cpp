@@ -7,6 +7,7 @@
 #include <iterator>
 #include <memory>
 #include <optional>
+#include <set>
 #include <span>
 #include <utility>
 #include <variant>
@@ -22,6 +23,7 @@
 #include "raft/sim/script/history_commands.h"
 #include "raft/sim/script/lesson_commands.h"
 #include "raft/sim/script/setup_commands.h"
+#include "raft/sim/script/time_commands.h"
 
 namespace app::session {
 
@@ -81,21 +83,55 @@ bool HasFewer(std::string_view source, std::string_view saved,
            std::ranges::count_if(SplitLines(source), counts, CommandIn);
 }
 
-// Like `OmitsSteps`, but comments, checks and display settings count too, and so do the actions
-// among `pending`, the lines that have not run yet. A title does not.
+// Returns the comment at the end of a command's `line`, from its "#" on; empty if it has none.
+std::string_view TrailingComment(std::string_view line) {
+    const sim::Command command = CommandIn(line);
+    for (std::size_t at = line.find('#'); at != line.npos; at = line.find('#', at + 1)) {
+        if (CommandIn(line.substr(0, at)) == command) return line.substr(at);
+    }
+    return {};
+}
+
+// Returns whether `line` is the header field of the title, in any language.
+bool IsTitleField(std::string_view line) {
+    return line.starts_with("# title:") ||
+           std::ranges::any_of(raft::Languages(), [&](std::string_view code) {
+               return line.starts_with("# title-" + std::string(code) + ":");
+           });
+}
+
+// Returns whether a script that is written from a history says the same as `command` in its own
+// way: it splits and joins durations, and has its own moves between branches.
+bool IsRestated(const sim::Command& command) {
+    return command.Is<sim::RunFor, sim::StepOnce>() ||
+           KindOf(command) == sim::CommandKind::kHistory;
+}
+
+// Returns the comments of `text` and its commands in their standard spelling, apart from the title
+// and what `IsRestated`.
+std::multiset<std::string> ItemsOf(std::string_view text) {
+    std::multiset<std::string> items;
+    for (const std::string& line : SplitLines(text)) {
+        if (IsTitleField(line)) continue;
+        const std::string_view comment = raft::Trim(TrailingComment(line));
+        if (!comment.empty()) items.emplace(comment);
+        const sim::Command command = CommandIn(line);
+        if (raft::Trim(line) != comment && !IsRestated(command)) items.insert(sim::Print(command));
+    }
+    return items;
+}
+
+// Returns whether `saved` lacks one of the `ItemsOf(source)`, or a branch, bookmark or seek among
+// `pending`, the lines that have not run yet.
 bool OmitsAnything(std::string_view source, std::string_view saved, const ScriptLines& pending) {
     const auto is_lost = [&](const std::string& line) {
-        if (raft::Trim(line).empty() || line.starts_with("# title")) return false;
-        if (line.starts_with('#')) return !raft::HasSubstring(saved, line);
         const sim::Command command = CommandIn(line);
-        const sim::CommandKind kind = KindOf(command);
-        const std::string text = sim::Print(command);
-        const bool counts =
-            kind == sim::CommandKind::kLesson || kind == sim::CommandKind::kQuestion ||
-            (kind != sim::CommandKind::kTime && std::ranges::count(pending, text) > 0);
-        return counts && !raft::HasSubstring(saved, text);
+        return KindOf(command) == sim::CommandKind::kHistory &&
+               std::ranges::count(SplitLines(saved), command, CommandIn) <
+                   std::ranges::count(SplitLines(source), command, CommandIn);
     };
-    return OmitsSteps(source, saved) || std::ranges::any_of(SplitLines(source), is_lost);
+    return !std::ranges::includes(ItemsOf(saved), ItemsOf(source)) ||
+           std::ranges::any_of(pending, is_lost);
 }
 
 // ---- The run as lines ----
@@ -219,6 +255,13 @@ void CommentOutFailingLines(ScriptLines& lines, std::size_t first) {
     }
 }
 
+// Returns whether `script` has one cluster, never goes back, and leaves nothing to its reader.
+bool IsLinear(const sim::Script& script) {
+    return CountLines<sim::MakeCluster>(script) < 2 && script.scenes.empty() &&
+           CountLines<sim::Task, sim::ActionPrompt, sim::PlayAsServer, sim::GoTo, sim::GoBack,
+                      sim::SwitchBranch>(script) == 0;
+}
+
 // Writes the run as a script, including what lies ahead of the current position. `insert_index` is
 // valid only for `KeptBranches::kCurrent`.
 Result<ScriptInLines> RunInLines(const Run& shown, KeptBranches kept) {
@@ -226,11 +269,8 @@ Result<ScriptInLines> RunInLines(const Run& shown, KeptBranches kept) {
     const Run& run = *copy;
     const LoadedScript original = OriginalOf(run.script());
     const sim::Script& script = original.script;
-    const bool is_linear = CountLines<sim::MakeCluster>(script) < 2 && script.scenes.empty() &&
-                           CountLines<sim::Task, sim::ActionPrompt, sim::PlayAsServer, sim::GoTo,
-                                      sim::GoBack, sim::SwitchBranch>(script) == 0;
     if (run.document().starts_from_cluster_copy() ||
-        (!is_linear && CountLines<sim::Say, sim::Question>(script) > 0)) {
+        (!IsLinear(script) && CountLines<sim::Say, sim::Question>(script) > 0)) {
         return Error{
             _("this script has several clusters, branches or tasks, so it can be edited "
               "only at one of its steps; choose Start over, and go to a step")};
@@ -272,6 +312,58 @@ Result<ScriptInLines> RunInLines(const Run& shown, KeptBranches kept) {
     return result;
 }
 
+// Returns the lines that let the time pass between two positions of the current branch.
+ScriptLines TimeBetween(const sim::History& history, sim::Position from, sim::Position to) {
+    ScriptLines lines = ScriptTo(history, {history.branch(), to}, {}, from);
+    std::erase_if(lines, [](const std::string& line) {
+        return KindOf(CommandIn(line)) != sim::CommandKind::kTime;
+    });
+    return lines;
+}
+
+// Returns the text of a script that the user has only watched. A line during which the run has
+// stopped is split in two. Returns nullopt if the text does not lead to the current position.
+std::optional<ScriptInLines> WatchedLines(const Run& run) {
+    constexpr sim::EventId kEventsMax = 200'000;
+    const auto parsed = sim::ParseScript(run.script().source_text);
+    const auto* const script = std::get_if<sim::Script>(&parsed);
+    if (script == nullptr || script->lines.empty() || !IsLinear(*script) || run.has_actions() ||
+        run.script().saved_session || run.lesson().has_origin() ||
+        run.history().branches().size() > 1)
+        return std::nullopt;
+    const sim::Position here = run.history().position();
+    sim::History replay;
+    sim::ScriptRunner runner(*script);
+    std::size_t done_count = 0;  // Of the commands that end by `here`.
+    sim::Position done_at{};
+    while (!runner.finished(replay)) {
+        runner.StepOne(replay);
+        replay.ClearEvents();
+        if (runner.problem() || replay.total_work() > kEventsMax) return std::nullopt;
+        if (!runner.finished(replay) && runner.NextCommand(replay) == nullptr) continue;
+        if (replay.position() > here) break;
+        done_count =
+            runner.finished(replay) ? script->lines.size() : runner.next_line_index(replay);
+        done_at = replay.position();
+    }
+    if (done_count == 0 || done_at.action_count != here.action_count ||
+        replay.cluster().seed() != run.cluster().seed())
+        return std::nullopt;
+    ScriptLines lines = SplitLines(run.script().source_text);
+    auto at = lines.begin() + script->lines[done_count - 1].line_number;
+    if (done_at != here && done_count < script->lines.size()) {
+        const sim::Script::Line& split = script->lines[done_count];
+        if (KindOf(split.command) != sim::CommandKind::kTime) return std::nullopt;
+        const ScriptLines rest = TimeBetween(replay, here, replay.position());
+        at = lines.insert(lines.erase(lines.begin() + split.line_number - 1), rest.begin(),
+                          rest.end());
+    }
+    const ScriptLines way = TimeBetween(run.history(), done_at, here);
+    const std::size_t insert_index = static_cast<std::size_t>(at - lines.begin()) + way.size();
+    lines.insert(at, way.begin(), way.end());
+    return ScriptInLines{std::move(lines), insert_index};
+}
+
 // Uses the script's own text where that describes the run, which keeps its comments and checks.
 Result<ScriptInLines> EditableLines(const Run& run) {
     const LoadedScript& script = run.script();
@@ -286,6 +378,7 @@ Result<ScriptInLines> EditableLines(const Run& run) {
                              text_lines_through(narrator.page_end_line()),
                              text_lines_through(narrator.page_start_line())};
     }
+    if (auto watched = WatchedLines(run)) return std::move(*watched);
     const bool at_setup = !script.source_text.empty() && !run.has_actions() && !narrator.active() &&
                           run.history().at_end() && run.history().now() == 0 &&
                           run.document().runner().finished(run.history());
@@ -296,15 +389,6 @@ Result<ScriptInLines> EditableLines(const Run& run) {
 }
 
 // ---- Editing ----
-
-// Returns the comment at the end of a command's `line`, from its "#" on; empty if it has none.
-std::string_view TrailingComment(std::string_view line) {
-    const sim::Command command = CommandIn(line);
-    for (std::size_t at = line.find('#'); at != line.npos; at = line.find('#', at + 1)) {
-        if (CommandIn(line.substr(0, at)) == command) return line.substr(at);
-    }
-    return {};
-}
 
 // Gives `page` the comments that ended `old_lines`. That of a changed line gets a line of its own.
 void KeepTrailingComments(std::span<const std::string> old_lines, ScriptLines& page) {
@@ -454,39 +538,47 @@ Result<Done> ShowLecture(Workspace& workspace, Result<LoadedScript> lecture, std
     return Done{};
 }
 
+// Returns the index after the last command of the page on screen or, if that is a question with an
+// answer, of the answer.
+std::size_t EndWithAnswer(const Run& run) {
+    const sim::Script& script = run.script().script;
+    const std::size_t end = run.lesson().narrator().page_end_line();
+    if (run.narration().prompt.empty() || !raft::course::ExplainedNext(script, end)) return end;
+    std::size_t answer = end;
+    while (!script.lines[answer].command.Is<sim::Say>()) answer += 1;
+    // A text that shares its page with the next question belongs to that one.
+    return raft::course::AskedNext(script, answer + 1) ? end : answer + 1;
+}
+
 // Deletes the page after the question that ends at `script.insert_index`, if that is its answer.
 void DeleteAnswer(ScriptInLines& script, const Run& run) {
-    const sim::Script& parsed = run.script().script;
-    const std::size_t end = run.lesson().narrator().page_end_line();
-    if (run.narration().prompt.empty() || !raft::course::ExplainedNext(parsed, end)) return;
-    const auto later_lines = std::span(parsed.lines).subspan(end);
-    const auto answer = std::ranges::find_if(later_lines, raft::course::SayIn);
-    // A text that shares its page with the next question belongs to that one.
-    if (raft::course::AskedNext(parsed,
-                                end + static_cast<std::size_t>(answer - later_lines.begin()) + 1))
-        return;
-    ScriptInLines answer_page{std::move(script.lines),
-                              static_cast<std::size_t>(answer->line_number), script.insert_index};
+    const std::size_t end = EndWithAnswer(run);
+    if (end == run.lesson().narrator().page_end_line()) return;
+    const sim::Script::Line& answer = run.script().script.lines[end - 1];
+    ScriptInLines answer_page{std::move(script.lines), static_cast<std::size_t>(answer.line_number),
+                              script.insert_index};
     EditPage(answer_page, {views::EditStep::Kind::kDelete});
     script.lines = std::move(answer_page.lines);
 }
 
-// Returns whether the page on screen answers a question, and another slide would take that role
+// Returns whether the page on screen follows a question, and another slide would become the answer
 // without it. A script has no way to say that the text after a question is not its answer.
 bool SeparatesQuestionFromNextSlide(const Run& run) {
     const sim::Script& script = run.script().script;
     const std::size_t start = run.lesson().narrator().page_start_line();
-    const std::size_t end = run.lesson().narrator().page_end_line();
-    const bool is_answer = start > 0 && script.lines[start - 1].command.Is<sim::Choice>() &&
-                           run.narration().prompt.empty() &&
-                           raft::course::ExplainedNext(script, start);
-    if (!is_answer || !raft::course::ExplainedNext(script, end)) return false;
-    // A text under the same title continues the answer.
-    bool has_own_title = false;
+    const std::size_t end = EndWithAnswer(run);
+    const bool follows_question =
+        start > 0 && script.lines[start - 1].command.Is<sim::Choice>() &&
+        std::ranges::none_of(std::span(script.lines).subspan(start, end - start),
+                             &sim::Command::Is<sim::MakeCluster, sim::Task, sim::PlayAsServer>,
+                             &sim::Script::Line::command);
+    if (!follows_question || !raft::course::ExplainedNext(script, end)) return false;
+    // A text under the same title continues an answer.
+    bool is_unrelated = !run.narration().prompt.empty();
     std::size_t line = end;
     for (; !script.lines[line].command.Is<sim::Say>(); ++line)
-        has_own_title |= script.lines[line].command.Is<sim::SlideTitle>();
-    return has_own_title && !raft::course::AskedNext(script, line + 1);
+        is_unrelated |= script.lines[line].command.Is<sim::SlideTitle>();
+    return is_unrelated && !raft::course::AskedNext(script, line + 1);
 }
 
 // ---- The examples of a lecture ----
@@ -561,7 +653,7 @@ Result<Done> ShowExample(Workspace& workspace, const LectureInLines& lecture,
 
 ScriptLines WithTitle(const LoadedScript& lecture, const raft::LocalizedText& title) {
     ScriptLines lines = SplitLines(lecture.source_text);
-    std::erase_if(lines, [](const std::string& line) { return line.starts_with("# title"); });
+    std::erase_if(lines, IsTitleField);
     return SplitLines(raft::course::HeaderComments("title", title) + JoinLines(lines));
 }
 
@@ -776,9 +868,12 @@ Result<KeptBranches> EditStep(Workspace& workspace, const views::EditStep& edit)
     ScriptInLines& script = script_in_lines.value();
     if (edit.kind == Kind::kDelete && script.page_start_index) {
         if (SeparatesQuestionFromNextSlide(source)) {
-            return Error{
-                _("Without this slide, the next one would show the question's answer. Reword this "
-                  "slide, or drop the question, which drops both.")};
+            return Error{!source.narration().prompt.empty()
+                             ? _("Without this slide, the next one would answer the previous "
+                                 "question. First add a caption that answers that question.")
+                             : _("Without this slide, the next one would show the question's "
+                                 "answer. Reword this "
+                                 "slide, or drop the question, which drops both.")};
         }
         DeleteAnswer(script, source);
     }
@@ -791,6 +886,10 @@ Result<KeptBranches> EditStep(Workspace& workspace, const views::EditStep& edit)
     } else {
         return Error{_("there is no step at this moment; go to the step that you want to change")};
     }
+    const auto first_of_slide = std::ranges::find_if(
+        script.lines, &sim::Command::Is<sim::SlideTitle, sim::SlidePoint>, CommandIn);
+    if (first_of_slide != script.lines.end() && CommandIn(*first_of_slide).Is<sim::SlidePoint>())
+        return Error{_("Points need a slide title.")};
     auto edited = EditedScript(script.lines);
     if (!edited.ok()) return Error{edited.error()};
     // After a deletion, that is the page before the deleted one.
@@ -937,8 +1036,7 @@ Result<std::string> AuthoredScriptText(const Run& run, const std::string& title,
     if (as_lesson && !RecordsAnswers(open_script.kind))
         lines.insert(lines.begin(), "# lesson: own");
     if (!title.empty()) {
-        erase_header("# title:");
-        erase_header("# title-");
+        std::erase_if(lines, IsTitleField);
         lines.insert(lines.begin(), "# title: " + title);
     }
     return JoinLines(lines);

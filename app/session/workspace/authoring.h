@@ -34,8 +34,8 @@ enum class KeptBranches : std::uint8_t { kCurrent, kAll };
 
 // Carries out `edit`, and opens the result at the page that it concerns. Returns which branches of
 // the run that has. If it lacks a branch or an answer, it is new work, and the run stays as it is.
-// Returns an error, and changes nothing, if it would not be a valid script, or if deleting an
-// answer would make another slide the answer.
+// Returns an error, and changes nothing, if it would not be a valid script, or if deleting a
+// step would make another slide an answer.
 [[nodiscard]] Result<KeptBranches> EditStep(Workspace& workspace, const views::EditStep& edit);
 
 // Returns the number of the first slide of each example of `lecture`, in order. It is empty if the

@@ -1,5 +1,6 @@
-// Two windows edit, save, open, return, reload and are killed at random. After each step, every
-// file, every recent item and the screen are compared with a model that knows only lists of words.
+// Two windows edit, draft, save, open, return, reload and are killed at random. After each step,
+// every file, every recent item and the screen are compared with a model that knows only lists of
+// words.
 #include <doctest/doctest.h>
 
 #include <array>
@@ -54,7 +55,8 @@ struct Window {
     std::optional<session::Workspace> workspace{};
     WorkId id = 0;  // On screen; 0 for none of the model's items.
     Item item{};
-    std::vector<Words> undo{};  // Only what was edited since it was shown or reloaded.
+    std::vector<Words> undo{};    // Only what was edited since it was shown or reloaded.
+    std::size_t draft_count = 0;  // Of the item on screen.
 };
 
 class Model {
@@ -65,8 +67,11 @@ class Model {
 
     void Step() {
         Window& window = windows_[random_.Below(2)];
-        const std::uint64_t choice = random_.Below(window.id == 0 ? 3 : 17);
+        const std::uint64_t choice = random_.Below(window.id == 0 ? 3 : 19);
         INFO("window ", &window - windows_.data(), ", choice ", choice);
+        // A window that is about to be killed has no chance to notice anything.
+        if (choice != 7) NoticesOtherWindow(window);
+        if (choice < 3 || choice == 13 || choice == 14) DiscardDrafts(window);
         if (choice == 0 || items_.empty()) {
             Create(window);
         } else if (choice < 3) {
@@ -88,9 +93,12 @@ class Model {
             if (choice == 15 && !window.workspace->work().deferred_reload())
                 window.workspace->Apply(views::Restart{});
             if (choice == 16) ChangeFileElsewhere(window.item.file);
+            if (choice >= 17) Draft(window);
+            if (choice == 18) Undo(window);
         }
         window.workspace->FinishWork();
         window.workspace->Flush();
+        NoticesOtherWindow(window);
         if (std::ranges::count(ids_, window.id) == 0) ids_.push_back(window.id);
         Check(window);
     }
@@ -99,6 +107,7 @@ class Model {
     // As a tab that is reloaded.
     void Start(Window& window) {
         window.workspace.reset();
+        window.draft_count = 0;
         window.workspace = WindowWith(window.id);
         if (window.id != 0) Shows(window, window.id);
     }
@@ -113,6 +122,31 @@ class Model {
         window.id = id;
         window.item = items_.at(id);
         window.undo.clear();
+    }
+
+    // A version on screen that no file has becomes an item of its own once it has been replaced.
+    void NoticesOtherWindow(Window& window) {
+        if (window.id == 0 || items_.at(window.id) == window.item) return;
+        if (window.item.is_saved() && window.draft_count == 0 &&
+            !window.workspace->work().deferred_reload())
+            return;
+        window.workspace->Flush();
+        REQUIRE_FALSE(window.workspace->recent().TakeConflict().empty());
+        window.id = window.workspace->work().id();
+        REQUIRE(items_.emplace(window.id, window.item).second);
+        ids_.push_back(window.id);
+    }
+    // Begins to reword the slide on screen.
+    void Draft(Window& window) {
+        const auto step = StepCommands(window.workspace->run());
+        window.workspace->work().drafts().rewordings.push_back(
+            {.new_commands = {raft::sim::Say{}}, .script_commands = step});
+        window.draft_count += 1;
+        NoticesOtherWindow(window);
+    }
+    static void DiscardDrafts(Window& window) {
+        window.workspace->work().drafts() = {};
+        window.draft_count = 0;
     }
 
     // A change to what another window has changed since makes a copy, and says so.
@@ -153,7 +187,10 @@ class Model {
     void Edit(Window& window) {
         // Adding to a lecture takes its newest version.
         if (window.item.is_lecture && items_.at(window.id) != window.item) Shows(window, window.id);
-        if (FollowsFile(window)) Reloads(window);
+        if (FollowsFile(window)) {
+            DiscardDrafts(window);  // They might defer the reload.
+            Reloads(window);
+        }
         const Words word = "w" + std::to_string(++word_count_) + "w";
         AddWord(window, word);
         Item item = window.item;
@@ -235,6 +272,9 @@ class Model {
     void Check(const Window& window) {
         REQUIRE(window.workspace->work().id() == window.id);
         REQUIRE(WordsOf(window.workspace->run()) == window.item.words);
+        REQUIRE(window.workspace->work().drafts().rewordings.size() == window.draft_count);
+        REQUIRE((window.workspace->recent().FindWithDraft() != nullptr) ==
+                (window.draft_count > 0));
         for (const auto& [name, words] : files_) REQUIRE(WordsIn(folder_.Read(name)) == words);
         std::size_t count = 0;
         std::set<Words> missing_copies = required_copies_;
