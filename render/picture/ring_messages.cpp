@@ -175,21 +175,25 @@ const SceneLabel* CardOf(const View& view, const RingScene& scene,
 }
 
 // Returns the path between a server's rim and the client's card, or else a point beside it. It ends
-// where an envelope touches the card.
+// where an envelope on the line to the card touches that.
 Lane LaneToClient(const View& view, const RingScene& scene, const raft::sim::ClientHop& hop) {
     const RingLayout& ring = scene.layout;
     const Slot slot = SlotOf(view.cluster, std::max(hop.from, hop.to));
     const Vec2 center = ring.node_centers[slot];
     const SceneLabel* const card = CardOf(view, scene, hop);
     const float margin = MessageSizeOf(scene) / 2 + 1;
-    const Vec2 client =
+    const Vec2 goal =
         card != nullptr
-            ? NearestIn(card->box.Inset(-margin), center)
+            ? NearestIn(card->box, center)
             : NearestIn(ring.area.Inset(margin),
                         center + ring.outward_directions[slot] * (1.7F * ring.node_radius));
+    const Vec2 along = DirectionOn({center, goal}, 0);
+    const float gap =
+        card != nullptr ? margin / std::max({std::abs(along.x), std::abs(along.y), 0.7F}) : 0;
     // The lane keeps a length, and so a direction, however near the card is.
-    const float length = std::max(Distance(center, client), 3.0F);
-    const Vec2 rim = Lerp(center, client, std::min(ring.node_radius + margin, length - 2) / length);
+    const float length = std::max(Distance(center, goal) - gap, 3.0F);
+    const Vec2 client = center + along * length;
+    const Vec2 rim = center + along * std::min(ring.node_radius + margin, length - 2);
     return hop.from == NodeId{} ? Lane{client, rim} : Lane{rim, client};
 }
 
@@ -208,6 +212,10 @@ Lane LaneToCut(const RingScene& scene, Slot sender, std::size_t side) {
     const float size = MessageSizeOf(scene);
     const float end = std::max(distance - 0.7F * size, ring.node_radius + 0.75F * size);
     return {start + along * std::min(1.4F * ring.node_radius, end - 2), start + along * end};
+}
+
+NodeId RequesterOf(const SceneMessage& symbol) {
+    return raft::IsReply(symbol.symbol.type) ? symbol.message->to : symbol.message->from;
 }
 
 // Combines the messages into symbols. This runs for a thousand messages in every frame, so one that
@@ -275,8 +283,7 @@ class MessageGroups {
         };
         if (traveler.message != nullptr && !view_.style.spreads_messages &&
             travelers_.size() > kSpreadMax) {
-            auto& others =
-                by_requester_[raft::IsReply(own.symbol.type) ? traveler.to : traveler.from];
+            auto& others = by_requester_[RequesterOf(own)];
             const Rect core = own.box.Inset(1);
             for (const std::size_t index : others) {
                 const SceneMessage& other = scene_.messages[index];
@@ -383,14 +390,11 @@ class MessageGroups {
         if (traveler.message != nullptr) result.members = {traveler.message};
         MessagePlacement& placement = result.placement;
         const Vec2 half = SizeOf(result.symbol, placement) * 0.5F;
-        const auto reach = [&](Vec2 direction) {
-            return std::abs(direction.x) * half.x + std::abs(direction.y) * half.y;
-        };
+        const float reach = std::abs(along.x) * half.x + std::abs(along.y) * half.y;
         // Entries are larger than the room at the ends of their lane.
         const float r = scene_.layout.node_radius;
-        const float overhang = Clamp(reach(along) - 0.5F * r, 0.0F, length / 2);
-        const float shift =
-            traveler.is_stopped ? std::max(reach(along) - 0.6F * size_, 0.0F) : overhang;
+        const float overhang = Clamp(reach - 0.5F * r, 0.0F, length / 2);
+        const float shift = traveler.is_stopped ? std::max(reach - 0.6F * size_, 0.0F) : overhang;
         placement.center = placement.center + along * (shift * (1 - 2 * fraction));
         result.box = {placement.center - half, placement.center + half};
         return result;
@@ -406,10 +410,6 @@ class MessageGroups {
     std::map<NodeId, std::vector<std::size_t>> by_requester_{};  // Indexes of symbols.
     std::vector<const Traveler*> shown_{};                       // For each symbol.
 };
-
-NodeId RequesterOf(const SceneMessage& symbol) {
-    return raft::IsReply(symbol.symbol.type) ? symbol.message->to : symbol.message->from;
-}
 
 // Returns about how much of the servers and the labels `box` covers.
 float AreaOnCluster(const RingScene& scene, const Rect& box) {
@@ -460,16 +460,21 @@ void SpreadMessages(RingScene& scene, bool avoids_all) {
         };
         Vec2 best{};
         float least_area = covered_area(best);
-        // On a phone, a lane may be too short for its symbols, which then stand beside it.
-        const bool is_short =
-            Distance(symbol->lane.from, symbol->lane.to) < 2 * symbol->placement.size;
-        const int row_count = avoids_all && is_short ? kRows : 1;
+        // On a phone, a lane may be too short for its symbols. They then use the link from rim to
+        // rim, and stand beside it only if that is full.
+        const float length = std::max(Distance(symbol->lane.from, symbol->lane.to), 1.0F);
+        const bool is_short = avoids_all && length < 2 * symbol->placement.size;
+        const float overrun =
+            is_short && !symbol->is_stopped ? scene.layout.node_radius / 2 / length : 0;
         const Vec2 along = symbol->placement.direction * (symbol->placement.size / 4);
+        const int row_count = is_short ? kRows : 1;
         for (int row = 1; row <= row_count && least_area > 0; ++row) {
             for (int i = 1; i < 2 * kPlaces && least_area > 0; ++i) {
-                const float fraction = symbol->fraction + alternate(i) / kPlaces;
+                const float fraction = symbol->fraction + alternate(i) / kPlaces * (1 + overrun);
                 const Vec2 offset = offset_to(fraction) + Vec2{-along.y, along.x} * alternate(row);
-                if (fraction < 0 || fraction > 1 || covered_area(offset) >= least_area) continue;
+                if (fraction < -overrun || fraction > 1 + overrun ||
+                    covered_area(offset) >= least_area)
+                    continue;
                 best = offset;
                 least_area = covered_area(best);
             }

@@ -37,14 +37,11 @@ Vec2 CellSizeOf(const MessageSymbol& symbol, const MessagePlacement& placement) 
     return Vec2{symbol.cells.back().term < 10 ? 1 : 1.25F, 1} * placement.size;
 }
 
-// Draws the entries of an AppendEntries side by side, and returns their bounds.
-Rect DrawCarriedCells(Canvas& canvas, const Theme& theme, const MessageSymbol& symbol,
-                      const MessagePlacement& placement) {
-    const Vec2 center = placement.center;
+// Draws the entries of an AppendEntries side by side in `bounds`.
+void DrawCarriedCells(Canvas& canvas, const Theme& theme, const MessageSymbol& symbol,
+                      const MessagePlacement& placement, const Rect& bounds) {
     const Vec2 cell_size = CellSizeOf(symbol, placement);
     const float size = cell_size.y;
-    const Vec2 half{cell_size.x * static_cast<float>(symbol.cells.size()) / 2, size / 2};
-    const Rect bounds{center - half, center + half};
     // Further entries are a stack behind the last cell.
     if (symbol.has_more_entries) {
         const Vec2 end = bounds.max + Vec2{0.2F, -0.12F} * size;
@@ -58,7 +55,6 @@ Rect DrawCarriedCells(Canvas& canvas, const Theme& theme, const MessageSymbol& s
                   {.command = placement.command_font_size});
         corner.x += cell_size.x;
     }
-    return bounds;
 }
 
 // Draws a request without entries, in the color of its term.
@@ -227,7 +223,8 @@ Rect DrawMessage(Canvas& canvas, const Theme& unfaded_theme, const MessageSymbol
     const float size = placement.size * (symbol.is_routine ? kRoutineScale : 1);
     const Vec2 at = placement.center;
     if (placement.direction != Vec2{}) DrawDirection(canvas, theme, symbol, placement);
-    Rect box = Rect{at, at}.Inset(-size / 2);
+    const Vec2 half = SizeOf(symbol, placement) * 0.5F;
+    Rect box{at - half, at + half};
     if (symbol.client_type) {
         // As for Raft's messages, a reply is solid.
         const bool is_solid = symbol.client_type == raft::sim::ClientMessageType::kReply;
@@ -243,14 +240,12 @@ Rect DrawMessage(Canvas& canvas, const Theme& unfaded_theme, const MessageSymbol
                    symbol.is_success ? raft::VoteResponse::kYes : raft::VoteResponse::kNo, at,
                    size);
     } else if (symbol.snapshot) {
-        const Vec2 half = SizeOf(symbol, placement) * 0.5F;
         const float font_size = placement.command_font_size;
-        box = {at - half, at + half};
         DrawSnapshot(canvas, theme, *symbol.snapshot, box, font_size > 0 ? font_size : size * 0.8F);
     } else if (symbol.cells.empty()) {
         DrawRequest(canvas, theme, symbol, at, size);
     } else {
-        box = DrawCarriedCells(canvas, theme, symbol, placement);
+        DrawCarriedCells(canvas, theme, symbol, placement, box);
     }
     if (placement.lost) {
         const Rect strike_box = box.Inset(-size * 0.18F);
