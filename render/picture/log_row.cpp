@@ -25,12 +25,8 @@ bool DrawCommand(Canvas& canvas, const EntryCell& cell, Vec2 at, float width,
                  const TextStyle& full_style, float min_size) {
     for (const std::string* const text : {&cell.label, &cell.short_label}) {
         if (text->empty()) continue;
-        // A subscript is narrower than the text that stands for it.
-        const float room = text->starts_with("C_")
-                               ? width + min_size * (*text == "C_old,new" ? 1.15F : 0.75F)
-                               : width;
-        const TextStyle style = FittedStyle(canvas, *text, full_style, room * 0.94F, min_size);
-        if (style.size == min_size && canvas.MeasureText(*text, style).x > room) continue;
+        const TextStyle style = FittedStyle(canvas, *text, full_style, width * 0.94F, min_size);
+        if (style.size == min_size && WidthWithSubscripts(canvas, *text, style) > width) continue;
         DrawWithSubscripts(canvas, at, *text, style);
         return text == &cell.label;
     }
@@ -126,7 +122,7 @@ std::string TabText(Canvas& canvas, const EntryCell& cell, const TextStyle& styl
     if (cell.label.empty()) return term;
     const std::string both = cell.shows_term ? "t" + term + " " + cell.label : "";
     for (const std::string& text : {both, cell.label, cell.short_label}) {
-        if (!text.empty() && canvas.MeasureText(text, style).x <= width) return text;
+        if (!text.empty() && WidthWithSubscripts(canvas, text, style) <= width) return text;
     }
     return term;
 }
@@ -212,20 +208,14 @@ bool HasSlotChanged(const View& view, const raft::Node& node, const raft::Node& 
            (!HidesCommitment(view) && has_passed(earlier.commit_index(), node.commit_index()));
 }
 
-void DrawCommitIndex(const View& view, Canvas& canvas, const raft::Node& node,
-                     const LogRowLayout& layout) {
+// Draws the bar of a commitIndex on the right edge of `slot`.
+void DrawCommitIndex(const View& view, Canvas& canvas, const Rect& slot) {
     const Theme& theme = view.theme;
-    const Index commit_index = node.commit_index();
-    if (commit_index == 0 || commit_index + 1 < layout.first_index ||
-        commit_index >= layout.first_index + layout.column_count)
-        return;
-    const float x = ColumnLeftX(layout, commit_index + 1);
-    const float half_width =
-        Clamp(layout.column_pitch * 0.04F, theme.thick_stroke * 0.4F, theme.thick_stroke * 0.7F);
-    canvas.FillRect(
-        {{x - half_width, layout.top_left.y - theme.normal_stroke},
-         {x + half_width, layout.top_left.y + layout.cell_height + theme.normal_stroke}},
-        half_width, theme.text);
+    const Vec2 overhang{
+        Clamp(slot.width() * 0.04F, theme.thick_stroke * 0.4F, theme.thick_stroke * 0.7F),
+        theme.normal_stroke};
+    canvas.FillRect({Vec2{slot.max.x, slot.min.y} - overhang, slot.max + overhang}, overhang.x,
+                    theme.text);
     NoteShown(view, LegendMark::kCommitIndex);
 }
 
@@ -252,13 +242,10 @@ void DrawFoldedBlock(const View& view, Canvas& canvas, const raft::Node& node, I
     const bool is_compacted = first < log.first_index();
     const raft::Term last_term = log.TermAt(last).value_or(log.base().term);
     const bool has_one_term = !is_compacted && log.At(first).term == last_term;
-    const TermHue& hue =
-        theme.Term(has_one_term ? HueOf(ColorTermOf(view, last_term)) : kNoTermHue);
-    const float dash = last <= node.commit_index() ? 0 : theme.thin_stroke * 4;
-    canvas.FillRect(box, theme.corner_radius_small, hue.fill);
-    if (!HidesCommitment(view))
-        canvas.StrokeRect(box, theme.corner_radius_small,
-                          {hue.outline, theme.thin_stroke, dash, dash * 0.75F});
+    const EntryCell look{.term = has_one_term ? ColorTermOf(view, last_term) : 0,
+                         .is_known_committed = last <= node.commit_index(),
+                         .has_outline = !HidesCommitment(view)};
+    DrawCellShape(canvas, theme, look, box);
     NoteShown(view, LegendMark::kFoldedEntries);
     const std::string terms = (has_one_term ? "" : "≤") + std::to_string(last_term);
     // A count would read as a number of snapshots.
@@ -450,7 +437,13 @@ std::size_t DrawLog(const View& view, Canvas& canvas, const raft::Node& node,
         if (!DrawEntry(canvas, theme, cell, box, FontsFor(box, layout))) ++truncated_count;
         NoteMarksOfEntry(view, cell);
     }
-    if (view.Shows(raft::sim::ScreenPart::kCommit)) DrawCommitIndex(view, canvas, node, layout);
+    const Index commit = view.Shows(raft::sim::ScreenPart::kCommit) ? node.commit_index() : 0;
+    if (commit > 0 && commit + 1 >= layout.first_index && commit < end) {
+        const Vec2 corner{ColumnLeftX(layout, commit + 1), layout.top_left.y};
+        DrawCommitIndex(
+            view, canvas,
+            {corner - Vec2{layout.column_pitch, 0}, corner + Vec2{0, layout.cell_height}});
+    }
     return truncated_count;
 }
 
@@ -469,17 +462,21 @@ void DrawFoldedEntries(const View& view, Canvas& canvas, const raft::Node& node,
     const float width = Clamp(box.width() * share, width_min, box.width());
     const auto block_count =
         static_cast<std::size_t>(std::lround(share * static_cast<float>(max_blocks)));
+    // A block ends at the commitIndex, so that its outline is true of all its entries.
+    const Index commit_end = HidesCommitment(view) ? 0 : node.commit_index() + 1;
     while (ends.back() > oldest) {
+        const Index first = commit_end < ends.back() ? std::max(commit_end, oldest) : oldest;
         const bool is_rest = ends.size() >= block_count || ends.back() <= log.first_index();
-        ends.push_back(is_rest ? oldest : std::max(StartOfTermAt(log, ends.back() - 1), oldest));
+        ends.push_back(is_rest ? first : std::max(StartOfTermAt(log, ends.back() - 1), first));
     }
     if (share < 1) DrawEmptySlot(canvas, view.theme, box);
     float right = box.min.x + width;
     for (std::size_t i = 1; i < ends.size(); ++i) {
         const float left = right - width / static_cast<float>(ends.size() - 1);
-        DrawFoldedBlock(view, canvas, node, ends[i], ends[i - 1] - 1,
-                        {{left + view.theme.spacing.hairline, box.min.y}, {right, box.max.y}},
-                        font_size);
+        const Rect block{{left + view.theme.spacing.hairline, box.min.y}, {right, box.max.y}};
+        DrawFoldedBlock(view, canvas, node, ends[i], ends[i - 1] - 1, block, font_size);
+        // `DrawLog` draws the bar between the folded entries and the columns.
+        if (ends[i - 1] == commit_end && commit_end < end) DrawCommitIndex(view, canvas, block);
         right = left;
     }
 }

@@ -93,7 +93,7 @@ std::size_t DrawLog(const View& view, Canvas& canvas, const raft::Node& node,
 
 // Summarizes the entries of `node` before index `end` in `box`, as at most `max_blocks` blocks such
 // as "term 2 ×6". The first block combines the terms for which there is no room. A log that ends
-// earlier fills only its share of `box`.
+// earlier fills only its share of `box`. A commitIndex among them may split off one more block.
 // REQUIRES: the terms of the log do not decrease.
 void DrawFoldedEntries(const View& view, Canvas& canvas, const raft::Node& node, raft::Index end,
                        std::size_t max_blocks, const Rect& box, float font_size);

@@ -198,7 +198,7 @@ void FramedRect(Canvas& canvas, const Rect& rect, float corner_radius, Color fil
 
 TextStyle FittedStyle(Canvas& canvas, std::string_view text, TextStyle style, float width,
                       float min_size) {
-    const float text_width = canvas.MeasureText(text, style).x;
+    const float text_width = WidthWithSubscripts(canvas, text, style);
     if (text_width > width)
         style.size = std::max(std::floor(style.size * width / text_width), min_size);
     return style;

@@ -228,8 +228,9 @@ std::string Ellipsize(Canvas& canvas, std::string_view text, const TextStyle& st
     return std::string(text).append(kDots);
 }
 
-void DrawWithSubscripts(Canvas& canvas, Vec2 at, std::string_view text, const TextStyle& style) {
-    std::vector<std::string_view> runs;  // Normal text and subscripts alternate.
+// Splits `text` so that normal text and subscripts alternate. Empty if it has no subscript.
+static std::vector<std::string_view> SubscriptRuns(std::string_view text) {
+    std::vector<std::string_view> runs;
     std::size_t run_begin = 0;
     for (auto i = text.find("C_"); i != std::string_view::npos; i = text.find("C_", i + 1)) {
         const auto* const name = std::ranges::find_if(kSubscriptedNames, [&](auto subscripted) {
@@ -239,19 +240,35 @@ void DrawWithSubscripts(Canvas& canvas, Vec2 at, std::string_view text, const Te
         runs.insert(runs.end(), {text.substr(run_begin, i + 1 - run_begin), name->substr(2)});
         run_begin = i + name->size();
     }
-    if (runs.empty()) return canvas.Text(at, text, style);
-    runs.push_back(text.substr(run_begin));
-    const TextStyle styles[] = {{style.color, style.size, style.font},
-                                {style.color, style.size * 0.75F, style.font}};
+    if (!runs.empty()) runs.push_back(text.substr(run_begin));
+    return runs;
+}
+
+// Returns the left-aligned style for element `run` of `SubscriptRuns`.
+static TextStyle StyleOfRun(const TextStyle& style, std::size_t run) {
+    return {style.color, run % 2 == 1 ? style.size * 0.75F : style.size, style.font};
+}
+
+float WidthWithSubscripts(Canvas& canvas, std::string_view text, const TextStyle& style) {
+    const std::vector<std::string_view> runs = SubscriptRuns(text);
+    if (runs.empty()) return canvas.MeasureText(text, style).x;
+    float width = 0;
     for (std::size_t i = 0; i < runs.size(); ++i)
-        at.x -= canvas.MeasureText(runs[i], styles[i % 2]).x * AlignFraction(style.align);
+        width += canvas.MeasureText(runs[i], StyleOfRun(style, i)).x;
+    return width;
+}
+
+void DrawWithSubscripts(Canvas& canvas, Vec2 at, std::string_view text, const TextStyle& style) {
+    const std::vector<std::string_view> runs = SubscriptRuns(text);
+    if (runs.empty()) return canvas.Text(at, text, style);
+    at.x -= WidthWithSubscripts(canvas, text, style) * AlignFraction(style.align);
     for (std::size_t i = 0; i < runs.size(); ++i) {
         // SVG would drop a leading space.
         const std::size_t indent = runs[i].starts_with(' ') ? 1 : 0;
         const Vec2 offset{canvas.MeasureText(runs[i].substr(0, indent), style).x,
                           i % 2 == 1 ? style.size * 0.2F : 0};
-        canvas.Text(at + offset, runs[i].substr(indent), styles[i % 2]);
-        at.x += canvas.MeasureText(runs[i], styles[i % 2]).x;
+        canvas.Text(at + offset, runs[i].substr(indent), StyleOfRun(style, i));
+        at.x += canvas.MeasureText(runs[i], StyleOfRun(style, i)).x;
     }
 }
 

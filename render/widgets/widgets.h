@@ -82,6 +82,9 @@ void DrawWrappedText(const UiContext& ui_context, Vec2 corner, std::string_view 
 inline constexpr std::string_view kSubscriptedNames[] = {"C_old,new", "C_old", "C_new"};
 // Like `Canvas::Text`, but draws `kSubscriptedNames` with subscripts. The text becomes no wider.
 void DrawWithSubscripts(Canvas& canvas, Vec2 at, std::string_view text, const TextStyle& style);
+// Returns the width that `DrawWithSubscripts` gives `text`.
+[[nodiscard]] float WidthWithSubscripts(Canvas& canvas, std::string_view text,
+                                        const TextStyle& style);
 // Draws one line of text, ellipsized to `width`.
 void DrawEllipsized(Canvas& canvas, Vec2 at, std::string_view text, const TextStyle& style,
                     float width);
