@@ -648,6 +648,16 @@ class FigureLayout {
         return kHeightMax;
     }
 
+    // Annotated logs, and those in the style of the Raft paper, have no tallies. The ring comes
+    // last, because it shrinks for them.
+    [[nodiscard]] static views::TallyPlace TallyPlaceOf(const Shot& shot,
+                                                        const views::FigurePanel& panel) {
+        using enum views::TallyPlace;
+        const bool is_paper_style = !panel.is_slide && shot.settings.hides_commands;
+        if (panel.has_logs && panel.annotations.empty() && !is_paper_style) return kLogs;
+        return Has(shot, views::ViewById("members")) ? kMembers : kServers;
+    }
+
     Drawing RunView(const Shot& shot, views::FigurePanel& panel, views::DrawView draw, Vec2 size) {
         if (!follows_motion_) ui_.session_view_state = {};
         const bool hides_messages = shot.hides_messages && draw == &views::DrawRing;
@@ -660,11 +670,8 @@ class FigureLayout {
                             draw != &views::DrawRules;
         panel.annotations = AnnotationsIn(shot.annotations);
         panel.earlier_cluster = shot.earlier_cluster;
-        // The Membership view has the tally of copies, and a second one would shrink the ring.
-        omitted_parts_ = shot.hidden_parts;
-        if (draw == &views::DrawRing && Has(shot, views::ViewById("members")))
-            omitted_parts_.push_back(raft::sim::ScreenPart::kCommit);
-        panel.omitted_parts = omitted_parts_;
+        panel.tally_place = TallyPlaceOf(shot, panel);
+        panel.omitted_parts = shot.hidden_parts;
         const views::FigurePanel initial_panel = panel;
         Drawing drawing;
         // The layout settles in the second frame; only the last frame is used.
@@ -880,7 +887,6 @@ class FigureLayout {
     ImDrawList draw_list_;
     render::ImguiCanvas metrics_;
     views::LogColumns log_columns_{};
-    std::vector<raft::sim::ScreenPart> omitted_parts_{};  // Of the panel that was drawn last.
     AnnotationLines omitted_annotations_{};
     std::vector<raft::LocalizedText> warnings_{};
     std::size_t omitted_label_count_ = 0;

@@ -169,7 +169,7 @@ class LogLayouter {
     // Keeps lines free for the tallies if the rows can spare them, so that they stay in place.
     void ChooseTallies() {
         constexpr std::size_t kLinesMax = 5;
-        const bool has_tallies = style_.logs_show_tallies && !scene_.is_paper_style &&
+        const bool has_tallies = style_.tally_place == TallyPlace::kLogs &&
                                  view_.cluster.Knows(Knowledge::kInternals) &&
                                  (view_.Shows(Part::kVotes) || view_.Shows(Part::kCommit));
         if (has_tallies) scene_.tallies = TalliesOf(view_);
@@ -287,7 +287,9 @@ class LogLayouter {
 
     // Returns the height that a row needs for its tabs, unless its cells can spare that.
     [[nodiscard]] float WantedTabRoom() const {
-        const float height_min = shows_commands_ ? 3.2F : 2.4F;  // Leaves room for their text.
+        // This leaves room for their text. On a slide, a term is enough, since all slides of the
+        // run would have the gap.
+        const float height_min = columns_.slide_size.x > 0 ? 1.8F : shows_commands_ ? 3.2F : 2.4F;
         const bool can_spare = scene_.row.cell_height >= scene_.font_size * height_min;
         if (can_spare || columns_.overwritten_servers.empty()) return 0;
         // A gap above the tab says to which row it belongs. The progress strip is such a gap.
@@ -763,14 +765,13 @@ class LogLayouter {
         LogRowLayout row = scene_.header_row =
             scene_.scrolls ? ScrolledRow(scene_.row) : scene_.row;
         const Index end = row.first_index + row.column_count;
+        // Room without a tab would look like a partition, but a slide's rows must not move.
+        if (is_printed_) MeasureLogs(view_, own_columns_);
+        const LogColumns& tabs = is_printed_ ? own_columns_ : columns_;
         ForgetAnchors();
         for (const Slot slot : ShownSlots(view_)) {
             const Server& server = view_.cluster.servers()[slot];
-            // Room without a tab would look like a partition, but a slide's rows must not move.
-            LogColumns changes = is_printed_ ? LogColumns{} : columns_;
-            NoteChanges(server, earlier_logs[slot], changes);
-            if (changes.overwritten_servers.contains(server.id()))
-                row.top_left.y += motion_.tab_room;
+            if (tabs.overwritten_servers.contains(server.id())) row.top_left.y += motion_.tab_room;
             row.earlier = earlier_logs[slot];
             PlacedLog& log = scene_.logs.emplace_back(PlacedLog{&server, row});
             log.is_shaded = raft::Contains(shaded, server.id());
@@ -829,7 +830,7 @@ class LogLayouter {
     LogMotion& motion_;
     const PictureStyle& style_ = view_.style;
     const Theme& theme_ = view_.theme;
-    LogColumns own_columns_{};  // For a window, which shares them with nothing.
+    LogColumns own_columns_{};  // Of this picture alone.
     LogColumns& columns_ =
         style_.shared_log_columns != nullptr ? *style_.shared_log_columns : own_columns_;
     const bool is_printed_ = style_.shared_log_columns != nullptr && columns_.slide_size.x == 0;

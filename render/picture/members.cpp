@@ -488,10 +488,10 @@ void DrawMembers(const View& view, const Rect& area) {
         bounds.max.x = bounds.min.x + bounds.width() * 0.6F - theme.spacing.medium;
     }
     bounds.min.y = DrawQuorumBoxes(view, canvas, node, bounds) + theme.spacing.tight;
-    if (!view.style.logs_show_tallies) {
+    if (view.style.tally_place != TallyPlace::kLogs) {
         std::vector<QuorumTally> tallies = TalliesOf(view);
-        std::erase_if(tallies,
-                      [&](const QuorumTally& tally) { return tally.counter != node.id(); });
+        if (view.style.tally_place == TallyPlace::kServers)
+            std::erase_if(tallies, [&](const auto& tally) { return tally.counter != node.id(); });
         const Vec2 corner = bounds.min;
         bounds.min.y +=
             static_cast<float>(tallies.size()) * kTallyLineHeight * theme.font_size.small;

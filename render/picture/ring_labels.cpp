@@ -598,8 +598,9 @@ bool IsProminent(const View& view, Slot slot) {
 std::vector<RingLabel> RingLabelsOf(const View& view, const std::vector<Slot>& outsiders) {
     constexpr std::size_t kAllLabeledMax = 9;
     const std::vector<Server>& servers = view.cluster.servers();
-    const auto tallies =
-        view.style.logs_show_tallies ? std::vector<QuorumTally>() : TalliesOf(view);
+    const auto tallies = view.style.tally_place == TallyPlace::kServers
+                             ? TalliesOf(view)
+                             : std::vector<QuorumTally>();
     std::vector<RingLabel> labels;
     for (const Slot slot : ShownSlots(view)) {
         if (servers.size() > kAllLabeledMax && !IsProminent(view, slot)) continue;

@@ -176,7 +176,7 @@ class TallyReader {
         configuration.outgoing_voters = ServersIn(commit.outgoing_voters_mask);
         Add(kCopiesTitle, commit.to, configuration, [&](const raft::Node& state, NodeId id) {
             return YesIf(KnowsOfCopy(state, id, commit.to) ||
-                         (&state == &node_ && raft::Contains(holders, id)));
+                         (state.commit_index() >= commit.to && raft::Contains(holders, id)));
         });
     }
 
@@ -186,9 +186,9 @@ class TallyReader {
         const raft::Leader* const leader = node_.leading();
         if (leader == nullptr || leader->elected_by.size() < 2) return false;
         if (view_.app_state.step != nullptr) return decisions.has_won_election;
-        const bool is_recent = (view_.style.counts_copies || !view_.style.logs_show_tallies) &&
-                               leader->heartbeat_round <= 2 &&
-                               node_.log().last().term < node_.current_term();
+        const bool is_recent =
+            (view_.style.counts_copies || view_.style.tally_place != TallyPlace::kLogs) &&
+            leader->heartbeat_round <= 2 && node_.log().last().term < node_.current_term();
         // The old votes of a leader that has lost its majority would suggest that it still has one.
         return (decisions.has_won_election || is_recent) &&
                ReachesMajority(view_.cluster.simulation(), node_.id());

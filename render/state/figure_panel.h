@@ -1,6 +1,7 @@
 // One panel of an exported figure: the options passed to its view, and the results reported back.
 #pragma once
 
+#include <cstdint>
 #include <functional>
 #include <limits>
 #include <optional>
@@ -73,6 +74,13 @@ struct HitArea {
     float radius = 0;
 };
 
+// Where the tallies of votes and copies are drawn.
+enum class TallyPlace : std::uint8_t {
+    kServers,  // Beside each server that counts. The Membership view repeats those of its server.
+    kLogs,     // Below the logs.
+    kMembers,  // In the Membership view.
+};
+
 // Passed to a view as `View::figure_panel` while it draws a figure.
 struct FigurePanel {
     // ---- Input ----
@@ -88,6 +96,7 @@ struct FigurePanel {
     bool hides_focus = false;          // Draw the cluster as if no event were in focus.
     bool lists_fields = false;         // In a sequence diagram, even if the script selects none.
     bool has_logs = false;             // This panel or another one of the same time shows the logs.
+    TallyPlace tally_place = TallyPlace::kServers;
     // An earlier state of the same run, or null. The logs highlight the entries that are new since
     // then, and strike out those that are lost.
     const raft::sim::Cluster* earlier_cluster = nullptr;

@@ -66,14 +66,15 @@ PictureStyle SandboxStyle(const View& view, bool is_phone) {
     style.shows_focused_message = view.app_state.step == nullptr || view.ShowsPageText() ||
                                   view.app_state.step_size == raft::sim::StepSize::kInput;
     if (HighlightsChanges(view)) style.earlier_cluster = view.app_state.earlier_cluster;
-    style.logs_show_tallies = ui.page == Page::kSession && Shows(ui, ViewById("logs"));
-    style.logs_show_state_machines = style.logs_show_tallies && !view.cluster.is_draw_only();
+    const bool has_logs = ui.page == Page::kSession && Shows(ui, ViewById("logs"));
+    style.logs_show_state_machines = has_logs && !view.cluster.is_draw_only();
     // A phone's logs have room for the tally of only one server.
     const auto counts = [](const raft::sim::Server& server) {
         return server.up() && server.node().role() != raft::Role::kFollower;
     };
-    if (is_phone && std::ranges::count_if(view.cluster.servers(), counts) > 1)
-        style.logs_show_tallies = false;
+    const bool are_logs_full =
+        is_phone && std::ranges::count_if(view.cluster.servers(), counts) > 1;
+    if (has_logs && !are_logs_full) style.tally_place = TallyPlace::kLogs;
     style.keeps_clients_of_earlier_pages =
         !HasLessonLayout(page.kind) || !page.prompt.empty() || page.IsAbout(ScreenPart::kClients);
     style.log_background = view.theme.panel_fill;
@@ -97,6 +98,18 @@ void AdaptToVideo(PictureStyle& style) {
     style.can_drag = false;         // Nothing could undo a drag.
 }
 
+bool LessonLogsFitTallies(const PictureStyle& style, const View& view, bool is_phone) {
+    constexpr float kTallPhoneHeight = 800;
+    if (view.app_state.narration.kind == RunKind::kInset) return false;  // Its logs are narrow.
+    const std::size_t row_count = view.cluster.servers().size();
+    if (!is_phone || !style.Shows(ScreenPart::kRing) || row_count <= 3) return true;
+    // More rows must become lower for a tally. That is worth it only for the two tallies of a joint
+    // configuration, which would shrink every label of the ring.
+    const auto leader = view.cluster.leader();
+    return leader && view.cluster.server(*leader).node().configuration().joint() &&
+           row_count <= 5 && WindowSize().y >= kTallPhoneHeight * view.theme.scale;
+}
+
 void AdaptToLesson(PictureStyle& style, const View& view, bool is_phone) {
     using enum ScreenPart;
     const Theme& theme = view.theme;
@@ -107,10 +120,9 @@ void AdaptToLesson(PictureStyle& style, const View& view, bool is_phone) {
     style.shows_link_notes = view.app_state.narration.has_left_page();
     // The cards of a server that the student plays take the place of the logs.
     const bool has_logs = style.Shows(kLogs) && !view.app_state.narration.played_server;
-    // On a phone, more than three rows leave no line for a tally. An inset has narrow logs.
-    const bool are_logs_full = is_phone && style.Shows(kRing) && view.cluster.servers().size() > 3;
-    style.logs_show_tallies =
-        has_logs && !are_logs_full && view.app_state.narration.kind != RunKind::kInset;
+    style.tally_place = has_logs && LessonLogsFitTallies(style, view, is_phone)
+                            ? TallyPlace::kLogs
+                            : TallyPlace::kServers;
     // A session table is part of the state machine, and only a card has room for it.
     style.logs_show_state_machines = style.Shows(kValues) && has_logs && !style.Shows(kSessions);
     style.shows_progress = style.abbreviates_disk_table = false;
@@ -167,13 +179,13 @@ void AdaptToFigure(PictureStyle& style, const View& view, FigurePanel& panel) {
     style.shows_areas = style.shows_areas && !HasGroup(panel.annotations);
     // The script's own marks take the place of those that would compete with them.
     if (!panel.annotations.empty()) style.earlier_cluster = nullptr;
-    style.logs_show_tallies = panel.has_logs && panel.annotations.empty();
+    style.tally_place = panel.tally_place;
     // A figure shows one instant, and has no caption for an earlier event.
     style.shows_selection = false;
     style.shows_all_checks = style.keeps_finished = true;
     // These change with each event, but an annotation may point at a lost message.
     style.counts_copies =
-        !panel.has_logs || (style.logs_show_tallies && (panel.is_slide || !panel.hides_focus));
+        !panel.has_logs || (panel.annotations.empty() && (panel.is_slide || !panel.hides_focus));
     style.shows_disk_writes = !panel.hides_focus || style.Shows(ScreenPart::kDisks);
     style.shows_lost_messages = !panel.hides_focus || !panel.annotations.empty();
     style.shows_focused_message = !view.OnSlide();  // A slide has no line for its fields.

@@ -27,6 +27,7 @@ struct PictureStyle {
     bool shows_areas = true;                   // Behind the sides of a partition.
     // The picture highlights what differs from this state of the cluster. May be null.
     const raft::sim::Cluster* earlier_cluster = nullptr;
+    TallyPlace tally_place = TallyPlace::kServers;
     bool counts_copies = true;  // Otherwise there are tallies only for votes.
     bool shows_selection = true;
     bool shows_disk_writes = true;  // An entry is pale until it is durable.
@@ -62,7 +63,6 @@ struct PictureStyle {
     Rect titled_log_area{};  // Logs in this area get a title. Elsewhere, a tab names them.
     // A few columns fill the area, instead of a grid of slots, and commands shrink to fit them.
     bool stretches_entries = false;
-    bool logs_show_tallies = false;         // Below the logs, and not beside each server.
     bool logs_show_state_machines = false;  // After each log, and not beside each server.
     bool shows_progress = false;            // nextIndex and matchIndex, if `kProgress` is a part.
     bool shows_all_checks = true;  // Otherwise only a consistency check that deletes entries.

@@ -233,8 +233,7 @@ std::map<LegendMark, bool> MarksIn(const Picture& picture) {
     for (const PlacedLog& log : picture.logs.logs) {
         const raft::Node& node = log.server->node();
         marks[kSnapshotBlock] |= node.log().base().index >= log.row_layout.first_index;
-        marks[kCommitIndex] |=
-            node.commit_index() > 0 && node.commit_index() + 1 >= log.row_layout.first_index;
+        marks[kCommitIndex] |= node.commit_index() > 0;
         for (const auto& [index, box] : CellsOf(log))
             marks[index <= node.commit_index() ? kSolidEntry : kDashedEntry] = true;
     }
@@ -264,6 +263,42 @@ TEST_CASE("marks: no entry looks committed on a server that does not know it") {
         }
     });
     CHECK(unaware_count > 50);
+}
+
+TEST_CASE("marks: a commitIndex among folded entries parts the solid blocks from the dashed ones") {
+    for (int commit = 1; commit <= 20; ++commit) {
+        CAPTURE(commit);
+        SteppedScreen screen;
+        screen.Play("given S1 term 2 log [1 1 1 1 1 1 2 2 2 2 2 2 2 2 2 2 2 2 2 2] commit " +
+                    std::to_string(commit) + "\n");
+        screen.Draw([&](const View& view) {
+            const Picture picture(view);
+            REQUIRE(picture.logs.fold_width > 0);
+            Rect row = picture.StateBox(picture.logs.logs[0]);
+            row.min.x = picture.logs.entries_left();
+            row.max.x = kLogsArea.max.x;
+            std::vector<Shape> bars = picture.ShapesIn(row, ShapeKind::kFill);
+            std::erase_if(bars, [](const Shape& shape) { return shape.color != kTheme.text; });
+            REQUIRE(bars.size() == 1);
+            for (const Shape& outline : picture.ShapesIn(row, ShapeKind::kStroke))
+                CHECK(outline.dashed == (outline.bounds.center().x > bars[0].bounds.center().x));
+        });
+    }
+}
+
+TEST_CASE_FIXTURE(SteppedScreen,
+                  "marks: an overwritten entry leaves the low rows of slides evenly spaced") {
+    Play("cluster 7\ngiven S1 term 1 log [1:x=1]\n");
+    Draw([&](View view) {
+        FigurePanel panel{.log_columns = {.overwritten_servers = {NodeAt(3)},
+                                          .slide_size = {560, 22 * kTheme.font_size.tiny}},
+                          .is_slide = true};
+        view.report = view.figure_panel = &panel;
+        view.style = PictureStyleOf(view);
+        const LogScene scene = Picture(view).logs;
+        CHECK(scene.logs[3].row_layout.top_left.y - scene.logs[2].row_layout.top_left.y ==
+              doctest::Approx(scene.row.row_pitch));
+    });
 }
 
 TEST_CASE("highlight: an entry or a state machine has it exactly if the step has changed it") {
@@ -424,6 +459,14 @@ TEST_CASE_FIXTURE(SteppedScreen,
     CHECK(Tallies() == "S1 knows entry 3 is on [S2]* [S3]* 2 of 2");
 }
 
+TEST_CASE_FIXTURE(SteppedScreen, "tally: a removed voter's copy is not new after the commit") {
+    Play("cluster 3\n" + kLed);
+    Act("change {S1 S3}");
+    StepUntilCommit(2);
+    earlier = history.cluster();
+    CHECK(Tallies() == "S1 knows entry 2 is on C old [S1] [S2] [S3] 3 of 3 C new [S1] [S3] 2 of 2");
+}
+
 TEST_CASE_FIXTURE(SteppedScreen,
                   "tally: the pre-votes stay in the step in which they begin an election") {
     Play("cluster 3\nset prevote on\n" + kFixedTiming + "crash S2\n");
@@ -540,6 +583,19 @@ TEST_CASE("marks: each message lies on its own link, with an arrowhead toward it
             CHECK(Dot(arrow, DirectionOn(link, 0)) > 0.99F);
             CHECK(DistanceTo(link, box.center()) <= kLaneShift * ring.node_radius + 0.5F);
         }
+    });
+}
+
+TEST_CASE_FIXTURE(SteppedScreen, "marks: a client's envelope lies on the line to its card") {
+    Play(kLed + "put x 1 to S1\nrun 1ms\n");
+    Draw([&](const View& view) {
+        const RingScene ring = Picture(view).ring;
+        const auto envelope = std::ranges::find(ring.messages, nullptr, &SceneMessage::message);
+        REQUIRE(envelope != ring.messages.end());
+        const Vec2 server = ring.layout.node_centers[0];
+        const Lane line{NearestIn(ring.labels.back().box, server), server};
+        CHECK(DistanceTo(line, envelope->box.center()) < 0.5F);
+        CHECK(Dot(envelope->placement.direction, DirectionOn(line, 0)) > 0.999F);
     });
 }
 

@@ -170,7 +170,10 @@ std::vector<std::string> LogOmissions(const View& view, const LogScene& scene,
 void CheckLogs(View view, Canvas& metrics, const Rect& area,
                const raft::sim::Cluster* earlier_cluster) {
     const FigureSettings settings;
-    FigurePanel panel{.has_logs = true, .earlier_cluster = earlier_cluster, .settings = &settings};
+    FigurePanel panel{.has_logs = true,
+                      .tally_place = TallyPlace::kLogs,
+                      .earlier_cluster = earlier_cluster,
+                      .settings = &settings};
     if (earlier_cluster != nullptr) {
         view.report = view.figure_panel = &panel;
         view.style = PictureStyleOf(view);
