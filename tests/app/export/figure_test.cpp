@@ -215,6 +215,16 @@ TEST_CASE("figure: messages can be left out of the cluster, but stay in the sequ
            DrawnAs(run, {.views = diagram})));
 }
 
+TEST_CASE("figure: a tally is drawn once, whichever view is beside the cluster") {
+    for (const std::string setting : {"", "hide commands\n"}) {
+        for (const auto view : {views::ViewById("logs"), views::ViewById("members")}) {
+            const std::string figure = DrawnAs("cluster 3\n" + setting + "timeout S1\nrun 1ms\n",
+                                               {.views = {views::ViewById("ring"), view}});
+            CHECK_MESSAGE(Times(figure, ">Votes for S1<") == 1, setting);
+        }
+    }
+}
+
 TEST_CASE("figure: the legend explains only the marks that occur") {
     const exports::FigureOptions logs{.views = {views::ViewById("logs")}};
     const std::string run = "cluster 3\ntimeout S1\nrun 50ms\nput y 1\nrun 120ms\n";
@@ -606,7 +616,7 @@ TEST_CASE("figure: two leaders and an entry that is stopped at the cut fit witho
 
 TEST_CASE("figure: joint consensus names both sets of voters in a column, with subscripts") {
     exports::FigureOptions options = Of("members", 88.9);
-    options.times = {At("350ms")};
+    options.times = {At("150ms")};
     const std::string svg =
         DrawnAs(ReadWholeFile("assets/scenarios/joint-consensus.raft").value(), options);
     CHECK(Times(svg, ">old<") == 2);  // On the set, and on its tally.
