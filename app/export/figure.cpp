@@ -118,13 +118,11 @@ std::string TitleOf(const Shot& shot, raft::sim::EventId previous, raft::Languag
 // go back in time, or start another cluster. REQUIRES: all runs are of one script.
 const raft::sim::Cluster* EarlierClusterOf(session::Run& run, const std::vector<Shot>& shots) {
     const raft::sim::History& history = run.history();
-    const std::vector<raft::sim::BranchId> path = history.PathTo(history.branch());
     for (auto shot = shots.rbegin(); shot != shots.rend(); ++shot) {
         const raft::sim::History& earlier = shot->run->history();
         const raft::sim::BranchId branch = earlier.OwnerOf(earlier.cursor());
         if (earlier.restart_count() == history.restart_count() &&
-            earlier.position() <= history.position() && std::ranges::count(path, branch) > 0 &&
-            earlier.position() <= history.EndPositionOn(branch, history.branch()))
+            history.HasReached({branch, earlier.position()}))
             return &earlier.cluster();
     }
     return nullptr;

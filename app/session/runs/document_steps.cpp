@@ -143,7 +143,7 @@ const raft::sim::Cluster* Document::ClusterBeforeStep(bool may_replay) {
         size = has_begun ? pending_step_->forward.size() : pending_step_->size_at_start;
     }
     const std::pair key(Place{history_.branch(), {}, CurrentPlace().jump_count},
-                        is_quiescent ? rounds.start(size).event : rounds.end().event);
+                        history_.EventBeforeStep(size));
     if (earlier_cluster_ == nullptr || earlier_cluster_key_ != key) {
         if (!may_replay && !is_stepping() && !has_stepped_here()) return nullptr;
         earlier_cluster_ = std::make_shared<raft::sim::Cluster>(history_.BeforeStep(size));
@@ -153,10 +153,7 @@ const raft::sim::Cluster* Document::ClusterBeforeStep(bool may_replay) {
 }
 
 const raft::sim::Cluster* Document::ClusterAt(const raft::sim::HistoryCursor& cursor) {
-    const std::vector<raft::sim::BranchId> path = history_.PathTo(history_.branch());
-    if (cursor.position > history_.position() || std::ranges::count(path, cursor.branch) == 0 ||
-        cursor.position > history_.EndPositionOn(cursor.branch, history_.branch()))
-        return nullptr;
+    if (!history_.HasReached(cursor)) return nullptr;
     const std::pair key(Place{cursor.branch, cursor.position, CurrentPlace().jump_count},
                         EventId{0});
     if (earlier_cluster_ == nullptr || earlier_cluster_key_ != key) {

@@ -72,6 +72,12 @@ BranchId History::OwnerOf(const HistoryCursor& cursor) const {
     return owner;
 }
 
+bool History::HasReached(const HistoryCursor& earlier) const {
+    return earlier.position <= position() &&
+           std::ranges::count(PathTo(branch()), earlier.branch) > 0 &&
+           earlier.position <= EndPositionOn(earlier.branch, branch());
+}
+
 Position History::EndPositionOn(BranchId ancestor, BranchId branch) const {
     if (ancestor == branch) return branches_[ancestor].end_position;
     while (branches_[branch].parent != ancestor) branch = *branches_[branch].parent;

@@ -232,6 +232,9 @@ class History {
     [[nodiscard]] std::vector<BranchId> PathTo(BranchId branch) const;
     // The branch whose own part contains `cursor`.
     [[nodiscard]] BranchId OwnerOf(const HistoryCursor& cursor) const;
+    // Whether the path to the current cursor passes through `earlier`, or ends there. False unless
+    // `earlier.branch` is the current branch or one of its ancestors.
+    [[nodiscard]] bool HasReached(const HistoryCursor& earlier) const;
     // Where the path to `branch` leaves `ancestor`: at a fork, or at the end if `ancestor ==
     // branch`.
     // REQUIRES: `ancestor` is in `PathTo(branch)`.
@@ -258,6 +261,8 @@ class History {
     // Where Back leads (see stepping.h): to the stop before the latest round or input, or else to
     // the start. Nullopt at the start.
     [[nodiscard]] std::optional<HistoryCursor> PreviousStop(StepSize size);
+    // The last event before the latest round or input.
+    [[nodiscard]] EventId EventBeforeStep(StepSize size) const;
     // Returns the cluster as it was before the latest round or input, without events.
     [[nodiscard]] Cluster BeforeStep(StepSize size);
     // Replays and returns the events [first, last] on the path to `branch`, omitting any that do

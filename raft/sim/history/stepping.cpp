@@ -75,9 +75,7 @@ bool ForwardStep::HasJumped(const History& history) const {
 std::optional<HistoryCursor> History::PreviousStop(StepSize size) {
     const Position start = StartOf(branch());
     if (position() <= start) return std::nullopt;
-    // The latest step is the one on screen, unless a server is in the middle of the next.
-    const RoundTracker& rounds = cluster().rounds();
-    EventId last_event = position().is_quiescent ? rounds.start(size).event : rounds.end().event;
+    EventId last_event = EventBeforeStep(size);
     for (;;) {
         Replay replay = StartReplayBeforeEvent(branch(), last_event);
         if (replay.position() < start) ReplayTo(replay, start);
@@ -89,9 +87,14 @@ std::optional<HistoryCursor> History::PreviousStop(StepSize size) {
     }
 }
 
-Cluster History::BeforeStep(StepSize size) {
+EventId History::EventBeforeStep(StepSize size) const {
+    // The latest step is the one on screen, unless a server is in the middle of the next.
     const RoundTracker& rounds = cluster().rounds();
-    const EventId event = position().is_quiescent ? rounds.start(size).event : rounds.end().event;
+    return position().is_quiescent ? rounds.start(size).event : rounds.end().event;
+}
+
+Cluster History::BeforeStep(StepSize size) {
+    const EventId event = EventBeforeStep(size);
     Replay replay = StartReplayBeforeEvent(branch(), event);
     if (const Position start = StartOf(branch()); replay.position() < start)
         ReplayTo(replay, start);
