@@ -21,6 +21,7 @@ raftarium_library(render_views
     picture/diagram_scene.cpp
     picture/internals.cpp
     picture/lanes.cpp
+    picture/log_folding.cpp
     picture/log_paint.cpp
     picture/log_row.cpp
     picture/log_rules.cpp

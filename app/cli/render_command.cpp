@@ -19,6 +19,7 @@
 #include "app/export/video.h"
 #include "app/os/files.h"
 #include "app/os/terminal.h"
+#include "app/session/runs/export_script.h"
 #include "app/session/runs/run.h"
 #include "app/session/scripts/link.h"
 #include "app/session/storage/export_paths.h"
@@ -207,8 +208,8 @@ void AddLayoutFlags(CommandLine& args, RenderOptions& options, RenderFlags& flag
 
 void AddFigureOnlyFlags(CommandLine& args, RenderOptions& options, exports::FigureOptions& figure) {
     args.BeginGroup(kFigureFlagGroup);
-    args.Add("--summary", figure.is_summary,
-             _("Tell the run in a few panels with their sentences"));
+    args.Add("--summary", options.is_summary,
+             _("Tell the run in a few panels with captions; -o OUT.raft writes them as a script"));
     AddViewFlags(args, figure.views, figure.hidden_parts);
     args.Add("--with", MarksSyntax("timers,progress"), figure.added_parts,
              _("Marks to add: timers, progress, clients, values, disks"));
@@ -256,6 +257,10 @@ bool IsVectorFile(std::string_view path) {
     return path.ends_with(".svg") || path.ends_with(".pdf");
 }
 
+bool WritesScript(const RenderOptions& options) {
+    return options.is_summary && options.output_path.ends_with(".raft");
+}
+
 // Returns an error if a flag does not apply to this kind of output.
 std::optional<Error> CheckFlagsApply(const CommandLine& args, bool is_figure, bool is_video) {
     if (is_video && (args.HasFlag("--figure") || args.HasFlag("--at"))) {
@@ -297,13 +302,13 @@ std::optional<Error> CheckFigureFlags(const CommandLine& args, const RenderOptio
     }
     if (args.HasFlag("--text") && !options.output_path.ends_with(".svg"))
         return Error{_("--text applies only to SVG: -o OUT.svg")};
-    for (const char* const flag : {"--figure", "--at", "--page"}) {
+    for (const char* const flag : {"--at", "--page"}) {
         if (auto error = args.Conflict("--summary", flag)) return error;
     }
     // Without --at, --to also selects the time that is drawn.
     const bool has_time_range =
         args.HasFlag("--from") || (args.HasFlag("--to") && args.HasFlag("--at"));
-    if (has_time_range && !options.figure->is_summary &&
+    if (has_time_range && !options.is_summary &&
         std::ranges::none_of(options.figure->views, views::HasTimeAxis))
         return Error{_("a time range applies only to the views diagram, clients and events")};
     return args.Conflict("--page", "--to");
@@ -435,7 +440,8 @@ EarlyExit ParseRenderOptions(CommandLine& args, RenderOptions& options) {
     const bool is_video = VideoFormatOf(out).has_value();
     const bool is_figure =
         IsVectorFile(out) || args.HasFlag("--figure") || (args.HasFlag("--summary") && !is_video);
-    if (!is_video && !IsVectorFile(out) && !out.ends_with(".png") && out != kStandardOutput) {
+    if (!is_video && !IsVectorFile(out) && !out.ends_with(".png") && out != kStandardOutput &&
+        !WritesScript(options)) {
         return Error{
             raft::FormatText(_("cannot write {out}; the supported formats are {formats}"),
                              {{"out", out}, {"formats", ".png, .svg, .pdf, .gif, .mp4, .webm"}})};
@@ -447,6 +453,7 @@ EarlyExit ParseRenderOptions(CommandLine& args, RenderOptions& options) {
         flags.to->offset <= flags.from->offset) {
         return Error{_("--to must be later than --from")};
     }
+    if (options.is_summary && !args.HasFlag("--figure")) flags.figure.views.clear();
     auto error = CheckFlagsApply(args, is_figure, is_video);
     if (error) return *error;
     error = is_video ? CompleteVideoOptions(args, flags, options)
@@ -486,9 +493,8 @@ std::optional<Error> CheckOutputOf(const session::Run& run, const RenderOptions&
 }
 
 // Writes the figure or, if `pending` is not null, appends it there.
-Result<bool> WriteFigure(session::Run& run, views::UiState& ui, const RenderOptions& options,
-                         PendingFiles* pending) {
-    const auto figure_result = exports::DrawFigure(run, ui, *options.figure);
+Result<bool> WriteFigure(const Result<exports::Figure>& figure_result, const session::Run& run,
+                         const RenderOptions& options, PendingFiles* pending) {
     if (!figure_result.ok()) return Error{figure_result.error()};
     if (auto refusal = CheckOutputOf(run, options)) return *refusal;
     const exports::Figure& figure = figure_result.value();
@@ -503,6 +509,35 @@ Result<bool> WriteFigure(session::Run& run, views::UiState& ui, const RenderOpti
     for (const raft::LocalizedText& warning : figure.warnings)
         ReportError(warning, options.language);
     return true;
+}
+
+// Like `WriteFigure` for the summary of `run`, or writes the script from which that is drawn.
+Result<bool> WriteSummary(session::Run& run, const views::UiState& ui, const RenderOptions& options,
+                          PendingFiles* pending) {
+    const exports::FigureOptions& chosen = *options.figure;
+    const auto range = session::RangeOf(run.script(), chosen.range_start, chosen.range_end);
+    if (!range.ok()) return Error{range.error()};
+    if (chosen.range_end) {
+        if (const auto moved = session::GoToTime(run, *chosen.range_end); !moved.ok())
+            return Error{moved.error()};
+    }
+    const views::SummaryFigure summary = session::SummaryFigureOf(
+        run, options.language, chosen, range.value().from.value_or(0), run.history().position());
+    if (summary.moments.empty()) return Error{summary.warning};
+    if (!summary.warning.empty()) ReportError(summary.warning, options.language);
+    views::ExportRequest request{.options = options, .moments = summary.moments};
+    request.options.figure = summary.options;
+    request.options.selection = ui.selected_target;
+    if (!WritesScript(options))
+        return WriteFigure(exports::DrawRequestedFigure(run, ui, request), run, options, pending);
+
+    if (auto refusal = CheckOutputOf(run, options)) return *refusal;
+    request.options.output_path =
+        std::filesystem::path(options.output_path).replace_extension(".svg").string();
+    const auto text = session::ExportScriptText(run, ui, request);
+    if (!text.ok()) return Error{text.error()};
+    const auto written = WriteFileAtomically(options.output_path, text.value());
+    return written.ok() ? Result<bool>(true) : Error{written.error()};
 }
 
 Result<bool> WriteScreenshot(session::Workspace& workspace, views::UiState& ui,
@@ -623,9 +658,12 @@ Result<int> RenderOne(session::LoadedScript script, const RenderOptions& options
     if (!options.page && !options.screenshot_time)
         ui.why_not_goal =
             raft::course::GoalAt(run.script().script, run.script().script.lines.size());
-    const auto written = options.video    ? WriteVideo(workspace, ui, options)
-                         : options.figure ? WriteFigure(run, ui, options, pending)
-                                          : WriteScreenshot(workspace, ui, options);
+    const auto written =
+        options.video        ? WriteVideo(workspace, ui, options)
+        : options.is_summary ? WriteSummary(run, ui, options, pending)
+        : options.figure
+            ? WriteFigure(exports::DrawFigure(run, ui, *options.figure), run, options, pending)
+            : WriteScreenshot(workspace, ui, options);
     if (written.ok() && !written.value()) return kExitInterrupted;
     if (!written.ok() && !CheckOutputOf(run, options)) return Error{written.error()};
     if (written.ok() && options.video)
@@ -655,6 +693,7 @@ Result<RenderOptions> ParseRenderLine(const std::string& line, const RenderOptio
     CommandLine args("render", std::move(words));
     RenderOptions parsed;
     const EarlyExit early_exit = ParseRenderOptions(args, parsed);
+    if (WritesScript(parsed)) return Error{_("a script cannot write another script")};
     if (!early_exit) return parsed;
     return early_exit->ok() ? Error{_("--help cannot be used in a script")}
                             : Error{early_exit->error()};

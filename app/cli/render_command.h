@@ -16,6 +16,8 @@ struct RenderOptions : views::ExportOptions {
     ScriptFlags script_flags{};
     std::string output_dir{};          // The directory for the files of those lines.
     bool narrated_by_default = false;  // No flag chooses the range, pace or captions of `video`.
+    // The panels of `figure` are the summary of its time range. Its views may then be empty.
+    bool is_summary = false;
 };
 
 // Parses and validates the arguments of `render`.

@@ -105,7 +105,8 @@ std::string TakeEventsAsText(raft::sim::History& history, const RunOptions& opti
 // Returns the short form of the run that leads to the current state, with one line for each step.
 std::string SummaryText(raft::sim::History& history, Language language) {
     std::string text;
-    for (const auto& line : NumberedLines(Summarize(history, 0, history.cluster().last_event())))
+    for (const auto& line :
+         NumberedLines(Summarize(history, 0, history.cluster().last_event()).steps))
         text += WithOwnNames(line.In(language), history.cluster(), language) + "\n";
     return text;
 }

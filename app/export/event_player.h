@@ -1,50 +1,89 @@
-// Plays a document at automatic speed for a video, where the result must be reproducible.
+// Plays the rounds of a document for a video, and halts where there is something to tell.
 #pragma once
 
+#include <compare>
+#include <cstddef>
+#include <cstdint>
 #include <optional>
+#include <vector>
 
 #include "app/session/runs/document.h"
-#include "raft/sim/events/playback.h"
+#include "app/session/runs/run_text.h"
 
 namespace app::exports {
 
-// Follows the schedule that `raft::sim::Pacer` has for videos. Since a viewer cannot skip ahead,
-// time passes ever faster once nothing notable has happened for three seconds.
-//
-// It advances in fixed ticks, so the state at a given playing time does not depend on the frame
-// rate.
+// Unlike Play in the window, it knows the whole run beforehand. A round that changes something is
+// slow enough to follow. Since a viewer cannot skip ahead, the longer a stretch of other rounds is,
+// the faster it passes. The state at a given playing time does not depend on the frame rate.
 class EventPlayer {
   public:
-    // Where to stop. With neither member, at the end of the script.
+    // Where to end. With neither member, at the end of the script.
     struct End {
         std::optional<raft::sim::Micros> time{};
         // A recorded position ahead on the current branch. It is reached by replay, and no script
         // line is executed.
         std::optional<raft::sim::Position> position{};
     };
+    // How far a script has come. It increases even if the script goes back in time.
+    struct Place {
+        std::uint64_t jump_count = 0;  // Including new clusters.
+        raft::sim::EventId event = 0;
 
-    explicit EventPlayer(End end);
+        auto operator<=>(const Place&) const = default;
+    };
+    struct Stop {
+        Place place{};
+        session::SummaryStop told{};
+    };
 
-    // Returns the playing time from the position of `document` to `end`, or `limit` if that is
-    // less. Plays a copy.
-    [[nodiscard]] static raft::sim::Micros Duration(session::Document document, End end,
-                                                    raft::sim::Micros limit);
+    // Plans the way from the position of `document` to `end`, by playing this copy.
+    EventPlayer(session::Document document, End end);
 
-    // Plays until the total playing time is `playing_time`. It stops early at the end, possibly
-    // just before `End::time`, or if the script fails or the history is full. REQUIRES: every call
-    // passes the same document, which nothing else advances.
-    void PlayUntil(session::Document& document, raft::sim::Micros playing_time);
+    [[nodiscard]] static Place PlaceOf(const session::Document& document);
+    // The playing time, in which the stops take none.
+    [[nodiscard]] raft::sim::Micros duration() const;
+    // In order. The caller may remove or reword them before it plays.
+    [[nodiscard]] std::vector<Stop>& stops() { return stops_; }
+
+    // Plays until the total playing time is `playing_time`, or to the next stop, which it then
+    // returns. It ends early if the script fails or the history is full. REQUIRES: every call
+    // passes the document that was planned for, which nothing else advances.
+    [[nodiscard]] std::optional<Stop> PlayUntil(session::Document& document,
+                                                raft::sim::Micros playing_time);
 
   private:
-    void Tick(session::Document& document);
-    [[nodiscard]] bool AtEnd(const session::Document& document) const;
-    void ApplyStride(session::Document& document, const raft::sim::Pacer::Stride& stride) const;
+    using Effect = raft::sim::RoundTracker::Effect;
+
+    // A round, or the wait before one. Within it, time passes at a constant speed.
+    struct Span {
+        raft::sim::Micros start_time = 0;
+        raft::sim::Micros end_time = 0;
+        Place end{};
+        Effect effect = Effect::kNone;
+        raft::sim::Micros playing_time = 0;
+    };
+
+    // Plays up to the end or through the next jump, and adds the spans and the stops on the way.
+    void PlanUpToJump(session::Document& document);
+    // Adds the span from the last one to the present state. `Effect::kNone` stands for a wait.
+    void AddSpan(const session::Document& document, Effect effect);
+    // Speeds up each stretch of spans with less than `effect` that plays for longer than `limit`.
+    void ShortenStretches(Effect effect, raft::sim::Micros limit);
+
+    // The time of the next move (see raft/sim/history/stepping.h); nullopt at the end.
+    [[nodiscard]] std::optional<raft::sim::Micros> NextMoveDue(session::Document& document) const;
+    [[nodiscard]] const raft::sim::Command* NextCommand(const session::Document& document) const;
+    void Move(session::Document& document);
+    // Lets time pass up to `time`, but not up to the next move.
+    void Wait(session::Document& document, raft::sim::Micros time) const;
 
     End end_;
-    raft::sim::Pacer pacer_{};
-    raft::sim::Micros playing_time_ = 0;  // Playing time so far.
-    raft::sim::Micros idle_time_ = 0;     // Playing time since the latest moment.
-    bool ended_ = false;
+    bool has_failed_ = false;  // A move could not be made.
+    std::vector<Span> spans_{};
+    std::vector<Stop> stops_{};
+    std::size_t next_span_ = 0;
+    std::size_t next_stop_ = 0;
+    raft::sim::Micros played_time_ = 0;  // Of the spans before `next_span_`.
 };
 
 }  // namespace app::exports

@@ -413,8 +413,11 @@ void AddExplanation(Block& block, std::size_t number, const Question& question) 
         block.Paragraph(drawn.error().In(block.language()), kSmallStyle, kIndent);
     } else if (const std::optional<Figure>& figure = drawn.value()) {
         const Rect area = figure->drawing->area();
+        // Many rings would not fit on one page with their explanation.
+        constexpr float kHeightMaxMm = 165;
         const float scale =
-            static_cast<float>(figure->width_mm) * kUnitsPerMillimetre / area.width();
+            kUnitsPerMillimetre * std::min(static_cast<float>(figure->width_mm) / area.width(),
+                                           kHeightMaxMm / area.height());
         figure->drawing->DrawOn(block.canvas(),
                                 Vec2{kIndent, block.height() + 8} - area.min * scale, scale);
         block.Skip(area.height() * scale + 16);
@@ -513,7 +516,13 @@ Result<std::optional<Figure>> DrawKeyFigure(const raft::course::Question& questi
                                             raft::Language language) {
     std::string text;
     std::size_t panel_count = 0;
+    raft::sim::History history;
+    bool has_entries = false;
     for (const raft::sim::Command& command : question.key_run) {
+        (void)history.Do(command);  // `DrawFigure` reports a failure.
+        history.ClearEvents();
+        for (const raft::sim::Server& server : history.cluster().servers())
+            has_entries = has_entries || server.node().log().last_index() > 0;
         text += command.Is<raft::sim::Say>()
                     ? Print(raft::sim::SetBookmark{std::to_string(++panel_count)})
                     : Print(command);
@@ -530,10 +539,12 @@ Result<std::optional<Figure>> DrawKeyFigure(const raft::course::Question& questi
     views::UiState ui;
     ui.language = language;
     const session::ImguiContextScope scope;
-    auto figure = DrawFigure(run, ui,
-                             {.views = {views::ViewById("logs")},
-                              .times = {{.kind = session::TimeSpec::Kind::kBookmark}},
-                              .width_mm = 160});
+    auto figure =
+        DrawFigure(run, ui,
+                   {.views = {has_entries ? views::ViewById("logs") : views::ViewById("ring")},
+                    .times = {{.kind = session::TimeSpec::Kind::kBookmark}},
+                    .hides_messages = true,
+                    .width_mm = 160});
     if (!figure.ok()) return omitted(figure.error());
     return std::optional(std::move(figure.value()));
 }

@@ -48,7 +48,8 @@ class ExamPainter {
     render::ImguiCanvas metrics_;
 };
 
-// Draws the logs after each step of `Question::key_run`. Returns nullopt if there is no such run.
+// Draws the logs after each step of `Question::key_run`, or the ring if they stay empty.
+// Returns nullopt if there is no such run.
 // An error is a sentence for the key to print in place of the figure.
 [[nodiscard]] Result<std::optional<Figure>> DrawKeyFigure(const raft::course::Question& question,
                                                           raft::Language language);

@@ -94,6 +94,14 @@ Result<session::Workspace> WorkspaceFor(session::Run& window, const views::UiSta
     if (!text.ok()) return Error{text.error()};
     auto script = session::LoadScriptText("", text.value());
     if (!script.ok()) return Error{script.error()};
+    // A warning about an annotation should name the line that its author wrote.
+    const auto& own_lines = window.script().script.lines;
+    for (raft::sim::Script::Line& line : script.value().script.lines) {
+        if (!line.command.Is<raft::sim::Annotation>()) continue;
+        const auto own =
+            std::ranges::find(own_lines, line.command, &raft::sim::Script::Line::command);
+        if (own != own_lines.end()) line = *own;
+    }
     return WorkspaceFor(request.options, std::move(script.value()));
 }
 

@@ -5,7 +5,6 @@
 #include <algorithm>
 #include <cmath>
 #include <ctime>
-#include <deque>
 #include <iterator>
 #include <tuple>
 #include <utility>
@@ -18,6 +17,7 @@
 #include "raft/sim/script/history_commands.h"
 #include "raft/sim/script/lesson_commands.h"
 #include "raft/sim/script/script.h"
+#include "raft/sim/script/setup_commands.h"
 #include "raft/verify/experiment/experiment_report.h"
 #include "render/pages/experiment_charts.h"
 #include "render/panels/panels.h"
@@ -34,7 +34,6 @@ namespace {
 using render::Clamp;
 using render::Rect;
 using render::Vec2;
-using Topic = raft::sim::SummaryStep::Topic;
 
 // Points per drawing unit, chosen so that the smallest text is 8 points high.
 constexpr double kPointsPerUnit = 0.775;
@@ -66,15 +65,14 @@ struct Shot {
     // A lesson or lecture can hide other servers or fields from one page to the next.
     views::FigureSettings settings;
     views::FigureSettings settings_without_messages = settings;
-    std::string heading{};  // "(b) S1 crashed."; empty if the figure has only one.
+    std::string heading{};  // "(b) S1 crashed."; for an only panel, its title or nothing.
+    std::string caption{};  // Stands below the panel.
     AnnotationLines annotations{};
     const raft::sim::Cluster* earlier_cluster = nullptr;  // As in `FigurePanel`.
     std::vector<views::ViewKind> views;
     std::vector<raft::sim::ScreenPart> hidden_parts;
-    // Of a step of a summary: its topic, and the longest labels of the entries that it names.
-    std::optional<Topic> topic{};
-    std::vector<std::string> labels{};
-    bool hides_messages = false;  // From the ring and, on a slide, with the event in focus.
+    bool hides_messages = false;    // From the ring and, on a slide, with the event in focus.
+    bool has_client_lanes = false;  // In a sequence diagram, even if `hidden_parts` has the cards.
 };
 
 constexpr std::size_t kTimesMax = 26;
@@ -108,10 +106,10 @@ Result<std::vector<session::TimeSpec>> ExpandBookmarks(
 // Says what has happened last in `shot` since the event `previous`, or else gives its time.
 std::string TitleOf(const Shot& shot, raft::sim::EventId previous, raft::Language language) {
     raft::sim::History& history = shot.run->history();
-    const auto steps = Summarize(history, previous, history.cluster().last_event());
+    const auto steps = Summarize(history, previous, history.cluster().last_event()).steps;
     if (steps.empty()) return raft::sim::TimeText(history.now());
     return raft::sim::Translator(language, false, &shot.settings.server_names)
-        .Say(steps.back().headline);
+        .Say(steps.back().title);
 }
 
 // Returns the cluster of the last of `shots` that lies in the past of `run`, or null. A script can
@@ -128,27 +126,51 @@ const raft::sim::Cluster* EarlierClusterOf(session::Run& run, const std::vector<
     return nullptr;
 }
 
-// Creates one session per time, stored in `runs`. One would not do: a script may replace its
-// cluster between two times, and then cannot seek back.
-Result<std::vector<Shot>> ShotsOf(session::Run& run, const FigureOptions& options,
-                                  raft::Language language, std::deque<session::Run>& runs) {
-    const raft::sim::Script& script = run.script().script;
-    const auto times = ExpandBookmarks(run.script(), options.times);
-    if (!times.ok()) return Error{times.error()};
-    std::vector<Shot> shots;
-    for (const session::TimeSpec& time : times.value()) {
-        raft::sim::HistoryLimits limits;
-        limits.max_bytes /= times.value().size();
-        session::Run& shot_run = runs.emplace_back(run.script(), limits);
-        if (const auto seek_result = session::GoToTime(shot_run, time); !seek_result.ok())
-            return Error{seek_result.error()};
-        if (shot_run.document().script_problem())
-            return Error{shot_run.document().script_problem()->message};
-        if (shot_run.history().is_budget_exhausted()) {
+using Runs = std::vector<std::unique_ptr<session::Run>>;
+
+// Returns a run of `script` at each of `times`.
+Result<Runs> RunsAt(const session::LoadedScript& script,
+                    const std::vector<session::TimeSpec>& times) {
+    raft::sim::HistoryLimits limits;
+    limits.max_bytes /= std::max<std::size_t>(times.size(), 1);
+    // A run cannot seek back to a cluster that its script has replaced.
+    const bool has_one_cluster =
+        std::ranges::count_if(script.script.lines, &raft::sim::Command::Is<raft::sim::MakeCluster>,
+                              &raft::sim::Script::Line::command) <= 1;
+    std::optional<session::Run> finished;
+    Runs runs;
+    for (const session::TimeSpec& time : times) {
+        const bool seeks_back = has_one_cluster && !time.is_absolute();
+        if (seeks_back && !finished) {
+            finished.emplace(script, limits);
+            if (!script.saved_session) finished->document().FinishScript();
+        }
+        session::Run& run = *runs.emplace_back(
+            seeks_back ? finished->Copy() : std::make_unique<session::Run>(script, limits));
+        if (const auto moved = session::GoToTime(run, time); !moved.ok())
+            return Error{moved.error()};
+        if (run.document().script_problem()) return Error{run.document().script_problem()->message};
+        if (run.history().is_budget_exhausted()) {
             return Error{
                 _("reaching these points in time takes too many events; choose fewer or earlier "
                   "ones")};
         }
+    }
+    return runs;
+}
+
+// Returns the shots of the times in `options`, and stores their runs in `runs`.
+Result<std::vector<Shot>> ShotsOf(session::Run& run, const FigureOptions& options,
+                                  raft::Language language, Runs& runs) {
+    const raft::sim::Script& script = run.script().script;
+    const auto times = ExpandBookmarks(run.script(), options.times);
+    if (!times.ok()) return Error{times.error()};
+    auto reached = RunsAt(run.script(), times.value());
+    if (!reached.ok()) return Error{reached.error()};
+    runs = std::move(reached.value());
+    std::vector<Shot> shots;
+    for (const session::TimeSpec& time : times.value()) {
+        session::Run& shot_run = *runs[shots.size()];
         const raft::sim::EventId previous =
             shots.empty() ? 0 : shots.back().run->cluster().last_event();
         const raft::sim::Cluster* const earlier_cluster = EarlierClusterOf(shot_run, shots);
@@ -156,14 +178,18 @@ Result<std::vector<Shot>> ShotsOf(session::Run& run, const FigureOptions& option
         shot.earlier_cluster = earlier_cluster;
         if (!time.bookmark_name.empty())
             shot.annotations = AnnotationsBefore(script, time.bookmark_name);
+        const raft::sim::SetBookmark bookmark = session::BookmarkCommandOf(
+            shot_run.script().script, time.offset == 0 ? time.bookmark_name : "");
+        shot.heading = bookmark.title.In(language);
+        shot.caption = bookmark.caption.In(language);
         if (times.value().size() == 1) break;
         const std::string letter = LetterOf(shots.size() - 1);
-        // The export dialog names the bookmark of a panel without a title after its time.
-        const bool is_untitled =
-            time.bookmark_name.empty() || time.offset != 0 ||
-            time.bookmark_name == raft::sim::TimeText(shot_run.history().now());
-        const std::string name =
-            is_untitled ? TitleOf(shot, previous, language) : time.bookmark_name;
+        // By default, the window names a bookmark after its time.
+        const bool is_unnamed =
+            bookmark.name.empty() || bookmark.name == raft::sim::TimeText(shot_run.history().now());
+        const std::string name = !shot.heading.empty() ? shot.heading
+                                 : is_unnamed          ? TitleOf(shot, previous, language)
+                                                       : bookmark.name;
         shot.heading = name == letter || name == std::to_string(shots.size())
                            ? "(" + name + ")"
                            : "(" + letter + ") " + name;
@@ -182,64 +208,6 @@ Result<std::vector<Shot>> ShotsOf(session::Run& run, const FigureOptions& option
     // The annotations of the last page may be false at the chosen time.
     for (const auto* line : WithoutPageAnnotations(script, AnnotationsBefore(script, "")))
         shots.back().annotations.push_back(line);
-    return shots;
-}
-
-// Adds a run of the script of `run` to `runs`, and moves it to the end of a summary.
-Result<session::Run*> RunToEnd(const session::Run& run, const FigureOptions& options,
-                               std::size_t run_count, std::deque<session::Run>& runs) {
-    raft::sim::HistoryLimits limits;
-    limits.max_bytes /= run_count;
-    session::Run& copy = runs.emplace_back(run.script(), limits);
-    if (!options.times.empty()) {
-        if (const auto moved = session::GoToTime(copy, options.times.back()); !moved.ok())
-            return Error{moved.error()};
-    } else if (!copy.script().saved_session) {
-        copy.document().FinishScript();
-    }
-    return &copy;
-}
-
-// The same as `ShotsOf` for the steps of the summary.
-Result<std::vector<Shot>> ShotsOfSummary(session::Run& run, const FigureOptions& options,
-                                         raft::Language language, std::deque<session::Run>& runs) {
-    const auto range = session::RangeOf(run.script(), options.range_start, options.range_end);
-    if (!range.ok()) return Error{range.error()};
-    const raft::sim::Micros from = range.value().from.value_or(0);
-    const auto whole = RunToEnd(run, options, 1, runs);
-    if (!whole.ok()) return Error{whole.error()};
-    raft::sim::History& history = whole.value()->history();
-    const raft::sim::EventId after_event =
-        from > 0 ? history.At(history.CursorAt(history.branch(), from - 1)).last_event() : 0;
-    const auto steps = Summarize(history, after_event, history.cluster().last_event());
-    if (steps.empty()) return Error{_("nothing notable happens in this run, so it has no summary")};
-    if (steps.size() > kTimesMax) {
-        return Error{
-            raft::FormatText(_("the summary of this run has {n} steps, and a figure at most "
-                               "{most} panels; choose a part of the run"),
-                             {{"most", kTimesMax}, {"n", steps.size()}})};
-    }
-    std::vector<Shot> shots;
-    const raft::sim::Cluster* earlier_logs = nullptr;
-    for (const raft::sim::SummaryStep& step : steps) {
-        const auto at = RunToEnd(run, options, steps.size(), runs);
-        if (!at.ok()) return Error{at.error()};
-        const raft::sim::GoTo go_to{.kind = raft::sim::GoTo::Kind::kEvent,
-                                    .event = step.last_event};
-        if (const auto status = at.value()->lesson().Do(go_to); !status.ok())
-            return Error{status.error()};
-        Shot& shot = shots.emplace_back(*at.value(), options, language);
-        if (step.topic == Topic::kLogs)
-            shot.earlier_cluster = std::exchange(earlier_logs, &shot.run->cluster());
-        shot.topic = step.topic;
-        for (const raft::sim::NamedEntry& entry : step.entries) {
-            if (entry.content.command() != nullptr) shot.labels.push_back(entry.Name().english());
-            if (entry.content.configuration() != nullptr) shot.labels.emplace_back("C_old,new");
-        }
-        shot.heading =
-            "(" + LetterOf(shots.size() - 1) + ") " +
-            raft::sim::Translator(language, false, &shot.settings.server_names).Say(step.text);
-    }
     return shots;
 }
 
@@ -272,13 +240,21 @@ std::string TermsInLogs(const raft::sim::Cluster& cluster, const views::FigureSe
 std::string AltTextOfShots(const std::vector<Shot>& shots, bool include_logs,
                            const AnnotationLines& omitted_annotations, raft::Language language) {
     std::string text;
-    const auto add = [&](const std::string& sentence) {
+    const auto add_verbatim = [&](const std::string& sentence) {
         if (!sentence.empty()) text += (text.empty() ? "" : " ") + sentence;
+    };
+    const raft::sim::Translator translator(language, false, &shots.front().settings.server_names);
+    const auto add = [&](const std::string& sentence) {
+        add_verbatim(translator.Relabel(sentence));
     };
     for (const Shot& shot : shots) {
         const raft::sim::Cluster& cluster = shot.run->cluster();
-        add(shot.topic ? shot.heading : shot.heading.substr(0, shot.heading.find(' ')));
-        if (!shot.topic) add(AltTextOf(cluster, language));
+        if (shot.caption.empty()) {
+            add_verbatim(shots.size() > 1 ? shot.heading.substr(0, shot.heading.find(' ')) : "");
+            add(AltTextOf(cluster, language));
+        } else {
+            add_verbatim(shot.heading.empty() ? shot.caption : shot.heading + ": " + shot.caption);
+        }
         if (include_logs) {
             add(raft::FormatText(
                     _("Terms of the log entries: {logs}."),
@@ -295,8 +271,7 @@ std::string AltTextOfShots(const std::vector<Shot>& shots, bool include_logs,
                 ".");
         }
     }
-    return raft::sim::Translator(language, false, &shots.front().settings.server_names)
-        .Relabel(text);
+    return text;
 }
 
 // ---- Layout ----
@@ -334,6 +309,52 @@ bool HasEntriesOfWidth(const views::FigurePanel& panel, float width) {
     });
 }
 
+constexpr float kPanelGap = 14;
+
+// The place of a panel in its row.
+struct PanelCell {
+    float left = 0;
+    float width = 0;
+};
+using PanelRow = std::vector<PanelCell>;
+
+// Divides `width` as evenly as the `needs` of the panels allow. Returns no cells if they do not
+// fit.
+PanelRow RowFor(std::span<const float> needs, float width) {
+    constexpr int kShareMax = 322;  // Half a page. More would only tear the figure apart.
+    for (int share = kShareMax; share >= 0; --share) {
+        PanelRow row;
+        float left = 0;
+        for (const float need : needs) {
+            row.push_back({left, Clamp(static_cast<float>(share), std::min(need, width), width)});
+            // As a last resort, the gaps shrink.
+            left += row.back().width + kPanelGap * (share > 0 ? 1 : 0.65F);
+        }
+        if (row.back().left + row.back().width <= width) return row;
+    }
+    return {};
+}
+
+// Breaks panels that need these widths into the fewest rows of about equal length.
+std::vector<PanelRow> RowsFor(std::span<const float> needs, float width) {
+    for (std::size_t row_count = 1;; ++row_count) {
+        const std::size_t length = needs.size() / row_count;
+        const std::size_t longer_count = needs.size() % row_count;
+        std::vector<float> column_needs(length);
+        for (std::size_t i = 0; i < needs.size(); ++i)
+            column_needs[i % length] = std::max(column_needs[i % length], needs[i]);
+        const PanelRow aligned = RowFor(column_needs, width);
+        if (longer_count == 0 && !aligned.empty()) return std::vector(row_count, aligned);
+        std::vector<PanelRow> rows;
+        for (std::size_t row = 0; row < row_count; ++row) {
+            const std::size_t first = row * length + std::min(row, longer_count);
+            rows.push_back(
+                RowFor(needs.subspan(first, length + (row < longer_count ? 1 : 0)), width));
+        }
+        if (std::ranges::none_of(rows, &PanelRow::empty)) return rows;
+    }
+}
+
 // Arranges the panels in a grid with as many columns as stay legible. It draws only one figure.
 class FigureLayout {
   public:
@@ -352,46 +373,23 @@ class FigureLayout {
 
     // With `forced_columns`, the grid has that many, even if they are crowded.
     [[nodiscard]] Result<Figure> Draw(std::optional<std::size_t> forced_columns = {}) {
-        const std::size_t columns = ChooseColumns(forced_columns);
-        const float panel_width = ColumnWidth(columns);
-        if (Has(views::ViewById("ring"))) ChooseRingHeight(panel_width);
+        const std::vector<PanelRow> rows = HasOwnWidths() ? RowsFor(NeededWidths(), width_)
+                                                          : GridOf(ChooseColumns(forced_columns));
+        PanelRow cells;
+        for (const PanelRow& row : rows) cells.insert(cells.end(), row.begin(), row.end());
+        if (Has(views::ViewById("ring"))) ChooseRingHeight(cells.front().width);
         std::vector<Drawing> panels;
         for (const Shot& shot : shots_) {
-            auto drawn = PanelsOf(shot, panel_width);
+            // Rings must have one width, so that no server moves.
+            auto drawn = PanelsOf(shot, cells[HasLogs() ? panels.size() : 0].width);
             if (!drawn.ok()) return Error{drawn.error()};
             std::ranges::move(drawn.value(), std::back_inserter(panels));
         }
         const auto combined = std::make_unique<render::DisplayList>(metrics_);
-        Arrange(panels, columns, *combined);
-        return Finish(*combined);
-    }
-
-    // Each panel is only as wide as its view needs, so that few rows hold them all.
-    [[nodiscard]] Result<Figure> DrawSummary() {
-        const float logs_width = HasLogs() ? ChooseLogsWidth() : 0;
-        const bool has_clients = std::ranges::count(shots_, Topic::kClients, &Shot::topic) > 0;
-        const float ring_width = std::min(has_clients ? 230.0F : 154.0F, width_);
-        ChooseRingHeight(ring_width);
-        std::vector<Drawing> panels;
-        for (const Shot& shot : shots_) {
-            auto drawn = PanelsOf(shot, shot.topic == Topic::kLogs ? logs_width : ring_width);
-            if (!drawn.ok()) return Error{drawn.error()};
-            panels.push_back(std::move(drawn.value().front()));
-        }
-        constexpr float kTextWidthMin = 120;
-        std::vector<float> widths;
-        for (std::size_t i = 0; i < panels.size(); ++i)
-            widths.push_back(std::max(ExtentOf(panels, 0, i).width(), kTextWidthMin));
-        const auto combined = std::make_unique<render::DisplayList>(metrics_);
-        for (std::size_t first = 0, end = 0; first < panels.size(); first = end) {
-            float spare_width = width_ + kPanelGap;
-            do {
-                spare_width -= widths[end++] + kPanelGap;
-            } while (end < panels.size() && widths[end] + kPanelGap <= spare_width);
-            const float extra =
-                std::clamp(spare_width / static_cast<float>(end - first), 0.0F, 80.0F);
-            for (std::size_t i = first; i < end; ++i) widths[i] += extra;
-            DrawSummaryRow(first, std::span(panels).subspan(first, end - first), widths, *combined);
+        std::size_t first = 0;
+        for (const PanelRow& row : rows) {
+            DrawRow(panels, first, row, *combined);
+            first += row.size();
         }
         return Finish(*combined);
     }
@@ -440,8 +438,9 @@ class FigureLayout {
   private:
     using Drawing = std::unique_ptr<render::DisplayList>;
 
-    static constexpr float kPanelGap = 14;
     static constexpr float kRowGap = 10;
+    static constexpr float kCaptionWidthMin = 136;
+    static constexpr float kRingLabelsHeight = 200;  // Ample; what is unused is cropped.
     // What the cluster can use of the strip below the logs.
     static constexpr float kLegendHeight = 8;
     static constexpr float kHeightMax = 8000;  // Maximum panel height, about two metres.
@@ -456,6 +455,14 @@ class FigureLayout {
         return std::ranges::any_of(shots_, [&](const Shot& shot) { return Has(shot, view); });
     }
     [[nodiscard]] bool HasLogs() const { return Has(views::ViewById("logs")); }
+    [[nodiscard]] bool HasLegend() const {
+        return std::ranges::count(shots_.front().hidden_parts, raft::sim::ScreenPart::kLegend) == 0;
+    }
+    // Logs and rings that are labeled in place know what width they need. Others fill a grid.
+    [[nodiscard]] bool HasOwnWidths() const {
+        return !HasLegend() && options_.views.size() == 1 &&
+               (HasLogs() || Has(views::ViewById("ring")));
+    }
     [[nodiscard]] float ColumnWidth(std::size_t columns) const {
         return (width_ + kPanelGap) / static_cast<float>(columns) - kPanelGap;
     }
@@ -466,8 +473,9 @@ class FigureLayout {
         bool is_crowded = false;
         for (const Shot& shot : shots_) {
             if (!Has(shot, views::ViewById("ring"))) continue;
-            views::FigurePanel panel;
+            views::FigurePanel panel{.log_columns = log_columns_};
             RunView(shot, panel, &views::DrawRing, {size.x, size.y - FieldsHeight(shot)});
+            log_columns_.partitions = panel.log_columns.partitions;
             is_crowded |= panel.is_crowded;
         }
         return is_crowded;
@@ -476,6 +484,8 @@ class FigureLayout {
     // Finds the least height at which the text of the cluster has its full size, as far as height
     // helps. The first guess is enough for the discs alone.
     void ChooseRingHeight(float panel_width) {
+        ring_height_ = width_ + kRingLabelsHeight;
+        if (!HasLegend()) return;
         const float height_max = panel_width * 0.85F + 85;
         const auto server_count = shots_.back().run->cluster().servers().size();
         ring_height_ = std::min(70 + 32 * static_cast<float>(server_count), height_max);
@@ -483,92 +493,99 @@ class FigureLayout {
             ring_height_ = std::min(ring_height_ * 1.12F, height_max);
     }
 
-    // Returns the least width at which the logs show the entries that the steps name, or else the
-    // whole width. Also sets `log_columns_`.
-    float ChooseLogsWidth() {
-        float entry_width = kEntryWidthMin;
+    // Returns the least width of each panel. Also sets `log_columns_`. REQUIRES: `HasOwnWidths`.
+    std::vector<float> NeededWidths() {
+        if (!HasLogs()) {
+            float width = 153;  // Four fit across a page, and three after two steps.
+            ShowRingAllShots({width_, width_});  // A later partition decides the seats.
+            while (width < width_ && ShowRingAllShots({width, width_ + kRingLabelsHeight}))
+                width += 28;
+            return std::vector(shots_.size(), width);
+        }
+        views::FigurePanel panel;
+        for (const Shot& shot : shots_)
+            RunView(shot, panel, &views::DrawLogs, {width_, kHeightMax});
+        log_columns_ = panel.log_columns;
+        // Only now is known what the panels share.
+        std::vector<float> widths;
         for (const Shot& shot : shots_) {
-            for (const std::string& label : shot.labels)
-                entry_width = std::max(
-                    entry_width, metrics_.MeasureText(label, {{}, theme_.font_size.tiny}).x + 4);
+            RunView(shot, panel, &views::DrawLogs, {width_, kHeightMax});
+            widths.push_back(std::max(panel.needed_width + 0.1F, kCaptionWidthMin));
         }
-        for (float width = 110;; width = std::min(width * 1.05F, width_)) {
-            views::FigurePanel panel;
-            for (const Shot& shot : shots_) {
-                if (shot.topic == Topic::kLogs)
-                    RunView(shot, panel, &views::DrawLogs, {width, kHeightMax});
-            }
-            log_columns_ = panel.log_columns;
-            if (width >= width_ ||
-                (panel.fit_error.empty() && HasEntriesOfWidth(panel, entry_width)))
-                return width;
-        }
+        return widths;
     }
 
-    // Returns the bounds of all `panels` that have the view of `panels[i]`, which are placed alike
-    // so that their servers line up. `panels` are those of the shots from `first` on.
-    [[nodiscard]] Rect ExtentOf(std::span<const Drawing> panels, std::size_t first,
-                                std::size_t i) const {
-        Rect extent = panels[i]->Bounds();
-        for (std::size_t other = 0; other < panels.size(); ++other) {
-            if (shots_[first + other].views == shots_[first + i].views)
-                extent = Union(extent, panels[other]->Bounds());
-        }
-        return extent;
-    }
-
-    // Draws `row`, which has the panels of the shots from `first` on, below the rest of `figure`.
-    void DrawSummaryRow(std::size_t first, std::span<const Drawing> row,
-                        std::span<const float> widths, render::DisplayList& figure) {
-        float height = 0;
-        for (std::size_t i = 0; i < row.size(); ++i)
-            height = std::max(height, ExtentOf(row, first, i).height());
-        Vec2 corner{0, first == 0 ? 0 : figure.Bounds().max.y + kRowGap};
-        for (std::size_t i = 0; i < row.size(); ++i) {
-            const float width = widths[first + i];
-            const Rect extent = ExtentOf(row, first, i);
-            const Vec2 margin{std::round((width - extent.width()) / 2),
-                              std::round((height - extent.height()) / 2)};
-            row[i]->DrawOn(figure, corner + margin - extent.min);
-            DrawSentences(figure, shots_[first + i],
-                          corner + Vec2{0, height + theme_.spacing.tight}, width);
-            corner.x += width + kPanelGap;
-        }
-    }
-
-    // Draws `panels`, which has each view of each shot, in a grid. The views of one time start a
-    // new row and share a heading.
-    void Arrange(const std::vector<Drawing>& panels, std::size_t columns,
-                 render::DisplayList& figure) {
+    // Returns a cell for each view of each shot. The views of one time start a new row.
+    [[nodiscard]] std::vector<PanelRow> GridOf(std::size_t columns) const {
         const std::size_t view_count = options_.views.size();
         const std::size_t group_size = view_count > 1 ? view_count : shots_.size();
-        const float panel_width = ColumnWidth(columns);
-        // All panels of a view are centered as one, so that they line up.
-        std::vector<Rect> extents;
-        for (std::size_t i = 0; i < panels.size(); ++i) {
-            if (i < view_count) extents.push_back(panels[i]->Bounds());
-            extents[i % view_count] = Union(extents[i % view_count], panels[i]->Bounds());
-        }
-        float top = 0;
-        float heading_height = 0;
-        for (std::size_t i = 0; i < panels.size(); ++i) {
+        const float width = ColumnWidth(columns);
+        std::vector<PanelRow> rows;
+        for (std::size_t i = 0; i < view_count * shots_.size(); ++i) {
             const std::size_t index = i % group_size;
             const std::size_t column = index % columns;
-            if (i > 0 && column == 0) {
-                top = figure.Bounds().max.y + kRowGap;
-                heading_height = 0;
-            }
+            if (column == 0) rows.emplace_back();
             // A row that is not full is centered, so that it leaves no hole.
             const std::size_t row_size = std::min(columns, group_size - (index - column));
             const float indent = static_cast<float>(columns - row_size) / 2;
-            const float left = (static_cast<float>(column) + indent) * (panel_width + kPanelGap);
-            const Rect& extent = extents[i % view_count];
-            const float margin = std::round((panel_width - extent.width()) / 2);
-            if (i % view_count == 0) {
-                heading_height = DrawHeading(figure, shots_[i / view_count], {left, top},
-                                             panel_width, std::max(margin, 0.0F));
-            }
-            panels[i]->DrawOn(figure, Vec2{left + margin, top + heading_height} - extent.min);
+            rows.back().push_back(
+                {(static_cast<float>(column) + indent) * (width + kPanelGap), width});
+        }
+        return rows;
+    }
+
+    // Returns the bounds of all `panels` of the view of `panels[i]`, which are placed alike so that
+    // their servers line up.
+    [[nodiscard]] Rect ExtentOf(const std::vector<Drawing>& panels, std::size_t i) const {
+        const std::size_t view_count = options_.views.size();
+        Rect extent = panels[i]->Bounds();
+        for (std::size_t other = i % view_count; other < panels.size(); other += view_count)
+            extent = Union(extent, panels[other]->Bounds());
+        return extent;
+    }
+
+    // Draws the `panels` from `first` on in `row`, below the rest of `figure`. The views of one
+    // time share a heading and a caption.
+    void DrawRow(const std::vector<Drawing>& panels, std::size_t first, const PanelRow& row,
+                 render::DisplayList& figure) {
+        const std::size_t view_count = options_.views.size();
+        const bool is_flush_left =
+            HasOwnWidths() ||
+            std::ranges::any_of(shots_, [](const Shot& shot) { return !shot.caption.empty(); });
+        const auto margin_of = [&](std::size_t i) {
+            return is_flush_left
+                       ? 0
+                       : std::round((row[i].width - ExtentOf(panels, first + i).width()) / 2);
+        };
+        const render::TextStyle bold{theme_.text, theme_.font_size.small,
+                                     render::FontKind::kSemiBold};
+        const float top =
+            first == 0 ? 0 : figure.Bounds().max.y + kRowGap * (is_flush_left ? 1.6F : 1);
+        float picture_top = top;
+        for (std::size_t i = 0; i < row.size(); ++i) {
+            if ((first + i) % view_count != 0) continue;
+            const std::string& heading = shots_[(first + i) / view_count].heading;
+            const float indent = Clamp(row[i].width - metrics_.MeasureText(heading, bold).x, 0.0F,
+                                       std::max(margin_of(i), 0.0F));
+            const float bottom =
+                DrawParagraph(figure, heading, bold, {row[i].left + indent, top}, row[i].width);
+            picture_top = std::max(picture_top, bottom + (is_flush_left ? theme_.spacing.tight
+                                                                        : theme_.spacing.hairline));
+        }
+        for (std::size_t i = 0; i < row.size(); ++i)
+            panels[first + i]->DrawOn(figure, Vec2{row[i].left + margin_of(i), picture_top} -
+                                                  ExtentOf(panels, first + i).min);
+        const float caption_top = figure.Bounds().max.y + 1.5F * theme_.spacing.tight;
+        for (std::size_t i = 0; i < row.size(); ++i) {
+            if ((first + i + 1) % view_count != 0) continue;
+            const float right = row[i].left + row[i].width;
+            Rect box{{row[view_count > 1 ? 0 : i].left, caption_top}, {right, kHeightMax}};
+            // The caption of a lone panel takes the place that would be blank.
+            if (row.size() == 1 && HasOwnWidths() && right + kPanelGap + kCaptionWidthMin <= width_)
+                box = {{right + kPanelGap, picture_top + 1.4F * theme_.font_size.tiny},
+                       {width_, kHeightMax}};
+            DrawParagraph(figure, shots_[(first + i) / view_count].caption,
+                          {theme_.text, theme_.font_size.tiny}, box.min, box.width());
         }
     }
 
@@ -670,6 +687,8 @@ class FigureLayout {
         panel.earlier_cluster = shot.earlier_cluster;
         panel.tally_place = TallyPlaceOf(shot, panel);
         panel.omitted_parts = shot.hidden_parts;
+        if (draw == &views::DrawDiagram && shot.has_client_lanes)
+            std::erase(panel.omitted_parts, raft::sim::ScreenPart::kClients);
         const views::FigurePanel initial_panel = panel;
         Drawing drawing;
         // The layout settles in the second frame; only the last frame is used.
@@ -767,6 +786,9 @@ class FigureLayout {
                 return std::ranges::count(missed_annotations,
                                           line->command.As<raft::sim::Annotation>()) == 0;
             });
+            if (panel.labels_in_place && !has_labeled_entry_)
+                has_labeled_entry_ = views::LabelPartsOfEntry(theme_, drawing, panel_width, panel,
+                                                              shot.run->cluster(), ui_.language);
             if (view == views::ViewById("ring")) AddFields(shot, drawing, panel_width);
         }
         for (const auto* line : unplaced_annotations) {
@@ -781,39 +803,15 @@ class FigureLayout {
         return panels;
     }
 
-    // Indents the heading by `indent`, as far as the panel has room for it. Returns the height of
-    // the longest heading, so that panels in a row stay level.
-    float DrawHeading(render::Canvas& drawing, const Shot& shot, Vec2 corner, float panel_width,
-                      float indent) {
-        const render::TextStyle style{theme_.text, theme_.font_size.small,
-                                      render::FontKind::kSemiBold};
-        const auto lines = [&](const Shot& other) {
-            return render::WrapLines(render::FontOf(imgui_.fonts(), style.font), style.size,
-                                     other.heading, panel_width);
-        };
-        corner.x += Clamp(panel_width - metrics_.MeasureText(shot.heading, style).x, 0.0F, indent);
-        for (const std::string_view line : lines(shot)) {
-            drawing.Text(corner + Vec2{0, style.size / 2}, line, style);
+    // Wraps `text` to `width`, and returns the y below it.
+    float DrawParagraph(render::Canvas& drawing, const std::string& text,
+                        const render::TextStyle& style, Vec2 corner, float width) {
+        for (const std::string_view line : render::WrapLines(
+                 render::FontOf(imgui_.fonts(), style.font), style.size, text, width)) {
+            render::DrawWithSubscripts(drawing, corner + Vec2{0, style.size / 2}, line, style);
             corner.y += style.size;
         }
-        std::size_t lines_max = 0;
-        for (const Shot& other : shots_) lines_max = std::max(lines_max, lines(other).size());
-        return static_cast<float>(lines_max) * style.size + theme_.spacing.hairline;
-    }
-
-    // The first line starts with the letter of the panel, which is bold.
-    void DrawSentences(render::Canvas& drawing, const Shot& shot, Vec2 corner, float panel_width) {
-        const render::TextStyle style{theme_.text, theme_.font_size.tiny};
-        const render::TextStyle bold{style.color, style.size, render::FontKind::kSemiBold};
-        const std::string_view letter = std::string_view(shot.heading).substr(0, 3);
-        drawing.Text(corner + Vec2{0, style.size / 2}, letter, bold);
-        float indent = metrics_.MeasureText(letter, bold).x;
-        for (std::string_view line : render::WrapLines(render::FontOf(imgui_.fonts(), style.font),
-                                                       style.size, shot.heading, panel_width)) {
-            if (indent > 0) line.remove_prefix(letter.size());
-            drawing.Text(corner + Vec2{std::exchange(indent, 0), style.size / 2}, line, style);
-            corner.y += style.size;
-        }
+        return corner.y;
     }
 
     // Adds the legend and the banner below `panels`, and crops them.
@@ -825,9 +823,16 @@ class FigureLayout {
             drawing->DrawOn(panels, {width_ / 2 - bounds.center().x,
                                      panels.Bounds().max.y + theme_.spacing.tight - bounds.min.y});
         };
-        if (HasLogs()) draw_below(&views::DrawLogsLegend);
-        // A run with an injected bug must be marked as such. The ring view does that itself.
-        if (!Has(views::ViewById("ring"))) draw_below(&DrawBannerAlone);
+        if (HasLogs() && HasLegend()) {
+            draw_below(&views::DrawLogsLegend);
+        } else if (log_columns_.has_entries && !has_labeled_entry_) {
+            DrawParagraph(panels,
+                          std::string(_("The number in an entry is its term.").In(ui_.language)),
+                          {theme_.text_muted, theme_.font_size.tiny},
+                          {0, panels.Bounds().max.y + theme_.spacing.small}, width_);
+        }
+        // A run with an injected bug must be marked as such. A ring with a legend does that itself.
+        if (!Has(views::ViewById("ring")) || !HasLegend()) draw_below(&DrawBannerAlone);
         const Rect drawn_bounds = panels.Bounds();
         // Centre a drawing that is narrower than the figure.
         const float left = std::round((drawn_bounds.min.x + drawn_bounds.max.x - width_) / 2);
@@ -864,8 +869,7 @@ class FigureLayout {
                     : _("the figure has no room for {n} of its labels; choose a wider figure"),
                 {{"n", omitted_label_count_}}));
         }
-        // A summary makes room for the commands that it is about.
-        if (omitted_command_count_ > 0 && !options_.is_summary) {
+        if (omitted_command_count_ > 0) {
             figure.warnings.push_back(
                 raft::FormatText(_("the logs shorten or omit {n} of their commands; choose a wider "
                                    "figure, or hide the commands"),
@@ -889,8 +893,9 @@ class FigureLayout {
     std::vector<raft::LocalizedText> warnings_{};
     std::size_t omitted_label_count_ = 0;
     std::size_t omitted_command_count_ = 0;
-    float ring_height_ = 0;  // In print.
-    Vec2 slide_size_{};      // The size of the cluster on a slide.
+    bool has_labeled_entry_ = false;  // See `LabelPartsOfEntry`.
+    float ring_height_ = 0;           // In print.
+    Vec2 slide_size_{};               // The size of the cluster on a slide.
     // Of the panels that `PanelsOf` has returned last.
     std::vector<std::vector<views::HitArea>> hit_areas_{};
     bool follows_motion_ = false;  // Views keep their layout from one call to the next.
@@ -908,9 +913,10 @@ bool ScriptAsksFor(const Shot& shot, raft::sim::ScreenPart part) {
 }
 
 // Hides the marks that nobody has asked for, and switches on those that only `ui` can. Gives each
-// shot its views and marks: those of `options` or, in a summary, those of its topic.
+// shot its marks.
 void ChooseContent(std::vector<Shot>& shots, views::UiState& ui, FigureOptions& options) {
     using enum raft::sim::ScreenPart;
+    const bool has_client_lanes = std::ranges::count(options.hidden_parts, kClients) == 0;
     for (const views::FigureMark& mark : views::kFigureMarks) {
         const auto asks = [&](const Shot& shot) { return ScriptAsksFor(shot, mark.part); };
         if (!mark.is_default && std::ranges::count(options.added_parts, mark.part) == 0 &&
@@ -921,13 +927,8 @@ void ChooseContent(std::vector<Shot>& shots, views::UiState& ui, FigureOptions& 
     ui.show_disks = std::ranges::count(options.hidden_parts, kDisks) == 0;
     for (Shot& shot : shots) {
         shot.hidden_parts = options.hidden_parts;
-        shot.hides_messages = options.hides_messages || options.is_summary;
-        if (shot.topic)
-            shot.views = {shot.topic == Topic::kLogs ? views::ViewById("logs")
-                                                     : views::ViewById("ring")};
-        if (shot.topic == Topic::kClients) std::erase(shot.hidden_parts, kClients);
-        // Beside a sentence about entries, a tally of votes would be read as one of copies.
-        if (shot.topic == Topic::kLogs) shot.hidden_parts.push_back(kVotes);
+        shot.has_client_lanes = has_client_lanes;
+        shot.hides_messages = options.hides_messages;
     }
 }
 
@@ -975,30 +976,26 @@ Result<Figure> DrawFigure(session::Run& run, views::UiState& ui, const FigureOpt
             _("this raftarium was built without a serif font; install Debian's package "
               "fonts-liberation2 and rebuild it, or omit --font")};
     }
-    std::deque<session::Run> runs;
-    auto shots = (options.is_summary ? ShotsOfSummary : ShotsOf)(run, options, ui.language, runs);
+    Runs runs;
+    auto shots = ShotsOf(run, options, ui.language, runs);
     if (!shots.ok()) return Error{shots.error()};
-    // No panel of a summary has a time axis.
-    const auto range = options.is_summary
-                           ? session::ResolvedTimeRange{}
-                           : session::RangeOf(shots.value().front().run->script(),
-                                              options.range_start, options.range_end);
+    const auto range = session::RangeOf(shots.value().front().run->script(), options.range_start,
+                                        options.range_end);
     if (!range.ok()) return Error{range.error()};
     ui.reduced_motion = true;  // Otherwise a commit could be caught mid-animation.
     FigureOptions chosen_options = options;
     ChooseContent(shots.value(), ui, chosen_options);
     const auto draw = [&](std::optional<std::size_t> columns) {
         FigureLayout layout(shots.value(), ui, chosen_options, range.value());
-        return options.is_summary ? layout.DrawSummary() : layout.Draw(columns);
+        return layout.Draw(columns);
     };
     auto figure = draw(std::nullopt);
     if (!figure.ok() || RoundedHeightMm(figure.value()) <= kPageHeightMm) return figure;
     // Clusters and logs stay legible in narrow panels, with less detail.
     constexpr double kPanelWidthMinMm = 40;
-    const bool may_be_narrow =
-        !options.is_summary && std::ranges::all_of(options.views, [](views::ViewKind view) {
-            return view == views::ViewById("ring") || view == views::ViewById("logs");
-        });
+    const bool may_be_narrow = std::ranges::all_of(options.views, [](views::ViewKind view) {
+        return view == views::ViewById("ring") || view == views::ViewById("logs");
+    });
     const auto columns_max = static_cast<std::size_t>(options.width_mm / kPanelWidthMinMm);
     for (std::size_t columns = 2; may_be_narrow && columns <= columns_max; ++columns) {
         auto narrower = draw(columns);

@@ -54,7 +54,7 @@ std::string EncodePdf(std::span<const Figure> pages) {
 
 // ---- The export dialog ----
 
-// Draws the steps of the open script or, if it has no texts, the bookmarks of the current run.
+// Draws the steps of the open script or, if it has no texts, those of the current run.
 static Result<Deck> DrawDeckOf(session::Run& run, const views::UiState& window_ui) {
     const session::LoadedScript& open_script = run.script();
     DeckPart part{open_script};

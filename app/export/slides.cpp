@@ -22,6 +22,7 @@
 #include "raft/sim/events/summary.h"
 #include "raft/sim/history/moments.h"
 #include "raft/sim/script/figure_commands.h"
+#include "raft/sim/script/history_commands.h"
 #include "raft/sim/script/lesson_commands.h"
 #include "raft/sim/script/setup_commands.h"
 #include "render/course/course.h"
@@ -48,6 +49,7 @@ constexpr double kSlideMillimetresPerPixel = 254.0 / 1280;    // Slides are 10 i
 struct StepList {
     bool has_pages = false;
     std::vector<session::ScriptBookmark> bookmarks{};  // Empty if there are pages.
+    raft::sim::Summary summary{};  // Only of a script without pages, bookmarks and annotations.
     std::size_t count = 1;
 };
 
@@ -59,6 +61,8 @@ struct SlideStep {
     // The last event of the previous step, if that is in this step's past.
     std::optional<raft::sim::EventId> previous_event{};
     std::string text{};
+    const raft::sim::Summary* summary = nullptr;  // Set if it is a step of that, with this title.
+    raft::LocalizedText title{};
     raft::course::Example example{};  // Counted within the deck, which may skip and mix steps.
     std::vector<std::string> server_names{};  // `text` already has them.
 
@@ -98,7 +102,13 @@ Result<StepList> ListSteps(const session::LoadedScript& script) {
     if (const auto& problem = run.document().script_problem())
         return ErrorIn(script, problem->message);
     if (!list.has_pages) list.bookmarks = session::LastingBookmarks(script);
-    list.count = std::max({page_count, list.bookmarks.size(), std::size_t{1}});
+    const bool is_annotated =
+        std::ranges::any_of(script.script.lines, &raft::sim::Command::Is<raft::sim::Annotation>,
+                            &raft::sim::Script::Line::command);
+    if (!list.has_pages && list.bookmarks.empty() && !is_annotated)
+        list.summary = Summarize(run.history(), 0, run.cluster().last_event());
+    list.count =
+        std::max({page_count, list.bookmarks.size(), list.summary.steps.size(), std::size_t{1}});
     return list;
 }
 
@@ -132,8 +142,24 @@ Result<SlideStep> GoToStep(session::LoadedScript script, const StepList& step_li
         const session::ScriptBookmark& bookmark = step_list.bookmarks[step_number - 1];
         step.first_line = bookmark.first_line;
         step.end_line = bookmark.line;
-        step.text = bookmark.name;
+        const auto& panel =
+            *script.script.lines[bookmark.line].command.As<raft::sim::SetBookmark>();
+        step.text = (panel.caption.empty() ? panel.title : panel.caption).In(language);
+        if (step.text.empty()) step.text = bookmark.name;
         script.script.lines.resize(step.end_line);
+    } else if (!step_list.summary.steps.empty()) {
+        const raft::sim::SummaryStep& told = step_list.summary.steps[step_number - 1];
+        const auto append = [&](const raft::sim::Command& command) {
+            script.script.lines.push_back({0, Print(command), command});
+        };
+        // The script's own speaker notes are about its end.
+        if (step_number < step_list.count) step.first_line = step.end_line;
+        append(raft::sim::GoTo{.kind = raft::sim::GoTo::Kind::kEvent, .event = told.last_event});
+        if (told.mark) append(*told.mark);
+        step.end_line = script.script.lines.size();
+        step.text = raft::sim::JoinSentences(told.text, told.correct_text).In(language);
+        step.summary = &step_list.summary;
+        step.title = told.title;
     }
     step.run = std::make_shared<session::Run>(std::move(script), limits);
     session::Run& run = *step.run;
@@ -278,8 +304,8 @@ std::size_t CaptionLines(std::string_view text, const SlideText& slide_text) {
 }
 
 // A caption is as many whole sentences of the step's text as fit on two lines, and at least one.
-// A text that ends with a question is shown in full. A question or task is shown with its choices,
-// and with its introduction if that fits. REQUIRES: the step has no slide title.
+// A text that ends with a question, or a summary's, is shown in full. A question or task is shown
+// with its choices, and with its introduction if that fits. REQUIRES: the step has no slide title.
 std::vector<std::string> CaptionOf(const SlideStep& step, const SlideText& slide_text,
                                    raft::Language language) {
     constexpr std::size_t kLinesMax = 4;
@@ -302,7 +328,7 @@ std::vector<std::string> CaptionOf(const SlideStep& step, const SlideText& slide
     }
     std::string text;
     for (const std::size_t end : SentenceEnds(step.text)) {
-        if (page.is_open_question || text.empty() ||
+        if (page.is_open_question || step.summary != nullptr || text.empty() ||
             CaptionLines(step.text.substr(0, end), slide_text) <= 2)
             text = step.text.substr(0, end);
     }
@@ -316,7 +342,7 @@ std::string EventsText(const SlideStep& step, raft::Language language) {
     raft::sim::History& history = step.run->history();
     raft::LocalizedText events;
     for (const raft::sim::SummaryStep& part :
-         Summarize(history, *step.previous_event, history.cluster().last_event()))
+         Summarize(history, *step.previous_event, history.cluster().last_event()).steps)
         events = raft::sim::JoinSentences(events, part.text);
     if (events.empty()) return "";
     return raft::FormatText(_("Main events of this step: {events}"), {{"events", events}})
@@ -396,6 +422,7 @@ std::vector<views::ViewKind> DefaultViews(std::span<const SlideStep> steps,
     if (tab == views::ViewById("internals")) return {*tab};
     if (tab == views::ViewById("members") || tab == views::ViewById("clients"))
         return {kRing, *tab};
+    if (steps.front().summary != nullptr && !steps.front().summary->shows_logs) return {kRing};
     // In a scenario about elections, the leader's no-op entry alone does not call for the logs.
     const bool ignores_noop_entry =
         IsBuiltinScenario(script) && !IsAbout(script, ScreenPart::kLogs);
@@ -680,6 +707,7 @@ views::UiState SlideUiState(const DeckPart& part, const DeckOptions& options) {
 // lesson or a slide with a title chooses its own marks. `previous` is the step before, or null.
 bool IsAboutMessages(const SlideStep& step, const FigureStep* previous) {
     using namespace raft::sim::facts;
+    if (step.summary != nullptr) return step.summary->shows_messages;
     const raft::course::Narration page = step.run->narration();
     if (HasLessonLayout(page.kind) || !page.slide.title.empty() || !page.prompt.empty())
         return true;
@@ -727,6 +755,8 @@ Result<Done> DrawClusterPictures(std::span<const SlideStep> steps, const DeckPar
                    ? ErrorIn(part.script, drawn.error())
                    : ErrorIn(part.script, part.script.script.lines[end - 1], drawn.error());
     }
+    // The marks of a summary are not lines that the author could correct.
+    if (steps.front().summary != nullptr) drawn.value().warnings.clear();
     for (const raft::LocalizedText& warning : drawn.value().warnings)
         section.warnings.push_back(ErrorIn(part.script, warning).message);
     const std::vector<FigureSteps::Step>& drawn_steps = drawn.value().steps;
@@ -820,6 +850,7 @@ views::SlideContent SlideTextsOf(const SlideStep& step, const SlideText& slide_t
         page.is_open_question ? _("Question") : step.run->script().title;
     views::SlideContent slide{.title = title.In(language),
                               .caption = CaptionOf(step, slide_text, language)};
+    if (step.summary != nullptr) slide.title = step.TranslatorFor(language).Say(step.title);
     std::size_t line_count = 0;
     for (const std::string& paragraph : slide.caption)
         line_count += CaptionLines(paragraph, slide_text);
@@ -935,6 +966,7 @@ Result<Done> AddSection(std::span<const SlideStep> steps, const DeckPart& part,
 
 // Returns whether two steps can share a layout: they show the same cluster in the same way.
 bool InSameSection(const SlideStep& previous, const SlideStep& next, const DeckPart& part) {
+    if (next.summary != nullptr) return true;
     const auto& lines = part.script.script.lines;
     const auto [first, end] = std::minmax(previous.end_line, next.end_line);
     const bool has_slide_title = !next.run->narration().slide.title.empty();

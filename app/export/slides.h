@@ -16,7 +16,8 @@
 namespace app::exports {
 
 // The steps of one script that go into a deck. A step is a page: a text, a question or a task. In
-// a script without pages it is a bookmark, and without bookmarks the end is the only step.
+// a script without pages it is a bookmark, and without bookmarks a step of the summary. If there is
+// none, or if the script annotates its end, the end is the only step.
 struct DeckPart {
     session::LoadedScript script{};
     std::vector<session::NumberRange> step_ranges{};  // Numbered from 1. Empty: all.

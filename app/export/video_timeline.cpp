@@ -5,10 +5,10 @@
 #include <algorithm>
 #include <iterator>
 #include <utility>
+#include <vector>
 
 #include "app/session/loop/frame.h"
 #include "raft/base/text.h"
-#include "raft/sim/events/summary.h"
 #include "raft/sim/events/translator.h"
 #include "raft/sim/script/server_names.h"
 
@@ -165,8 +165,6 @@ Result<Done> VideoTimeline::GoToFirstPage(const VideoOptions& video) {
 Result<Done> VideoTimeline::PlanClip(const VideoOptions& video) {
     const Micros from = range_.from.value_or(0);
     const EventPlayer::End end = GoToFirstMoment(workspace_->run(), video, range_);
-    // The last frame skips to this time. That would pass over a position, to later commands.
-    range_.to = end.position ? std::nullopt : end.time;
     const Micros simulated_duration =
         end.time ? *end.time - from : TimeLeftInScript(workspace_->run());
     if (simulated_duration <= 0) {
@@ -184,15 +182,18 @@ Result<Done> VideoTimeline::PlanClip(const VideoOptions& video) {
                               {"text", late_caption->second}})};
     }
     session::Document& document = workspace_->saved_run().document();
-    told_event_ = document.cluster().last_event();
+    const bool plays_rounds = !video.speed && document.uses_auto_pacing();
+    // Opening the script has already executed the actions of time 0.
+    if (const raft::sim::History& history = document.history();
+        plays_rounds && !video.range_start && captions_.empty() && !document.script_problem())
+        document.StopAt({history.branch(), history.StartOf(history.branch())});
     document.PlayThrough();
     example_.is_numbered =
         raft::course::HasSeveralExamples(workspace_->saved_run().script().script);
     Clip& clip = clip_.emplace(Clip());
-    if (!video.speed && document.uses_auto_pacing()) {
-        // The limit only keeps `PlayingTimeAt` from overflowing.
-        clip.period = EventPlayer::Duration(document, end, 1'000'000 * kSecond);
-        clip.player.emplace(end);
+    if (plays_rounds) {
+        clip.period = std::max<Micros>(clip.player.emplace(document, end).duration(), 1);
+        if (!captions_.empty()) clip.player->stops().clear();
         clip.frame_count = clip.frames_per_period = FramesIn(clip.period);
         pauses_for_captions_ = !video.target_duration;
     } else {
@@ -211,8 +212,9 @@ Result<Done> VideoTimeline::PlanClip(const VideoOptions& video) {
     Micros hold_frames = video.speed ? 0 : FramesIn(kFinalHold);
     if (video.target_duration) {
         hold_frames = std::min(*video.target_duration / 5, kFinalHold) * fps_ / kSecond;
-        clip.frame_count = clip.frames_per_period =
-            std::max<Micros>(*video.target_duration * fps_ / kSecond - hold_frames - 1, 1);
+        Micros frames = *video.target_duration * fps_ / kSecond - hold_frames - 1;
+        if (plays_rounds) frames -= FitStops(frames / 2);
+        clip.frame_count = clip.frames_per_period = std::max<Micros>(frames, 1);
     }
     hold_frames_ = static_cast<std::size_t>(hold_frames);
     if (clip.frame_count < kVideoFramesMax) return Done{};
@@ -220,6 +222,21 @@ Result<Done> VideoTimeline::PlanClip(const VideoOptions& video) {
                                     "{most}; use --from and --to, or a shorter --length"),
                                   {{"frames", static_cast<std::size_t>(clip.frame_count) + 1},
                                    {"most", static_cast<std::size_t>(kVideoFramesMax)}})};
+}
+
+Micros VideoTimeline::FitStops(Micros frames_max) {
+    std::vector<EventPlayer::Stop>& stops = clip_->player->stops();
+    const auto frames = [&] {
+        Micros total = 0;
+        for (const auto& stop : stops) total += FramesIn(TimeToRead(stop.told.step.text.english()));
+        return total;
+    };
+    if (frames() > frames_max) {
+        std::erase_if(stops, [](const auto& stop) { return stop.told.is_action; });
+        for (auto& stop : stops) stop.told.step.text = stop.told.step.title;
+    }
+    if (frames() > frames_max) stops.clear();
+    return frames();
 }
 
 Micros VideoTimeline::FramesIn(Micros playing_time) const {
@@ -261,33 +278,29 @@ void VideoTimeline::UpdateExample() {
     workspace_->saved_run().lesson().SetExample(example_);
 }
 
-void VideoTimeline::UpdateStep() {
-    session::Run& run = workspace_->run();
-    const raft::sim::EventId last_event = run.cluster().last_event();
-    told_event_ = std::min(told_event_, last_event);  // The script may have gone back in time.
-    if (--step_frames_left_ <= 0) step_ = {};
-    // A clip that does not pause leaves each step on screen until it has been read.
-    if (!step_.empty() && !pauses_for_captions_) return;
-    raft::sim::BranchMilestones& milestones = run.document().feed().milestones();
-    milestones.Update(run.history(), run.document().recent_events());
-    const raft::sim::RunFact* const milestone =
-        MilestoneToTell(milestones.past(), std::exchange(told_event_, last_event));
-    if (milestone == nullptr) return;
-    step_ = DescribeFact(*milestone).WithExplanation();
-    step_frames_left_ = FramesIn(pauses_for_captions_ ? kSecond : TimeToRead(step_.english()));
+bool VideoTimeline::TellsLastStop() const {
+    if (!last_stop_) return false;
+    const session::Document& document = workspace_->saved_run().document();
+    const EventPlayer::Place place = EventPlayer::PlaceOf(document);
+    if (place == last_stop_->place) return true;
+    // An action's caption stays while its consequences are shown.
+    return last_stop_->told.is_action && pauses_for_captions_ && !finished_ &&
+           place.jump_count == last_stop_->place.jump_count &&
+           document.cluster().rounds().effect() != raft::sim::RoundTracker::Effect::kAction;
 }
 
 bool VideoTimeline::UpdateCaption(views::UiState& ui) {
     std::optional<std::string>& caption = ui.slide->caption;
     const std::optional<std::string> previous_caption = std::exchange(caption, std::nullopt);
-    if (captions_.empty()) {
-        UpdateStep();
-        caption = session::CaptionOf(workspace_->run(), ui, step_);
-        // The situation has been read already if it is the same as before the step.
-        if (step_.empty()) return std::exchange(situation_, *caption) != *caption;
-    } else {
+    if (!captions_.empty()) {
         const auto next = captions_.upper_bound(workspace_->saved_run().history().now());
         caption = next == captions_.begin() ? "" : std::prev(next)->second;
+    } else if (TellsLastStop()) {
+        caption = session::CaptionOf(workspace_->run(), ui, last_stop_->told.step.text);
+    } else {
+        last_stop_.reset();
+        caption =
+            pauses_for_captions_ && !finished_ ? "" : session::CaptionOf(workspace_->run(), ui);
     }
     return caption != previous_caption;
 }
@@ -295,17 +308,22 @@ bool VideoTimeline::UpdateCaption(views::UiState& ui) {
 std::size_t VideoTimeline::NextOfClip(views::UiState& ui) {
     Clip& clip = *clip_;
     session::Document& document = workspace_->saved_run().document();
-    const Micros frame = clip.next_frame++;
+    const Micros frame = clip.next_frame;
     if (clip.player) {
         if (!workspace_->saved_run().playing() && !document.script_problem())
             document.PlayThrough();
-        clip.player->PlayUntil(document, clip.PlayingTimeAt(frame));
-        if (frame == clip.frame_count && range_.to && !document.script_problem())
-            document.SkipTo(*range_.to);
+        if (auto stop = clip.player->PlayUntil(document, clip.PlayingTimeAt(frame))) {
+            // The input of the stop's event may have emitted further events.
+            last_stop_ = {EventPlayer::PlaceOf(document), std::move(stop->told)};
+            document.Pause();
+            const Micros reading_time = TimeToRead(last_stop_->told.step.text.english());
+            return static_cast<std::size_t>(FramesIn(reading_time));
+        }
     } else if (frame > 0) {
         // Differences of absolute times keep rounding errors from accumulating.
         workspace_->Advance(clip.PlayingTimeAt(frame) - clip.PlayingTimeAt(frame - 1));
     }
+    clip.next_frame += 1;
     // Playback stops if the script fails or the history is full.
     finished_ = frame == clip.frame_count || !workspace_->saved_run().playing();
     if (!finished_) return 1;

@@ -14,7 +14,6 @@
 #include "app/session/runs/time_spec.h"
 #include "app/session/scripts/parse_values.h"
 #include "app/session/workspace/workspace.h"
-#include "raft/sim/events/fact_log.h"
 #include "render/state/export_options.h"
 #include "render/state/ui_state.h"
 
@@ -25,10 +24,10 @@ namespace views = render::views;
 using views::VideoCaption;
 using views::VideoOptions;
 
-// The captions are the script's texts if the video is narrated, and otherwise the steps of the run
-// as they happen, and between them the situation. A script's text describes one instant, so it is
-// shown only while the clock stands at that instant. Unless the options fix the pace, the clock
-// stops at each new caption for as long as it takes to read.
+// The captions are the script's texts if the video is narrated, and otherwise the user's actions
+// and the summary's steps. A text or a step describes one state, so it is shown only with that
+// state, at which the clock stops for as long as it takes to read. If the options fix the pace, the
+// situation is told in between.
 class VideoTimeline {
   public:
     // Moves `workspace` to the start of the video. Returns an error if the range or the pages do
@@ -65,11 +64,14 @@ class VideoTimeline {
 
     [[nodiscard]] Result<Done> GoToFirstPage(const VideoOptions& video);
     [[nodiscard]] Result<Done> PlanClip(const VideoOptions& video);
+    // Shortens or removes the player's stops until they take at most `frames_max` frames. Returns
+    // how many they take.
+    raft::sim::Micros FitStops(raft::sim::Micros frames_max);
     [[nodiscard]] std::size_t NextOfClip(views::UiState& ui);
     // Marks a new cluster or a jump back in time in the clip, for long enough to be seen.
     void UpdateExample();
-    // Chooses the step that the clip's current image tells, if any.
-    void UpdateStep();
+    // Whether the text of `last_stop_` belongs to the clip's current image.
+    [[nodiscard]] bool TellsLastStop() const;
     // Sets the caption of the clip's current image. Returns whether it has yet to be read.
     bool UpdateCaption(views::UiState& ui);
     [[nodiscard]] std::size_t NextOfPages(const views::UiState& ui);
@@ -89,11 +91,7 @@ class VideoTimeline {
     bool pauses_for_captions_ = false;  // The clip stops at each new caption.
     raft::course::Example example_{};   // Of the clip's previous image.
     raft::sim::Micros mark_frames_left_ = 0;  // For how long its change stays marked.
-
-    raft::sim::EventId told_event_ = 0;  // The milestones up to here are no longer news.
-    raft::LocalizedText step_{};         // Empty while the caption states the situation.
-    raft::sim::Micros step_frames_left_ = 0;
-    std::string situation_{};  // The last one that was stated.
+    std::optional<EventPlayer::Stop> last_stop_{};
 
     bool narrated_ = false;
     std::size_t last_page_ = std::numeric_limits<std::size_t>::max();

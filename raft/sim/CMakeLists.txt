@@ -23,6 +23,9 @@ raftarium_library(raft_sim
     events/situation_sentence.cpp
     events/split_votes.cpp
     events/step_caption.cpp
+    events/fact_moments.cpp
+    events/outline.cpp
+    events/state_moments.cpp
     events/summary.cpp
     events/translator.cpp
     events/what_if_run.cpp

@@ -13,11 +13,8 @@
 #include <utility>
 #include <vector>
 
-#include "raft/base/text.h"
 #include "raft/sim/events/fact_log.h"
-#include "raft/sim/events/summary.h"
 #include "raft/sim/history/history_queries.h"
-#include "raft/sim/script/script.h"
 #include "render/dialogs/dialogs.h"
 #include "render/panels/panels.h"
 #include "render/picture/annotations.h"
@@ -48,18 +45,22 @@ constexpr ExportFormat kFigureFormats[] = {{".pdf", "PDF"}, {".svg", "SVG"}, {".
 constexpr ExportFormat kClipFormats[] = {{".gif", "GIF"}, {".mp4", "MP4"}};
 constexpr ExportFormat kSlideFormats[] = {{".pdf", "PDF"}, {".pptx", "PPTX"}, {"", "Markdown"}};
 
-// The choices that last from one run to the next. `UiState` has those that outlast the program.
-struct ExportDialog {
-    ExportContent content = ExportContent::kFigure;
-    // In the order in which they were chosen. A clip has at most two.
-    std::vector<ViewKind> figure_views{};
-    std::vector<ViewKind> clip_views{};
-    // The marks that the user has switched. The others follow the window.
+// What the panels of a figure show.
+struct FigureChoices {
+    std::vector<ViewKind> views{};  // In the order in which they were chosen.
+    // The marks that have been switched. The others follow the window.
     std::map<raft::sim::ScreenPart, bool> marks{};
-    std::optional<bool> shows_messages{};
+    bool shows_messages = true;
     bool shows_focus = false;
     bool lists_fields = false;
     bool hides_commands = false;
+};
+
+// The choices that last from one run to the next. `UiState` has those that outlast the program.
+struct ExportDialog {
+    ExportContent content = ExportContent::kFigure;
+    FigureChoices figure{};
+    std::vector<ViewKind> clip_views{};  // At most two.
     int clip_seconds = 15;
     PixelSize clip_size{960, 540};
     bool has_captions = true;
@@ -71,7 +72,7 @@ struct ExportDialog {
     std::optional<ExportRequest> saved_request{};
 };
 
-// A milestone, a rejection, a bookmark or the current position.
+// A milestone, a rejection, a bookmark, a step of the summary or the current position.
 struct OfferedMoment {
     raft::sim::EventId event = 0;  // The last event before it.
     Micros at = 0;
@@ -81,26 +82,24 @@ struct OfferedMoment {
     std::optional<raft::sim::Position> position{};
     bool is_chosen = false;
     Micros story_start = at;  // For the end of an election: when the first one in a row began.
-    std::string title{};      // Of its panel.
-    std::string headline{};   // The default title of a milestone.
+    std::optional<FigureMoment> panel{};  // Set when it is first chosen, and kept if it is dropped.
 };
 
-// Changes with the cursor, the contents of its branch, and the language.
+// Changes with the cursor, the contents of its branch, the language and the annotations on screen.
 auto RunVersionOf(const View& view) {
     const raft::sim::History& history = view.app_state.history;
     const raft::sim::Branch& branch = history.branches()[history.branch()];
     return std::tuple(history.branch(), history.position(), branch.end_position,
                       branch.overwrite_count, history.change_count(), history.restart_count(),
-                      view.ui.language);
+                      view.ui.language, view.app_state.annotations);
 }
 using RunVersion = decltype(RunVersionOf(std::declval<View>()));
 
 // The choices that are valid only while the run and its position stay the same.
 struct ExportRange {
     RunVersion version{};
-    std::vector<OfferedMoment> moments{};  // In order. If none is chosen, the current one is used.
+    std::vector<OfferedMoment> moments{};  // In order. At least one is chosen.
     std::size_t current_index = 0;
-    bool has_summary = false;  // The chosen moments are its steps.
     std::size_t first_listed_index = 0;
     std::optional<std::size_t> scroll_index{};  // Of the moment that the list is yet to scroll to.
     bool is_slider_held = false;
@@ -113,6 +112,13 @@ struct ExportRange {
     std::set<raft::NodeId> hidden_servers{};
     std::optional<ExportRequest> previewed_request{};
     FigurePreview preview{};
+};
+
+// The summary is a second figure, which begins with the run's own panels, views and marks.
+struct SummaryExport {
+    ExportRange range{};
+    FigureChoices choices{};
+    raft::LocalizedText warning{};
 };
 
 std::string PanelLetter(std::size_t index) {
@@ -166,13 +172,10 @@ void ListMoments(const View& view, ExportRange& range) {
     std::optional<Micros> election_start;
     for (const auto& milestone : hides_future ? milestones.past() : milestones.all()) {
         using namespace raft::sim::facts;
-        const raft::sim::FactText text = DescribeFact(milestone);
         // One event is one picture, however many facts it has.
         if (moments.empty() || moments.back().event != milestone.event)
-            moments.push_back(
-                {milestone.event, milestone.at, view.translator.Say(text.WithExplanation())});
-        if (moments.back().headline.empty())
-            moments.back().headline = view.translator.Say(text.sentence);
+            moments.push_back({milestone.event, milestone.at,
+                               view.translator.Say(DescribeFact(milestone).sentence)});
         if (milestone.Is<Campaigned>() && !election_start) election_start = milestone.at;
         if (milestone.Is<VoteSplit, Elected>())
             moments.back().story_start = election_start.value_or(milestone.at);
@@ -206,46 +209,67 @@ void ListMoments(const View& view, ExportRange& range) {
     range.scroll_index = range.current_index;
 }
 
-// Chooses or drops `moment`, and proposes its title. A title becomes the name of a bookmark. If the
-// headline is too long for that, the title is the time, which the figure replaces by a headline.
-void Toggle(const View& view, OfferedMoment& moment) {
+// Makes the moment with this index a panel.
+void ChoosePanel(const View& view, ExportRange& range, std::size_t index) {
     raft::sim::History& history = view.app_state.history;
+    OfferedMoment& moment = range.moments[index];
     if (!moment.position) {
         const auto cursor = history.CursorOf(history.branch(), moment.event);
         if (!cursor) return;
         moment.position = cursor->position;
     }
-    moment.is_chosen = !moment.is_chosen;
-    if (!moment.title.empty()) return;
-    const bool has_headline = !moment.headline.empty() &&
-                              raft::Utf8Chars(moment.headline).size() <= raft::sim::kNameLengthMax;
-    moment.title = !moment.bookmark.empty() ? moment.bookmark
-                   : has_headline           ? moment.headline
-                                            : TimeText(moment.at);
+    moment.is_chosen = true;
+    if (moment.panel) return;
+    std::string& title =
+        moment.panel.emplace(view.app_state.panel_at(*moment.position, moment.bookmark)).title;
+    if (!title.empty()) return;
+    const auto past = MilestonesOf(view).past();
+    title = index != range.current_index ? moment.text
+            : past.empty()               ? TimeText(moment.at)
+                                         : view.translator.Say(DescribeFact(past.back()).sentence);
 }
 
-// Chooses the steps of the summary, and only those. Some end with an event that is no milestone.
-void ChooseSummary(const View& view, ExportRange& range) {
+// Chooses `panel` in place of the moment at its position, or else adds it to the list.
+void ListPanel(const View& view, ExportRange& range, const FigureMoment& panel) {
     raft::sim::History& history = view.app_state.history;
-    const raft::sim::EventId last_event = view.app_state.narration.has_unseen_future
-                                              ? view.cluster.last_event()
-                                              : history.branches()[history.branch()].end_event;
     std::vector<OfferedMoment>& moments = range.moments;
-    for (OfferedMoment& moment : moments) moment.is_chosen = false;
-    for (const raft::sim::SummaryStep& step : Summarize(history, 0, last_event)) {
-        auto moment = std::ranges::lower_bound(moments, step.last_event, {}, &OfferedMoment::event);
-        if (moment == moments.end() || moment->event != step.last_event ||
-            moment->headline.empty()) {
-            if (moment - moments.begin() <= static_cast<std::ptrdiff_t>(range.current_index))
-                range.current_index += 1;
-            moment =
-                moments.insert(moment, {step.last_event, step.at, view.translator.Say(step.text)});
-        }
-        moment->headline = view.translator.Say(step.headline);
-        Toggle(view, *moment);
+    const Micros at = panel.position.at;
+    auto moment = std::ranges::lower_bound(moments, at, {}, &OfferedMoment::at);
+    for (; moment != moments.end() && moment->at == at; ++moment) {
+        if (!moment->position)
+            moment->position = history.CursorOf(history.branch(), moment->event)
+                                   .value_or(history.cursor())
+                                   .position;
+        if (!moment->is_chosen && *moment->position >= panel.position) break;
     }
-    range.axis_moment = nullptr;
-    range.has_summary = true;
+    if (moment == moments.end() || moment->position != panel.position) {
+        if (moment - moments.begin() <= static_cast<std::ptrdiff_t>(range.current_index))
+            range.current_index += 1;
+        moment =
+            moments.insert(moment, {.at = at, .text = panel.title, .position = panel.position});
+    }
+    moment->is_chosen = true;
+    moment->panel = panel;
+}
+
+SummaryExport& CurrentSummaryExport(const View& view) {
+    SummaryExport& summary = view.SessionViewState<SummaryExport>();
+    ExportRange& range = summary.range;
+    if (!range.moments.empty() && range.version == RunVersionOf(view)) return summary;
+    const SummaryFigure figure = view.app_state.summary_figure();
+    const FigureOptions& options = figure.options;
+    summary = {.range = {.version = RunVersionOf(view)},
+               .choices = {.views = options.views, .shows_messages = !options.hides_messages},
+               .warning = figure.warning};
+    for (const FigureMark& mark : kFigureMarks) summary.choices.marks[mark.part] = mark.is_default;
+    for (const raft::sim::ScreenPart part : options.added_parts) summary.choices.marks[part] = true;
+    for (const raft::sim::ScreenPart part : options.hidden_parts)
+        summary.choices.marks[part] = false;
+    ListMoments(view, range);
+    for (const FigureMoment& panel : figure.moments) ListPanel(view, range, panel);
+    if (figure.moments.empty()) ChoosePanel(view, range, range.current_index);
+    range.scroll_index = range.first_listed_index = 0;
+    return summary;
 }
 
 // A clip shows what happens at its first and its last moment.
@@ -263,6 +287,7 @@ ExportRange& CurrentExportRange(const View& view) {
     if (!range.moments.empty() && range.version == version) return range;
     range = {.version = version, .clip_end = static_cast<Micros>(EndOfRun(view))};
     ListMoments(view, range);
+    ChoosePanel(view, range, range.current_index);
     // Little happens before the first milestone, or more than two round trips after the last.
     const auto milestones = MilestonesOf(view).all();
     if (milestones.empty() ||
@@ -277,6 +302,7 @@ ExportRange& CurrentExportRange(const View& view) {
 // Returns whether a figure has `mark` unless the user says otherwise.
 bool WindowAsksFor(const View& view, const FigureMark& mark) {
     using enum raft::sim::ScreenPart;
+    if (mark.part == kLegend) return true;
     if (!view.Shows(mark.part)) return false;
     if (mark.part == kCommit && view.cluster.now() == 0) {
         // A given state is shown with only what was given.
@@ -328,7 +354,6 @@ class ExportSheet {
   public:
     explicit ExportSheet(Form& form) : form_(form) {
         const View& view = form.view;
-        if (is_summary() && !range_.has_summary) ChooseSummary(view, range_);
         std::vector<ViewKind>& views = chosen_views();
         if (!views.empty()) return;
         // The dialog begins with the views on screen.
@@ -348,7 +373,11 @@ class ExportSheet {
                         /*scrolls=*/true);
             AddOptions();
             form_.NextPart();
-            AddPreview();
+            // The texts of the first panels stay in sight.
+            const auto row_count =
+                static_cast<float>(std::min<std::size_t>(PanelMoments().size(), 5));
+            AddPreview(HasPanelTexts() ? (36 + 34 * row_count) * theme_.scale : 0);
+            AddPanelTexts();
             if (!is_slides()) {
                 form_.NextPart();
                 AddMomentsHint();
@@ -358,11 +387,13 @@ class ExportSheet {
             }
         } else {
             // Scrolling to the current moment would hide the options.
-            if (range_.scroll_index == range_.current_index) range_.scroll_index.reset();
+            if (range_.scroll_index == (is_summary() ? 0 : range_.current_index))
+                range_.scroll_index.reset();
             form_.Split({0, 0}, /*scrolls=*/true);
-            AddPreview();
+            AddPreview(0);
             form_.NextPart();
             AddOptions();
+            AddPanelTexts();
             if (!is_slides()) {
                 AddMomentsHint();
                 AddMoments();
@@ -409,7 +440,7 @@ class ExportSheet {
         return stem;
     }
     [[nodiscard]] std::vector<ViewKind>& chosen_views() const {
-        return is_clip() ? dialog_.clip_views : dialog_.figure_views;
+        return is_clip() ? dialog_.clip_views : choices_.views;
     }
     [[nodiscard]] bool HasView(ViewKind kind) const {
         return std::ranges::count(chosen_views(), kind) > 0;
@@ -417,18 +448,18 @@ class ExportSheet {
     [[nodiscard]] bool HidesServers() const {
         return std::ranges::any_of(chosen_views(), CanHideServers);
     }
-    // Returns the chosen moments in order or, without any, the current one.
+    // Returns the chosen moments in order.
     [[nodiscard]] std::vector<OfferedMoment*> PanelMoments() const {
         std::vector<OfferedMoment*> moments;
         for (OfferedMoment& moment : range_.moments) {
-            // Two moments can have one position, and then share a panel.
-            if (moment.is_chosen &&
-                std::ranges::count(moments, moment.position, &OfferedMoment::position) == 0)
-                moments.push_back(&moment);
+            if (moment.is_chosen) moments.push_back(&moment);
         }
-        if (moments.empty()) return {&range_.moments[range_.current_index]};
-        std::ranges::sort(moments, {}, &OfferedMoment::position);
+        std::ranges::stable_sort(moments, {}, &OfferedMoment::position);
         return moments;
+    }
+    // The only panel of a figure has no title or caption: its document gives it those.
+    [[nodiscard]] bool HasPanelTexts() const {
+        return is_summary() || (content_ == ExportContent::kFigure && PanelMoments().size() > 1);
     }
     // Returns the moment of a figure that has only one, if it has a time axis; otherwise null.
     [[nodiscard]] const OfferedMoment* MomentWithAxis() const {
@@ -442,63 +473,34 @@ class ExportSheet {
         using enum raft::sim::ScreenPart;
         const bool has_ring = HasView(ViewById("ring"));
         const bool has_logs = HasView(ViewById("logs"));
-        if (!view_.Shows(part)) return false;
+        if (part == kCommitted) return has_logs;
+        if (!view_.Shows(part) && part != kLegend && !is_summary()) return false;
+        if (part == kCommit && HasView(ViewById("diagram"))) return true;
         if (part == kCommit || part == kProgress) return has_logs || (has_ring && part == kCommit);
         if (part == kClients) return has_ring && !view_.cluster.requests().empty();
         return has_ring || (has_logs && part != kLinks && part != kTimers);
     }
     [[nodiscard]] bool HasMark(const FigureMark& mark) const {
-        const auto found = dialog_.marks.find(mark.part);
-        return found != dialog_.marks.end() ? found->second : WindowAsksFor(view_, mark);
-    }
-
-    // At a milestone, the messages have just been sent, and cover their sender.
-    [[nodiscard]] bool HasMessages() const {
-        const auto is_chosen_milestone = [this](const OfferedMoment& moment) {
-            return moment.is_chosen && moment.bookmark.empty() &&
-                   &moment != &range_.moments[range_.current_index];
-        };
-        return dialog_.shows_messages.value_or(
-            dialog_.shows_focus || std::ranges::none_of(range_.moments, is_chosen_milestone));
-    }
-
-    // Appends a panel, which is named after its time unless it has `name`.
-    static void AddMoment(std::vector<FigureMoment>& moments, raft::sim::Position position,
-                          std::string name = {}, const std::string& bookmark = {}) {
-        if (std::ranges::count(moments, position, &FigureMoment::position) > 0) return;
-        if (name.empty()) name = TimeText(position.at);
-        std::string unused_name = name;
-        for (int n = 2; std::ranges::count(moments, unused_name, &FigureMoment::name) > 0; ++n)
-            unused_name = name + " (" + std::to_string(n) + ")";
-        moments.push_back({position, unused_name, bookmark});
-    }
-
-    // The options that all figures have.
-    [[nodiscard]] FigureOptions PrintOptions() const {
-        // Rounded, so that the command has exactly this value.
-        return {.width_mm = std::round(static_cast<double>(ui_.figure_width_mm) * 10) / 10,
-                .use_serif_font = ui_.figure_uses_serif && view_.app_state.can_write_pdf};
-    }
-
-    void AddSummaryOptions(ExportRequest& request) const {
-        // The script ends at its last moment, if it has one.
-        if (view_.app_state.narration.has_unseen_future)
-            AddMoment(request.moments, view_.app_state.history.position());
-        request.options.figure.emplace(PrintOptions()).is_summary = true;
+        const auto found = choices_.marks.find(mark.part);
+        return found != choices_.marks.end() ? found->second : WindowAsksFor(view_, mark);
     }
 
     void AddFigureOptions(ExportRequest& request) const {
         for (const OfferedMoment* moment : PanelMoments())
-            AddMoment(request.moments, *moment->position, moment->title, moment->bookmark);
+            request.moments.push_back(*moment->panel);
+        if (!HasPanelTexts()) request.moments[0].title = request.moments[0].caption = "";
         if (HidesServers())
             request.hidden_servers = {range_.hidden_servers.begin(), range_.hidden_servers.end()};
-        request.hides_commands = dialog_.hides_commands;
-        FigureOptions& figure = request.options.figure.emplace(PrintOptions());
+        request.hides_commands = choices_.hides_commands;
+        FigureOptions& figure = request.options.figure.emplace();
+        // Rounded, so that the command has exactly this value.
+        figure.width_mm = std::round(static_cast<double>(ui_.figure_width_mm) * 10) / 10;
+        figure.use_serif_font = ui_.figure_uses_serif && view_.app_state.can_write_pdf;
         figure.views = chosen_views();
         figure.times = {{.kind = TimeSpec::Kind::kBookmark}};
-        figure.shows_focus = dialog_.shows_focus;
-        figure.hides_messages = !HasMessages() && HasView(ViewById("ring"));
-        figure.lists_fields = dialog_.lists_fields && HasView(ViewById("diagram"));
+        figure.shows_focus = choices_.shows_focus;
+        figure.hides_messages = !choices_.shows_messages && HasView(ViewById("ring"));
+        figure.lists_fields = choices_.lists_fields && HasView(ViewById("diagram"));
         for (const FigureMark& mark : kFigureMarks) {
             if (HasMark(mark) != mark.is_default)
                 (mark.is_default ? figure.hidden_parts : figure.added_parts).push_back(mark.part);
@@ -531,8 +533,6 @@ class ExportSheet {
         if (is_slides()) return request;
         if (is_clip()) {
             AddClipOptions(request.options);
-        } else if (is_summary()) {
-            AddSummaryOptions(request);
         } else {
             AddFigureOptions(request);
         }
@@ -555,7 +555,7 @@ class ExportSheet {
     [[nodiscard]] ExportRequest EndsOf(ExportRequest clip) const {
         raft::sim::History& history = view_.app_state.history;
         for (const Micros at : {range_.clip_start, range_.clip_end})
-            AddMoment(clip.moments, history.CursorAt(history.branch(), at).position);
+            clip.moments.push_back({history.CursorAt(history.branch(), at).position, TimeText(at)});
         clip.options = {.theme = clip.options.theme,
                         .language = clip.options.language,
                         .selection = clip.options.selection,
@@ -590,7 +590,7 @@ class ExportSheet {
             ChooseViews();
             ChooseClipOptions();
         } else if (!is_slides()) {
-            if (!is_summary()) ChooseFigureOptions();
+            ChooseFigureOptions();
             ChooseWidth();
         }
         form_.EndGroup();
@@ -634,31 +634,23 @@ class ExportSheet {
         form_.Group(_("Marks"));
         for (const FigureMark& mark : kFigureMarks) {
             if (Applies(mark.part) && CheckBox(mark.name, HasMark(mark)))
-                dialog_.marks[mark.part] = !HasMark(mark);
+                choices_.marks[mark.part] = !HasMark(mark);
         }
-        if (HasView(ViewById("ring")) && CheckBox(_("Messages", "a mark"), HasMessages()))
-            dialog_.shows_messages = !HasMessages();
+        if (HasView(ViewById("ring")) && CheckBox(_("Messages", "a mark"), choices_.shows_messages))
+            choices_.shows_messages = !choices_.shows_messages;
         if ((HasView(ViewById("ring")) || HasView(ViewById("logs"))) &&
-            CheckBox(_("Latest event"), dialog_.shows_focus))
-            dialog_.shows_focus = !dialog_.shows_focus;
+            CheckBox(_("Latest event"), choices_.shows_focus))
+            choices_.shows_focus = !choices_.shows_focus;
         if (HasView(ViewById("diagram")) && !SettingsOf(view_).has_explicit_fields &&
-            CheckBox(_("RPC fields"), dialog_.lists_fields))
-            dialog_.lists_fields = !dialog_.lists_fields;
+            CheckBox(_("RPC fields"), choices_.lists_fields))
+            choices_.lists_fields = !choices_.lists_fields;
         if (!SettingsOf(view_).hides_commands &&
-            CheckBox(_("Commands", "a mark"), !dialog_.hides_commands))
-            dialog_.hides_commands = !dialog_.hides_commands;
+            CheckBox(_("Commands", "a mark"), !choices_.hides_commands))
+            choices_.hides_commands = !choices_.hides_commands;
     }
 
     void ChooseFigureOptions() {
         ChooseViews();
-        if (const std::vector<OfferedMoment*> moments = PanelMoments(); moments.size() > 1) {
-            form_.Group(_("Panel titles"));
-            for (std::size_t i = 0; i < moments.size(); ++i) {
-                form_.Paragraph(PanelLetter(i), {.ink = Ink::kMuted, .width = 24});
-                form_.Field(PanelLetter(i), moments[i]->title, {.width = -1});
-                form_.NewLine();
-            }
-        }
         if (HidesServers()) ChooseServers();
         if (HasView(ViewById("ring")) || HasView(ViewById("logs")) || HasView(ViewById("diagram")))
             ChooseMarks();
@@ -684,24 +676,57 @@ class ExportSheet {
 
     // ---- Moments and the range ----
 
-    void Choose(OfferedMoment& moment) {
+    // Lets the user reword and remove the panels.
+    void AddPanelTexts() {
+        if (!HasPanelTexts()) return;
+        constexpr float kButtonWidth = 76;
+        const bool fits_one_line = form_.room().x >= 500 * theme_.scale;
+        const std::vector<OfferedMoment*> moments = PanelMoments();
+        // The label of a group would take the room that the captions need.
+        form_.Paragraph(_("Titles and captions"), {.is_strong = true, .is_small = true});
+        for (std::size_t i = 0; i < moments.size(); ++i) {
+            FigureMoment& panel = *moments[i]->panel;
+            const std::string letter = PanelLetter(i);
+            // Unlike the letter, it stays the same when another panel is removed.
+            const std::string id = std::to_string(moments[i] - range_.moments.data());
+            const std::string title = view_.Say(_("Title"));
+            const std::string caption = view_.Say(_("Caption", "of a panel"));
+            form_.Paragraph(letter, {.ink = Ink::kMuted, .width = 24});
+            form_.Field(
+                letter + " " + title, panel.title,
+                {.width = fits_one_line ? 170.0F : -1.0F, .hint = title, .id = "title-" + id});
+            if (!fits_one_line) {
+                form_.NewLine();
+                form_.Paragraph("", {.width = 24});
+            }
+            form_.Field(letter + " " + caption, panel.caption,
+                        {.width = -kButtonWidth, .hint = caption, .id = "caption-" + id});
+            if (form_.Button(
+                    _("Remove"),
+                    {.is_link = true, .is_enabled = moments.size() > 1, .id = "remove-" + id}))
+                moments[i]->is_chosen = false;
+            form_.NewLine();
+        }
+    }
+
+    void Choose(std::size_t index) {
+        OfferedMoment& moment = range_.moments[index];
         if (is_clip()) {
             const bool is_start = moment.at < (range_.clip_start + range_.clip_end) / 2;
             if (is_start) range_.clip_start = ClipStartFor(moment.at);
             if (!is_start) range_.clip_end = ClipEndFor(view_, moment.at);
-            return;
+        } else if (!moment.is_chosen) {
+            ChoosePanel(view_, range_, index);
+        } else if (PanelMoments().size() > 1) {
+            moment.is_chosen = false;
         }
-        Toggle(view_, moment);
-        range_.has_summary = false;
-        dialog_.content = ExportContent::kFigure;
     }
 
     void AddMomentsHint() {
         form_.Group(_("Moments"));
-        form_.Note(is_clip() ? _("Click a moment to start or end the clip there.")
-                   : is_summary()
-                       ? _("Click a moment to add or drop it, and go on with a figure of your own.")
-                       : _("Click the moments to show. Each becomes a panel."));
+        form_.Note(is_clip()
+                       ? _("Click a moment to start or end the clip there.")
+                       : _("What happened in this run, in order. Each checked moment is a panel."));
     }
 
     void AddMoments() {
@@ -715,7 +740,7 @@ class ExportSheet {
         const std::vector<OfferedMoment*> panels = PanelMoments();
         for (std::size_t i = first; i < end; ++i) {
             if (i == scroll_index) form_.ScrollHere();
-            if (OfferMoment(i, panels)) Choose(range_.moments[i]);
+            if (OfferMoment(i, panels)) Choose(i);
         }
         if (end < range_.moments.size() && form_.Button(_("Later moments"))) {
             range_.first_listed_index += kListedMomentsMax / 2;
@@ -740,7 +765,7 @@ class ExportSheet {
         const auto panel = std::ranges::find(panels, &moment);
         if (panels.size() > 1 && panel != panels.end())
             label.insert(0, PanelLetter(static_cast<std::size_t>(panel - panels.begin())) + " ");
-        return form_.Choice(ChoiceKind::kManyOf, label, moment.is_chosen || panel != panels.end(),
+        return form_.Choice(ChoiceKind::kManyOf, label, moment.is_chosen,
                             {.note = moment.text, .id = id});
     }
 
@@ -786,7 +811,8 @@ class ExportSheet {
 
     // ---- The preview ----
 
-    void AddPreview() {
+    // Leaves `free_height` pixels below the picture.
+    void AddPreview(float free_height) {
         if (is_clip()) {
             AddRange(range_.clip_start, range_.clip_end, static_cast<Micros>(EndOfRun(view_)),
                      _("{start} to {end}, played in {seconds} s. Drag the handles to change the "
@@ -802,6 +828,8 @@ class ExportSheet {
         if (range_.previewed_request != request && !is_dragging) {
             range_.preview = view_.app_state.render_figure(is_clip() ? EndsOf(request) : request);
             range_.previewed_request = request;
+            if (is_summary() && !summary_->warning.empty())
+                range_.preview.warnings.push_back(summary_->warning);
         }
         const FigurePreview& preview = range_.preview;
         if (is_clip()) {
@@ -824,7 +852,7 @@ class ExportSheet {
                               MakeTheme(request.options.theme).panel_fill);
         };
         const Vec2 room = form_.room();
-        form_.Picture({.size = {room.x, std::max(room.y, 140 * theme_.scale)},
+        form_.Picture({.size = {room.x, std::max(room.y - free_height, 140 * theme_.scale)},
                        .description = preview.alt_text,
                        .draw = draw});
     }
@@ -916,9 +944,11 @@ class ExportSheet {
     const Theme& theme_ = view_.theme;
     UiState& ui_ = view_.ui;
     ExportDialog& dialog_ = view_.ViewState<ExportDialog>();
-    ExportRange& range_ = CurrentExportRange(view_);
     // A copy, because a new choice changes the layout, and so counts from the next frame on.
     const ExportContent content_ = dialog_.content;
+    SummaryExport* const summary_ = is_summary() ? &CurrentSummaryExport(view_) : nullptr;
+    ExportRange& range_ = is_summary() ? summary_->range : CurrentExportRange(view_);
+    FigureChoices& choices_ = is_summary() ? summary_->choices : dialog_.figure;
 };
 
 }  // namespace
@@ -930,6 +960,7 @@ void OpenExportDialog(const View& view) {
     }
     // The window's settings, such as its server names, may have changed.
     view.SessionViewState<ExportRange>().previewed_request.reset();
+    view.SessionViewState<SummaryExport>().range.previewed_request.reset();
     view.ui.Open(Dialog::kExport);
     // Pause, so that the figure shows the current time.
     if (view.app_state.playing) view.PostIntent(Pause{});
@@ -939,7 +970,7 @@ void OpenExportDialogForLogs(const View& view, bool is_page_width) {
     OpenExportDialog(view);
     ExportDialog& dialog = view.ViewState<ExportDialog>();
     dialog.content = ExportContent::kFigure;
-    dialog.figure_views = {ViewById("logs")};
+    dialog.figure.views = {ViewById("logs")};
     view.ui.figure_width_mm = is_page_width ? kPageWidth : kColumnWidth;
 }
 

@@ -186,6 +186,8 @@ using raft::sim::ScreenTargets;
 constexpr float kBraceDepth = 7;
 constexpr float kNoteWidthMax = 140;
 constexpr float kSideTextWidthMax = 80;
+constexpr float kRowLabelGap = 5;
+constexpr float kRowArrowWidth = 18;  // Of an arrow from the end of one log to that of another.
 constexpr float kGroupOpacity = 0.11F;
 
 // Returns the anchors of `targets`, or none if one is missing. If several messages match, uses the
@@ -293,6 +295,36 @@ NoteText WrapNote(const UiContext& ui_context, Canvas& canvas, const std::string
                      note.size.y + style.size};
     }
     return note;
+}
+
+// Wraps `text` into two lines that are as narrow as possible, or into more if it is long.
+NoteText NarrowNote(const UiContext& ui_context, Canvas& canvas, const std::string& text) {
+    const TextStyle style = NoteStyle(ui_context.theme);
+    NoteText note = WrapNote(ui_context, canvas, text, kNoteWidthMax);
+    for (std::size_t at = text.find(' '); at != text.npos; at = text.find(' ', at + 1)) {
+        const std::vector lines{text.substr(0, at), text.substr(at + 1)};
+        const float width =
+            std::max(canvas.MeasureText(lines[0], style).x, canvas.MeasureText(lines[1], style).x);
+        if (width < note.size.x) note = {lines, {width, 2 * style.size}};
+    }
+    return note;
+}
+
+// Returns whether the text of `annotation` can stand beside `server` or its log.
+bool IsLabelOf(const Annotation& annotation, raft::NodeId server) {
+    const ScreenTargets& targets = annotation.targets;
+    return (annotation.kind == Annotation::Kind::kNote ||
+            annotation.kind == Annotation::Kind::kBox) &&
+           !annotation.text.empty() && !annotation.time_range &&
+           (std::ranges::count(targets.servers, server) > 0 ||
+            std::ranges::count(targets.entries, server, &ScreenTargets::EntryOf::server) > 0);
+}
+
+// Returns whether `box` covers nothing in `display_list`, and ends within `width`.
+bool IsBlank(const DisplayList& display_list, float width, const Rect& box) {
+    return box.max.x <= width &&
+           std::ranges::none_of(display_list.bounding_boxes(),
+                                [&](const Rect& other) { return other.Overlaps(box); });
 }
 
 struct BraceBelow {
@@ -455,11 +487,13 @@ class Annotator {
             case Annotation::Kind::kNote:
                 // A leader line alone would not show the extent of a range.
                 if (target_rects.size() < annotation.targets.entries.size() ||
+                    (panel_.labels_in_place && !annotation.targets.entries.empty()) ||
                     (annotation.time_range &&
                      annotation.time_range->low < annotation.time_range->high))
                     DrawBoxes(target_rects);
                 break;
             case Annotation::Kind::kArrow:
+                if (panel_.labels_in_place && DrawArrowsAfterRows(annotation, text)) return true;
                 for (const Rect& from : std::exchange(target_rects, {})) {
                     for (const Rect& end : destination_rects)
                         target_rects = {
@@ -476,6 +510,7 @@ class Annotator {
                 DrawGroup(annotation, text);
                 return true;
         }
+        if (panel_.labels_in_place && LabelInPlace(annotation, text)) return true;
         if (!text.empty()) notes_.push_back({text, target_rects, kNoteWidthMax});
         return true;
     }
@@ -548,6 +583,84 @@ class Annotator {
         std::optional<Color> group_color{};  // That of its group, if it names one.
         std::vector<Vec2> group_outline{};   // If not empty, the text goes within it.
     };
+
+    // Writes `text` after the logs that `group` spans, as near to it as they allow. Returns false
+    // if there is no room.
+    bool WriteAfterRows(const Rect& group, const std::string& text, bool joins_rows) {
+        std::vector<Rect> rows;
+        std::vector levels{group.center().y};
+        for (const Anchor& row : panel_.anchors) {
+            if (row.target.servers.empty() || !row.box.Overlaps({{0, group.min.y}, group.max}))
+                continue;
+            rows.push_back(row.box);
+            levels.push_back(row.box.center().y);
+        }
+        std::optional<std::pair<NoteText, Rect>> best;
+        for (const NoteText& note : {WrapNote(ui_context_, display_list_, text, kNoteWidthMax),
+                                     NarrowNote(ui_context_, display_list_, text)}) {
+            for (const float y : levels) {
+                Vec2 corner{group.max.x + kRowLabelGap, y - note.size.y / 2};
+                for (const Rect& row : rows) {
+                    if (row.min.y < corner.y + note.size.y && row.max.y > corner.y)
+                        corner.x = std::max(corner.x, row.max.x + kRowLabelGap);
+                }
+                const Rect box{corner, corner + note.size};
+                if (IsBlank(display_list_, width_, box) && (!best || corner.x < best->second.min.x))
+                    best = {note, box};
+            }
+        }
+        if (!best) return false;
+        Write(best->first, best->second, Align::kLeft, theme_.alarm);
+        if (joins_rows && rows.size() > 1)
+            DrawBrace(display_list_, theme_, {group.max.x, group.min.y}, group.max,
+                      {kRowLabelGap - 1, 0});
+        return true;
+    }
+
+    // Draws arrows between servers, and `text`, after their logs. Returns false for other arrows.
+    bool DrawArrowsAfterRows(const Annotation& arrow, const std::string& text) {
+        std::vector<float> starts;
+        std::vector<float> ends;
+        float left = 0;
+        for (const Anchor& row : panel_.anchors) {
+            if (row.target.servers.empty() || IsDisc(row) || panel_.time_axis_rect) continue;
+            left = std::max(left, row.box.max.x + 2);
+            const raft::NodeId id = row.target.servers[0];
+            if (std::ranges::count(arrow.targets.servers, id) > 0)
+                starts.push_back(row.box.center().y);
+            if (std::ranges::count(arrow.arrow_targets.servers, id) > 0)
+                ends.push_back(row.box.center().y);
+        }
+        if (starts.empty() || ends.empty()) return false;
+        const float bend = left + 1.25F * kRowArrowWidth;
+        for (const float start : starts) {
+            for (const float end : ends)
+                DrawCurvedArrow({left, start}, {bend, start}, {bend, end}, {left, end});
+        }
+        const NoteText note = NarrowNote(ui_context_, display_list_, text);
+        const Vec2 corner{left + kRowArrowWidth + 2, (starts[0] + ends[0] - note.size.y) / 2};
+        Write(note, {corner, corner + note.size}, Align::kLeft, theme_.alarm);
+        return true;
+    }
+
+    // Labels the highest box of `annotation`, or each group of its servers, without a leader line.
+    // Returns false if that is not possible.
+    bool LabelInPlace(const Annotation& annotation, const std::string& text) {
+        const auto server = std::ranges::find_if(panel_.anchors, [&](const Anchor& anchor) {
+            return !anchor.target.servers.empty() &&
+                   IsLabelOf(annotation, anchor.target.servers[0]);
+        });
+        if (server == panel_.anchors.end()) return false;
+        if (IsDisc(*server)) return true;  // See `NoteLinesOf`.
+        std::vector<Rect> groups = GroupsOf(annotation, panel_);
+        std::ranges::stable_sort(groups, std::greater(), &Rect::height);
+        const bool is_on_servers = annotation.targets.entries.empty();
+        const auto write = [&](const Rect& group) {
+            return WriteAfterRows(group, text, is_on_servers);
+        };
+        return is_on_servers ? std::ranges::all_of(groups, write)
+                             : std::ranges::any_of(groups, write);
+    }
 
     // Writes a group's name in the middle of the free space within its outline, as large as fits.
     // Returns false if there is no such place.
@@ -805,12 +918,15 @@ class Annotator {
     // Draws an arrow, curved so that it differs from messages and links. Returns its midpoint, as
     // an empty rectangle.
     Rect DrawArrow(const Rect& from, const Rect& to, bool ends_are_servers) {
-        constexpr int kSteps = 16;
-        constexpr float kHeadLength = 7;
         const bool side_by_side =
             std::abs(from.center().x - to.center().x) > std::max(from.width(), to.width()) / 2;
         const auto [a, b, c, d] =
             side_by_side ? CurveAcross(from, to) : CurveInColumn(from, to, ends_are_servers);
+        return DrawCurvedArrow(a, b, c, d);
+    }
+    Rect DrawCurvedArrow(Vec2 a, Vec2 b, Vec2 c, Vec2 d) {
+        constexpr int kSteps = 16;
+        constexpr float kHeadLength = 7;
         std::vector<Vec2> points = BezierPoints(a, b, c, d, kSteps);
         const Vec2 midpoint = points[kSteps / 2];
         // End the line inside the head, so that the tip stays sharp.
@@ -861,11 +977,81 @@ float WidthOfSideBraces(const View& view, Canvas& canvas) {
     return max_width;
 }
 
+float WidthOfRowLabel(const View& view, Canvas& canvas, raft::NodeId server) {
+    float width = 0;
+    for (const Annotation* annotation : view.report->annotations) {
+        // The label of a box can stand after the shortest of its logs.
+        const auto is_in_shorter_log = [&](const ScreenTargets::EntryOf& entry) {
+            return view.cluster.Has(entry.server) &&
+                   view.cluster.server(entry.server).node().log().last_index() <
+                       view.cluster.server(server).node().log().last_index();
+        };
+        const bool is_arrow =
+            !annotation->targets.servers.empty() && !annotation->arrow_targets.servers.empty();
+        if (!(is_arrow || IsLabelOf(*annotation, server)) ||
+            std::ranges::any_of(annotation->targets.entries, is_in_shorter_log))
+            continue;
+        const std::string text = AnnotationText(*annotation, *view.report, view.ui.language);
+        width = std::max(width, (is_arrow ? kRowArrowWidth : 0) + kRowLabelGap +
+                                    NarrowNote(view, canvas, text).size.x);
+    }
+    return width;
+}
+
+std::vector<std::string> NoteLinesOf(const View& view, raft::NodeId server) {
+    constexpr float kWidthMax = 68;
+    std::vector<std::string> lines;
+    for (const Annotation* annotation : view.report->annotations) {
+        if (!IsLabelOf(*annotation, server) || !annotation->targets.entries.empty()) continue;
+        const std::string text = AnnotationText(*annotation, *view.report, view.ui.language);
+        const NoteText note = WrapNote(view, *view.export_canvas, text, kWidthMax);
+        lines.insert(lines.end(), note.lines.begin(), note.lines.end());
+    }
+    return lines;
+}
+
+bool LabelPartsOfEntry(const Theme& theme, DisplayList& display_list, float width,
+                       const FigurePanel& panel, const raft::sim::Cluster& cluster,
+                       raft::Language language) {
+    const TextStyle style{theme.text_muted, theme.font_size.tiny};
+    const raft::sim::Translator translator(language);
+    for (const Anchor& row : panel.anchors) {
+        if (row.target.servers.empty() || IsDisc(row)) continue;
+        const raft::Log& log = cluster.server(row.target.servers[0]).node().log();
+        // After a shorter log, the words would fill the place of a missing entry.
+        const auto is_longer = [&](const raft::sim::Server& other) {
+            return other.node().log().last_index() > log.last_index();
+        };
+        if (log.empty() || std::ranges::any_of(cluster.servers(), is_longer)) continue;
+        const raft::Entry& entry = log.At(log.last_index());
+        const bool is_bare =
+            entry.is_noop() && std::ranges::binary_search(panel.settings->bare_terms, entry.term);
+        std::vector lines{"– " + translator.Say(_("term"))};
+        if (!is_bare && !panel.settings->hides_commands)
+            lines.push_back("– " + translator.Say(_("command")));
+        const float left = row.box.max.x + 3;
+        const float right = left + display_list.MeasureText(lines.back(), style).x;
+        if (!IsBlank(display_list, width, {{left, row.box.min.y - 2}, {right, row.box.max.y + 2}}))
+            continue;
+        float y = row.box.center().y - (lines.size() > 1 ? 0.46F * style.size : 0);
+        for (const std::string& line : lines) {
+            display_list.Text({left, y}, line, style);
+            y += 0.92F * style.size;
+        }
+        return true;
+    }
+    return false;
+}
+
 std::vector<const Annotation*> Annotate(const UiContext& ui_context, DisplayList& display_list,
                                         float width, const FigurePanel& panel,
                                         const raft::sim::Cluster& cluster,
                                         raft::Language language) {
-    Annotator annotator(ui_context, display_list, width, panel, language);
+    // Where faults are labeled in red, a red mark would be read as one.
+    Theme theme = ui_context.theme;
+    if (panel.labels_in_place) theme.alarm = theme.text;
+    const UiContext inked_context{theme, ui_context.fonts};
+    Annotator annotator(inked_context, display_list, width, panel, language);
     std::vector<const Annotation*> omitted_annotations;
     for (const Annotation* annotation : panel.annotations) {
         if (!annotator.DrawShapes(*annotation, cluster)) omitted_annotations.push_back(annotation);

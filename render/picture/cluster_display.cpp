@@ -13,6 +13,7 @@
 #include "raft/sim/cluster/print.h"
 #include "render/picture/annotations.h"
 #include "render/picture/log_row.h"
+#include "render/picture/ring_labels.h"
 
 namespace render::views {
 
@@ -159,6 +160,19 @@ std::string ServerTitle(const raft::sim::Cluster& cluster, const raft::sim::Serv
 
 std::string ServerTitle(const View& view, const raft::sim::Server& server) {
     return ServerTitle(view.cluster, server, view.translator);
+}
+
+std::string RoleLabel(const View& view, const raft::sim::Server& server) {
+    if (!server.up()) return view.Say(_("down", "a server's role"));
+    std::string title = ServerTitle(view, server);
+    if (DisplayRoleOf(server) == DisplayRole::kFollower && !IsNonVoter(view.cluster, server)) {
+        // A removed server may never learn of its removal.
+        if (std::ranges::count(OutsidersOf(view), SlotOf(view.cluster, server.id())) == 0)
+            return "";
+        title = view.Say(_("Non-member"));
+    }
+    if (title[0] >= 'A' && title[0] <= 'Z') title[0] = static_cast<char>(title[0] - 'A' + 'a');
+    return title;
 }
 
 std::vector<std::size_t> PartitionSidesOf(const raft::sim::Cluster& cluster) {
@@ -382,7 +396,7 @@ EntryCell CellOf(const View& view, const raft::Entry& entry) {
                          std::ranges::binary_search(SettingsOf(view).bare_terms, entry.term);
     EntryCell cell{.term = entry.term,
                    .shows_term = view.Shows(raft::sim::ScreenPart::kTerms),
-                   .has_outline = !HidesCommitment(view)};
+                   .has_outline = !HidesCommitment(view) && !view.style.labels_in_place};
     if (const raft::Configuration* const configuration = entry.configuration()) {
         NameConfiguration(view, *configuration, !configuration->learners.empty(), cell);
     } else if (!is_bare) {

@@ -49,6 +49,8 @@ struct EntryCell {
 [[nodiscard]] std::string ServerTitle(const raft::sim::Cluster& cluster,
                                       const raft::sim::Server& server,
                                       const Translator& translator);
+// Returns that title as a label in lower case, such as "leader". Empty for an ordinary follower.
+[[nodiscard]] std::string RoleLabel(const View& view, const raft::sim::Server& server);
 // Returns whether that title is "Non-member".
 [[nodiscard]] bool IsTitledNonMember(const raft::sim::Cluster& cluster,
                                      const raft::sim::Server& server);

@@ -1,5 +1,5 @@
-// The sequence diagram: a lane for each server with its role and term, and an arrow for each
-// message. diagram_scene.h says which messages and times it shows.
+// The sequence diagram: a lane for each server with its role and term, one for each client, and
+// an arrow for each message. diagram_scene.h says which messages and times it shows.
 #include <algorithm>
 #include <array>
 #include <cmath>
@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "raft/sim/cluster/print.h"
+#include "raft/sim/cluster/simulation.h"
 #include "raft/sim/events/fact_log.h"
 #include "raft/sim/history/history_queries.h"
 #include "render/picture/annotations.h"
@@ -58,11 +59,23 @@ std::vector<std::string> FieldsOf(const View& view, const MessageArrow& arrow) {
 
 // Returns "RequestVote: term=2, lastLogIndex=4".
 std::string KeyTextOf(const View& view, const MessageArrow& arrow) {
-    std::string text = raft::NameOf(arrow.type);
+    std::string text = raft::NameOf(*arrow.type);
     const char* separator = ": ";
     for (const std::string& field : FieldsOf(view, arrow))
         text += std::exchange(separator, ", ") + field;
     return text;
+}
+
+// Names a range of entries, or a single one by its command. `last_entry` may be null.
+std::string EntriesText(const View& view, raft::Index first, raft::Index last,
+                        const raft::Entry* last_entry) {
+    const std::string index = std::to_string(first);
+    if (first < last) {
+        return view.translator.Say(_("entries {first}–{last}"),
+                                   {{"first", index}, {"last", std::to_string(last)}});
+    }
+    const std::string command = last_entry == nullptr ? "" : CellOf(view, *last_entry).label;
+    return command.empty() ? view.translator.Say(_("entry {index}"), {{"index", index}}) : command;
 }
 
 // Returns what a request carries, or else its name. REQUIRES: it is no reply.
@@ -71,17 +84,57 @@ std::string ContentOf(const View& view, const MessageArrow& arrow) {
     const bool is_append = arrow.type == MessageType::kAppendEntries;
     const raft::Message* const message = is_append ? MessageOf(view, arrow) : nullptr;
     if (message == nullptr || !view.cluster.Knows(Knowledge::kInternals))
-        return raft::NameOf(arrow.type);
+        return raft::NameOf(*arrow.type);
     if (sim::HasStatedSize(*message)) return sim::PrintSize(sim::PayloadSize(*message));
     const auto& append = std::get<raft::AppendEntries>(message->body);
     if (append.entries.empty()) return "prevLogIndex=" + std::to_string(append.prev_log.index);
-    const std::string first = std::to_string(append.prev_log.index + 1);
-    if (append.entries.size() > 1) {
-        const std::string last = std::to_string(append.prev_log.index + append.entries.size());
-        return view.translator.Say(_("entries {first}–{last}"), {{"first", first}, {"last", last}});
+    return EntriesText(view, append.prev_log.index + 1,
+                       append.prev_log.index + append.entries.size(),
+                       &append.entries[append.entries.size() - 1]);
+}
+
+// Returns "write x=1" for a client's request, and "ok", "x=1" or the like for an answer.
+std::string ContentOf(const View& view, const sim::ClientMessage& message) {
+    const sim::Reply& reply = message.content;
+    const sim::Request& request = *view.cluster.simulation().clients.RequestOf(reply.request_id);
+    if (message.hop.type == sim::ClientMessageType::kRequest) {
+        return view.translator.Say(sim::NameOfRequest(request.read_mode.has_value(),
+                                                      Abbreviated(request.operand()))) +
+               SerialSuffix(view, request.serial);
     }
-    const std::string command = CellOf(view, append.entries[0]).label;
-    return command.empty() ? view.translator.Say(_("entry {index}"), {{"index", first}}) : command;
+    if (reply.status == sim::RequestStatus::kRefused && reply.leader_hint &&
+        reply.leader_hint != reply.server)
+        return view.translator.Say(_("try {server}"),
+                                   {{"server", view.translator.Server(*reply.leader_hint)}});
+    if (reply.status != sim::RequestStatus::kDone) return view.Say(StatusTitle(reply.status));
+    if (request.read_mode)
+        return reply.value ? Abbreviated(request.key + "=" + *reply.value) : view.Say(_("none"));
+    const auto* const write = std::get_if<raft::LogCommand>(request.payload.get());
+    if (write != nullptr && write->operation.kind == raft::Operation::Kind::kIncrement &&
+        reply.value)
+        return Abbreviated(write->operation.key + "=" + *reply.value);
+    return view.Say(_("ok", "a reply"));
+}
+
+// Returns "commit x=1" or "commit entries 2–4".
+std::string ContentOf(const View& view, const CommitMark& mark) {
+    const sim::Event* const event = view.app_state.find_event(mark.event_id);
+    const auto* const commit =
+        event == nullptr ? nullptr : sim::NodeEventAs<raft::CommitAdvanced>(*event);
+    if (commit == nullptr) return view.Say(_("commit"));
+    const raft::Entry* entry = nullptr;
+    for (const sim::Server& server : view.cluster.servers()) {
+        const raft::Log& log = server.node().log();
+        if (commit->to > log.base().index && log.Matches({commit->entry_term, commit->to}))
+            entry = &log.At(commit->to);
+    }
+    return view.translator.Say(
+        _("commit {entries}"),
+        {{"entries", EntriesText(view, commit->from + 1, commit->to, entry)}});
+}
+
+bool LeaveTogether(const MessageArrow& a, const MessageArrow& b) {
+    return a.sent_at == b.sent_at && a.from_lane == b.from_lane && a.to_lane == b.to_lane;
 }
 
 TextStyle LaneNameStyle(const Theme& theme) {
@@ -92,10 +145,8 @@ TextStyle LaneNameStyle(const Theme& theme) {
 Rect LanesAreaOf(const View& view, Canvas& canvas, const Rect& area) {
     const Theme& theme = view.theme;
     float names_width = 0;
-    for (const Slot slot : ShownSlots(view)) {
-        const std::string name = view.translator.Server(NodeAt(slot));
+    for (const std::string& name : LaneNames(view))
         names_width = std::max(names_width, canvas.MeasureText(name, LaneNameStyle(theme)).x);
-    }
     const float braces_width = view.style.time_range ? WidthOfSideBraces(view, canvas) : 0;
     return {area.min + Vec2{std::min(names_width + theme.spacing.medium, area.width() / 3),
                             theme.spacing.tight},
@@ -114,11 +165,14 @@ class Diagram {
           area_(area),
           scene_(scene),
           lanes_area_(LanesAreaOf(view, canvas, area)) {
-        float count = 0;
-        for (const sim::Server& server : view.cluster.servers()) {
-            lane_rows_.push_back(count);
-            if (!IsHidden(view, server.id())) count += 1;
+        std::set<std::size_t> client_lanes;
+        for (const MessageArrow& arrow : scene.arrows) {
+            const std::size_t lane = std::max(arrow.from_lane, arrow.to_lane);
+            if (IsClient(lane)) client_lanes.insert(lane);
         }
+        shown_lanes_.assign(client_lanes.begin(), client_lanes.end());
+        std::ranges::copy(ShownSlots(view), std::back_inserter(shown_lanes_));
+        const auto count = static_cast<float>(shown_lanes_.size());
         // A label fits between the outer lanes and the edges.
         margin_ = HalfBand() + theme_.font_size.tiny + theme_.spacing.tight;
         const float room = (lanes_area_.height() - 2 * margin_) / std::max(count - 1, 1.0F);
@@ -144,13 +198,19 @@ class Diagram {
                 occupied_rects_.push_back(brace);
         }
         for (const MessageArrow& arrow : scene_.arrows) DrawArrow(arrow);
+        for (const CommitMark& commit : scene_.commits) DrawCommit(commit);
         for (const Bar& bar : bars_) LabelBar(bar);
         if (fixed_range) MarkFootnotes({scene_.axis.start(), fixed_range->end});
         if (!view_.cluster.Knows(Knowledge::kInternals)) DrawCuts();
         for (const auto& [at, text] : event_labels_) LabelEvent(at, text);
-        const std::size_t unlabeled_count = labels == ArrowLabels::kBrief
-                                                ? LabelReplies() + LabelRequests()
-                                                : LabelWithFields(labels);
+        std::size_t unlabeled_count = LabelClientArrows();
+        if (labels == ArrowLabels::kBrief) {
+            unlabeled_count += LabelReplies();
+            unlabeled_count += LabelRequests();
+        } else {
+            unlabeled_count += LabelWithFields(labels);
+        }
+        for (const CommitMark& commit : scene_.commits) LabelCommit(commit);
         DrawKey();
         return unlabeled_count;
     }
@@ -165,22 +225,26 @@ class Diagram {
 
     [[nodiscard]] float X(Micros at) const { return scene_.axis.X(at); }
     [[nodiscard]] float Y(std::size_t lane) const {
-        return lanes_area_.min.y + margin_ + pitch_ * lane_rows_[lane];
+        const auto row = std::ranges::find(shown_lanes_, lane) - shown_lanes_.begin();
+        return lanes_area_.min.y + margin_ + pitch_ * static_cast<float>(row);
+    }
+    [[nodiscard]] bool IsClient(std::size_t lane) const {
+        return lane >= view_.cluster.servers().size();
     }
     [[nodiscard]] float HalfBand() const { return theme_.font_size.small * 0.62F; }
 
     void DrawNames() {
         const float left = area_.min.x + 4 * theme_.scale;
         const float width = lanes_area_.min.x - left - 2 * theme_.scale;
-        for (std::size_t lane = 0; lane < lane_rows_.size(); ++lane) {
-            if (IsHidden(view_, NodeAt(lane))) continue;
-            const std::string name = view_.translator.Server(NodeAt(lane));
+        const std::vector<std::string> names = LaneNames(view_);
+        for (const std::size_t lane : shown_lanes_) {
+            const std::string& name = names[lane];
             DrawEllipsized(canvas_, {left, Y(lane)}, name, LaneNameStyle(theme_), width);
             const float right =
                 left + std::min(canvas_.MeasureText(name, LaneNameStyle(theme_)).x, width);
             occupied_rects_.push_back(
                 {{left, Y(lane) - HalfBand()}, {right + 2, Y(lane) + HalfBand()}});
-            view_.AnchorAt(occupied_rects_.back(), NodeAt(lane));
+            if (!IsClient(lane)) view_.AnchorAt(occupied_rects_.back(), NodeAt(lane));
             occupied_rects_.push_back(
                 {{lanes_area_.min.x, Y(lane) - 1}, {lanes_area_.max.x, Y(lane) + 1}});
         }
@@ -192,7 +256,7 @@ class Diagram {
         const std::vector<TimeInterval>& intervals = scene_.axis.intervals();
         float left = lanes_area_.min.x;
         for (std::size_t i = 1; i < intervals.size(); ++i) {
-            const Rect gap{{X(intervals[i - 1].end), Y(0) - HalfBand()},
+            const Rect gap{{X(intervals[i - 1].end), lanes_area_.min.y + margin_ - HalfBand()},
                            {X(intervals[i].start), axis_y_}};
             const float half = gap.width() * 0.27F;
             const float x = gap.center().x;
@@ -203,7 +267,7 @@ class Diagram {
                 const Vec2 slant = Vec2{-2, 4} * theme_.scale;
                 canvas_.Line(Vec2{edge, axis_y_} - slant, Vec2{edge, axis_y_} + slant, line);
             }
-            for (const Slot lane : ShownSlots(view_)) {
+            for (const std::size_t lane : shown_lanes_) {
                 for (const float offset : {-0.55F, 0.0F, 0.55F})
                     canvas_.Disc({x + offset * half, Y(lane)}, half * 0.15F, theme_.text_muted);
             }
@@ -268,7 +332,11 @@ class Diagram {
     void DrawLanes() {
         const Lanes lanes(view_.app_state.history, Lanes::Until::kNow);
         const auto start = static_cast<double>(scene_.axis.start());
-        for (const Slot lane : ShownSlots(view_)) {
+        for (const std::size_t lane : shown_lanes_) {
+            if (IsClient(lane)) {
+                DrawSpan(lane, {start - 1, static_cast<double>(scene_.end_time)});
+                continue;
+            }
             // Start a microsecond early, to tell the spans that begin within the range.
             for (const LaneSpan& span :
                  lanes.Spans(lane, start - 1, static_cast<double>(scene_.end_time))) {
@@ -294,12 +362,18 @@ class Diagram {
             canvas_.Line({from, y}, {to, y},
                          {theme_.link_color, theme_.thin_stroke, dash, 2 * dash});
             const bool is_down = span.role == DisplayRole::kDown;
+            // The mark of a commit just before would cover the cross.
+            const bool follows_commit =
+                std::ranges::any_of(scene_.commits, [&](const auto& commit) {
+                    return commit.lane == lane && std::abs(X(commit.at) - from) < HalfBand();
+                });
+            const Vec2 mark{from + (follows_commit ? 2 * HalfBand() : 0), y};
             if (is_down && begins_in_range && start > 0)
-                DrawIcon(canvas_, Icon::kCross, {from, y}, 11 * theme_.scale, theme_.alarm);
+                DrawIcon(canvas_, Icon::kCross, mark, 11 * theme_.scale, theme_.alarm);
             const bool knows_why = view_.cluster.Knows(Knowledge::kInternals);
-            event_labels_.emplace_back(Vec2{from, y}, view_.Say(!is_down    ? _("paused")
-                                                                : knows_why ? _("crashed")
-                                                                            : _("stopped")));
+            event_labels_.emplace_back(mark, view_.Say(!is_down    ? _("paused")
+                                                       : knows_why ? _("crashed")
+                                                                   : _("stopped")));
             return;
         }
         if (span.role != DisplayRole::kLeader && span.role != DisplayRole::kCandidate &&
@@ -326,6 +400,30 @@ class Diagram {
         occupied_rects_.push_back(bar.box);
     }
 
+    void DrawCommit(const CommitMark& commit) {
+        const Vec2 at{X(commit.at), Y(commit.lane)};
+        canvas_.Disc(at, HalfBand(), theme_.success);
+        canvas_.Disc(at, HalfBand() - theme_.thin_stroke, theme_.panel_fill);
+        DrawIcon(canvas_, Icon::kCheck, at, HalfBand() * 1.2F, theme_.success);
+        occupied_rects_.push_back(Rect{at, at}.Inset(-HalfBand()));
+    }
+
+    // Returns the first part of `bar` between its commits that has `width`, or else the widest.
+    [[nodiscard]] Rect RoomIn(const Bar& bar, float width) const {
+        const float padding = theme_.spacing.tight * 0.75F;
+        Rect rest = bar.box.Inset(padding);
+        Rect widest{};
+        for (const CommitMark& commit : scene_.commits) {
+            const float x = X(commit.at);
+            if (!bar.box.Inset(-0.5F).Contains({x, Y(commit.lane)})) continue;
+            const Rect part{rest.min, {x - HalfBand() - padding, rest.max.y}};
+            if (part.width() >= width) return part;
+            if (part.width() > widest.width()) widest = part;
+            rest.min.x = x + HalfBand() + padding;
+        }
+        return rest.width() > widest.width() ? rest : widest;
+    }
+
     // Writes the longest text that fits into the bar. A leader that has just won is named beside
     // it.
     void LabelBar(const Bar& bar) {
@@ -335,7 +433,8 @@ class Diagram {
         const Placeholders names{{"role", role}, {"term", number}};
         const TextStyle style{is_leader ? theme_.text_on_accent : theme_.text,
                               theme_.font_size.tiny, FontKind::kSemiBold};
-        Rect room = bar.box.Inset(theme_.spacing.tight * 0.75F);
+        const std::string title = view_.translator.Say(_("{role}, term {term}"), names);
+        Rect room = RoomIn(bar, canvas_.MeasureText(title, style).x);
         const auto write = [&](const std::string& text, const TextStyle& text_style) {
             const float width = canvas_.MeasureText(text, text_style).x;
             if (width > room.width()) return false;
@@ -345,8 +444,7 @@ class Diagram {
             room.min.x += width + theme_.spacing.small;
             return true;
         };
-        const bool has_role = write(view_.translator.Say(_("{role}, term {term}"), names), style) ||
-                              write(role, style);
+        const bool has_role = write(title, style) || write(role, style);
         if (!has_role && !write(view_.translator.Say(_("term {term}"), names), style))
             write("t" + number, style);
         if (!has_role && is_leader && bar.box.max.x > X(scene_.end_time))
@@ -372,7 +470,7 @@ class Diagram {
     // Returns where an arrow meets `lane`: on its line, or at the edge of a bar.
     [[nodiscard]] Vec2 Foot(Micros at, std::size_t lane, std::size_t other_lane) const {
         const float offset = BarAt(at, lane) == nullptr ? 0 : HalfBand();
-        return {X(at), Y(lane) + (other_lane > lane ? offset : -offset)};
+        return {X(at), Y(lane) + (Y(other_lane) > Y(lane) ? offset : -offset)};
     }
 
     // A message that has not arrived stops short of its receiver: one that is lost or held halfway
@@ -381,8 +479,7 @@ class Diagram {
         const Vec2 from = Foot(arrow.sent_at, arrow.from_lane, arrow.to_lane);
         if (arrow.fate == MessageArrow::Fate::kDelivered)
             return {from, Foot(arrow.ends_at, arrow.to_lane, arrow.from_lane)};
-        const float stop_y =
-            Y(arrow.to_lane) + (arrow.to_lane > arrow.from_lane ? -pitch_ : pitch_) / 2;
+        const float stop_y = Y(arrow.to_lane) + (Y(arrow.to_lane) > from.y ? -pitch_ : pitch_) / 2;
         if (arrow.fate != MessageArrow::Fate::kInFlight) return {from, {X(arrow.ends_at), stop_y}};
         const float progress =
             static_cast<float>(scene_.end_time - arrow.sent_at) /
@@ -394,9 +491,9 @@ class Diagram {
 
     // A request has the color of its sender's term. Heartbeats and rejections recede.
     [[nodiscard]] Color ColorOf(const MessageArrow& arrow) const {
-        if (arrow.is_heartbeat || arrow.is_rejection) return theme_.text_muted;
+        if (arrow.is_routine() || arrow.is_rejection) return theme_.text_muted;
         const Bar* const bar = BarAt(arrow.sent_at, arrow.from_lane);
-        if (bar == nullptr || raft::IsReply(arrow.type)) return theme_.text;
+        if (bar == nullptr || arrow.is_reply || !arrow.type) return theme_.text;
         return theme_.Term(HueOf(bar->term)).outline;
     }
 
@@ -407,7 +504,7 @@ class Diagram {
         if (!visible_segment) return;
         const Color color = ColorOf(arrow);
         const float dash = arrow.is_rejection ? 3 * theme_.scale : 0;
-        const float width = theme_.thin_stroke * (arrow.is_heartbeat ? 0.7F : 1.1F);
+        const float width = theme_.thin_stroke * (arrow.is_routine() ? 0.7F : 1.1F);
         canvas_.Line(visible_segment->first, to, {color, width, dash, dash * 0.7F});
         const float head = 8 * theme_.scale;
         if (arrow.fate == kLost) {
@@ -421,8 +518,9 @@ class Diagram {
         for (const Vec2 end : {from, to})
             occupied_rects_.push_back(Rect{end, end}.Inset(-head / 2));
         arrow_segments_.push_back(*visible_segment);
+        if (!arrow.type) return;
         const Vec2 middle = Lerp(visible_segment->first, visible_segment->second, 0.6F);
-        view_.AnchorAt({middle, middle}, arrow.type, NodeAt(arrow.from_lane),
+        view_.AnchorAt({middle, middle}, *arrow.type, NodeAt(arrow.from_lane),
                        NodeAt(arrow.to_lane));
     }
 
@@ -454,6 +552,7 @@ class Diagram {
         std::optional<Rect> best_box;
         for (const Vec2 middle : candidate_centers) {
             const Rect box = box_around(middle);
+            if (box.min.y < area_.min.y || box.max.y > axis_y_) continue;
             if (std::ranges::any_of(near_rects,
                                     [&](const Rect& other) { return other.Overlaps(box); }))
                 continue;
@@ -475,6 +574,9 @@ class Diagram {
         const Vec2 size{canvas_.MeasureText(text, style).x + 4, style.size * 0.9F};
         const auto box = Reserve(candidate_centers, size, hidden_max);
         if (!box) return false;
+        // Two labels that nearly touch would be read as one.
+        const Vec2 gap{style.size / 2, theme_.spacing.hairline};
+        occupied_rects_.back() = {box->min - gap, box->max + gap};
         canvas_.FillRect(*box, 0, theme_.panel_fill.WithAlpha(0.85F));
         canvas_.Text(box->center(), text, style);
         return true;
@@ -571,7 +673,7 @@ class Diagram {
         const auto [from, to] = LineOf(arrow);
         auto segment = ClipSegment(from, to, lanes_area_);
         if (!segment) return {};
-        if (!raft::IsReply(arrow.type)) std::swap(segment->first, segment->second);
+        if (!arrow.is_reply) std::swap(segment->first, segment->second);
         const float length = Distance(segment->first, segment->second);
         const float end_clearance = theme_.font_size.tiny;
         std::vector<Vec2> centers;
@@ -587,12 +689,66 @@ class Diagram {
             view_.ReportOmittedLabels(1);
     }
 
+    // The mark says enough where its label would hide an arrow, or reach another mark.
+    void LabelCommit(const CommitMark& commit) {
+        const TextStyle style{theme_.success, theme_.font_size.tiny, FontKind::kSemiBold,
+                              Align::kCenter};
+        const auto write = [&](const std::string& text) {
+            const float reach = canvas_.MeasureText(text, style).x + 2 * style.size;
+            const auto is_reached = [&](const CommitMark& other) {
+                return std::abs(X(other.at) - X(commit.at)) < reach;
+            };
+            if (std::ranges::count_if(scene_.commits, is_reached) > 1) return false;
+            std::vector<Vec2> places;
+            // The answer to the client leaves at the mark, and may be shallow.
+            for (const float shift : {0.0F, style.size}) {
+                std::ranges::copy(PlacesBeside({X(commit.at) + shift, Y(commit.lane)}, text, style),
+                                  std::back_inserter(places));
+            }
+            return Write(places, text, style, 0);
+        };
+        if (!write(ContentOf(view_, commit))) write(view_.Say(_("commit")));
+    }
+
+    // Labels each request and answer where it meets its client's lane, or else on the arrow.
+    // Returns the number of those without space.
+    std::size_t LabelClientArrows() {
+        std::size_t unlabeled_count = 0;
+        for (const MessageArrow& arrow : scene_.arrows) {
+            if (arrow.client_message == nullptr) continue;
+            std::string text = ContentOf(view_, *arrow.client_message);
+            if (ClientsShareLane(view_))
+                text.insert(0, raft::PrintClient(arrow.client_message->hop.client) + ": ");
+            // Requests that leave together lie on top of each other.
+            const auto is_in_batch = [&](const MessageArrow& other) {
+                return IsClient(other.from_lane) && LeaveTogether(arrow, other);
+            };
+            if (const auto count = std::ranges::count_if(scene_.arrows, is_in_batch); count > 2) {
+                if (&*std::ranges::find_if(scene_.arrows, is_in_batch) != &arrow) continue;
+                text = view_.translator.Say(_("{n} requests"), {{"n", std::to_string(count)}});
+            }
+            const TextStyle style{ColorOf(arrow), theme_.font_size.tiny, FontKind::kSemiBold,
+                                  Align::kCenter};
+            const auto [from, to] = LineOf(arrow);
+            const Vec2 end = arrow.is_reply ? to : from;
+            std::vector<Vec2> places;
+            if (!arrow.client_message->hop.is_forwarded() && end.x >= lanes_area_.min.x) {
+                const float half = canvas_.MeasureText(text, style).x / 2;
+                for (const float x : {0.0F, half / 2, -half / 2, half, -half})
+                    places.push_back(end + Vec2{x, -style.size / 2 - theme_.spacing.tight});
+            }
+            std::ranges::copy(PlacesOn(arrow), std::back_inserter(places));
+            if (!places.empty() && !Write(places, text, style)) unlabeled_count += 1;
+        }
+        return unlabeled_count;
+    }
+
     // Puts a solid "yes" or "ok" or a hollow "no" on each reply, except to a heartbeat. Returns the
     // number of those without space.
     std::size_t LabelReplies() {
         std::size_t unlabeled_count = 0;
         for (const MessageArrow& arrow : scene_.arrows) {
-            if (!raft::IsReply(arrow.type) || arrow.is_heartbeat) continue;
+            if (!arrow.type || !arrow.is_reply || arrow.is_heartbeat) continue;
             const std::vector<Vec2> places = PlacesOn(arrow);
             const bool is_vote = arrow.type == MessageType::kRequestVoteReply ||
                                  arrow.type == MessageType::kPreVoteReply;
@@ -608,9 +764,13 @@ class Diagram {
             const Vec2 size{canvas_.MeasureText(text, style).x + style.size / 2, style.size};
             // An acknowledgement is what a reader expects, so its label must not hide other arrows.
             const bool is_needed = is_vote || arrow.is_rejection;
-            const auto box = Reserve(places, size, is_needed ? PTRDIFF_MAX : 1);
+            // Replies that have waited for the same disk write lie on top of each other.
+            const auto own_count = std::ranges::count_if(
+                scene_.arrows, [&](const auto& other) { return LeaveTogether(arrow, other); });
+            const auto box = Reserve(places, size, is_needed ? PTRDIFF_MAX : own_count);
             if (!box && is_needed && !places.empty()) unlabeled_count += 1;
             if (!box) continue;
+            if (!is_needed) occupied_rects_.back() = box->Inset(-theme_.spacing.hairline);
             FramedRect(canvas_, *box, size.y / 2, is_solid ? theme_.text : theme_.panel_fill,
                        {ColorOf(arrow), theme_.thin_stroke});
             canvas_.Text(box->center(), text, style);
@@ -618,17 +778,20 @@ class Diagram {
         return unlabeled_count;
     }
 
-    // Gives the equal requests that a server sends at once one label. Returns the number of labels
-    // without space. "Heartbeat" and "AppendEntries" are written once, where they hide nothing.
+    // Gives the equal requests that a server sends almost at once one label. Returns the number of
+    // labels without space. "Heartbeat" and "AppendEntries" are written once, where they hide
+    // nothing.
     std::size_t LabelRequests() {
         using Requests = std::map<std::string, std::vector<const MessageArrow*>>;  // By content.
         std::map<std::pair<Micros, std::size_t>, Requests> broadcasts;
+        std::map<std::size_t, Micros> broadcast_times;  // The latest of each lane.
         for (const MessageArrow& arrow : scene_.arrows) {
             const auto [from, to] = LineOf(arrow);
             // A request that is just leaving has no arrow yet.
-            if (!raft::IsReply(arrow.type) && from != to)
-                broadcasts[{arrow.sent_at, arrow.from_lane}][ContentOf(view_, arrow)].push_back(
-                    &arrow);
+            if (!arrow.type || arrow.is_reply || from == to) continue;
+            Micros& at = broadcast_times.try_emplace(arrow.from_lane, arrow.sent_at).first->second;
+            if (from.x - X(at) > theme_.font_size.tiny * 1.5F) at = arrow.sent_at;
+            broadcasts[{at, arrow.from_lane}][ContentOf(view_, arrow)].push_back(&arrow);
         }
         std::size_t unlabeled_count = 0;
         bool has_named_append = false;
@@ -641,8 +804,9 @@ class Diagram {
                         has_named_heartbeat || WriteRequests(arrows, content, is_whole, 0);
                     continue;
                 }
-                const std::string name = raft::NameOf(arrows[0]->type);
-                if (!has_named_append && content != name) {
+                const std::string name = raft::NameOf(*arrows[0]->type);
+                if (!has_named_append && content != name &&
+                    EndsBeforeNextRequest(*arrows.back(), name + ": " + content)) {
                     has_named_append =
                         WriteRequests(arrows, name + ": " + content, is_whole, is_whole ? 0 : 1);
                     if (has_named_append) continue;
@@ -653,6 +817,17 @@ class Diagram {
             }
         }
         return unlabeled_count;
+    }
+
+    // Returns whether `text` at the start of `request` leaves room for its sender's next label.
+    [[nodiscard]] bool EndsBeforeNextRequest(const MessageArrow& request,
+                                             const std::string& text) const {
+        const float right =
+            X(request.sent_at) + canvas_.MeasureText(text, LabelStyle()).x + theme_.spacing.medium;
+        return std::ranges::none_of(scene_.arrows, [&](const MessageArrow& next) {
+            return next.from_lane == request.from_lane && !next.is_reply && !next.is_heartbeat &&
+                   next.sent_at > request.sent_at && X(next.sent_at) < right;
+        });
     }
 
     // Writes `text` on one of `arrows` or, if no others leave there, beside their common origin.
@@ -674,7 +849,7 @@ class Diagram {
         std::size_t unlabeled_count = 0;
         for (const MessageArrow& arrow : scene_.arrows) {
             const std::vector<Vec2> places = PlacesOn(arrow);
-            if (places.empty()) continue;
+            if (!arrow.type || places.empty()) continue;
             const bool has_label = labels == ArrowLabels::kFields ? WriteFields(arrow, places)
                                                                   : WriteNumber(arrow, places);
             if (!has_label) unlabeled_count += 1;
@@ -697,8 +872,8 @@ class Diagram {
     // Draws a card that lies on its own arrow and touches no other. The fields of a reply name it.
     bool WriteFields(const MessageArrow& arrow, std::vector<Vec2> points) {
         std::vector<std::string> lines = FieldsOf(view_, arrow);
-        const bool has_title = !raft::IsReply(arrow.type) || lines.empty();
-        if (has_title) lines.insert(lines.begin(), raft::NameOf(arrow.type));
+        const bool has_title = !arrow.is_reply || lines.empty();
+        if (has_title) lines.insert(lines.begin(), raft::NameOf(*arrow.type));
         const auto style_of = [&](std::size_t line) {
             return TextStyle{theme_.text, theme_.font_size.tiny,
                              has_title && line == 0 ? FontKind::kSemiBold : FontKind::kRegular};
@@ -734,7 +909,7 @@ class Diagram {
     const Rect area_;
     const DiagramScene& scene_;
     const Rect lanes_area_;
-    std::vector<float> lane_rows_{};  // The position of each lane, not counting hidden ones.
+    std::vector<std::size_t> shown_lanes_{};  // From the top: the clients with arrows, the servers.
     float pitch_ = 0;
     float margin_ = 0;  // Above the first lane and below the last.
     float axis_y_ = 0;
@@ -760,7 +935,7 @@ void DrawDiagramFigure(const View& view, Canvas& canvas, const Rect& area,
                               view.cluster.Knows(Knowledge::kInternals);
     std::set<std::string> distinct_messages;
     for (const MessageArrow& arrow : scene.arrows) {
-        if (wants_fields && distinct_messages.size() <= kKeyLinesMax)
+        if (wants_fields && arrow.type && distinct_messages.size() <= kKeyLinesMax)
             distinct_messages.insert(KeyTextOf(view, arrow));
     }
     const bool shows_fields = wants_fields && distinct_messages.size() <= kKeyLinesMax;

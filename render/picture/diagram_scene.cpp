@@ -6,9 +6,11 @@
 #include <optional>
 #include <utility>
 
+#include "raft/sim/cluster/simulation.h"
 #include "raft/sim/events/fact_log.h"
 #include "raft/sim/history/history_queries.h"
 #include "render/picture/annotations.h"
+#include "render/picture/cluster_display.h"
 #include "render/picture/lanes.h"
 
 namespace render::views {
@@ -31,7 +33,8 @@ std::vector<MessageArrow> ArrowsWithin(const View& view, const raft::sim::Indexe
     const auto add = [&](EventId send_event_id, Micros ends_at, MessageArrow::Fate fate) {
         const auto [sent_at, send] = path.Find(send_event_id);
         if (send == nullptr || send->kind != SummaryKind::kSent || sent_at > end ||
-            send->server_number == 0 || send->peer_number == 0 ||
+            !view.cluster.Has(raft::NodeId{send->server_number}) ||
+            !view.cluster.Has(raft::NodeId{send->peer_number}) ||
             send->server_number == send->peer_number)
             return;
         const std::size_t from = send->server_number - 1U;
@@ -40,14 +43,16 @@ std::vector<MessageArrow> ArrowsWithin(const View& view, const raft::sim::Indexe
             static_cast<raft::MessageType>(send->detail & ~EventSummary::kHeartbeatOrRejection);
         if (IsHidden(view, type, NodeAt(from), NodeAt(to))) return;
         const bool has_flag = (send->detail & EventSummary::kHeartbeatOrRejection) != 0;
-        arrows.push_back({send_event_id, from, to, sent_at, ends_at, type, fate,
-                          has_flag && !raft::IsReply(type), has_flag && raft::IsReply(type)});
+        const bool is_reply = raft::IsReply(type);
+        arrows.push_back({send_event_id, from, to, sent_at, ends_at, type, nullptr, fate, is_reply,
+                          has_flag && !is_reply, has_flag && is_reply});
     };
     const EventId last =
         std::min(path.LastEventUntil(end) + kSearchedEventCount, view.cluster.last_event());
     path.Each(path.LastEventUntil(start - 1) + 1, last,
               [&](EventId id, Micros at, const EventSummary& event) {
-                  if (event.send_distance == 0 || at < start) return;
+                  if (event.kind == SummaryKind::kSent || event.send_distance == 0 || at < start)
+                      return;
                   const auto fate = event.kind == SummaryKind::kLost ? kLost : kDelivered;
                   add(id - event.send_distance, at, at > end ? kInFlight : fate);
               });
@@ -59,20 +64,83 @@ std::vector<MessageArrow> ArrowsWithin(const View& view, const raft::sim::Indexe
     return arrows;
 }
 
+// Returns the event that sent the request which the event `id` replies to, or 0 if it is unknown.
+EventId RequestAnsweredBy(const raft::sim::IndexedPath& path, EventId id) {
+    const EventSummary* event = path.Find(id).summary;
+    // The cause of a duplicate is the sending of its original.
+    while (event != nullptr && event->kind == SummaryKind::kSent && event->cause_distance != 0) {
+        id -= event->send_distance != 0 ? event->send_distance : event->cause_distance;
+        event = path.Find(id).summary;
+    }
+    const bool is_delivery = event != nullptr && event->kind == SummaryKind::kDelivered;
+    return is_delivery ? id - event->send_distance : 0;
+}
+
 // Corrects `is_heartbeat`, which the index has only for requests, and also for rejected probes.
-void MatchReplies(std::vector<MessageArrow>& arrows) {
-    for (auto reply = arrows.rbegin(); reply != arrows.rend(); ++reply) {
-        if (reply->type != raft::MessageType::kAppendEntriesReply) continue;
-        const auto request = std::find_if(reply, arrows.rend(), [&](const MessageArrow& candidate) {
-            return candidate.from_lane == reply->to_lane && candidate.to_lane == reply->from_lane &&
-                   candidate.fate == MessageArrow::Fate::kDelivered &&
-                   candidate.ends_at <= reply->sent_at;
-        });
-        // A reply whose request is too old to be known must not count as a step.
-        reply->is_heartbeat = !reply->is_rejection;
-        if (request == arrows.rend()) continue;
-        if (reply->is_rejection) request->is_heartbeat = false;
-        reply->is_heartbeat = request->is_heartbeat;
+// The causes in an imported trace are inferred, and so pair nothing.
+void PairReplies(const raft::sim::IndexedPath& path, bool is_imported,
+                 std::vector<MessageArrow>& arrows) {
+    for (MessageArrow& reply : arrows) {
+        if (reply.type != raft::MessageType::kAppendEntriesReply) continue;
+        const EventId id = is_imported ? 0 : RequestAnsweredBy(path, reply.send_event_id);
+        if (reply.is_rejection) {
+            const auto probe =
+                std::ranges::lower_bound(arrows, id, {}, &MessageArrow::send_event_id);
+            if (probe->send_event_id == id) probe->is_heartbeat = false;
+        } else if (const EventSummary* const request = path.Find(id).summary) {
+            reply.is_heartbeat = (request->detail & EventSummary::kHeartbeatOrRejection) != 0;
+        } else {
+            reply.is_unpaired = true;
+        }
+    }
+}
+
+// Adds the requests and answers of clients, except for generated load, which would hide the rest.
+void AddClientArrows(const View& view, TimeInterval range, std::vector<MessageArrow>& arrows) {
+    using enum MessageArrow::Fate;
+    const raft::sim::Clients& clients = view.cluster.simulation().clients;
+    const auto lane_of = [&](raft::NodeId server, raft::ClientId id) -> std::size_t {
+        if (server != raft::NodeId{}) return SlotOf(view.cluster, server);
+        const auto client = std::ranges::find(clients.all(), id, &raft::sim::Client::id);
+        const auto position = static_cast<std::size_t>(client - clients.all().begin());
+        return view.cluster.servers().size() + (ClientsShareLane(view) ? 0 : position);
+    };
+    const auto add = [&](const raft::sim::ClientMessage& message, MessageArrow::Fate fate) {
+        const raft::sim::ClientHop& hop = message.hop;
+        const Micros ends_at = fate == kHeld ? range.end : message.due_at;
+        if (!IsPictured(message) || message.sent_at > range.end || ends_at < range.start ||
+            IsHidden(view, hop.from) || IsHidden(view, hop.to))
+            return;
+        const raft::sim::Request* const request = clients.RequestOf(message.content.request_id);
+        if (request == nullptr || request->is_generated_load) return;
+        const bool is_reply = hop.type == raft::sim::ClientMessageType::kReply;
+        arrows.push_back({.from_lane = lane_of(hop.from, hop.client),
+                          .to_lane = lane_of(hop.to, hop.client),
+                          .sent_at = message.sent_at,
+                          .ends_at = ends_at,
+                          .client_message = &message,
+                          .fate = ends_at > range.end ? kInFlight : fate,
+                          .is_reply = is_reply,
+                          .is_rejection = is_reply && message.content.status !=
+                                                          raft::sim::RequestStatus::kDone});
+    };
+    for (const raft::sim::ClientMessage& message : clients.past_messages())
+        add(message, message.was_lost ? kLost : kDelivered);
+    for (const raft::sim::ClientMessage& message : clients.message_slots())
+        add(message, message.arrival_time() ? kInFlight : kHeld);
+    std::ranges::stable_sort(arrows, {}, &MessageArrow::sent_at);
+}
+
+// Adds the leaders' commits at the times that `scene` shows.
+void AddCommitMarks(const View& view, const raft::sim::IndexedPath& path, DiagramScene& scene) {
+    const EventId last = std::min(path.LastEventUntil(scene.end_time), view.cluster.last_event());
+    for (const auto& [start, end] : scene.axis.intervals()) {
+        path.Each(path.LastEventUntil(start - 1) + 1, std::min(path.LastEventUntil(end), last),
+                  [&](EventId id, Micros at, const EventSummary& event) {
+                      if (event.kind == SummaryKind::kCommit && event.detail != 0 &&
+                          !IsHidden(view, raft::NodeId{event.server_number}))
+                          scene.commits.push_back({id, event.server_number - 1U, at});
+                  });
     }
 }
 
@@ -105,7 +173,9 @@ class IntervalChooser {
           hop_(HopOf(view, arrows_)) {
         AddMarks();
         AddMessagesOfSteps();
-        if (view.style.time_range) Add(end_);
+        // A printed figure ends with its last step, but a slide or a note may be about a heartbeat.
+        if (view.style.time_range && (view.report->is_slide || !view.report->annotations.empty()))
+            Add(end_);
     }
 
     [[nodiscard]] std::vector<TimeInterval> WholeRange() {
@@ -118,9 +188,8 @@ class IntervalChooser {
     }
 
     [[nodiscard]] std::vector<TimeInterval> LatestSteps() {
-        const auto latest = std::find_if(arrows_.rbegin(), arrows_.rend(), [](const auto& arrow) {
-            return !raft::IsReply(arrow.type);
-        });
+        const auto latest = std::find_if(arrows_.rbegin(), arrows_.rend(),
+                                         [](const auto& arrow) { return !arrow.is_reply; });
         start_ = StartOfLatestSteps();
         std::erase_if(instants_, [&](Micros at) { return at < start_; });
         // The window also has the latest heartbeats. Room for their replies keeps it steady.
@@ -175,20 +244,31 @@ class IntervalChooser {
         }
     }
 
-    // Of the heartbeats, only the first that does not get through its link is news.
+    // Returns whether `arrow` is an AppendEntries that was lost, or is about to be.
+    [[nodiscard]] bool IsAppendInVain(const MessageArrow& arrow) const {
+        if (arrow.type != raft::MessageType::kAppendEntries) return false;
+        if (arrow.fate != MessageArrow::Fate::kInFlight)
+            return arrow.fate == MessageArrow::Fate::kLost;
+        return !view_.cluster.server(NodeAt(arrow.to_lane)).up() ||
+               view_.cluster.network().IsCut(NodeAt(arrow.from_lane), NodeAt(arrow.to_lane));
+    }
+
+    // Of the heartbeats, only the first that does not get through its link is news. Nor are the
+    // entries that a leader keeps sending in vain.
     void AddMessagesOfSteps() {
         using enum MessageArrow::Fate;
         std::map<std::pair<std::size_t, std::size_t>, bool> is_failing_by_link;
         Micros busy_until = 0;
         for (const MessageArrow& arrow : arrows_) {
-            const bool fails = arrow.fate == kLost || arrow.fate == kHeld;
+            const bool is_in_vain = IsAppendInVain(arrow);
+            const bool fails = is_in_vain || arrow.fate == kLost || arrow.fate == kHeld;
             const bool was_failing =
                 std::exchange(is_failing_by_link[{arrow.from_lane, arrow.to_lane}], fails);
-            if (arrow.is_heartbeat && (!fails || was_failing)) continue;
+            if (arrow.is_routine() && (!fails || was_failing)) continue;
+            if (is_in_vain && was_failing) continue;
             Add(arrow);
             step_send_times_.push_back(arrow.sent_at);
-            const bool follows_pause =
-                !raft::IsReply(arrow.type) && arrow.sent_at > busy_until + hop_ / 2;
+            const bool follows_pause = !arrow.is_reply && arrow.sent_at > busy_until + hop_ / 2;
             if (step_starts_.empty() || follows_pause)
                 step_starts_.push_back(std::max(arrow.sent_at, start_));
             busy_until = std::max(busy_until, arrow.fate == kHeld ? arrow.sent_at : arrow.ends_at);
@@ -213,8 +293,9 @@ class IntervalChooser {
         const std::vector<Micros> instants = instants_;
         for (int pass = 0; pass < 2; ++pass) {
             for (const MessageArrow& arrow : arrows_) {
-                if (arrow.is_heartbeat && (Contains(busy, arrow.sent_at, hop_ / 4) ||
-                                           Contains(busy, arrow.ends_at, hop_ / 4)))
+                if ((arrow.is_routine() || IsAppendInVain(arrow)) &&
+                    (Contains(busy, arrow.sent_at, hop_ / 4) ||
+                     Contains(busy, arrow.ends_at, hop_ / 4)))
                     Add(arrow);
             }
             busy = Intervals();
@@ -245,6 +326,10 @@ class IntervalChooser {
     // does the diagram begin within a step.
     [[nodiscard]] Micros StartOfLatestSteps() {
         const std::vector<TimeInterval> intervals = BusyIntervals();
+        // A figure accepts some crowding in order to tell the whole run.
+        if (view_.style.time_range &&
+            Fits(intervals, start_, std::max(24 * view_.theme.scale, UsualHop() / 2)))
+            return start_;
         const Micros last_step = step_starts_.empty() ? end_ : step_starts_.back();
         std::vector<Micros> starts = step_starts_;
         for (const TimeInterval& interval : intervals) {
@@ -273,6 +358,24 @@ class IntervalChooser {
 
 }  // namespace
 
+bool ClientsShareLane(const View& view) {
+    constexpr std::size_t kClientLanesMax = 3;
+    return view.cluster.clients().size() > kClientLanesMax;
+}
+
+std::vector<std::string> LaneNames(const View& view) {
+    std::vector<std::string> names(view.cluster.servers().size());
+    for (const Slot slot : ShownSlots(view)) names[slot] = view.translator.Server(NodeAt(slot));
+    if (!view.Shows(raft::sim::ScreenPart::kClients)) return names;
+    if (ClientsShareLane(view)) {
+        names.emplace_back(view.Say(_("Clients")));
+        return names;
+    }
+    for (const raft::sim::Client& client : view.cluster.clients())
+        names.push_back(raft::PrintClient(client.id));
+    return names;
+}
+
 DiagramScene DiagramSceneOf(const View& view, float left, float right) {
     constexpr std::size_t kArrowsMax = 400;  // More would be unreadable.
     constexpr Micros kLengthWithoutMessages = 300 * raft::sim::kSecond;
@@ -292,19 +395,28 @@ DiagramScene DiagramSceneOf(const View& view, float left, float right) {
     // A trace of unknown time scale may last minutes, over which arrows would be vertical lines.
     if (!has_start || !is_imported || end - start <= 2 * raft::sim::kSecond)
         scene.arrows = ArrowsWithin(view, path, start, end);
+    PairReplies(path, is_imported, scene.arrows);
+    if (view.Shows(raft::sim::ScreenPart::kClients))
+        AddClientArrows(view, {start, end}, scene.arrows);
     if (scene.arrows.empty()) {
         const Micros length = std::max(end - start, range ? 1 : 10 * raft::sim::kMillisecond);
         scene.axis = BrokenAxis({{start, start + length}}, left, right, view.theme.scale);
         return scene;
     }
-    MatchReplies(scene.arrows);
     IntervalChooser chooser(view, scene.arrows, {start, end}, right - left);
     scene.axis = BrokenAxis(has_start ? chooser.WholeRange() : chooser.LatestSteps(), left, right,
                             view.theme.scale, chooser.ScaleMax());
+    if (range) scene.end_time = std::min(scene.end_time, scene.axis.intervals().back().end);
+    for (MessageArrow& arrow : scene.arrows) {
+        if (arrow.ends_at > scene.end_time && arrow.fate != MessageArrow::Fate::kHeld)
+            arrow.fate = MessageArrow::Fate::kInFlight;
+    }
     std::erase_if(scene.arrows, [&](const MessageArrow& arrow) {
+        if (arrow.sent_at > scene.end_time) return true;
         return arrow.ends_at < end && !Contains(scene.axis.intervals(), arrow.sent_at) &&
                !Contains(scene.axis.intervals(), arrow.ends_at);
     });
+    if (view.Shows(raft::sim::ScreenPart::kCommit)) AddCommitMarks(view, path, scene);
     if (scene.arrows.size() <= kArrowsMax) return scene;
     if (view.report != nullptr) {
         view.report->fit_error =

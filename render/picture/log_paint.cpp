@@ -2,10 +2,13 @@
 #include <algorithm>
 #include <array>
 #include <cmath>
+#include <map>
+#include <set>
 #include <span>
 #include <utility>
 
 #include "raft/base/text.h"
+#include "render/picture/annotations.h"
 #include "render/picture/cluster_display.h"
 #include "render/picture/log_scene.h"
 #include "render/picture/shapes.h"
@@ -88,6 +91,37 @@ void DrawRowHead(const View& view, Canvas& canvas, const LogScene& scene, const 
                  theme.alarm);
     }
     MarkSelection(view, canvas, {TargetKind::kServer, SlotOf(view.cluster, server.id()), 0}, box);
+}
+
+// The same in words: the name and the term, and below them any role but that of a follower.
+void DrawLabeledRowHead(const View& view, Canvas& canvas, const LogScene& scene,
+                        const PlacedLog& log) {
+    const Theme& theme = view.theme;
+    const Server& server = *log.server;
+    const raft::Term term = server.node().current_term();
+    RowHeadStyle style = scene.head_style;
+    const Rect cell = CellRect(theme, log.row_layout, scene.oldest_index);
+    const Rect box{{scene.left, cell.min.y}, {scene.entries_left() - style.padding, cell.max.y}};
+    if (AreAllLogsEmpty(view))
+        canvas.Text({cell.min.x, cell.center().y}, view.Say(_("empty")), style.term);
+    const Color hue = theme.Term(HueOf(ColorTermOf(view, term))).outline;
+    TextStyle role_style{server.up() ? theme.text : theme.alarm, scene.font_size};
+    if (RoleOf(server) == DisplayRole::kLeader) {
+        canvas.FillRect(box, style.padding, hue);
+        role_style.color = style.name.color = style.term.color = theme.text_on_accent;
+    } else if (RoleOf(server) == DisplayRole::kCandidate) {
+        canvas.StrokeRect(box, style.padding, {hue, theme.thin_stroke});
+    }
+    if (!server.up()) style.name.color = theme.text_muted;
+    const std::string role = RoleLabel(view, server);
+    const std::string name = view.translator.Server(server.id());
+    const Vec2 half_line{0, role.empty() ? 0 : scene.font_size * 0.46F};
+    Vec2 at{box.min.x + style.padding, box.center().y};
+    canvas.Text(at - half_line, name, style.name);
+    canvas.Text(at + half_line, role, role_style);
+    at.x += canvas.MeasureText(name, style.name).x + style.padding;
+    if (server.up() && term > 0)
+        canvas.Text(at - half_line, HeadTermText(view, scene, TermNumber(view, term)), style.term);
 }
 
 // Draws the matchIndex marker, a dot, about `size` pixels high.
@@ -247,7 +281,8 @@ std::size_t DrawLogRow(const View& view, Canvas& canvas, const LogScene& scene,
                            {scene.row.top_left.x - theme.spacing.tight, bottom}},
                           scene.font_size);
     }
-    DrawRowHead(view, canvas, scene, placed_log);
+    (view.style.labels_in_place ? DrawLabeledRowHead : DrawRowHead)(view, canvas, scene,
+                                                                    placed_log);
     AnchorRow(view, scene, placed_log);
     // While the columns scroll, the first one is partly hidden.
     const bool scrolling = row.top_left.x < scene.row.top_left.x;
@@ -304,19 +339,122 @@ void DrawRowBackgrounds(const View& view, Canvas& canvas, const LogScene& scene)
         HighlightLogChanges(view, canvas, log.server->node(), log.row_layout, scene.entries_left());
 }
 
-// Draws a partition between the rows if no ring shows it, and the rows of each side are adjacent.
-void DrawPartitionInLogs(const View& view, Canvas& canvas, const LogScene& scene) {
+// Draws a partition between the rows if the rows of each side are adjacent. Returns whether they
+// are.
+bool DrawPartitionInLogs(const View& view, Canvas& canvas, const LogScene& scene) {
     const std::vector<std::size_t> sides = PartitionSidesOf(view.cluster);
-    if (view.Shows(Part::kRing) || sides.empty() || !std::ranges::is_sorted(sides)) return;
-    const auto side_of = [&](std::size_t row) {
-        return sides[SlotOf(view.cluster, scene.logs[row].server->id())];
-    };
-    for (std::size_t row = 1; row < scene.logs.size(); ++row) {
-        if (side_of(row - 1) == side_of(row)) continue;
-        const float y = scene.logs[row].row_layout.top_left.y - scene.gap() / 2;
-        DrawPartitionLine(canvas, view.theme, {scene.left, y}, {scene.right, y},
-                          scene.font_size / 2);
+    if (sides.empty()) return true;
+    std::set<std::size_t> seen_sides;
+    std::vector<float> tops;  // Of the first row of each side.
+    std::size_t previous = sides.size();
+    for (const PlacedLog& log : scene.logs) {
+        const std::size_t side = sides[SlotOf(view.cluster, log.server->id())];
+        if (std::exchange(previous, side) == side) continue;
+        if (!seen_sides.insert(side).second) return false;
+        tops.push_back(log.row_layout.top_left.y);
+    }
+    for (std::size_t i = 1; i < tops.size(); ++i) {
+        Vec2 start{scene.left, tops[i] - scene.gap() / 2};
+        float right = scene.right;
+        if (view.style.labels_in_place) {
+            right = Clamp(scene.left + 10 * scene.font_size, right, scene.state_left);
+            const char* const text = view.Say(_("partition", "in the timeline"));
+            const TextStyle style{view.theme.alarm, scene.font_size};
+            start = start + Vec2{scene.head_style.padding, -kPartitionRoom / 2};
+            canvas.Text(start, text, style);
+            start.x += canvas.MeasureText(text, style).x + view.theme.spacing.tight;
+        }
+        DrawPartitionLine(canvas, view.theme, start, {right, start.y}, scene.font_size / 2);
         NoteShown(view, LegendMark::kCut);
+    }
+    return true;
+}
+
+// Returns a line for each fault of the network that the rows do not show.
+std::vector<std::string> CutTexts(const View& view, bool shows_partition) {
+    const std::vector<std::size_t> sides = PartitionSidesOf(view.cluster);
+    std::vector<std::string> texts;
+    for (const Slot from : ShownSlots(view)) {
+        std::vector<raft::NodeId> own_side;
+        std::map<std::string, std::vector<raft::NodeId>> peers_by_sign;
+        for (const Slot to : ShownSlots(view)) {
+            if (!sides.empty() && sides[from] != sides[to]) continue;
+            own_side.push_back(NodeAt(to));
+            if (from == to || !view.cluster.network().IsCut(NodeAt(from), NodeAt(to))) continue;
+            const bool is_mutual = view.cluster.network().IsCut(NodeAt(to), NodeAt(from));
+            if (!is_mutual || from < to)
+                peers_by_sign[is_mutual ? " – " : " → "].push_back(NodeAt(to));
+        }
+        const auto name = [&](raft::NodeId id) { return view.translator.Server(id); };
+        if (!shows_partition && sides[from] == from &&
+            !SideOf(view.cluster, sides, from).has_majority)
+            texts.push_back(view.translator.Say(_("cut off: {servers}"),
+                                                {{"servers", raft::Join(own_side, ", ", name)}}));
+        for (const auto& [sign, peers] : peers_by_sign)
+            texts.push_back(view.translator.Say(
+                _("link cut: {link}"),
+                {{"link", name(NodeAt(from)) + sign + raft::Join(peers, ", ", name)}}));
+    }
+    return texts;
+}
+
+// Draws the bracket of the committed prefix, from y = `top`.
+void DrawCommittedPrefix(const View& view, Canvas& canvas, const LogScene& scene, float top) {
+    const Theme& theme = view.theme;
+    const float left = CellRect(theme, scene.row, scene.row.first_index).min.x;
+    const float right = CellRect(theme, scene.row, scene.committed_index).max.x;
+    const float bottom = top + theme.spacing.tight;
+    canvas.Polyline(
+        std::array<Vec2, 4>{{{left, top}, {left, bottom}, {right, bottom}, {right, top}}},
+        {theme.success, theme.normal_stroke});
+    canvas.Text({(left + right) / 2, bottom + scene.font_size * 0.6F},
+                view.Say(_("committed", "a log entry")),
+                {theme.success, scene.font_size, FontKind::kRegular, Align::kCenter});
+}
+
+// Draws each running server's commitIndex as a bar, and names the lowest bar at y = `top`.
+void DrawLabeledCommitIndexes(const View& view, Canvas& canvas, const LogScene& scene, float top) {
+    const Theme& theme = view.theme;
+    std::optional<Vec2> end;
+    for (const PlacedLog& log : scene.logs) {
+        if (!log.server->up()) continue;
+        const LogRowLayout& row = log.row_layout;
+        const float x =
+            ColumnLeftX(row, log.server->node().commit_index() + 1) - kCommitBarRoom / 2;
+        end = Vec2{x, row.top_left.y + row.cell_height};
+        canvas.Line({x, row.top_left.y}, *end, {theme.success, theme.thick_stroke});
+    }
+    if (!end) return;
+    const TextStyle style{theme.success, scene.font_size};
+    const float width = canvas.MeasureText("commitIndex", style).x;
+    canvas.Line(*end, {end->x, top + theme.spacing.tight}, {theme.success, theme.thin_stroke});
+    canvas.Text(
+        {std::min(end->x - width / 2, scene.body.max.x - width), top + scene.font_size * 0.9F},
+        "commitIndex", style);
+}
+
+// Draws what is committed and what is cut, between the rows and below them.
+void DrawMarksOfCluster(const View& view, Canvas& canvas, const LogScene& scene) {
+    if (scene.logs.empty()) return;
+    const float line_height = scene.font_size * 1.5F;
+    float top = scene.logs.back().row_layout.top_left.y + scene.row.row_pitch + 2;
+    if (scene.committed_index >= scene.row.first_index) {
+        DrawCommittedPrefix(view, canvas, scene, top);
+        top += line_height;
+    }
+    if (!view.style.labels_in_place) {
+        if (!view.Shows(Part::kRing)) DrawPartitionInLogs(view, canvas, scene);
+        return;
+    }
+    if (!scene.tallies.empty()) top = scene.tally_box.max.y;
+    if (!HidesCommitment(view)) {
+        DrawLabeledCommitIndexes(view, canvas, scene, top);
+        top += line_height;
+    }
+    for (const std::string& text : CutTexts(view, DrawPartitionInLogs(view, canvas, scene))) {
+        canvas.Text({scene.left + scene.head_style.padding, top + scene.font_size / 2}, text,
+                    {view.theme.alarm, scene.font_size});
+        top += scene.font_size;
     }
 }
 
@@ -378,7 +516,8 @@ void DrawStateMachines(const View& view, Canvas& canvas, const LogScene& scene) 
     const float width = scene.state_width - scene.font_size;
     const float large_size = std::floor(std::min(height * 0.42F, width / 4));
     const TextStyle style{theme.text, std::max(scene.scrolls ? large_size : 0, scene.font_size),
-                          FontKind::kSemiBold, Align::kCenter};
+                          view.style.labels_in_place ? FontKind::kRegular : FontKind::kSemiBold,
+                          Align::kCenter};
     for (const PlacedLog& log : scene.logs) {
         const std::vector<StateLine> lines =
             StateLines(canvas, *log.server, style, width, height >= 2 * style.size ? 2 : 1);
@@ -412,6 +551,11 @@ void PaintLogHeader(const View& view, Canvas& canvas, const LogScene& scene) {
     }
     DrawLogHeader(view, canvas, scene.header_row, scene.last_numbered_index, scene.header,
                   {scene.entries_left(), scene.row.top_left.x}, scene.font_size);
+    if (view.style.labels_in_place && view.report->shows_legend) {
+        canvas.Text({scene.entries_left() - 2 * scene.head_style.padding, scene.header.center().y},
+                    view.Say(_("index")),
+                    {theme.text_muted, scene.font_size, FontKind::kRegular, Align::kRight});
+    }
     if (scene.state_width == 0) return;
     const TextStyle style{theme.text_muted, scene.font_size, FontKind::kRegular, Align::kCenter};
     const char* const name = view.Say(_("State machine"));
@@ -429,7 +573,7 @@ std::size_t PaintLogRows(const View& view, Canvas& canvas, const LogScene& scene
         truncated_count += DrawLogRow(view, canvas, scene, log,
                                       comparison ? comparison->sender_log_index : std::nullopt);
     }
-    DrawPartitionInLogs(view, canvas, scene);
+    DrawMarksOfCluster(view, canvas, scene);
     if (comparison)
         DrawComparison(view, canvas, *comparison, scene.logs, scene.gap(),
                        scene.font_size * kNameGap);

@@ -41,6 +41,16 @@ void StrikeIfSkipped(Canvas& canvas, const Theme& theme, const EntryCell& cell, 
     canvas.Line(at - half, at + half, {theme.text_on_term, theme.normal_stroke});
 }
 
+// Draws `term` in small print above the command of `cell`. Returns whether the command fit.
+bool DrawStressedCommand(Canvas& canvas, const Theme& theme, const std::string& term,
+                         const EntryCell& cell, const Rect& box) {
+    TextStyle style{theme.text_on_term, theme.font_size.tiny, FontKind::kRegular, Align::kCenter};
+    const Vec2 half_line{0, style.size * 0.46F};
+    canvas.Text(box.center() - half_line, term, style);
+    style.font = FontKind::kSemiBold;
+    return DrawCommand(canvas, cell, box.center() + half_line, box.width(), style, style.size);
+}
+
 // Draws the text of `DrawEntry`. The place of the term does not depend on whether the command fits.
 bool DrawCellText(Canvas& canvas, const Theme& theme, const EntryCell& cell, const Rect& box,
                   const CellFonts& fonts, Color color) {
@@ -55,12 +65,16 @@ bool DrawCellText(Canvas& canvas, const Theme& theme, const EntryCell& cell, con
                            {color, std::round(size), FontKind::kSemiBold, Align::kCenter}, 1);
     }
     const float command_size = cell.label.empty() ? 0 : fonts.command;
+    if (fonts.stresses_command && command_size > 0)
+        return DrawStressedCommand(canvas, theme, std::to_string(cell.term), cell, box);
     const bool is_stacked = command_size > 0 && height >= kStackedHeightMin * command_size &&
                             box.width() >= 2 * command_size;
     const bool is_side_by_side = !is_stacked && command_size > 0 && height >= command_size &&
                                  box.width() >= height + 2 * command_size;
     const std::string term_text = std::to_string(cell.term);
-    const float share_of_height = is_stacked ? 0.6F : is_side_by_side ? 0.7F : 0.85F;
+    const float share_of_height = is_stacked || fonts.stresses_command ? 0.6F
+                                  : is_side_by_side                    ? 0.7F
+                                                                       : 0.85F;
     float size = Clamp(fonts.min_term, height * share_of_height, height * 0.92F);
     if (is_stacked) size = std::min(size, (height * 0.83F - command_size) / kDigitHeight);
     const TextStyle term_style =
@@ -177,9 +191,23 @@ void DrawSnapshotInLog(const View& view, Canvas& canvas, const raft::Node& node,
         CellRect(theme, layout,
                  std::min(node.log().base().index, layout.first_index + layout.column_count - 1));
     box.min.x = left;
-    const float large_size = std::floor(std::min(box.height() * 0.38F, box.width() / 11));
-    DrawSnapshot(canvas, theme, block, box,
-                 std::max({large_size, layout.fonts.min_command, theme.font_size.tiny}));
+    if (view.style.labels_in_place) {
+        // The indexes above the block give its extent.
+        EntryCell cell{.term = block.last_included.term,
+                       .label = raft::Join(block.items, " "),
+                       .has_outline = false};
+        const TextStyle style{{}, theme.font_size.tiny, FontKind::kSemiBold};
+        while (!block.items.empty() && canvas.MeasureText(cell.label, style).x + 3 > box.width()) {
+            block.items.pop_back();
+            cell.label = raft::Join(block.items, " ") + " …";
+        }
+        DrawCellShape(canvas, theme, cell, box);
+        DrawStressedCommand(canvas, theme, block.name, cell, box);
+    } else {
+        const float large_size = std::floor(std::min(box.height() * 0.38F, box.width() / 11));
+        DrawSnapshot(canvas, theme, block, box,
+                     std::max({large_size, layout.fonts.min_command, theme.font_size.tiny}));
+    }
     NoteShown(view, LegendMark::kSnapshotBlock);
     if (!view.cluster.server(node.id()).disk().lacks_snapshot()) return;
     DrawLostMark(canvas, theme, box);
@@ -270,6 +298,21 @@ void DrawFoldedBlock(const View& view, Canvas& canvas, const raft::Node& node, I
     const bool fits = canvas.MeasureText(title, style).x <= box.width() - theme.spacing.hairline;
     DrawEllipsized(canvas, box.center() - half_line, fits ? title : "t" + terms, style,
                    box.width());
+}
+
+// Draws the entries `first` to `last`, which share a column, as one cell with their terms.
+void DrawSharedCell(Canvas& canvas, const Theme& theme, const raft::Entry& first,
+                    const raft::Entry& last, const Rect& box) {
+    const EntryCell cell{
+        .term = first.term == last.term ? last.term : 0, .label = "…", .has_outline = false};
+    DrawCellShape(canvas, theme, cell, box);
+    DrawStressedCommand(canvas, theme, RangeText(first.term, last.term), cell, box);
+}
+
+// Returns the column that holds `index`, or the nearest. REQUIRES: `layout.columns` is not empty.
+const LogColumn& ColumnHolding(const LogRowLayout& layout, Index index) {
+    const auto next = std::ranges::upper_bound(layout.columns, index, {}, &LogColumn::first_index);
+    return next == layout.columns.begin() ? *next : *(next - 1);
 }
 
 }  // namespace
@@ -394,6 +437,7 @@ void FitColumns(LogRowLayout& layout, float available_width, const Theme& theme)
 }
 
 float ColumnLeftX(const LogRowLayout& layout, Index index) {
+    if (!layout.columns.empty()) return layout.top_left.x + ColumnHolding(layout, index).left;
     const auto column = static_cast<double>(index) - static_cast<double>(layout.first_index);
     return layout.top_left.x + static_cast<float>(column) * layout.column_pitch;
 }
@@ -401,8 +445,19 @@ float ColumnLeftX(const LogRowLayout& layout, Index index) {
 Rect CellRect(const Theme& theme, const LogRowLayout& layout, Index index) {
     const float gap = Clamp(layout.column_pitch * 0.055F, 1.2F * theme.scale, 4 * theme.scale);
     const float left = ColumnLeftX(layout, index);
-    return {{left + gap, layout.top_left.y},
-            {left + layout.column_pitch - gap, layout.top_left.y + layout.cell_height}};
+    const float right = layout.columns.empty()
+                            ? left + layout.column_pitch
+                            : layout.top_left.x + ColumnHolding(layout, index).right;
+    return {{left + gap, layout.top_left.y}, {right - gap, layout.top_left.y + layout.cell_height}};
+}
+
+Index NextColumn(const LogRowLayout& layout, Index index) {
+    const auto next = std::ranges::upper_bound(layout.columns, index, {}, &LogColumn::first_index);
+    return next == layout.columns.end() ? index + 1 : next->first_index;
+}
+
+std::string RangeText(std::uint64_t first, std::uint64_t last) {
+    return std::to_string(first) + (first == last ? "" : "–" + std::to_string(last));
 }
 
 std::size_t DrawLog(const View& view, Canvas& canvas, const raft::Node& node,
@@ -428,17 +483,23 @@ std::size_t DrawLog(const View& view, Canvas& canvas, const raft::Node& node,
     }
     std::size_t truncated_count = 0;
     const Index last = std::min(end - 1, log.last_index());
-    for (Index index = std::max(layout.first_index, log.first_index()); index < end; ++index) {
+    for (Index index = std::max(layout.first_index, log.first_index()); index < end;
+         index = NextColumn(layout, index)) {
         Rect box = CellRect(theme, layout, index);
         if (layout.earlier.IsLost(log, index))
             box = DrawLostEntry(view, canvas, layout, index, index <= last);
         if (index > last || raft::sim::IsHole(log.At(index))) continue;
+        if (const Index next = NextColumn(layout, index); next > index + 1) {
+            DrawSharedCell(canvas, theme, log.At(index), log.At(next - 1), box);
+            continue;
+        }
         const EntryCell cell = CellOf(view, node, index);
         if (!DrawEntry(canvas, theme, cell, box, FontsFor(box, layout))) ++truncated_count;
         NoteMarksOfEntry(view, cell);
     }
     const Index commit = view.Shows(raft::sim::ScreenPart::kCommit) ? node.commit_index() : 0;
-    if (commit > 0 && commit + 1 >= layout.first_index && commit < end) {
+    if (!view.style.labels_in_place && commit > 0 && commit + 1 >= layout.first_index &&
+        commit < end) {
         const Vec2 corner{ColumnLeftX(layout, commit + 1), layout.top_left.y};
         DrawCommitIndex(
             view, canvas,
@@ -496,14 +557,16 @@ void DrawLogHeader(const View& view, Canvas& canvas, const LogRowLayout& row, In
     }
     const Index end = std::min(row.first_index + row.column_count, last + 1);
     const bool labels_every_index =
+        !row.columns.empty() ||
         canvas.MeasureText(std::to_string(end), style).x + 2 < row.column_pitch;
-    for (Index index = row.first_index; index < end; ++index) {
-        const float x = ColumnLeftX(row, index) + row.column_pitch / 2;
+    for (Index index = row.first_index; index < end; index = NextColumn(row, index)) {
+        const float x = CellRect(theme, row, index).center().x;
         // While the columns scroll, the first one is partly hidden.
         const bool is_hidden = x < fold_xs.second + row.column_pitch / 4;
         const bool has_room = labels_every_index || index == 1 || index % 5 == 0;
         if (!has_room) view.ReportOmittedLabels(1);
-        if (has_room && !is_hidden) canvas.Text({x, y}, std::to_string(index), style);
+        if (has_room && !is_hidden)
+            canvas.Text({x, y}, RangeText(index, NextColumn(row, index) - 1), style);
     }
 }
 

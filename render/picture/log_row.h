@@ -13,9 +13,10 @@ namespace render::views {
 
 // The font sizes in the cell of an entry, in pixels.
 struct CellFonts {
-    float command = 0;      // 0 omits the command, as the Raft paper does.
-    float min_command = 0;  // If not 0, the size to which a long command may shrink.
-    float min_term = 0;     // The least size of the term, as far as it fits.
+    float command = 0;              // 0 omits the command, as the Raft paper does.
+    float min_command = 0;          // If not 0, the size to which a long command may shrink.
+    float min_term = 0;             // The least size of the term, as far as it fits.
+    bool stresses_command = false;  // It is bold, and the term above it is no larger.
 };
 
 // Draws an entry, in a log or in a message: its term, and below it its command. In a low cell, the
@@ -56,6 +57,13 @@ struct EarlierLog {
     [[nodiscard]] bool IsNew(const raft::Log& current, raft::Index index) const;
 };
 
+// A column with its own width. It holds all entries before those of the next column.
+struct LogColumn {
+    raft::Index first_index = 0;
+    float left = 0;  // From `LogRowLayout::top_left`.
+    float right = 0;
+};
+
 // The position, cell size and visible index range of one log row. Lengths are in pixels.
 struct LogRowLayout {
     Vec2 top_left{};              // Top left of the first column.
@@ -70,6 +78,8 @@ struct LogRowLayout {
     // `tab_overhang` above the row, and takes the rest of its height from the new entry.
     float tab_font_size = 0;
     float tab_overhang = 0;
+    // If not empty, these hold the `column_count` indexes. The last one only marks their end.
+    std::vector<LogColumn> columns{};
 };
 
 // The height of a tab, divided by the size of its text.
@@ -126,6 +136,10 @@ void FitColumns(LogRowLayout& layout, float available_width, const Theme& theme)
 // outside the row.
 [[nodiscard]] float ColumnLeftX(const LogRowLayout& layout, raft::Index index);
 [[nodiscard]] Rect CellRect(const Theme& theme, const LogRowLayout& layout, raft::Index index);
+// Returns the first index of the column after that of `index`.
+[[nodiscard]] raft::Index NextColumn(const LogRowLayout& layout, raft::Index index);
+// Returns "3–7", or "3" if both are 3.
+[[nodiscard]] std::string RangeText(std::uint64_t first, std::uint64_t last);
 
 // Returns the values in the node's snapshot, as from `StateItems`, or the size of a large one.
 [[nodiscard]] std::vector<std::string> SnapshotItems(const View& view, const raft::Node& node);

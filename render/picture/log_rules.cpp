@@ -405,6 +405,7 @@ std::vector<EarlierLog> EarlierLogsOf(const View& view) {
     constexpr std::size_t kEventsMax = 2000;  // Bounds the search in a busy cluster.
     const raft::sim::Cluster& cluster = view.cluster;
     std::vector<EarlierLog> logs(cluster.servers().size());
+    if (view.style.labels_in_place) return logs;
     if (view.report != nullptr && view.report->earlier_cluster != nullptr) {
         static const raft::Log kEmptyLog;
         const auto& servers = view.report->earlier_cluster->servers();

@@ -5,9 +5,11 @@
 
 #include <algorithm>
 #include <cmath>
+#include <limits>
 #include <set>
 #include <utility>
 
+#include "raft/base/text.h"
 #include "render/picture/annotations.h"
 #include "render/picture/cluster_display.h"
 
@@ -38,6 +40,7 @@ constexpr float kRowGapMax = 0.32F;
 // The sizes in print, in drawing units. They suit its text, and do not grow with the figure.
 constexpr float kPrintedCellHeight = 29;  // Enough for a term above a command.
 constexpr float kPrintedTermHeight = 16;  // Enough for a term alone.
+constexpr float kLabeledCellHeight = 26;  // Enough for two lines of small text.
 constexpr float kPrintedTermPitch = 19;
 constexpr float kPrintedRowGap = 2.5F;
 
@@ -76,14 +79,17 @@ void NoteChanges(const Server& server, const EarlierLog& earlier, LogColumns& co
 // Returns whether the logs are a figure in the compact style of the Raft paper.
 bool IsPaperStyle(const View& view) {
     const LogColumns* const shared = view.style.shared_log_columns;
-    return shared != nullptr && shared->slide_size.x == 0 && SettingsOf(view).hides_commands;
+    return shared != nullptr && shared->slide_size.x == 0 && SettingsOf(view).hides_commands &&
+           !view.style.labels_in_place;
 }
 
 // Returns the servers whose rows are shaded, because their side of a partition has no majority.
 std::vector<raft::NodeId> ShadedServers(const View& view) {
     const std::vector<std::size_t> sides = PartitionSidesOf(view.cluster);
     std::vector<raft::NodeId> servers;
-    if (sides.empty() || !view.style.shows_majorities || IsPaperStyle(view)) return servers;
+    if (sides.empty() || !view.style.shows_majorities || IsPaperStyle(view) ||
+        view.style.labels_in_place)
+        return servers;
     for (const Slot slot : ShownSlots(view)) {
         if (!SideOf(view.cluster, sides, sides[slot]).has_majority) servers.push_back(NodeAt(slot));
     }
@@ -111,6 +117,21 @@ void MeasureAnnotations(const View& view, Canvas& metrics, LogColumns& columns) 
     columns.margin_right = std::max(columns.margin_right, WidthOfSideBraces(view, metrics));
 }
 
+// Returns the last committed index in the logs, but none at which one of them has another entry,
+// which a mark for all logs would call committed.
+Index CommonCommittedIndex(const View& view) {
+    Index committed_index = 0;
+    Index first_uncommitted = std::numeric_limits<Index>::max();
+    for (const Slot slot : ShownSlots(view)) {
+        const raft::Log& log = view.cluster.servers()[slot].node().log();
+        Index index = log.last_index();
+        while (!view.cluster.IsCommitted(log, index)) --index;
+        committed_index = std::max(committed_index, index);
+        if (index < log.last_index()) first_uncommitted = std::min(first_uncommitted, index + 1);
+    }
+    return std::min(committed_index, first_uncommitted - 1);
+}
+
 // The steps of `LogSceneOf`.
 class LogLayouter {
   public:
@@ -120,6 +141,15 @@ class LogLayouter {
     [[nodiscard]] std::optional<LogScene> Run() {
         ChooseContent();
         ChooseTallies();
+        if (!(style_.labels_in_place ? LayOutLabeledCells() : LayOutCells())) return std::nullopt;
+        PlaceRows();
+        PlaceHeaderAndFooter();
+        return std::move(scene_);
+    }
+
+  private:
+    // Returns false if the logs do not fit.
+    bool LayOutCells() {
         LayOutRows();
         LayOutColumns();
         // In print, the cells are low if not even a short command such as "x=1" fits.
@@ -129,13 +159,52 @@ class LogLayouter {
             LayOutColumns();
             view_.report->is_crowded = true;
         }
-        if (!scene_.scrolls && !CheckTermsFit()) return std::nullopt;
-        PlaceRows();
-        PlaceHeaderAndFooter();
-        return std::move(scene_);
+        return scene_.scrolls || CheckTermsFit();
     }
 
-  private:
+    // The same for logs that are labeled in place. A panel has only the columns that it uses.
+    bool LayOutLabeledCells() {
+        constexpr Index kIndexesMax = 1'000'000;
+        LogRowLayout& row = scene_.row;
+        LogColumns own;
+        MeasureLogs(view_, own);
+        if (scene_.shows_progress) own.last_index += 1;
+        MeasureAnnotations(view_, metrics_, own);
+        row.first_index = scene_.oldest_index = view_.cluster.omitted_entry_count() + 1;
+        scene_.last_index = std::max(own.last_index, row.first_index);
+        row.column_count = scene_.last_index + 1 - row.first_index;
+        if (row.column_count > kIndexesMax) return CheckTermsFit();
+        LayOutRows();
+        row.column_pitch = kPrintedTermPitch;
+        row.fonts = {.command = shows_commands_ ? scene_.font_size : 0, .stresses_command = true};
+        const RowHeadStyle& head =
+            scene_.head_style = {{theme_.text, scene_.font_size, FontKind::kSemiBold},
+                                 {theme_.text_muted, scene_.font_size},
+                                 true,
+                                 3};
+        for (const Slot slot : ShownSlots(view_)) {
+            const Server& server = view_.cluster.servers()[slot];
+            const std::string term =
+                HeadTermText(view_, scene_, TermNumber(view_, server.node().current_term()));
+            const float width =
+                metrics_.MeasureText(view_.translator.Server(server.id()), head.name).x +
+                head.padding + metrics_.MeasureText(term, head.term).x;
+            columns_.name_width =
+                std::max({columns_.name_width, width,
+                          metrics_.MeasureText(RoleLabel(view_, server), head.term).x});
+        }
+        row.top_left.x = scene_.left + columns_.name_width + 3 * head.padding;
+        scene_.state_width = HasStateColumn(view_) ? columns_.state_width : 0;
+        FoldColumns(view_, metrics_, area_.max.x, scene_);
+        const std::vector<std::size_t> sides = PartitionSidesOf(view_.cluster);
+        if (!sides.empty() && std::ranges::count(columns_.partitions, sides) == 0)
+            columns_.partitions.push_back(sides);
+        view_.report->labels_in_place = true;
+        if (scene_.state_left + scene_.state_width <= area_.max.x + 1) return true;
+        view_.report->fit_error = _("the logs do not fit at this width; choose a wider figure");
+        return false;
+    }
+
     // ---- What is shown ----
 
     void ChooseContent() {
@@ -160,6 +229,7 @@ class LogLayouter {
         }
         shows_commands_ =
             !SettingsOf(view_).hides_commands && (!is_printed_ || columns_.label_width > 0);
+        if (view_.Shows(Part::kCommitted)) scene_.committed_index = CommonCommittedIndex(view_);
         scene_.last_index = columns_.last_index;
         scene_.oldest_index =
             std::min(columns_.first_index,
@@ -213,7 +283,14 @@ class LogLayouter {
             // Print has no room for the mark of index 0.
             columns_.has_match_marks |=
                 progress != nullptr && (progress->match_index > 0 || !is_printed_);
-            if (HasStateColumn(view_)) {
+            if (HasStateColumn(view_) && style_.labels_in_place) {
+                // Two lines of two values each.
+                const float width =
+                    metrics_.MeasureText(raft::Join(StateItems(server, 2), " "), label_style).x;
+                columns_.state_width =
+                    std::max({columns_.state_width, std::ceil(width) + scene_.font_size,
+                              2.4F * scene_.font_size});
+            } else if (HasStateColumn(view_)) {
                 const float width =
                     metrics_.MeasureText(StateMachineText(view_, server), label_style).x;
                 columns_.state_width =
@@ -335,6 +412,7 @@ class LogLayouter {
         float tab_room = 0;
         if (is_printed_) {
             row.cell_height = shows_commands_ ? kPrintedCellHeight : kPrintedTermHeight;
+            if (style_.labels_in_place) row.cell_height = kLabeledCellHeight;
             row.fonts.min_term = theme_.font_size.small;
             scene_.progress_strip_height = scene_.shows_progress ? 9 : 0;
             row.row_pitch = row.cell_height + scene_.progress_strip_height + kPrintedRowGap;
@@ -371,7 +449,9 @@ class LogLayouter {
             scene_.body = {{area_.min.x, std::round(area_.min.y + font_size)}, area_.max};
             scene_.left = area_.min.x + (scene_.shows_progress ? theme_.spacing.hairline : 0);
             scene_.row.top_left.y =
-                area_.min.y + font_size * (scene_.is_paper_style ? 1.3F : kIndexRowHeight);
+                area_.min.y +
+                font_size *
+                    (scene_.is_paper_style || style_.labels_in_place ? 1.3F : kIndexRowHeight);
             return;
         }
         const bool centers_rows = style_.stretches_entries || style_.has_large_terms;
@@ -758,7 +838,15 @@ class LogLayouter {
         view_.report->background_rects.clear();
     }
 
-    // Stacks the rows of the servers that are shown, always in the order of their numbers.
+    // Returns the side of server `slot` in each of `LogColumns::partitions`.
+    [[nodiscard]] std::vector<std::size_t> SidesOf(Slot slot) const {
+        std::vector<std::size_t> sides;
+        for (const auto& partition : columns_.partitions)
+            sides.push_back(partition[std::min<std::size_t>(slot, partition.size() - 1)]);
+        return sides;
+    }
+
+    // Stacks the rows of the servers that are shown, by those sides and then by their numbers.
     void PlaceRows() {
         const std::vector<EarlierLog> earlier_logs = EarlierLogsOf(view_);
         const std::vector<raft::NodeId> shaded = ShadedServers(view_);
@@ -769,8 +857,12 @@ class LogLayouter {
         if (is_printed_) MeasureLogs(view_, own_columns_);
         const LogColumns& tabs = is_printed_ ? own_columns_ : columns_;
         ForgetAnchors();
-        for (const Slot slot : ShownSlots(view_)) {
+        std::vector<Slot> slots = ShownSlots(view_);
+        std::ranges::stable_sort(slots, {}, [&](Slot slot) { return SidesOf(slot); });
+        for (const Slot slot : slots) {
             const Server& server = view_.cluster.servers()[slot];
+            if (!scene_.logs.empty() && SidesOf(slot) != SidesOf(slots[scene_.logs.size() - 1]))
+                row.top_left.y += kPartitionRoom;
             if (tabs.overwritten_servers.contains(server.id())) row.top_left.y += motion_.tab_room;
             row.earlier = earlier_logs[slot];
             PlacedLog& log = scene_.logs.emplace_back(PlacedLog{&server, row});
@@ -794,6 +886,7 @@ class LogLayouter {
             scene_.header = {area_.min, {area_.max.x, body.min.y}};
             if (scene_.logs.empty()) return;
             float top = scene_.logs.back().row_layout.top_left.y + scene_.row.row_pitch;
+            if (scene_.committed_index > 0) top += 1.8F * font_size;
             const float tallies_right =
                 scene_.left + TalliesWidth(view_, metrics_, scene_.tallies, font_size);
             scene_.tally_box = {{scene_.left, top},
@@ -879,6 +972,12 @@ void MeasureLogs(const View& view, LogColumns& columns) {
     columns.row_count = std::max(columns.row_count, slots.size());
 }
 
+bool AreAllLogsEmpty(const View& view) {
+    return std::ranges::all_of(ShownSlots(view), [&](Slot slot) {
+        return view.cluster.servers()[slot].node().log().last_index() == 0;
+    });
+}
+
 std::string HeadTermText(const View& view, const LogScene& scene, const std::string& number) {
     if (scene.is_paper_style || !view.Shows(Part::kTerms)) return "";
     return scene.head_style.stacked ? view.translator.Say(_("term {term}"), {{"term", number}})
@@ -895,15 +994,24 @@ void AnchorRow(const View& view, const LogScene& scene, const PlacedLog& log) {
     const LogRowLayout& row = log.row_layout;
     const Index last_index = log.server->node().log().last_index();
     const Index end = row.first_index + row.column_count;
-    const Rect line{{scene.left, row.top_left.y},
-                    {ColumnLeftX(row, Clamp(last_index + 1, row.first_index, end)),
-                     row.top_left.y + row.cell_height}};
+    // The word "empty" takes a column.
+    const Index end_min = view.style.labels_in_place && AreAllLogsEmpty(view)
+                              ? NextColumn(row, row.first_index)
+                              : row.first_index;
+    const Rect line{
+        {scene.left, row.top_left.y},
+        {ColumnLeftX(row, Clamp(last_index + 1, end_min, end)), row.top_left.y + row.cell_height}};
     // This keeps braces below the marks.
     if (scene.shows_progress && !scene.scrolls)
         view.ReportBackground({line.min, {scene.right, line.max.y + scene.progress_strip_height}});
     view.AnchorAt(line, log.server->id());
     for (Index index = row.first_index; index < end; ++index) {
-        view.AnchorAt(CellRect(view.theme, row, index), log.server->id(), index);
+        Rect box = CellRect(view.theme, row, index);
+        if (const Index base = log.server->node().log().base().index;
+            view.style.labels_in_place && index <= base)
+            box =
+                Union(CellRect(view.theme, row, row.first_index), CellRect(view.theme, row, base));
+        view.AnchorAt(box, log.server->id(), index);
         if (!scene.scrolls) view.report->anchors.back().is_empty_slot = index > last_index;
     }
 }

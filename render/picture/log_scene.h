@@ -18,6 +18,10 @@ namespace render::views {
 inline constexpr float kNameGap = 0.8F;             // Between a server's name and its first entry.
 inline constexpr float kLabeledStripHeight = 1.9F;  // For a progress mark above its label.
 
+// In logs that are labeled in place, the extra room for a commitIndex and for a partition.
+inline constexpr float kCommitBarRoom = 7;
+inline constexpr float kPartitionRoom = 11;
+
 // The text in the head of a row: the server's name and its currentTerm.
 struct RowHeadStyle {
     TextStyle name{};
@@ -67,7 +71,8 @@ struct LogScene {
     std::size_t tally_line_count = 0;
     std::optional<LogComparison> comparison{};
     std::optional<LogConflict> conflict{};
-    LogColumns used_marks{};  // For the key.
+    raft::Index committed_index = 0;  // The end of the bracket below the logs; 0 for none.
+    LogColumns used_marks{};          // For the key.
 
     // The free height between two rows.
     [[nodiscard]] float gap() const {
@@ -109,11 +114,16 @@ struct LogMotion {
 // sets `FigurePanel::fit_error` and returns nullopt.
 [[nodiscard]] std::optional<LogScene> LogSceneOf(const View& view, Canvas& metrics,
                                                  const Rect& area, LogMotion& motion);
+// The step of `LogSceneOf` that gives logs which are labeled in place their columns. With their
+// labels and states, they end at x = `right` if possible. Sets `FigurePanel::needed_width`.
+void FoldColumns(const View& view, Canvas& metrics, float right, LogScene& scene);
 // Moves the rows up by `distance`, and removes those that are then outside `scene.body`.
 void ScrollRows(LogScene& scene, float distance);
 // Extends the indexes and the marks in `columns` to cover the view's logs.
 void MeasureLogs(const View& view, LogColumns& columns);
 
+// Returns whether no server that is shown has an entry or a snapshot.
+[[nodiscard]] bool AreAllLogsEmpty(const View& view);
 // Returns "term 2", or "t2" beside the name. Empty if the scene does not show terms.
 [[nodiscard]] std::string HeadTermText(const View& view, const LogScene& scene,
                                        const std::string& number);

@@ -450,6 +450,11 @@ void ReportScene(const View& view, const RingScene& scene) {
     const bool has_short_links =
         2 * ring.ring_radius * std::sin(kPi / static_cast<float>(ring.seats.size())) <
         3.7F * ring.node_radius;
+    if (view.style.labels_in_place) {
+        view.report->labels_in_place = true;
+        view.report->is_crowded = omitted_count > 0 || !scene.spec.is_compact;
+        return view.ReportOmittedLabels(omitted_count);
+    }
     bool is_crowded = false;
     for (const SceneMessage& symbol : scene.messages) {
         if (symbol.symbol.cells.empty() || symbol.symbol.cells[0].label.empty()) continue;

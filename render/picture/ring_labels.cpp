@@ -193,6 +193,13 @@ RingLabel CaptionLabel(const View& view, const Server& server, bool is_non_membe
     const Theme& theme = view.theme;
     const Slot slot = SlotOf(view.cluster, server.id());
     RingLabel label{{LabelSpec::Kind::kCaption, slot}};
+    if (view.style.labels_in_place) {
+        if (const std::string role = RoleLabel(view, server); !role.empty())
+            label.lines.push_back({role, server.up() ? theme.text : theme.alarm});
+        for (std::string& line : NoteLinesOf(view, server.id()))
+            label.lines.push_back({std::move(line), theme.text, true});
+        return label;
+    }
     if (view.app_state.narration.played_server == server.id())
         label.lines.push_back({view.translator.Say(_("You", "the server that the student plays")),
                                theme.accent, true});
@@ -569,7 +576,7 @@ RingLabel HeadingOf(const View& view, const std::vector<std::size_t>& sides, std
 void AddSideHeadings(const View& view, std::vector<RingLabel>& labels) {
     constexpr std::size_t kSidesMax = 5;
     // A lesson without votes or terms has not explained majorities yet.
-    if (!view.style.shows_majorities ||
+    if (!view.style.shows_majorities || view.style.labels_in_place ||
         !(view.Shows(ScreenPart::kVotes) || view.Shows(ScreenPart::kTerms)))
         return;
     const std::vector<std::size_t> sides = PartitionSidesOf(view.cluster);
@@ -603,7 +610,9 @@ std::vector<RingLabel> RingLabelsOf(const View& view, const std::vector<Slot>& o
                              : std::vector<QuorumTally>();
     std::vector<RingLabel> labels;
     for (const Slot slot : ShownSlots(view)) {
-        if (servers.size() > kAllLabeledMax && !IsProminent(view, slot)) continue;
+        if (servers.size() > kAllLabeledMax && !IsProminent(view, slot) &&
+            !view.style.labels_in_place)
+            continue;
         labels.push_back(
             CaptionLabel(view, servers[slot], std::ranges::count(outsiders, slot) > 0, tallies));
         labels.push_back(StateLabel(view, servers[slot]));

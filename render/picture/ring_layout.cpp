@@ -87,7 +87,10 @@ std::vector<std::size_t> SeatsFor(const std::vector<std::size_t>& sides,
 
 // Returns the direction from the center to `seat`, which may lie between two seats.
 Vec2 DirectionOfSeat(const RingSpec& spec, float seat) {
-    const bool is_row = spec.server_count == 2 && spec.area.width() >= spec.area.height();
+    const bool is_row =
+        spec.server_count == 2 && (spec.is_compact || spec.area.width() >= spec.area.height());
+    // A square is narrower than a diamond, and has room for labels above and below.
+    if (spec.is_compact && spec.server_count == 4) seat -= 0.5F;
     return Rotated(is_row ? Vec2{-1, 0} : Vec2{0, -1}, {},
                    seat / static_cast<float>(spec.server_count));
 }
@@ -182,6 +185,14 @@ RingLayout SeatServers(const RingSpec& spec, const std::vector<std::size_t>& sea
     RingLayout ring{.area = spec.area, .seats = seats, .hyperlink_area = spec.hyperlink_area};
     std::tie(ring.node_radius, ring.detail_level) = DiscSizeOf(spec, circle);
     ring.ring_radius = circle.RingRadius(ring.node_radius, ring.detail_level);
+    if (spec.is_compact) {
+        constexpr float kRadius = 21;  // Enough for a name above "term 1".
+        const auto count = static_cast<float>(spec.server_count);
+        ring.node_radius = kRadius;
+        ring.detail_level = DetailLevel::kCompact;
+        ring.ring_radius =
+            count < 2 ? 0 : kRadius * (count < 5 ? 2.1F : 1.62F) / std::sin(kPi / count);
+    }
     ring.center = spec.area.center() - circle.middle() * ring.ring_radius;
     if (shrinkage.stays_at_top) ring.center.y -= spec.area.height() * (1 - shrinkage.ring) / 2;
     ring.label_font_size =
@@ -197,6 +208,7 @@ RingLayout SeatServers(const RingSpec& spec, const std::vector<std::size_t>& sea
 
 // Returns the steps by which the picture shrinks for its labels, the least harmful first.
 std::vector<Shrinkage> ShrinkSteps(const RingSpec& spec) {
+    if (spec.is_compact) return {Shrinkage{}};
     const DetailLevel full_size_detail = DiscSizeOf(spec, Circle(spec, 1)).second;
     std::vector<std::pair<float, Shrinkage>> by_cost;
     for (const float ring : {1.0F, 0.92F, 0.84F, 0.76F, 0.68F, 0.6F, 0.52F}) {
@@ -467,6 +479,9 @@ class LabelPlaces {
     // nearest circle comes first, and on it the direction away from the ring. As a last resort, a
     // label may point into the ring, and a server's label may stand where a cut would have gone on.
     std::optional<Rect> Place(const LabelSpec& label, bool is_last_resort) {
+        if (spec_.is_compact && label.kind == LabelSpec::Kind::kCaption) {
+            if (const std::optional<Rect> box = PlaceAboveOrBelow(label)) return box;
+        }
         const bool is_card = label.is_beside_server() && label.kind != LabelSpec::Kind::kCaption;
         const bool may_shorten_cut = is_last_resort && label.is_beside_server();
         const Vec2 half = label.size_in_ems * (ring_.label_font_size / 2);
@@ -500,6 +515,26 @@ class LabelPlaces {
             }
         }
         return std::nullopt;
+    }
+
+    // There, a caption does not widen the picture.
+    [[nodiscard]] std::optional<Rect> PlaceAboveOrBelow(const LabelSpec& label) const {
+        const Vec2 half = label.size_in_ems * (ring_.label_font_size / 2);
+        const float direction = ring_.outward_directions[label.owner].y < 0.01F ? -1 : 1;
+        const Vec2 center = NearestIn({ring_.area.min + half, ring_.area.max - half},
+                                      ring_.node_centers[label.owner] +
+                                          Vec2{0, direction * (ring_.node_radius + 1 + half.y)});
+        const Rect box{center - half, center + half};
+        const auto covers_label = [&](const std::optional<Rect>& other) {
+            return other && other->Overlaps(box);
+        };
+        const auto covers_cut = [&](const Lane& cut) {
+            return ClipSegment(cut.from, cut.to, box).has_value();
+        };
+        if (CoversServer(ring_, box, 1) || std::ranges::any_of(ring_.label_boxes, covers_label) ||
+            std::ranges::any_of(ring_.cuts, covers_cut))
+            return std::nullopt;
+        return box;
     }
 
     // Returns the radii of the circles.
@@ -679,7 +714,9 @@ RingLayout LayOutRing(const RingSpec& spec, std::size_t first_step) {
             return ring;
         }
     }
-    const std::vector<std::size_t> seats = SeatsOf(spec.server_count, spec.partition_sides);
+    const std::vector<std::size_t> seats =
+        SeatsOf(spec.server_count,
+                spec.partition_sides.empty() ? spec.seating_sides : spec.partition_sides);
     const std::vector<Shrinkage> steps = ShrinkSteps(spec);
     RingLayout best;
     std::size_t fewest_faults = std::numeric_limits<std::size_t>::max();

@@ -45,7 +45,11 @@ struct RingSpec {
     float min_font_size = 14;         // The smallest font size, unless the labels would not fit.
     bool keeps_font_size = false;     // The ring shrinks before that font does.
     std::vector<LabelSpec> labels{};  // Sorted by kind.
-    bool has_areas = false;           // Whether the sides get areas.
+    // For print without a legend: small discs on a small circle, neither of which shrinks.
+    bool is_compact = false;
+    // Without a partition, the servers are seated as for these sides, which another panel has.
+    std::vector<std::size_t> seating_sides{};
+    bool has_areas = false;  // Whether the sides get areas.
     float caption_room = 0;  // The width that the ring leaves free, half of it on each side.
     Rect hyperlink_room{};   // No server may cover it, so that none moves when a link appears.
     Rect hyperlink_area{};   // The part that links take now. No label may cover it,

@@ -1,7 +1,10 @@
 // Paints the scene of the cluster picture, from back to front. It decides no position.
 #include <algorithm>
 #include <cmath>
+#include <map>
+#include <set>
 
+#include "render/picture/annotations.h"
 #include "render/picture/picture.h"
 #include "render/picture/ring_scene.h"
 
@@ -176,6 +179,165 @@ void PaintMessage(const View& view, Canvas& canvas, const SceneMessage& symbol,
     if (placement.count > 1) NoteShown(view, LegendMark::kMessageCount);
 }
 
+// ---- Without a legend, votes and messages are arrows ----
+
+struct NamedArrow {
+    std::string name{};
+    Color color{};
+    bool is_dashed = false;
+};
+// By sender and receiver.
+using NamedArrows = std::map<std::pair<raft::NodeId, raft::NodeId>, NamedArrow>;
+
+NamedArrow VoteArrow(const View& view, raft::NodeId candidate, bool is_granted, bool is_in_flight) {
+    const bool is_pre_vote = RoleOf(view.cluster.server(candidate)) == DisplayRole::kPreCandidate;
+    std::string name = view.Say(!is_granted   ? _("denial", "an arrow")
+                                : is_pre_vote ? _("pre-vote", "an arrow")
+                                              : _("vote", "an arrow"));
+    if (is_in_flight) name = view.translator.Say(_("{answer} in flight"), {{"answer", name}});
+    return {name, is_granted ? view.theme.success : view.theme.alarm, is_in_flight};
+}
+
+// Returns the running leader that `server` follows in its current term, if their link is not cut.
+std::optional<raft::NodeId> FollowedLeader(const View& view, const raft::sim::Server& server) {
+    const std::optional<raft::NodeId> id = server.node().leader();
+    if (!server.up() || !id || id == server.id() || !view.cluster.Has(*id)) return std::nullopt;
+    const raft::sim::Server& leader = view.cluster.server(*id);
+    const bool follows = RoleOf(leader) == DisplayRole::kLeader &&
+                         leader.node().current_term() == server.node().current_term() &&
+                         !view.cluster.network().IsCut(*id, server.id());
+    return follows ? id : std::nullopt;
+}
+
+// Returns whether a reply for `term` that is on its way grants the vote; nullopt if there is none.
+std::optional<bool> AnswerInFlight(const View& view, raft::NodeId voter, raft::NodeId candidate,
+                                   raft::Term term) {
+    for (const raft::sim::InFlightMessage* sent : view.cluster.network().InFlight()) {
+        const raft::Message& message = sent->message;
+        const auto* const reply = std::get_if<raft::RequestVoteReply>(&message.body);
+        if (reply != nullptr && message.from == voter && message.to == candidate &&
+            message.term == term &&
+            reply->is_pre_vote ==
+                (RoleOf(view.cluster.server(candidate)) == DisplayRole::kPreCandidate))
+            return reply->vote_granted;
+    }
+    return std::nullopt;
+}
+
+// Adds the answers in `tally`, or else the requests. Returns false if that election is past.
+bool AddVoteArrows(const View& view, const QuorumTally& tally, bool shows_requests,
+                   NamedArrows& arrows) {
+    const raft::Term term = view.cluster.server(tally.counter).node().current_term();
+    NamedArrows answers;
+    NamedArrows requests;
+    for (const QuorumTally::Voter& voter : tally.voters) {
+        if (voter.id == tally.counter || !view.cluster.Has(voter.id)) continue;
+        const raft::sim::Server& server = view.cluster.server(voter.id);
+        if (FollowedLeader(view, server) == tally.counter) return false;
+        if (voter.answer != raft::VoteResponse::kNone) {
+            if (server.node().current_term() > term) return false;
+            answers[{voter.id, tally.counter}] =
+                VoteArrow(view, tally.counter, voter.answer == raft::VoteResponse::kYes, false);
+        } else if (const auto is_granted = AnswerInFlight(view, voter.id, tally.counter, term)) {
+            answers[{voter.id, tally.counter}] = VoteArrow(view, tally.counter, *is_granted, true);
+        } else if (shows_requests && server.up() &&
+                   !view.cluster.network().IsCut(tally.counter, voter.id)) {
+            requests[{tally.counter, voter.id}] = {view.Say(_("vote request", "an arrow")),
+                                                   view.theme.text};
+        }
+    }
+    arrows.merge(answers.empty() ? requests : answers);
+    return true;
+}
+
+NamedArrows NamedArrowsOf(const View& view, const RingScene& scene) {
+    NamedArrows arrows;
+    std::set<raft::NodeId> counters;
+    for (const QuorumTally& tally : TalliesOf(view)) {
+        if (AddVoteArrows(view, tally, scene.messages.empty(), arrows))
+            counters.insert(tally.counter);
+    }
+    for (const raft::sim::Server& server : view.cluster.servers()) {
+        if (const auto leader = FollowedLeader(view, server); leader && scene.messages.empty())
+            arrows[{server.id(), *leader}] = {view.Say(_("follows", "an arrow")),
+                                              view.theme.accent};
+    }
+    for (const SceneMessage& group : scene.messages) {
+        for (const raft::Message* message : group.members) {
+            const MessageSymbol symbol = SymbolOf(view, *message);
+            std::pair link{message->from, message->to};
+            if (group.is_stopped || !view.cluster.Has(link.first) || !view.cluster.Has(link.second))
+                continue;
+            // A winner's first messages would hide its votes.
+            if (symbol.type == raft::MessageType::kAppendEntries && counters.contains(link.first))
+                continue;
+            NamedArrow arrow{raft::NameOf(symbol.type), view.theme.text,
+                             raft::IsReply(symbol.type)};
+            if (std::holds_alternative<raft::RequestVoteReply>(message->body)) {
+                arrow = VoteArrow(view, message->to, symbol.is_success, true);
+            } else if (symbol.is_routine) {
+                // One arrow stands for a heartbeat until it is answered.
+                if (raft::IsReply(symbol.type)) std::swap(link.first, link.second);
+                arrow = {view.Say(_("heartbeat", "an arrow")), view.theme.text_muted};
+            }
+            arrows.emplace(link, arrow);
+            view.AnchorAt(group.box, symbol.type, message->from, message->to);
+        }
+    }
+    return arrows;
+}
+
+void PaintArrow(const Theme& theme, Canvas& canvas, const NamedArrow& arrow, Vec2 from, Vec2 to) {
+    constexpr float kHeadLength = 6.5F;
+    const float dash = arrow.is_dashed ? 3 : 0;
+    canvas.Line(from, to - DirectionOn({from, to}, 0) * (kHeadLength - 1),
+                {arrow.color, theme.normal_stroke, dash, dash * 0.8F});
+    DrawArrowHead(canvas, from, to, kHeadLength, 0.45F, arrow.color);
+}
+
+// Paints the arrows, and names them and the cuts below the ring, where the words cover nothing.
+void PaintNamedArrows(const View& view, Canvas& canvas, const RingScene& scene) {
+    const Theme& theme = view.theme;
+    const RingLayout& ring = scene.layout;
+    const NamedArrows arrows = NamedArrowsOf(view, scene);
+    std::map<std::string, NamedArrow> kinds;
+    for (const auto& [ends, arrow] : arrows) {
+        if (IsHidden(view, ends.first) || IsHidden(view, ends.second)) continue;
+        const Lane link =
+            LinkOf(ring, SlotOf(view.cluster, ends.first), SlotOf(view.cluster, ends.second));
+        const Vec2 along = DirectionOn(link, 0);
+        const Vec2 shift =
+            arrows.contains({ends.second, ends.first}) ? Vec2{-along.y, along.x} * 4 : Vec2{};
+        const Vec2 rim = along * (ring.node_radius + 2);
+        PaintArrow(theme, canvas, arrow, link.from + rim + shift, link.to - rim + shift);
+        kinds.emplace(arrow.name, arrow);
+    }
+    Rect bounds = BoundsOf(ring.node_centers).Inset(-ring.node_radius);
+    bounds.max.y += 1.2F * ring.label_font_size;  // Level with the panels that have a role there.
+    for (const SceneLabel& label : scene.labels)
+        bounds.max.y = std::max(bounds.max.y, label.box.max.y);
+    for (const Lane& cut : ring.cuts) bounds.max.y = std::max({bounds.max.y, cut.from.y, cut.to.y});
+    const Vec2 sample{16, 0};
+    Vec2 at{bounds.min.x, bounds.max.y + 0.7F * ring.label_font_size};
+    // Returns where the sample before the name begins.
+    const auto write = [&](const std::string& name, Color color) {
+        const TextStyle style{color, ring.label_font_size};
+        const float width = sample.x + 3 + canvas.MeasureText(name, style).x;
+        if (at.x + width > ring.area.max.x) at = {bounds.min.x, at.y + style.size};
+        canvas.Text(at + sample + Vec2{3, 0}, name, style);
+        return std::exchange(at, at + Vec2{width + theme.spacing.small, 0});
+    };
+    for (const auto& [name, arrow] : kinds) {
+        const Vec2 start = write(name, arrow.color);
+        PaintArrow(theme, canvas, arrow, start, start + sample);
+    }
+    if (ring.cuts.empty() && std::ranges::none_of(scene.links, &SceneLink::is_drawn)) return;
+    const Vec2 start =
+        write(view.Say(ring.cuts.empty() ? _("link cut") : _("partition", "in the timeline")),
+              theme.alarm);
+    DrawPartitionLine(canvas, theme, start, start + sample, sample.x / 3.1F);
+}
+
 }  // namespace
 
 void PaintCluster(const View& view, Canvas& canvas, const RingScene& scene,
@@ -224,6 +386,7 @@ void PaintCluster(const View& view, Canvas& canvas, const RingScene& scene,
 
 void PaintMessages(const View& view, Canvas& canvas, const RingScene& scene,
                    const Target& pointed_target) {
+    if (view.style.labels_in_place) return PaintNamedArrows(view, canvas, scene);
     for (auto symbol = scene.messages.rbegin(); symbol != scene.messages.rend(); ++symbol)
         PaintMessage(view, canvas, *symbol, pointed_target);
 }

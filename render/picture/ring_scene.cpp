@@ -40,6 +40,15 @@ RingSpec RingSpecOf(const View& view, Canvas& metrics, const Rect& area, RingSce
                   .keeps_font_size = style.keeps_ring_font,
                   // An area would give away a hidden server.
                   .has_areas = style.shows_areas && SettingsOf(view).hidden_servers.empty()};
+    const float compact_side = 42 + 22 * static_cast<float>(spec.server_count);
+    spec.is_compact = style.labels_in_place && side >= compact_side;
+    if (style.labels_in_place) {
+        auto& partitions = style.shared_log_columns->partitions;
+        if (partitions.empty() && !spec.partition_sides.empty())
+            partitions = {spec.partition_sides};
+        if (!partitions.empty() && partitions[0].size() == spec.server_count)
+            spec.seating_sides = partitions[0];
+    }
     if (style.can_move_servers &&
         view.ui.UsesCustomPositions(view.cluster.initial_membership().server_count()))
         spec.custom_positions = view.ui.custom_server_positions;
@@ -135,11 +144,13 @@ void AddLinks(const View& view, Canvas& metrics, RingScene& scene) {
                 a, b, LinkOf(scene.layout, a, b), network.IsCut(one, other),
                 network.IsCut(other, one),
                 has_holds && (IsHeld(network, one, other) || IsHeld(network, other, one))});
-            if (!shows_links) continue;
+            // Plain links would hide the arrows of a ring that is labeled in place.
+            const bool is_cut = link.is_cut_forward || link.is_cut_backward;
+            if (!shows_links || (view.style.labels_in_place && !is_cut)) continue;
             std::string note = LinkNote(view, one, other);
             const bool joins_members = !first.placement.is_faded && !second.placement.is_faded;
             link.is_drawn =
-                link.is_cut_forward || link.is_cut_backward || link.is_held || !note.empty() ||
+                is_cut || link.is_held || !note.empty() ||
                 (selected.kind == TargetKind::kLink && view.IsSelected(link.target())) ||
                 (joins_members && (is_fully_linked || first.is_prominent || second.is_prominent));
             if (!note.empty() && view.style.shows_link_notes)

@@ -140,6 +140,12 @@ void DrawDiscText(const View& view, Canvas& canvas, const Server& server,
     if (is_only_server || precedes_roles ||
         (!shows_term && placement.detail_level == DetailLevel::kCompact))
         return write(name, 0, 1.6F, style(0.68F, FontKind::kSemiBold));
+    if (placement.detail_level == DetailLevel::kCompact && view.style.labels_in_place) {
+        write(name, -0.36F, 1.6F, style(0.68F, FontKind::kSemiBold));
+        return write(
+            TermText(view, term), 0.22F, 1.7F,
+            {colors.text_color, placement.min_font_size, FontKind::kRegular, Align::kCenter});
+    }
     if (placement.detail_level == DetailLevel::kCompact) {
         write(name, -0.27F, 1.6F, style(0.68F, FontKind::kSemiBold));
         return write("t" + TermNumber(view, term), 0.38F, 1.5F, style(0.6F, FontKind::kRegular),
@@ -175,8 +181,9 @@ void DrawBadges(const View& view, Canvas& canvas, const Server& server,
     if (placement.detail_level == DetailLevel::kSmall) {
         DrawRoleIcon(canvas, theme, role, placement.center, r * 1.1F,
                      ColorsOf(view, server, placement.is_faded).text_color);
-    } else if (has_fault ||
-               (placement.detail_level == DetailLevel::kCompact && HasRoleIcon(role))) {
+    } else if (!view.style.labels_in_place &&
+               (has_fault ||
+                (placement.detail_level == DetailLevel::kCompact && HasRoleIcon(role)))) {
         DrawRoleIcon(canvas, theme, role, badge({1, -1}), size * 1.2F, theme.text);
     }
     if (IsViolating(view, server.id()))

@@ -168,6 +168,10 @@ struct AppState {
     std::function<FigurePreview(const ExportRequest&)> render_figure = [](const ExportRequest&) {
         return FigurePreview();
     };
+    // These two are `PanelAt` and `SummaryFigureOf` in app/session/runs/export_script.h.
+    std::function<FigureMoment(raft::sim::Position, const std::string&)> panel_at =
+        [](raft::sim::Position position, const std::string&) { return FigureMoment{position}; };
+    std::function<SummaryFigure()> summary_figure = [] { return SummaryFigure(); };
     // Returns the picture of the slide on screen, with the cluster as it is now; null if that does
     // not fit the slide.
     std::function<std::shared_ptr<const SlidePicture>()> slide_picture = [] { return nullptr; };

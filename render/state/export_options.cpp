@@ -31,9 +31,7 @@ std::string TimeFlag(const char* flag, const std::optional<TimeSpec>& time) {
 std::string FigureFlags(const FigureOptions& figure) {
     const auto part_name = [](raft::sim::ScreenPart part) { return NameOf(part); };
     const auto view_id = [](ViewKind view) { return RowOf(view).id; };
-    std::string text = figure.is_summary
-                           ? " --summary"
-                           : ListFlag("--figure", figure.views, view_id) + " --at bookmarks";
+    std::string text = ListFlag("--figure", figure.views, view_id) + " --at bookmarks";
     text += TimeFlag("--from", figure.range_start) + TimeFlag("--to", figure.range_end);
     text += ListFlag("--with", figure.added_parts, part_name);
     text += ListFlag("--without", figure.hidden_parts, part_name);
@@ -97,8 +95,12 @@ std::string FileArgument(std::string_view path) {
 }
 
 std::string RenderCommandOf(const ExportOptions& options, std::string_view script_path) {
-    std::string text = "raftarium render " + FileArgument(script_path) + " -o " +
-                       FileArgument(options.output_path);
+    return "raftarium render " + FileArgument(script_path) + " -o " +
+           FileArgument(options.output_path) + RenderFlagsOf(options);
+}
+
+std::string RenderFlagsOf(const ExportOptions& options) {
+    std::string text;
     if (options.figure) text += FigureFlags(*options.figure);
     if (options.video) text += VideoFlags(options, *options.video);
     if (options.selection.kind == TargetKind::kServer)

@@ -70,6 +70,8 @@ inline constexpr FigureMark kFigureMarks[] = {
     {raft::sim::ScreenPart::kLinks, raft::_("Links", "a mark"), true},
     {raft::sim::ScreenPart::kVotes, raft::_("Votes", "a mark"), true},
     {raft::sim::ScreenPart::kCommit, raft::_("Commit marks"), true},
+    {raft::sim::ScreenPart::kLegend, raft::_("Legend"), true},
+    {raft::sim::ScreenPart::kCommitted, raft::_("Committed prefix")},
     {raft::sim::ScreenPart::kTimers, raft::_("Timers", "a mark")},
     {raft::sim::ScreenPart::kProgress, raft::_("nextIndex", "a mark")},
     {raft::sim::ScreenPart::kClients, raft::_("Client cards")},
@@ -79,9 +81,6 @@ inline constexpr FigureMark kFigureMarks[] = {
 // What a figure shows, and how large it is.
 struct FigureOptions {
     std::vector<ViewKind> views{ViewKind{0}};  // Default: the cluster.
-    // The panels are the steps of the summary from `range_start` to the one time in `times`, each
-    // with its sentences and in the view that suits it. `views` is ignored.
-    bool is_summary = false;
     // Each view is drawn at each of these times, in order. Empty: at the session's current time.
     std::vector<TimeSpec> times{};
     // The range of views that have a time axis. Default: from the start of the run to the time
@@ -177,6 +176,8 @@ struct ExportOptions {
     bool operator==(const ExportOptions&) const = default;
 };
 
+// Returns the flags of `RenderCommandOf` after the output file, each after a space.
+[[nodiscard]] std::string RenderFlagsOf(const ExportOptions& options);
 // Returns the `raftarium render` command that exports `script_path` with `options`, for a POSIX
 // shell in the folder of both files. REQUIRES: `options` has only what the export dialog sets.
 [[nodiscard]] std::string RenderCommandOf(const ExportOptions& options,

@@ -56,6 +56,10 @@ struct LogColumns {
     float margin_right = 0;
     bool has_notes = false;  // Texts that go wherever there is room.
     std::vector<float> margin_below{};
+    // Without a legend: the entries that are folded last, and the sides of each partition, by which
+    // the rows are grouped.
+    std::set<raft::Index> key_indexes{};
+    std::vector<std::vector<std::size_t>> partitions{};
 };
 
 // Where a server, log entry or message was drawn, so that annotations can point at it.
@@ -88,7 +92,7 @@ struct FigurePanel {
     raft::sim::Micros end_time = 0;
     // `start_time` was set explicitly; otherwise a view may start later.
     bool has_explicit_start = false;
-    std::span<const raft::sim::ScreenPart> omitted_parts{};
+    std::vector<raft::sim::ScreenPart> omitted_parts{};
     bool shows_legend = true;  // Set for only one panel of a figure.
     LogColumns log_columns{};
     bool is_slide = false;             // It will be projected.
@@ -115,6 +119,8 @@ struct FigurePanel {
     std::vector<Rect> background_rects{};  // Filled rectangles that annotations may cover.
     raft::LocalizedText fit_error{};  // Why the content cannot be shown in full; empty if it can.
     bool is_crowded = false;          // The content fits, but more space would help.
+    bool labels_in_place = false;     // The view has followed `PictureStyle::labels_in_place`.
+    float needed_width = 0;           // In less, such logs fold entries that matter.
     // For lack of space: the labels that were omitted, and the commands in the logs that were
     // shortened or omitted.
     std::size_t omitted_label_count = 0;

@@ -17,6 +17,7 @@
 #include "raft/sim/cluster/goal.h"
 #include "raft/sim/cluster/rounds.h"
 #include "raft/sim/cluster/time.h"
+#include "raft/sim/script/figure_commands.h"
 #include "render/state/export_options.h"
 #include "render/state/handout.h"
 
@@ -355,17 +356,28 @@ struct HandIn {
 // A point on the current branch that a figure shows as a panel.
 struct FigureMoment {
     raft::sim::Position position{};
-    std::string name{};             // The heading of its panel, and the name of its bookmark.
-    std::string source_bookmark{};  // Of the open script, whose annotations it has; may be empty.
+    std::string title{};  // This and the caption may be empty.
+    std::string caption{};
+    std::vector<raft::sim::Annotation> annotations{};  // The author's.
+    // From the summary. It is drawn as far as the figure shows its targets.
+    std::optional<raft::sim::Annotation> mark{};
 
     bool operator==(const FigureMoment&) const = default;
+};
+
+// The summary of a run, as an ordinary figure.
+struct SummaryFigure {
+    std::vector<FigureMoment> moments{};  // In order.
+    FigureOptions options{};
+    // What it leaves out, or why it has no moments. Otherwise empty.
+    raft::LocalizedText warning{};
 };
 
 // Describes a file to export: normally a figure or a clip of the run, which is drawn from a script
 // that replays the run (app/session/runs/export_script.h).
 struct ExportRequest {
     ExportOptions options{};
-    // The bookmarks of that script, in order, and with different positions and names.
+    // The bookmarks of that script, in order.
     std::vector<FigureMoment> moments{};
     bool hides_commands = false;                 // The script has `hide commands`,
     std::vector<raft::NodeId> hidden_servers{};  // and hides these.

@@ -32,6 +32,7 @@ bool HasPart(const View& view, ScreenPart part) {
     if (part == kValues) return is_requested || view.ui.show_state_machines;
     if (part == kDisks) return is_requested || view.ui.show_disks;
     if (part == kCommit && view.app_state.narration.asks_about_commit) return is_requested;
+    if (part == kCommitted) return view.figure_panel != nullptr && !view.figure_panel->is_slide;
     if (part == kSessions) return is_requested;
     return is_requested || !parts || !view.InLesson();
 }
@@ -201,6 +202,11 @@ void AdaptToFigure(PictureStyle& style, const View& view, FigurePanel& panel) {
     // In print, the clients' cards say enough, and the text around the figure may refer to them.
     style.shows_client_messages = false;
     style.lists_finished_requests = true;
+    if (std::ranges::count(panel.omitted_parts, ScreenPart::kLegend) == 0) return;
+    style.labels_in_place = true;
+    style.earlier_cluster = nullptr;
+    style.shows_key = style.shows_areas = style.shows_link_notes = false;
+    style.shows_bug_banner = style.shows_lost_messages = style.counts_copies = false;
 }
 
 }  // namespace

@@ -34,6 +34,8 @@ struct PictureStyle {
     bool shows_key = true;          // To the colors of the terms and of the clients' operations.
     // Answered clients. Otherwise they leave after a few seconds.
     bool keeps_finished = false;
+    // For print without a legend: words take the place of the symbols that would need one.
+    bool labels_in_place = false;
     bool shows_bug_banner = false;
     bool names_bugs = true;   // Otherwise the banner says only that a rule is broken.
     bool shows_modes = true;  // Such as "Manual clock".

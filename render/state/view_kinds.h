@@ -45,7 +45,7 @@ inline constexpr ViewSpec kViewSpecs[] = {
     {"server", _("Server"), _("Show the server state"), _("Enlarge the server state"),
      _("The state of the selected server, message, link or log entry.")},
     {"diagram", _("Diagram"), _("Show the sequence diagram"), _("Enlarge the sequence diagram"),
-     _("The messages between the servers, as a sequence diagram.")},
+     _("The messages of servers and clients, as a sequence diagram.")},
 };
 
 // An index into `kViewSpecs`.

@@ -121,20 +121,20 @@ TEST_CASE("authoring: the mouse adds a run to a lecture, moves it, deletes it an
     for (const char* text : {"Menu", "Addtoalecture", "Addtothelecture"}) Click(driver, text);
     const std::size_t count = workspace.run().narration().page_count;
     CHECK(workspace.run().narration().slide.title.english() == "Demonstration");
-    // The election, the crash and the end of the run each have a slide.
-    CHECK(workspace.run().narration().page == count - 2);
+    // The election, the crash, its outcome and the end of the run each have a slide.
+    CHECK(workspace.run().narration().page == count - 3);
     CHECK(workspace.run().narration().text.english().starts_with("S1 was elected leader"));
     CHECK(workspace.run().script().title.english().ends_with("(copy)"));
     Click(driver, "Earlier");
     CHECK(workspace.run().narration().slide.title.english() == "Demonstration");
-    CHECK(workspace.run().narration().page < count - 2);
+    CHECK(workspace.run().narration().page < count - 3);
     Click(driver, "Delete");
-    CHECK(workspace.run().narration().page_count == count - 3);
+    CHECK(workspace.run().narration().page_count == count - 4);
     Click(driver, "Undo");
     CHECK(workspace.run().narration().page_count == count);
     for (int i = 0; i < 2; ++i) Click(driver, "Undo");
     // Undo ends with the first version of the lecture.
-    CHECK(workspace.run().narration().page == count - 2);
+    CHECK(workspace.run().narration().page == count - 3);
     CHECK(workspace.undo_text().empty());
     driver.PressWith(ImGuiKey_LeftCtrl, ImGuiKey_Y);
     CHECK(workspace.undo_text().english() == "An example was moved.");

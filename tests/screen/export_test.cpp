@@ -10,6 +10,7 @@
 #include "app/cli/subcommands.h"
 #include "app/export/export_setup.h"
 #include "app/export/output_files.h"
+#include "app/os/files.h"
 #include "app/session/scripts/scenarios.h"
 #include "app/session/storage/settings.h"
 #include "render/state/html_state.h"
@@ -120,9 +121,14 @@ TEST_CASE_FIXTURE(ExportFixture, "export: the command reproduces each choice for
     ui.selected_target = {raft::course::TargetKind::kServer, 1, 0};
     ui.uses_classroom_names = true;
     Settle();
-    for (const char* const choice : {"Timers", "Votes", "nextIndex", "Latestevent", "Commands",
-                                     "Column", "Diagram", "Internals"})
+    for (const char* const choice :
+         {"Timers", "Votes", "nextIndex", "Latestevent", "Commands", "Diagram", "Internals", "PDF"})
         Click(choice);
+    driver.Scroll(-100);
+    Settle();
+    Click("Column");
+    driver.Scroll(100);
+    Settle();
     CHECK(FindFrameText("\\includegraphics[width=\\linewidth]{raftarium-split-1.pdf}"));
     Click("PNG");
     (void)SaveAndReproduce("raftarium-split-1.png");
@@ -135,11 +141,11 @@ TEST_CASE_FIXTURE(ExportFixture, "export: the command reproduces each choice for
 TEST_CASE_FIXTURE(ExportFixture, "export: milestones and bookmarks become panels, in order") {
     const raft::sim::Position position = workspace.run().history().position();
     Click("SVG");
-    for (const char* const moment : {"Themomentonscreen", "Bookmark:cutoff", "Bobwaselected"})
-        ClickMoment(moment);
+    for (const char* const moment : {"Bookmark:cutoff", "Bobwaselected"}) ClickMoment(moment);
     const std::string svg = SaveAndReproduce("raftarium-split-1.svg");
     CHECK(Has(svg, ">(a) cut off<"));
-    CHECK(Has(command, "--no-messages"));
+    // Neither the messages nor the moment on screen go away by themselves.
+    CHECK_FALSE(Has(command, "--no-messages"));
     CHECK(Has(svg, ">only here<"));
     CHECK(Has(svg, "S1 is also a leader"));
     CHECK(Has(svg, ">(c) S3 crashed.<"));
@@ -149,25 +155,18 @@ TEST_CASE_FIXTURE(ExportFixture, "export: milestones and bookmarks become panels
 TEST_CASE_FIXTURE(ExportFixture, "export: one click draws the summary, as the command does") {
     for (const char* const choice : {"SVG", "Summary"}) Click(choice);
     const std::string svg = SaveAndReproduce("raftarium-split-1.svg");
-    CHECK(Has(command, " --summary "));
-    CHECK(Has(svg, "Bob overwrote x=1"));
-}
-
-TEST_CASE_FIXTURE(ExportFixture, "export: a figure of one's own starts from the summary") {
-    for (const char* const choice : {"SVG", "Summary"}) Click(choice);
-    ClickMoment("Bookmark:cutoff");
-    CHECK(FindFrameText("Paneltitles"));
-    const std::string svg = SaveAndReproduce("raftarium-split-1.svg");
-    CHECK(Has(command, " --at bookmarks "));
-    for (const char* const title : {">(a) S1 was elected", ") cut off<", ") Bob overwrote x=1"})
-        CHECK_MESSAGE(Has(svg, title), std::string(title));
+    CHECK(Has(command, " --figure logs --at bookmarks "));
+    CHECK((Has(svg, ") cut off<") && Has(svg, ">only here<") && Has(svg, ") Bob ")));
+    REQUIRE(WriteFileAtomically("a.raft", std::string(kPartition) + "crash S3\nrun 7ms\n").ok());
+    REQUIRE(cli::RunProgram({"render", "a.raft", "--summary", "-o", "a.svg"}, {}) == 0);
+    CHECK((folder.Read("a.svg").value() == svg));
 }
 
 TEST_CASE_FIXTURE(ExportFixture, "export: the command reproduces titles and servers") {
     Click("SVG");
-    for (const char* const moment : {"Bookmark:cutoff", "Themomentonscreen"}) ClickMoment(moment);
+    ClickMoment("Bookmark:cutoff");
     CHECK(FindFrameText("mmhigh"));
-    driver.Click(FindFrameText("Paneltitles").value() + render::Vec2{60, 24});
+    driver.Click(FindFrameText("Titlesandcaptions").value() + render::Vec2{60, 24});
     Settle();
     driver.PressWith(ImGuiKey_LeftCtrl, ImGuiKey_A);
     Settle();
@@ -277,7 +276,7 @@ TEST_CASE("export: a figure shows the state on screen, on the pages of every bui
         auto replay = exports::WorkspaceFor(workspace.run(), ui, request);
         REQUIRE_MESSAGE(replay.ok(), scenario.id, ": ",
                         replay.ok() ? "" : replay.error().english());
-        const session::TimeSpec here = session::ParseTimeSpec("bookmark:here").value();
+        const session::TimeSpec here = session::ParseTimeSpec("bookmark:a").value();
         REQUIRE_MESSAGE(session::GoToTime(replay.value().run(), here).ok(), scenario.id);
         CHECK_MESSAGE(
             (StateOf(replay.value().run().cluster()) == StateOf(workspace.run().cluster())),

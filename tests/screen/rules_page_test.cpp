@@ -155,6 +155,18 @@ TEST_CASE("rules page: the lesson your-raft ends on it, with the rules of the st
     CHECK(FindFrameText("Thisrunneedsonly"));
 }
 
+TEST_CASE("rules page: the figure of a key shows the logs only if they have entries") {
+    for (const std::string write : {"", "put x 1\n"}) {
+        const auto loaded = session::LoadScriptText(
+            "key", "cluster 3\nrun until leader\n" + write + "run 200ms\nsay \"Done.\"\n");
+        raft::course::Question question;
+        for (const auto& line : loaded.value().script.lines)
+            question.key_run.push_back(line.command);
+        const auto figure = exports::DrawKeyFigure(question, raft::Language::kEnglish).value();
+        CHECK(raft::HasSubstring(figure.value().alt_text, "log entries") == !write.empty());
+    }
+}
+
 TEST_CASE("rules page: the saved question is one that exam accepts, with the run as its key") {
     for (const Bug bug : {Bug::kCountOldTerms, Bug::kCommitUnanimously, Bug::kSendOneEntry}) {
         raft::verify::RuleSearchOptions options{{.stops_at_stall = true}, /*extended_steps_max=*/0};

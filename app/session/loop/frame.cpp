@@ -442,6 +442,8 @@ views::AppState AppStateOf(Run& run, const views::UiState& ui, const Platform& p
             if (!platform.preview_figure) return {};
             return platform.preview_figure(run, ui, request);
         },
+        .panel_at = [&](auto at, const auto& name) { return PanelAt(run, at, name, ui.language); },
+        .summary_figure = [&] { return SummaryFigureOf(run, ui.language); },
         .step_commands = [&run] { return StepCommands(run); },
         .why_no_package = platform.why_no_package,
         .packaged_script = [&run]() -> std::optional<views::PackagedScript> {
@@ -522,7 +524,9 @@ void AddEarlierCluster(Run& run, views::AppState& app_state) {
         return;
     }
     // A highlight that does not wait to be read would only flicker.
-    if (run.playing() && (app_state.step == nullptr || !document.is_paced())) return;
+    const bool is_video = document.ignores_script_pauses();
+    const bool shows_round = document.is_paced() && (app_state.step != nullptr || is_video);
+    if (run.playing() && !shows_round) return;
     // Dragging the timeline passes many steps, and must stay smooth.
     app_state.earlier_cluster =
         document.ClusterBeforeStep(run.playing() || !ImGui::IsAnyItemActive());

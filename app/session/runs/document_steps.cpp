@@ -5,7 +5,6 @@
 #include <utility>
 
 #include "app/session/runs/document.h"
-#include "raft/sim/events/summary.h"
 
 namespace app::session {
 
@@ -217,11 +216,27 @@ void Document::UpdateFixedSpeedCaption(Micros elapsed) {
     caption.step = std::move(step);
 }
 
+// How much a viewer who has missed `fact` needs to be told of it; 0 if the picture is enough.
+static int UrgencyOf(const raft::sim::RunFact& fact) {
+    using namespace raft::sim::facts;
+    if (fact.Is<Violated>() || fact.is_stale_read()) return 4;
+    if (fact.Is<Overwritten, Stalled>() || fact.is_anomaly()) return 3;
+    if (fact.Is<Campaigned, SteppedDown, CameLate, Appended, Replicated, CommitLearned, Applied,
+                Omitted>() ||
+        fact.is_action() || fact.is_about_noops())
+        return 0;
+    return fact.Is<Elected, CannotWin>() ? 1 : 2;
+}
+
 // An important milestone that was left out comes before the latest round.
 std::optional<StepCaption> Document::StepToTellAfter(EventId event) {
     const raft::sim::RoundTracker& rounds = cluster().rounds();
     feed_.milestones().Update(history_, recent_events());
-    const raft::sim::RunFact* const fact = MilestoneToTell(feed_.milestones().past(), event);
+    const raft::sim::RunFact* fact = nullptr;
+    for (const raft::sim::RunFact& missed : feed_.milestones().past()) {
+        if (missed.event > event && UrgencyOf(missed) >= (fact != nullptr ? UrgencyOf(*fact) : 1))
+            fact = &missed;
+    }
     if (fact != nullptr && fact->event <= rounds.start(StepSize::kRound).event) {
         const raft::sim::Event* const cause = Find(fact->event);
         if (!IsUnderLoad(cluster()) ||

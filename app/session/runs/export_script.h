@@ -1,7 +1,8 @@
-// The script from which the export dialog draws a figure or a clip. Since the dialog draws nothing
-// but this script, `raftarium render` makes the same file from it.
+// The script from which a summary is drawn, and any figure or clip of the export dialog. Since
+// nothing but this script is drawn, `raftarium render` makes the same file from it.
 #pragma once
 
+#include <optional>
 #include <string>
 
 #include "app/os/result.h"
@@ -11,9 +12,23 @@
 
 namespace app::session {
 
-// Returns a script that replays the current branch, with the names, hidden parts and notes that the
-// window shows. Its bookmarks are `request.moments`, and it ends at the last of them, if there is
-// one. Returns an error for a scene, which no script can reproduce.
+// Returns the panel that the script describes for `bookmark`, which is at `position`. For an empty
+// name, the panel has no texts, and only the annotations that are on screen at that position.
+[[nodiscard]] views::FigureMoment PanelAt(Run& run, raft::sim::Position position,
+                                          const std::string& bookmark, raft::Language language);
+
+// Returns the summary of the current branch from time `from` to position `to`, which by default is
+// the end of what the user has seen. The author's bookmarks and annotations take precedence over
+// its steps, and the views and marks in `chosen` over those that suit it.
+[[nodiscard]] views::SummaryFigure SummaryFigureOf(Run& run, raft::Language language,
+                                                   views::FigureOptions chosen = {.views = {}},
+                                                   raft::sim::Micros from = 0,
+                                                   std::optional<raft::sim::Position> to = {});
+
+// Returns a script that replays the current branch, with the names and hidden parts that the window
+// shows. Its bookmarks, "a", "b" and so on, are `request.moments`, and it ends at the last of them,
+// if there is one. A figure with a path gets a `render` line. Returns an error for a scene, which
+// no script can reproduce.
 [[nodiscard]] Result<std::string> ExportScriptText(Run& run, const views::UiState& ui,
                                                    const views::ExportRequest& request);
 

@@ -62,8 +62,15 @@ void Run::Begin(LoadedScript script, bool same_id) {
     document_.Pause();
     jobs_.Append([this] { return document_.FinishScriptSlice(); });
     jobs_.AppendAction([this] {
-        if (!document_.script_problem())
-            document_.StopAt({history().branch(), history().StartOf(history().branch())});
+        if (document_.script_problem()) return;
+        document_.StopAt({history().branch(), history().StartOf(history().branch())});
+        const std::vector<raft::sim::Branch>& branches = history().branches();
+        const auto count = std::ranges::count(branches, false, &raft::sim::Branch::is_pruned);
+        if (count == 1) return;
+        document_.SetNotice({raft::FormatText(
+            _("This run has {n} branches. Step and Play follow the branch \"{name}\"."),
+            {{"n", static_cast<std::size_t>(count)},
+             {"name", branches[history().branch()].name}})});
     });
 }
 

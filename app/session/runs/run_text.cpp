@@ -5,16 +5,21 @@
 #include <algorithm>
 #include <ctime>
 #include <filesystem>
+#include <map>
 #include <system_error>
+#include <utility>
+#include <variant>
 
 #include "app/os/files.h"
 #include "app/os/system.h"
 #include "app/session/storage/export_paths.h"
 #include "raft/base/text.h"
 #include "raft/sim/cluster/print.h"
-#include "raft/sim/events/situation_sentence.h"
-#include "raft/sim/events/summary.h"
+#include "raft/sim/events/fact_log.h"
 #include "raft/sim/history/history_script.h"
+#include "raft/sim/script/fault_commands.h"
+#include "raft/sim/script/message_commands.h"
+#include "raft/sim/script/protocol_commands.h"
 
 namespace app::session {
 
@@ -91,19 +96,82 @@ raft::sim::HistoryCursor EndOfRun(const raft::sim::History& history) {
     return {history.branch(), history.branches()[history.branch()].end_position};
 }
 
-std::vector<SummaryStop> SummaryStopsOf(raft::sim::History& history) {
-    const raft::sim::HistoryCursor end = EndOfRun(history);
-    const raft::sim::Cluster last_state = history.At(end);
-    std::vector<SummaryStop> stops;
-    for (const raft::sim::SummaryStep& step : Summarize(history, 0, last_state.last_event())) {
-        const raft::sim::Position position =
-            std::max(history.CursorOf(end.branch, step.last_event).value_or(end).position,
-                     history.StartOf(end.branch));
-        if (stops.empty() || stops.back().position != position) stops.push_back({position});
-        stops.back().text = raft::sim::JoinSentences(stops.back().text, step.text);
+namespace {
+
+struct ActionSentence {
+    raft::LocalizedText text{};
+    // A step of the summary that ends with this action tells it too, as it does any fault.
+    bool is_told_by_step = false;
+};
+
+// Returns a sentence for each action among the events (`after_event`, `last_event`], by its event.
+// Running the simulator by hand, such as delivering a message, does not count.
+std::map<raft::sim::EventId, ActionSentence> ActionSentences(raft::sim::History& history,
+                                                             raft::sim::EventId after_event,
+                                                             raft::sim::EventId last_event) {
+    namespace sim = raft::sim;
+    constexpr sim::EventId kSliceEvents = 50'000;
+    std::map<sim::EventId, ActionSentence> sentences;
+    sim::FactLog log;
+    for (sim::EventId seen = after_event; seen < last_event; seen += kSliceEvents) {
+        const sim::EventId last = std::min(seen + kSliceEvents, last_event);
+        for (const sim::Event& event : history.Events(history.branch(), seen + 1, last)) {
+            log.Add(event);
+            // These are no milestones, but they explain what follows.
+            const auto* const done = std::get_if<sim::CommandEvent>(&event.body);
+            if (done != nullptr &&
+                done->command.Is<sim::FireTimeout, sim::SendHeartbeats, sim::Hold, sim::Release>())
+                sentences[event.id] = {done->command.Describe().text,
+                                       done->command.Is<sim::FireTimeout>()};
+        }
     }
-    if (stops.empty() || stops.back().position != end.position)
-        stops.push_back({end.position, DescribeSituation(last_state)});
+    for (const sim::RunFact& fact : log.milestones()) {
+        if (!fact.is_action()) continue;
+        const bool is_write = fact.Is<sim::facts::Requested>() && !fact.entries.empty();
+        sentences[fact.event] = {DescribeFact(fact).sentence,
+                                 !is_write && !fact.Is(sim::facts::Acted::Kind::kSetting)};
+        // The picture shows the sides, and the summary lists them if they matter.
+        if (const auto* const action = fact.As<sim::facts::Acted>();
+            action != nullptr && action->command.Is<sim::Partition>())
+            sentences[fact.event].text = _("The network was partitioned.");
+    }
+    return sentences;
+}
+
+}  // namespace
+
+std::vector<SummaryStop> SummaryStopsOf(raft::sim::History& history, raft::sim::EventId after_event,
+                                        raft::sim::EventId last_event) {
+    constexpr int kActionsPerStopMax = 3;
+    if (last_event <= after_event) return {};
+    std::map<raft::sim::Position, SummaryStop> by_position;
+    const auto stop_after = [&](raft::sim::EventId event) -> SummaryStop& {
+        const raft::sim::Position position =
+            history.CursorOf(history.branch(), event).value_or(history.cursor()).position;
+        return by_position.try_emplace(position, SummaryStop{position}).first->second;
+    };
+    for (const raft::sim::SummaryStep& step : Summarize(history, after_event, last_event).steps)
+        stop_after(step.last_event).step = step;
+    for (const auto& [event, sentence] : ActionSentences(history, after_event, last_event)) {
+        SummaryStop& stop = stop_after(event);
+        stop.is_action = stop.is_action || stop.step.text.empty();
+        if (!stop.is_action && sentence.is_told_by_step) continue;
+        stop.step.last_event = std::max(stop.step.last_event, event);
+        stop.step.text = raft::sim::JoinSentences(stop.step.text, sentence.text);
+    }
+    std::vector<SummaryStop> stops;
+    int action_count = 0;  // Of the last of `stops`.
+    for (auto& [position, stop] : by_position) {
+        if (stop.is_action && action_count > 0 && action_count < kActionsPerStopMax &&
+            stops.back().position.at == position.at) {
+            stop.step.text = raft::sim::JoinSentences(stops.back().step.text, stop.step.text);
+            stops.pop_back();
+            action_count += 1;
+        } else {
+            action_count = stop.is_action ? 1 : 0;
+        }
+        stops.push_back(std::move(stop));
+    }
     return stops;
 }
 

@@ -6,6 +6,7 @@
 
 #include "app/os/result.h"
 #include "app/session/runs/run.h"
+#include "raft/sim/events/summary.h"
 
 namespace app::session {
 
@@ -22,14 +23,18 @@ struct SessionHeader {
 
 // Returns the end of the current branch, or the cursor if the rest of the branch was undone.
 [[nodiscard]] raft::sim::HistoryCursor EndOfRun(const raft::sim::History& history);
-// A step of the short form of a run, and the position that shows it.
+// Where a video or a lecture stops to tell a run.
 struct SummaryStop {
     raft::sim::Position position{};
-    raft::LocalizedText text{};
+    raft::sim::SummaryStep step{};
+    // It only tells actions. It has no title, and its text stays true as the run goes on.
+    bool is_action = false;
 };
-// Returns the short form of the current branch, at increasing positions. The last is that of
-// `EndOfRun`, with the situation if no step ends there. It replays the whole run.
-[[nodiscard]] std::vector<SummaryStop> SummaryStopsOf(raft::sim::History& history);
+// Returns the summary's steps and the user's actions among the events (`after_event`,
+// `last_event`] of the current branch, at increasing positions. It replays them.
+[[nodiscard]] std::vector<SummaryStop> SummaryStopsOf(raft::sim::History& history,
+                                                      raft::sim::EventId after_event,
+                                                      raft::sim::EventId last_event);
 
 // Returns a plain script that replays `history` up to `cursor`. It has a `pause-here` after the
 // setup and wherever the script of `runner` had one.

@@ -8,6 +8,7 @@
 
 #include "app/os/result.h"
 #include "raft/sim/cluster/time.h"
+#include "raft/sim/script/history_commands.h"
 #include "raft/sim/script/script.h"
 #include "render/picture/annotations.h"
 #include "render/state/export_options.h"
@@ -48,6 +49,10 @@ struct ScriptBookmark {
 // Returns the bookmarks that `script` sets and does not delete with `unmark` or `prune`, in the
 // order of their lines. Runs the script if it has a `prune`.
 [[nodiscard]] std::vector<ScriptBookmark> LastingBookmarks(const LoadedScript& script);
+
+// Returns the command that sets the bookmark `name`, or one with only that name if there is none.
+[[nodiscard]] raft::sim::SetBookmark BookmarkCommandOf(const raft::sim::Script& script,
+                                                       const std::string& name);
 
 // Which end of an election is meant. It lasts from the first candidacy until a server wins or the
 // next election starts.

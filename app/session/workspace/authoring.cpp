@@ -18,6 +18,7 @@
 #include "raft/base/text.h"
 #include "raft/course/script_pages.h"
 #include "raft/sim/events/describe.h"
+#include "raft/sim/events/situation_sentence.h"
 #include "raft/sim/history/history_script.h"
 #include "raft/sim/script/figure_commands.h"
 #include "raft/sim/script/history_commands.h"
@@ -675,6 +676,29 @@ LoadedScript EmptyLecture() {
         .value();
 }
 
+// Returns a script of the current branch, with a page for each of its stops and for its end.
+ScriptLines CaptionedReplay(sim::History& history) {
+    const sim::HistoryCursor end = EndOfRun(history);
+    const sim::Cluster last_state = history.At(end);
+    std::vector<SummaryStop> stops = SummaryStopsOf(history, 0, last_state.last_event());
+    if (stops.empty() || stops.back().position < end.position)
+        stops.push_back({.step = {.text = DescribeSituation(last_state)}});
+    stops.back().position = end.position;
+    std::vector<sim::Position> positions(stops.size());
+    std::ranges::transform(stops, positions.begin(), &SummaryStop::position);
+    ScriptLines lines;
+    auto stop = stops.begin();
+    for (std::string& line : WithExplicitSetup(history, ScriptTo(history, end, positions))) {
+        if (CommandIn(line).Is<sim::PauseHere>()) {
+            const sim::SummaryStep& step = (stop++)->step;
+            if (step.mark) lines.push_back(sim::Print(*step.mark));
+            line = sim::Print(sim::Say{step.text});
+        }
+        lines.push_back(std::move(line));
+    }
+    return lines;
+}
+
 // Returns the current branch as an example whose slides have the title `title`.
 Result<ScriptLines> RunAsExample(const Run& run, const raft::LocalizedText& title) {
     ScriptLines lines;
@@ -685,15 +709,7 @@ Result<ScriptLines> RunAsExample(const Run& run, const raft::LocalizedText& titl
         lines = script.value().lines;
         std::erase_if(lines, [](const std::string& line) { return line.starts_with('#'); });
     } else {
-        sim::History history = run.CopyForSaving()->history();
-        const std::vector<SummaryStop> stops = SummaryStopsOf(history);
-        std::vector<sim::Position> positions(stops.size());
-        std::ranges::transform(stops, positions.begin(), &SummaryStop::position);
-        lines = WithExplicitSetup(history, ScriptTo(history, EndOfRun(history), positions));
-        auto stop = stops.begin();
-        for (std::string& line : lines) {
-            if (CommandIn(line).Is<sim::PauseHere>()) line = sim::Print(sim::Say{(stop++)->text});
-        }
+        lines = CaptionedReplay(run.CopyForSaving()->history());
     }
     const auto first_page = std::ranges::find_if(lines, [](const std::string& line) {
         const sim::Command command = CommandIn(line);

@@ -318,9 +318,10 @@ EventId Clients::EmitRequestEvent(Simulation& sim, NodeId server, const Request&
 
 // ---- Requests and replies in flight ----
 
-// Notes a loss, unless the client has made another attempt since.
-static void MarkLost(Request& request, const ClientMessage& message) {
-    if (request.attempt_count == message.content.origin.attempt_number)
+void Clients::MarkLost(Request& request, const ClientMessage& message) {
+    if (!request.is_generated_load) past_messages_.back().was_lost = true;
+    // The client may have made another attempt since.
+    if (request.waiting() && request.attempt_count == message.content.origin.attempt_number)
         request.lost_on = message.hop;
 }
 
@@ -383,15 +384,25 @@ bool Clients::IsDue(const QueueItem& item) const {
     return message.id == item.argument && message.arrival_time() == item.at;
 }
 
-ClientMessage Clients::TakeMessage(Slot slot) {
+ClientMessage Clients::TakeMessage(const Simulation& sim, Slot slot) {
+    constexpr std::ptrdiff_t kPastKept = 200;
     ClientMessage message = messages_.Take(slot);
     messages_[slot].id = 0;
     if (message.awaits_manual_delivery) std::erase(manual_requests_, slot);
+    const Request* const request = RequestOf(message.content.request_id);
+    if (request == nullptr || request->is_generated_load) return message;
+    if (std::ssize(past_messages_) == 2 * kPastKept)
+        past_messages_.erase(past_messages_.begin(), past_messages_.end() - kPastKept);
+    ClientMessage& past = EnsureCapacity(past_messages_, 32).emplace_back(message);
+    const ClientHop& hop = message.hop;
+    past.due_at = sim.now;
+    past.was_lost = (hop.to != NodeId{} && !sim.servers[hop.to].up()) ||
+                    (hop.is_forwarded() && sim.network.IsCut(hop.from, hop.to));
     return message;
 }
 
 void Clients::DeliverMessage(Simulation& sim, Slot slot, Stepping stepping) {
-    const ClientMessage message = TakeMessage(slot);
+    const ClientMessage message = TakeMessage(sim, slot);
     const bool is_forwarded = message.hop.is_forwarded();
     if (const auto cut = is_forwarded ? std::nullopt : sim.network.CutEvent(message.hop))
         return ReportFate(sim, message, MessageFate::kLost, *cut);
@@ -405,7 +416,7 @@ void Clients::DeliverMessage(Simulation& sim, Slot slot, Stepping stepping) {
 }
 
 void Clients::DropMessage(Simulation& sim, Slot slot) {
-    ReportFate(sim, TakeMessage(slot), MessageFate::kDropped, sim.command_event);
+    ReportFate(sim, TakeMessage(sim, slot), MessageFate::kDropped, sim.command_event);
 }
 
 void Clients::DelayMessage(Simulation& sim, Slot slot, Micros delay) {
@@ -455,8 +466,7 @@ void Clients::ReportFate(Simulation& sim, const ClientMessage& message, MessageF
             .forwarder = message.content.origin.forwarder,
             .operand = request->operand()};
     });
-    if (!request->waiting()) return;
-    request->cause = event;
+    if (request->waiting()) request->cause = event;
     if (fate == MessageFate::kLost || fate == MessageFate::kDropped) MarkLost(*request, message);
 }
 

@@ -151,6 +151,7 @@ struct ClientMessage {
     Micros due_at = 0;
     bool held = false;                    // Matches a hold filter.
     bool awaits_manual_delivery = false;  // A request, while the option `requests` is manual.
+    bool was_lost = false;                // Only in `Clients::past_messages`.
 
     // nullopt while it is held or awaits manual delivery.
     [[nodiscard]] std::optional<Micros> arrival_time() const {
@@ -210,6 +211,10 @@ class Clients {
     [[nodiscard]] const std::vector<ClientMessage>& message_slots() const {
         return messages_.slots();
     }
+    // The latest few hundred that have arrived or were lost, at their `due_at`, in that order.
+    // Those of generated load are not kept. No event tells these times, and the run does not read
+    // them.
+    [[nodiscard]] const std::vector<ClientMessage>& past_messages() const { return past_messages_; }
     // The requests that wait for `deliver request`, oldest first. A request appears once for each
     // time it was sent, even if it has ended since.
     [[nodiscard]] std::vector<RequestInTransit> held_requests() const;
@@ -373,7 +378,10 @@ class Clients {
     // Draws the message's latency and schedules it. With `is_instant`, it arrives now unless held.
     void Launch(Simulation& sim, Slot slot, bool is_instant);
     void Schedule(Simulation& sim, Slot slot);
-    ClientMessage TakeMessage(Slot slot);
+    // Takes a message off the network, and adds it to `past_messages`.
+    ClientMessage TakeMessage(const Simulation& sim, Slot slot);
+    // Notes the loss of the message that was just taken.
+    void MarkLost(Request& request, const ClientMessage& message);
     // Emits what has happened to `message`, unless its request has been discarded.
     void ReportFate(Simulation& sim, const ClientMessage& message, MessageFate fate, EventId cause);
     // Handles a request at a non-leader: forwards it to the leader or rejects it.
@@ -428,6 +436,7 @@ class Clients {
     RequestId last_request_id_ = 0;
     bool used_sessions_ = false;
     Slab<ClientMessage> messages_{};
+    std::vector<ClientMessage> past_messages_{};
     MessageId last_message_id_ = kClientMessageBase;
     std::vector<Slot> manual_requests_{};  // See `held_requests`.
     std::vector<ForwardedRequest> forwarded_requests_{};

@@ -54,6 +54,9 @@ struct MessageEvent {
     MessageId original_id = 0;  // For `kDuplicated`: the message that was copied.
     // In an imported trace: its fields as printed there.
     std::shared_ptr<const std::string> raw_fields{};
+    // For `kSent`, if the message has waited for a disk write, which is then the event's cause: see
+    // `DeferredMessage::input_event`. Otherwise 0.
+    EventId input_event = 0;
 };
 
 // The stages in which a server processes one input, in order (dissertation §10.2; compare etcd's

@@ -173,16 +173,18 @@ enum class ScreenPart : std::uint8_t {
     kClients,  // Client requests and their replies.
     kTimers,   // The remaining election timeout, drawn around each server.
     kLinks,
-    kVotes,     // The votes that each candidate has received.
-    kTerms,     // The term of each server and entry.
-    kCommit,    // Each server's commit index.
-    kProgress,  // The leader's replication progress for each follower.
-    kValues,    // The contents of the state machines.
-    kDisks,     // What each server has on disk, against what it has in memory.
-    kSessions,  // The serial numbers of commands, and the session table of each state machine.
-    kLeases,    // The time left on each lease. Drawn only with `kClients`.
-    kBranches,  // All logs twice: at the end of the first branch, and now.
-    kWaiting,   // The cost of an election timeout, with a slider for it.
+    kVotes,      // The votes that each candidate has received.
+    kTerms,      // The term of each server and entry.
+    kCommit,     // Each server's commit index.
+    kProgress,   // The leader's replication progress for each follower.
+    kValues,     // The contents of the state machines.
+    kDisks,      // What each server has on disk, against what it has in memory.
+    kSessions,   // The serial numbers of commands, and the session table of each state machine.
+    kLeases,     // The time left on each lease. Drawn only with `kClients`.
+    kCommitted,  // In a figure: the committed prefix, marked once below the logs.
+    kLegend,     // Of a figure. Without it, marks are labeled in place.
+    kBranches,   // All logs twice: at the end of the first branch, and now.
+    kWaiting,    // The cost of an election timeout, with a slider for it.
 };
 
 }  // namespace raft::sim

@@ -77,7 +77,8 @@ Diagnosis FaultOfMajority(const Simulation& sim, NodeId from, Need need) {
             return FaultBetween(sim, from, id, need) > diagnosis.cause;
         }));
         diagnosis.majority_size = static_cast<std::uint32_t>(MajorityOf(voters->size()));
-        if (configuration.joint()) {
+        // A server that is being removed is not among the voters that it counts.
+        if (configuration.joint() || !configuration.IsVoter(from)) {
             diagnosis.counted_voters =
                 voters == &configuration.voters ? CountedVoters::kNew : CountedVoters::kOld;
         }

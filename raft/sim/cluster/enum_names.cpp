@@ -69,7 +69,8 @@ constexpr EnumName<ScreenPart> kScreenPartNames[] = {
     {ScreenPart::kTerms, "terms"},       {ScreenPart::kCommit, "commit"},
     {ScreenPart::kProgress, "progress"}, {ScreenPart::kValues, "values"},
     {ScreenPart::kDisks, "disks"},       {ScreenPart::kSessions, "sessions"},
-    {ScreenPart::kLeases, "leases"},     {ScreenPart::kBranches, "branches"},
+    {ScreenPart::kLeases, "leases"},     {ScreenPart::kCommitted, "committed"},
+    {ScreenPart::kLegend, "legend"},     {ScreenPart::kBranches, "branches"},
     {ScreenPart::kWaiting, "waiting"},
 };
 

@@ -6,7 +6,7 @@
 
 namespace raft::sim {
 
-void SendMessage(Simulation& sim, Message&& message, EventId cause) {
+void SendMessage(Simulation& sim, Message&& message, EventId cause, EventId input_event) {
     // A `History` stops well before this many messages wait, but the copies on which searches run
     // cannot stop. Their network discards further messages, as a real one with full buffers does.
     constexpr std::size_t kInFlightMax = 1'000'000;
@@ -17,6 +17,7 @@ void SendMessage(Simulation& sim, Message&& message, EventId cause) {
         sim.message_sightings.Mark(false, TypeOf(in_flight.message), in_flight.link_index);
     const MessageId id = in_flight.id;
     const EventId sent_event = sim.EmitMessageEvent(MessageFate::kSent, in_flight, cause);
+    if (sim.record_events) std::get<MessageEvent>(sim.events.back().body).input_event = input_event;
     in_flight.cause = sent_event;
     ScheduleMessage(sim, slot);
     if (!sim.network.ShouldDuplicate(sim.options)) return;

@@ -6,7 +6,8 @@
 namespace raft::sim {
 
 // Puts `message` on its link and schedules its arrival. It may be duplicated at random.
-void SendMessage(Simulation& sim, Message&& message, EventId cause);
+// For `input_event`, see `MessageEvent`.
+void SendMessage(Simulation& sim, Message&& message, EventId cause, EventId input_event = 0);
 // Queues the message's arrival or loss, unless it is held or awaits manual delivery.
 void ScheduleMessage(Simulation& sim, Network::Slot slot);
 // Calls `Network::Reschedule`, and queues the messages that it has changed.

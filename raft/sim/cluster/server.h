@@ -232,6 +232,7 @@ struct Input : InputHead {
 struct DeferredMessage {
     std::uint64_t write_number = 0;
     Message message{};
+    EventId input_event = 0;  // What produced it; for a reply, the delivery of the request.
 };
 
 // A client request that this server has appended and not yet answered.

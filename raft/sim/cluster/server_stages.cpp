@@ -413,18 +413,20 @@ void Servers::SendStage(Simulation& sim, Server& server, Ready& ready, InputHead
                                 (!must_defer && !ready.messages_after_persist.empty());
     if (sends_messages && CrashesAt(sim, server, Stage::kSend)) return;
 
-    const auto send = [&](Message& message) {
-        if (!server.postponed_messages_) return SendMessage(sim, std::move(message), input.cause);
+    const auto send = [&](Message& message, EventId input_event = 0) {
+        if (!server.postponed_messages_)
+            return SendMessage(sim, std::move(message), input.cause, input_event);
         server.postponed_messages_->emplace_back(std::move(message), input.cause);
     };
-    for (std::size_t i = 0; i < durable_count; ++i) send(deferred_messages[i].message);
+    for (std::size_t i = 0; i < durable_count; ++i)
+        send(deferred_messages[i].message, deferred_messages[i].input_event);
     deferred_messages.erase(deferred_messages.begin(),
                             deferred_messages.begin() + static_cast<std::ptrdiff_t>(durable_count));
     for (Message& message : ready.messages) send(message);
     for (Message& message : ready.messages_after_persist) {
         if (must_defer) {
             EnsureCapacity(deferred_messages)
-                .push_back({server.disk_.last_write_number(), std::move(message)});
+                .push_back({server.disk_.last_write_number(), std::move(message), input.cause});
         } else {
             send(message);
         }

@@ -32,6 +32,9 @@ struct NamedEntry {
     bool operator==(const NamedEntry&) const = default;
 };
 
+// Returns "entry 3" or "entries 3 to 5".
+[[nodiscard]] LocalizedText EntriesByIndex(Index first, Index last);
+
 // A sentence names at most this many entries. Of more, it gives the indexes or the number.
 constexpr std::size_t kNamedEntriesMax = 3;
 
@@ -266,7 +269,7 @@ struct Stalled {
 struct Reported {  // An event that needs no merging, and is told by its own description.
     std::shared_ptr<const Event> event{};
 };
-struct Noted {  // What the caller of `Summarize` knows, and no event reports.
+struct Noted {  // What the caller of `OutlineOf` knows, and no event reports.
     enum class Kind : std::uint8_t { kSetup, kRule, kAnomaly };
     Kind kind = Kind::kSetup;
     LocalizedText text{};

@@ -1,6 +1,6 @@
 // The facts of a whole run. Its *milestones* are the facts that the Events tab lists: who was
 // elected, what was committed, what the user did and what is stuck. Its *details* are too small for
-// that list, but may explain an outcome. summary.h selects from both.
+// that list, but may explain an outcome. Summaries and outlines select from both.
 #pragma once
 
 #include <array>

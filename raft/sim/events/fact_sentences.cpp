@@ -20,12 +20,6 @@ LocalizedText ServersInSentence(const std::vector<NodeId>& servers) {
     return FormatText(_("{n} servers"), {{"n", servers.size()}});
 }
 
-LocalizedText EntriesByIndex(Index first, Index last) {
-    return first == last
-               ? FormatText(_("entry {index}"), {{"index", first}})
-               : FormatText(_("entries {first} to {last}"), {{"first", first}, {"last", last}});
-}
-
 // Returns "x=1 and x=2", or nothing for many entries or for equal ones.
 LocalizedText NamesOfEntries(const RunFact& fact) {
     // The members of a configuration are listed when it is appended, and not on each of its ways.
@@ -893,6 +887,12 @@ class FactWording {
 };
 
 }  // namespace
+
+LocalizedText EntriesByIndex(Index first, Index last) {
+    return first == last
+               ? FormatText(_("entry {index}"), {{"index", first}})
+               : FormatText(_("entries {first} to {last}"), {{"first", first}, {"last", last}});
+}
 
 LocalizedText NamedEntry::Name() const {
     if (content.is_noop()) return FormatText(_("the no-op of term {term}"), {{"term", id.term}});

@@ -4,7 +4,6 @@
 #include <algorithm>
 #include <cmath>
 #include <utility>
-#include <variant>
 
 #include "raft/base/check.h"
 
@@ -131,31 +130,6 @@ bool ReplacesCaption(const Cluster& cluster, const Command& command) {
            (cluster.imported_trace() && IsAction(command));
 }
 
-// The real time that a video gives to the round after the one that has ended with `moment`.
-Micros VideoTimeAfter(const Event& moment) {
-    constexpr int kMinorRank = 3;
-    const auto* const role = NodeEventAs<RoleChanged>(moment);
-    // An election has only two rounds, and each has several votes to follow.
-    if (NodeEventAs<VoteJudged>(moment) != nullptr ||
-        (role != nullptr && role->to == Role::kCandidate))
-        return 3 * kSecond;
-    if (role != nullptr && role->to == Role::kLeader) return 2400 * kMillisecond;
-    // The outcome of a write: the followers' logs change, with no message worth following.
-    const auto* const commit = NodeEventAs<CommitAdvanced>(moment);
-    if (commit != nullptr && !commit->is_by_leader()) return 1400 * kMillisecond;
-    const bool is_action = std::holds_alternative<CommandEvent>(moment.body);
-    return MomentRank(moment) > kMinorRank || is_action ? kFollowedFlight : 0;
-}
-
-// A number that is equal for moments that look alike.
-std::size_t LikenessOf(const Event& event) {
-    const auto* node_event = std::get_if<NodeEvent>(&event.body);
-    const std::size_t type = node_event != nullptr
-                                 ? std::variant_size_v<AnyEventBody> + node_event->index()
-                                 : event.body.index();
-    return type * 16 + static_cast<std::size_t>(MomentRank(event));
-}
-
 }  // namespace
 
 Micros ReadingTime(const LocalizedText& text) {
@@ -197,14 +171,11 @@ void Pacer::OnPaused() {
 
 std::optional<Pacer::Stride> Pacer::Next(const Source& source, const NextMove& move) {
     const Cluster& cluster = source.history.cluster();
-    const bool is_video = source.describe == nullptr;
-    const bool has_round_ended = TakeEndOfRound(source.history, move.command);
-    if (has_round_ended && is_video) ShowRoundInVideo(source);
-    const bool has_new_text = has_round_ended && !is_video && TellRound(source);
+    const bool has_new_text = TakeEndOfRound(source.history, move.command) && TellRound(source);
     if (std::exchange(was_paused_, false)) real_hold_left_ = 0;
     if (has_new_text) return std::nullopt;
 
-    if (move.command != nullptr && (is_video || !ReplacesCaption(cluster, *move.command)))
+    if (move.command != nullptr && !ReplacesCaption(cluster, *move.command))
         return Stride{cluster.now() - 1, true};
     real_hold_left_ -= Spend(real_hold_left_);
     if (real_hold_left_ > 0) return std::nullopt;
@@ -275,21 +246,9 @@ bool Pacer::TellRound(const Source& source) {
     // The caption can still be read while the next round is animated.
     real_hold_left_ = std::max(reading_time - kFollowedFlight, kFollowedFlight / 2);
     real_caption_left_ = reading_time + kSecond;
-    AnimateNextRound(cluster, kFollowedFlight);
+    real_animation_left_ = kFollowedFlight;
+    animation_end_time_ = ForecastStep(cluster, StepSize::kRound).end_time;
     return true;
-}
-
-void Pacer::ShowRoundInVideo(const Source& source) {
-    const Cluster& cluster = source.history.cluster();
-    // What is left if several actions share an instant.
-    Micros real_time = real_animation_left_;
-    if (const EventId id = LastMomentOfRound(source.find_event, cluster)) {
-        const Event& moment = *source.find_event(id);
-        const int repeats = CountRepeats(cluster, LikenessOf(moment), MomentRank(moment));
-        if (repeats < kRepeatsMax)
-            real_time = std::max(real_time, VideoTimeAfter(moment) / (repeats == 0 ? 1 : 2));
-    }
-    if (real_time > 0) AnimateNextRound(cluster, real_time);
 }
 
 int Pacer::CountRepeats(const Cluster& cluster, std::size_t pattern, int rank) {
@@ -300,11 +259,6 @@ int Pacer::CountRepeats(const Cluster& cluster, std::size_t pattern, int rank) {
     if (is_action || rank >= kTurningPointRank || quiet_time > FocusDuration(cluster))
         repeat_counts_.clear();
     return repeat_counts_[pattern]++;
-}
-
-void Pacer::AnimateNextRound(const Cluster& cluster, Micros real_time) {
-    real_animation_left_ = real_time;
-    animation_end_time_ = ForecastStep(cluster, StepSize::kRound).end_time;
 }
 
 Pacer::ConstantSpeedSpan Pacer::Plan(const Cluster& cluster, std::optional<Micros> move_due) const {

@@ -88,8 +88,6 @@ class Pacer {
     struct Source {
         const History& history;
         FindEvent find_event{};
-        // Empty for a video, which has its own captions. The clock then slows down after a round
-        // instead of standing still, and the script's texts take no time.
         DescribeRound describe{};
     };
     // The next move; see `ScriptRunner::NextMoveDue` and `ScriptRunner::NextCommand`.
@@ -129,13 +127,11 @@ class Pacer {
 
     // Returns whether a round has ended since the last call.
     bool TakeEndOfRound(const History& history, const Command* next_command);
-    // Set the time for the round that has ended. The first returns whether there is a new text.
+    // Sets the time for the round that has ended. Returns whether there is a new text.
     bool TellRound(const Source& source);
-    void ShowRoundInVideo(const Source& source);
     // Counts the latest round as one of `pattern`, and returns how many came before it in the
     // current burst of activity. `rank` is that of its main event.
     int CountRepeats(const Cluster& cluster, std::size_t pattern, int rank);
-    void AnimateNextRound(const Cluster& cluster, Micros real_time);
     // Takes at most `real_time` from the budget, and returns how much it took.
     Micros Spend(Micros real_time);
     [[nodiscard]] ConstantSpeedSpan Plan(const Cluster& cluster,

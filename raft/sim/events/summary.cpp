@@ -1,686 +1,537 @@
-// Finds the outcome of a run, selects the facts that lead to it, and merges them into steps.
+// Collects the key moments of a run, and chooses those that become its steps.
 #include "raft/sim/events/summary.h"
 
 #include <algorithm>
-#include <map>
-#include <tuple>
+#include <cctype>
 
-#include "raft/sim/cluster/print.h"
-#include "raft/sim/script/bug_table.h"
+#include "raft/sim/events/key_moments.h"
+#include "raft/sim/events/outline.h"
+#include "raft/sim/script/protocol_commands.h"
+#include "raft/sim/script/setup_commands.h"
 
 namespace raft::sim {
 
 namespace {
 
-using ActionKind = facts::Acted::Kind;
+// ---- Facts ----
 
-// A milestone, a detail or a note, on its way into the short form.
-struct Item : RunFact {
-    bool is_detail = false;
-    bool is_required = false;        // It is a note, or the outcome or a mark depends on it.
-    bool follows_omission = false;   // Facts like it have been left out before it.
-    std::vector<Bug> bugs{};         // The changed rules that make the difference here,
-    std::optional<Message> input{};  // and the message that they were applied to, if it is told.
+// Of a long run, a summary looks only at the last facts and phases, and at its failures.
+constexpr std::size_t kSummaryFactsMax = 1000;
+constexpr std::ptrdiff_t kPhasesMax = 30;
+
+// Whether a summary may tell `event`, of which a `FactLog` has no fact, or not always.
+bool IsUnlogged(const Event& event) {
+    if (const auto* const request = std::get_if<RequestEvent>(&event.body)) {
+        return request->step == RequestStep::kRedirected ||
+               request->step == RequestStep::kForwarded ||
+               (request->step == RequestStep::kReplyInTransit &&
+                (request->fate == MessageFate::kLost || request->fate == MessageFate::kDropped));
+    }
+    if (const auto* const vote = NodeEventAs<VoteJudged>(event))
+        return vote->verdict != VoteVerdict::kGranted;
+    if (const auto* const progress = NodeEventAs<ProgressJudged>(event))
+        return progress->reason == ProgressReason::kBackedOff;
+    if (const auto* const read = NodeEventAs<ReadJudged>(event))
+        return read->reason == ReadReason::kRoundBegun || read->reason == ReadReason::kConfirmed;
+    return NodeEventAs<LeaderChanged>(event) != nullptr ||
+           NodeEventAs<SnapshotTaken>(event) != nullptr;
+}
+
+bool IsSnapshot(const RunFact& fact) {
+    return ReportedEvent(fact) != nullptr &&
+           NodeEventAs<SnapshotTaken>(*ReportedEvent(fact)) != nullptr;
+}
+
+// The facts of a range of events.
+struct FactsOfRange {
+    FactLog log{/*keeps_details=*/true};
+    std::vector<RunFact> facts{};  // Those that a summary may tell, in order.
+    EventId after_event = 0;       // They are complete in (`after_event`, `last_event`].
+    EventId last_event = 0;
+    bool has_violation = false;
 };
-using Items = std::vector<Item>;
 
-template <class T>
-void AddOnce(std::vector<T>& list, const T& element) {
-    if (std::ranges::count(list, element) == 0) list.push_back(element);
-}
-
-std::optional<Property> ViolatedProperty(const RunFact& fact) {
-    const auto* const violated = fact.As<facts::Violated>();
-    return violated != nullptr ? std::optional(violated->violation.property) : std::nullopt;
-}
-
-bool IsDisruption(const RunFact& fact) {
-    return fact.Is<facts::SteppedDown>() && fact.peer != NodeId{};
-}
-
-// Whether `fact` is about what a server did with entries that it had already received.
-bool IsUseOfEntries(const RunFact& fact) {
-    const auto* const note = fact.As<facts::Noted>();
-    return fact.Is<facts::Applied, facts::CommitLearned, facts::Misplaced>() ||
-           (note != nullptr && note->kind == facts::Noted::Kind::kAnomaly);
-}
-
-// How much a fact says about a run, from 0 to 4.
-int Importance(const RunFact& fact) {
-    using namespace facts;
-    if (fact.Is<Violated>() || fact.is_stale_read()) return 4;
-    if (fact.Is<Overwritten, Stalled>() || (fact.Is<Voted>() && fact.is_anomaly())) return 3;
-    if (fact.Is<Committed, Stuck, HeldBack>()) return fact.is_about_noops() ? 0 : 2;
-    if (fact.Is<SteppedDown>()) return IsDisruption(fact) ? 2 : 0;
-    if (fact.Is<Campaigned, CameLate, Appended, Replicated, Omitted>() || IsUseOfEntries(fact) ||
-        fact.is_action())
-        return 0;
-    return fact.Is<Elected, CannotWin>() ? 1 : 2;
-}
-
-// ---- Collecting ----
-
-bool IsOfInput(const Item& item, const RuleMark& mark) {
-    return item.event >= mark.first_event && item.event <= mark.last_event && item.at == mark.at;
-}
-
-// Returns the step of the input of `mark` that follows from the change, or else adds a step.
-Item& ItemOf(const RuleMark& mark, Items& items) {
-    Item* before = nullptr;
-    for (Item& item : items) {
-        if (!IsOfInput(item, mark) || item.is_action() || item.Is<facts::Violated>()) continue;
-        if (mark.event != 0 && item.event >= mark.event) return item;
-        if (!IsUseOfEntries(item)) before = &item;
-    }
-    if (before != nullptr && (mark.text.empty() || mark.event == 0)) return *before;
-    if (before != nullptr) before->is_required = true;
-    const EventId event = mark.event != 0 ? mark.event : mark.first_event;
-    return *items.insert(std::ranges::upper_bound(items, event, {}, &Item::event),
-                         {{.body = facts::Noted{facts::Noted::Kind::kRule, mark.text},
-                           .event = event,
-                           .at = mark.at},
-                          false,
-                          true});
-}
-
-void Attach(const RuleMark& mark, Items& items) {
-    const bool is_input_told = std::ranges::any_of(items, [&](const Item& item) {
-        return IsOfInput(item, mark) && (item.Is<facts::CameLate>() || !item.bugs.empty());
-    });
-    Item& item = ItemOf(mark, items);
-    item.bugs.push_back(mark.bug);
-    if (!is_input_told) item.input = mark.message;
-}
-
-Items Collect(const FactLog& log, const SummaryOptions& options) {
-    Items items;
-    for (const RunFact& note : options.notes) items.push_back({note, false, true});
-    for (const RunFact& milestone : log.milestones())
-        items.push_back(
-            {milestone, /*is_detail=*/milestone.Is<facts::Appended, facts::Replicated>()});
-    for (const RunFact& detail : log.details()) items.push_back({detail, true});
-    std::erase_if(items, [&](const Item& item) {
-        return item.event <= options.after_event && !item.is_required;
-    });
-    std::ranges::stable_sort(items, {}, &Item::event);
-    for (const RuleMark& mark : options.marks) Attach(mark, items);
-    return items;
-}
-
-// ---- Selecting ----
-
-// Whether something did not arrive in time, which held messages may explain.
-bool IsWait(const Item& item) {
-    return item.Is<facts::Stuck, facts::Waiting, facts::Stalled>() || item.is_stale_read();
-}
-
-bool IsIncrement(const Item& request) {
-    return !request.entries.empty() &&
-           request.entries.front().content.command()->operation.kind == Operation::Kind::kIncrement;
-}
-
-class Selection {
-  public:
-    // REQUIRES: `items` outlives this object.
-    Selection(const Items& items, bool is_minimal) : items_(items), is_minimal_(is_minimal) {
-        FindOutcome();
-        FindRange();
-    }
-
-    [[nodiscard]] Items Selected() const {
-        // The steps of a stall that nobody has shrunk go round in a cycle.
-        const bool repeats = is_stall_ && !is_minimal_;
-        Items selected;
-        // Backwards, because a late message matters only if what it causes does.
-        for (std::size_t i = end_; i-- > 0;) {
-            const Item& item = items_[i];
-            const bool is_cause = item.Is<facts::CameLate>() && outcome_ != nullptr && !repeats &&
-                                  std::ranges::count(selected, item.event, &Item::cause) > 0;
-            const bool is_required = item.is_required || !item.bugs.empty() || is_cause;
-            const bool is_needed =
-                item.is_action() && std::ranges::count(selected, item.event, &Item::needs) > 0;
-            if (!is_required && !is_needed && !(i < start_ ? SetsTheScene(i) : Matters(item)))
-                continue;
-            Item& copy = selected.emplace_back(item);
-            copy.is_required =
-                is_required || (HasSubject(item) && !repeats) || (is_minimal_ && is_violation_);
-            // That an old leader has not stepped down explains only what it goes on to do.
-            if (item.Is<facts::Elected>() && is_minimal_ && !concerns_client_)
-                copy.As<facts::Elected>()->other_leaders.clear();
-        }
-        std::ranges::reverse(selected);
-        return selected;
-    }
-
-  private:
-    // The outcome is the first violation, stale read, lost entry or stall, in this order. But a
-    // shrunk run goes on after a violation only to show what that does to state machines or
-    // clients.
-    void FindOutcome() {
-        using namespace facts;
-        for (const Item& item : items_) {
-            if (!item.Is<Violated>()) continue;
-            if (first_violation_ == nullptr) first_violation_ = &item;
-            if (is_minimal_ &&
-                (ViolatedProperty(item) == Property::kStateMachineSafety ||
-                 ViolatedProperty(item) == Property::kLinearizability) &&
-                (outcome_ == nullptr || item.at > outcome_->at))
-                outcome_ = &item;
-        }
-        for (const auto is_outcome : std::initializer_list<bool (RunFact::*)() const>{
-                 &RunFact::Is<Violated>, &RunFact::is_stale_read, &RunFact::Is<Overwritten>,
-                 &RunFact::Is<Stalled>}) {
-            for (const Item& item : items_) {
-                // On the way to a shrunk run's stall, a lost entry is only a step.
-                if (!(item.*is_outcome)() ||
-                    (item.Is<Overwritten>() && (is_minimal_ || item.is_about_noops())))
-                    continue;
-                if (outcome_ == nullptr) outcome_ = &item;
-                if (outcome_ == &item || !outcome_->Is<Violated>())
-                    subject_.insert(subject_.end(), item.entries.begin(), item.entries.end());
+// Feeds `range.log` and adds the facts that it lacks.
+void ReplayFacts(History& history, FactsOfRange& range) {
+    // This many events are replayed at a time, and before the range for the names of its entries.
+    constexpr EventId kSliceEvents = 50'000;
+    EventId seen = std::max(history.branches().front().fork_event,
+                            range.after_event - std::min(range.after_event, kSliceEvents));
+    for (; seen < range.last_event && !range.has_violation; seen += kSliceEvents) {
+        const EventId last = std::min(seen + kSliceEvents, range.last_event);
+        for (const Event& event : history.Events(history.branch(), seen + 1, last)) {
+            range.log.Add(event);
+            if (event.id <= range.after_event || range.has_violation) continue;
+            if (std::holds_alternative<ViolationEvent>(event.body)) {
+                range.has_violation = true;
+                range.last_event = event.id;
             }
+            if (!IsUnlogged(event)) continue;
+            if (auto fact = PlainFactOf(event, {})) range.facts.push_back(*std::move(fact));
+            if (range.facts.size() > 2 * kSummaryFactsMax)
+                range.facts.erase(range.facts.begin(), range.facts.begin() + kSummaryFactsMax);
         }
-        const auto is_noop = [](const NamedEntry& entry) { return entry.content.is_noop(); };
-        if (!std::ranges::all_of(subject_, is_noop)) std::erase_if(subject_, is_noop);
-        if (is_minimal_ && first_violation_ != nullptr && first_violation_->is_about_noops())
-            subject_.push_back(first_violation_->entries.back());
-        is_violation_ = outcome_ != nullptr && outcome_->Is<Violated>();
-        is_stall_ =
-            !is_violation_ && (is_minimal_ || std::ranges::any_of(items_, &Item::Is<Stalled>));
-        is_troubled_ = std::ranges::any_of(items_, [](const Item& item) {
-            return (!item.is_action() && ToneOf(item) == Tone::kBad) ||
-                   item.Is<VoteSplit, SteppedDown, CannotWin>();
-        });
-        concerns_client_ =
-            outcome_ != nullptr && (outcome_->is_stale_read() ||
-                                    ViolatedProperty(*outcome_) == Property::kLinearizability);
     }
+}
 
-    // The story starts with the entry or the term concerned, and ends with the outcome.
-    void FindRange() {
-        end_ = items_.size();
-        if (outcome_ == nullptr) return;
-        const auto is_concerned = [&](const Item& item) {
-            return subject_.empty() ? is_violation_ && item.term != 0 && item.term == outcome_->term
-                                    : HasSubject(item);
-        };
-        const auto first = std::ranges::find_if(items_, is_concerned);
-        if (!is_minimal_ && first != items_.end())
-            start_ = static_cast<std::size_t>(first - items_.begin());
-        const auto is_end = [&](const Item& item) {
-            return &item == outcome_ || !item.bugs.empty() ||
-                   (item.is_required && !item.is_action()) ||
-                   (item.Is<facts::Overwritten>() && HasSubject(item));
-        };
-        while ((is_violation_ || is_minimal_) && !is_end(items_[end_ - 1])) end_ -= 1;
-    }
+// Between two actions, the first automatic snapshot of each server stands for its later ones.
+void DropRepeatedSnapshots(std::vector<RunFact>& list) {
+    std::set<NodeId> servers;
+    std::erase_if(list, [&](const RunFact& fact) {
+        if (fact.is_action() && !fact.Is<facts::Requested>()) servers.clear();
+        return IsSnapshot(fact) && !servers.insert(fact.server()).second;
+    });
+}
 
-    // Whether `item` has an entry of the outcome, or a rival for its index.
-    [[nodiscard]] bool HasSubject(const Item& item) const {
-        return !item.Is<facts::Crashed>() &&
-               std::ranges::any_of(item.entries, [&](const NamedEntry& entry) {
-                   return (is_violation_ || !entry.content.is_noop()) &&
-                          std::ranges::any_of(subject_, [&](const NamedEntry& concerned) {
-                              return concerned.id.index == entry.id.index;
-                          });
-               });
-    }
-
-    [[nodiscard]] bool HasRelevantEntry(const Item& item) const {
-        if (HasSubject(item)) return true;
-        if (item.is_about_noops()) {
-            // A shrunk run's last note says that the cluster runs by itself from there on.
-            const auto is_note = [](const Item& one) { return one.is_action() && one.is_required; };
-            return is_stall_ && (item.Is<facts::Stuck, facts::HeldBack>() ||
-                                 std::any_of(&item, items_.data() + items_.size(), is_note));
+// Returns the event after which a summary reads the run. A replay takes longer than the run did, so
+// without a violation it starts a bounded way before the last action.
+EventId StartOfReplay(History& history, EventId after_event, EventId last_event) {
+    constexpr EventId kLeadEventsMax = 200'000;
+    if (last_event - after_event <= kLeadEventsMax) return after_event;
+    const auto end = history.CursorOf(history.branch(), last_event);
+    if (!end || !history.At(*end).violations().empty()) return after_event;
+    Position last_action = history.StartOf(end->branch);
+    for (const BranchId branch : history.PathTo(end->branch)) {
+        const Position limit = std::min(end->position, history.EndPositionOn(branch, end->branch));
+        for (const HistoryAction& action : history.branches()[branch].actions) {
+            if (action.position_after <= limit)
+                last_action = std::max(last_action, action.position_after);
         }
-        return is_minimal_ || (!item.is_detail && !HasFocus());
     }
+    const EventId event = history.At({end->branch, last_action}).last_event();
+    return std::max(after_event, event - std::min(event, kLeadEventsMax));
+}
 
-    // Whether the item `i`, which precedes the story, is still in effect when that starts.
-    [[nodiscard]] bool SetsTheScene(std::size_t i) const {
-        using namespace facts;
-        const Item& item = items_[i];
-        const auto ends_it = [&](const Item& later) {
-            if (item.Is<Elected>()) return later.Is<Elected>();
-            if (item.Is<Crashed>()) return later.needs == item.event;
-            return item.Is(ActionKind::kCut) ? later.Is(ActionKind::kHeal)
-                                             : later.commits_configuration();
-        };
-        if (item.Is<Elected, Crashed>() || item.Is(ActionKind::kCut) ||
-            item.commits_configuration())
-            return std::ranges::none_of(std::span(items_).subspan(i + 1, start_ - i - 1), ends_it);
-        return item.Is<Acted, Omitted>() && !item.Is(ActionKind::kHeal) &&
-               !item.Is(ActionKind::kMessageFault) && Matters(item);
+FactsOfRange CollectFacts(History& history, EventId after_event, EventId last_event) {
+    using namespace facts;
+    FactsOfRange range{.after_event = StartOfReplay(history, after_event, last_event),
+                       .last_event = last_event};
+    ReplayFacts(history, range);
+    std::vector<RunFact> list;
+    for (const RunFact& fact : range.log.milestones()) {
+        if (fact.Is<VoteDenied>() ||
+            (fact.Is<Committed>() && !fact.commits_configuration() && !fact.is_anomaly()))
+            continue;
+        list.push_back(fact);
     }
+    // The timing of a run is its point if that makes it stall.
+    const bool tells_timing = std::ranges::any_of(list, [](const RunFact& fact) {
+        return fact.Is<Stalled>() &&
+               (fact.As<Stalled>()->stall.cause == StallCause::kShortTimeout ||
+                fact.As<Stalled>()->stall.cause == StallCause::kSlowRoundTrip);
+    });
+    for (const RunFact& fact : range.log.details()) {
+        if (fact.Is<Voted>() || fact.is_anomaly() || fact.Is(Acted::Kind::kHold) ||
+            (fact.Is(Acted::Kind::kTiming) && tells_timing) ||
+            (fact.Is<Acted>() && fact.As<Acted>()->command.Is<SetBug>()))
+            list.push_back(fact);
+    }
+    list.insert(list.end(), range.facts.begin(), range.facts.end());
+    std::erase_if(list, [&](const RunFact& fact) {
+        return fact.event <= after_event || fact.event > range.last_event;
+    });
+    std::ranges::stable_sort(list, {}, &RunFact::event);
+    DropRepeatedSnapshots(list);
+    std::ptrdiff_t phase_count = 0;
+    for (std::size_t i = list.size(); i-- > 0;) {
+        phase_count += BeginsPhase(list[i]) ? 1 : 0;
+        if (phase_count <= kPhasesMax && list.size() - i <= kSummaryFactsMax &&
+            !list[i].Is<Omitted>())
+            continue;
+        range.after_event = std::max(range.after_event, list[i].event);
+        break;
+    }
+    std::erase_if(list, [&](const RunFact& fact) {
+        return fact.event <= range.after_event && !fact.is_anomaly() && !fact.is_stale_read();
+    });
+    range.facts = std::move(list);
+    return range;
+}
 
-    [[nodiscard]] bool ActionMatters(const Item& item) const {
-        if (item.Is<facts::Requested>()) {
-            // Equal writes can be told from retries only by their proposals.
-            return is_minimal_ ? concerns_client_ && IsIncrement(item) : !HasFocus();
+// ---- Phases ----
+
+// The writes at `split_events` also begin a phase.
+std::vector<RunPhase> PhasesOf(const FactsOfRange& range, StateFinder& states,
+                               std::span<const EventId> split_events) {
+    const auto committed_in = [](const Cluster& state) {
+        return state.simulation().safety_monitor.committed_log().last_index();
+    };
+    std::vector<RunPhase> phases;
+    Cluster start = states.After(range.after_event);
+    if (!start.Knows(Knowledge::kInternals)) return phases;
+    Index committed = committed_in(start);
+    auto first = range.facts.begin();
+    for (auto fact = first; fact != range.facts.end(); ++fact) {
+        if (fact->event <= start.last_event() ||
+            !(BeginsPhase(*fact) || std::ranges::count(split_events, fact->event) > 0))
+            continue;
+        phases.push_back(
+            {std::move(start),
+             states.Before(fact->event),
+             {first, fact},
+             committed,
+             fact->Is<facts::Crashed, facts::Elected>() || fact->Is(facts::Acted::Kind::kCut)});
+        committed = committed_in(phases.back().end);
+        start = states.After(fact->event);
+        first = fact;
+    }
+    phases.push_back({std::move(start),
+                      states.After(range.last_event),
+                      {first, range.facts.end()},
+                      committed,
+                      true});
+    return phases;
+}
+
+// Returns the moments in order of time.
+std::vector<KeyMoment> KeyMomentsOf(const SummaryContext& context, const FactsOfRange& range,
+                                    std::span<const EventId> split_events = {}) {
+    const std::vector<RunPhase> phases = PhasesOf(range, context.states, split_events);
+    std::vector<KeyMoment> moments = MomentsOfPhases(context, phases);
+    // What is already so at the start did not happen in the range.
+    std::erase_if(moments, [&](const KeyMoment& one) { return one.event <= range.after_event; });
+    // Within one input, a commit comes before what follows from it, such as a reply or a snapshot.
+    for (KeyMoment& moment : moments) {
+        if (moment.is_commit) moment.event = context.states.Before(moment.event).last_event() + 1;
+    }
+    std::ranges::move(MomentsOfFacts(context), std::back_inserter(moments));
+    std::ranges::stable_sort(moments, {}, &KeyMoment::event);
+    if (range.has_violation) {
+        std::erase_if(moments, [&](const KeyMoment& one) { return one.event > range.last_event; });
+    } else if (!phases.empty()) {
+        const auto last = std::find_if_not(moments.rbegin(), moments.rend(),
+                                           std::mem_fn(&KeyMoment::is_optional));
+        auto outcome =
+            MomentOfOutcome(context, phases.back().end, last == moments.rend() ? nullptr : &*last);
+        if (!outcome) return moments;
+        // A last fault that changes nothing else would give the same picture twice.
+        if (!moments.empty() && moments.back().weight == KeyMoment::Weight::kFault &&
+            moments.back().undoes == 0 && !outcome->mark) {
+            moments.back().weight = KeyMoment::Weight::kAside;
+            outcome->title = moments.back().title;
         }
-        if (item.Is(ActionKind::kSetting)) return !is_minimal_ && (!item.is_detail || is_troubled_);
-        if (item.Is(ActionKind::kTiming))
-            return !is_minimal_ && is_troubled_ && (is_stall_ || !HasFocus());
-        if (item.Is(ActionKind::kHold)) return !is_minimal_ && std::ranges::any_of(items_, IsWait);
-        return !is_minimal_ || !item.Is(ActionKind::kMessageFault);
+        moments.push_back(*std::move(outcome));
     }
+    return moments;
+}
 
-    [[nodiscard]] bool Matters(const Item& item) const {
-        using namespace facts;
-        if (item.is_action()) return ActionMatters(item);
-        if (item.is_stale_read() || item.commits_configuration()) return true;
-        if (item.Is<Campaigned>()) return Deposes(item) || (!HasFocus() && !HasResult(item));
-        // A voter that restarts can still decide a split vote.
-        if (item.Is<VoteSplit>())
-            return (is_minimal_ || !HasFocus()) && WinnerOf(item.term) == NodeId{};
-        if (item.Is<CannotWin>()) return !HasFocus();
-        if (item.Is<Waiting, Stalled>()) return !is_violation_;
-        if (item.Is<VoteDenied>()) return WinnerOf(item.term) != item.peer;
-        if (item.Is<Voted>())
-            return item.is_anomaly() || (HasSubject(item) && IsFirstVoteFor(item));
-        if (item.Is<SteppedDown>()) return !is_minimal_ || is_stall_;
-        if (item.Is<Answered>())
-            return item.is_detail ? concerns_client_ && HasRelevantEntry(item)
-                                  : concerns_client_ || !HasFocus();
-        if (item.Is<Violated>()) {
-            return &item == outcome_ || (&item == first_violation_ &&
-                                         ViolatedProperty(item) != ViolatedProperty(*outcome_));
-        }
-        if (item.Is<Overwritten>()) return item.entries.empty() || HasRelevantEntry(item);
-        if (IsUseOfEntries(item)) return item.is_anomaly() && HasRelevantEntry(item);
-        if (item.Is<Appended, Replicated, Committed, Stuck, HeldBack>())
-            return HasRelevantEntry(item) && !(is_minimal_ && is_stall_ && IsRetry(item));
-        return !item.is_detail;
+// A run of one election or one write is told by its rounds, and one of a few writes by each write.
+// Sets `context.is_plain` and `context.tells_rounds`.
+std::vector<KeyMoment> MomentsInDetail(SummaryContext& context, const FactsOfRange& range) {
+    std::vector<KeyMoment> moments = KeyMomentsOf(context, range);
+    const auto is_main = [](const KeyMoment& moment) {
+        return moment.weight >= KeyMoment::Weight::kRoutine;
+    };
+    const auto main = std::ranges::find_if(moments, is_main);
+    if (std::ranges::count_if(moments, is_main) > 1 ||
+        (context.shows_logs && (main == moments.end() || !main->is_commit)))
+        return moments;
+    context.is_plain = true;
+    std::vector<EventId> writes;
+    Micros last_write_at = -1;
+    for (const RunFact& fact : range.facts) {
+        if (fact.Is<facts::Requested>() && std::exchange(last_write_at, fact.at) != fact.at)
+            writes.push_back(fact.event);
     }
+    context.tells_rounds = writes.size() < 2 || writes.size() > 4;
+    if (context.tells_rounds && !writes.empty()) writes = {writes.back()};
+    return KeyMomentsOf(context, range, writes);
+}
 
-    // Returns `NodeId{}` if the story has no leader of `term`.
-    [[nodiscard]] NodeId WinnerOf(Term term) const {
-        for (const Item& item : items_) {
-            if (item.Is<facts::Elected>() && item.term == term) return item.server();
-        }
-        return {};
-    }
+// ---- Steps ----
 
-    // Whether the outcome singles out some entries or a term, so that routine steps are omitted.
-    [[nodiscard]] bool HasFocus() const { return is_violation_ || !subject_.empty(); }
-
-    // Whether an earlier step has told the same about the same write. A client that gets no reply
-    // sends its write again and again.
-    [[nodiscard]] bool IsRetry(const Item& item) const {
-        return !item.entries.empty() && std::any_of(items_.data(), &item, [&](const Item& earlier) {
-            return earlier.body.index() == item.body.index() && earlier.peer == item.peer &&
-                   earlier.servers == item.servers && !earlier.entries.empty() &&
-                   earlier.entries.back().content == item.entries.back().content;
-        });
-    }
-
-    // Whether a leader steps down because of `candidacy`, before that has a winner.
-    [[nodiscard]] bool Deposes(const Item& candidacy) const {
-        const auto next = std::find_if(&candidacy, items_.data() + end_, [&](const Item& item) {
-            return item.Is<facts::SteppedDown, facts::Elected>();
-        });
-        return (!is_minimal_ || is_stall_) && next != items_.data() + end_ &&
-               next->Is<facts::SteppedDown>() && next->term == candidacy.term &&
-               !IsDisruption(*next);
-    }
-
-    // Whether another step says what came of `candidacy`.
-    [[nodiscard]] bool HasResult(const Item& candidacy) const {
-        using namespace facts;
-        return std::ranges::any_of(items_, [&](const Item& item) {
-            return (item.Is<CannotWin>() &&
-                    (item.servers == candidacy.servers || item.event > candidacy.event)) ||
-                   (item.event > candidacy.event && (item.Is<Elected, VoteSplit>()));
-        });
-    }
-
-    // The other voters that have the entry would repeat the same reason.
-    [[nodiscard]] bool IsFirstVoteFor(const Item& vote) const {
-        return std::none_of(items_.data(), &vote, [&](const Item& earlier) {
-            return earlier.Is<facts::Voted>() && earlier.term == vote.term &&
-                   earlier.peer == vote.peer && HasSubject(earlier);
-        });
-    }
-
-    const Items& items_;
-    const bool is_minimal_;
-    const Item* outcome_ = nullptr;
-    const Item* first_violation_ = nullptr;
-    std::vector<NamedEntry> subject_{};  // The entries that the outcome is about.
-    bool is_violation_ = false;
-    bool is_stall_ = false;
-    bool is_troubled_ = false;      // Something happened that a setting may explain.
-    bool concerns_client_ = false;  // The outcome is a wrong answer.
-    std::size_t start_ = 0;         // The story is [`start_`, `end_`) of `items_`.
-    std::size_t end_ = 0;
+// The moments of one step. Its picture shows the state after the last.
+struct StepDraft {
+    std::vector<KeyMoment> moments{};
+    KeyMoment main{};  // The weightiest of those of the last input.
+    bool follows_omission = false;
 };
 
-// ---- Merging ----
-
-// Between two faults or required items, keeps only the first few and the last of the facts of one
-// kind. One stall, or one server that cannot win, stands for all.
-void DropRepetitions(Items& items) {
-    using namespace facts;
-    const auto is_fault = [](const Item& item) {
-        return (item.is_action() && !item.Is<Requested>()) || item.is_required;
-    };
-    const auto kind_of = [](const Item& item) {
-        return std::tuple(item.body.index(), item.is_stale_read(), item.commits_configuration());
-    };
-    Items kept;
-    std::map<std::tuple<std::size_t, bool, bool>, int> counts;
-    for (auto item = items.begin(); item != items.end(); ++item) {
-        if (is_fault(*item)) counts.clear();
-        const int count = ++counts[kind_of(*item)];
-        const auto next = std::find_if(item + 1, items.end(), [&](const Item& later) {
-            return kind_of(later) == kind_of(*item) || is_fault(later);
-        });
-        const bool is_last = next == items.end() || is_fault(*next);
-        const int kept_count = item->Is<Requested, Committed>()            ? 3
-                               : item->Is<VoteSplit, Stalled, CannotWin>() ? 1
-                                                                           : 2;
-        if (item->commits_configuration() || count <= kept_count) {
-            kept.push_back(*item);
-        } else if (is_last && !item->Is<Stalled, CannotWin>()) {
-            kept.emplace_back(*item).follows_omission = count > kept_count + 1;
+// Returns a step for each input that has moments.
+std::vector<StepDraft> DraftsOf(const std::vector<KeyMoment>& moments, StateFinder& states) {
+    std::vector<StepDraft> drafts;
+    EventId input_end = 0;
+    for (const KeyMoment& moment : moments) {
+        if (moment.event > input_end) {
+            input_end = states.After(moment.event).last_event();
+            drafts.emplace_back();
         }
-    }
-    items = std::move(kept);
-}
-
-// After its last mark, a shrunk stall only goes round in a cycle. A few steps of that are enough.
-void ShortenStall(Items& items) {
-    constexpr std::ptrdiff_t kKeptCount = 5;
-    const auto last_mark = std::find_if(items.rbegin(), items.rend(),
-                                        [](const Item& item) { return !item.bugs.empty(); });
-    if (last_mark == items.rend() || !items.back().Is<facts::Stalled>() ||
-        last_mark - items.rbegin() <= kKeptCount + 1)
-        return;
-    items.erase(last_mark.base() + kKeptCount, items.end() - 1);
-    items.back().follows_omission = true;
-}
-
-// Whether `item` has nothing that a list of such facts would hide.
-bool IsListable(const Item& item) {
-    const auto has_size = [](const NamedEntry& entry) {
-        return entry.content.command() != nullptr && entry.content.command()->operation.size != 0;
-    };
-    if (!item.bugs.empty() || item.is_anomaly()) return false;
-    if (const auto* const crash = item.As<facts::Crashed>()) {
-        const LifecycleEvent& how = crash->how;
-        return !how.graceful && !how.after_failed_write && !how.crash_stage &&
-               how.unsaved.term == 0 && how.unsaved.vote == NodeId{} && how.unsaved.last_index == 0;
-    }
-    if (const auto* const restart = item.As<facts::Restarted>()) {
-        return !restart->includes_crash && restart->forgotten_term == 0 &&
-               restart->forgotten_vote == NodeId{} && item.entries.empty();
-    }
-    if (item.entries.empty()) return false;
-    // Who had stored an entry matters if the outcome depends on it.
-    if (item.Is<facts::Committed>()) return !item.is_required && !item.commits_configuration();
-    const auto* const append = item.As<facts::Appended>();
-    return (item.Is<facts::Requested>() || (append != nullptr && append->stays_alone)) &&
-           std::ranges::none_of(item.entries, has_size);
-}
-
-// Returns whether `next` could be added to the servers or the entries that `item` lists.
-bool Enumerate(Item& item, const Item& next) {
-    if (item.body.index() != next.body.index() || !IsListable(item) || !IsListable(next))
-        return false;
-    if (!item.Is<facts::Crashed, facts::Restarted>()) {
-        const auto* const request = item.As<facts::Requested>();
-        if (item.servers != next.servers ||
-            (request != nullptr && request->client != next.As<facts::Requested>()->client))
-            return false;
-        if (auto* const committed = item.As<facts::Committed>())
-            committed->commit.stored_by_mask = 0;
-        item.entries.insert(item.entries.end(), next.entries.begin(), next.entries.end());
-        item.last_index =
-            item.last_index != 0 && item.last_index + 1 == next.first_index ? next.last_index : 0;
-    }
-    AddServers(item, next);
-    return true;
-}
-
-// Returns whether `next` continues `item`, and could be added to it.
-bool Absorb(Item& item, const Item& next) {
-    if (!item.bugs.empty()) return false;
-    const auto* const crash = item.As<facts::Crashed>();
-    if (crash != nullptr && !crash->how.graceful && next.Is<facts::Restarted>() &&
-        item.servers == next.servers) {
-        item = next;
-        item.As<facts::Restarted>()->includes_crash = true;
-        return true;
-    }
-    if (item.body.index() != next.body.index() ||
-        !item.Is<facts::Replicated, facts::Overwritten>() || !next.bugs.empty() ||
-        item.peer == NodeId{} || item.peer != next.peer || item.entries.empty() ||
-        item.entries != next.entries || item.first_index != next.first_index ||
-        item.last_index != next.last_index)
-        return false;
-    if (auto* const copy = item.As<facts::Replicated>())
-        copy->catches_up &= next.As<facts::Replicated>()->catches_up;
-    AddServers(item, next);
-    return true;
-}
-
-bool SharesEntry(const Item& item, const Item& other) {
-    return std::ranges::find_first_of(item.entries, other.entries) != item.entries.end();
-}
-
-// Returns the items of `list` between `item` and the next election.
-std::span<const Item> UntilNextElection(const Items& list, const Item& item) {
-    const auto next = std::ranges::upper_bound(list, item.event, {}, &Item::event);
-    return {next, std::ranges::find_if(next, list.end(), &Item::Is<facts::Elected>)};
-}
-
-// Whether `item`, an append or a replication, adds nothing to its leader's commit, which names the
-// replicas.
-bool IsImpliedByCommit(const Item& item, const Items& items, const Items& told) {
-    using namespace facts;
-    const auto commits = [&](const Item& other) {
-        return other.Is<Committed>() &&
-               other.server() == (item.Is<Replicated>() ? item.peer : item.server()) &&
-               SharesEntry(item, other);
-    };
-    if (!item.bugs.empty() || (!told.empty() && told.back().event == item.cause)) return false;
-    if (std::ranges::any_of(told, commits)) return true;
-    const std::span<const Item> later = UntilNextElection(items, item);
-    const auto next = std::ranges::find_if(
-        later, [](const Item& other) { return !other.Is<Replicated>() || !other.bugs.empty(); });
-    // Only the append gives the index, which tells no-ops and the entries of one commit apart.
-    return next != later.end() && commits(*next) && next->bugs.empty() && !next->is_anomaly() &&
-           (item.Is<Replicated>() || (!item.is_about_noops() && next->entries.size() == 1));
-}
-
-// Whether another leader follows the one of `item`, and its entry is in no other log to the end.
-bool StaysAlone(const Item& item, const Items& all) {
-    const std::span<const Item> later(std::ranges::upper_bound(all, item.event, {}, &Item::event),
-                                      all.end());
-    const auto may_spread = [&](const Item& other) {
-        return other.Is<facts::Omitted, facts::Misplaced>() ||
-               (other.Is<facts::Replicated>() && SharesEntry(item, other));
-    };
-    return std::ranges::any_of(later, &Item::Is<facts::Elected>) &&
-           std::ranges::none_of(later, may_spread);
-}
-
-// Says once how far an entry got, and in which logs it was overwritten.
-Items Merged(const Items& items, const Items& all) {
-    using namespace facts;
-    Items merged;
-    for (const Item& item : items) {
-        if ((item.Is<Appended, Replicated>()) && IsImpliedByCommit(item, items, merged)) continue;
-        if (!merged.empty() && Absorb(merged.back(), item)) continue;
-        // The old leader may step down between two overwrites of its entry.
-        if (merged.size() >= 2 && merged.back().Is<SteppedDown>() &&
-            Absorb(merged[merged.size() - 2], item)) {
-            std::swap(merged[merged.size() - 2], merged.back());
+        StepDraft& draft = drafts.back();
+        if (moment.weight >= draft.main.weight) {
+            std::erase_if(draft.moments, std::mem_fn(&KeyMoment::is_optional));
+            draft.main = moment;
+        } else if (moment.is_optional()) {
             continue;
         }
-        Item told = item;
-        const auto tells_loss = [&](const Item& restart) {
-            return restart.needs == item.event && !IsListable(restart);
-        };
-        if (item.Is<Crashed>() && std::ranges::any_of(items, tells_loss)) {
-            told.As<Crashed>()->how.unsaved = {};
-            told.last_index = 0;
+        draft.moments.push_back(moment);
+    }
+    return drafts;
+}
+
+// A moment keeps its own step only in a summary of at most this many.
+std::size_t StepCountFor(KeyMoment::Weight weight) {
+    if (weight == KeyMoment::Weight::kAside) return 1;
+    if (weight <= KeyMoment::Weight::kFault) return 3;
+    return weight <= KeyMoment::Weight::kElection ? 4 : 6;
+}
+
+// Leaves the step `i` to the next one, and returns true, if that can tell its moments and, unless
+// it `may_hide` one, show them.
+bool MergeIntoNext(std::vector<StepDraft>& drafts, std::size_t i, bool may_hide) {
+    constexpr std::size_t kMomentsMax = 4;
+    // The notice of an omission takes the place of a step's clauses.
+    if (drafts[i].follows_omission || (i + 1 < drafts.size() && drafts[i + 1].follows_omission))
+        return false;
+    std::vector<KeyMoment> merged = drafts[i].moments;
+    std::erase_if(merged, std::mem_fn(&KeyMoment::is_optional));
+    if (!merged.empty()) {
+        if (i + 1 == drafts.size()) return false;
+        std::vector<KeyMoment>& next = drafts[i + 1].moments;
+        const bool hides_one = std::ranges::any_of(next, [&](const KeyMoment& later) {
+            return std::ranges::count(merged, later.undoes, &KeyMoment::event) > 0;
+        });
+        if (merged.size() + next.size() > kMomentsMax || (hides_one && !may_hide)) return false;
+        next.insert(next.begin(), merged.begin(), merged.end());
+    }
+    drafts.erase(drafts.begin() + static_cast<std::ptrdiff_t>(i));
+    return true;
+}
+
+// Gives up the lightest and earliest steps first.
+void ReduceSteps(std::vector<StepDraft>& drafts) {
+    using enum KeyMoment::Weight;
+    for (const KeyMoment::Weight weight :
+         {kAside, kDetail, kFault, kRound, kRoutine, kElection, kResult}) {
+        for (std::size_t i = 0; i < drafts.size() && drafts.size() > StepCountFor(weight);) {
+            if (drafts[i].main.weight > weight || !MergeIntoNext(drafts, i, weight == kResult))
+                i += 1;
         }
-        if (auto* const append = told.As<Appended>()) append->stays_alone = StaysAlone(item, all);
-        if (merged.empty() || !Enumerate(merged.back(), told)) merged.push_back(std::move(told));
     }
-    return merged;
-}
-
-// ---- Wording ----
-
-// Returns a sentence on the message that has caused `item`; empty if `item` says enough.
-LocalizedText DescribeInput(const Message& message, const Item& item) {
-    using namespace facts;
-    const FormatArg from{"from", PrintServer(message.from)};
-    const FormatArg to{"to", PrintServer(message.to)};
-    const auto* const reply = std::get_if<AppendEntriesReply>(&message.body);
-    if (reply != nullptr && reply->success && item.Is<Committed>() && item.is_anomaly()) {
-        return FormatText(_("{to} received a reply in which {from} confirmed its log up to index "
-                            "{index}."),
-                          {from, to, {"index", reply->match_index}});
+    constexpr std::size_t kStepsMax = 8;
+    while (drafts.size() > kStepsMax) {
+        // The first failure is the likeliest cause of the outcome.
+        const bool keeps_first = drafts.front().main.weight == kFailure;
+        drafts.erase(drafts.begin() + (keeps_first ? 1 : 0))->follows_omission = true;
     }
-    if (item.Is<Replicated, SnapshotInstalled>()) return {};
-    if (std::holds_alternative<InstallSnapshot>(message.body))
-        return FormatText(_("{to} received an InstallSnapshot from {from}."), {from, to});
-    const auto* const request = std::get_if<AppendEntries>(&message.body);
-    if (request == nullptr) return {};
-    return FormatText(
-        request->entries.empty()
-            ? _("{to} received a heartbeat from {from}, with prevLogIndex {index} and leaderCommit "
-                "{commit}.")
-            : _("{to} received entries from {from}, with prevLogIndex {index} and leaderCommit "
-                "{commit}."),
-        {from, to, {"index", request->prev_log.index}, {"commit", request->leader_commit}});
 }
 
-// Whether `item` prepares what follows it, and so begins a step.
-bool LeadsIn(const Item& item) {
-    using namespace facts;
-    // A shrunk run has a proposal only beside its entry.
-    if (item.Is<Requested>() && item.is_required) return false;
-    return item.is_action() || item.Is<CameLate, Voted, Campaigned, SteppedDown>();
+LocalizedText TextOfStep(const StepDraft& draft) {
+    const KeyMoment& last = draft.follows_omission ? draft.main : draft.moments.back();
+    const LocalizedText result =
+        JoinAsClauses({last.sentence.empty() ? last.brief : last.sentence});
+    if (draft.follows_omission) return JoinSentences(_("Some earlier steps are omitted."), result);
+    std::vector<LocalizedText> causes;
+    causes.reserve(draft.moments.size());
+    for (const KeyMoment& moment : draft.moments) causes.push_back(moment.brief);
+    causes.pop_back();
+    if (!causes.empty()) return JoinSentences(JoinAsClauses(causes), result);
+    return last.reason.empty() ? result : JoinSentences(result, JoinAsClauses({last.reason}));
 }
 
-// `step` has the items of the step so far, and is not empty.
-bool BeginsStep(const Item& item, std::span<const Item> step) {
-    using namespace facts;
-    constexpr std::ptrdiff_t kSentencesMax = 4;
-    const Item& previous = step.back();
-    // A step is identified by its last event.
-    if (item.event == previous.event && !item.Is<Noted>() && !previous.Is<Noted>()) return false;
-    if (!previous.bugs.empty()) return true;
-    // An acknowledgement belongs to its cause, and a late message to its effect.
-    if ((item.Is<Answered>() && item.is_detail) || previous.Is<CameLate>()) return false;
-    const auto has_explanation = [](const Item& one) {
-        return !DescribeFact(one).explanation.empty();
+// Returns the first state from `state` on, and before the event `limit`, in which the followers
+// have applied what they are going to, if nothing else has changed by then. Otherwise, `state`.
+Cluster Settled(StateFinder& states, const Cluster& state, EventId limit) {
+    const auto has_changed = [&](const Cluster& now) {
+        return std::ranges::any_of(now.servers(), [&](const Server& server) {
+            const Node& node = server.node();
+            const Node& earlier = state.server(server.id()).node();
+            return node.log().last() != earlier.log().last() ||
+                   node.log().base() != earlier.log().base() || node.role() != earlier.role() ||
+                   node.current_term() != earlier.current_term() ||
+                   (node.role() == Role::kLeader && node.commit_index() != earlier.commit_index());
+        });
     };
-    if (std::ssize(step) + std::ranges::count_if(step, has_explanation) >= kSentencesMax)
-        return true;
-    if (item.Is<Violated>()) return false;
-    if (item.Is<Overwritten>() || item.is_stale_read() || item.Is<Stalled>())
-        return (previous.body.index() != item.body.index() ||
-                previous.is_stale_read() != item.is_stale_read()) &&
-               !previous.Is<SnapshotInstalled>();
-    return !LeadsIn(previous) && (LeadsIn(item) || item.Is<Elected>());
+    EventId settled = state.last_event();
+    std::optional<Index> applied;
+    static_cast<void>(states.First(settled, limit, [&](const Cluster& now) {
+        if (now.last_event() >= limit || has_changed(now)) return true;
+        Index sum = 0;
+        for (const Server& server : now.servers()) sum += server.node().last_applied();
+        if (std::exchange(applied, sum) != sum) settled = now.last_event();
+        return false;
+    }));
+    return states.After(settled);
 }
 
-SummaryStep::Topic TopicOf(const Item& item) {
-    using namespace facts;
-    using enum SummaryStep::Topic;
-    if (item.Is<Waiting>() || ViolatedProperty(item) == Property::kLinearizability) return kClients;
-    if (item.Is<Answered>() && !item.is_detail && !item.As<Answered>()->reply->is_duplicate)
-        return kClients;
-    if (item.Is<Violated>())
-        return ViolatedProperty(item) == Property::kElectionSafety ? kServers : kLogs;
-    // These have entries if a restart has lost them, a candidate lacks them, or a request writes.
-    if (item.Is<Restarted, Voted, Requested>()) return item.entries.empty() ? kServers : kLogs;
-    return item.Is<VoteDenied, Committed, HeldBack, Overwritten, SnapshotInstalled, Appended,
-                   Replicated>() ||
-                   IsUseOfEntries(item)
-               ? kLogs
-               : kServers;
+bool ConcernsValues(const RunFact& fact) {
+    const auto* const answer = fact.As<facts::Answered>();
+    return fact.Is<facts::ExecutedTwice, facts::Applied>() ||
+           (answer != nullptr && (answer->operation.is_read || answer->reply->is_duplicate));
 }
 
-SummaryStep StepOf(std::span<const Item> items, EventId first_event) {
-    SummaryStep step{first_event, items.back().event, items.back().at};
-    int importance = -1;
-    for (const Item& item : items) {
-        const FactText text = DescribeFact(item);
-        if (item.input) step.text = JoinSentences(step.text, DescribeInput(*item.input, item));
-        step.text = JoinSentences(step.text, text.WithExplanation());
-        if (Importance(item) >= importance && !text.sentence.empty()) {
-            importance = Importance(item);
-            step.headline = text.sentence;
+// One input can end several steps of an outline, and has only one picture.
+Summary SummaryOfOutline(std::vector<SummaryStep> outline, StateFinder& states, bool shows_logs) {
+    Summary summary{.shows_logs = shows_logs, .shows_commit_indexes = true};
+    for (SummaryStep& step : outline) {
+        step.last_event = states.After(step.last_event).last_event();
+        if (!summary.steps.empty() && summary.steps.back().last_event == step.last_event) {
+            step.text = JoinSentences(summary.steps.back().text, step.text);
+            step.first_event = summary.steps.back().first_event;
+            summary.steps.pop_back();
         }
-        if (item.peer != NodeId{}) AddOnce(step.servers, item.peer);
-        step.topic = std::max(step.topic, TopicOf(item));
-        for (const NodeId server : item.servers) AddOnce(step.servers, server);
-        for (const NamedEntry& entry : item.entries) {
-            if (entry.id.index != 0) AddOnce(step.entries, entry);
-        }
-        for (const Bug bug : item.bugs) {
-            const BugSpec& spec = SpecOf(bug);
-            step.text =
-                JoinSentences(step.text, FormatText(_("Here the changed rule took effect: {what}"),
-                                                    {{"what", spec.description}}));
-            step.correct_text = JoinSentences(
-                step.correct_text,
-                FormatText(_("In correct Raft: {what}"), {{"what", spec.correct_rule_text}}));
+        summary.steps.push_back(std::move(step));
+    }
+    return summary;
+}
+
+// Removes the capital of the sentence that starts at `start`.
+void LowerFirstWord(std::string& text, std::size_t start) {
+    // A name, such as "S1" or "CheckQuorum", has a digit or a second capital.
+    const bool is_word =
+        text.find_first_not_of("abcdefghijklmnopqrstuvwxyz-", start + 1) == text.find(' ', start);
+    if (is_word && start < text.size())
+        text[start] = static_cast<char>(std::tolower(static_cast<unsigned char>(text[start])));
+}
+
+// Replaces the full stops within `text` with semicolons, except in a quoted key or value.
+void JoinWithSemicolons(std::string& text) {
+    constexpr std::string_view kWideStop = "。";
+    bool is_quoted = false;
+    for (std::size_t at = 0; at < text.size(); ++at) {
+        if (text[at] == '"') is_quoted = !is_quoted;
+        if (is_quoted) continue;
+        if (text.compare(at, kWideStop.size(), kWideStop) == 0) {
+            text.replace(at, kWideStop.size(), "；");
+        } else if (text.compare(at, 2, ". ") == 0) {
+            text[at] = ';';
+            LowerFirstWord(text, at + 2);
         }
     }
-    if (std::ranges::any_of(items, &Item::follows_omission))
-        step.text = JoinSentences(step.text, _("Some earlier steps are omitted."));
-    std::ranges::sort(step.servers);
-    return step;
+}
+
+// Returns "S1 " if that server alone is the subject of `sentence`, or else nothing.
+std::string SubjectOfSentence(const LocalizedText& sentence) {
+    const std::string text = sentence.english();
+    const std::size_t end = text.find_first_not_of("0123456789", 1);
+    const bool has_one = text.starts_with('S') && end > 1 && end == text.find(' ') &&
+                         text.compare(end, 5, " and ") != 0 && text.compare(end, 4, " to ") != 0;
+    return has_one ? text.substr(0, end + 1) : "";
+}
+
+// Returns `sentence` without full stops and, unless it `is_first`, without its capital. It also
+// loses a leading `known_subject`.
+LocalizedText AsClause(const LocalizedText& sentence, bool is_first,
+                       std::string_view known_subject = "") {
+    LocalizedText clause;
+    for (std::size_t i = 0; i < Languages().size(); ++i) {
+        std::string text = sentence.In(static_cast<Language>(i));
+        for (const std::string_view stop : {".", "。"}) {
+            if (text.ends_with(stop)) text.resize(text.size() - stop.size());
+        }
+        JoinWithSemicolons(text);
+        if (text.starts_with(known_subject)) text.erase(0, known_subject.size());
+        // In Chinese, a Latin word is always a name.
+        if (!is_first && !sentence.In(static_cast<Language>(i)).ends_with("。"))
+            LowerFirstWord(text, 0);
+        clause.Write(static_cast<Language>(i), std::move(text));
+    }
+    return clause;
 }
 
 }  // namespace
 
-std::vector<SummaryStep> Summarize(const FactLog& log, const SummaryOptions& options) {
-    const Items all = Collect(log, options);
-    // Such a run is a counterexample that has been saved as a script, or is staged like one.
-    const bool is_minimal =
-        options.is_minimal ||
-        (log.is_hand_delivered() && std::ranges::any_of(all, &Item::Is<facts::Violated>));
-    Items items = Merged(Selection(all, is_minimal).Selected(), all);
-    ShortenStall(items);
-    DropRepetitions(items);
-    // The last notice covers all that is omitted before it.
-    bool is_covered = false;
-    for (auto item = items.rbegin(); item != items.rend(); ++item) {
-        if (item->follows_omission && std::exchange(is_covered, true))
-            item->follows_omission = false;
+LocalizedText JoinAsClauses(const std::vector<LocalizedText>& sentences, const MsgId& last_joint) {
+    LocalizedText clauses = AsClause(sentences.front(), /*is_first=*/true);
+    // "S1 resumed, and stepped down."
+    std::string subject = SubjectOfSentence(sentences.front());
+    if (sentences.size() != 2 || subject != SubjectOfSentence(sentences.back()) ||
+        sentences.front().english().find_first_of(":;") != std::string::npos)
+        subject.clear();
+    for (std::size_t i = 1; i < sentences.size(); ++i) {
+        clauses = FormatText(
+            i + 1 < sentences.size() ? _("{clause}, {next}") : last_joint,
+            {{"clause", clauses}, {"next", AsClause(sentences[i], /*is_first=*/false, subject)}});
     }
-    std::vector<SummaryStep> steps;
-    auto first = items.begin();
-    for (auto item = items.begin(); item != items.end(); ++item) {
-        const std::span<const Item> step(first, item + 1);
-        if (item + 1 != items.end() && !BeginsStep(item[1], step)) continue;
-        steps.push_back(
-            StepOf(step, (steps.empty() ? options.after_event : steps.back().last_event) + 1));
-        first = item + 1;
-    }
-    return steps;
+    return FormatText(_("{what}."), {{"what", clauses}});
 }
 
-std::vector<SummaryStep> Summarize(History& history, EventId after_event, EventId last_event) {
-    // This many events are replayed at a time, and before the range for the names of its entries.
-    constexpr EventId kSliceEvents = 50'000;
-    FactLog log(/*keeps_details=*/true);
-    EventId seen = std::max(history.branches().front().fork_event,
-                            after_event - std::min(after_event, kSliceEvents));
-    for (; seen < last_event; seen += kSliceEvents) {
-        const EventId last = std::min(seen + kSliceEvents, last_event);
-        for (const Event& event : history.Events(history.branch(), seen + 1, last)) log.Add(event);
+HistoryCursor StateFinder::CursorAfter(EventId event) {
+    const HistoryCursor start{history_.branch(), history_.StartOf(history_.branch())};
+    return {start.branch, std::max(history_.CursorOf(start.branch, event).value_or(start).position,
+                                   start.position)};
+}
+
+Cluster StateFinder::After(EventId event) {
+    return history_.At(CursorAfter(event));
+}
+
+Cluster StateFinder::Before(EventId event) {
+    return After(std::min(After(event).rounds().start(StepSize::kInput).event, event - 1));
+}
+
+Cluster StateFinder::Last() {
+    return After(history_.branches()[history_.branch()].end_event);
+}
+
+Cluster StateFinder::First(EventId from, EventId to,
+                           const std::function<bool(const Cluster&)>& test) {
+    history_.Go(CursorAfter(from));
+    do {
+        history_.ClearEvents();
+    } while (!test(history_.cluster()) && history_.cluster().last_event() < to &&
+             !history_.at_end() && history_.StepEvent());
+    return history_.cluster();
+}
+
+EventId StateFinder::SkipAhead(EventId from, EventId to,
+                               const std::function<bool(const Cluster&)>& test) const {
+    for (const BranchId branch : history_.PathTo(history_.branch())) {
+        const EventId end = std::min(to, history_.LastEventOn(branch, history_.branch()));
+        for (const Checkpoint& checkpoint : history_.branches()[branch].checkpoints) {
+            const EventId event = checkpoint.cluster->last_event();
+            if (event <= from || event >= end) continue;
+            if (test(*checkpoint.cluster)) return from;
+            from = event;
+        }
     }
-    return Summarize(log, {.after_event = after_event});
+    return from;
+}
+
+Summary Summarize(History& history, EventId after_event, EventId last_event) {
+    if (after_event >= last_event) return {};
+    const FactsOfRange range = CollectFacts(history, after_event, last_event);
+    StateFinder states(history);
+    SummaryContext context{states, range.facts};
+    const Cluster start = states.After(0);
+    for (const Server& server : start.servers())
+        context.last_given_term =
+            std::max(context.last_given_term, server.node().log().last().term);
+    context.shows_logs =
+        context.HasEntriesToShow(states.After(range.last_event)) ||
+        std::ranges::any_of(range.facts, &RunFact::Is<facts::Overwritten, facts::Requested>);
+    if (range.has_violation && range.log.is_hand_delivered())
+        return SummaryOfOutline(OutlineOf(range.log, {after_event}), states, context.shows_logs);
+
+    std::vector<StepDraft> drafts = DraftsOf(MomentsInDetail(context, range), states);
+    const auto first_complete = std::ranges::find_if(
+        drafts, [&](const StepDraft& draft) { return draft.main.event > range.after_event; });
+    if (range.after_event > after_event && first_complete != drafts.end())
+        first_complete->follows_omission = true;
+    ReduceSteps(drafts);
+    Summary summary{
+        .shows_logs = context.shows_logs,
+        .shows_messages = !context.shows_logs && context.tells_rounds,
+        .shows_commit_indexes = context.shows_logs && (context.is_plain || range.has_violation),
+        .shows_values = std::ranges::any_of(range.facts, ConcernsValues) ||
+                        (context.shows_logs && context.is_plain)};
+    for (std::size_t i = 0; i < drafts.size(); ++i) {
+        const KeyMoment& main = drafts[i].main;
+        Cluster state = states.After(main.event);
+        const bool is_last = i + 1 == drafts.size();
+        if (summary.shows_values && !summary.shows_commit_indexes &&
+            (main.is_commit || (main.mark && !main.mark->targets.entries.empty()))) {
+            state = Settled(states, state,
+                            is_last ? range.last_event + 1 : drafts[i + 1].moments.front().event);
+        }
+        summary.steps.push_back(
+            {.first_event = (i == 0 ? after_event : summary.steps.back().last_event) + 1,
+             .last_event = state.last_event(),
+             .at = state.now(),
+             .title = main.title,
+             .text = TextOfStep(drafts[i]),
+             .mark = main.mark && !main.mark->targets.empty() ? main.mark : std::nullopt});
+    }
+    return summary;
 }
 
 std::vector<LocalizedText> NumberedLines(std::span<const SummaryStep> steps) {
@@ -691,15 +542,6 @@ std::vector<LocalizedText> NumberedLines(std::span<const SummaryStep> steps) {
             {{"n", lines.size() + 1}, {"what", JoinSentences(step.text, step.correct_text)}}));
     }
     return lines;
-}
-
-const RunFact* MilestoneToTell(std::span<const RunFact> milestones, EventId after_event) {
-    const RunFact* best = nullptr;
-    for (auto one = milestones.rbegin(); one != milestones.rend() && one->event > after_event;
-         ++one) {
-        if (Importance(*one) > (best == nullptr ? 0 : Importance(*best))) best = &*one;
-    }
-    return best;
 }
 
 }  // namespace raft::sim

@@ -1,73 +1,46 @@
-// The short form of a run: the few steps that its outcome depends on, selected and merged from its
-// facts. Figures, slides, outlines and answer keys all tell a run by these steps.
+// The short form of a run: a few steps that end at its outcome. Figures, slides, videos and answer
+// keys all tell a run by such steps.
 #pragma once
 
-#include <optional>
+#include <cstdint>
 #include <span>
 #include <vector>
 
-#include "raft/sim/events/fact_log.h"
+#include "raft/sim/events/fact.h"
+#include "raft/sim/history/history.h"
+#include "raft/sim/script/figure_commands.h"
 
 namespace raft::sim {
 
 struct SummaryStep {
-    // What a picture of the step must show. Of several, the last applies.
-    enum class Topic : std::uint8_t {
-        kServers,  // Votes, roles and faults.
-        kLogs,
-        kClients,  // A wrong answer, or none.
-    };
-
-    // Its events are [`first_event`, `last_event`]. Seeking to the last shows the step best.
+    // Its events are [`first_event`, `last_event`]. Its picture shows the state after the last.
     EventId first_event = 0;
     EventId last_event = 0;
-    Micros at = 0;                  // Of `last_event`.
-    std::vector<NodeId> servers{};  // Sorted.
-    std::vector<NamedEntry> entries{};
-    LocalizedText text{};      // One to about four sentences.
-    LocalizedText headline{};  // The sentence of its main fact, for a title.
+    Micros at = 0;          // Of `last_event`.
+    LocalizedText title{};  // "S3 catches up". Two steps may have the same title.
+    LocalizedText text{};   // One or two sentences; in the outline of a counterexample, up to six.
     // Not empty if a changed rule makes the difference here: what correct Raft does instead.
     LocalizedText correct_text{};
-    Topic topic = Topic::kServers;
+    // Marks the step's main change: a box around entries, a note on servers, or arrows between
+    // them. The entries need not be in adjacent logs, and may be in a snapshot.
+    std::optional<Annotation> mark{};
 };
 
-// Where a changed rule makes the difference.
-struct RuleMark {
-    Bug bug{};
-    // The events [`first_event`, `last_event`] that happen at the time `at` belong to one input.
-    EventId first_event = 0;
-    EventId last_event = 0;
-    Micros at = 0;
-    // The first of them that correct Raft does not have; 0 if the rule only leaves something out,
-    // or if any step of that input says more.
-    EventId event = 0;
-    LocalizedText text{};              // That event in words, in case it has no fact; may be empty.
-    std::optional<Message> message{};  // The input, if it is a message.
+// The steps, and what the pictures of all of them should show.
+struct Summary {
+    std::vector<SummaryStep> steps{};  // In order of time, each at a different position.
+    bool shows_logs = false;           // If not, the run is about elections, and the ring shows it.
+    bool shows_messages = false;       // Some steps are the rounds of an election.
+    bool shows_commit_indexes = false;  // The point is who knows of a commit.
+    bool shows_values = false;          // The state machines matter, as for a read or a retry.
 };
 
-struct SummaryOptions {
-    EventId after_event = 0;  // Earlier events only supply the names of entries.
-    // The run is shrunk, so each write, fault and crash matters. It delivers its messages by hand.
-    bool is_minimal = false;
-    std::vector<RuleMark> marks{};
-    std::vector<RunFact> notes{};  // Of the kind `facts::Noted`. These are always told.
-};
-
-// Returns the short form of the events that `log` has seen, in order of time. If they have a
-// violation, a stale read or a lost entry, it tells how that came about. It is empty if nothing
-// notable has happened. REQUIRES: `log` keeps details.
-[[nodiscard]] std::vector<SummaryStep> Summarize(const FactLog& log,
-                                                 const SummaryOptions& options = {});
-// The same for the events (`after_event`, `last_event`] of the current branch, which it replays.
-[[nodiscard]] std::vector<SummaryStep> Summarize(History& history, EventId after_event,
-                                                 EventId last_event);
+// Summarizes the events (`after_event`, `last_event`] of the current branch, which it replays a few
+// times. A violation ends the summary. There are about four steps, and none if nothing notable has
+// happened. Only a counterexample that was saved as a script can have more than eight.
+[[nodiscard]] Summary Summarize(History& history, EventId after_event, EventId last_event);
 
 // Returns one line for each step: "(1) ...".
 [[nodiscard]] std::vector<LocalizedText> NumberedLines(std::span<const SummaryStep> steps);
-
-// Returns the milestone that a video should tell, of those after `after_event`: the latest of the
-// most important kind. Returns null if the picture and the situation tell them well enough.
-[[nodiscard]] const RunFact* MilestoneToTell(std::span<const RunFact> milestones,
-                                             EventId after_event);
 
 }  // namespace raft::sim

@@ -586,11 +586,12 @@ std::size_t UnsharedBytes(const Server& server, const Log& committed_log) {
 // The memory that a copy does not share with others.
 std::size_t UnsharedBytes(const Cluster& cluster) {
     const Network& network = cluster.network();
-    std::size_t bytes = sizeof(Cluster) + BacklogBytes(cluster.simulation()) +
-                        cluster.clients().size() * sizeof(Client) +
-                        cluster.simulation().clients.MonitorBytes() +
-                        cluster.simulation().scheduled_commands.size() * sizeof(ScheduledCommand) +
-                        (network.capacity() - network.size()) * sizeof(InFlightMessage);
+    std::size_t bytes =
+        sizeof(Cluster) + BacklogBytes(cluster.simulation()) +
+        cluster.simulation().clients.past_messages().size() * sizeof(ClientMessage) +
+        cluster.clients().size() * sizeof(Client) + cluster.simulation().clients.MonitorBytes() +
+        cluster.simulation().scheduled_commands.size() * sizeof(ScheduledCommand) +
+        (network.capacity() - network.size()) * sizeof(InFlightMessage);
     for (const Server& server : cluster.servers())
         bytes += UnsharedBytes(server, cluster.simulation().safety_monitor.committed_log());
     return bytes;

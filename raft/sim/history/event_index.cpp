@@ -86,7 +86,10 @@ struct Summarizer {
         summary.peer_number = NodeByte(event.candidacy.candidate_id);
     }
     void operator()(const LogChanged& /*event*/) const { summary.kind = SummaryKind::kLog; }
-    void operator()(const CommitAdvanced& /*event*/) const { summary.kind = SummaryKind::kCommit; }
+    void operator()(const CommitAdvanced& event) const {
+        summary.kind = SummaryKind::kCommit;
+        summary.detail = event.is_by_leader() ? 1 : 0;
+    }
     void operator()(const MessageEvent& event) const {
         using Fate = MessageFate;
         const bool is_send = event.fate == Fate::kSent || event.fate == Fate::kInjected ||
@@ -135,8 +138,7 @@ struct Summarizer {
     void operator()(const Other& /*event*/) const {}
 };
 
-// Returns the send event of a message that is delivered, lost or dropped, else 0. Updates
-// `send_events`.
+// Returns the event that `EventSummary::send_distance` refers to, or 0. Updates `send_events`.
 EventId OriginOf(const Event& event, SendEventMap& send_events) {
     const auto* message = std::get_if<MessageEvent>(&event.body);
     if (message == nullptr) return 0;
@@ -145,7 +147,7 @@ EventId OriginOf(const Event& event, SendEventMap& send_events) {
         case MessageFate::kInjected:
         case MessageFate::kDuplicated:
             send_events[message->id] = event.id;
-            return 0;
+            return message->input_event;
         case MessageFate::kDelivered:
         case MessageFate::kLost:
         case MessageFate::kDropped: {

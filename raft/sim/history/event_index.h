@@ -27,7 +27,7 @@ enum class SummaryKind : std::uint8_t {
     kTerm,
     kVote,  // `detail` is 1 if granted, 0 if rejected. `peer_number` is the candidate.
     kLog,
-    kCommit,
+    kCommit,  // `detail` is 1 if a leader has decided it.
     kApplied,
     kCrash,  // Crashed or wiped.
     kRestart,
@@ -50,7 +50,8 @@ struct EventSummary {
     std::uint32_t time_offset = 0;  // Microseconds since the start of its page.
     // Distance back to the cause, in events; 0 if none or too far.
     std::uint32_t cause_distance = 0;
-    // For `kDelivered` and `kLost`: distance back to the event that sent the message.
+    // For `kDelivered` and `kLost`: distance back to the event that sent the message. For `kSent`:
+    // to `MessageEvent::input_event`, if it has one.
     std::uint32_t send_distance = 0;
     SummaryKind kind = SummaryKind::kOther;
     std::uint8_t detail = 0;  // See `SummaryKind`.

@@ -173,7 +173,8 @@ constexpr CommandSpec kPruneCommand{
 // ---- bookmark ----
 
 static Arguments BookmarkArguments(SetBookmark& command) {
-    return {Required(command.name, kQuotedNameArg)};
+    return {Required(command.name, kQuotedNameArg), Optional("title", command.title, kLocalizedArg),
+            Optional("caption", command.caption, kLocalizedArg)};
 }
 
 constexpr CommandSpec kBookmarkCommand{
@@ -181,7 +182,8 @@ constexpr CommandSpec kBookmarkCommand{
     .category = CommandCategory::kHistory,
     .summary = _("Adds a bookmark at the current position."),
     .example = "bookmark \"the split vote\"",
-    .details = kNameLengthDetails,
+    .details = _("A name may have up to 60 characters. In a figure, the title stands above the "
+                 "bookmark's panel,\nin place of the name, and the caption below it."),
     .forms = {Form<BookmarkArguments>()},
 };
 

@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <string>
 
+#include "raft/base/i18n.h"
 #include "raft/sim/cluster/cluster_event.h"
 #include "raft/sim/cluster/command.h"
 #include "raft/sim/cluster/command_args.h"
@@ -76,6 +77,9 @@ struct PruneBranch {
 // `bookmark "the split vote"`: names the current position.
 struct SetBookmark {
     std::string name{};
+    // Of its panel in a figure. Like annotations, these are part of the script, and not of the run.
+    LocalizedText title{};  // If empty, the name is the title.
+    LocalizedText caption{};
 
     static constexpr CommandKind kKind = CommandKind::kHistory;
     bool operator==(const SetBookmark&) const = default;

@@ -7,6 +7,7 @@
 #include "raft/base/text.h"
 #include "raft/sim/cluster/print.h"
 #include "raft/sim/events/describe.h"
+#include "raft/sim/events/outline.h"
 #include "raft/sim/script/bug_table.h"
 #include "raft/sim/script/expect_commands.h"
 #include "raft/sim/script/history_commands.h"
@@ -231,7 +232,7 @@ class SideBySide {
                 log.Add(event);
             }
         }
-        sim::SummaryOptions options = summary_options_;
+        sim::OutlineOptions options = outline_options_;
         if (!has_told_anomaly) {
             options.notes.push_back(
                 {.body = sim::facts::Noted{sim::facts::Noted::Kind::kAnomaly,
@@ -239,12 +240,12 @@ class SideBySide {
                  .event = states_.back().last_event(),
                  .at = states_.back().now()});
         }
-        return sim::Summarize(log, options);
+        return sim::OutlineOf(log, options);
     }
 
     // The note precedes the events of the next step.
     void AddNote(const LocalizedText& text) {
-        summary_options_.notes.push_back({.body = sim::facts::Noted{.text = text},
+        outline_options_.notes.push_back({.body = sim::facts::Noted{.text = text},
                                           .event = states_.back().last_event() + 1,
                                           .at = states_.back().now()});
     }
@@ -290,7 +291,7 @@ class SideBySide {
         for (std::size_t i = first.value_or(0); i < counterexample_.steps.size(); ++i) {
             const std::optional<Difference> found = Compare(i, correct, !disks_differ);
             if (!found) continue;
-            if (!disks_differ) summary_options_.marks.push_back(MarkOf(bug, i, *found));
+            if (!disks_differ) outline_options_.marks.push_back(MarkOf(bug, i, *found));
             // A difference on disk takes effect only later, so keep comparing and show that too.
             if (!found->buggy || !std::holds_alternative<sim::PersistEvent>(found->buggy->body))
                 return;
@@ -355,7 +356,7 @@ class SideBySide {
     std::vector<bool> is_long_{};       // By step.
     KnownFailure failure_;
     bool passes_when_restored_ = false;  // With a rule restored, all steps ran without the failure.
-    sim::SummaryOptions summary_options_{.is_minimal = true};
+    sim::OutlineOptions outline_options_{};
     Counterexample counterexample_{};
 };
 

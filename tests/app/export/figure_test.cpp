@@ -133,6 +133,16 @@ exports::FigureOptions Of(const char* view, double width = 180) {
     return {.views = {*views::FindViewById(view)}, .width_mm = width};
 }
 
+// Returns the options for a panel at each bookmark, without a legend.
+exports::FigureOptions LabeledInPlace(const char* view, double width = 180) {
+    using enum raft::sim::ScreenPart;
+    exports::FigureOptions options = Of(view, width);
+    options.times = {At("bookmarks")};
+    options.added_parts = {kCommitted};
+    options.hidden_parts = {kLegend, kCommit};
+    return options;
+}
+
 constexpr const char* kRun = "seed 3\nrun until leader\nput x 1\nrun 100ms\ncrash S1\nrun 300ms\n";
 
 }  // namespace
@@ -282,7 +292,7 @@ TEST_CASE("figure: each moment gets one panel letter, however many views it has"
                                    .times = {At("50ms"), At("400ms")}};
     const std::string two = Read(DrawnAs(kRun, options));
     CHECK(Has(two, "\n(a) 50.0 ms\n"));
-    CHECK(Has(two, "\n(b) S1 crashed.\n"));
+    CHECK(Has(two, "\n(b) S1 crashes\n"));
     CHECK_FALSE(Has(two, "(c)"));
     options.times.pop_back();
     CHECK_FALSE(Has(DrawnAs(kRun, options), "(a)"));
@@ -307,23 +317,64 @@ TEST_CASE("figure: a panel marks what is new and lost since the last panel in it
         CHECK_FALSE((Has(svg, "new entry") || Has(svg, "struck out")));
 }
 
-TEST_CASE("figure: a summary has a panel for each step, in the view that suits it") {
-    // The no-op overwrites x=2, so that the second election is a step without a write.
+TEST_CASE("figure: a bookmark can have any title, and a caption") {
+    const std::string title = "A title of more than sixty characters, which is too long for a name";
     const std::string script =
-        "cluster 3\nset noop on\ntimeout S1\nrun 100ms\nisolate S1\nput x 2 to S1\n"
-        "run 20ms\nbookmark \"later\"\ntimeout S2\nrun 300ms\nheal\nrun 200ms\n";
-    const std::string svg = DrawnAs(script, {.is_summary = true});
-    CHECK(Has(svg, "(e) S2 overwrote x=2 in S1's log."));  // In the alt text.
-    CHECK_FALSE(Has(svg, "(f)"));
-    CHECK(Times(svg, ">No majority<") == 1);  // Only the ring names the sides.
-    CHECK(Times(svg, "#C4262B\">x=2<") == 1);
+        "cluster 3\nbookmark \"x\" title \"" + title +
+        "\" caption \"One \\\"word\\\"\" zh \"一\"\nrun 1ms\nbookmark \"y\" title \"" + title +
+        "\" caption \"Two\"\n";
+    const std::string svg = DrawnAs(script, {.times = {At("bookmarks")}});
+    CHECK((Has(svg, "(a) " + title) && Has(svg, "(b) " + title)));
+    CHECK(Has(svg, ">One &quot;word&quot;<"));
+    CHECK(Has(DrawnAs(script, {.times = {At("bookmarks")}},
+                      raft::sim::NextLanguage(raft::Language::kEnglish)),
+              ">一<"));
+    const std::string alone = DrawnAs(script, {.times = {At("bookmark:y")}});
+    CHECK((Has(alone, ">A title") && Has(alone, ">Two<") && !Has(alone, "(a)")));
+}
+
+TEST_CASE("figure: without a legend, logs name their parts, and no conflict seems committed") {
+    const std::string script =
+        "cluster 3\ntimeout S2\nrun 50ms\nput x 1\nrun 99ms\nisolate S2\nput x 2 to S2\nrun 30ms\n"
+        "box log S2 2 \"alone\"\nbookmark \"a\"\ntimeout S1\nrun 50ms\nput x 3 to S1 as C2\n"
+        "run 99ms\nbookmark \"b\"\nheal\nrun 99ms\ncrash S3\ncut S2 -> S1\nbookmark \"c\"\n";
+    const std::string svg = DrawnAs(script, LabeledInPlace("logs"));
+    for (const char* once : {">index<", ">– command<", ">down<", ">link cut: S2 → S1<"})
+        CHECK_MESSAGE(Times(svg, once) == 1, std::string(once));
+    CHECK(Times(svg, ">leader<") == 4);
+    CHECK(Times(svg, ">partition<") == 2);
+    CHECK(Times(svg, ">committed<") == 2);  // Not in (b), where S2 still has x=2.
+    CHECK_FALSE(Has(svg, "number in"));
     CHECK(BoxOfText(svg, "(a)").min.y == BoxOfText(svg, "(c)").min.y);
-    const std::string start =
-        DrawnAs(script, {.is_summary = true, .times = {At("bookmark:later")}});
-    CHECK((Has(start, "cut off") && !Has(start, "overwrote")));
-    const std::string end = DrawnAs(script, {.is_summary = true, .range_start = At("110ms")});
-    CHECK((!Has(end, "cut off") && Has(end, "overwrote")));
-    CHECK(Has(TriedAs("run 1ms\n", {.is_summary = true}), "nothing notable"));
+    CHECK(BoxOfText(svg, "S2").min.y > BoxOfText(svg, "partition").min.y);
+    CHECK(BoxOfText(svg, "S3").min.y < BoxOfText(svg, "partition").min.y);
+    const render::Rect command = BoxOfText(svg, "x=2");
+    CHECK(BoxOfText(svg, "alone").Contains({command.center().x + 25, command.min.y}));
+}
+
+TEST_CASE("figure: without a legend, a long log folds around the ends of a box") {
+    std::string script = "cluster 2\ngiven S1 term 1 log [";
+    for (int i = 1; i <= 200; ++i) script += "1:x=" + std::to_string(i) + " ";
+    script += "]\nbox log S1 150..200 \"new\"\nbookmark \"a\"\n";
+    for (const double width : {88.9, 180.0}) {
+        const exports::Figure figure = FigureOf(script, LabeledInPlace("logs", width));
+        CHECK(WarningsOf(figure) == "");
+        for (const char* text : {">1–149<", ">x=150<", ">x=200<", ">new<"})
+            CHECK_MESSAGE(Has(exports::SvgOf(figure), text), std::string(text));
+    }
+}
+
+TEST_CASE("figure: without a legend, the ring names roles, votes and messages") {
+    const std::string script =
+        "timeout S2\nrun 2ms\nnote S2 \"1 of 5 votes\"\nbookmark \"a\"\nrun until leader\n"
+        "bookmark \"b\"\n";
+    for (const double width : {88.9, 180.0, 400.0}) {
+        const exports::Figure figure = FigureOf(script, LabeledInPlace("ring", width));
+        CHECK(WarningsOf(figure) == "");
+        for (const char* text :
+             {">candidate<", ">1 of 5 votes<", ">RequestVote<", ">leader<", ">vote<"})
+            CHECK_MESSAGE(Times(exports::SvgOf(figure), text) == 1, std::string(text));
+    }
 }
 
 TEST_CASE("figure: the gallery has the paper's logs, entry by entry") {
@@ -478,6 +529,18 @@ TEST_CASE("figure: a sequence diagram labels a broadcast and each vote, also in 
         CHECK(Times(svg, ">RequestVote<") == 1);
         CHECK(Times(svg, ">yes<") == 4);
         CHECK(Has(svg, ">Leader"));
+    }
+}
+
+TEST_CASE("figure: a sequence diagram has the client and the commit, unless they are left out") {
+    const std::string run = "cluster 3\ntimeout S1\nrun until leader\nput x 5\nrun 150ms\n";
+    exports::FigureOptions options = Of("diagram");
+    const std::string full = DrawnAs(run, options);
+    options.hidden_parts = {raft::sim::ScreenPart::kClients, raft::sim::ScreenPart::kCommit};
+    const std::string bare = DrawnAs(run, options);
+    for (const char* text : {">C1<", ">write x=5<", ">commit x=5<"}) {
+        CHECK(Has(full, text));
+        CHECK_FALSE(Has(bare, text));
     }
 }
 

@@ -374,4 +374,19 @@ TEST_CASE("lecture editing: a lesson's number stands for its id") {
     CHECK_FALSE(session::LoadScript("").ok());
 }
 
+TEST_CASE("lecture: an added run tells every action, and the steps of its summary") {
+    session::Workspace workspace = PlayedToEnd(
+        "cluster 5\ntimeout S1\nrun 100ms\ncrash S5\nrun 10ms\nrestart S5\nrun 50ms\nput x 1\n"
+        "run 100ms\nisolate S4\nrun 10ms\nheal\nrun 100ms\nput y 2\n");
+    const auto summary =
+        Summarize(workspace.run().history(), 0, workspace.run().cluster().last_event());
+    REQUIRE(session::AddToLecture(workspace, {.slide_title = "Mine"}).ok());
+    const std::string text = workspace.run().script().source_text;
+    CAPTURE(text);
+    for (const char* const action :
+         {"S1's election", "S5 crash", "S5 restart", "x=1", "S4 was", "healed", "y=2"})
+        CHECK(Has(text, action));
+    for (const auto& step : summary.steps) CHECK(Has(text, step.text.english()));
+}
+
 }  // namespace app::lecture_editing_test

@@ -18,6 +18,7 @@
 #include "app/export/slide_files.h"
 #include "app/os/files.h"
 #include "raft/base/text.h"
+#include "raft/sim/events/summary.h"
 #include "render/state/view_kinds.h"
 #include "tests/app/helpers.h"
 #include "tests/translation_checks.h"
@@ -392,7 +393,24 @@ TEST_CASE("slides: bookmarks are the steps of a script without texts, with their
     CHECK(deck.slides[1].content.caption == Lines{"b"});
     CHECK(Has(exports::SvgOf(deck.slides[0].figure), ">waiting<"));
     CHECK_FALSE(Has(exports::SvgOf(deck.slides[1].figure), ">waiting<"));
-    CHECK(DeckOf({ScriptOf("cluster 3\nrun 1s\n")}).slides.size() == 1);
+}
+
+TEST_CASE("slides: a plain run has the steps of its summary, unless its author has marked it") {
+    const auto script = session::LoadScript("tests/paper/demos/minority-leader.raft").value();
+    session::Run run(script);
+    run.document().FinishScript();
+    const auto steps = Summarize(run.history(), 0, run.cluster().last_event()).steps;
+    const exports::Deck deck = DeckOf({script});
+    REQUIRE(deck.slides.size() == steps.size());
+    CHECK(deck.warnings.empty());
+    for (std::size_t i = 0; i < steps.size(); ++i) {
+        const exports::Slide& slide = deck.slides[i];
+        CHECK(slide.content.title == steps[i].title.english());
+        CHECK(slide.content.caption == Lines{steps[i].text.english()});
+        if (steps[i].mark) CHECK(Has(slide.figure.alt_text, steps[i].mark->text.english()));
+    }
+    CHECK(DeckOf({ScriptOf("cluster 3\nrun 1ms\n")}).slides.size() == 1);
+    CHECK(DeckOf({ScriptOf("cluster 3\nrun 1s\nnote S1 \"mine\"\n")}).slides.size() == 1);
 }
 
 TEST_CASE("slides: logs that are too long are left out with a warning, unless they were chosen") {

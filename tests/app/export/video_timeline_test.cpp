@@ -7,6 +7,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <functional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -88,10 +89,11 @@ bool IsTrue(const std::string& caption, const Cluster& cluster) {
         return server.up() && server.node().role() == role &&
                server.node().current_term() == n.at(1);
     };
-    if (says("is the leader of term") || says("was elected leader")) return is(raft::Role::kLeader);
-    if (says("committed x=2")) {
+    if (says("is the leader of term") || says("wins term")) return is(raft::Role::kLeader);
+    if (says("appends x=2") || says("commits x=2")) {
         const raft::Node& node = cluster.server(raft::NodeId{n.at(0)}).node();
-        const raft::LogCommand* const command = node.log().At(node.commit_index()).command();
+        const raft::Index index = says("commits") ? node.commit_index() : node.log().last_index();
+        const raft::LogCommand* const command = node.log().At(index).command();
         return command != nullptr && command->operation.value == "2";
     }
     if (!says("There is no leader.") || cluster.leader()) return false;
@@ -189,26 +191,49 @@ TEST_CASE("video: the captions are the texts, for three words or five characters
     CHECK(CaptionsOf(Play(script, video, {}, raft::LanguageOf("zh").value())).back().frames == 40);
 }
 
-TEST_CASE(
-    "video: without texts, the captions tell the steps and the situation, and each can be read") {
-    const auto script =
-        session::LoadScriptText("events",
-                                "cluster 3\ntimeout S1\nrun 100ms\nput x 1\nrun 100ms\n"
-                                "isolate S1\nrun 20ms\ncrash S2\nrun 20ms\n")
-            .value();
+TEST_CASE("video: a plain run stops only at its actions and its summary's steps, within a minute") {
+    const auto script = session::LoadScript("tests/paper/demos/minority-leader.raft").value();
+    session::Run run(script);
+    run.document().FinishScript();
+    const auto steps = Summarize(run.history(), 0, run.cluster().last_event()).steps;
+    const std::vector<Shot> shots =
+        Play(script, {.fps = 30}, [&](const std::string& caption, const Cluster& cluster) {
+            // A step's text is shown only with the state that it describes.
+            for (const raft::sim::SummaryStep& step : steps) {
+                if (caption != step.text.english()) continue;
+                const auto cursor = run.history().CursorOf(0, step.last_event).value();
+                CHECK(cluster.last_event() == run.history().At(cursor).last_event());
+            }
+        });
+    CHECK(FramesBetween(shots, 0) <= 60 * 30);
     std::string all;
-    for (const Shot& shot : CaptionsOf(Play(script, {.fps = 30}))) {
+    for (const Shot& shot : CaptionsOf(shots)) {
         CAPTURE(shot.caption);
         const auto words = static_cast<std::size_t>(std::ranges::count(shot.caption, ' ')) + 1;
         CHECK(shot.frames >= std::max<std::size_t>(10 * words, 45));
         all += shot.caption + "\n";
     }
     CAPTURE(all);
-    for (const char* const situation : {"no leader", "S1 was elected", "S1 is the leader",
-                                        "S1 committed x=1", "cannot reach a majority"})
-        CHECK(all.find(situation) != all.npos);
-    for (const char* const event : {"voted for", "became", "crashed"})
-        CHECK(all.find(event) == all.npos);
+    for (const raft::sim::SummaryStep& step : steps)
+        CHECK(all.find(step.text.english()) != all.npos);
+    for (const char* const action : {"S1's election", "partition", "S4's election", "C2", "healed"})
+        CHECK(all.find(action) != all.npos);
+    CHECK(CaptionsOf(shots).size() <= steps.size() + 5 + 1);  // And the situation at the end.
+}
+
+TEST_CASE("video: each cluster and each branch has its actions told, but none after it is undone") {
+    const auto script = ScriptOf(
+        "cluster 3\nrun 20ms\ncrash S1\nrun 20ms\nrestart S1\nisolate S2\nrun 20ms\n"
+        "goto 10ms\ncrash S2\nrun 20ms\ncluster 3\ncrash S3\nrun 20ms\n");
+    std::set<std::uint32_t> told;
+    Play(script, {.fps = 10}, [&](const std::string& caption, const Cluster& cluster) {
+        for (const std::uint32_t n : {1U, 2U, 3U}) {
+            if (!caption.starts_with("S" + std::to_string(n) + " crashed.")) continue;
+            CHECK_FALSE(cluster.server(raft::NodeId{n}).up());
+            told.insert(n);
+        }
+    });
+    CHECK(told.size() == 3);
 }
 
 TEST_CASE("video: every lesson and scenario plays to its end, narrated and at automatic speed") {

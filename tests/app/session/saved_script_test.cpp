@@ -131,15 +131,8 @@ TEST_CASE("saved script: it opens complete, and Step plays one round after the o
     CHECK((workspace.run().history().now() == 0 && !workspace.run().playing()));
     CHECK(BranchesAndEvents(workspace.run().history()) ==
           BranchesAndEvents(staged.run().history()));
-    std::string text;
-    for (const session::SummaryStop& stop : session::SummaryStopsOf(staged.run().history()))
-        text += stop.text.english() + "\n";
-    CHECK_MESSAGE(std::ranges::count(text, '\n') == 6, text);
-    CHECK_MESSAGE(
-        text.ends_with(
-            "S3 overwrote x=1 in S1's log. No server had committed the removed entry. S3 committed "
-            "x=2, known to be stored on S3, S4 and S5.\nS3 is the leader of term 2.\n"),
-        text);
+    CHECK(
+        workspace.run().document().notice().text.english().starts_with("This run has 2 branches"));
     std::vector<sim::Position> stops;
     while (workspace.run().history().now() < 5400 * sim::kMillisecond) {
         stops.push_back(workspace.run().history().position());

@@ -82,6 +82,43 @@ TEST_CASE("figures: an author chooses the servers and the time range") {
     CHECK(shown.options.figure->range_end.value().offset < screen.history.now());
 }
 
+TEST_CASE("figures: editing one panel of a summary changes nothing else") {
+    HeadlessScreen screen;
+    screen.app_state.default_save_path = [](const std::string& ending) { return "/a" + ending; };
+    ExportRequest shown;
+    screen.app_state.render_figure = [&](const ExportRequest& request) {
+        shown = request;
+        return FigurePreview();
+    };
+    SummaryFigure summary{.options = {.views = {ViewById("logs")},
+                                      .times = {{.kind = TimeSpec::Kind::kBookmark}},
+                                      .hidden_parts = {raft::sim::ScreenPart::kLegend},
+                                      .added_parts = {raft::sim::ScreenPart::kValues}}};
+    for (const char* const caption : {"One.", "Two.", "Three."}) {
+        screen.Play("run 1ms\n");
+        summary.moments.push_back({screen.history.position(), "Same title", caption});
+    }
+    screen.Play("run 1ms\n");
+    screen.app_state.summary_figure = [&] { return summary; };
+    screen.Frame();
+    screen.Run("Export a figure, clip or slides");
+    const auto click = [&](const char* id) {
+        ClickItem(screen, WindowRect("###export-sheet"), {id});
+        for (int i = 0; i < 3; ++i) screen.Frame();
+    };
+    const std::vector<FigureMoment>& steps = summary.moments;
+    click("###Summary");
+    CHECK(shown.moments == steps);
+    click("###remove-1");
+    CHECK(shown.moments == std::vector{steps[0], steps[2]});
+    for (const char* const id : {"###moment-1", "###moment-3", "###caption-3"}) click(id);
+    ImGui::GetIO().AddInputCharactersUTF8("Four.");
+    for (const char* const id : {"###Figure", "###Summary"}) click(id);
+    const FigureMoment added{screen.history.position(), "4.0 ms", "Four."};
+    CHECK(shown.moments == std::vector{steps[0], steps[1], steps[2], added});
+    CHECK(shown.options.figure == summary.options);
+}
+
 TEST_CASE("figures: a long list of moments is shown in parts") {
     HeadlessScreen screen;
     screen.app_state.default_save_path = [](const std::string& ending) { return "/a" + ending; };

@@ -20,6 +20,17 @@ DiagramScene SceneOf(HeadlessScreen& screen, float width = 440) {
     return scene;
 }
 
+// Returns the texts of the Diagram tab after S1 has been elected and `rest` has been played.
+std::vector<Shape> TextsAfter(const std::string& rest, Vec2 size = {900, 400}) {
+    HeadlessScreen screen;
+    screen.Play("cluster 3\nset latency 10ms\ntimeout S1\nrun 40ms\n" + rest);
+    RecordingCanvas paper;
+    screen.DrawOn(paper, [&](const View& view) { DrawDiagram(view, {{0, 0}, size}); });
+    std::vector<Shape> texts = paper.shapes();
+    std::erase_if(texts, [](const Shape& shape) { return shape.text.empty(); });
+    return texts;
+}
+
 }  // namespace
 
 TEST_CASE("diagram: a broken axis has one scale, and fills its width") {
@@ -56,7 +67,7 @@ TEST_CASE("diagram: what does not fit is left out in whole steps") {
     for (const float width : {200.0F, 300.0F, 440.0F}) {
         const DiagramScene scene = SceneOf(screen, width);
         CHECK(scene.axis.start() > 100 * kMillisecond);
-        CHECK(scene.arrows.size() % 4 == 0);  // Two requests and their replies.
+        CHECK(scene.arrows.size() % 6 == 0);  // Three requests and their replies.
         for (const MessageArrow& arrow : scene.arrows) CHECK(arrow.sent_at >= scene.axis.start());
     }
 }
@@ -86,6 +97,79 @@ TEST_CASE("diagram: a message that has not arrived stops short of its receiver")
             paper.First(ShapeKind::kLine, MakeTheme(screen.ui.theme).Term(0).outline);
         CHECK(arrow.bounds.height() > 20);
         CHECK(arrow.bounds.max.y < receiver->bounds.min.y);
+    }
+}
+
+TEST_CASE("diagram: a client's requests and answers are labeled, and so is the commit") {
+    const auto count = [](const std::string& rest, const char* text) {
+        return std::ranges::count(TextsAfter(rest), text, &Shape::text);
+    };
+    for (const char* text : {"C1", "write x=5", "commit x=5"}) {
+        CAPTURE(text);
+        CHECK(count("put x 5\nrun 100ms\n", text) == 1);
+    }
+    CHECK(count("put x 5 to S2\nrun 30ms\n", "try S1") == 1);
+    CHECK(count("increment n 2\nrun 50ms\nget n\nrun 50ms\n", "n=2") == 2);
+    CHECK(count("put x 1\nput y 2\nput z 3\nrun 20ms\n", "3 requests") == 1);
+    // Those of both followers, which leave with the replies to a heartbeat, and the client's.
+    CHECK(count("set inflight 0\nfsync S2 40ms\nfsync S3 40ms\nput x 1\nrun 90ms\n", "ok") == 3);
+    CHECK(count("load 100/s\nrun 100ms\n", "C1") == 0);
+}
+
+TEST_CASE("diagram: each attempt of a client has its own times and fate") {
+    using enum MessageArrow::Fate;
+    HeadlessScreen screen;
+    screen.Play(
+        "cluster 3\nset latency 10ms\ntimeout S1\nrun 40ms\ncut S1 -> C1\nput x 5\nrun 50ms\n"
+        "crash S1\nretry C1 to S1\nrun 25ms\nretry C1 to S2\nrun 5ms\n");
+    const DiagramScene scene = SceneOf(screen, 900);
+    std::vector<std::pair<Micros, MessageArrow::Fate>> sends;
+    for (const MessageArrow& arrow : scene.arrows) {
+        if (arrow.client_message == nullptr) continue;
+        sends.emplace_back(arrow.sent_at / kMillisecond, arrow.fate);
+        CHECK(arrow.ends_at == arrow.sent_at + 10 * kMillisecond);
+    }
+    CHECK((sends == decltype(sends){{40, kDelivered}, {70, kLost}, {90, kLost}, {115, kInFlight}}));
+    REQUIRE(scene.commits.size() == 1);
+    CHECK(scene.commits[0].at == 70 * kMillisecond);
+}
+
+TEST_CASE("diagram: replies that leave together are each paired with their own request") {
+    for (const std::string wait : {"fsync S2 40ms\nput x 1\nrun 100ms\n",
+                                   "pause S2\nput x 1\nrun 60ms\nresume S2\nrun 40ms\n"}) {
+        CAPTURE(wait);
+        HeadlessScreen screen;
+        screen.Play("cluster 2\nset inflight 0\nset latency 10ms\ntimeout S1\nrun 100ms\n" + wait);
+        std::vector<bool> requests;
+        std::vector<bool> replies;
+        for (const MessageArrow& arrow : SceneOf(screen, 900).arrows) {
+            if (arrow.type && arrow.sent_at > 100 * kMillisecond)
+                (arrow.is_reply ? replies : requests).push_back(arrow.is_heartbeat);
+        }
+        REQUIRE(requests.size() >= 2);
+        CHECK_FALSE(requests[0]);
+        CHECK(requests[1]);
+        CHECK((replies == requests));
+    }
+}
+
+TEST_CASE("diagram: entries that are resent to a crashed server do not push the write out") {
+    CHECK(std::ranges::count(TextsAfter("crash S3\nput x 5\nrun 2s\n"), "write x=5",
+                             &Shape::text) == 1);
+}
+
+TEST_CASE("diagram: labels keep apart, also under load") {
+    for (const Vec2 size : {Vec2{580, 240}, Vec2{440, 160}}) {
+        const std::vector<Shape> texts =
+            TextsAfter("load 100/s\nrun 300ms\nput x 5\nrun 40ms\n", size);
+        for (const Shape& a : texts) {
+            for (const Shape& b : texts) {
+                if (&a == &b || a.bounds.min.y != b.bounds.min.y) continue;
+                CAPTURE(a.text);
+                CAPTURE(b.text);
+                CHECK_FALSE(a.bounds.Inset(-6).Overlaps(b.bounds));
+            }
+        }
     }
 }
 

@@ -157,7 +157,8 @@ struct Statement {
     // Whether `{count}` of the `{voters}` of `id` pass `test`, and that is less than `{needed}`.
     [[nodiscard]] bool Counts(NodeId id, const std::function<bool(NodeId)>& test) const {
         const Configuration& members = NodeOf(id).configuration();
-        if (members.joint() == (values.at("voters") == "the voters")) return false;
+        const bool is_changing = members.joint() || !members.IsVoter(id);
+        if (is_changing == (values.at("voters") == "the voters")) return false;
         const Ids& voters =
             values.at("voters") == "the old voters" ? members.outgoing_voters : members.voters;
         const auto count = std::ranges::count_if(voters, test);

@@ -312,7 +312,7 @@ struct StageClaim {
     }
 };
 
-// Of the other kinds, stated_causes_test.cpp checks those that give a cause, summary_truth_test.cpp
+// Of the other kinds, stated_causes_test.cpp checks those that give a cause, outline_truth_test.cpp
 // the details, and the rest repeat a single event or command.
 template <class Kind>
 concept IsClaimed = requires(const StageClaim& claim, const Kind& body) {

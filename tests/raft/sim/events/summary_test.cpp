@@ -3,6 +3,9 @@
 
 #include <doctest/doctest.h>
 
+#include <filesystem>
+#include <fstream>
+#include <set>
 #include <string>
 
 #include "raft/base/text.h"
@@ -13,29 +16,37 @@ namespace raft::sim::summary_test {
 
 namespace {
 
-// Returns servers whose timers do not expire by themselves.
-Cluster StagedCluster(std::uint32_t voter_count = 3) {
-    Cluster cluster({.voter_count = voter_count}, 1);
-    DoAll(cluster, "set election-timeout 100s..200s; set latency 10ms");
-    return cluster;
+// Servers whose timers do not expire by themselves.
+const std::string kStaging = "set election-timeout 100s..200s; set latency 10ms; ";
+const std::string kStaged = "cluster 3; " + kStaging;
+
+void Type(History& history, std::string_view line) {
+    if (const auto parsed = ParseLine(Trim(line)))
+        REQUIRE_MESSAGE(history.Do(std::get<Command>(*parsed)).ok(), line);
+    history.ClearEvents();
 }
 
-FactLog FactsAfter(const std::string& commands, Cluster cluster) {
-    DoAll(cluster, commands);
-    FactLog fact_log(/*keeps_details=*/true);
-    for (const Event& event : cluster.events()) fact_log.Add(event);
-    return fact_log;
+Summary SummaryOf(const std::string& commands, const std::string& setup = kStaged) {
+    History history;
+    const std::string script = setup + commands;
+    for (const std::string_view line : SplitAt(script, ';')) Type(history, line);
+    return Summarize(history, 0, history.cluster().last_event());
 }
 
-std::vector<SummaryStep> SummaryOf(const std::string& commands, Cluster cluster = StagedCluster()) {
-    return Summarize(FactsAfter(commands, std::move(cluster)));
-}
-
-std::string TextOf(const std::string& commands, Cluster cluster = StagedCluster()) {
+std::string TextOf(const std::string& commands, const std::string& setup = kStaged) {
     std::string text;
-    for (const SummaryStep& step : SummaryOf(commands, std::move(cluster))) {
+    for (const SummaryStep& step : SummaryOf(commands, setup).steps) {
         CheckChinese(step.text);
         text += step.text.english() + "\n";
+    }
+    return text;
+}
+
+std::string TranscriptOf(const Summary& summary, Language language) {
+    std::string text;
+    for (const SummaryStep& step : summary.steps) {
+        text += "[" + step.title.In(language) + "] " + step.text.In(language);
+        text += step.mark ? " {" + step.mark->text.In(language) + "}\n" : "\n";
     }
     return text;
 }
@@ -47,29 +58,43 @@ const std::string kOverwrite = kWritten +
 
 }  // namespace
 
-TEST_CASE("summary: an overwrite is told without no-ops or other writes") {
-    const std::string commands = "set noop on; " + kOverwrite;
-    CHECK(
-        TextOf(commands) ==
-        "A new leader's no-op entry was turned on. S1 was elected leader of term 1 by S1 and S2.\n"
-        "S1 was cut off from all other servers. S1 appended x=2 at index 3, but it reached no "
-        "other log.\n"
-        "S2 was elected leader of term 2 by S2 and S3. It was a second leader: S1 had not stepped "
-        "down. S1 could not commit x=2: it was connected to only 1 of the voters, itself included, "
-        "and a majority is 2.\n"
-        "The network was healed. S1 learned of term 2 and stepped down.\n"
-        "S2 overwrote x=2 in S1's log. No server had committed the removed entry.\n");
-    const SummaryStep last = SummaryOf(commands).back();
-    CHECK(last.headline.english() == "S2 overwrote x=2 in S1's log.");
-    CHECK(last.servers == std::vector{kS1, kS2});
-    CHECK((last.entries.size() == 1 && last.entries[0].id == EntryId{1, 3}));
+TEST_CASE("summary: the transcripts of the ordinary demonstrations") {
+    std::set<std::filesystem::path> paths;
+    for (const auto& entry : std::filesystem::directory_iterator("tests/paper/demos"))
+        paths.insert(entry.path());
+    std::string text;
+    for (const std::filesystem::path& path : NonEmpty(paths)) {
+        History history;
+        std::ifstream file(path);
+        for (std::string line; std::getline(file, line);) Type(history, line);
+        const Summary summary = Summarize(history, 0, history.cluster().last_event());
+        text += "== " + path.stem().string() + (summary.shows_logs ? ": logs" : ": ring");
+        if (summary.shows_messages) text += ", messages";
+        if (summary.shows_commit_indexes) text += ", commit indexes";
+        if (summary.shows_values) text += ", values";
+        text += "\n" + TranscriptOf(summary, Language{}) + TranscriptOf(summary, kChinese);
+    }
+    CheckGolden("text/summary-demos.txt", text);
 }
 
-TEST_CASE("summary: faults that were over before the entry concerned are left out") {
+TEST_CASE("summary: an overwrite ends its story, which has no no-ops") {
+    const std::string commands = "set noop on; " + kOverwrite;
+    CHECK(TextOf(commands) ==
+          "S1 committed x=1, and S1 was cut off from all other servers. Without a majority, S1 "
+          "could not commit x=2.\n"
+          "S2 was elected leader of term 2, while S1 had not stepped down.\n"
+          "S2 and S3 were a majority, so S2 committed y=1.\n"
+          "The network was healed, and S1 stepped down. S2 overwrote x=2 on S1; that entry was "
+          "never committed.\n");
+    const SummaryStep last = NonEmpty(SummaryOf(commands).steps).back();
+    CHECK(last.title.english() == "S2 overwrites x=2");
+    CHECK(last.mark.value().targets.entries == std::vector<ScreenTargets::EntryOf>{{kS1, 3}});
+}
+
+TEST_CASE("summary: faults that were over before the first election are left out") {
     const std::string text =
         TextOf("crash S3; cut S2 S3; run 10ms; restart S3; heal; " + kOverwrite);
-    CHECK(text.starts_with("S1 was elected"));
-    CHECK_FALSE(HasSubstring(text, "crashed"));
+    CHECK(text == TextOf(kOverwrite));
 }
 
 TEST_CASE("summary: a stale read is told with the write that it misses") {
@@ -78,21 +103,20 @@ TEST_CASE("summary: a stale read is told with the write that it misses") {
                "put y 1 to S1; run 100ms; isolate S1; timeout S2; run 100ms; put x 2 to S2 as C2; "
                "run 100ms; get x from S1 as C3 mode local; run 100ms");
     INFO(text);
-    for (const char* const part :
-         {"S1 was cut off", "C2 heard from S2 that x=2 had succeeded", "stale read"})
+    for (const char* const part : {"S1 was cut off", "S2 committed x=2", "stale read"})
         CHECK(HasSubstring(text, part));
-    for (const char* const part : {"no-op", "y=1"}) CHECK_FALSE(HasSubstring(text, part));
+    CHECK_FALSE(HasSubstring(text, "no-op"));
 }
 
 TEST_CASE("summary: a request that waits is told with its cause") {
     CHECK(TextOf("set client-sessions on; set client-retry on; timeout S1; run 100ms; crash S2; "
-                 "crash S3; put x 9; run 1s")
-              .ends_with("S2 and S3 crashed. C1 proposed x=9. C1's write x=9 had to wait, because "
-                         "S1 could not commit the entry that opens its session: only 1 of the "
-                         "voters was running, and a majority is 2.\n"));
+                 "crash S3; put x 9; run 1s") ==
+          ("S2 and S3 crashed. C1's write x=9 had to wait, because "
+           "S1 could not commit the entry that opens its session: only 1 of the "
+           "voters was running, and a majority is 2.\n"));
     const std::string read = TextOf("break noop-as-heartbeat; set noop off; " + kWritten +
                                     "timeout S2; run 100ms; get x from S2; run 1s");
-    CHECK(HasSubstring(read, "A new leader's no-op entry was turned off."));
+    CHECK(HasSubstring(read, "rule was changed (noop-as-heartbeat)"));
     CHECK(HasSubstring(
         read, "S2 could not answer C1's read of x: it had no entry from its current term."));
     // The read is told, and not only the no-op that was appended for it.
@@ -104,10 +128,10 @@ TEST_CASE("summary: a server that is cut off cannot win, and then deposes the le
     const std::string text = TextOf(
         kWritten + "isolate S3; timeout S3; run 50ms; timeout S3; run 50ms; heal; run 200ms");
     INFO(text);
-    CHECK(HasSubstring(text, "S1 learned of term 3 and stepped down. S3 had reached that term"));
-    CHECK_FALSE(HasSubstring(TextOf(kOverwrite), "had reached that term"));
+    CHECK(HasSubstring(text, "S1 learned of term 3, which S3 had reached by timing out"));
+    CHECK_FALSE(HasSubstring(TextOf(kOverwrite), "had reached"));
     CHECK(HasSubstring(TextOf("timer S3 200ms; isolate S3; run 1s"),
-                       "S3 could not win an election: it was connected to only 1 of the voters"));
+                       "S3's term, but it was not connected to a majority"));
 }
 
 TEST_CASE("summary: a retried write is committed once, and its duplicate is explained") {
@@ -122,8 +146,7 @@ TEST_CASE("summary: lost entries are not called uncommitted by an index that is 
     for (int i = 2; i <= 6; ++i) commands += "put x " + std::to_string(i) + " to S1; ";
     CHECK(
         TextOf(commands + "timeout S2; run 100ms; put y 1 to S2 as C2; run 200ms; heal; run 200ms")
-            .ends_with("S2 overwrote entries 2 to 6 in S1's log. No server had committed the "
-                       "removed entries.\n"));
+            .ends_with("S2 overwrote entries 2 to 6 on S1; those entries were never committed.\n"));
 }
 
 TEST_CASE("summary: a hold is told only if something waits") {
@@ -132,26 +155,48 @@ TEST_CASE("summary: a hold is told only if something waits") {
     CHECK_FALSE(HasSubstring(TextOf(held + "run 5ms; timeout S2; run 30ms"), "hold"));
 }
 
-TEST_CASE("summary: without an outcome, it has the main milestones, and does not repeat itself") {
+TEST_CASE("summary: plain writes are told by the rounds of the last, and none is left out") {
     CHECK(TextOf("run 100ms").empty());
-    CHECK(TextOf(kWritten) ==
-          "S1 was elected leader of term 1 by S1 and S2.\n"
-          "C1 proposed x=1 to S1. S1 committed x=1, known to be stored on S1 and S2.\n");
+    CHECK(SummaryOf(kWritten).steps.size() == 4);
     std::string many = kWritten;
     for (int i = 0; i < 50; ++i) many += "put y " + std::to_string(i) + "; run 50ms; ";
-    CHECK(SummaryOf(many).size() == 5);
-    CHECK(HasSubstring(TextOf(many), "omitted"));
+    CHECK(SummaryOf(many).steps.size() == 4);
+    CHECK(HasSubstring(TextOf(many), "committed entries 1 to 50"));
+    CHECK(HasSubstring(TextOf(many), "y=49"));
+}
+
+TEST_CASE("summary: a long story says that it omits steps") {
+    for (const int count : {15, 50}) {
+        std::string commands = kWritten;
+        for (int i = 0; i < count; ++i)
+            commands += "crash S3; put y 1; run 100ms; restart S3; run 200ms; ";
+        CHECK(SummaryOf(commands).steps.size() <= 8);
+        CHECK(TextOf(commands).starts_with("Some earlier steps are omitted."));
+    }
+}
+
+TEST_CASE("summary: of a long run under load, only the end is replayed") {
+    History history;
+    for (const char* const line : {"cluster 3 extended", "run 1s", "load 200/s for 100s"})
+        Type(history, line);
+    for (int second = 0; second < 40; ++second) Type(history, "run 1s");
+    for (const char* const line : {"crash leader", "run 1s"}) Type(history, line);
+    const std::string text =
+        TranscriptOf(Summarize(history, 0, history.cluster().last_event()), Language{});
+    INFO(text);
+    for (const char* const part : {"omitted", "crashed", "committed"})
+        CHECK(HasSubstring(text, part));
 }
 
 TEST_CASE("summary: a write that was retried and committed is not called uncommitted") {
     const std::string text = TextOf(
         "run 500ms; put x 1; run 200ms; isolate leader; put x 2; run 1500ms; expect answered \"put "
         "x 2\"; heal; run 500ms",
-        Cluster({}, 1, ExtendedOptions()));
+        "cluster 5 extended; ");
     INFO(text);
     CHECK(HasSubstring(text, "overwrote x=2"));
-    CHECK(HasSubstring(text, "Another attempt to write x=2 was committed"));
-    CHECK_FALSE(HasSubstring(text, "No server had committed x=2"));
+    CHECK(HasSubstring(text, "a retry of x=2 was committed"));
+    CHECK_FALSE(HasSubstring(text, "never committed"));
 }
 
 TEST_CASE(
@@ -159,18 +204,17 @@ TEST_CASE(
     const std::string text = TextOf(
         "timeout S1; run 100ms; isolate S3; timeout S3; run 50ms; heal; timeout S3; run 100ms");
     INFO(text);
-    CHECK(HasSubstring(text, "S3 had reached that term"));
+    CHECK(HasSubstring(text, "which S3 had reached"));
     CHECK(HasSubstring(text, "S3 was elected leader of term 3"));
     CHECK_FALSE(HasSubstring(text, "no leader"));
 }
 
 TEST_CASE("summary: a violation is told however many elections follow it") {
-    const FactLog fact_log = FactsAfter(
+    const Summary summary = SummaryOf(
         "break vote-for-all; timeout S1; timeout S2; run 100ms; fix vote-for-all; set heartbeat "
         "400ms; run 200s",
-        Cluster());
-    CHECK(std::ranges::any_of(fact_log.milestones(), &RunFact::Is<facts::Omitted>));
-    CHECK(HasSubstring(NonEmpty(Summarize(fact_log)).back().text.english(), "Election Safety"));
+        "");
+    CHECK(HasSubstring(NonEmpty(summary.steps).back().text.english(), "Election Safety"));
 }
 
 TEST_CASE("summary: a restart has its crash, even if that settles a split vote") {
@@ -194,9 +238,9 @@ TEST_CASE("summary: an entry that is replicated after the next election did reac
     const std::string text = TextOf(
         "set noop on; timeout S1; run 100ms; partition {S1} {S2} {S3 S4 S5}; put x 2 to S1; run "
         "20ms; timeout S3; run 50ms; heal S1 S2; run 200ms; heal; run 300ms",
-        StagedCluster(5));
+        "cluster 5; " + kStaging);
     INFO(text);
-    CHECK(HasSubstring(text, "S1 appended x=2"));
+    CHECK(HasSubstring(text, "S1 could not commit x=2"));
     CHECK(HasSubstring(text, "x=2 from S1"));
     CHECK_FALSE(HasSubstring(text, "no other log"));
 }
@@ -204,7 +248,7 @@ TEST_CASE("summary: an entry that is replicated after the next election did reac
 TEST_CASE("summary: all the writes that are stuck are told") {
     std::string commands = "timeout S1; run 100ms; isolate S1; ";
     for (int i = 1; i <= 5; ++i) commands += "put x " + std::to_string(i) + " to S1; ";
-    CHECK(HasSubstring(TextOf(commands + "run 1s"), "S1 could not commit entries 1 to 5:"));
+    CHECK(HasSubstring(TextOf(commands + "run 1s"), "S1 could not commit entries 1 to 5."));
 }
 
 }  // namespace raft::sim::summary_test

@@ -1,615 +1,419 @@
-// On random runs, also with membership changes and changed rules, each sentence of the milestones,
-// their details and the short form is true. A sentence is read from its English text, and checked
-// against copies of the cluster by code that shares nothing with the summary.
+// On generated runs, each clause, title and mark of a summary is true; see summary_claims.h. A
+// clause may also be the unchanged sentence of a fact, which outline_truth_test.cpp,
+// step_truth_test.cpp and stated_causes_test.cpp check.
 #include <doctest/doctest.h>
 
-#include <map>
-#include <set>
-#include <string>
-#include <vector>
+#include <cctype>
 
-#include "raft/base/random.h"
-#include "raft/base/text.h"
+#include "raft/sim/events/fact_log.h"
 #include "raft/sim/events/summary.h"
 #include "raft/sim/script/bug_table.h"
+#include "tests/raft/sim/events/random_runs.h"
+#include "tests/raft/sim/events/summary_claims.h"
 #include "tests/raft/sim/events/why_not_claims.h"
-#include "tests/raft/sim/helpers.h"
 #include "tests/seeds.h"
 
 namespace raft::sim::summary_truth_test {
 
 namespace {
 
-// A sentence, and a step of the simulation that it may be about.
-struct Reading {
-    std::span<const Cluster> past;  // After each step up to that one, with the step's events.
+using why_not_test::Run;
+
+// Returns `scene` with the values of `text`, if that has the form of `pattern`.
+std::optional<Scene> Read(Scene scene, std::string_view pattern, std::string_view text) {
     std::map<std::string, std::string> values;
-
-    [[nodiscard]] const Cluster& now() const { return past.back(); }
-    [[nodiscard]] const Cluster& before() const { return past[past.size() - 2]; }
-    [[nodiscard]] std::uint64_t Number(const char* name) const {
-        return std::stoull(values.at(name));
+    if (!why_not_test::MatchPattern(pattern, text, values)) return {};
+    static const std::set<std::string> numbers{"term", "index", "n", "count", "all", "old"};
+    for (const auto& [name, value] : values) {
+        if (((name == "servers" || name == "others") && ServersNamed(value).empty()) ||
+            (name == "client" && HasSubstring(value, " ")) ||
+            (numbers.contains(name) && value.find_first_not_of("0123456789") != value.npos))
+            return {};
+        scene.values[name] = value;
     }
-    // Reads "S1", "S1, S2 and S4" or "S1 to S4".
-    [[nodiscard]] std::vector<NodeId> Servers(const char* name) const {
-        std::vector<NodeId> ids;
-        bool is_range = false;
-        for (const std::string_view word : SplitWords(values.at(name))) {
-            if (word == "itself") return Servers("a");
-            is_range = is_range || (word == "to" && !ids.empty());
-            if (!word.starts_with('S')) continue;
-            const auto number = static_cast<std::uint32_t>(std::stoul(std::string(word.substr(1))));
-            for (auto n = is_range ? raft::Number(ids.back()) + 1 : number; n <= number; ++n)
-                ids.push_back(NodeId{n});
+    return scene;
+}
+
+std::string Capitalized(std::string text) {
+    text[0] = static_cast<char>(std::toupper(static_cast<unsigned char>(text[0])));
+    return text;
+}
+
+class Auditor {
+  public:
+    // Adds the patterns that it has found true to `said`.
+    Auditor(History history, std::set<std::string>& said) : said_(said) {
+        const EventId end = history.cluster().last_event();
+        FactLog log(/*keeps_details=*/true);
+        for (const Event& event :
+             history.Events(history.branch(), history.branches().front().fork_event + 1, end)) {
+            log.Add(event);
+            if (NodeEventAs<VoteJudged>(event) == nullptr &&
+                NodeEventAs<LeaderChanged>(event) == nullptr)
+                continue;
+            if (const auto fact = PlainFactOf(event, {})) Remember(*fact);
         }
-        return ids;
-    }
-    [[nodiscard]] NodeId a() const { return Servers("a").at(0); }
-    [[nodiscard]] NodeId b() const { return Servers("b").at(0); }
-    [[nodiscard]] const Node& A() const { return now().server(a()).node(); }
-    template <class Test>
-    [[nodiscard]] bool Each(const char* name, Test test) const {
-        return std::ranges::all_of(Servers(name), test);
+        for (const RunFact& fact : log.milestones()) Remember(fact);
+        for (const RunFact& fact : log.details()) Remember(fact);
+        history.Go({history.branch(), history.StartOf(history.branch())});
+        do {
+            if (states_.empty() || !history.cluster().events().empty())
+                states_.push_back(history.cluster());
+            history.ClearEvents();
+        } while (history.cluster().last_event() < end && history.StepEvent());
     }
 
-    // The names in {entries}. Each write has its own value. Entries that are given only by their
-    // index have none.
-    [[nodiscard]] std::vector<std::string> Names() const {
-        const std::string& text = values.at("entries");
-        std::vector<std::string> names;
-        for (const std::string start : {"x=", "no-op of term ", "configuration"}) {
-            for (auto at = text.find(start); at != text.npos; at = text.find(start, at + 1)) {
-                names.push_back(
-                    text.substr(at, text.find_first_not_of("0123456789", at + start.size()) - at));
+    [[nodiscard]] EventId AnyPosition(Rng& random) const {
+        return states_[random.Below(states_.size())].last_event();
+    }
+
+    void Check(const Summary& summary, EventId after_event, EventId last_event) {
+        CHECK(summary.steps.size() <= 8);
+        std::string story;
+        EventId previous = after_event;
+        for (const SummaryStep& step : summary.steps) {
+            story += "\n" + step.text.english();
+            INFO(story);
+            CHECK(step.first_event == previous + 1);
+            CHECK(step.last_event > previous);
+            CHECK(step.last_event <= last_event);
+            // A picture of values waits until the followers have applied the entries.
+            CheckStep(step, summary.shows_values && !summary.shows_commit_indexes);
+            CheckOmissions(step);
+            previous = step.last_event;
+        }
+        if (after_event == 0 && !states_[StateAfter(last_event)].violations().empty())
+            CHECK_MESSAGE(HasSubstring(story, "violated"), "NO VIOLATION: " << story);
+    }
+
+  private:
+    void Remember(const RunFact& fact) {
+        const FactText text = DescribeFact(fact);
+        const std::string all = JoinSentences(text.WithExplanation(), text.reason).english() + " ";
+        for (std::size_t start = 0, end = 0; (end = all.find(". ", start)) != all.npos;
+             start = end + 2)
+            fact_sentences_.emplace(Capitalized(all.substr(start, end - start)), fact.event);
+    }
+    [[nodiscard]] std::size_t StateAfter(EventId event) const {
+        return static_cast<std::size_t>(
+            std::ranges::lower_bound(states_, event, {}, &Cluster::last_event) - states_.begin());
+    }
+
+    // Whether a fact says `clause`, or one says it of each server in its subject, by now.
+    [[nodiscard]] bool IsFact(const std::string& clause) const {
+        const auto was_said = [&](const std::string& sentence, EventId from) {
+            const auto found = fact_sentences_.lower_bound({sentence, from});
+            return found != fact_sentences_.end() && found->first == sentence &&
+                   found->second <= step_->last_event;
+        };
+        for (const std::string verb :
+             {" refused", " timed", " asked", " won", " installed", " followed", " voted"}) {
+            const auto scene = Read({}, "{servers}" + verb + "{rest}", clause);
+            if (scene && scene->Each([&](NodeId id) {
+                    return was_said(PrintServer(id) + verb + scene->values.at("rest"), 0);
+                }))
+                return true;
+        }
+        return was_said(clause, step_->first_event);
+    }
+
+    // Returns the first scene from `scene` on in which `text` is true by one of `table`.
+    std::optional<Scene> Prove(const Scene& scene, std::span<const claims::Claim> table,
+                               const std::string& text) {
+        for (const claims::Claim& claim : table) {
+            for (auto read = Read(scene, claim.pattern, text); read && read->at <= picture_;
+                 ++read->at) {
+                if (!claim.holds(*read)) continue;
+                // By the time of the picture, a name can also mean a later entry of the same write.
+                Scene pictured = *read;
+                pictured.at = picture_;
+                if (HasSubstring(claim.pattern, "{entries}")) claim.holds(pictured);
+                said_.insert(claim.pattern);
+                return read;
             }
         }
-        return names;
+        return {};
     }
-    // How many of them `log` has up to index `last`.
-    [[nodiscard]] std::size_t CountIn(const Log& log, Index last = kNumberMax) const {
-        std::vector<std::string> held;
-        for (Index index = 1; index <= std::min(last, log.last_index()); ++index)
-            held.push_back(NameOf(log.At(index)));
-        return static_cast<std::size_t>(std::ranges::count_if(
-            Names(), [&](const std::string& name) { return std::ranges::count(held, name) > 0; }));
-    }
-    [[nodiscard]] bool Has(const Cluster& cluster, NodeId id) const {
-        return CountIn(cluster.server(id).node().log()) == Names().size();
-    }
-    // All configurations have one name here, so only other entries are known to be absent.
-    [[nodiscard]] bool Lacks(const Log& log, Index last = kNumberMax) const {
-        return CountIn(log, last) == 0 || HasSubstring(values.at("entries"), "configuration");
-    }
-    [[nodiscard]] bool Lost(NodeId id) const {
-        const Log& old_log = before().server(id).node().log();
-        const Log& log = now().server(id).node().log();
-        std::vector<std::string> lost;
-        for (Index index = 1; index <= old_log.last_index(); ++index) {
-            if (index > log.last_index() || log.At(index) != old_log.At(index))
-                lost.push_back(NameOf(old_log.At(index)));
+
+    // Returns the scene of the last clause, if `text` divides into clauses that are true in order.
+    std::optional<Scene> ProveClauses(Scene scene, const std::string& text) {
+        for (std::size_t end = 0; (end = text.find_first_of(",;.", end + 1)) != text.npos;) {
+            const bool is_last = end + 1 == text.size();
+            if (!is_last && text[end + 1] != ' ') continue;
+            if (is_last && !is_picture_later_) scene.at = picture_;
+            const std::string clause = Capitalized(text.substr(0, end));
+            std::optional<Scene> proof;
+            for (const auto table : claims::kClauseClaims) {
+                if (!proof) proof = Prove(scene, table, clause);
+            }
+            // Under a changed rule, a fact can take a leader's word for a majority.
+            if (!proof && !HasSubstring(clause, "did not commit") && IsFact(clause)) proof = scene;
+            if (proof && !is_last) {
+                const bool has_and = text.compare(end, 6, ", and ") == 0;
+                const std::string rest = text.substr(end + (has_and ? 6 : 2));
+                const Scene first = *proof;
+                proof = ProveClauses(first, rest);
+                // The second of two clauses may share the subject of the first.
+                if (!proof && has_and)
+                    proof = ProveClauses(first, text.substr(0, text.find(' ') + 1) + rest);
+            }
+            if (proof || text[end] == '.') return proof;
         }
-        return std::ranges::all_of(
-            Names(), [&](const std::string& name) { return std::ranges::count(lost, name) > 0; });
+        return {};
     }
-    // Whether any server has had them all committed, at the end of any of `states`.
-    [[nodiscard]] bool WasCommitted(std::span<const Cluster> states) const {
-        return std::ranges::any_of(states, [&](const Cluster& state) {
-            return std::ranges::any_of(state.servers(), [&](const Server& server) {
-                return !Lacks(server.node().log(), server.node().commit_index());
-            });
-        });
-    }
-    [[nodiscard]] bool Voted(NodeId voter, NodeId candidate) const {
-        return std::ranges::any_of(past, [&](const Cluster& state) {
-            const Node& node = state.server(voter).node();
-            return node.current_term() == Number("term") && node.voted_for() == candidate;
-        });
-    }
-    [[nodiscard]] bool SentVote(NodeId voter) const {
-        return std::ranges::any_of(past, [&](const Cluster& state) {
-            return std::ranges::any_of(All<MessageEvent>(state), [&](const MessageEvent& event) {
-                const auto* const reply = std::get_if<RequestVoteReply>(&event.message.body);
-                return reply != nullptr && reply->vote_granted && event.message.from == voter &&
-                       event.message.to == a() && event.message.term == Number("term");
-            });
-        });
-    }
-    [[nodiscard]] bool WasElected() const {
-        return A().role() == Role::kLeader && A().current_term() == Number("term");
-    }
-    // The message that {b} has just received from {a}.
-    [[nodiscard]] std::optional<MessageEvent> Delivered() const {
-        for (const MessageEvent& event : All<MessageEvent>(now())) {
-            if (event.fate == MessageFate::kDelivered && event.message.from == a() &&
-                event.message.to == b() &&
-                raft::NameOf(TypeOf(event.message)) == values.at("message"))
-                return event;
+
+    [[nodiscard]] bool ProveHeading(const Scene& scene, const std::string& heading) {
+        for (const auto& [pattern, echoes] : claims::kEchoes) {
+            const auto read = Read({}, pattern, heading);
+            if (!read) continue;
+            std::string filled = echoes;
+            for (const auto& [name, value] : read->values)
+                filled = ReplaceAll(filled, "{" + name + "}", value);
+            return filled.empty() ||
+                   std::ranges::any_of(SplitAt(filled, '|'), [&](std::string_view echo) {
+                       return HasSubstring(step_->text.english(), echo);
+                   });
         }
-        return std::nullopt;
+        return Prove(scene, claims::kHeadingClaims, heading).has_value();
     }
-    // Whether {b} had already received a message from {a} that passes `test`.
-    template <class Test>
-    [[nodiscard]] bool Received(Test test) const {
-        return std::ranges::any_of(past.first(past.size() - 1), [&](const Cluster& state) {
-            return std::ranges::any_of(All<MessageEvent>(state), [&](const MessageEvent& event) {
-                return event.fate == MessageFate::kDelivered && event.message.from == a() &&
-                       event.message.to == b() && test(event);
+
+    [[nodiscard]] bool ProveBox(Scene scene, const Annotation& box) {
+        std::set<NodeId> servers;
+        Index last = 0;
+        for (const auto [server, index] : box.targets.entries) {
+            servers.insert(server);
+            last = std::max(last, index);
+        }
+        scene.at = picture_;
+        scene.values["servers"] = NamesOfServers(Ids(servers.begin(), servers.end())).english();
+        scene.values["last"] = std::to_string(last);
+        for (const claims::BoxClaim& claim : claims::kBoxClaims) {
+            const auto read = Read(scene, claim.pattern, box.text.english());
+            if (!read) continue;
+            said_.insert(claim.pattern);
+            return std::ranges::all_of(box.targets.entries, [&](const auto& target) {
+                const Entry* const entry = EntryAt(scene.now(), target.server, target.index);
+                return entry != nullptr &&
+                       claim.holds(*read, target.server, {target.index, target.index, entry->term});
             });
-        });
-    }
-
-    static std::string NameOf(const Entry& entry) {
-        if (entry.is_noop()) return "no-op of term " + std::to_string(entry.term);
-        if (entry.command() != nullptr) return "x=" + entry.command()->operation.value;
-        return entry.configuration() != nullptr ? "configuration" : "";
-    }
-};
-
-bool Commits(const Reading& r) {
-    return r.CountIn(r.A().log(), r.A().commit_index()) == r.Names().size() &&
-           r.A().commit_index() > r.before().server(r.a()).node().commit_index();
-}
-
-bool Appends(const Reading& r) {
-    return r.A().role() == Role::kLeader && r.A().log().last_index() >= r.Number("index") &&
-           r.Names() == std::vector{Reading::NameOf(r.A().log().At(r.Number("index")))};
-}
-
-// A merged sentence is about several steps, each of which concerns one of the servers.
-bool OverwritesEach(const Reading& r) {
-    return r.Each("servers", [&](NodeId id) {
-        for (std::size_t n = r.past.size(); n >= 2; --n) {
-            if (Reading{r.past.first(n), r.values}.Lost(id)) return true;
         }
         return false;
-    });
-}
+    }
 
-bool IsOnlyHolder(const Reading& r) {
-    return r.Has(r.now(), r.a()) &&
-           std::ranges::all_of(r.now().servers(), [&](const Server& other) {
-               return other.id() == r.a() || r.Lacks(other.node().log());
-           });
-}
+    // Whether the text names the boxed entries, unless its last sentence is about unnamed ones.
+    [[nodiscard]] bool IsNamed(const Annotation& box, const std::vector<Stretch>& named) const {
+        for (const char* const words : {"missing entries", "conflicting entries", "its snapshot",
+                                        "'s snapshot", "'s write", "configuration that"}) {
+            if (HasSubstring(step_->text.english(), words)) return true;
+        }
+        return std::ranges::all_of(box.targets.entries, [&](const auto& target) {
+            return std::ranges::any_of(named, [&](const Stretch& one) {
+                return one.first <= target.index && target.index <= one.last;
+            });
+        });
+    }
 
-// The leader had committed the first entry while each server lacked it.
-bool CatchesUp(const Reading& r) {
-    return r.Each("servers", [&](NodeId id) {
-        const auto was_behind = [&](const Cluster& state) {
-            const Node& leader = state.server(r.b()).node();
-            const Index index = std::min(leader.commit_index(), leader.log().last_index());
-            return state.server(id).node().log().TermAt(index) != leader.log().TermAt(index);
-        };
-        return r.Has(r.now(), id) && std::ranges::any_of(r.past, was_behind);
-    });
-}
+    void CheckStep(const SummaryStep& step, bool is_picture_later) {
+        step_ = &step;
+        picture_ = StateAfter(step.last_event);
+        is_picture_later_ = is_picture_later;
+        CHECK(states_.at(picture_).last_event() == step.last_event);
+        CHECK(states_.at(picture_).now() == step.at);
+        CheckChinese(step.text);
+        CheckChinese(step.title);
+        const std::string text = step.text.english();
+        CHECK_MESSAGE(text.find(". ") == text.rfind(". "), "LONG: " << text);
+        std::vector<Stretch> named;
+        const std::size_t start = StateAfter(step.first_event - 1);
+        const auto scene = ProveClauses({states_, start, start, {}, &named}, text);
+        CHECK_MESSAGE(scene.has_value(), "FALSE: " << text);
+        if (!scene) return;
+        const bool has_box = step.mark && !step.mark->targets.entries.empty();
+        if (has_box) CHECK_MESSAGE(IsNamed(*step.mark, named), "OTHER ENTRIES: " << text);
+        CHECK_MESSAGE(ProveHeading(*scene, step.title.english()),
+                      "TITLE: " << step.title.english() << " / " << text);
+        if (!step.mark) return;
+        const std::string label = step.mark->text.english();
+        const bool is_true =
+            has_box ? ProveBox(*scene, *step.mark)
+                    : ProveHeading(*scene, NamesOfServers(step.mark->targets.servers).english() +
+                                               ": " + label);
+        CHECK_MESSAGE(is_true, "MARK: " << label << " / " << text);
+    }
 
-// No server has ever committed an entry that a running server has just lost.
-bool RemovesUncommitted(const Reading& r) {
-    bool has_removal = false;
-    for (const Server& server : r.before().servers()) {
-        const Log& old_log = server.node().log();
-        const Server& now = r.now().server(server.id());
-        for (Index index = 1; index <= old_log.last_index() && now.up(); ++index) {
-            if (now.node().log().TermAt(index) == old_log.TermAt(index)) continue;
-            has_removal = true;
-            const auto has_committed = [&](const Server& other) {
-                return other.node().commit_index() >= index &&
-                       other.node().log().TermAt(index) == old_log.TermAt(index);
-            };
-            for (const Cluster& state : r.past) {
-                if (std::ranges::any_of(state.servers(), has_committed)) return false;
+    // A step tells each crash and each change of leader among its events, or says that it does not.
+    void CheckOmissions(const SummaryStep& step) const {
+        const std::string text = step.text.english();
+        if (HasSubstring(text, "omitted")) return;
+        for (std::size_t i = StateAfter(step.first_event); i < picture_; ++i) {
+            for (const RoleChanged& change : AllNodeEvents<RoleChanged>(states_[i])) {
+                if (change.to != Role::kLeader || change.term == 1) continue;
+                CHECK_MESSAGE(HasSubstring(text, "term " + std::to_string(change.term)),
+                              "NO ELECTION: " << text);
+            }
+            // Before the first election, a fault may pass without any effect.
+            if (std::ranges::all_of(states_[i].servers(), [](const Server& server) {
+                    return server.node().current_term() == 0;
+                }))
+                continue;
+            for (const LifecycleEvent& event : All<LifecycleEvent>(states_[i])) {
+                if (event.change != LifecycleChange::kCrashed || event.graceful ||
+                    event.after_failed_write)
+                    continue;
+                CHECK_MESSAGE(HasSubstring(text, "crashed"), "NO CRASH: " << text);
             }
         }
     }
-    return has_removal;
-}
 
-bool CandidateLacks(const Reading& r) {
-    return r.Has(r.now(), r.a()) && r.Lacks(r.now().server(r.b()).node().log());
-}
-
-// Whether a RequestVote that {a} has just received from {b} passes `test` against {a}'s log.
-template <class Test>
-bool RequestIs(const Reading& r, Test test) {
-    return std::ranges::any_of(All<MessageEvent>(r.now()), [&](const MessageEvent& event) {
-        const auto* const request = std::get_if<RequestVote>(&event.message.body);
-        return request != nullptr && event.fate == MessageFate::kDelivered &&
-               event.message.from == r.b() && test(request->last_log, r.A().log().last());
-    });
-}
-
-bool IsBehind(const Reading& r) {
-    return RequestIs(r, [](EntryId theirs, EntryId own) {
-        return std::pair(theirs.term, theirs.index) < std::pair(own.term, own.index);
-    });
-}
-
-struct SentenceKind {
-    const char* pattern;
-    bool (*holds)(const Reading& r);
+    std::set<std::string>& said_;
+    std::vector<Cluster> states_{};
+    std::set<std::pair<std::string, EventId>> fact_sentences_{};
+    // The step that is being checked, and the index of its state.
+    const SummaryStep* step_ = nullptr;
+    std::size_t picture_ = 0;
+    bool is_picture_later_ = false;
 };
 
-// The first that matches applies. "It" stands for the {a} of the sentence before.
-constexpr SentenceKind kSentenceKinds[] = {
-    {"{a} was elected leader of term {term} by {servers}.",
-     [](const Reading& r) {
-         return r.WasElected() && r.Each("servers", [&](NodeId id) { return r.Voted(id, r.a()); });
-     }},
-    {"{a} became leader of term {term} by counting {servers}, which had not sent it a vote in that "
-     "term.",
-     [](const Reading& r) {
-         return r.WasElected() && r.Each("servers", [&](NodeId id) { return !r.SentVote(id); });
-     }},
-    {"It was a second leader: {b} had not stepped down.",
-     [](const Reading& r) { return r.now().server(r.b()).node().role() == Role::kLeader; }},
-    {"{a} learned of term {term} and stepped down.",
-     [](const Reading& r) {
-         return r.before().server(r.a()).node().role() == Role::kLeader &&
-                r.A().current_term() == r.Number("term");
-     }},
-    {"{b} had reached that term by starting one election after another.",
-     [](const Reading& r) {
-         std::set<Term> candidacies;
-         for (const Cluster& state : r.past) {
-             const Node& node = state.server(r.b()).node();
-             if (node.role() == Role::kCandidate) candidacies.insert(node.current_term());
-         }
-         return candidacies.size() > 1 && candidacies.contains(r.A().current_term());
-     }},
-    {"{a} stepped down as leader of term {term}: {why}",
-     [](const Reading& r) {
-         return r.before().server(r.a()).node().role() == Role::kLeader &&
-                r.A().role() != Role::kLeader;
-     }},
-    {"{a} refused to vote for {b}, whose log was behind.", IsBehind},
-    {"{a} voted for {second} in term {term}, despite an earlier vote for {first} in that term.",
-     [](const Reading& r) {
-         return r.Voted(r.a(), r.Servers("first").at(0)) &&
-                r.Voted(r.a(), r.Servers("second").at(0));
-     }},
-    {"{a} voted for {b} in term {term}.", [](const Reading& r) { return r.Voted(r.a(), r.b()); }},
-    {"{a} voted for {b}, although {v}'s log was behind{entries}",
-     [](const Reading& r) { return IsBehind(r) && CandidateLacks(r); }},
-    {"{a} voted for {b}, whose log lacked {entries} but ended in a later term: {theirs} against "
-     "{own}.",
-     [](const Reading& r) {
-         return CandidateLacks(r) && RequestIs(r, [&](EntryId theirs, EntryId own) {
-                    return theirs.term == r.Number("theirs") && own.term == r.Number("own") &&
-                           theirs.term > own.term;
-                });
-     }},
-    {"{a} appended {entries} at index {index}, but it reached no other log.", IsOnlyHolder},
-    {"{a} appended {entries}, but they reached no other log.", IsOnlyHolder},
-    {"{a} appended {entries} at index {index}.", Appends},
-    {"{servers} caught up by appending {entries} from {b}.", CatchesUp},
-    {"{servers} appended {entries} from {b}.",
-     [](const Reading& r) {
-         return r.Each("servers", [&](NodeId id) { return r.Has(r.now(), id); });
-     }},
-    {"{a} committed {entries}, known to be stored on {servers}.",
-     [](const Reading& r) {
-         return Commits(r) && r.Each("servers", [&](NodeId id) {
-             return r.CountIn(r.now().server(id).disk().durable().log) == r.Names().size();
-         });
-     }},
-    {"It counted {servers}, which did not have all of {entries} on disk.",
-     [](const Reading& r) {
-         return r.Each("servers", [&](NodeId id) {
-             const Log& replica = r.now().server(id).disk().durable().log;
-             Index index = r.before().server(r.a()).node().commit_index() + 1;
-             while (index <= std::min(replica.last_index(), r.A().commit_index()) &&
-                    replica.At(index) == r.A().log().At(index))
-                 ++index;
-             return index <= r.A().commit_index();
-         });
-     }},
-    {"It counted {servers}, which did not have {entries} on disk.",
-     [](const Reading& r) {
-         return r.Each("servers",
-                       [&](NodeId id) { return r.Lacks(r.now().server(id).disk().durable().log); });
-     }},
-    {"{a} committed {entries}.", Commits},
-    {"{a} marked {entries} as committed, which no leader had committed.",
-     [](const Reading& r) {
-         return Commits(r) && !r.WasCommitted(r.past.first(r.past.size() - 1));
-     }},
-    {"{a} overwrote {entries} in {b}'s log.", [](const Reading& r) { return r.Lost(r.b()); }},
-    {"{a} overwrote {entries} in the logs of {servers}.", OverwritesEach},
-    {"{a} deleted {entries} from its log.", [](const Reading& r) { return r.Lost(r.a()); }},
-    {"No server had committed the removed {entries}.", RemovesUncommitted},
-    {"It lost {entries}, which it had not saved to disk.",
-     [](const Reading& r) { return !r.now().server(r.a()).up() && r.Lost(r.a()); }},
-    {"A server had already committed {entries}.",
-     [](const Reading& r) {
-         return r.WasCommitted(r.past) ||
-                r.Lacks(r.now().simulation().safety_monitor.committed_log());
-     }},
-    {"It no longer had {entries}.",
-     [](const Reading& r) {
-         return r.Lacks(r.A().log()) && std::ranges::any_of(r.past, [&](const Cluster& state) {
-                    return r.Has(state, r.a());
-                });
-     }},
-    {"Its term had gone back from {old} to {term}.",
-     [](const Reading& r) {
-         return r.A().current_term() == r.Number("term") &&
-                std::ranges::any_of(r.past, [&](const Cluster& state) {
-                    return state.server(r.a()).node().current_term() == r.Number("old");
-                });
-     }},
-    {"It had forgotten its vote for {candidate} in term {term}.",
-     [](const Reading& r) {
-         const NodeId candidate = r.Servers("candidate").at(0);
-         return r.Voted(r.a(), candidate) &&
-                (r.A().current_term() < r.Number("term") || r.A().voted_for() != candidate);
-     }},
-    {"{a} crashed and restarted.",
-     [](const Reading& r) { return !r.before().server(r.a()).up() && r.now().server(r.a()).up(); }},
-    {"{a}'s {message} of term {term} reached {b}, which was already in term {now}.",
-     [](const Reading& r) {
-         return r.Delivered() && r.Delivered()->message.term == r.Number("term") &&
-                r.before().server(r.b()).node().current_term() == r.Number("now");
-     }},
-    {"{a}'s {message} of term {term} reached {b} late.",
-     [](const Reading& r) {
-         return r.Delivered() && r.Delivered()->message.term == r.Number("term");
-     }},
-    {"A duplicate of {a}'s {message} reached {b}.",
-     [](const Reading& r) {
-         return r.Delivered() && r.Received([&](const MessageEvent& earlier) {
-             return TypeOf(earlier.message) == TypeOf(r.Delivered()->message) &&
-                    earlier.sent_at == r.Delivered()->sent_at;
-         });
-     }},
-    {"An older {message} from {a} reached {b} late, after a newer message.",
-     [](const Reading& r) {
-         return r.Delivered() && r.Received([&](const MessageEvent& earlier) {
-             return earlier.sent_at >= r.Delivered()->sent_at;
-         });
-     }},
+constexpr const char* kOrdinarySetups[] = {
+    "set noop on",
+    "set client-retry on",
+    "set client-retry on; set client-sessions on",
+    "set client-retry on; set forward on",
+    "set prevote on",
+    "set checkquorum on; set lease 100ms",
+    "set snapshot-every 3",
+    "set max-entries 1",
+    "set fsync 5ms..30ms",
+    "set duplicate 20%; set reorder on; set latency 2ms..25ms",
+    "given S1 term 3 log [1:a=1 1:b=2 3:c=3]; given S2 term 3 log [1:a=1]; given S3 term 2 log "
+    "[1:a=1 2:p=7 2:q=8]",
+    "given S1 term 3 log [1 1 3 3]; given S2 term 3 log [1 2]; given S3 term 3 log [1 2 2 2 2]",
 };
 
-// Other tests check these: the causes in stated_causes_test.cpp, the situations of the lessons in
-// milestone_random_test.cpp, and the rest are the descriptions of single events and commands.
-bool IsCheckedElsewhere(const RunFact& milestone) {
-    using namespace facts;
-    return (milestone.is_action() && DescribeFact(milestone).explanation.empty()) ||
-           milestone.Is<Campaigned, VoteSplit, CannotWin, Stuck, HeldBack, Waiting, Answered,
-                        ExecutedTwice, Violated, Stalled, Reported, Applied, Misplaced>();
-}
-
-// ---- The story as a whole ----
-
-struct Story {
-    std::span<const Cluster> states;
-    std::vector<std::string> sentences{};
-
-    // Returns the readings, at the end of the run, of those of `sentences` that match `pattern`.
-    [[nodiscard]] std::map<std::size_t, Reading> Find(const char* pattern) const {
-        std::map<std::size_t, Reading> found;
-        for (std::size_t i = 0; i < sentences.size(); ++i) {
-            Reading reading{states, {}};
-            if (why_not_test::MatchPattern(pattern, sentences[i], reading.values))
-                found.emplace(i, reading);
-        }
-        return found;
-    }
-    // Whether `test` holds for a server at some time.
-    template <class Test>
-    [[nodiscard]] bool Ever(Test test) const {
-        return std::ranges::any_of(states, [&](const Cluster& state) {
-            return std::ranges::any_of(state.servers(), test);
-        });
-    }
+constexpr const char* kOrdinaryActions[] = {
+    "put x $",
+    "put x $",
+    "put x $; run 40ms; put y $",
+    "put x $ to S#",
+    "get x",
+    "get x mode lease",
+    "get x from S# as C2 mode local",
+    "increment n $; run 60ms; retry C1",
+    "cut S1 -> C1; increment n $; run 90ms; crash S1",
+    "put x $; run 20ms; crash leader",
+    "put x $; run 15ms; crash S2; crash S3",
+    "put x $; run 15ms; cut S1 -> S2; cut S1 -> S3",
+    "crash S3; put x $; run 80ms; snapshot S1; restart S3",
+    "isolate leader; put x $; run 500ms; put y $ as C2; run 80ms; heal",
+    "isolate S1; put x $ to S1; run 500ms; heal",
+    "partition {S1 S2} {S3 S4 S5}; put x $",
+    "crash S#",
+    "restart S1; restart S2; restart S3",
+    "isolate S#",
+    "heal",
+    "heal S1 S#",
+    "timeout S#",
+    "timeout S#; timeout S#",
+    "pause S1; run 400ms; resume S1",
+    "snapshot S#",
+    "crash S2; wipe S2; restart S2",
+    "fsync S# 80ms",
+    "latency S1 S# 60ms",
+    "load 50/s for 200ms",
+    "add S4",
+    "remove S#",
+    "transfer S#",
 };
 
-std::vector<std::string> SentencesOf(const LocalizedText& text) {
-    std::vector<std::string> sentences;
-    const std::string english = text.english() + " ";
-    for (std::size_t start = 0, end = 0; (end = english.find(". ", start)) != english.npos;
-         start = end + 2) {
-        std::string& sentence = sentences.emplace_back(english.substr(start, end + 1 - start));
-        // The servers in the name of a configuration are not those that the sentence is about.
-        for (std::size_t at = 0; (at = sentence.find(" (old: ")) != sentence.npos ||
-                                 (at = sentence.find(" (voters: ")) != sentence.npos;)
-            sentence.erase(at, sentence.find(')', at) + 1 - at);
+// A short run such as a teacher writes, in one case of three with a changed rule.
+void MakeOrdinaryRun(Run& run, Rng& random) {
+    run.Type("seed " + std::to_string(random.In(1, 1'000'000)));
+    run.Type(random.OneIn(3) ? "cluster 5" : "cluster 3 spare 1");
+    for (auto count = random.In(0, 2); count > 0; --count) run.Type(random.Pick(kOrdinarySetups));
+    const std::string rule(BugSpecs()[random.Below(BugSpecs().size())].name);
+    const bool is_changed = random.OneIn(3) && run.Type("break " + rule);
+    if (!random.OneIn(6)) run.Type("timeout S1; run 100ms");
+    for (auto count = random.In(1, random.OneIn(8) ? 14 : 4); count > 0; --count) {
+        run.Type(FillIn(random.Pick(kOrdinaryActions), run, random));
+        run.Do(RunFor{random.In(0, random.OneIn(3) ? 30 : 500) * kMillisecond});
     }
-    return sentences;
+    if (is_changed && random.OneIn(8)) run.Type("fix " + rule);
 }
 
-void CheckNothingIsRefuted(const Story& story) {
-    for (const auto& found : story.Find("{a} appended {entries}, but {it} reached no other log.")) {
-        const Reading& r = found.second;
-        const auto has_received = [&](const Server& other) {
-            return other.id() != r.a() && !r.Lacks(other.node().log());
-        };
-        CHECK_MESSAGE(!story.Ever(has_received), "REFUTED: " << story.sentences[found.first]);
-    }
-    for (const auto& found : story.Find("Term {term} had a split vote{rest}")) {
-        // With a changed rule, a leader can move to the term without being elected in it.
-        const auto leads = [&](const Server& server) {
-            return server.node().voted_for() == server.id() &&
-                   server.node().role() == Role::kLeader &&
-                   server.node().current_term() == found.second.Number("term");
-        };
-        CHECK_MESSAGE(!story.Ever(leads), "REFUTED: " << story.sentences[found.first]);
-    }
-}
-
-// For each server, crashes and restarts alternate.
-void CheckRestartsHaveCrashes(const Story& story) {
-    const auto crashes = story.Find("{servers} crashed{rest}");
-    const auto restarts = story.Find("{servers} restarted.");
-    std::set<NodeId> down;
-    for (std::size_t i = 0; i < story.sentences.size(); ++i) {
-        if (crashes.contains(i)) {
-            for (const NodeId id : crashes.at(i).Servers("servers")) CHECK(down.insert(id).second);
-        }
-        if (restarts.contains(i)) {
-            for (const NodeId id : restarts.at(i).Servers("servers")) CHECK(down.erase(id) == 1);
-        }
-    }
-}
-
-// Between its first election and its last, a story has all of them, or says that it does not.
-void CheckOmissionsAreTold(const Story& story) {
-    std::vector<std::string> leaders;
-    for (std::size_t i = 1; i < story.states.size(); ++i) {
-        for (const Server& server : story.states[i - 1].servers()) {
-            const Node& node = story.states[i].server(server.id()).node();
-            if (server.node().role() != Role::kLeader && node.role() == Role::kLeader)
-                leaders.push_back(PrintServer(server.id()) + "/" +
-                                  std::to_string(node.current_term()));
-        }
-    }
-    auto elections = story.Find("{a} was elected leader of term {term} by {rest}");
-    elections.merge(story.Find("{a} became leader of term {term} by {rest}"));
-    std::vector<std::string> told;
-    for (const auto& [i, r] : elections)
-        told.push_back(r.values.at("a") + "/" + r.values.at("term"));
-    if (!HasSubstring(Join(leaders, " "), Join(told, " ")))
-        CHECK_FALSE(story.Find("{some} omitted.").empty());
-}
-
-struct Auditor {
-    std::vector<Cluster> states{};
-    std::map<std::string, int> counts{};
-
-    // Checks that each sentence of `text` holds at one of the steps that have the events [`first`,
-    // `last`]. Returns how many of them have a check.
-    int Check(const LocalizedText& text, EventId first, EventId last) {
-        CheckChinese(text);
-        const auto count_up_to = [&](EventId id) {
-            const auto state = std::ranges::lower_bound(states, id, {}, &Cluster::last_event);
-            return std::max<std::size_t>(static_cast<std::size_t>(state - states.begin()) + 1, 2);
-        };
-        int checked_count = 0;
-        std::string subject;
-        for (const std::string& sentence : SentencesOf(text)) {
-            if (sentence.starts_with('S') && !HasSubstring(sentence, "that term by"))
-                subject = sentence.substr(0, 2);
-            std::map<std::string, std::string> values;
-            const auto* const kind =
-                std::ranges::find_if(kSentenceKinds, [&](const SentenceKind& one) {
-                    values.clear();
-                    return why_not_test::MatchPattern(one.pattern, sentence, values);
-                });
-            if (kind == std::end(kSentenceKinds)) continue;
-            values.emplace("a", subject);
-            bool holds = false;
-            for (std::size_t n = count_up_to(last); n >= count_up_to(first) && !holds; --n)
-                holds = kind->holds({std::span(states).first(n), values});
-            CHECK_MESSAGE(holds, "FALSE at event " << last << ": " << sentence);
-            counts[kind->pattern] += 1;
-            checked_count += 1;
-        }
-        return checked_count;
-    }
+// What generated runs rarely have. By default, there are three servers whose timers do not expire.
+constexpr const char* kRareRuns[] = {
+    "timeout S1; timeout S2; timeout S3; run 50ms; timeout S1; timeout S2; timeout S3; run 50ms; "
+    "timeout S1; run 50ms",
+    "break count-old-terms; timeout S1; run 100ms; put x 1; run 25ms; crash S1; timeout S2; run "
+    "200ms",
+    // An acknowledgement is on its way when its sender is lost.
+    "timeout S1; run 100ms; latency S1 S2 80ms; crash S3; put x 1; run 110ms; cut S1 -> S2; run "
+    "20ms; get x; run 200ms",
+    "timeout S1; run 100ms; put x 1; run until log S1 [1]; drop AppendEntries S1 -> S2; run 200ms",
+    "timeout S1; run 100ms; put x 1; run until log S1 [1]; duplicate AppendEntries S1 -> S2; run "
+    "200ms",
+    // The leader is no longer a voter.
+    "set membership single; timeout S1; run 100ms; put x 1; run 100ms; remove S1; run 15ms; "
+    "isolate S1; run 200ms",
+    // An overwritten entry is committed after all.
+    "cluster 5; given S1 term 3 log [1 2]; given S2 term 3 log [1 2]; given S5 term 3 log [1 3]; "
+    "crash S1; timeout S5; run until leader; cut S5 S3; cut S5 S4; run 100ms; crash S5; crash S2; "
+    "restart S1; timeout S1; timeout S1; run 100ms; put x 1; run 200ms",
+    // So is the retry of one.
+    "cluster 5 extended; run 500ms; put x 1; run 200ms; isolate leader; put x 2; run 1500ms; heal; "
+    "run 500ms",
+    // Figure 8 (d).
+    "cluster 3; given S1 term 3 log [1 2]; given S2 term 3 log [1 2]; given S3 term 3 log [1 3]; "
+    "timeout S3; run 200ms",
+    "cluster 3 extended; set checkquorum on; set lease 100ms; run 1s; put x 1; run 200ms; get x "
+    "mode lease; run 50ms",
 };
 
-constexpr const char* kChangedRules[] = {
-    "count-old-terms", "vote-without-log-check", "forget-vote",   "answer-before-disk",
-    "always-truncate", "count-old-answers",      "match-own-log", "match-when-sent",
-    "term-from-log",   "commit-own-log",         "vote-for-all",  "obey-old-leader",
-    "small-quorum",    "keep-after-conflict",    "keep-leading",  "persist-only-committed"};
-
-std::string AnyLines(Rng& rng, const Cluster& cluster, int number) {
-    const auto any_server = [&] {
-        return "S" + std::to_string(rng.In(1, std::ssize(cluster.servers())));
-    };
-    const std::string server = any_server();
-    const std::string leader = cluster.leader() ? PrintServer(*cluster.leader()) : server;
-    const std::string write = "put x " + std::to_string(number) + " to " + leader;
-    const std::string lines[] = {
-        "timeout " + server,
-        "timeout " + server + ";timeout " + any_server(),
-        "timeout " + server + ";timeout " + server,
-        "heal;timeout " + server,
-        "crash " + server + ";restart " + server,
-        "crash " + leader + ";restart " + leader,
-        "isolate " + leader + ";" + write,
-        "isolate " + leader + ";isolate " + server + ";heal " + leader + " " + server + ";" + write,
-        "cut " + server + " " + any_server(),
-        "heal",
-        write,
-        write,
-        "delay " + leader + " -> " + server + " 80ms",
-        "delay " + server + " -> " + any_server() + " 80ms",
-        (number % 2 == 0 ? "remove " : "add ") + server};
-    return lines[rng.In(0, std::ssize(lines) - 1)];
-}
-
-std::vector<Cluster> StatesOfRandomRun(std::uint64_t seed) {
-    Rng rng(seed);
-    Cluster cluster({.voter_count = static_cast<std::uint32_t>(3 + seed % 3)}, seed);
-    DoAll(cluster, "set election-timeout 60ms..150ms; set heartbeat 30ms; set fsync 1ms..6ms");
-    DoAll(cluster, rng.OneIn(2) ? "set max-entries 1" : "set noop on; set backoff fast");
-    if (rng.OneIn(2)) DoAll(cluster, "set duplicate 20%; set reorder on; set latency 2ms..25ms");
-    if (seed % 4 != 0) DoAll(cluster, std::string("break ") + rng.Pick(kChangedRules));
-    std::vector<Cluster> states;
-    const auto record = [&] {
-        if (!cluster.events().empty()) states.push_back(cluster);
-        cluster.ClearEvents();
-    };
-    record();
-    for (int number = 1; number <= 30; ++number) {
-        std::string lines = AnyLines(rng, cluster, number);
-        // In some runs a server stays down for a while, so that its crash is a step of its own.
-        if (seed % 5 == 0 && number % 3 == 0)
-            lines += number % 2 == 0 ? ";restart S2" : ";crash S2";
-        // Others begin with more elections than a summary tells.
-        if (seed % 12 == 4 && number <= 20) lines = "timeout S" + std::to_string(1 + number % 3);
-        for (const std::string_view line : SplitAt(lines, ';')) {
-            const auto parsed = ParseLine(line);
-            if (const auto* const command = std::get_if<Command>(&*parsed))
-                static_cast<void>(cluster.Do(*command));
-            record();
-        }
-        for (auto steps = rng.In(0, 30); steps > 0; --steps) {
-            cluster.StepEvent();
-            record();
-        }
-    }
-    return states;
+// Checks the summaries of all of `run` and of a random part.
+void CheckRun(Run& run, Rng& random, std::set<std::string>& said) {
+    // That is the mark of a counterexample, which is told by its outline.
+    if (HasSubstring(run.script, "delivery manual") && !run.cluster().violations().empty()) return;
+    const EventId end = run.cluster().last_event();
+    // A rare run is so long that its states would not fit in memory.
+    if (end > 20'000) return;
+    Auditor auditor(run.history, said);
+    auditor.Check(Summarize(run.history, 0, end), 0, end);
+    const auto range = std::minmax({auditor.AnyPosition(random), auditor.AnyPosition(random)});
+    INFO("events ", range.first, " to ", range.second);
+    auditor.Check(Summarize(run.history, range.first, range.second), range.first, range.second);
 }
 
 }  // namespace
 
-TEST_CASE("summary: each sentence about a random run is true") {
-    Auditor auditor;
-    const std::uint64_t run_count = std::max<std::uint64_t>(Scaled(600), 150);
-    for (std::uint64_t seed = 1; seed <= run_count; ++seed) {
-        INFO("seed ", seed);
-        auditor.states = StatesOfRandomRun(seed);
-        INFO("changed rules: ", BugNames(auditor.states.back().options(), " "));
-        FactLog fact_log(/*keeps_details=*/true);
-        for (const Cluster& state : auditor.states) {
-            for (const Event& event : state.events()) fact_log.Add(event);
-        }
-        for (const auto* const steps : {&fact_log.milestones(), &fact_log.details()}) {
-            for (const RunFact& step : *steps) {
-                const int checked_count =
-                    auditor.Check(DescribeFact(step).WithExplanation(), step.event, step.event);
-                CHECK_MESSAGE((checked_count > 0 || IsCheckedElsewhere(step)),
-                              "NO CHECK FOR: " << DescribeFact(step).WithExplanation().english());
-            }
-        }
-        EventId previous_event = 0;
-        Story story{auditor.states};
-        for (const SummaryStep& step : Summarize(fact_log)) {
-            CHECK(std::exchange(previous_event, step.last_event) < step.first_event);
-            auditor.Check(step.text, std::min(step.first_event, step.last_event), step.last_event);
-            std::ranges::copy(SentencesOf(step.text), std::back_inserter(story.sentences));
-        }
-        INFO(Join(story.sentences, " "));
-        CheckNothingIsRefuted(story);
-        CheckRestartsHaveCrashes(story);
-        CheckOmissionsAreTold(story);
+TEST_CASE("summary: each clause, title and mark of a generated run is true") {
+    constexpr std::uint64_t kRunCount = 300;
+    std::set<std::string> said;
+    for (std::uint64_t seed = 1; seed <= Scaled(kRunCount); ++seed) {
+        Rng random(seed);
+        Run run;
+        seed % 4 == 0 ? MakeRandomRun(run, random) : MakeOrdinaryRun(run, random);
+        INFO("run ", seed, ":\n", run.script);
+        CheckRun(run, random, said);
     }
-    for (const SentenceKind& kind : kSentenceKinds)
-        CHECK_MESSAGE(auditor.counts[kind.pattern] > 0,
-                      "NEVER SAID: " << std::string(kind.pattern));
+    for (const std::string commands : kRareRuns) {
+        INFO(commands);
+        Rng random(1);
+        Run run;
+        CHECK(
+            run.Type("cluster 3; set election-timeout 100s..200s; set latency 10ms; " + commands));
+        CheckRun(run, random, said);
+    }
+    if (Scaled(kRunCount) < kRunCount) return;
+    // A violation nearly always ends the summary before these.
+    said.insert({"{a} overwrote {entries} on {servers}, although entry {index} was committed",
+                 "{servers} deleted log entries"});
+    for (const auto table : claims::kClauseClaims) {
+        for (const claims::Claim& claim : table)
+            CHECK_MESSAGE(said.contains(claim.pattern),
+                          "NEVER SAID: " << std::string(claim.pattern));
+    }
+    for (const claims::BoxClaim& claim : claims::kBoxClaims)
+        CHECK_MESSAGE(said.contains(claim.pattern), "NEVER SAID: " << std::string(claim.pattern));
 }
 
 }  // namespace raft::sim::summary_truth_test

@@ -146,7 +146,9 @@ Command AnyOfHistory(ValueGenerator& draw) {
         case 5:
             return PruneBranch{draw.Title()};
         case 6:
-            return SetBookmark{draw.Title()};
+            if (draw.Maybe()) return SetBookmark{draw.Title()};
+            return SetBookmark{draw.Title(), LocalizedText(draw.Title()),
+                               LocalizedText(draw.Title())};
         case 7:
             return RemoveBookmark{draw.Title()};
         case 8:

@@ -1,0 +1,120 @@
+// Tests `raftarium render --summary`: it is an ordinary script's figure, and yields to the author.
+#include <doctest/doctest.h>
+
+#include <filesystem>
+#include <string>
+
+#include "app/cli/subcommands.h"
+#include "app/export/output_files.h"
+#include "app/os/files.h"
+#include "app/session/runs/export_script.h"
+#include "raft/base/random.h"
+#include "raft/base/text.h"
+#include "tests/app/helpers.h"
+
+namespace app::render_summary_test {
+
+namespace {
+
+using raft::HasSubstring;
+
+const std::string kStuck =
+    "cluster 3\ntimeout S1\nrun 100ms\nisolate S1\nput x 1 to S1\nrun 20ms\n";
+const std::string kCommit = "timeout S2\nrun until leader S2\nput y 2 to S2 as C2\nrun 100ms\n";
+const std::string kHeal = "heal\nrun 200ms\n";
+
+// Returns the summary of `script` as a script, after checking that this draws the same figure.
+std::string SummaryScriptOf(const std::string& script, const Lines& flags = {}) {
+    INFO(script);
+    const exports::TemporaryFolder folder;
+    REQUIRE(WriteFileAtomically(folder.PathOf("run.raft"), script).ok());
+    for (const char* const file : {"direct.svg", "it's saved.raft"}) {
+        Lines words{"render", folder.PathOf("run.raft"), "--summary", "-o", folder.PathOf(file)};
+        words.insert(words.end(), flags.begin(), flags.end());
+        REQUIRE(cli::RunProgram(words, {}) == 0);
+    }
+    REQUIRE(cli::RunProgram(
+                {"render", folder.PathOf("it's saved.raft"), "--out-dir", folder.PathOf("")}, {}) ==
+            0);
+    CHECK((folder.Read("it's saved.svg").value() == folder.Read("direct.svg").value()));
+    return folder.Read("it's saved.raft").value();
+}
+
+render::views::SummaryFigure SummaryOf(const std::string& script) {
+    session::Workspace workspace = PlayedToEnd(script);
+    return session::SummaryFigureOf(workspace.run(), raft::Language::kEnglish);
+}
+
+}  // namespace
+
+TEST_CASE("render --summary: its script draws the same figure") {
+    for (const auto& demo : std::filesystem::directory_iterator("tests/paper/demos"))
+        CHECK(HasSubstring(SummaryScriptOf(ReadWholeFile(demo.path().string()).value()),
+                           " caption "));
+    const Lines actions{
+        "put x \"a \\\"b\\\"\"",         "put y 2 as C2", "isolate S1", "isolate S2", "heal",
+        "crash S3\nrun 80ms\nrestart S3"};
+    for (std::uint64_t seed = 1; seed <= 8; ++seed) {
+        raft::Rng random(seed);
+        std::string script = "seed " + std::to_string(seed) + "\ncluster 3\nrun until leader\n";
+        for (int i = 0; i < 5; ++i) {
+            script += actions[static_cast<std::size_t>(random.In(0, 5))] + "\n";
+            script += "run " + std::to_string(random.In(1, 400)) + "ms\n";
+        }
+        (void)SummaryScriptOf(script, {"--lang", seed % 2 == 0 ? "zh" : "en", "--width", "120mm"});
+    }
+}
+
+TEST_CASE("render --summary: flags, names and hidden servers take precedence") {
+    const std::string run = kStuck + kCommit + kHeal;
+    const std::string ring = SummaryScriptOf(run, {"--figure", "ring"});
+    CHECK((HasSubstring(ring, "--figure ring ") && !HasSubstring(ring, "box log")));
+    CHECK(HasSubstring(SummaryScriptOf(run, {"--with", "commit,legend", "--without", "links"}),
+                       "--with commit,legend --without links,votes "));
+    const std::string named = SummaryScriptOf(run + "name S2 \"Bob\"\nhide S3\n");
+    CHECK((HasSubstring(named, "Bob ") && HasSubstring(named, "hide S3")));
+    CHECK((HasSubstring(named, "log S2") && !HasSubstring(named, "log S3")));
+    CHECK_FALSE(HasSubstring(SummaryScriptOf(run, {"--to", "119ms"}), "y=2"));
+    const std::string end = SummaryScriptOf(run, {"--from", "121ms"});
+    CHECK(end.find("bookmark") > end.find("timeout S2"));
+    CHECK(HasSubstring(
+        SummaryScriptOf("cluster 3\ngiven S1 term 2 log [1 2]\ntimeout S1\nrun 200ms\n"),
+        "log [1 2]"));
+}
+
+TEST_CASE("render --summary: bookmarks and annotations take precedence, and the outcome stays") {
+    const auto steps = SummaryOf(kStuck + kCommit + kHeal).moments;
+    const auto own = SummaryOf(kStuck + "box log S1 1\nbookmark \"stuck\"\n" + kCommit +
+                               "bookmark \"b\" title \"Mine\" caption \"My text.\"\n" + kHeal)
+                         .moments;
+    REQUIRE(own.size() > 2);
+    CHECK((own[0].title == "stuck" && own[0].annotations.size() == 1 && !own[0].mark));
+    CHECK((own[1].title == "Mine" && own[1].caption == "My text."));
+    CHECK(own.back().position.at == steps.back().position.at);
+    CHECK((own.back().caption == steps.back().caption && own.back().mark == steps.back().mark));
+    const auto noted = SummaryOf(kStuck + kCommit + kHeal + "note S1 \"here\"\n").moments;
+    CHECK(noted.front() == steps.front());
+    CHECK(noted.back().annotations.size() == 1);
+    const auto named = SummaryOf(kStuck + "bookmark \"end\"\nnote S1 \"here\"\n").moments;
+    CHECK((named.back().title == "end" && named.back().annotations.size() == 1));
+}
+
+TEST_CASE("render --summary: it says what it leaves out") {
+    CHECK(SummaryOf(kStuck + kCommit).warning.empty());
+    const auto forked =
+        SummaryOf(kStuck + "bookmark \"fork\"\n" + kCommit + "goto \"fork\"\n" + kHeal);
+    CHECK(HasSubstring(forked.warning.english(), "only on \"main\""));
+    for (const auto& panel : forked.moments) CHECK(panel.title != "fork");
+    CHECK(HasSubstring(SummaryOf("run 1ms\n").warning.english(), "nothing notable"));
+}
+
+TEST_CASE("render --summary: a script's render line cannot write a script") {
+    const exports::TemporaryFolder folder;
+    REQUIRE(WriteFileAtomically(folder.PathOf("a.raft"), kStuck + "render \"b.raft --summary\"\n")
+                .ok());
+    CHECK(cli::RunProgram({"render", folder.PathOf("a.raft"), "--out-dir", folder.PathOf("")},
+                          {}) == 2);
+    CHECK(folder.Names() == Lines{"a.raft"});
+}
+
+}  // namespace app::render_summary_test
