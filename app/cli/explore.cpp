@@ -122,8 +122,7 @@ Result<ExploreStart> StartAfterFile(const ExploreOptions& options) {
     return ExploreStart{
         {.cluster = history.cluster(),
          .bounds = raft::verify::DefaultBoundsFor(history.cluster().options().node)},
-        session::ReplayScriptText(history, history.cursor(), run.script().title.english(),
-                                  run.document().runner())};
+        session::ReplayScriptText(run.document(), run.script().title.english())};
 }
 
 ExploreStart StartFromNewCluster(const ExploreOptions& options) {

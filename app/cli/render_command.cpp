@@ -212,7 +212,7 @@ void AddFigureOnlyFlags(CommandLine& args, RenderOptions& options, exports::Figu
              _("Tell the run in a few panels with captions; -o OUT.raft writes them as a script"));
     AddViewFlags(args, figure.views, figure.hidden_parts);
     args.Add("--with", MarksSyntax("timers,progress"), figure.added_parts,
-             _("Marks to add: timers, progress, clients, values, disks"));
+             _("Marks to add; the names are those of --without"));
     args.Add("--no-messages", figure.hides_messages,
              _("Omit the messages in flight from the cluster view"));
     args.Add("--fields", figure.lists_fields,

@@ -618,6 +618,8 @@ static int RunWindow(const cli::WindowOptions& options) {
         return ReportError(message, output_language);
     };
     if (!workspace.ok()) return fail(workspace.error());
+    if (const auto warning = session::StartWarning(start, workspace.value()); !warning.empty())
+        LogWarning(warning.In(output_language));
     // With --new, a lesson also restarts from its first page.
     if (options.start.new_session && workspace.value().run().lesson().homework().page > 0) {
         workspace.value().Apply(views::Restart{});

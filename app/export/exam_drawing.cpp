@@ -539,12 +539,14 @@ Result<std::optional<Figure>> DrawKeyFigure(const raft::course::Question& questi
     views::UiState ui;
     ui.language = language;
     const session::ImguiContextScope scope;
-    auto figure =
-        DrawFigure(run, ui,
-                   {.views = {has_entries ? views::ViewById("logs") : views::ViewById("ring")},
-                    .times = {{.kind = session::TimeSpec::Kind::kBookmark}},
-                    .hides_messages = true,
-                    .width_mm = 160});
+    FigureOptions options{
+        .views = {has_entries ? views::ViewById("logs") : views::ViewById("ring")},
+        .times = {{.kind = session::TimeSpec::Kind::kBookmark}},
+        .hides_messages = true,
+        .width_mm = 160};
+    // As in a summary, the rings then share one banner for the changed rule.
+    if (!has_entries) options.hidden_parts.push_back(raft::sim::ScreenPart::kLegend);
+    auto figure = DrawFigure(run, ui, options);
     if (!figure.ok()) return omitted(figure.error());
     return std::optional(std::move(figure.value()));
 }

@@ -6,6 +6,8 @@
 #include <cmath>
 #include <ctime>
 #include <iterator>
+#include <map>
+#include <set>
 #include <tuple>
 #include <utility>
 
@@ -13,7 +15,9 @@
 #include "app/session/loop/frame.h"
 #include "app/session/scripts/assets.h"
 #include "imgui.h"
+#include "raft/sim/cluster/print.h"
 #include "raft/sim/events/summary.h"
+#include "raft/sim/script/bug_table.h"
 #include "raft/sim/script/history_commands.h"
 #include "raft/sim/script/lesson_commands.h"
 #include "raft/sim/script/script.h"
@@ -237,6 +241,33 @@ std::string TermsInLogs(const raft::sim::Cluster& cluster, const views::FigureSe
     return text;
 }
 
+// "entries 1 to 3 on S1 and S2"
+std::string TargetsInWords(const raft::sim::ScreenTargets& targets, raft::Language language) {
+    std::vector<raft::LocalizedText> items;
+    for (const raft::NodeId server : targets.servers) items.emplace_back(raft::PrintServer(server));
+    std::map<std::pair<raft::Index, raft::Index>, std::vector<raft::LocalizedText>>
+        servers_by_range;
+    for (auto entry = targets.entries.begin(); entry != targets.entries.end();) {
+        const auto [server, first] = *entry;
+        raft::Index last = first;
+        while (++entry != targets.entries.end() && entry->server == server &&
+               entry->index == last + 1)
+            last += 1;
+        servers_by_range[{first, last}].emplace_back(raft::PrintServer(server));
+    }
+    for (const auto& [range, servers] : servers_by_range) {
+        items.push_back(raft::FormatText(range.first == range.second
+                                             ? _("entry {first} on {servers}")
+                                             : _("entries {first} to {last} on {servers}"),
+                                         {{"first", range.first},
+                                          {"last", range.second},
+                                          {"servers", raft::sim::JoinWithAnd(servers)}}));
+    }
+    if (targets.message_filter)
+        items.emplace_back(raft::ReplaceAll(PrintFilter(*targets.message_filter), "->", "→"));
+    return raft::sim::JoinWithAnd(items).In(language);
+}
+
 std::string AltTextOfShots(const std::vector<Shot>& shots, bool include_logs,
                            const AnnotationLines& omitted_annotations, raft::Language language) {
     std::string text;
@@ -266,9 +297,8 @@ std::string AltTextOfShots(const std::vector<Shot>& shots, bool include_logs,
             if (note.text.empty() || std::ranges::count(omitted_annotations, line) > 0) continue;
             const std::string to = note.arrow_targets.empty()
                                        ? ""
-                                       : " → " + raft::sim::PrintScreenTargets(note.arrow_targets);
-            add(raft::sim::PrintScreenTargets(note.targets) + to + ": " + note.text.In(language) +
-                ".");
+                                       : " → " + TargetsInWords(note.arrow_targets, language);
+            add(TargetsInWords(note.targets, language) + to + ": " + note.text.In(language) + ".");
         }
     }
     return text;
@@ -320,7 +350,7 @@ using PanelRow = std::vector<PanelCell>;
 
 // Divides `width` as evenly as the `needs` of the panels allow. Returns no cells if they do not
 // fit.
-PanelRow RowFor(std::span<const float> needs, float width) {
+PanelRow RowFor(std::span<const float> needs, float width, float gap) {
     constexpr int kShareMax = 322;  // Half a page. More would only tear the figure apart.
     for (int share = kShareMax; share >= 0; --share) {
         PanelRow row;
@@ -328,7 +358,7 @@ PanelRow RowFor(std::span<const float> needs, float width) {
         for (const float need : needs) {
             row.push_back({left, Clamp(static_cast<float>(share), std::min(need, width), width)});
             // As a last resort, the gaps shrink.
-            left += row.back().width + kPanelGap * (share > 0 ? 1 : 0.65F);
+            left += row.back().width + gap * (share > 0 ? 1 : 0.65F);
         }
         if (row.back().left + row.back().width <= width) return row;
     }
@@ -336,20 +366,20 @@ PanelRow RowFor(std::span<const float> needs, float width) {
 }
 
 // Breaks panels that need these widths into the fewest rows of about equal length.
-std::vector<PanelRow> RowsFor(std::span<const float> needs, float width) {
+std::vector<PanelRow> RowsFor(std::span<const float> needs, float width, float gap) {
     for (std::size_t row_count = 1;; ++row_count) {
         const std::size_t length = needs.size() / row_count;
         const std::size_t longer_count = needs.size() % row_count;
         std::vector<float> column_needs(length);
         for (std::size_t i = 0; i < needs.size(); ++i)
             column_needs[i % length] = std::max(column_needs[i % length], needs[i]);
-        const PanelRow aligned = RowFor(column_needs, width);
+        const PanelRow aligned = RowFor(column_needs, width, gap);
         if (longer_count == 0 && !aligned.empty()) return std::vector(row_count, aligned);
         std::vector<PanelRow> rows;
         for (std::size_t row = 0; row < row_count; ++row) {
             const std::size_t first = row * length + std::min(row, longer_count);
             rows.push_back(
-                RowFor(needs.subspan(first, length + (row < longer_count ? 1 : 0)), width));
+                RowFor(needs.subspan(first, length + (row < longer_count ? 1 : 0)), width, gap));
         }
         if (std::ranges::none_of(rows, &PanelRow::empty)) return rows;
     }
@@ -373,8 +403,8 @@ class FigureLayout {
 
     // With `forced_columns`, the grid has that many, even if they are crowded.
     [[nodiscard]] Result<Figure> Draw(std::optional<std::size_t> forced_columns = {}) {
-        const std::vector<PanelRow> rows = HasOwnWidths() ? RowsFor(NeededWidths(), width_)
-                                                          : GridOf(ChooseColumns(forced_columns));
+        const std::vector<PanelRow> rows =
+            HasOwnWidths() ? RowsOfOwnWidths() : GridOf(ChooseColumns(forced_columns));
         PanelRow cells;
         for (const PanelRow& row : rows) cells.insert(cells.end(), row.begin(), row.end());
         if (Has(views::ViewById("ring"))) ChooseRingHeight(cells.front().width);
@@ -435,6 +465,12 @@ class FigureLayout {
         return step;
     }
 
+    // Logs and rings that are labeled in place know what width they need. Others fill a grid.
+    [[nodiscard]] bool HasOwnWidths() const {
+        return !HasLegend() && options_.views.size() == 1 &&
+               (HasLogs() || Has(views::ViewById("ring")));
+    }
+
   private:
     using Drawing = std::unique_ptr<render::DisplayList>;
 
@@ -457,11 +493,6 @@ class FigureLayout {
     [[nodiscard]] bool HasLogs() const { return Has(views::ViewById("logs")); }
     [[nodiscard]] bool HasLegend() const {
         return std::ranges::count(shots_.front().hidden_parts, raft::sim::ScreenPart::kLegend) == 0;
-    }
-    // Logs and rings that are labeled in place know what width they need. Others fill a grid.
-    [[nodiscard]] bool HasOwnWidths() const {
-        return !HasLegend() && options_.views.size() == 1 &&
-               (HasLogs() || Has(views::ViewById("ring")));
     }
     [[nodiscard]] float ColumnWidth(std::size_t columns) const {
         return (width_ + kPanelGap) / static_cast<float>(columns) - kPanelGap;
@@ -498,8 +529,13 @@ class FigureLayout {
         if (!HasLogs()) {
             float width = 153;  // Four fit across a page, and three after two steps.
             ShowRingAllShots({width_, width_});  // A later partition decides the seats.
+            // A ring with less than this for each server is always crowded.
+            constexpr float kWidthPerServer = 22;
+            constexpr float kStep = 28;
+            const auto count = static_cast<float>(shots_.back().run->cluster().servers().size());
+            while (width < std::min(width_, kWidthPerServer * (count + 1))) width += kStep;
             while (width < width_ && ShowRingAllShots({width, width_ + kRingLabelsHeight}))
-                width += 28;
+                width += kStep;
             return std::vector(shots_.size(), width);
         }
         views::FigurePanel panel;
@@ -513,6 +549,13 @@ class FigureLayout {
             widths.push_back(std::max(panel.needed_width + 0.1F, kCaptionWidthMin));
         }
         return widths;
+    }
+
+    // Returns a cell for each shot. REQUIRES: `HasOwnWidths`.
+    std::vector<PanelRow> RowsOfOwnWidths() {
+        const std::vector<float> needs = NeededWidths();
+        // Close to the next panel, the rule before the states would seem to divide the panels.
+        return RowsFor(needs, width_, kPanelGap * (log_columns_.state_width > 0 ? 2.5F : 1));
     }
 
     // Returns a cell for each view of each shot. The views of one time start a new row.
@@ -814,6 +857,24 @@ class FigureLayout {
         return corner.y;
     }
 
+    // Says below `panels` which rules are changed in any of them.
+    void DrawChangedRules(render::DisplayList& panels) {
+        std::set<raft::Bug> bugs;
+        for (const Shot& shot : shots_) {
+            for (const raft::sim::Server& server : shot.run->cluster().servers()) {
+                for (const raft::Bug bug : server.node().options().bugs.List()) bugs.insert(bug);
+            }
+        }
+        for (const raft::Bug bug : bugs) {
+            DrawParagraph(panels,
+                          raft::FormatText(_("The changed rule: {what}"),
+                                           {{"what", raft::sim::SpecOf(bug).description}})
+                              .In(ui_.language),
+                          {theme_.bug_banner, theme_.font_size.tiny},
+                          {0, panels.Bounds().max.y + theme_.spacing.small}, width_);
+        }
+    }
+
     // Adds the legend and the banner below `panels`, and crops them.
     [[nodiscard]] Figure Finish(render::DisplayList& panels) {
         const auto draw_below = [&](views::DrawView draw) {
@@ -832,7 +893,11 @@ class FigureLayout {
                           {0, panels.Bounds().max.y + theme_.spacing.small}, width_);
         }
         // A run with an injected bug must be marked as such. A ring with a legend does that itself.
-        if (!Has(views::ViewById("ring")) || !HasLegend()) draw_below(&DrawBannerAlone);
+        if (!HasLegend()) {
+            DrawChangedRules(panels);
+        } else if (!Has(views::ViewById("ring"))) {
+            draw_below(&DrawBannerAlone);
+        }
         const Rect drawn_bounds = panels.Bounds();
         // Centre a drawing that is narrower than the figure.
         const float left = std::round((drawn_bounds.min.x + drawn_bounds.max.x - width_) / 2);
@@ -985,17 +1050,20 @@ Result<Figure> DrawFigure(session::Run& run, views::UiState& ui, const FigureOpt
     ui.reduced_motion = true;  // Otherwise a commit could be caught mid-animation.
     FigureOptions chosen_options = options;
     ChooseContent(shots.value(), ui, chosen_options);
+    bool has_grid = false;
     const auto draw = [&](std::optional<std::size_t> columns) {
         FigureLayout layout(shots.value(), ui, chosen_options, range.value());
+        has_grid = !layout.HasOwnWidths();
         return layout.Draw(columns);
     };
     auto figure = draw(std::nullopt);
     if (!figure.ok() || RoundedHeightMm(figure.value()) <= kPageHeightMm) return figure;
     // Clusters and logs stay legible in narrow panels, with less detail.
     constexpr double kPanelWidthMinMm = 40;
-    const bool may_be_narrow = std::ranges::all_of(options.views, [](views::ViewKind view) {
-        return view == views::ViewById("ring") || view == views::ViewById("logs");
-    });
+    const bool may_be_narrow =
+        has_grid && std::ranges::all_of(options.views, [](views::ViewKind view) {
+            return view == views::ViewById("ring") || view == views::ViewById("logs");
+        });
     const auto columns_max = static_cast<std::size_t>(options.width_mm / kPanelWidthMinMm);
     for (std::size_t columns = 2; may_be_narrow && columns <= columns_max; ++columns) {
         auto narrower = draw(columns);

@@ -63,9 +63,8 @@ static Result<Deck> DrawDeckOf(session::Run& run, const views::UiState& window_u
             .Is<raft::sim::Say, raft::sim::Question, raft::sim::Task, raft::sim::ActionPrompt>();
     };
     if (std::ranges::none_of(open_script.script.lines, is_page)) {
-        auto replay = session::LoadScriptText(
-            open_script.path_or_id, session::ReplayScriptText(run.history(), run.history().cursor(),
-                                                              "", run.document().runner()));
+        auto replay = session::LoadScriptText(open_script.path_or_id,
+                                              session::ReplayScriptText(run.document(), ""));
         if (!replay.ok()) return Error{replay.error()};
         part.script = std::move(replay.value());
         part.script.title = open_script.title;

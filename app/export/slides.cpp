@@ -14,6 +14,7 @@
 
 #include "app/export/headless_imgui.h"
 #include "app/session/loop/frame.h"
+#include "app/session/runs/export_script.h"
 #include "app/session/runs/time_spec.h"
 #include "app/session/workspace/authoring.h"
 #include "raft/base/text.h"
@@ -61,19 +62,21 @@ struct SlideStep {
     // The last event of the previous step, if that is in this step's past.
     std::optional<raft::sim::EventId> previous_event{};
     std::string text{};
-    const raft::sim::Summary* summary = nullptr;  // Set if it is a step of that, with this title.
-    raft::LocalizedText title{};
+    const raft::sim::Summary* summary = nullptr;  // Set if it is a step of that.
+    const raft::sim::Annotation* mark = nullptr;  // The summary's, which is the step's last line.
+    std::string title{};  // Of a summary's step, or of a bookmark that also has a caption.
     raft::course::Example example{};  // Counted within the deck, which may skip and mix steps.
-    std::vector<std::string> server_names{};  // `text` already has them.
+    std::vector<std::string> server_names{};  // Its texts already have them.
 
     // The result must not outlive the step.
     [[nodiscard]] raft::sim::Translator TranslatorFor(raft::Language language) const {
         return raft::sim::Translator(language, false, &server_names);
     }
-    // Call once `run` and `text` are set.
+    // Call once `run`, `text` and `title` are set.
     void UseServerNames(raft::Language language) {
         server_names = FigureSettingsHere(*run, language).server_names;
         text = TranslatorFor(language).Relabel(std::move(text));
+        title = TranslatorFor(language).Relabel(std::move(title));
     }
 };
 
@@ -107,6 +110,11 @@ Result<StepList> ListSteps(const session::LoadedScript& script) {
                             &raft::sim::Script::Line::command);
     if (!list.has_pages && list.bookmarks.empty() && !is_annotated)
         list.summary = Summarize(run.history(), 0, run.cluster().last_event());
+    const std::vector<raft::NodeId> hidden =
+        FigureSettingsHere(run, raft::Language::kEnglish).hidden_servers;
+    for (raft::sim::SummaryStep& step : list.summary.steps) {
+        if (step.mark) step.mark = session::WithoutServers(*step.mark, hidden);
+    }
     list.count =
         std::max({page_count, list.bookmarks.size(), list.summary.steps.size(), std::size_t{1}});
     return list;
@@ -146,6 +154,7 @@ Result<SlideStep> GoToStep(session::LoadedScript script, const StepList& step_li
             *script.script.lines[bookmark.line].command.As<raft::sim::SetBookmark>();
         step.text = (panel.caption.empty() ? panel.title : panel.caption).In(language);
         if (step.text.empty()) step.text = bookmark.name;
+        if (!panel.caption.empty()) step.title = panel.title.In(language);
         script.script.lines.resize(step.end_line);
     } else if (!step_list.summary.steps.empty()) {
         const raft::sim::SummaryStep& told = step_list.summary.steps[step_number - 1];
@@ -155,11 +164,14 @@ Result<SlideStep> GoToStep(session::LoadedScript script, const StepList& step_li
         // The script's own speaker notes are about its end.
         if (step_number < step_list.count) step.first_line = step.end_line;
         append(raft::sim::GoTo{.kind = raft::sim::GoTo::Kind::kEvent, .event = told.last_event});
-        if (told.mark) append(*told.mark);
+        if (told.mark) {
+            step.mark = &*told.mark;
+            append(*step.mark);
+        }
         step.end_line = script.script.lines.size();
         step.text = raft::sim::JoinSentences(told.text, told.correct_text).In(language);
         step.summary = &step_list.summary;
-        step.title = told.title;
+        step.title = told.title.In(language);
     }
     step.run = std::make_shared<session::Run>(std::move(script), limits);
     session::Run& run = *step.run;
@@ -304,8 +316,9 @@ std::size_t CaptionLines(std::string_view text, const SlideText& slide_text) {
 }
 
 // A caption is as many whole sentences of the step's text as fit on two lines, and at least one.
-// A text that ends with a question, or a summary's, is shown in full. A question or task is shown
-// with its choices, and with its introduction if that fits. REQUIRES: the step has no slide title.
+// A text that ends with a question, or a titled panel's, is shown in full. A question or task is
+// shown with its choices, and with its introduction if that fits. REQUIRES: the step has no slide
+// title.
 std::vector<std::string> CaptionOf(const SlideStep& step, const SlideText& slide_text,
                                    raft::Language language) {
     constexpr std::size_t kLinesMax = 4;
@@ -328,8 +341,8 @@ std::vector<std::string> CaptionOf(const SlideStep& step, const SlideText& slide
     }
     std::string text;
     for (const std::size_t end : SentenceEnds(step.text)) {
-        if (page.is_open_question || step.summary != nullptr || text.empty() ||
-            CaptionLines(step.text.substr(0, end), slide_text) <= 2)
+        if (page.is_open_question || step.summary != nullptr || !step.title.empty() ||
+            text.empty() || CaptionLines(step.text.substr(0, end), slide_text) <= 2)
             text = step.text.substr(0, end);
     }
     add(text);
@@ -739,7 +752,15 @@ Result<Done> DrawClusterPictures(std::span<const SlideStep> steps, const DeckPar
         layout.logs_scale = is_logs ? 2.1F : 2.2F;
         figure_options.width_mm = is_logs ? 135 : 147;
     }
-    auto drawn = DrawFigureSteps(wanted, ui, figure_options, LogsSize(figure_options, layout));
+    const auto draw = [&] {
+        for (std::size_t i = 0; i < steps.size(); ++i) {
+            if (steps[i].mark != nullptr &&
+                !session::CanDrawMark(figure_options.views, *steps[i].mark))
+                wanted[i].end_line = steps[i].end_line - 1;
+        }
+        return DrawFigureSteps(wanted, ui, figure_options, LogsSize(figure_options, layout));
+    };
+    auto drawn = draw();
     if (!drawn.ok() && part.views.empty() && figure_options.views.size() > 1) {
         const raft::LocalizedText warning = raft::FormatText(
             _("the {view} view does not fit beside the cluster and was left out; try "
@@ -748,15 +769,13 @@ Result<Done> DrawClusterPictures(std::span<const SlideStep> steps, const DeckPar
              {"file", part.script.path_or_id}});
         section.warnings.push_back(ErrorIn(part.script, warning).message);
         figure_options.views.pop_back();
-        drawn = DrawFigureSteps(wanted, ui, figure_options, LogsSize(figure_options, layout));
+        drawn = draw();
     }
     if (const std::size_t end = steps.front().end_line; !drawn.ok()) {
         return end == 0 || steps.front().run->narration().page == 0
                    ? ErrorIn(part.script, drawn.error())
                    : ErrorIn(part.script, part.script.script.lines[end - 1], drawn.error());
     }
-    // The marks of a summary are not lines that the author could correct.
-    if (steps.front().summary != nullptr) drawn.value().warnings.clear();
     for (const raft::LocalizedText& warning : drawn.value().warnings)
         section.warnings.push_back(ErrorIn(part.script, warning).message);
     const std::vector<FigureSteps::Step>& drawn_steps = drawn.value().steps;
@@ -850,7 +869,7 @@ views::SlideContent SlideTextsOf(const SlideStep& step, const SlideText& slide_t
         page.is_open_question ? _("Question") : step.run->script().title;
     views::SlideContent slide{.title = title.In(language),
                               .caption = CaptionOf(step, slide_text, language)};
-    if (step.summary != nullptr) slide.title = step.TranslatorFor(language).Say(step.title);
+    if (!step.title.empty()) slide.title = step.title;
     std::size_t line_count = 0;
     for (const std::string& paragraph : slide.caption)
         line_count += CaptionLines(paragraph, slide_text);

@@ -385,7 +385,9 @@ void DescribeFiles(Form& form) {
     if (browser.frames_since_folder_opened++ % kRefreshFrames == 0)
         browser.folder = ReadFolder(browser.folder_path);
     form.Field({}, browser.typed_path,
-               {.hint = _("Path to a .raft file or a JSON trace"), .id = "path"});
+               {.hint = _("Path to a .raft file or a JSON trace"),
+                .takes_focus = form.is_new() && !view.ui.is_touch_input,
+                .id = "path"});
     form.Paragraph(browser.folder.path, {.ink = Ink::kMuted, .is_small = true, .is_code = true});
     form.Paragraph(browser.folder.error, {.ink = Ink::kBad, .is_small = true});
     for (const FileRow& file : browser.folder.files) {

@@ -59,6 +59,25 @@ void AddGainedTexts(const StepDraft& step, StepDraft& draft) {
     add_missing(step.choices, draft.choices);
 }
 
+// Gives the draft of a `step` what was typed in `language` into the slide's fields of `orphan`. A
+// changed line replaces the one from which it began, or else is added.
+void TakeTypedSlideTexts(const StepDraft& orphan, raft::Language language, StepDraft& step) {
+    const auto is_typed = [&](const AuthoredText& text) {
+        return !text.trimmed().empty() && text.Result(language) != text.original;
+    };
+    if (is_typed(orphan.slide_title)) step.slide_title.typed = orphan.slide_title.typed;
+    for (const auto list : {&StepDraft::points, &StepDraft::speaker_notes}) {
+        std::vector<AuthoredText>& lines = step.*list;
+        std::erase_if(lines, [](const AuthoredText& line) { return line.trimmed().empty(); });
+        for (const AuthoredText& text : orphan.*list) {
+            if (!is_typed(text)) continue;
+            const auto same = std::ranges::find(lines, text.original, &AuthoredText::original);
+            const bool is_new = text.original.empty() || same == lines.end();
+            (is_new ? lines.emplace_back() : *same).typed = text.typed;
+        }
+    }
+}
+
 // Each choice has a digit key.
 constexpr std::size_t kAuthoredChoicesMax = 9;
 
@@ -143,9 +162,17 @@ class AuthoringDialog {
                 form.Button(_("Continue it here"), {.is_enabled = is_free, .id = id});
             form.NewLine();
             if (!is_chosen) continue;
+            const raft::Language language = all[i].language;
             all.erase(all.begin() + static_cast<std::ptrdiff_t>(i));
             state_.tab = state_.step_tab = tab;
             state_.is_focus_pending = true;
+            orphan.note_targets = draft().note_targets;
+            if (is_rewording()) {
+                TakeTypedSlideTexts(orphan, language, draft());
+                orphan.slide_title = draft().slide_title;
+                orphan.points = draft().points;
+                orphan.speaker_notes = draft().speaker_notes;
+            }
             draft() = std::move(orphan);
             return;
         }
@@ -604,8 +631,11 @@ void DrawAuthoringDialog(const View& view, Vec2 /*screen*/) {
     // Opposite the logs, so that they stay in sight.
     const bool logs_are_left = view.ui.stage_view == ViewById("logs") ||
                                (view.InLesson() && !view.Shows(raft::sim::ScreenPart::kRing));
-    const MsgId title = view.ui.IsOpen(Dialog::kEditSlides) ? _("Reword the slide")
-                                                            : _("Add a caption, note or question");
+    const bool is_saving = view.ViewState<AuthoringState>().tab == AuthoringState::Tab::kSave;
+    const MsgId title = is_saving ? _("Save as a script")
+                        : view.ui.IsOpen(Dialog::kEditSlides)
+                            ? _("Reword the slide")
+                            : _("Add a caption, note or question");
     ShowDialog(view,
                {.id = "###authoring",
                 .title = title,

@@ -72,6 +72,18 @@ struct ExportDialog {
     std::optional<ExportRequest> saved_request{};
 };
 
+// A panel whose title or caption the user has typed. It outlasts changes of the run.
+struct TypedPanel {
+    FigureMoment panel{};
+    bool has_typed_title = false;
+    bool has_typed_caption = false;
+    bool is_chosen = true;
+    // The branch whose own part has the position, and the counts at which that was last true.
+    raft::sim::BranchId branch = 0;
+    std::uint32_t overwrite_count = 0;
+    std::uint64_t restart_count = 0;
+};
+
 // A milestone, a rejection, a bookmark, a step of the summary or the current position.
 struct OfferedMoment {
     raft::sim::EventId event = 0;  // The last event before it.
@@ -83,6 +95,7 @@ struct OfferedMoment {
     bool is_chosen = false;
     Micros story_start = at;  // For the end of an election: when the first one in a row began.
     std::optional<FigureMoment> panel{};  // Set when it is first chosen, and kept if it is dropped.
+    std::optional<TypedPanel> typed{};
 };
 
 // Changes with the cursor, the contents of its branch, the language and the annotations on screen.
@@ -112,6 +125,7 @@ struct ExportRange {
     std::set<raft::NodeId> hidden_servers{};
     std::optional<ExportRequest> previewed_request{};
     FigurePreview preview{};
+    std::vector<TypedPanel> unlisted_panels{};  // On other branches, or in an unseen future.
 };
 
 // The summary is a second figure, which begins with the run's own panels, views and marks.
@@ -230,7 +244,7 @@ void ChoosePanel(const View& view, ExportRange& range, std::size_t index) {
 }
 
 // Chooses `panel` in place of the moment at its position, or else adds it to the list.
-void ListPanel(const View& view, ExportRange& range, const FigureMoment& panel) {
+OfferedMoment& ListPanel(const View& view, ExportRange& range, const FigureMoment& panel) {
     raft::sim::History& history = view.app_state.history;
     std::vector<OfferedMoment>& moments = range.moments;
     const Micros at = panel.position.at;
@@ -250,6 +264,66 @@ void ListPanel(const View& view, ExportRange& range, const FigureMoment& panel) 
     }
     moment->is_chosen = true;
     moment->panel = panel;
+    return *moment;
+}
+
+// Records that the user has changed the panel of `moment`, if it differs from `before`.
+void NoteTypedTexts(const raft::sim::History& history, const FigureMoment& before,
+                    OfferedMoment& moment) {
+    const FigureMoment& panel = moment.panel.value();
+    if (panel == before) return;
+    TypedPanel& typed = moment.typed ? *moment.typed : moment.typed.emplace();
+    typed.panel = panel;
+    typed.has_typed_title |= panel.title != before.title;
+    typed.has_typed_caption |= panel.caption != before.caption;
+    typed.branch = history.OwnerOf({history.branch(), panel.position});
+    typed.overwrite_count = history.branches()[typed.branch].overwrite_count;
+    typed.restart_count = history.restart_count();
+}
+
+// Returns the typed panels of `range` whose positions are known to be still in `history`.
+std::vector<TypedPanel> LastingPanels(const raft::sim::History& history, const ExportRange& range) {
+    std::vector<TypedPanel> panels = range.unlisted_panels;
+    for (const OfferedMoment& moment : range.moments) {
+        if (moment.typed) panels.emplace_back(*moment.typed).is_chosen = moment.is_chosen;
+    }
+    std::erase_if(panels, [&](const TypedPanel& typed) {
+        if (typed.restart_count != history.restart_count() ||
+            typed.branch >= history.branches().size())
+            return true;
+        const raft::sim::Branch& branch = history.branches()[typed.branch];
+        // A branch records only where it was overwritten last.
+        const std::uint32_t overwrites = branch.overwrite_count - typed.overwrite_count;
+        return overwrites > 1 ||
+               (overwrites == 1 && typed.panel.position > branch.overwrite_position);
+    });
+    for (TypedPanel& typed : panels)
+        typed.overwrite_count = history.branches()[typed.branch].overwrite_count;
+    return panels;
+}
+
+// Puts the typed texts into the panels of a new `range`, and adds those panels that it lacks.
+void RestoreTypedPanels(const View& view, const std::vector<TypedPanel>& panels,
+                        ExportRange& range) {
+    const raft::sim::History& history = view.app_state.history;
+    for (const TypedPanel& typed : panels) {
+        const raft::sim::Position position = typed.panel.position;
+        if (std::ranges::count(history.PathTo(history.branch()), typed.branch) == 0 ||
+            position > history.EndPositionOn(typed.branch, history.branch()) ||
+            (view.app_state.narration.has_unseen_future && position > history.position())) {
+            range.unlisted_panels.push_back(typed);
+            continue;
+        }
+        const auto proposed = std::ranges::find_if(range.moments, [&](const OfferedMoment& other) {
+            return other.is_chosen && !other.typed && other.position == position;
+        });
+        const bool is_proposed = proposed != range.moments.end();
+        OfferedMoment& moment = is_proposed ? *proposed : ListPanel(view, range, typed.panel);
+        moment.is_chosen = is_proposed || typed.is_chosen;
+        moment.typed = typed;
+        if (typed.has_typed_title) moment.panel.value().title = typed.panel.title;
+        if (typed.has_typed_caption) moment.panel.value().caption = typed.panel.caption;
+    }
 }
 
 SummaryExport& CurrentSummaryExport(const View& view) {
@@ -258,6 +332,7 @@ SummaryExport& CurrentSummaryExport(const View& view) {
     if (!range.moments.empty() && range.version == RunVersionOf(view)) return summary;
     const SummaryFigure figure = view.app_state.summary_figure();
     const FigureOptions& options = figure.options;
+    const std::vector<TypedPanel> typed = LastingPanels(view.app_state.history, range);
     summary = {.range = {.version = RunVersionOf(view)},
                .choices = {.views = options.views, .shows_messages = !options.hides_messages},
                .warning = figure.warning};
@@ -268,6 +343,7 @@ SummaryExport& CurrentSummaryExport(const View& view) {
     ListMoments(view, range);
     for (const FigureMoment& panel : figure.moments) ListPanel(view, range, panel);
     if (figure.moments.empty()) ChoosePanel(view, range, range.current_index);
+    RestoreTypedPanels(view, typed, range);
     range.scroll_index = range.first_listed_index = 0;
     return summary;
 }
@@ -285,9 +361,11 @@ ExportRange& CurrentExportRange(const View& view) {
     const RunVersion version = RunVersionOf(view);
     ExportRange& range = view.SessionViewState<ExportRange>();
     if (!range.moments.empty() && range.version == version) return range;
+    const std::vector<TypedPanel> typed = LastingPanels(view.app_state.history, range);
     range = {.version = version, .clip_end = static_cast<Micros>(EndOfRun(view))};
     ListMoments(view, range);
     ChoosePanel(view, range, range.current_index);
+    RestoreTypedPanels(view, typed, range);
     // Little happens before the first milestone, or more than two round trips after the last.
     const auto milestones = MilestonesOf(view).all();
     if (milestones.empty() ||
@@ -686,6 +764,7 @@ class ExportSheet {
         form_.Paragraph(_("Titles and captions"), {.is_strong = true, .is_small = true});
         for (std::size_t i = 0; i < moments.size(); ++i) {
             FigureMoment& panel = *moments[i]->panel;
+            const FigureMoment before = panel;
             const std::string letter = PanelLetter(i);
             // Unlike the letter, it stays the same when another panel is removed.
             const std::string id = std::to_string(moments[i] - range_.moments.data());
@@ -701,6 +780,7 @@ class ExportSheet {
             }
             form_.Field(letter + " " + caption, panel.caption,
                         {.width = -kButtonWidth, .hint = caption, .id = "caption-" + id});
+            NoteTypedTexts(view_.app_state.history, before, *moments[i]);
             if (form_.Button(
                     _("Remove"),
                     {.is_link = true, .is_enabled = moments.size() > 1, .id = "remove-" + id}))

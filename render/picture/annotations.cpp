@@ -7,6 +7,7 @@
 #include <cmath>
 #include <limits>
 #include <map>
+#include <set>
 #include <span>
 #include <variant>
 
@@ -188,6 +189,7 @@ constexpr float kNoteWidthMax = 140;
 constexpr float kSideTextWidthMax = 80;
 constexpr float kRowLabelGap = 5;
 constexpr float kRowArrowWidth = 18;  // Of an arrow from the end of one log to that of another.
+constexpr float kLoopRadius = 6;      // Of an arrow from a server to itself.
 constexpr float kGroupOpacity = 0.11F;
 
 // Returns the anchors of `targets`, or none if one is missing. If several messages match, uses the
@@ -204,10 +206,15 @@ std::vector<const Anchor*> AnchorsOf(const ScreenTargets& targets, const FigureP
         find([&](const auto& candidate) {
             return !candidate.servers.empty() && candidate.servers[0] == id;
         });
+    // A box can hold thousands of entries.
+    std::map<std::pair<raft::NodeId, raft::Index>, const Anchor*> by_entry;
+    for (const Anchor& anchor : panel.anchors) {
+        const auto& entries = anchor.target.entries;
+        if (!targets.entries.empty() && !entries.empty())
+            by_entry[{entries[0].server, entries[0].index}] = &anchor;
+    }
     for (const auto& entry : targets.entries)
-        find([&](const auto& candidate) {
-            return !candidate.entries.empty() && candidate.entries[0] == entry;
-        });
+        anchors.push_back(by_entry[{entry.server, entry.index}]);
     if (const auto& filter = targets.message_filter)
         find([&](const auto& candidate) {
             return candidate.message_filter && FilterCovers(*filter, *candidate.message_filter);
@@ -244,11 +251,12 @@ std::vector<Rect> RectsOf(const ScreenTargets& targets, const FigurePanel& panel
 // Like `RectsOf`, but merges rectangles as long as that encloses nothing else of their kind.
 std::vector<Rect> GroupsOf(const Annotation& annotation, const FigurePanel& panel) {
     std::vector<Rect> groups = RectsOf(annotation.targets, panel, annotation.time_range);
-    const std::vector<const Anchor*> targets = AnchorsOf(annotation.targets, panel);
+    const std::vector<const Anchor*> anchors = AnchorsOf(annotation.targets, panel);
+    const std::set<const Anchor*> targets(anchors.begin(), anchors.end());
     std::vector<Rect> other_boxes;
     for (const Anchor& other : panel.anchors) {
         if (other.target.servers.empty() != annotation.targets.servers.empty() ||
-            other.target.message_filter || std::ranges::count(targets, &other) > 0)
+            other.target.message_filter || targets.contains(&other))
             continue;
         other_boxes.push_back(other.box.Inset(1));
         if (annotation.time_range && panel.time_axis_rect)
@@ -589,7 +597,10 @@ class Annotator {
     bool WriteAfterRows(const Rect& group, const std::string& text, bool joins_rows) {
         std::vector<Rect> rows;
         std::vector levels{group.center().y};
+        float left = group.max.x;
         for (const Anchor& row : panel_.anchors) {
+            // In the column of an index, a note on a server would be read as an entry.
+            if (joins_rows && !row.target.servers.empty()) left = std::max(left, row.box.max.x);
             if (row.target.servers.empty() || !row.box.Overlaps({{0, group.min.y}, group.max}))
                 continue;
             rows.push_back(row.box);
@@ -599,7 +610,7 @@ class Annotator {
         for (const NoteText& note : {WrapNote(ui_context_, display_list_, text, kNoteWidthMax),
                                      NarrowNote(ui_context_, display_list_, text)}) {
             for (const float y : levels) {
-                Vec2 corner{group.max.x + kRowLabelGap, y - note.size.y / 2};
+                Vec2 corner{left + kRowLabelGap, y - note.size.y / 2};
                 for (const Rect& row : rows) {
                     if (row.min.y < corner.y + note.size.y && row.max.y > corner.y)
                         corner.x = std::max(corner.x, row.max.x + kRowLabelGap);
@@ -612,9 +623,29 @@ class Annotator {
         if (!best) return false;
         Write(best->first, best->second, Align::kLeft, theme_.alarm);
         if (joins_rows && rows.size() > 1)
-            DrawBrace(display_list_, theme_, {group.max.x, group.min.y}, group.max,
+            DrawBrace(display_list_, theme_, {left, group.min.y}, {left, group.max.y},
                       {kRowLabelGap - 1, 0});
         return true;
+    }
+
+    // Draws the arrows from a disc to itself, each on a free side if there is one.
+    void DrawLoops(const Annotation& arrow, const std::string& text) {
+        for (const Anchor* disc : AnchorsOf({.servers = arrow.targets.servers}, panel_)) {
+            if (std::ranges::count(arrow.arrow_targets.servers, disc->target.servers[0]) == 0)
+                continue;
+            const float radius = disc->box.width() / 2;
+            Vec2 outward{1, 0};
+            for (const Vec2 side : {Vec2{0, -1}, Vec2{0, 1}, Vec2{-1, 0}, Vec2{1, 0}}) {
+                const Vec2 middle = disc->box.center() + side * (radius + 11);
+                if (IsBlank(display_list_, width_, Rect{middle, middle}.Inset(-7))) outward = side;
+            }
+            const Vec2 rim = disc->box.center() + outward * radius;
+            const Vec2 bend = rim + outward * kRowArrowWidth;
+            const Vec2 across = Vec2{-outward.y, outward.x} * kLoopRadius;
+            const Rect tip =
+                DrawCurvedArrow(rim - across, bend - across * 2, bend + across * 2, rim + across);
+            if (!text.empty()) notes_.push_back({text, {tip}, kNoteWidthMax});
+        }
     }
 
     // Draws arrows between servers, and `text`, after their logs. Returns false for other arrows.
@@ -623,7 +654,11 @@ class Annotator {
         std::vector<float> ends;
         float left = 0;
         for (const Anchor& row : panel_.anchors) {
-            if (row.target.servers.empty() || IsDisc(row) || panel_.time_axis_rect) continue;
+            if (row.target.servers.empty() || panel_.time_axis_rect) continue;
+            if (IsDisc(row)) {
+                DrawLoops(arrow, text);  // The ring draws the rest with its other arrows.
+                return !arrow.targets.servers.empty() && !arrow.arrow_targets.servers.empty();
+            }
             left = std::max(left, row.box.max.x + 2);
             const raft::NodeId id = row.target.servers[0];
             if (std::ranges::count(arrow.targets.servers, id) > 0)
@@ -632,19 +667,40 @@ class Annotator {
                 ends.push_back(row.box.center().y);
         }
         if (starts.empty() || ends.empty()) return false;
-        const float bend = left + 1.25F * kRowArrowWidth;
-        for (const float start : starts) {
-            for (const float end : ends)
-                DrawCurvedArrow({left, start}, {bend, start}, {bend, end}, {left, end});
-        }
         const NoteText note = NarrowNote(ui_context_, display_list_, text);
+        const float top = std::min(starts.front(), ends.front()) - kLoopRadius;
+        const float bottom = std::max(starts.back(), ends.back()) + kLoopRadius;
+        const auto area_at = [&](float x) {
+            return Rect{{x, top}, {x + kRowArrowWidth + kRowLabelGap + note.size.x, bottom}};
+        };
+        // Arrows along the same rows stand side by side, if there is room.
+        float free_left = left;
+        while (std::ranges::any_of(row_arrow_areas_, [&](const Rect& other) {
+            return other.Overlaps(area_at(free_left));
+        }))
+            free_left += kRowLabelGap;
+        if (IsBlank(display_list_, width_, area_at(free_left))) left = free_left;
+        row_arrow_areas_.push_back(area_at(left));
+        const float bend = left + 1.25F * kRowArrowWidth;
+        Rect tip;
+        for (const float start : starts) {
+            for (const float end : ends) {
+                const float spread = start == end ? kLoopRadius : 0;
+                tip = DrawCurvedArrow({left, start - spread}, {bend, start - spread},
+                                      {bend, end + spread}, {left, end + spread});
+            }
+        }
         const Vec2 corner{left + kRowArrowWidth + 2, (starts[0] + ends[0] - note.size.y) / 2};
-        Write(note, {corner, corner + note.size}, Align::kLeft, theme_.alarm);
+        if (const Rect box{corner, corner + note.size}; IsBlank(display_list_, width_, box)) {
+            Write(note, box, Align::kLeft, theme_.alarm);
+        } else if (!text.empty()) {
+            notes_.push_back({text, {tip}, kNoteWidthMax});
+        }
         return true;
     }
 
     // Labels the highest box of `annotation`, or each group of its servers, without a leader line.
-    // Returns false if that is not possible.
+    // Only groups that have no room get one. Returns false if it has labeled nothing.
     bool LabelInPlace(const Annotation& annotation, const std::string& text) {
         const auto server = std::ranges::find_if(panel_.anchors, [&](const Anchor& anchor) {
             return !anchor.target.servers.empty() &&
@@ -658,8 +714,14 @@ class Annotator {
         const auto write = [&](const Rect& group) {
             return WriteAfterRows(group, text, is_on_servers);
         };
-        return is_on_servers ? std::ranges::all_of(groups, write)
-                             : std::ranges::any_of(groups, write);
+        if (!is_on_servers) return std::ranges::any_of(groups, write);
+        std::vector<Rect> unlabeled;
+        for (const Rect& group : groups) {
+            if (!write(group)) unlabeled.push_back(group);
+        }
+        if (unlabeled.size() == groups.size()) return false;
+        if (!unlabeled.empty()) notes_.push_back({text, unlabeled, kNoteWidthMax});
+        return true;
     }
 
     // Writes a group's name in the middle of the free space within its outline, as large as fits.
@@ -948,6 +1010,7 @@ class Annotator {
     const std::span<const Rect> labels_;  // Those of the ring in the window.
     std::vector<Note> notes_{};
     std::vector<Rect> note_boxes_{};
+    std::vector<Rect> row_arrow_areas_{};  // Of the arrows after the logs, with their texts.
     std::size_t group_count_ = 0;
     // The bounds of the groups of discs, whose corners are free.
     std::vector<Rect> shaded_group_bounds_{};
@@ -988,7 +1051,8 @@ float WidthOfRowLabel(const View& view, Canvas& canvas, raft::NodeId server) {
         };
         const bool is_arrow =
             !annotation->targets.servers.empty() && !annotation->arrow_targets.servers.empty();
-        if (!(is_arrow || IsLabelOf(*annotation, server)) ||
+        const auto& servers = annotation->targets.servers;
+        if (!(is_arrow || IsLabelOf(*annotation, servers.empty() ? server : servers.front())) ||
             std::ranges::any_of(annotation->targets.entries, is_in_shorter_log))
             continue;
         const std::string text = AnnotationText(*annotation, *view.report, view.ui.language);
@@ -1033,6 +1097,10 @@ bool LabelPartsOfEntry(const Theme& theme, DisplayList& display_list, float widt
         const float right = left + display_list.MeasureText(lines.back(), style).x;
         if (!IsBlank(display_list, width, {{left, row.box.min.y - 2}, {right, row.box.max.y + 2}}))
             continue;
+        // Just above or below a label, the words would seem to continue it.
+        const Rect surroundings{{left + kRowLabelGap, row.box.min.y - style.size},
+                                {right, row.box.max.y + style.size}};
+        if (!IsBlank(display_list, width, surroundings)) continue;
         float y = row.box.center().y - (lines.size() > 1 ? 0.46F * style.size : 0);
         for (const std::string& line : lines) {
             display_list.Text({left, y}, line, style);
@@ -1053,7 +1121,12 @@ std::vector<const Annotation*> Annotate(const UiContext& ui_context, DisplayList
     const UiContext inked_context{theme, ui_context.fonts};
     Annotator annotator(inked_context, display_list, width, panel, language);
     std::vector<const Annotation*> omitted_annotations;
-    for (const Annotation* annotation : panel.annotations) {
+    std::vector<const Annotation*> ordered = panel.annotations;
+    // A label can avoid an arrow, but an arrow cannot avoid a label.
+    if (panel.labels_in_place)
+        std::ranges::stable_partition(
+            ordered, [](const Annotation* one) { return one->kind == Annotation::Kind::kArrow; });
+    for (const Annotation* annotation : ordered) {
         if (!annotator.DrawShapes(*annotation, cluster)) omitted_annotations.push_back(annotation);
     }
     annotator.DrawBraces();

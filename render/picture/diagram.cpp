@@ -78,9 +78,33 @@ std::string EntriesText(const View& view, raft::Index first, raft::Index last,
     return command.empty() ? view.translator.Say(_("entry {index}"), {{"index", index}}) : command;
 }
 
+// Returns whether the receiver of `arrow` advances its commitIndex when that arrives.
+bool AdvancesCommit(const View& view, const MessageArrow& arrow) {
+    if (arrow.fate != MessageArrow::Fate::kDelivered) return false;
+    const sim::IndexedPath path(view.app_state.history, view.app_state.history.branch());
+    bool advances = false;
+    path.Each(path.LastEventUntil(arrow.ends_at - 1) + 1, path.LastEventUntil(arrow.ends_at),
+              [&](sim::EventId /*id*/, Micros /*at*/, const sim::EventSummary& event) {
+                  advances |= event.kind == sim::SummaryKind::kCommit &&
+                              event.server_number == arrow.to_lane + 1;
+              });
+    return advances;
+}
+
+// In a figure, a heartbeat from which a follower learns of a commit is labeled with that news.
+std::string HeartbeatText(const View& view, const MessageArrow& arrow) {
+    const bool is_news = view.style.time_range && view.Shows(sim::ScreenPart::kCommit) &&
+                         view.cluster.Knows(Knowledge::kInternals) && AdvancesCommit(view, arrow);
+    const raft::Message* const message = is_news ? MessageOf(view, arrow) : nullptr;
+    const auto* const append =
+        message != nullptr ? std::get_if<raft::AppendEntries>(&message->body) : nullptr;
+    if (append == nullptr) return view.Say(_("Heartbeat"));
+    return "leaderCommit=" + std::to_string(append->leader_commit);
+}
+
 // Returns what a request carries, or else its name. REQUIRES: it is no reply.
 std::string ContentOf(const View& view, const MessageArrow& arrow) {
-    if (arrow.is_heartbeat) return view.Say(_("Heartbeat"));
+    if (arrow.is_heartbeat) return HeartbeatText(view, arrow);
     const bool is_append = arrow.type == MessageType::kAppendEntries;
     const raft::Message* const message = is_append ? MessageOf(view, arrow) : nullptr;
     if (message == nullptr || !view.cluster.Knows(Knowledge::kInternals))
@@ -795,13 +819,20 @@ class Diagram {
         }
         std::size_t unlabeled_count = 0;
         bool has_named_append = false;
-        bool has_named_heartbeat = false;
+        std::set<std::string> heartbeat_labels;
         for (const auto& [origin, requests] : broadcasts) {
             const bool is_whole = requests.size() == 1;
             for (const auto& [content, arrows] : requests) {
                 if (arrows[0]->is_heartbeat) {
-                    has_named_heartbeat =
-                        has_named_heartbeat || WriteRequests(arrows, content, is_whole, 0);
+                    // Each label is written once. The plain one may fit where the other does not.
+                    for (const std::string& label :
+                         {content, std::string(view_.Say(_("Heartbeat")))}) {
+                        if (!heartbeat_labels.contains(label) &&
+                            !WriteRequests(arrows, label, is_whole, 0))
+                            continue;
+                        heartbeat_labels.insert(label);
+                        break;
+                    }
                     continue;
                 }
                 const std::string name = raft::NameOf(*arrows[0]->type);

@@ -173,6 +173,7 @@ class IntervalChooser {
           hop_(HopOf(view, arrows_)) {
         AddMarks();
         AddMessagesOfSteps();
+        if (view.style.time_range && view.Shows(raft::sim::ScreenPart::kCommit)) AddCommits();
         // A printed figure ends with its last step, but a slide or a note may be about a heartbeat.
         if (view.style.time_range && (view.report->is_slide || !view.report->annotations.empty()))
             Add(end_);
@@ -242,6 +243,19 @@ class IntervalChooser {
             Add(annotation->time_range->low);
             Add(annotation->time_range->high);
         }
+    }
+
+    // A heartbeat from which a follower learns of a commit is not idle time.
+    void AddCommits() {
+        const raft::sim::History& history = view_.app_state.history;
+        const raft::sim::IndexedPath path(history, history.branch());
+        const EventId last = std::min(path.LastEventUntil(end_), view_.cluster.last_event());
+        path.Each(path.LastEventUntil(start_ - 1) + 1, last,
+                  [&](EventId /*id*/, Micros at, const EventSummary& event) {
+                      if (event.kind == SummaryKind::kCommit &&
+                          !IsHidden(view_, raft::NodeId{event.server_number}))
+                          Add(at);
+                  });
     }
 
     // Returns whether `arrow` is an AppendEntries that was lost, or is about to be.

@@ -70,16 +70,22 @@ class LogFolder {
             return scene_.row.top_left.x + WidthWithLabels(ColumnsAt(needed_starts));
         };
         for (const auto& [loss, index] : folds) {
+            if (!needed_starts.contains(index)) continue;
             const bool is_long = needed_starts.size() > kShortLogLength + 1;
             if ((loss < FoldLoss::kKeyEntry && is_long) ||
-                (loss <= FoldLoss::kKeyEntry && needed_width() > kHalfPageWidth))
+                (loss <= FoldLoss::kKeyEntry &&
+                 (needed_starts.size() > kColumnsMax || needed_width() > kHalfPageWidth)))
                 needed_starts.erase(index);
         }
         view_.report->needed_width = needed_width();
         for (const auto& [loss, index] : folds) {
+            if (!starts.contains(index)) continue;
             if (starts.size() <= kColumnsMax && WidthWithLabels(ColumnsAt(starts)) <= width) break;
             starts.erase(index);
         }
+        // As a last resort, the longest commands and headings are shortened.
+        while (shortened_width_ > kCellWidthMin && WidthWithLabels(ColumnsAt(starts)) > width + 1)
+            shortened_width_ -= 4;
         return ColumnsAt(starts);
     }
 
@@ -96,15 +102,19 @@ class LogFolder {
     }
 
   private:
+    static constexpr float kCellWidthMin = 26;
+    static constexpr float kCellWidthMax = 130;
+
     // The ends of a marked range are folded late in all panels.
     void NoteRanges(const raft::sim::ScreenTargets& targets) {
+        std::set<std::pair<raft::NodeId, Index>> marked;
+        for (const auto& entry : targets.entries) marked.emplace(entry.server, entry.index);
         for (const auto& entry : targets.entries) {
             if (!view_.cluster.Has(entry.server) ||
                 entry.index < view_.cluster.server(entry.server).node().log().first_index())
                 continue;
             for (const Index neighbor : {entry.index - 1, entry.index + 1}) {
-                const raft::sim::ScreenTargets::EntryOf other{entry.server, neighbor};
-                if (std::ranges::count(targets.entries, other) > 0) continue;
+                if (marked.contains({entry.server, neighbor})) continue;
                 edges_.insert(std::max(entry.index, neighbor));
                 marked_indexes_.insert(entry.index);
                 shared_.key_indexes.insert(entry.index);
@@ -144,16 +154,16 @@ class LogFolder {
 
     [[nodiscard]] float WidthOfCell(const std::string& text,
                                     FontKind font = FontKind::kSemiBold) const {
-        constexpr float kWidthMin = 26;
-        constexpr float kWidthMax = 130;                          // Longer commands are omitted.
         const float padding = text.starts_with("C_") ? 0 : 6.5F;  // A subscript is narrower.
-        return Clamp(metrics_.MeasureText(text, {{}, scene_.font_size, font}).x + padding,
-                     kWidthMin, kWidthMax);
+        const float width = metrics_.MeasureText(text, {{}, scene_.font_size, font}).x + padding;
+        // A command that must be shortened anyway needs room only for its beginning.
+        return width > kCellWidthMax ? 0.6F * kCellWidthMax : std::max(width, kCellWidthMin);
     }
 
     // Returns the right edge of the column for `first` to `last` that begins at `left`.
     [[nodiscard]] float RightEdgeOf(Index first, Index last, float left) const {
         float width = WidthOfCell(RangeText(first, last), FontKind::kRegular);
+        if (first < last) width = std::min(width, shortened_width_);
         for (const raft::Node* node : nodes_) {
             const raft::Log& log = node->log();
             if (AreAllLogsEmpty(view_))
@@ -161,7 +171,8 @@ class LogFolder {
             if (log.base().index == last)
                 width = std::max(width, WidthOfCell(view_.Say(_("snapshot"))) + 4 - left);
             if (first == last && Holds(log, first) && scene_.row.fonts.command > 0)
-                width = std::max(width, WidthOfCell(CellOf(view_, *node, first).label));
+                width = std::max(width, std::min(WidthOfCell(CellOf(view_, *node, first).label),
+                                                 shortened_width_));
         }
         return left + width;
     }
@@ -182,6 +193,7 @@ class LogFolder {
     Canvas& metrics_;
     const LogScene& scene_;
     LogColumns& shared_ = *view_.style.shared_log_columns;
+    float shortened_width_ = kCellWidthMax;  // The limit for a command or a range of indexes.
     std::vector<const raft::Node*> nodes_{};
     std::set<Index> marked_indexes_{};  // The ends of this panel's marked ranges.
     std::set<Index> edges_{};           // The indexes at which a column must begin,

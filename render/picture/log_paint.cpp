@@ -412,7 +412,8 @@ void DrawCommittedPrefix(const View& view, Canvas& canvas, const LogScene& scene
                 {theme.success, scene.font_size, FontKind::kRegular, Align::kCenter});
 }
 
-// Draws each running server's commitIndex as a bar, and names the lowest bar at y = `top`.
+// Draws each running server's commitIndex as a bar, and names the lowest bar at y = `top`. Below
+// tallies, which a line to the bar would cross, the name has a sample of the bar.
 void DrawLabeledCommitIndexes(const View& view, Canvas& canvas, const LogScene& scene, float top) {
     const Theme& theme = view.theme;
     std::optional<Vec2> end;
@@ -426,6 +427,12 @@ void DrawLabeledCommitIndexes(const View& view, Canvas& canvas, const LogScene& 
     }
     if (!end) return;
     const TextStyle style{theme.success, scene.font_size};
+    if (!scene.tallies.empty()) {
+        const Vec2 at{scene.left + scene.head_style.padding, top + scene.font_size * 0.7F};
+        const Vec2 half{0, scene.font_size / 2};
+        canvas.Line(at - half, at + half, {theme.success, theme.thick_stroke});
+        return canvas.Text(at + Vec2{theme.spacing.tight, 0}, "commitIndex", style);
+    }
     const float width = canvas.MeasureText("commitIndex", style).x;
     canvas.Line(*end, {end->x, top + theme.spacing.tight}, {theme.success, theme.thin_stroke});
     canvas.Text(
@@ -451,10 +458,14 @@ void DrawMarksOfCluster(const View& view, Canvas& canvas, const LogScene& scene)
         DrawLabeledCommitIndexes(view, canvas, scene, top);
         top += line_height;
     }
+    const float left = scene.left + scene.head_style.padding;
+    const TextStyle style{view.theme.alarm, scene.font_size};
     for (const std::string& text : CutTexts(view, DrawPartitionInLogs(view, canvas, scene))) {
-        canvas.Text({scene.left + scene.head_style.padding, top + scene.font_size / 2}, text,
-                    {view.theme.alarm, scene.font_size});
-        top += scene.font_size;
+        for (const auto line : WrapLines(FontOf(view.fonts, style.font), style.size, text,
+                                         scene.header.max.x - left)) {
+            canvas.Text({left, top + style.size / 2}, line, style);
+            top += style.size;
+        }
     }
 }
 

@@ -48,7 +48,14 @@ bool DrawStressedCommand(Canvas& canvas, const Theme& theme, const std::string& 
     const Vec2 half_line{0, style.size * 0.46F};
     canvas.Text(box.center() - half_line, term, style);
     style.font = FontKind::kSemiBold;
-    return DrawCommand(canvas, cell, box.center() + half_line, box.width(), style, style.size);
+    const Vec2 at = box.center() + half_line;
+    const auto fits = [&](const std::string& text) {
+        return !text.empty() && WidthWithSubscripts(canvas, text, style) <= box.width();
+    };
+    if (cell.label.empty() || fits(cell.label) || fits(cell.short_label))
+        return DrawCommand(canvas, cell, at, box.width(), style, style.size);
+    DrawWithSubscripts(canvas, at, Ellipsize(canvas, cell.label, style, box.width() - 3), style);
+    return false;
 }
 
 // Draws the text of `DrawEntry`. The place of the term does not depend on whether the command fits.
@@ -565,8 +572,16 @@ void DrawLogHeader(const View& view, Canvas& canvas, const LogRowLayout& row, In
         const bool is_hidden = x < fold_xs.second + row.column_pitch / 4;
         const bool has_room = labels_every_index || index == 1 || index % 5 == 0;
         if (!has_room) view.ReportOmittedLabels(1);
-        if (has_room && !is_hidden)
-            canvas.Text({x, y}, RangeText(index, NextColumn(row, index) - 1), style);
+        if (!has_room || is_hidden) continue;
+        const Index column_last = NextColumn(row, index) - 1;
+        std::string heading = RangeText(index, column_last);
+        // The previous heading implies where a range begins.
+        for (const std::string& shorter : {"…" + std::to_string(column_last), std::string("…")}) {
+            if (index < column_last &&
+                canvas.MeasureText(heading, style).x > CellRect(theme, row, index).width())
+                heading = shorter;
+        }
+        canvas.Text({x, y}, heading, style);
     }
 }
 

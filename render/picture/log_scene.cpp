@@ -117,8 +117,8 @@ void MeasureAnnotations(const View& view, Canvas& metrics, LogColumns& columns) 
     columns.margin_right = std::max(columns.margin_right, WidthOfSideBraces(view, metrics));
 }
 
-// Returns the last committed index in the logs, but none at which one of them has another entry,
-// which a mark for all logs would call committed.
+// Returns the last committed index in the logs. Returns 0 if one of them has another entry up to
+// there: a mark for all logs would call that committed, and a shorter one the others uncommitted.
 Index CommonCommittedIndex(const View& view) {
     Index committed_index = 0;
     Index first_uncommitted = std::numeric_limits<Index>::max();
@@ -129,7 +129,7 @@ Index CommonCommittedIndex(const View& view) {
         committed_index = std::max(committed_index, index);
         if (index < log.last_index()) first_uncommitted = std::min(first_uncommitted, index + 1);
     }
-    return std::min(committed_index, first_uncommitted - 1);
+    return committed_index < first_uncommitted ? committed_index : 0;
 }
 
 // The steps of `LogSceneOf`.
@@ -284,9 +284,12 @@ class LogLayouter {
             columns_.has_match_marks |=
                 progress != nullptr && (progress->match_index > 0 || !is_printed_);
             if (HasStateColumn(view_) && style_.labels_in_place) {
-                // Two lines of two values each.
+                // Two lines of two values each. Long values are shortened.
+                const std::string text = server.up() || log.last_index() == 0
+                                             ? raft::Join(StateItems(server, 2), " ")
+                                             : StateMachineText(view_, server);
                 const float width =
-                    metrics_.MeasureText(raft::Join(StateItems(server, 2), " "), label_style).x;
+                    std::min(metrics_.MeasureText(text, label_style).x, area_.width() / 4);
                 columns_.state_width =
                     std::max({columns_.state_width, std::ceil(width) + scene_.font_size,
                               2.4F * scene_.font_size});

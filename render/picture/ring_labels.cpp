@@ -25,6 +25,8 @@ using Line = RingLabel::Line;
 using raft::sim::ScreenPart;
 using raft::sim::Server;
 
+constexpr std::size_t kAllLabeledMax = 9;  // More servers have no room for a label each.
+
 // ---- Measuring and drawing; all distances are multiples of the font size ----
 
 constexpr Vec2 kCardPadding{0.5F, 0.25F};
@@ -198,6 +200,10 @@ RingLabel CaptionLabel(const View& view, const Server& server, bool is_non_membe
             label.lines.push_back({role, server.up() ? theme.text : theme.alarm});
         for (std::string& line : NoteLinesOf(view, server.id()))
             label.lines.push_back({std::move(line), theme.text, true});
+        // A small disc has its name outside, in the place that this label takes.
+        if (!label.lines.empty() && view.cluster.servers().size() > kAllLabeledMax)
+            label.lines.insert(label.lines.begin(),
+                               Line{view.translator.Server(server.id()), theme.text, true});
         return label;
     }
     if (view.app_state.narration.played_server == server.id())
@@ -603,7 +609,6 @@ bool IsProminent(const View& view, Slot slot) {
 }
 
 std::vector<RingLabel> RingLabelsOf(const View& view, const std::vector<Slot>& outsiders) {
-    constexpr std::size_t kAllLabeledMax = 9;
     const std::vector<Server>& servers = view.cluster.servers();
     const auto tallies = view.style.tally_place == TallyPlace::kServers
                              ? TalliesOf(view)

@@ -1,4 +1,5 @@
-// Paints the scene of the cluster picture, from back to front. It decides no position.
+// Paints the scene of the cluster picture, from back to front. For a figure without a legend, it
+// also chooses and places the arrows that stand for votes and messages, and their key.
 #include <algorithm>
 #include <cmath>
 #include <map>
@@ -209,19 +210,22 @@ std::optional<raft::NodeId> FollowedLeader(const View& view, const raft::sim::Se
     return follows ? id : std::nullopt;
 }
 
-// Returns whether a reply for `term` that is on its way grants the vote; nullopt if there is none.
-std::optional<bool> AnswerInFlight(const View& view, raft::NodeId voter, raft::NodeId candidate,
-                                   raft::Term term) {
+// Returns a message of the current election of `candidate` that is on its way over this link, or
+// null.
+template <class Body>
+const Body* ElectionMessage(const View& view, raft::NodeId candidate, raft::NodeId from,
+                            raft::NodeId to) {
+    const raft::sim::Server& server = view.cluster.server(candidate);
+    if (view.cluster.network().IsCut(from, to) || !view.cluster.server(to).up()) return nullptr;
     for (const raft::sim::InFlightMessage* sent : view.cluster.network().InFlight()) {
         const raft::Message& message = sent->message;
-        const auto* const reply = std::get_if<raft::RequestVoteReply>(&message.body);
-        if (reply != nullptr && message.from == voter && message.to == candidate &&
-            message.term == term &&
-            reply->is_pre_vote ==
-                (RoleOf(view.cluster.server(candidate)) == DisplayRole::kPreCandidate))
-            return reply->vote_granted;
+        const auto* const body = std::get_if<Body>(&message.body);
+        if (body != nullptr && message.from == from && message.to == to &&
+            message.term >= server.node().current_term() &&
+            body->is_pre_vote == (RoleOf(server) == DisplayRole::kPreCandidate))
+            return body;
     }
-    return std::nullopt;
+    return nullptr;
 }
 
 // Adds the answers in `tally`, or else the requests. Returns false if that election is past.
@@ -236,18 +240,42 @@ bool AddVoteArrows(const View& view, const QuorumTally& tally, bool shows_reques
         if (FollowedLeader(view, server) == tally.counter) return false;
         if (voter.answer != raft::VoteResponse::kNone) {
             if (server.node().current_term() > term) return false;
+            // A vote that its server has forgotten is drawn again only to explain a violation.
+            if (RoleOf(view.cluster.server(tally.counter)) == DisplayRole::kLeader &&
+                voter.answer == raft::VoteResponse::kYes &&
+                server.node().voted_for() != tally.counter && view.cluster.violations().empty())
+                continue;
             answers[{voter.id, tally.counter}] =
                 VoteArrow(view, tally.counter, voter.answer == raft::VoteResponse::kYes, false);
-        } else if (const auto is_granted = AnswerInFlight(view, voter.id, tally.counter, term)) {
-            answers[{voter.id, tally.counter}] = VoteArrow(view, tally.counter, *is_granted, true);
-        } else if (shows_requests && server.up() &&
-                   !view.cluster.network().IsCut(tally.counter, voter.id)) {
-            requests[{tally.counter, voter.id}] = {view.Say(_("vote request", "an arrow")),
+        } else if (const auto* reply = ElectionMessage<raft::RequestVoteReply>(
+                       view, tally.counter, voter.id, tally.counter)) {
+            answers[{voter.id, tally.counter}] =
+                VoteArrow(view, tally.counter, reply->vote_granted, true);
+        } else if (const auto* request = ElectionMessage<raft::RequestVote>(
+                       view, tally.counter, tally.counter, voter.id);
+                   request != nullptr && shows_requests) {
+            requests[{tally.counter, voter.id}] = {request->is_pre_vote ? "PreVote" : "RequestVote",
                                                    view.theme.text};
         }
     }
     arrows.merge(answers.empty() ? requests : answers);
     return true;
+}
+
+// Returns an arrow for an annotation. While styles last, it looks unlike `arrows` of other names.
+NamedArrow AnnotationArrow(const Theme& theme, const std::string& name, const NamedArrows& arrows) {
+    for (const auto& [ends, arrow] : arrows) {
+        if (arrow.name == name) return arrow;
+    }
+    for (const Color color : {theme.text, theme.quorum_old, theme.quorum_new}) {
+        for (const bool is_dashed : {false, true}) {
+            const auto looks_alike = [&](const auto& other) {
+                return other.second.color == color && other.second.is_dashed == is_dashed;
+            };
+            if (std::ranges::none_of(arrows, looks_alike)) return {name, color, is_dashed};
+        }
+    }
+    return {name, theme.text};
 }
 
 NamedArrows NamedArrowsOf(const View& view, const RingScene& scene) {
@@ -284,6 +312,15 @@ NamedArrows NamedArrowsOf(const View& view, const RingScene& scene) {
             view.AnchorAt(group.box, symbol.type, message->from, message->to);
         }
     }
+    for (const raft::sim::Annotation* arrow : view.report->annotations) {
+        for (const raft::NodeId from : arrow->targets.servers) {
+            for (const raft::NodeId to : arrow->arrow_targets.servers) {
+                if (from != to && view.cluster.Has(from) && view.cluster.Has(to))
+                    arrows[{from, to}] =
+                        AnnotationArrow(view.theme, view.translator.Say(arrow->text), arrows);
+            }
+        }
+    }
     return arrows;
 }
 
@@ -310,7 +347,7 @@ void PaintNamedArrows(const View& view, Canvas& canvas, const RingScene& scene) 
             arrows.contains({ends.second, ends.first}) ? Vec2{-along.y, along.x} * 4 : Vec2{};
         const Vec2 rim = along * (ring.node_radius + 2);
         PaintArrow(theme, canvas, arrow, link.from + rim + shift, link.to - rim + shift);
-        kinds.emplace(arrow.name, arrow);
+        if (!arrow.name.empty()) kinds.emplace(arrow.name, arrow);
     }
     Rect bounds = BoundsOf(ring.node_centers).Inset(-ring.node_radius);
     bounds.max.y += 1.2F * ring.label_font_size;  // Level with the panels that have a role there.

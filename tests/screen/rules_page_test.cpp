@@ -195,4 +195,15 @@ TEST_CASE("rules page: the saved question is one that exam accepts, with the run
     }
 }
 
+TEST_CASE("rules page: the rings of a key share one banner") {
+    const auto loaded = session::LoadScriptText(
+        "key", "cluster 3\nbreak forget-vote\nsay \"a\"\nrun until leader\nsay \"b\"\n");
+    raft::course::Question question;
+    for (const auto& line : loaded.value().script.lines) question.key_run.push_back(line.command);
+    const std::string svg =
+        exports::SvgOf(exports::DrawKeyFigure(question, raft::Language::kEnglish).value().value());
+    REQUIRE(raft::HasSubstring(svg, "The changed rule:"));
+    CHECK(svg.find("The changed rule:") == svg.rfind("The changed rule:"));
+}
+
 }  // namespace app::rules_page_test

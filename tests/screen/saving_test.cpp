@@ -1264,6 +1264,20 @@ TEST_CASE("saving: a caption leaves the lines of a script that was only watched"
     }
 }
 
+TEST_CASE("saving: a draft that is continued on another step keeps that step's other texts") {
+    const std::string slide = "slide \"T\"\npoint \"P\"\nspeaker-note \"N\"\n";
+    Window window;
+    window.Open("cluster 3\nsay \"One\"\nrun 1s\n" + slide + "say \"Two\"\n");
+    window.ui.in_present_mode = window.ui.shows_title_slide = false;
+    window.BeginRewording("Typed");
+    window.OpenDialog(Dialog::kAuthoring);
+    window.Click("Deletethisstep");
+    window.OpenDialog(Dialog::kAuthoring);
+    for (const char* const label : {"Editthisstep", "Continueithere", "Replace"})
+        window.Click(label);
+    CHECK(window.workspace.run().script().source_text.ends_with(slide + "say \"Typed\"\n"));
+}
+
 TEST_CASE("saving: a draft outlasts the Undo of its step, and Recent work marks it") {
     Window window;
     window.Open("cluster 3\nsay \"One\"\n");
@@ -1350,6 +1364,114 @@ TEST_CASE("saving: Recent work says that a file is missing") {
     window.driver.DrawFrame(2 * raft::sim::kSecond);
     window.Settle();
     CHECK(FindFrameText("a.raftismissing"));
+}
+
+TEST_CASE("saving: it asks before it drops the comments of a deleted example or slide") {
+    const std::string plain = kTwoSlides + kTwoSlides;
+    const std::string on_line = "cluster 3\nslide \"A\"\nsay \"One\" # Mine\n" + kTwoSlides;
+    struct Case {
+        std::string text;
+        std::size_t example_slide;  // 0 drops the first slide instead.
+        bool asks;
+    };
+    for (const Case& test :
+         {Case{"# Mine\n\n" + plain, 1, true}, Case{plain + "\n# Mine\n", 3, true},
+          Case{plain + "\n# Mine\n", 1, false}, Case{on_line, 1, true}, Case{on_line, 0, true}}) {
+        CAPTURE(test.text);
+        Window window;
+        window.Open("# title: T\n\n" + test.text);
+        window.ui.Open(Dialog::kEditSlides);
+        window.Settle();
+        if (test.example_slide == 0) {
+            window.Click("Dropslide");
+        } else {
+            REQUIRE(EditLecture(window.workspace,
+                                {views::EditLecture::Kind::kDelete, test.example_slide})
+                        .ok());
+            window.Settle();
+        }
+        window.driver.PressWith(ImGuiKey_LeftCtrl, ImGuiKey_S);
+        window.Settle();
+        CHECK(window.FileHas("a.raft", "# Mine"));
+        REQUIRE(window.asks() == test.asks);
+        if (test.asks) window.Click("Replace");
+        CHECK_FALSE(window.workspace.work().has_unsaved_edit());
+    }
+}
+
+TEST_CASE("saving: an undone edit can be redone after the file has changed") {
+    Window window;
+    window.Open("cluster 3\nsay \"One\"\n");
+    window.AddCaption("Mine");
+    window.Do("undo");
+    const session::WorkId id = window.workspace.work().id();
+    const std::string changed = "cluster 3\nsay \"Other\"\n";
+    window.folder.Write("a.raft", changed);
+    REQUIRE(window.Reload() == session::FileChange::kDeferred);
+    window.workspace.Apply(views::Restart{});
+    window.Settle();
+    CHECK(window.workspace.run().script().source_text == changed);
+    window.workspace.Apply(views::ReopenWork{id});
+    window.Do("redo");
+    CHECK(raft::HasSubstring(window.workspace.run().script().source_text, "Mine"));
+}
+
+TEST_CASE("saving: it asks again if the file changes while the question is open") {
+    Window window;
+    window.folder.Write("demo.raft", "cluster 5\n");
+    window.Save("demo");
+    window.folder.Write("demo.raft", "cluster 5 # Newer\n");
+    window.Click("Replace");
+    CHECK(FindFrameText("changedelsewhere"));
+    REQUIRE(window.FileHas("demo.raft", "Newer"));
+    window.Click("Replace");
+    CHECK(window.FileHas("demo.raft", "cluster 3"));
+}
+
+TEST_CASE("saving: restored edits say that --seed was ignored") {
+    Window window;
+    window.Open("cluster 3\nsay \"One\"\n");
+    window.AddCaption("Mine");
+    window.Relaunch();
+    const auto warning = [&](const session::StartOptions& options) {
+        const auto started = session::StartWorkspace(options, window.folder.At("state/last.raft"));
+        return StartWarning(options, started.value());
+    };
+    window.folder.Write("b.raft", "cluster 5\n");
+    CHECK(raft::HasSubstring(warning({.file = "a.raft", .seed = 7}).english(), "--seed"));
+    CHECK(warning({.file = "a.raft"}).empty());
+    CHECK(warning({.file = "b.raft", .seed = 7}).empty());
+}
+
+TEST_CASE("saving: what is typed after Open file is the path") {
+    Window window;
+    window.folder.Write("b.raft", "cluster 7\n");
+    for (const char* const label : {"Menu", "Openfile"}) window.Click(label);
+    window.driver.Type("b.raft\n");
+    window.Settle();
+    CHECK(window.workspace.work().file().path.ends_with("b.raft"));
+}
+
+TEST_CASE("saving: the dialog that saves an edited script is titled so") {
+    Window window;
+    window.AddCaption("Mine");
+    window.driver.PressWith(ImGuiKey_LeftCtrl, ImGuiKey_S);
+    window.Settle();
+    REQUIRE(window.ui.IsOpen(Dialog::kAuthoring));
+    CHECK(FindFrameText("Saveasascript"));
+}
+
+TEST_CASE("saving: the message about a reload names Recent work once") {
+    Window window;
+    window.AddCaption("Mine");
+    window.Save("a");
+    window.folder.Write("a.raft", "cluster 3\nsay \"Other\"\n");
+    REQUIRE(window.Reload() == session::FileChange::kReplaced);
+    const std::string message = "The version that you saved is in Recent work.";
+    window.ui.toast_text = message;
+    window.Settle();
+    CHECK(window.ui.toast_text == message);
+    CHECK(FindFrameText("Reopenthepreviousrun"));
 }
 
 }  // namespace app::saving_test

@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <cstdint>
 #include <filesystem>
 #include <limits>
 #include <map>
@@ -158,7 +159,9 @@ void ShowWorkToast(Workspace& workspace, views::UiState& ui, bool has_returned) 
             ? raft::FormatText(_("Your previous run, \"{title}\", is kept in Recent work."),
                                {{"title", previous->run().script().title}})
             : _("Your previous run is kept in Recent work.");
-    ui.toast_text += (ui.toast_text.empty() ? "" : " ") + sentence.In(ui.language);
+    // The message about a reload has already said where it is.
+    if (!raft::HasSubstring(ui.toast_text, raft::LocalizedText(_("Recent work")).In(ui.language)))
+        ui.toast_text += (ui.toast_text.empty() ? "" : " ") + sentence.In(ui.language);
     ui.toast_button = {ui.toast_text, _("Reopen the previous run"),
                        views::ReopenWork{previous_id, /*is_in_place=*/true}};
 }
@@ -691,6 +694,20 @@ void AdvanceClip(Workspace& workspace, views::UiState& ui) {
     if (ui.confirmation.intent.Is<views::Quit>()) ui.Close(views::Dialog::kConfirmation);
 }
 
+// The version of a file that "Replace the file?" is about. The answer holds for no later one.
+struct FileToReplace {
+    std::string path{};
+    std::filesystem::file_time_type written_at{};
+    std::uintmax_t size = 0;
+    bool operator==(const FileToReplace&) const = default;
+};
+
+FileToReplace CurrentVersionOf(const std::string& path) {
+    std::error_code error;
+    return {path, std::filesystem::last_write_time(path, error),
+            std::filesystem::file_size(path, error)};
+}
+
 // Passes each group of intents to its owner, and carries out the app's own.
 struct Dispatcher {
     Workspace& workspace;
@@ -781,9 +798,18 @@ struct Dispatcher {
             workspace.Notify({check.error(), raft::sim::Tone::kBad});
             return false;
         }
-        if (is_confirmed || question.empty()) return true;
+        if (question.empty()) return true;
+        FileToReplace& asked_about = ui.view_state.Of<FileToReplace>();
+        const FileToReplace current = CurrentVersionOf(path);
+        // One answer covers all the files of a handout.
+        if (is_confirmed && (asked_about.path != path || asked_about == current)) return true;
+        asked_about = current;
+        const raft::MsgId text = is_confirmed
+                                     ? _("{path} was changed elsewhere while this question was "
+                                         "open. Replacing it discards those changes.")
+                                     : question;
         Ask(ui, {.title = _("Replace the file?"),
-                 .paragraphs = {raft::FormatText(question, {{"path", raft::LocalizedText(path)}})},
+                 .paragraphs = {raft::FormatText(text, {{"path", raft::LocalizedText(path)}})},
                  .button_label = _("Replace"),
                  .intent = intent});
         return false;
@@ -825,7 +851,9 @@ struct Dispatcher {
 
     void Handle(views::Confirm /*intent*/) const {
         ui.Close(views::Dialog::kConfirmation);
-        const views::AnyIntent& intent = ui.confirmation.intent;
+        // Another question may replace this one while the intent is in use.
+        const views::Confirmation answered = ui.confirmation;
+        const views::AnyIntent& intent = answered.intent;
         std::visit(Dispatcher{workspace, ui, platform, true}, intent);
     }
     void Handle(const views::SaveScript& save) const {

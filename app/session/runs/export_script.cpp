@@ -63,20 +63,33 @@ bool IsOnlyForNavigation(const raft::sim::Script& script, const std::string& boo
     return is_in_script && has_other_use;
 }
 
-// Returns whether the servers have the same roles, terms and logs in both panels, and no further
-// entry is committed.
-bool ShowSameState(raft::sim::History& history, const FigureMoment& a, const FigureMoment& b) {
+// Returns what a caption may say about `server`, apart from its commitIndex.
+auto CaptionedStateOf(const raft::sim::Server& server) {
+    const raft::Node& node = server.node();
+    const raft::VoteReplies* const votes =
+        node.candidate_votes() != nullptr ? node.candidate_votes() : node.pre_candidate_votes();
+    const raft::VoteReplies replies = votes != nullptr ? *votes : raft::VoteReplies{};
+    return std::tuple(views::RoleOf(server), node.current_term(), node.voted_for(),
+                      replies.granted_by, replies.rejected_by, node.log().base().index,
+                      node.log().last_index(), node.log().last().term);
+}
+
+// Returns whether both panels have the same roles, terms, votes, logs, snapshots and cut links, and
+// the same commitIndexes: each server's if `compares_each_commit`, and otherwise the highest.
+bool ShowSameState(raft::sim::History& history, const FigureMoment& a, const FigureMoment& b,
+                   bool compares_each_commit) {
     const auto state_in = [&](const FigureMoment& panel) {
         const raft::sim::Cluster cluster = history.At({history.branch(), panel.position});
-        std::vector<std::tuple<views::DisplayRole, raft::Term, raft::Index, raft::Term>> servers;
-        raft::Index committed = 0;
+        std::vector<decltype(CaptionedStateOf(cluster.servers().front()))> servers;
+        std::vector<raft::Index> commits;
         for (const raft::sim::Server& server : cluster.servers()) {
-            const raft::Node& node = server.node();
-            servers.emplace_back(views::RoleOf(server), node.current_term(),
-                                 node.log().last_index(), node.log().last().term);
-            committed = std::max(committed, node.commit_index());
+            servers.push_back(CaptionedStateOf(server));
+            commits.push_back(server.node().commit_index());
         }
-        return std::pair(servers, committed);
+        if (!compares_each_commit) commits.assign(1, std::ranges::max(commits));
+        std::vector<raft::sim::ClientHop> cut_hops;
+        for (const auto& cut : cluster.network().client_cuts()) cut_hops.push_back(cut.hop);
+        return std::tuple(servers, commits, cluster.network().cut_links(), cut_hops);
     };
     return state_in(a) == state_in(b);
 }
@@ -102,9 +115,9 @@ std::vector<FigureMoment> AuthorsPanels(Run& run, raft::Language language) {
     const FigureMoment last{end, raft::sim::TimeText(end.at)};
     auto panel = std::ranges::upper_bound(panels, end, {}, &FigureMoment::position);
     // The annotations themselves advance the position beyond a bookmark just before them.
-    const bool follows_bookmark = panel != panels.begin() &&
-                                  std::prev(panel)->position.at == end.at &&
-                                  ShowSameState(history, *std::prev(panel), last);
+    const bool follows_bookmark =
+        panel != panels.begin() && std::prev(panel)->position.at == end.at &&
+        ShowSameState(history, *std::prev(panel), last, /*compares_each_commit=*/true);
     panel = follows_bookmark ? std::prev(panel) : panels.insert(panel, last);
     panel->annotations.insert(panel->annotations.end(), notes.begin(), notes.end());
     return panels;
@@ -112,13 +125,14 @@ std::vector<FigureMoment> AuthorsPanels(Run& run, raft::Language language) {
 
 // Merges the author's panels into `steps`. One that shows the state of the preceding step replaces
 // that step, and takes from it what it lacks. Several replace all steps up to the last of them.
-void MergeOwnPanels(raft::sim::History& history, std::vector<FigureMoment> own_panels,
-                    std::vector<FigureMoment>& steps) {
+void MergeOwnPanels(raft::sim::History& history, const raft::sim::Summary& summary,
+                    std::vector<FigureMoment> own_panels, std::vector<FigureMoment>& steps) {
     for (FigureMoment& own : own_panels) {
         const auto next =
             std::ranges::upper_bound(steps, own.position, {}, &FigureMoment::position);
         auto first_replaced = next;
-        if (next != steps.begin() && ShowSameState(history, *std::prev(next), own)) {
+        if (next != steps.begin() &&
+            ShowSameState(history, *std::prev(next), own, summary.shows_commit_indexes)) {
             const FigureMoment& step = *--first_replaced;
             if (own.title == raft::sim::TimeText(own.position.at)) own.title = step.title;
             if (own.caption.empty()) own.caption = step.caption;
@@ -138,7 +152,8 @@ void AddShownMarks(Run& run, views::FigureOptions& options) {
     }
     if (!parts || HasLessonLayout(run.script().kind)) return;
     for (const views::FigureMark& mark : views::kFigureMarks) {
-        if (!mark.is_default && std::ranges::count(*parts, mark.part) > 0)
+        if (!mark.is_default && std::ranges::count(*parts, mark.part) > 0 &&
+            std::ranges::count(options.hidden_parts, mark.part) == 0)
             options.added_parts.push_back(mark.part);
     }
 }
@@ -160,16 +175,23 @@ views::FigureOptions OptionsForSummary(raft::sim::Summary summary,
     const auto is_added = [&](raft::sim::ScreenPart part) {
         return std::ranges::count(options.added_parts, part) > 0;
     };
+    const auto is_chosen = [&](raft::sim::ScreenPart part) {
+        return is_added(part) || std::ranges::count(options.hidden_parts, part) > 0;
+    };
+    const auto propose = [&](std::vector<raft::sim::ScreenPart>& parts,
+                             raft::sim::ScreenPart part) {
+        if (!is_chosen(part)) parts.push_back(part);
+    };
     if (options.views.empty())
         options.views = {summary.shows_logs ? views::ViewById("logs") : views::ViewById("ring")};
     if (has_view(views::ViewById("logs")) && !summary.shows_commit_indexes && !is_added(kCommit)) {
-        options.added_parts.push_back(kCommitted);
-        options.hidden_parts.push_back(kCommit);
+        propose(options.added_parts, kCommitted);
+        propose(options.hidden_parts, kCommit);
     }
     // Beside a sentence about entries, a tally of votes would be read as one of copies.
-    if (summary.shows_logs && !is_added(kVotes)) options.hidden_parts.push_back(kVotes);
-    if (!is_added(kLegend)) options.hidden_parts.push_back(kLegend);
-    if (summary.shows_values) options.added_parts.push_back(kValues);
+    if (summary.shows_logs) propose(options.hidden_parts, kVotes);
+    propose(options.hidden_parts, kLegend);
+    if (summary.shows_values) propose(options.added_parts, kValues);
     options.hides_messages |=
         has_view(views::ViewById("ring")) && !summary.shows_messages && !options.shows_focus;
     options.times = {{.kind = TimeSpec::Kind::kBookmark}};
@@ -221,25 +243,14 @@ std::string GivenLineAsWritten(Run& run, const std::string& printed) {
 }
 
 // Returns the line for as much of `mark` as the figure of `request` shows, which may be nothing.
-std::string MarkLine(Run& run, const views::ExportRequest& request, raft::sim::Annotation mark) {
+std::string MarkLine(Run& run, const views::ExportRequest& request,
+                     const raft::sim::Annotation& mark) {
     std::vector<raft::NodeId> hidden =
         FigureSettingsHere(run, request.options.language).hidden_servers;
     hidden.insert(hidden.end(), request.hidden_servers.begin(), request.hidden_servers.end());
-    for (const raft::NodeId server : hidden) {
-        std::erase(mark.targets.servers, server);
-        std::erase(mark.arrow_targets.servers, server);
-        std::erase_if(mark.targets.entries,
-                      [&](const auto& entry) { return entry.server == server; });
-    }
-    const auto shows_mark = [&](views::ViewKind view) {
-        return view == views::ViewById("logs") ||
-               (view == views::ViewById("ring") && mark.targets.entries.empty());
-    };
-    if (mark.targets.empty() ||
-        (mark.kind == raft::sim::Annotation::Kind::kArrow && mark.arrow_targets.empty()) ||
-        std::ranges::none_of(request.options.figure.value().views, shows_mark))
-        return "";
-    return raft::sim::Print(mark) + "\n";
+    const auto shown = WithoutServers(mark, hidden);
+    if (!shown || !CanDrawMark(request.options.figure.value().views, *shown)) return "";
+    return raft::sim::Print(*shown) + "\n";
 }
 
 // Returns the annotations and the bookmark of the moment of `request` that has this index.
@@ -304,12 +315,43 @@ views::SummaryFigure SummaryFigureOf(Run& run, raft::Language language, views::F
     std::erase_if(own_panels, [&](const FigureMoment& panel) {
         return panel.position.at < from || panel.position > end.position;
     });
-    MergeOwnPanels(history, std::move(own_panels), panels);
+    MergeOwnPanels(history, summary, std::move(own_panels), panels);
+    if (panels.empty() && (chosen.range_start || chosen.range_end)) {
+        return {
+            .warning = raft::FormatText(
+                from > end.position.at
+                    ? _("the summary would begin at {from}, but the run ends at {to}")
+                    : _("nothing notable happens from {from} to {to}; choose a longer time range"),
+                {{"from", raft::sim::TimeText(from)},
+                 {"to", raft::sim::TimeText(end.position.at)}})};
+    }
     if (panels.empty())
         return {.warning = _("nothing notable happens in this run, so it has no summary")};
     AddShownMarks(run, chosen);
     return {panels, OptionsForSummary(summary, panels, std::move(chosen)),
             WarningOfOtherBranches(history)};
+}
+
+std::optional<raft::sim::Annotation> WithoutServers(raft::sim::Annotation mark,
+                                                    const std::vector<raft::NodeId>& hidden) {
+    for (const raft::NodeId server : hidden) {
+        std::erase(mark.targets.servers, server);
+        std::erase(mark.arrow_targets.servers, server);
+        std::erase_if(mark.targets.entries,
+                      [&](const auto& entry) { return entry.server == server; });
+    }
+    if (mark.targets.empty() ||
+        (mark.kind == raft::sim::Annotation::Kind::kArrow && mark.arrow_targets.empty()))
+        return std::nullopt;
+    return mark;
+}
+
+bool CanDrawMark(const std::vector<views::ViewKind>& shown_views,
+                 const raft::sim::Annotation& mark) {
+    return std::ranges::any_of(shown_views, [&](views::ViewKind view) {
+        return view == views::ViewById("logs") ||
+               (view == views::ViewById("ring") && mark.targets.entries.empty());
+    });
 }
 
 Result<std::string> ExportScriptText(Run& run, const views::UiState& ui,

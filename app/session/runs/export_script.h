@@ -4,6 +4,7 @@
 
 #include <optional>
 #include <string>
+#include <vector>
 
 #include "app/os/result.h"
 #include "app/session/runs/run.h"
@@ -24,6 +25,13 @@ namespace app::session {
                                                    views::FigureOptions chosen = {.views = {}},
                                                    raft::sim::Micros from = 0,
                                                    std::optional<raft::sim::Position> to = {});
+
+// Returns a summary's `mark` without the `hidden` servers; nullopt if it then points at nothing.
+[[nodiscard]] std::optional<raft::sim::Annotation> WithoutServers(
+    raft::sim::Annotation mark, const std::vector<raft::NodeId>& hidden);
+// Returns whether one of `shown_views` can draw a summary's `mark`.
+[[nodiscard]] bool CanDrawMark(const std::vector<views::ViewKind>& shown_views,
+                               const raft::sim::Annotation& mark);
 
 // Returns a script that replays the current branch, with the names and hidden parts that the window
 // shows. Its bookmarks, "a", "b" and so on, are `request.moments`, and it ends at the last of them,

@@ -36,12 +36,14 @@ struct SummaryStop {
                                                       raft::sim::EventId after_event,
                                                       raft::sim::EventId last_event);
 
-// Returns a plain script that replays `history` up to `cursor`. It has a `pause-here` after the
-// setup and wherever the script of `runner` had one.
-[[nodiscard]] std::string ReplayScriptText(const raft::sim::History& history,
-                                           const raft::sim::HistoryCursor& cursor,
-                                           const std::string& title,
-                                           const raft::sim::ScriptRunner& runner);
+// A history records only the names of its bookmarks. Gives those among `lines`, which were written
+// from one, the titles and captions that they have in `script`.
+[[nodiscard]] std::vector<std::string> WithBookmarkTexts(const LoadedScript& script,
+                                                         std::vector<std::string> lines);
+
+// Returns a plain script that replays `run` up to its cursor. It has a `pause-here` after the setup
+// and wherever the run's script had one.
+[[nodiscard]] std::string ReplayScriptText(const Document& run, const std::string& title);
 
 // Returns a script for a file that the user keeps, which opens complete. It states the cluster and
 // the seed, builds each branch in turn, and ends on the current one. With `keeps_rest`, the lines

@@ -104,6 +104,8 @@ bool IsTitleField(std::string_view line) {
 // Returns whether a script that is written from a history says the same as `command` in its own
 // way: it splits and joins durations, and has its own moves between branches.
 bool IsRestated(const sim::Command& command) {
+    if (const auto* const bookmark = command.As<sim::SetBookmark>())
+        return bookmark->title.empty() && bookmark->caption.empty();
     return command.Is<sim::RunFor, sim::StepOnce>() ||
            KindOf(command) == sim::CommandKind::kHistory;
 }
@@ -133,6 +135,14 @@ bool OmitsAnything(std::string_view source, std::string_view saved, const Script
     };
     return !std::ranges::includes(ItemsOf(saved), ItemsOf(source)) ||
            std::ranges::any_of(pending, is_lost);
+}
+
+// Returns whether `saved` lacks a comment that `source` has below its header.
+bool OmitsComment(std::string_view source, std::string_view saved) {
+    while (source.starts_with('#')) (void)raft::TakeUpTo(source, '\n');
+    std::multiset<std::string> comments = ItemsOf(source);
+    std::erase_if(comments, [](const std::string& item) { return !item.starts_with('#'); });
+    return !std::ranges::includes(ItemsOf(saved), comments);
 }
 
 // ---- The run as lines ----
@@ -295,17 +305,17 @@ Result<ScriptInLines> RunInLines(const Run& shown, KeptBranches kept) {
     if (has_other_branches) result.kept_branches = kept;
     const bool writes_tree = has_other_branches && kept == KeptBranches::kAll;
     PageRestorer restorer(script, history);
-    restorer.Append(
+    const ScriptLines past =
         WithExplicitSetup(history, writes_tree ? ScriptToPlayTree(history, end.position, {})
-                                               : ScriptTo(history, history.cursor())),
-        true, result.lines);
+                                               : ScriptTo(history, history.cursor()));
+    restorer.Append(WithBookmarkTexts(original, past), true, result.lines);
     restorer.AppendSettings(result.lines);
     result.insert_index = result.lines.size();
     const ScriptLines ahead = ScriptTo(history, end, {}, history.position());
     if (remaining_lines.empty() && end.position.action_count == history.position().action_count &&
         std::ranges::none_of(ahead, &sim::Command::Is<sim::SetBookmark>, CommandIn))
         return result;
-    if (!writes_tree) restorer.Append(ahead, true, result.lines);
+    if (!writes_tree) restorer.Append(WithBookmarkTexts(original, ahead), true, result.lines);
     restorer.ContinueFrom(end);
     const std::size_t recorded_count = result.lines.size();
     restorer.Append(remaining_lines, !run.document().modified(), result.lines);
@@ -834,6 +844,9 @@ raft::MsgId WhyAskBeforeSaving(const Work& work, const std::string& path, std::s
         return _(
             "{path} has comments, checks or steps that this run lacks. Replacing it discards "
             "them.");
+    // The window shows no comments, so the user cannot know that a deleted part had some.
+    if (work.has_unsaved_edit() && OmitsComment(old_text.value(), text))
+        return _("{path} has comments that your edits have removed. Replacing it discards them.");
     return {};
 }
 
@@ -990,6 +1003,8 @@ Result<Done> AddToLecture(Workspace& workspace, const views::AddToLecture& reque
         workspace.NarrateLaterScripts();
         workspace.Reopen(request.work_id, Placement::kInPlace);
         workspace.FinishWork();
+        // The new example ends Redo anyway, so that is no reason for a reload to wait.
+        if (workspace.work().id() == request.work_id) workspace.work().ForgetUndoneEdits();
         // Its file may have changed while it was closed. If the reload has to wait, the example
         // joins the user's version; the window then offers the reload, and Save asks.
         if (auto file = LoadScript(workspace.work().file().path); file.ok())

@@ -38,9 +38,7 @@ Result<LoadedScript> ScriptFromLink(std::string_view text) {
     auto reopened = WorkspaceAt(link, script.value());
     if (!reopened.ok()) return Error{reopened.error()};
     const Document& run = reopened.value().run().document();
-    const raft::sim::History& history = run.history();
-    auto replay =
-        LoadScriptText("link", ReplayScriptText(history, history.cursor(), "link", run.runner()));
+    auto replay = LoadScriptText("link", ReplayScriptText(run, "link"));
     if (replay.ok()) replay.value().title = script.value().title;
     return replay;
 }

@@ -142,6 +142,12 @@ static FileChange JudgeChange(const WorkRecord& work, const UserFile& file,
     return is_own_text || is_only_read ? FileChange::kReloaded : FileChange::kReplaced;
 }
 
+// Returns whether reloading `work` as `script` would discard what only this window has: an edit
+// that can be redone, or a rewording, which can be continued only while its step has the old text.
+static bool ReloadDiscardsEdits(Work& work, const raft::sim::Script& script) {
+    return !work.edit_text(/*redo=*/true).empty() || !work.drafts().CanContinueIn(script);
+}
+
 std::optional<WorkRecord> Workspace::WorkWithScript(const LoadedScript& script) const {
     const UserFile& file = script.user_file;
     if (script.is_edited_in_app || (file.path.empty() && !IsOwnLecture(script)))
@@ -157,9 +163,8 @@ std::optional<WorkRecord> Workspace::WorkWithScript(const LoadedScript& script) 
         if (file.path.empty())
             return record.kind == WorkRecord::Kind::kOwnLecture && record.text_hash == text_hash;
         if (HasText(record, file)) return !record.has_unsaved_changes;
-        // Its drafts may refer to steps that the file no longer has.
         if (Work* const open = recent_->Find(record.id);
-            open != nullptr && !open->drafts().CanContinueIn(script.script))
+            open != nullptr && ReloadDiscardsEdits(*open, script.script))
             return false;
         return record.file.path == file.path &&
                JudgeChange(record, file, all) == FileChange::kReloaded;
@@ -305,9 +310,8 @@ FileChange Workspace::ReloadScript(LoadedScript script) {
                                      current.run().document().modified();
     }
     const FileChange change = JudgeChange(record, script.user_file, recent_->List());
-    // A rewording can be continued only as long as its step has the old text.
     const bool has_changes =
-        change == FileChange::kDeferred || !current.drafts().CanContinueIn(script.script);
+        change == FileChange::kDeferred || ReloadDiscardsEdits(current, script.script);
     const bool has_what_if = comparison_.runs() != nullptr && comparison_.runs()->has_unkept_run();
     if (has_changes || has_what_if || (&work() != &current && run().has_actions())) {
         current.deferred_reload() = std::move(script);

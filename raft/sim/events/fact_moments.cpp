@@ -1,5 +1,6 @@
 // The key moments that facts give: actions, elections, lost entries, snapshots and answers.
 #include <algorithm>
+#include <set>
 
 #include "raft/sim/cluster/diagnosis.h"
 #include "raft/sim/cluster/print.h"
@@ -172,9 +173,13 @@ std::vector<FactGroup> GroupsOf(std::span<const RunFact> facts) {
     std::vector<FactGroup> groups;
     std::ptrdiff_t phase_start = 0;
     for (const RunFact& fact : facts) {
-        const auto group = std::find_if(
+        auto group = std::find_if(
             groups.begin() + phase_start, groups.end(),
             [&](const FactGroup& earlier) { return BelongTogether(earlier.front(), fact); });
+        // Another action between two crashes may get a picture that shows the first.
+        if (fact.Is<facts::Crashed>() && group != groups.end() && group + 1 != groups.end() &&
+            groups.back().front().Is<facts::Reported, facts::Acted>())
+            group = groups.end();
         if (group != groups.end()) {
             group->push_back(fact);
             continue;
@@ -230,8 +235,8 @@ class GroupTeller {
     void NoteInLogs(std::vector<NodeId> servers, LocalizedText label) {
         if (context_.shows_logs) moment_.mark = NoteOn(std::move(servers), std::move(label));
     }
-    void ArrowsInLogs(std::vector<NodeId> from, std::vector<NodeId> to, LocalizedText label) {
-        if (!context_.shows_logs || from.empty() || to.empty()) return;
+    void Arrows(std::vector<NodeId> from, std::vector<NodeId> to, LocalizedText label) {
+        if (from.empty() || to.empty()) return;
         moment_.mark = NoteOn(std::move(from), std::move(label));
         moment_.mark->kind = Annotation::Kind::kArrow;
         moment_.mark->arrow_targets.servers = std::move(to);
@@ -258,7 +263,7 @@ class GroupTeller {
     }
     // Whether the fact belongs to an election that only gets the cluster started.
     [[nodiscard]] bool IsOfOpening() const {
-        return fact_.term == 1 && ElectionOf(1) != nullptr &&
+        return fact_.term <= 1 && ElectionOf(1) != nullptr &&
                Earlier(&RunFact::Is<facts::Elected>) == nullptr;
     }
 
@@ -346,32 +351,50 @@ class GroupTeller {
             moment_.brief = Say(bug->enabled ? _("A rule was changed ({name}).")
                                              : _("A rule was restored ({name})."),
                                 {{"name", SpecOf(bug->bug).name}});
-        } else if (const auto* const transit = ReportedBody<MessageEvent>(fact_)) {
-            DescribeMessageFault(*transit);
+        } else if (const auto* const link = command.As<SetLinkLatency>();
+                   link != nullptr && link->latency.low == link->latency.high) {
+            moment_.brief = Say(_("The link between {from} and {to} had a latency of {time}."),
+                                {{"from", PrintServer(link->from)},
+                                 {"to", PrintServer(link->to)},
+                                 {"time", DurationText(link->latency.low)}});
+        } else if (command.Is<Drop, Duplicate>()) {
+            return RefineMessageFault(/*is_lost=*/command.Is<Drop>());
         } else if (command.Is<Pause, Resume>() && action.effect) {
             moment_.brief =
                 Say(command.Is<Pause>() ? _("{server} paused.") : _("{server} resumed."));
         }
         return true;
     }
-    void DescribeMessageFault(const MessageEvent& transit) {
-        const Message& message = transit.message;
-        const auto say = [&](const MsgId& text) {
-            return Say(text, {{"from", PrintServer(message.from)},
-                              {"to", PrintServer(message.to)},
-                              {"message", NameOf(TypeOf(message))}});
-        };
-        const bool is_lost = transit.fate == MessageFate::kDropped;
-        moment_.brief = say(is_lost ? _("{from}'s {message} to {to} was dropped.")
-                                    : _("{from}'s {message} to {to} was duplicated."));
+    bool RefineMessageFault(bool is_lost) {
+        const std::vector<Message> messages = context_.states.MessagesOf(
+            fact_.event, is_lost ? MessageFate::kDropped : MessageFate::kDuplicated);
+        // The loss of a client's reply has a moment of its own.
+        if (messages.empty())
+            return !is_lost ||
+                   fact_.As<facts::Acted>()->command.As<Drop>()->selector.filter.client_type !=
+                       ClientMessageType::kReply;
+        const Message& first = messages.front();
+        std::set<NodeId> receivers;
+        for (const Message& message : messages) {
+            if (message.from != first.from || TypeOf(message) != TypeOf(first)) return true;
+            receivers.insert(message.to);
+        }
+        const std::vector<NodeId> to(receivers.begin(), receivers.end());
+        moment_.brief = Say(is_lost ? _("{from}'s {message} to {to} was dropped.")
+                                    : _("{from}'s {message} to {to} was duplicated."),
+                            {{"from", PrintServer(first.from)},
+                             {"to", NamesOfServers(to)},
+                             {"message", NameOf(TypeOf(first))}});
         // Of several faults, none is the point.
-        if (!context_.shows_logs || std::ranges::count_if(context_.facts, [](const RunFact& other) {
-                                        return other.is_action() && !other.Is<facts::Requested>();
-                                    }) > 1)
-            return;
+        const auto is_other_fault = [&](const RunFact& other) {
+            return other.is_action() && !other.Is<facts::Requested>() &&
+                   !other.Is(facts::Acted::Kind::kHold) && other.event != fact_.event;
+        };
+        if (!context_.shows_logs || std::ranges::any_of(context_.facts, is_other_fault))
+            return true;
         moment_.weight = kRoutine;
-        ArrowsInLogs({message.from}, {message.to},
-                     is_lost ? _("dropped", "an arrow") : _("duplicated", "an arrow"));
+        Arrows({first.from}, to, is_lost ? _("dropped", "an arrow") : _("duplicated", "an arrow"));
+        return true;
     }
     void DescribeOneWayCuts() {
         std::vector<LocalizedText> links;
@@ -398,9 +421,12 @@ class GroupTeller {
             moment_.reason = _("A crash does not erase the log, which is on disk.");
         return true;
     }
-    bool Refine(const facts::Restarted& /*restart*/) {
+    bool Refine(const facts::Restarted& restart) {
+        if (restart.forgotten_vote != NodeId{})
+            moment_.mark = NoteOn(fact_.servers, _("votedFor lost"));
         moment_.weight = moment_.reason.empty() ? kAside : kResult;
-        moment_.undoes = fact_.needs;
+        // What it has forgotten matters more than its time down.
+        if (moment_.reason.empty()) moment_.undoes = fact_.needs;
         Explain();
         const Cluster state = context_.states.After(fact_.event);
         const Index last = state.server(fact_.server()).node().log().last_index();
@@ -441,8 +467,8 @@ class GroupTeller {
             moment_.title = Say(_("{server} gets TimeoutNow"));
             moment_.brief =
                 Say(_("The leader's TimeoutNow made {server} start an election at once."));
-            if (const auto leader = state.leader())
-                ArrowsInLogs({*leader}, fact_.servers, LocalizedText("TimeoutNow"));
+            if (const auto leader = state.leader(); leader && context_.shows_logs)
+                Arrows({*leader}, fact_.servers, LocalizedText("TimeoutNow"));
         } else if (campaign.is_pre_vote) {
             moment_.reason = DescribeFact(fact_).reason;
         } else if (campaign.reason != RoleReason::kPreVoteWon) {
@@ -521,6 +547,11 @@ class GroupTeller {
             std::ranges::none_of(group_, is_notable))
             return false;
         if (denial.is_pre_vote) moment_.weight = kRound;
+        // Further candidates that are refused make the same point.
+        const RunFact* const refusal = Earlier([&](const RunFact& other) {
+            return BeginsPhase(other) || (other.Is<facts::VoteDenied>() && is_notable(other));
+        });
+        if (refusal != nullptr && !BeginsPhase(*refusal)) moment_.weight = kDetail;
         moment_.brief = ClausesBy([](const RunFact& part) {
             const facts::VoteDenied& one = *part.As<facts::VoteDenied>();
             return std::pair(one.verdict, one.candidate_last < one.own_last);
@@ -633,6 +664,13 @@ class GroupTeller {
             }
         }
         NoteInLogs(fact_.servers, _("steps down"));
+        for (const Message& message :
+             context_.states.MessagesOf(fact_.event, MessageFate::kDelivered)) {
+            if (message.term == fact_.term)
+                Arrows({message.from}, fact_.servers,
+                       Say(IsReply(TypeOf(message)) ? _("reply of term {term}")
+                                                    : _("request of term {term}")));
+        }
         return true;
     }
 
@@ -761,7 +799,7 @@ class GroupTeller {
         const Index last = ReportedNodeEvent<SnapshotTaken>(fact_)->last_included.index;
         moment_.brief = Say(_("{servers} replaced {entries} with a snapshot."),
                             {{"entries", EntriesByIndex(1, last)}});
-        moment_.reason = _("A snapshot keeps only the resulting state.");
+        moment_.reason = _("A snapshot keeps the resulting state instead of the commands.");
         moment_.mark = BoxAround(fact_.servers, last, last, {});
         return true;
     }
@@ -799,11 +837,13 @@ class GroupTeller {
         if (reply.status != RequestStatus::kDone) {
             // The logs show what becomes of a write whose leader has failed.
             const bool has_failed = reply.status == RequestStatus::kFailed;
-            if (has_failed && !reply.read_mode) moment_.weight = kDetail;
+            if (has_failed && !reply.read_mode && reply.entry_id.index != 0)
+                moment_.weight = kDetail;
             moment_.title =
                 say(has_failed ? _("{client} gets no result") : _("{server} rejects {client}"));
             NoteInLogs(fact_.servers,
                        say(has_failed ? _("no result for {client}") : _("{client} asks here")));
+            if (reply.status == RequestStatus::kRefused && reply.leader_hint) NoteRedirect(reply);
             return true;
         }
         if (!reply.read_mode) {
@@ -826,6 +866,22 @@ class GroupTeller {
             : reply.read_mode >= ReadMode::kValidated
                 ? Say(_("{server} answered from its own state, without asking another server."))
                 : _("The read itself is not written to the log.");
+        // The picture would make it look stale.
+        const Cluster state = context_.states.After(fact_.event);
+        const Log& committed = state.simulation().safety_monitor.committed_log();
+        for (Index index = std::max(reply.last_applied_entry.index + 1, committed.first_index());
+             index <= committed.last_index(); ++index) {
+            const LogCommand* const write = committed.At(index).command();
+            const auto request =
+                std::ranges::find(state.requests(), reply.request_id, &Request::id);
+            if (write == nullptr || request == state.requests().end() ||
+                write->operation.key != request->key || request->commit_index_at_creation >= index)
+                continue;
+            moment_.reason = Say(_("The read had begun before {entries} was committed."),
+                                 {{"entries", context_.NameEntries(committed, index, index)}});
+            Explain();
+            break;
+        }
         return true;
     }
     bool Refine(const facts::ExecutedTwice& /*execution*/) {
@@ -846,6 +902,11 @@ class GroupTeller {
         NoteInLogs(fact_.servers, moment_.title);
         return true;
     }
+    void NoteRedirect(const RequestEvent& reply) {
+        NoteInLogs(fact_.servers, Say(_("refers {client} to {leader}"),
+                                      {{"client", PrintClient(reply.client)},
+                                       {"leader", PrintServer(*reply.leader_hint)}}));
+    }
     bool RefineRead(const ReadJudged& read) {
         const Cluster state = context_.states.After(fact_.event);
         const Node& node = state.server(fact_.server()).node();
@@ -862,17 +923,17 @@ class GroupTeller {
         moment_.weight = kRound;
         if (is_confirmed) {
             moment_.title = _("A majority confirms");
-            moment_.brief = Say(_("With the reply of {others}, a majority had confirmed that "
-                                  "{server} was still the leader."),
+            moment_.brief = Say(_("With the reply of {others}, a majority had confirmed {server} "
+                                  "as leader, so it could serve a read."),
                                 {{"others", NamesOfServers(followers)}});
-            ArrowsInLogs(followers, fact_.servers, _("reply", "an arrow"));
+            Arrows(followers, fact_.servers, _("reply", "an arrow"));
             return !followers.empty();
         }
         moment_.title = Say(_("{server} checks that it leads"));
         moment_.brief =
             Say(_("To serve a read, {server} noted its commitIndex, and asked for a majority's "
                   "confirmation with a round of heartbeats."));
-        ArrowsInLogs(fact_.servers, followers, _("heartbeat", "an arrow"));
+        Arrows(fact_.servers, followers, _("heartbeat", "an arrow"));
         return read.read_index == node.commit_index();
     }
     bool RefineRequest(const RequestEvent& request) {
@@ -896,7 +957,8 @@ class GroupTeller {
             forwards
                 ? _("{server} was not the leader, and forwarded {client}'s request to {leader}.")
                 : _("{server} was not the leader, and redirected {client} to {leader}."));
-        NoteInLogs(fact_.servers, say(_("{client} asks here")));
+        forwards ? Arrows(fact_.servers, {*request.leader_hint}, say(_("{client}'s request")))
+                 : NoteRedirect(request);
         // After a change of leader, a client's search for it goes without saying.
         return Earlier([](const RunFact& other) {
                    return other.Is<facts::Elected>() && other.term > 1;

@@ -55,6 +55,8 @@ class StateFinder {
     // of the setup.
     [[nodiscard]] Cluster After(EventId event);
     [[nodiscard]] Cluster Before(EventId event);
+    // Returns the messages that have met this `fate` in that input.
+    [[nodiscard]] std::vector<Message> MessagesOf(EventId event, MessageFate fate);
     // Returns the state at the end of the branch, which may lie beyond the summary.
     [[nodiscard]] Cluster Last();
     // Returns the first state from the event `from` on that passes `test`, or else `After(to)`.
@@ -117,7 +119,9 @@ struct RunPhase {
 // Returns the step of a request that `fact` reports if it is `step`, or else null.
 [[nodiscard]] const RequestEvent* ReportedRequest(const RunFact& fact, RequestStep step);
 
-// Returns a box around the entries [`first`, `last`] of `servers`, or around the last 64 of them.
+// A box lists each of its entries, so a step marks a longer range with a note on its servers.
+constexpr Index kBoxedMax = 64;
+// Returns a box around the entries [`first`, `last`] of `servers`, or the last `kBoxedMax` + 1.
 [[nodiscard]] Annotation BoxAround(const std::vector<NodeId>& servers, Index first, Index last,
                                    LocalizedText label);
 [[nodiscard]] Annotation NoteOn(std::vector<NodeId> servers, LocalizedText label);

@@ -288,8 +288,10 @@ class PhaseTeller {
             return fact.Is<facts::Committed>() && fact.is_anomaly() && fact.last_index >= last;
         };
         if (leaders.empty() || std::ranges::any_of(phase_->facts, is_miscounted)) return;
-        const LeaderEntries entries{leaders.front(), first, last};
+        LeaderEntries entries{leaders.front(), first, last};
         TellAppend(entries, tells_rounds);
+        if (context_.is_plain && (tells_rounds || !context_.tells_rounds))
+            entries.first = TellEarlierCommits(entries, state) + 1;
         // Copies that are already on their way belong to the same picture.
         const Micros due = state.now() + state.options().latency.high;
         const std::vector<NodeId> holders = VotersWith(phase_->end, entries.leader, last);
@@ -297,10 +299,23 @@ class PhaseTeller {
             return now.last_event() >= state.last_event() &&
                    AllBut(holders, VotersWith(now, entries.leader, last)).empty();
         });
-        if (tells_rounds) TellReplication(entries, context_.states.Before(state.last_event()));
+        if (tells_rounds && entries.first == first)
+            TellReplication(entries, context_.states.Before(state.last_event()));
         AddCommit(entries, complete.now() > due || tells_rounds ? state : complete, tells_rounds);
         if (complete.now() > due) TellLateCopies(entries, state, complete);
         if (context_.is_plain && is_last) TellLearning(entries);
+    }
+
+    // Where each commitIndex is drawn, those of `entries` that were committed before `state` need a
+    // moment of their own. Returns the last index that has one.
+    Index TellEarlierCommits(LeaderEntries entries, const Cluster& state) {
+        entries.last = CommittedLogOf(context_.states.Before(state.last_event())).last_index();
+        if (entries.last < entries.first) return entries.first - 1;
+        AddCommit(entries, First([&](const Cluster& now) {
+                      return CommittedLogOf(now).last_index() >= entries.last;
+                  }),
+                  /*tells_rounds=*/false);
+        return entries.last;
     }
 
     void AddCommit(LeaderEntries entries, const Cluster& state, bool tells_rounds) {
@@ -343,6 +358,14 @@ class PhaseTeller {
                                        "advanced its commitIndex.")
                                    : _("{leader} replicated and committed {entries}."),
                     state, entries, holders);
+            const std::vector<NodeId> followers = AllBut(holders, {entries.leader});
+            if (std::ranges::all_of(followers, [&](NodeId id) {
+                    return WasDropped(entries.leader, id, entries.last, state);
+                }))
+                moment.sentence =
+                    JoinAsClauses({Say(_("{leader} sent {entries} to {servers} again."), state,
+                                       entries, followers),
+                                   moment.brief});
             const auto knows = [&](const Server& server) {
                 return server.node().commit_index() >= entries.first;
             };
@@ -366,6 +389,32 @@ class PhaseTeller {
             .reason = node.options().bugs.empty()
                           ? _("An entry is not committed until a majority has it.")
                           : MsgId();
+        NameClients(moments_.back(), entries, state);
+    }
+
+    // Who has sent the entries matters if several clients have, or one had to find the leader.
+    void NameClients(KeyMoment& append, const LeaderEntries& entries, const Cluster& state) const {
+        std::vector<LocalizedText> clients;
+        for (Index index = entries.first; index <= entries.last; ++index) {
+            const LogCommand* const command = LogIn(state, entries.leader).At(index).command();
+            if (command == nullptr || clients.size() > kNamedEntriesMax) return;
+            LocalizedText name(PrintClient(command->client));
+            if (std::ranges::count(clients, name) == 0) clients.push_back(std::move(name));
+        }
+        const bool was_refused = std::ranges::any_of(context_.facts, [&](const RunFact& fact) {
+            const auto* const answer = fact.As<facts::Answered>();
+            return fact.event < append.event &&
+                   (answer != nullptr ? answer->reply->status == RequestStatus::kRefused
+                                      : ReportedRequest(fact, RequestStep::kRedirected) != nullptr);
+        });
+        if ((clients.size() == 1 && !was_refused) || state.options().forward_to_leader) return;
+        append.sentence =
+            Say(entries.first == entries.last
+                    ? _("{clients} sent {entries} to the leader {leader}, which appended it.")
+                    : _("{clients} sent {entries} to the leader {leader}, which put them in one "
+                        "order."),
+                state, entries, {}, {{"clients", JoinWithAnd(clients)}});
+        append.reason = {};
     }
 
     void TellReplication(LeaderEntries entries, const Cluster& state) {
@@ -413,17 +462,16 @@ class PhaseTeller {
     // Whether a request from `leader` to `id` with the entry at `index` was dropped before `state`.
     [[nodiscard]] bool WasDropped(NodeId leader, NodeId id, Index index,
                                   const Cluster& state) const {
-        return std::ranges::any_of(context_.facts, [&](const RunFact& fact) {
-            const Event* const event = ReportedEvent(fact);
-            const auto* const lost =
-                event != nullptr ? std::get_if<MessageEvent>(&event->body) : nullptr;
-            if (lost == nullptr || lost->fate != MessageFate::kDropped ||
-                fact.event > state.last_event())
-                return false;
-            const auto* const request = std::get_if<AppendEntries>(&lost->message.body);
-            return request != nullptr && lost->message.from == leader && lost->message.to == id &&
+        const auto has_entry = [&](const Message& message) {
+            const auto* const request = std::get_if<AppendEntries>(&message.body);
+            return request != nullptr && message.from == leader && message.to == id &&
                    request->prev_log.index < index &&
                    index <= request->prev_log.index + request->entries.size();
+        };
+        return std::ranges::any_of(context_.facts, [&](const RunFact& fact) {
+            return fact.Is(facts::Acted::Kind::kMessageFault) && fact.event <= state.last_event() &&
+                   std::ranges::any_of(
+                       context_.states.MessagesOf(fact.event, MessageFate::kDropped), has_entry);
         });
     }
 
@@ -605,7 +653,7 @@ std::optional<KeyMoment> MomentOfWaitingWrite(const Cluster& end) {
                                     ? JoinWithAnd(writes)
                                     : FormatText(_("{n} writes"), {{"n", writes.size()}});
     return KeyMoment{KeyMoment::Weight::kRoutine, end.last_event(), _("The client waits"),
-                     FormatText(_("No leader had appended {entries}."), {{"entries", names}})};
+                     FormatText(_("No leader had appended {entries} yet."), {{"entries", names}})};
 }
 
 // Entries beyond the end of the leader's log, which only its next entry will remove.
@@ -670,10 +718,9 @@ LocalizedText SummaryContext::NameEntries(const Log& log, Index first, Index las
 
 Annotation BoxAround(const std::vector<NodeId>& servers, Index first, Index last,
                      LocalizedText label) {
-    constexpr Index kBoxedMax = 64;
     Annotation box{.kind = Annotation::Kind::kBox, .text = std::move(label)};
     for (const NodeId server : servers) {
-        for (Index index = std::max(first, last - std::min(last, kBoxedMax) + 1); index <= last;
+        for (Index index = std::max(first, last - std::min(last, kBoxedMax)); index <= last;
              ++index)
             box.targets.entries.push_back({server, index});
     }
@@ -712,9 +759,11 @@ Annotation BoxAroundCopies(const Cluster& state, NodeId leader, Index first, Ind
     };
     return BoxAround(
         holders, first, last,
-        FormatText(configuration.joint() ? _("{old} of {old_all} old, {count} of {all} new")
-                                         : _("on {count} of {all}"),
+        FormatText(configuration.joint()
+                       ? _("entry {index} on {old} of {old_all} old, {count} of {all} new")
+                       : _("on {count} of {all}"),
                    {{"count", count_in(configuration.voters)},
+                    {"index", last},
                     {"all", configuration.voters.size()},
                     {"old", count_in(configuration.outgoing_voters)},
                     {"old_all", configuration.outgoing_voters.size()}}));

@@ -206,7 +206,7 @@ std::vector<KeyMoment> KeyMomentsOf(const SummaryContext& context, const FactsOf
         if (!outcome) return moments;
         // A last fault that changes nothing else would give the same picture twice.
         if (!moments.empty() && moments.back().weight == KeyMoment::Weight::kFault &&
-            moments.back().undoes == 0 && !outcome->mark) {
+            moments.back().undoes == 0 && !moments.back().mark && !outcome->mark) {
             moments.back().weight = KeyMoment::Weight::kAside;
             outcome->title = moments.back().title;
         }
@@ -353,6 +353,18 @@ Cluster Settled(StateFinder& states, const Cluster& state, EventId limit) {
     return states.After(settled);
 }
 
+std::optional<Annotation> MarkOfStep(const KeyMoment& main) {
+    if (!main.mark || main.mark->targets.empty()) return {};
+    std::map<NodeId, Index> counts;
+    std::vector<NodeId> servers;
+    bool is_too_long = false;
+    for (const ScreenTargets::EntryOf& entry : main.mark->targets.entries) {
+        if (++counts[entry.server] == 1) servers.push_back(entry.server);
+        is_too_long |= counts[entry.server] > kBoxedMax;
+    }
+    return is_too_long ? NoteOn(servers, main.mark->text) : main.mark;
+}
+
 bool ConcernsValues(const RunFact& fact) {
     const auto* const answer = fact.As<facts::Answered>();
     return fact.Is<facts::ExecutedTwice, facts::Applied>() ||
@@ -459,6 +471,17 @@ Cluster StateFinder::Before(EventId event) {
     return After(std::min(After(event).rounds().start(StepSize::kInput).event, event - 1));
 }
 
+std::vector<Message> StateFinder::MessagesOf(EventId event, MessageFate fate) {
+    const EventId first = Before(event).last_event() + 1;
+    const EventId last = After(event).last_event();
+    std::vector<Message> messages;
+    for (const Event& one : history_.Events(history_.branch(), first, last)) {
+        const auto* const transit = std::get_if<MessageEvent>(&one.body);
+        if (transit != nullptr && transit->fate == fate) messages.push_back(transit->message);
+    }
+    return messages;
+}
+
 Cluster StateFinder::Last() {
     return After(history_.branches()[history_.branch()].end_event);
 }
@@ -529,7 +552,7 @@ Summary Summarize(History& history, EventId after_event, EventId last_event) {
              .at = state.now(),
              .title = main.title,
              .text = TextOfStep(drafts[i]),
-             .mark = main.mark && !main.mark->targets.empty() ? main.mark : std::nullopt});
+             .mark = MarkOfStep(main)});
     }
     return summary;
 }

@@ -1,6 +1,7 @@
 // Tests `raftarium render --summary`: it is an ordinary script's figure, and yields to the author.
 #include <doctest/doctest.h>
 
+#include <algorithm>
 #include <filesystem>
 #include <string>
 
@@ -8,6 +9,7 @@
 #include "app/export/output_files.h"
 #include "app/os/files.h"
 #include "app/session/runs/export_script.h"
+#include "app/session/runs/time_spec.h"
 #include "raft/base/random.h"
 #include "raft/base/text.h"
 #include "tests/app/helpers.h"
@@ -115,6 +117,34 @@ TEST_CASE("render --summary: a script's render line cannot write a script") {
     CHECK(cli::RunProgram({"render", folder.PathOf("a.raft"), "--out-dir", folder.PathOf("")},
                           {}) == 2);
     CHECK(folder.Names() == Lines{"a.raft"});
+}
+
+TEST_CASE("render --summary: a bookmark takes a step's caption only if it has that step's state") {
+    const auto caption_after = [](const std::string& script) {
+        const auto panels = SummaryOf(script + "bookmark \"mine\"\nrun 500ms\n").moments;
+        const auto own = std::ranges::find(panels, "mine", &render::views::FigureMoment::title);
+        REQUIRE(own != panels.end());
+        return own->caption;
+    };
+    const std::string start = "cluster 3\ntimeout S1\nrun 100ms\nput x 1\n";
+    CHECK(caption_after(start + "run until commit 1\n") != "");
+    CHECK(caption_after(start + "run 100ms\nisolate S1\nput x 2\nrun 60ms\nheal\n") == "");
+    CHECK(caption_after(start + "run until S3 commit 1\n") == "");
+}
+
+TEST_CASE("render --summary: it adds no mark that the flags omit, and names an empty range") {
+    const std::string saved =
+        SummaryScriptOf(kStuck + kCommit + kHeal, {"--without", "committed,votes"});
+    CHECK(HasSubstring(saved, "bookmarks --without committed,votes,commit,legend "));
+    session::Workspace workspace = PlayedToEnd("cluster 3\ntimeout S1\nrun 300ms\n");
+    const auto warning_from = [&](const std::string& time) {
+        const auto start = session::ParseTimeSpec(time);
+        return session::SummaryFigureOf(workspace.run(), raft::Language::kEnglish,
+                                        {.range_start = start}, start.value().offset)
+            .warning.english();
+    };
+    CHECK(HasSubstring(warning_from("5s"), "the run ends at 300.0 ms"));
+    CHECK(HasSubstring(warning_from("290ms"), "from 290.0 ms to 300.0 ms"));
 }
 
 }  // namespace app::render_summary_test

@@ -832,4 +832,52 @@ TEST_CASE("figure: in random runs, the alt text and speaker notes agree with the
     CHECK(behind >= 20);
 }
 
+TEST_CASE("figure: alt text names the targets of an annotation in words") {
+    const exports::Figure figure = FigureOf(
+        "cluster 2\ngiven S1 term 1 log [1 1]\ngiven S2 term 1 log [1 1]\n"
+        "box log S1 1..2 log S2 1..2 \"equal\"\n",
+        {.views = {views::ViewById("logs")}});
+    CHECK(figure.alt_text.ends_with(" entries 1 to 2 on S1 and S2: equal."));
+}
+
+TEST_CASE("figure: a diagram has the heartbeat from which the followers learn of a commit") {
+    const std::string svg = DrawnAs(ReadWholeFile("tests/paper/demos/one-write.raft").value(),
+                                    {.views = {views::ViewById("diagram")}});
+    CHECK(Times(svg, "leaderCommit") == 1);
+}
+
+TEST_CASE("figure: without a legend, crowded labels stay legible") {
+    const auto drawn = [](const std::string& script, const char* view, double width) {
+        exports::FigureOptions options = Of(view, width);
+        options.hidden_parts = {raft::sim::ScreenPart::kLegend};
+        return DrawnAs(script, options);
+    };
+    const std::string elected = "cluster 3\ntimeout S1\nrun 40ms\n";
+    SUBCASE("a long command is shortened") {
+        const std::string script =
+            elected + "put configuration " + std::string(36, 'a') + "\nrun 100ms\n";
+        CHECK(Times(drawn(script, "logs", 60), ">config") == 3);
+    }
+    SUBCASE("arrows can be told apart") {
+        const std::string script =
+            elected +
+            "arrow S1 to S2 \"first\"\narrow S2 to S1 \"second\"\narrow S3 to S3 \"loop\"\n";
+        const std::string logs = drawn(script, "logs", 90);
+        CHECK_FALSE(BoxOfText(logs, "first").Overlaps(BoxOfText(logs, "second")));
+        const std::string ring = drawn(script, "ring", 90);
+        CHECK(Has(ring, ">loop<"));
+        CHECK(Has(ring, "stroke-dasharray"));
+    }
+    SUBCASE("a large ring names its leader and its crashed server") {
+        const std::string svg = drawn("cluster 30\ntimeout S1\nrun 40ms\ncrash S9\n", "ring", 90);
+        CHECK(Has(svg, ">S1<"));
+        CHECK(Has(svg, ">S9<"));
+    }
+    SUBCASE("the headings of folded columns are shortened") {
+        const std::string script =
+            elected + "load 1000/s\nrun 1s\ncrash S3\nrun 500ms\nrestart S3\nrun 1s\n";
+        CHECK(Has(drawn(script, "logs", 90), ">…2"));
+    }
+}
+
 }  // namespace app::figure_test

@@ -17,6 +17,7 @@
 #include "app/export/figure_files.h"
 #include "app/export/slide_files.h"
 #include "app/os/files.h"
+#include "app/session/workspace/open_script.h"
 #include "raft/base/text.h"
 #include "raft/sim/events/summary.h"
 #include "render/state/view_kinds.h"
@@ -515,6 +516,25 @@ TEST_CASE("slides: files are written together or not at all") {
     CHECK(folder.Read("old").value() == "2");
     CHECK(folder.Read("a/b/new").value() == "3");
     CHECK(folder.Names().size() == 3);
+}
+
+TEST_CASE("slides: a bookmark gives its slide a title and a caption") {
+    const exports::Deck deck =
+        DeckOf({ScriptOf("cluster 3\nbookmark \"a\" title \"T\" caption \"C\"\n")});
+    CHECK(deck.slides.at(0).content.title == "T");
+    CHECK(deck.slides.at(0).content.caption == Lines{"C"});
+}
+
+TEST_CASE("slides: a summary's mark is drawn as far as the slide shows its targets") {
+    exports::DeckPart part{
+        ScriptOf("cluster 3\nhide S3\ntimeout S1\nrun 100ms\nput x 1\nrun 100ms\n")};
+    const exports::Deck deck = DeckOf(part);
+    CHECK(deck.warnings.empty());
+    CHECK(std::ranges::any_of(deck.slides, [](const exports::Slide& slide) {
+        return Has(slide.figure.alt_text, "entry 1 on S1 and S2: ");
+    }));
+    part.views = {views::ViewById("ring")};
+    CHECK(DeckOf(part).warnings.empty());
 }
 
 }  // namespace app::slides_test

@@ -117,4 +117,14 @@ TEST_CASE("authoring: a bookmark is saved even if nothing else has changed") {
     CHECK(Has(workspace, "bookmark \"here\""));
 }
 
+TEST_CASE("authoring: deleting a step leaves later points their title") {
+    for (const std::string between : {"", "say \"b\"\n", "cluster 3\n"}) {
+        session::Workspace workspace(
+            ScriptOf("cluster 3\nslide \"T\"\nsay \"a\"\n" + between + "point \"p\"\nsay \"c\"\n"));
+        workspace.run().GoToPage(1);
+        Edit(workspace, "", Kind::kDelete);
+        CHECK((Has(workspace, "slide \"T\"") && !Has(workspace, "say \"a\"")));
+    }
+}
+
 }  // namespace app::authoring_test

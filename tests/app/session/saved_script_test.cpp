@@ -133,6 +133,20 @@ TEST_CASE("saved script: it opens complete, and Step plays one round after the o
           BranchesAndEvents(staged.run().history()));
     CHECK(
         workspace.run().document().notice().text.english().starts_with("This run has 2 branches"));
+    std::string text;
+    for (const session::SummaryStop& stop :
+         session::SummaryStopsOf(staged.run().history(), 0, staged.run().cluster().last_event()))
+        text += stop.step.text.english() + "\n";
+    // The crash of S5 is only on the other branch.
+    CHECK(text ==
+          "C1 proposed x=1. S1 was cut off from all other servers.\n"
+          "S1 was cut off from all other servers. Without a majority, S1 could not commit x=1.\n"
+          "S3 was elected leader of term 2, while S1 had not stepped down.\n"
+          "The network was healed.\n"
+          "C2 proposed x=2.\n"
+          "The network was healed, and S1 stepped down. S3 overwrote x=1 on S1; that entry was "
+          "never committed.\n"
+          "S3 replicated and committed x=2.\n");
     std::vector<sim::Position> stops;
     while (workspace.run().history().now() < 5400 * sim::kMillisecond) {
         stops.push_back(workspace.run().history().position());
@@ -145,6 +159,24 @@ TEST_CASE("saved script: it opens complete, and Step plays one round after the o
     }
     CHECK(BranchesAndEvents(workspace.run().history()) ==
           BranchesAndEvents(staged.run().history()));
+}
+
+TEST_CASE("saved script: a bookmark keeps its title and its caption, also in an autosave") {
+    const std::string bookmark = "bookmark \"a\" title \"T\" caption \"C\"\n";
+    const auto check = [&](const session::Run& run) {
+        for (const std::string& text : {run.document().TextToSave(), session::SessionText(run),
+                                        session::ReplayScriptText(run.document(), "title"),
+                                        session::AuthoredScriptText(run, "", false).value()})
+            CHECK_MESSAGE(text.find("\n" + bookmark) != std::string::npos, text);
+    };
+    const std::string script = "cluster 3\nrun 100ms\n" + bookmark + "run 100ms\n";
+    session::Workspace workspace = PlayedToEnd(script);
+    Type(workspace, {"crash S1"});
+    check(workspace.run());
+    // This autosave has the bookmark among the lines that are yet to run.
+    session::Workspace resumed = PlayedToEnd(session::SessionText(session::Run(ScriptOf(script))));
+    Type(resumed, {"crash S1"});
+    check(resumed.run());
 }
 
 }  // namespace app::saved_script_test

@@ -330,11 +330,9 @@ TEST_CASE("session file: the scripts written for a scenario, a link or a fuzz ru
         CAPTURE(scenario.id);
         session::Workspace workspace(session::LoadBuiltin(scenario.id).value());
         workspace.run().document().FinishScript();
-        const raft::sim::History& history = workspace.run().history();
         const std::string state = StateOf(workspace.run().cluster());
         CHECK(replayed(ScriptOf(session::SessionText(workspace.run()))) == state);
-        CHECK(replayed(ScriptOf(session::ReplayScriptText(history, history.cursor(), "title",
-                                                          workspace.run().document().runner()))) ==
+        CHECK(replayed(ScriptOf(session::ReplayScriptText(workspace.run().document(), "title"))) ==
               state);
     }
     for (const std::string text : {"#leader-crash&after=1&do=10ms", "#figure-8&at=120ms",

@@ -243,10 +243,11 @@ class Model {
         Item& item = window.item;
         if (!item.is_saved()) return;
         const auto script = session::LoadScript(window.workspace->watched_path());
+        const bool can_redo = !window.workspace->work().edit_text(/*redo=*/true).empty();
         const session::FileChange change = window.workspace->ReloadScript(script.value());
         const bool is_reloaded =
             change == session::FileChange::kReloaded || change == session::FileChange::kReplaced;
-        REQUIRE(is_reloaded == FollowsFile(window));
+        REQUIRE(is_reloaded == (FollowsFile(window) && !can_redo));
         if (is_reloaded) Reloads(window);
     }
     // A saved lecture follows its file, unless another item has been saved over that.

@@ -117,6 +117,24 @@ TEST_CASE("figures: editing one panel of a summary changes nothing else") {
     const FigureMoment added{screen.history.position(), "4.0 ms", "Four."};
     CHECK(shown.moments == std::vector{steps[0], steps[1], steps[2], added});
     CHECK(shown.options.figure == summary.options);
+
+    // Typed texts outlast a change of the run, while the other texts follow it.
+    click("###caption-0");
+    ImGui::GetIO().AddInputCharactersUTF8("Mine.");
+    click("###Summary");
+    const std::string typed = shown.moments.at(0).caption;
+    REQUIRE(typed != steps[0].caption);
+    const auto panels_after = [&](const char* lines) {
+        screen.Play(lines);
+        for (int i = 0; i < 3; ++i) screen.Frame();
+        return shown.moments;
+    };
+    summary.moments[0].title = "New title";
+    const FigureMoment first{steps[0].position, "New title", typed};
+    CHECK(panels_after("run 1ms\n") == std::vector{first, steps[1], steps[2], added});
+    CHECK(panels_after("goto 3500us\ncrash S1\nrun 5ms\n") ==
+          std::vector{first, steps[1], steps[2]});
+    CHECK(panels_after("switch main\n") == std::vector{first, steps[1], steps[2], added});
 }
 
 TEST_CASE("figures: a long list of moments is shown in parts") {

@@ -27,14 +27,20 @@ inline bool HasRaftsRules(const Scene& s) {
 
 template <MessageFate kFate>
 bool Befalls(const Scene& s) {
-    return std::ranges::any_of(All<MessageEvent>(s.now()), [&](const MessageEvent& one) {
-        return one.fate == kFate && one.message.from == s.a() &&
-               Ids{one.message.to} == s.Servers() &&
-               raft::NameOf(TypeOf(one.message)) == s.values.at("message");
+    return s.Each([&](NodeId id) {
+        return std::ranges::any_of(All<MessageEvent>(s.now()), [&](const MessageEvent& one) {
+            return one.fate == kFate && one.message.from == s.a() && one.message.to == id &&
+                   raft::NameOf(TypeOf(one.message)) == s.values.at("message");
+        });
     });
 }
 
 inline constexpr Claim kActionClaims[] = {
+    {"The link between {a} and {servers} had a latency of {time} ms",
+     [](const Scene& s) {
+         return WasCommanded(s, "latency " + s.values.at("a") + " " + s.values.at("servers") + " " +
+                                    std::to_string(s.Number("time")) + "ms");
+     }},
     {"{a}'s {message} to {servers} was dropped", Befalls<MessageFate::kDropped>},
     {"{a}'s {message} to {servers} was duplicated", Befalls<MessageFate::kDuplicated>},
     {"{servers} crashed",
@@ -515,6 +521,13 @@ inline constexpr Claim kCommitClaims[] = {
 };
 
 inline constexpr Claim kLogClaims[] = {
+    {"{clients} sent {entries} to the leader {a}, which {rest}",
+     [](const Scene& s) {
+         return Appends(s) && s.Entries([&](const Stretch& e) {
+             return HasSubstring(s.values.at("clients"),
+                                 PrintClient(EntryAt(s.now(), s.a(), e.last)->command()->client));
+         });
+     }},
     {"{a} sent {entries} to {servers} again",
      [](const Scene& s) {
          return Receive(s) && s.Once([](const Scene& t) { return WasCommanded(t, "drop"); });
@@ -627,7 +640,8 @@ inline constexpr Claim kLogClaims[] = {
                     });
          });
      }},
-    {"A snapshot keeps only the resulting state", [](const Scene&) { return true; }},
+    {"A snapshot keeps the resulting state instead of the commands",
+     [](const Scene&) { return true; }},
     {"{a} had discarded entries that {servers} needed, so it sent its snapshot instead",
      [](const Scene& s) {
          return s.EachDid([](const Scene& t, NodeId id) {
@@ -657,7 +671,15 @@ bool AnswersRead(const Scene& s) {
 }
 
 inline constexpr Claim kClientClaims[] = {
-    {"With the reply of {servers}, a majority had confirmed that {a} was still the leader",
+    {"The read had begun before {entries} was committed",
+     [](const Scene& s) {
+         return s.Once([&](const Scene& t) {
+             return WasCommanded(t, "get ") &&
+                    CommittedIn(t.now()).last_index() < CommittedIn(s.now()).last_index();
+         });
+     }},
+    {"With the reply of {servers}, a majority had confirmed {a} as leader, so it could serve a "
+     "read",
      [](const Scene& s) {
          const Ids all =
              Where(s.now(), [&](NodeId id) { return id == s.a() || Contains(s.Servers(), id); });
@@ -707,7 +729,7 @@ inline constexpr Claim kClientClaims[] = {
      AnswersRead<ReadMode::kValidated, ReadMode::kLocal>},
     {"{a} relied on its lease, and asked no other server",
      AnswersRead<ReadMode::kLease, ReadMode::kFollowerLease>},
-    {"No leader had appended {writes}",
+    {"No leader had appended {writes} yet",
      [](const Scene& s) {
          std::vector<std::string> writes;
          for (const Request& request : s.now().requests()) {
@@ -742,6 +764,15 @@ inline constexpr Claim kHeadingClaims[] = {
     {"{a} wins term {term}", Wins},
     {"{a} steps down", StepsDown},
     {"{a}: steps down", StepsDown},
+    {"{others}: {kind} of term {term}",
+     [](const Scene& s) {
+         return std::ranges::any_of(All<MessageEvent>(s.now()), [&](const MessageEvent& one) {
+             return one.fate == MessageFate::kDelivered &&
+                    Ids{one.message.from} == s.Servers("others") &&
+                    one.message.term == s.Number("term") &&
+                    IsReply(TypeOf(one.message)) == (s.values.at("kind") == "reply");
+         });
+     }},
     {"{a}: {count} of {all} votes", HasVotes},
     {"{servers} cannot win", CannotWin},
     {"{servers}: no majority", CannotWin},
@@ -779,23 +810,26 @@ inline constexpr Claim kHeadingClaims[] = {
 
 // These only repeat the step's text, which must contain one of the alternatives.
 inline constexpr std::pair<const char*, const char*> kEchoes[] = {
-    {"{a} pauses", "{a} paused"},
+    {"{a} pauses", "and paused|{a} paused"},
     {"{a} resumes", "{a} resumed"},
     {"{a} loses its disk", "erased|wiped"},
     {"{a}'s disk", "{a}"},
     {"{a} stops", "{a} was shut down"},
-    {"{a} crashes", "{a} crashed|{a} stopped"},
+    {"{a} crashes", "and crashed|{a} crashed|{a} stopped"},
     {"{servers} crash", "{servers} crashed"},
     {"{a} restarts", "{a} restarted|{a} crashed and restarted"},
     {"{servers} restart", "{servers} restarted"},
     {"{a}: behind", "{a} restarted as a follower, without"},
-    {"{a} is cut off", "{a} was cut off"},
+    {"{a} is cut off", "{a} was cut off|and was cut off"},
     {"The network splits", "partition"},
     {"The network heals", "network was healed"},
     {"A link heals", "healed|restored"},
     {"A link is cut", "was cut"},
     {"Links are cut", "were cut"},
     {"Message loss", "dropped"},
+    {"{a}: refers {client} to {b}", "named {b}|redirected {client} to {b}"},
+    {"{a}: {client}'s request", "forwarded {client}'s request"},
+    {"{a}: votedFor lost", "forgotten its vote"},
     {"{a}: dropped", "was dropped"},
     {"{a}: duplicated", "was duplicated"},
     {"{a}: heartbeat", "{a} noted its commitIndex"},
@@ -910,7 +944,7 @@ inline constexpr BoxClaim kBoxClaims[] = {
      [](const Scene& s, NodeId id, const Stretch& e) {
          return CountsCopies(s, id, e) && CommittedIn(s.now()).TermAt(e.last) == e.term;
      }},
-    {"{old} of {n} old, {count} of {all} new", CountsCopies},
+    {"entry {index} on {old} of {n} old, {count} of {all} new", CountsCopies},
     {"from {a}",
      [](const Scene& s, NodeId id, const Stretch& e) {
          return s.Once([&](const Scene& t) {

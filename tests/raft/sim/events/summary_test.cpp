@@ -80,7 +80,7 @@ TEST_CASE("summary: the transcripts of the ordinary demonstrations") {
 TEST_CASE("summary: an overwrite ends its story, which has no no-ops") {
     const std::string commands = "set noop on; " + kOverwrite;
     CHECK(TextOf(commands) ==
-          "S1 committed x=1, and S1 was cut off from all other servers. Without a majority, S1 "
+          "S1 committed x=1, and was cut off from all other servers. Without a majority, S1 "
           "could not commit x=2.\n"
           "S2 was elected leader of term 2, while S1 had not stepped down.\n"
           "S2 and S3 were a majority, so S2 committed y=1.\n"
@@ -249,6 +249,12 @@ TEST_CASE("summary: all the writes that are stuck are told") {
     std::string commands = "timeout S1; run 100ms; isolate S1; ";
     for (int i = 1; i <= 5; ++i) commands += "put x " + std::to_string(i) + " to S1; ";
     CHECK(HasSubstring(TextOf(commands + "run 1s"), "S1 could not commit entries 1 to 5."));
+}
+
+TEST_CASE("summary: a box never covers only a part of the entries that its step names") {
+    const SummaryStep last =
+        NonEmpty(SummaryOf(kWritten + "crash S3; load 100/s for 1s; run 2s").steps).back();
+    CHECK(last.mark.value().targets == ScreenTargets{.servers = {kS1, kS2}});
 }
 
 }  // namespace raft::sim::summary_test

@@ -352,6 +352,8 @@ constexpr const char* kRareRuns[] = {
     "timeout S1; run 100ms; put x 1; run until log S1 [1]; drop AppendEntries S1 -> S2; run 200ms",
     "timeout S1; run 100ms; put x 1; run until log S1 [1]; duplicate AppendEntries S1 -> S2; run "
     "200ms",
+    "timeout S1; run 100ms; put x 1; run 15ms; get x from S1 as C2 mode local; run 100ms",
+    "timeout S1; run 100ms; put x 1; put x 2 as C2; run 200ms",
     // The leader is no longer a voter.
     "set membership single; timeout S1; run 100ms; put x 1; run 100ms; remove S1; run 15ms; "
     "isolate S1; run 200ms",
