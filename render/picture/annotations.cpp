@@ -1124,8 +1124,9 @@ std::vector<const Annotation*> Annotate(const UiContext& ui_context, DisplayList
     std::vector<const Annotation*> ordered = panel.annotations;
     // A label can avoid an arrow, but an arrow cannot avoid a label.
     if (panel.labels_in_place)
-        std::ranges::stable_partition(
-            ordered, [](const Annotation* one) { return one->kind == Annotation::Kind::kArrow; });
+        std::stable_partition(ordered.begin(), ordered.end(), [](const Annotation* one) {
+            return one->kind == Annotation::Kind::kArrow;
+        });
     for (const Annotation* annotation : ordered) {
         if (!annotator.DrawShapes(*annotation, cluster)) omitted_annotations.push_back(annotation);
     }

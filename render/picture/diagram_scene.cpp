@@ -174,8 +174,10 @@ class IntervalChooser {
         AddMarks();
         AddMessagesOfSteps();
         if (view.style.time_range && view.Shows(raft::sim::ScreenPart::kCommit)) AddCommits();
-        // A printed figure ends with its last step, but a slide or a note may be about a heartbeat.
-        if (view.style.time_range && (view.report->is_slide || !view.report->annotations.empty()))
+        // A figure ends with its last step, unless it shows what has just become of a message, or
+        // one is in flight.
+        if (view.style.time_range &&
+            (view.style.shows_lost_messages || !view.cluster.network().InFlight().empty()))
             Add(end_);
     }
 

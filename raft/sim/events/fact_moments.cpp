@@ -926,7 +926,7 @@ class GroupTeller {
             moment_.brief = Say(_("With the reply of {others}, a majority had confirmed {server} "
                                   "as leader, so it could serve a read."),
                                 {{"others", NamesOfServers(followers)}});
-            Arrows(followers, fact_.servers, _("reply", "an arrow"));
+            Arrows(followers, fact_.servers, _("heartbeat reply", "an arrow"));
             return !followers.empty();
         }
         moment_.title = Say(_("{server} checks that it leads"));

@@ -131,8 +131,9 @@ constexpr Index kBoxedMax = 64;
                                          Index last);
 // Whether those voters are a majority of its latest configuration.
 [[nodiscard]] bool IsOnMajority(const Cluster& state, NodeId leader, Index index);
+inline constexpr MsgId kJointWithAnd = _("{clause}, and {next}");
 // Returns one sentence that has `sentences` as its clauses.
 [[nodiscard]] LocalizedText JoinAsClauses(const std::vector<LocalizedText>& sentences,
-                                          const MsgId& last_joint = _("{clause}, and {next}"));
+                                          const MsgId& last_joint = kJointWithAnd);
 
 }  // namespace raft::sim

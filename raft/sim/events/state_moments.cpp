@@ -333,8 +333,18 @@ class PhaseTeller {
             const Log& own = server.node().log();
             return CommonPrefix(own, log) < std::min(own.last_index(), entries.last);
         };
-        if (std::ranges::any_of(state.servers(), conflicts) && !node.configuration().joint())
-            moment.mark->text = FormatText(_("committed, {where}"), {{"where", moment.mark->text}});
+        const FormatArg where{"where", moment.mark->text};
+        const bool is_joint =
+            node.configuration().joint() ||
+            node.ConfigurationAsOf(std::max(entries.last, node.log().base().index)).joint();
+        if (!is_joint && std::ranges::any_of(state.servers(), conflicts)) {
+            moment.mark->text = FormatText(_("committed, {where}"), {where});
+        } else if (!is_joint && entries.first == entries.last &&
+                   node.log().last_index() > entries.last) {
+            // The label then stands in the column of a later entry.
+            moment.mark->text =
+                FormatText(_("entry {index} {where}"), {{"index", entries.last}, where});
+        }
         if (!IsOnMajority(state, entries.leader, entries.last)) return;
         Index own = entries.first;
         while (own <= log.last_index() && log.TermAt(own) != node.current_term()) own += 1;

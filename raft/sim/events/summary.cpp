@@ -411,13 +411,18 @@ void JoinWithSemicolons(std::string& text) {
     }
 }
 
-// Returns "S1 " if that server alone is the subject of `sentence`, or else nothing.
+// Returns "S1 " if that server alone is the subject of `sentence` and begins it in each language,
+// or else nothing.
 std::string SubjectOfSentence(const LocalizedText& sentence) {
     const std::string text = sentence.english();
     const std::size_t end = text.find_first_not_of("0123456789", 1);
     const bool has_one = text.starts_with('S') && end > 1 && end == text.find(' ') &&
                          text.compare(end, 5, " and ") != 0 && text.compare(end, 4, " to ") != 0;
-    return has_one ? text.substr(0, end + 1) : "";
+    std::string subject = has_one ? text.substr(0, end + 1) : "";
+    for (std::size_t i = 0; i < Languages().size(); ++i) {
+        if (!sentence.In(static_cast<Language>(i)).starts_with(subject)) return "";
+    }
+    return subject;
 }
 
 // Returns `sentence` without full stops and, unless it `is_first`, without its capital. It also

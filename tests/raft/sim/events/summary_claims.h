@@ -833,7 +833,7 @@ inline constexpr std::pair<const char*, const char*> kEchoes[] = {
     {"{a}: dropped", "was dropped"},
     {"{a}: duplicated", "was duplicated"},
     {"{a}: heartbeat", "{a} noted its commitIndex"},
-    {"{servers}: reply", "reply of {servers}"},
+    {"{servers}: heartbeat reply", "reply of {servers}"},
     {"A majority confirms", "a majority had confirmed"},
     {"A network fault", "delayed|duplicated"},
     {"A rule changes", "rule was"},
@@ -945,6 +945,7 @@ inline constexpr BoxClaim kBoxClaims[] = {
          return CountsCopies(s, id, e) && CommittedIn(s.now()).TermAt(e.last) == e.term;
      }},
     {"entry {index} on {old} of {n} old, {count} of {all} new", CountsCopies},
+    {"entry {index} on {count} of {all}", CountsCopies},
     {"from {a}",
      [](const Scene& s, NodeId id, const Stretch& e) {
          return s.Once([&](const Scene& t) {

@@ -285,8 +285,8 @@ constexpr const char* kOrdinarySetups[] = {
     "set max-entries 1",
     "set fsync 5ms..30ms",
     "set duplicate 20%; set reorder on; set latency 2ms..25ms",
-    "given S1 term 3 log [1:a=1 1:b=2 3:c=3]; given S2 term 3 log [1:a=1]; given S3 term 2 log "
-    "[1:a=1 2:p=7 2:q=8]",
+    ("given S1 term 3 log [1:a=1 1:b=2 3:c=3]; given S2 term 3 log [1:a=1]; given S3 term 2 log "
+     "[1:a=1 2:p=7 2:q=8]"),
     "given S1 term 3 log [1 1 3 3]; given S2 term 3 log [1 2]; given S3 term 3 log [1 2 2 2 2]",
 };
 
