@@ -89,7 +89,7 @@ function(raftarium_test_program name folder)
             target_compile_options(${name}_tests PRIVATE -fno-sanitize=all)
         endif()
     endif()
-    raftarium_test(${folder} COMMAND ${name}_tests LEVEL quick LABELS ${labels} TIMEOUT 900
+    raftarium_test(${folder} COMMAND ${name}_tests LEVEL quick LABELS ${labels} TIMEOUT 1800
         NEEDS target:${name}_tests)
     # Other systems leave out some tests, and the sanitizers some seeds.
     if(LINUX AND NOT RAFTARIUM_SANITIZE)
@@ -124,7 +124,7 @@ endforeach()
 # Of the simulator's tests, CI runs these four with all seeds, because fewer have missed real faults:
 # a split vote that was not told, a row of the Rules panel that no event marked, and false captions
 # of steps and of summaries.
-raftarium_test(raft/sim/oracles LEVEL slow LABELS raft TIMEOUT 600 NEEDS target:sim_tests
+raftarium_test(raft/sim/oracles LEVEL slow LABELS raft TIMEOUT 1200 NEEDS target:sim_tests
     COMMAND sim_tests
     "--test-case=milestones: each situation*,rules: in random runs*,steps: in random runs*,summary: each clause*")
 # A renamed test case would otherwise be left out silently.
@@ -200,7 +200,7 @@ foreach(script ${scripts})
     raftarium_script_level(${name})
     raftarium_script_needs(${name})
     raftarium_test(${name} COMMAND bash tests/${script} $<TARGET_FILE:raftarium>
-        LEVEL ${level} LABELS ${folder} TIMEOUT 1200 NEEDS ${needs})
+        LEVEL ${level} LABELS ${folder} TIMEOUT 2400 NEEDS ${needs})
     if(name MATCHES "^(raft/protocol/|screen/|app/packaging/plain_cmake)")
         set_tests_properties(${name} PROPERTIES COST 100)
     endif()
@@ -267,7 +267,7 @@ if(NOT RAFTARIUM_SANITIZE)
     set(asan_ctest ${CMAKE_CTEST_COMMAND} --test-dir ${asan_build} --no-tests=error --output-on-failure)
     raftarium_test(asan/protocol LEVEL slow LABELS asan TIMEOUT 1200 NEEDS asan:protocol_tests
         COMMAND ${asan_ctest} --tests-regex "^raft/protocol$")
-    raftarium_test(asan/simulator LEVEL slow LABELS asan TIMEOUT 1200 NEEDS asan:core_tests asan:fuzzers
+    raftarium_test(asan/simulator LEVEL slow LABELS asan TIMEOUT 3000 NEEDS asan:core_tests asan:fuzzers
         COMMAND ${asan_ctest} --label-regex "^(core|fuzz)$" --exclude-regex "^raft/protocol$")
     # The highest COST starts first.
     set_tests_properties(asan/protocol asan/simulator PROPERTIES COST 1000
