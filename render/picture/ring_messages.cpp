@@ -1,4 +1,5 @@
 // Lays out the messages of the cluster picture. Every message is counted in exactly one symbol.
+// For a figure without a legend, it chooses the arrows that stand for messages and votes.
 #include <algorithm>
 #include <cmath>
 #include <map>
@@ -502,6 +503,96 @@ void AddSizes(const View& view, Canvas& metrics, RingScene& scene) {
     }
 }
 
+// ---- Without a legend, votes and messages are arrows ----
+
+NamedArrow VoteArrow(const View& view, raft::NodeId candidate, bool is_granted, bool is_in_flight) {
+    const bool is_pre_vote = RoleOf(view.cluster.server(candidate)) == DisplayRole::kPreCandidate;
+    std::string name = view.Say(!is_granted   ? _("denial", "an arrow")
+                                : is_pre_vote ? _("pre-vote", "an arrow")
+                                              : _("vote", "an arrow"));
+    if (is_in_flight) name = view.translator.Say(_("{answer} in flight"), {{"answer", name}});
+    return {name, is_granted ? view.theme.success : view.theme.alarm, is_in_flight};
+}
+
+// Returns the running leader that `server` follows in its current term, if their link is not cut.
+std::optional<raft::NodeId> FollowedLeader(const View& view, const raft::sim::Server& server) {
+    const std::optional<raft::NodeId> id = server.node().leader();
+    if (!server.up() || !id || id == server.id() || !view.cluster.Has(*id)) return std::nullopt;
+    const raft::sim::Server& leader = view.cluster.server(*id);
+    const bool follows = RoleOf(leader) == DisplayRole::kLeader &&
+                         leader.node().current_term() == server.node().current_term() &&
+                         !view.cluster.network().IsCut(*id, server.id());
+    return follows ? id : std::nullopt;
+}
+
+// Returns a message of the current election of `candidate` that is on its way over this link, or
+// null.
+template <class Body>
+const Body* ElectionMessage(const View& view, raft::NodeId candidate, raft::NodeId from,
+                            raft::NodeId to) {
+    const raft::sim::Server& server = view.cluster.server(candidate);
+    if (view.cluster.network().IsCut(from, to) || !view.cluster.server(to).up()) return nullptr;
+    for (const raft::sim::InFlightMessage* sent : view.cluster.network().InFlight()) {
+        const raft::Message& message = sent->message;
+        const auto* const body = std::get_if<Body>(&message.body);
+        if (body != nullptr && message.from == from && message.to == to &&
+            message.term >= server.node().current_term() &&
+            body->is_pre_vote == (RoleOf(server) == DisplayRole::kPreCandidate))
+            return body;
+    }
+    return nullptr;
+}
+
+// Adds the answers in `tally`, or else the requests. Returns false if that election is past.
+bool AddVoteArrows(const View& view, const QuorumTally& tally, bool shows_requests,
+                   NamedArrows& arrows) {
+    const raft::Term term = view.cluster.server(tally.counter).node().current_term();
+    NamedArrows answers;
+    NamedArrows requests;
+    for (const QuorumTally::Voter& voter : tally.voters) {
+        if (voter.id == tally.counter || !view.cluster.Has(voter.id)) continue;
+        const raft::sim::Server& server = view.cluster.server(voter.id);
+        if (FollowedLeader(view, server) == tally.counter) return false;
+        if (voter.answer != raft::VoteResponse::kNone) {
+            if (server.node().current_term() > term) return false;
+            // A vote that its server has forgotten is drawn again only to explain a violation.
+            if (RoleOf(view.cluster.server(tally.counter)) == DisplayRole::kLeader &&
+                voter.answer == raft::VoteResponse::kYes &&
+                server.node().voted_for() != tally.counter && view.cluster.violations().empty())
+                continue;
+            answers[{voter.id, tally.counter}] =
+                VoteArrow(view, tally.counter, voter.answer == raft::VoteResponse::kYes, false);
+        } else if (const auto* reply = ElectionMessage<raft::RequestVoteReply>(
+                       view, tally.counter, voter.id, tally.counter)) {
+            answers[{voter.id, tally.counter}] =
+                VoteArrow(view, tally.counter, reply->vote_granted, true);
+        } else if (const auto* request = ElectionMessage<raft::RequestVote>(
+                       view, tally.counter, tally.counter, voter.id);
+                   request != nullptr && shows_requests) {
+            requests[{tally.counter, voter.id}] = {request->is_pre_vote ? "PreVote" : "RequestVote",
+                                                   view.theme.text};
+        }
+    }
+    arrows.merge(answers.empty() ? requests : answers);
+    return true;
+}
+
+// Returns an arrow for an annotation. While styles last, it looks unlike `arrows` of other names.
+NamedArrow AnnotationArrow(const Theme& theme, const std::string& name, const NamedArrows& arrows) {
+    for (const auto& [ends, arrow] : arrows) {
+        if (arrow.name == name) return arrow;
+    }
+    for (const Color color : {theme.text, theme.quorum_old, theme.quorum_new}) {
+        for (const bool is_dashed : {false, true}) {
+            const auto looks_alike = [&](const auto& other) {
+                return other.second.color == color && other.second.is_dashed == is_dashed;
+            };
+            if (std::ranges::none_of(arrows, looks_alike)) return {name, color, is_dashed};
+        }
+    }
+    return {name, theme.text};
+}
+
 }  // namespace
 
 void AddMessages(const View& view, Canvas& metrics, RingScene& scene) {
@@ -512,6 +603,52 @@ void AddMessages(const View& view, Canvas& metrics, RingScene& scene) {
         if (CardOf(view, scene, hop) == nullptr) continue;
         scene.client_cuts.push_back(LaneToClient(view, scene, hop));
     }
+}
+
+NamedArrows NamedArrowsOf(const View& view, const RingScene& scene) {
+    NamedArrows arrows;
+    std::set<raft::NodeId> counters;
+    for (const QuorumTally& tally : TalliesOf(view)) {
+        if (AddVoteArrows(view, tally, scene.messages.empty(), arrows))
+            counters.insert(tally.counter);
+    }
+    for (const raft::sim::Server& server : view.cluster.servers()) {
+        if (const auto leader = FollowedLeader(view, server); leader && scene.messages.empty())
+            arrows[{server.id(), *leader}] = {view.Say(_("follows", "an arrow")),
+                                              view.theme.accent};
+    }
+    for (const SceneMessage& group : scene.messages) {
+        for (const raft::Message* message : group.members) {
+            const MessageSymbol symbol = SymbolOf(view, *message);
+            std::pair link{message->from, message->to};
+            if (group.is_stopped || !view.cluster.Has(link.first) || !view.cluster.Has(link.second))
+                continue;
+            // A winner's first messages would hide its votes.
+            if (symbol.type == raft::MessageType::kAppendEntries && counters.contains(link.first))
+                continue;
+            NamedArrow arrow{raft::NameOf(symbol.type), view.theme.text,
+                             raft::IsReply(symbol.type)};
+            if (std::holds_alternative<raft::RequestVoteReply>(message->body)) {
+                arrow = VoteArrow(view, message->to, symbol.is_success, true);
+            } else if (symbol.is_routine) {
+                // One arrow stands for a heartbeat until it is answered.
+                if (raft::IsReply(symbol.type)) std::swap(link.first, link.second);
+                arrow = {view.Say(_("heartbeat", "an arrow")), view.theme.text_muted};
+            }
+            arrows.emplace(link, arrow);
+            view.AnchorAt(group.box, symbol.type, message->from, message->to);
+        }
+    }
+    for (const raft::sim::Annotation* arrow : view.report->annotations) {
+        for (const raft::NodeId from : arrow->targets.servers) {
+            for (const raft::NodeId to : arrow->arrow_targets.servers) {
+                if (from != to && view.cluster.Has(from) && view.cluster.Has(to))
+                    arrows[{from, to}] =
+                        AnnotationArrow(view.theme, view.translator.Say(arrow->text), arrows);
+            }
+        }
+    }
+    return arrows;
 }
 
 }  // namespace render::views

@@ -6,6 +6,7 @@
 #include <functional>
 #include <map>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "render/picture/ring_labels.h"
@@ -94,6 +95,18 @@ struct RingScene {
     });
 // The last step of `RingSceneOf`: adds the messages, and the breaks in the lines to clients.
 void AddMessages(const View& view, Canvas& metrics, RingScene& scene);
+
+// In a ring that is labeled in place: a vote, a message, an annotation, or whom a server follows.
+struct NamedArrow {
+    std::string name{};
+    Color color{};
+    bool is_dashed = false;
+};
+// By sender and receiver.
+using NamedArrows = std::map<std::pair<raft::NodeId, raft::NodeId>, NamedArrow>;
+
+// Returns at most one arrow for each direction of a link. REQUIRES: `view.report` is set.
+[[nodiscard]] NamedArrows NamedArrowsOf(const View& view, const RingScene& scene);
 
 // Returns the side of a message's symbol.
 [[nodiscard]] float MessageSizeOf(const RingScene& scene);
