@@ -77,6 +77,7 @@ struct Shot {
     std::vector<raft::sim::ScreenPart> hidden_parts;
     bool hides_messages = false;    // From the ring and, on a slide, with the event in focus.
     bool has_client_lanes = false;  // In a sequence diagram, even if `hidden_parts` has the cards.
+    bool folds_logs = false;        // As in `FigureStep`.
 };
 
 constexpr std::size_t kTimesMax = 26;
@@ -110,6 +111,7 @@ Result<std::vector<session::TimeSpec>> ExpandBookmarks(
 // Says what has happened last in `shot` since the event `previous`, or else gives its time.
 std::string TitleOf(const Shot& shot, raft::sim::EventId previous, raft::Language language) {
     raft::sim::History& history = shot.run->history();
+    // The last milestone alone would not do: only a comparison of states finds "S3 catches up".
     const auto steps = Summarize(history, previous, history.cluster().last_event()).steps;
     if (steps.empty()) return raft::sim::TimeText(history.now());
     return raft::sim::Translator(language, false, &shot.settings.server_names)
@@ -351,8 +353,8 @@ using PanelRow = std::vector<PanelCell>;
 // Divides `width` as evenly as the `needs` of the panels allow. Returns no cells if they do not
 // fit.
 PanelRow RowFor(std::span<const float> needs, float width, float gap) {
-    constexpr int kShareMax = 322;  // Half a page. More would only tear the figure apart.
-    for (int share = kShareMax; share >= 0; --share) {
+    // More than half a page would only tear the figure apart.
+    for (int share = views::kHalfPageWidth; share >= 0; --share) {
         PanelRow row;
         float left = 0;
         for (const float need : needs) {
@@ -365,16 +367,23 @@ PanelRow RowFor(std::span<const float> needs, float width, float gap) {
     return {};
 }
 
-// Breaks panels that need these widths into the fewest rows of about equal length.
+// Breaks panels that need these widths into the fewest rows of about equal length. Their columns
+// line up if that leaves at most one cell free, which the last caption then takes.
 std::vector<PanelRow> RowsFor(std::span<const float> needs, float width, float gap) {
     for (std::size_t row_count = 1;; ++row_count) {
         const std::size_t length = needs.size() / row_count;
         const std::size_t longer_count = needs.size() % row_count;
-        std::vector<float> column_needs(length);
+        const std::size_t columns = length + (longer_count > 0 ? 1 : 0);
+        const std::size_t free_count = columns * row_count - needs.size();
+        std::vector<float> column_needs(columns);
         for (std::size_t i = 0; i < needs.size(); ++i)
-            column_needs[i % length] = std::max(column_needs[i % length], needs[i]);
-        const PanelRow aligned = RowFor(column_needs, width, gap);
-        if (longer_count == 0 && !aligned.empty()) return std::vector(row_count, aligned);
+            column_needs[i % columns] = std::max(column_needs[i % columns], needs[i]);
+        if (const PanelRow aligned = RowFor(column_needs, width, gap);
+            free_count <= 1 && !aligned.empty()) {
+            std::vector grid(row_count, aligned);
+            grid.back().resize(columns - free_count);
+            return grid;
+        }
         std::vector<PanelRow> rows;
         for (std::size_t row = 0; row < row_count; ++row) {
             const std::size_t first = row * length + std::min(row, longer_count);
@@ -415,18 +424,23 @@ class FigureLayout {
             if (!drawn.ok()) return Error{drawn.error()};
             std::ranges::move(drawn.value(), std::back_inserter(panels));
         }
-        const auto combined = std::make_unique<render::DisplayList>(metrics_);
-        std::size_t first = 0;
-        for (const PanelRow& row : rows) {
-            DrawRow(panels, first, row, *combined);
-            first += row.size();
-        }
-        return Finish(*combined);
+        const auto arrange = [&](bool is_tight) {
+            render::DisplayList combined(metrics_);
+            std::size_t first = 0;
+            for (const PanelRow& row : rows) {
+                DrawRow(panels, first, row, is_tight, combined);
+                first += row.size();
+            }
+            return Finish(combined);
+        };
+        const Figure figure = arrange(false);
+        return HasOwnWidths() && figure.height_mm() > kPageHeightMm ? arrange(true) : figure;
     }
 
     [[nodiscard]] Result<FigureSteps> DrawSteps(Vec2 logs_size) {
         slide_size_ = {std::min(logs_size.x, width_), logs_size.y + kLegendHeight};
-        views::FigurePanel panel{.log_columns = {.slide_size = logs_size}};
+        views::FigurePanel panel{
+            .log_columns = {.slide_size = shots_.front().folds_logs ? Vec2{} : logs_size}};
         if (HasLogs()) {
             for (const Shot& shot : shots_)
                 RunView(shot, panel, &views::DrawLogs, {width_, kHeightMax});
@@ -546,16 +560,20 @@ class FigureLayout {
         std::vector<float> widths;
         for (const Shot& shot : shots_) {
             RunView(shot, panel, &views::DrawLogs, {width_, kHeightMax});
-            widths.push_back(std::max(panel.needed_width + 0.1F, kCaptionWidthMin));
+            widths.push_back(std::max(panel.needed_width, kCaptionWidthMin));
         }
         return widths;
+    }
+
+    // Close to the next panel, the rule before the states would seem to divide the panels.
+    [[nodiscard]] float ColumnGap() const {
+        return kPanelGap * (log_columns_.state_width > 0 ? 2.5F : 1);
     }
 
     // Returns a cell for each shot. REQUIRES: `HasOwnWidths`.
     std::vector<PanelRow> RowsOfOwnWidths() {
         const std::vector<float> needs = NeededWidths();
-        // Close to the next panel, the rule before the states would seem to divide the panels.
-        return RowsFor(needs, width_, kPanelGap * (log_columns_.state_width > 0 ? 2.5F : 1));
+        return RowsFor(needs, width_, ColumnGap());
     }
 
     // Returns a cell for each view of each shot. The views of one time start a new row.
@@ -588,9 +606,9 @@ class FigureLayout {
     }
 
     // Draws the `panels` from `first` on in `row`, below the rest of `figure`. The views of one
-    // time share a heading and a caption.
+    // time share a heading and a caption. `is_tight` saves height at the cost of white space.
     void DrawRow(const std::vector<Drawing>& panels, std::size_t first, const PanelRow& row,
-                 render::DisplayList& figure) {
+                 bool is_tight, render::DisplayList& figure) {
         const std::size_t view_count = options_.views.size();
         const bool is_flush_left =
             HasOwnWidths() ||
@@ -602,8 +620,8 @@ class FigureLayout {
         };
         const render::TextStyle bold{theme_.text, theme_.font_size.small,
                                      render::FontKind::kSemiBold};
-        const float top =
-            first == 0 ? 0 : figure.Bounds().max.y + kRowGap * (is_flush_left ? 1.6F : 1);
+        const float gap = kRowGap * (is_tight ? 0.8F : is_flush_left ? 1.6F : 1);
+        const float top = first == 0 ? 0 : figure.Bounds().max.y + gap;
         float picture_top = top;
         for (std::size_t i = 0; i < row.size(); ++i) {
             if ((first + i) % view_count != 0) continue;
@@ -623,9 +641,13 @@ class FigureLayout {
             if ((first + i + 1) % view_count != 0) continue;
             const float right = row[i].left + row[i].width;
             Rect box{{row[view_count > 1 ? 0 : i].left, caption_top}, {right, kHeightMax}};
-            // The caption of a lone panel takes the place that would be blank.
-            if (row.size() == 1 && HasOwnWidths() && right + kPanelGap + kCaptionWidthMin <= width_)
-                box = {{right + kPanelGap, picture_top + 1.4F * theme_.font_size.tiny},
+            // The last caption of a short row takes the place that would be blank.
+            const float free_left =
+                ColumnGap() +
+                (is_tight && row.size() == 1 ? panels[first]->Bounds().width() : right);
+            if (i + 1 == row.size() && (i == 0 || first > 0) && HasOwnWidths() &&
+                free_left + kCaptionWidthMin <= width_)
+                box = {{free_left, picture_top + 1.4F * theme_.font_size.tiny},
                        {width_, kHeightMax}};
             DrawParagraph(figure, shots_[(first + i) / view_count].caption,
                           {theme_.text, theme_.font_size.tiny}, box.min, box.width());
@@ -662,6 +684,9 @@ class FigureLayout {
 
     Drawing LegendOf(const Shot& shot) {
         views::FigurePanel panel{.log_columns = log_columns_};
+        // Folded logs label their other marks themselves.
+        if (shots_.front().folds_logs)
+            panel.log_columns = {.has_entries = log_columns_.has_entries};
         return RunView(shot, panel, &views::DrawLogsLegend, {kHeightMax, 28});
     }
 
@@ -722,7 +747,9 @@ class FigureLayout {
         panel.settings = hides_messages ? &shot.settings_without_messages : &shot.settings;
         panel.has_logs = std::ranges::count(shot.views, views::ViewById("logs")) > 0;
         panel.lists_fields = options_.lists_fields;
-        panel.is_slide = panel.names_groups_inside = drawing_slides_;
+        // Folded logs are laid out as in print, and the slide enlarges them.
+        panel.is_slide = panel.names_groups_inside =
+            drawing_slides_ && !(shots_.front().folds_logs && draw == &views::DrawLogs);
         // The rules are those of the event in focus.
         panel.hides_focus = (drawing_slides_ ? shot.hides_messages : !options_.shows_focus) &&
                             draw != &views::DrawRules;
@@ -829,9 +856,6 @@ class FigureLayout {
                 return std::ranges::count(missed_annotations,
                                           line->command.As<raft::sim::Annotation>()) == 0;
             });
-            if (panel.labels_in_place && !has_labeled_entry_)
-                has_labeled_entry_ = views::LabelPartsOfEntry(theme_, drawing, panel_width, panel,
-                                                              shot.run->cluster(), ui_.language);
             if (view == views::ViewById("ring")) AddFields(shot, drawing, panel_width);
         }
         for (const auto* line : unplaced_annotations) {
@@ -886,7 +910,7 @@ class FigureLayout {
         };
         if (HasLogs() && HasLegend()) {
             draw_below(&views::DrawLogsLegend);
-        } else if (log_columns_.has_entries && !has_labeled_entry_) {
+        } else if (log_columns_.has_entries) {
             DrawParagraph(panels,
                           std::string(_("The number in an entry is its term.").In(ui_.language)),
                           {theme_.text_muted, theme_.font_size.tiny},
@@ -958,9 +982,8 @@ class FigureLayout {
     std::vector<raft::LocalizedText> warnings_{};
     std::size_t omitted_label_count_ = 0;
     std::size_t omitted_command_count_ = 0;
-    bool has_labeled_entry_ = false;  // See `LabelPartsOfEntry`.
-    float ring_height_ = 0;           // In print.
-    Vec2 slide_size_{};               // The size of the cluster on a slide.
+    float ring_height_ = 0;  // In print.
+    Vec2 slide_size_{};      // The size of the cluster on a slide.
     // Of the panels that `PanelsOf` has returned last.
     std::vector<std::vector<views::HitArea>> hit_areas_{};
     bool follows_motion_ = false;  // Views keep their layout from one call to the next.
@@ -1102,6 +1125,7 @@ Result<FigureSteps> DrawFigureSteps(const std::vector<FigureStep>& steps, const 
             step.is_panel ? EarlierClusterOf(*step.run, shots) : nullptr;
         Shot& shot = shots.emplace_back(*step.run, options, ui.language);
         shot.earlier_cluster = earlier_cluster;
+        shot.folds_logs = step.folds_logs;
         for (std::size_t i = step.first_line; i < step.end_line; ++i) {
             const raft::sim::Script::Line& line = step.run->script().script.lines[i];
             if (line.command.Is<raft::sim::Annotation>()) shot.annotations.push_back(&line);

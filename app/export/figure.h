@@ -59,6 +59,8 @@ struct FigureStep {
     // Otherwise it shows only the state, without the messages and the event in focus.
     bool is_about_messages = true;
     bool is_panel = false;  // It stands beside the earlier steps, and highlights its new entries.
+    // The logs are drawn as in print, and so fold if the legend is hidden. The same in all steps.
+    bool folds_logs = false;
 };
 
 // The parts of a sequence of figures. They are neither cropped nor arranged, and all logs have the

@@ -426,6 +426,18 @@ bool IsAbout(const session::LoadedScript& script, ScreenPart part) {
     });
 }
 
+// Returns whether `steps` are those of a summary whose logs are too long to show each command.
+bool NeedsFolding(std::span<const SlideStep> steps) {
+    const auto has_long_log = [](const raft::sim::Server& server) {
+        constexpr raft::Index kUnfoldedMax = 8;
+        return server.node().log().last_index() > kUnfoldedMax;
+    };
+    return std::ranges::any_of(steps, [&](const SlideStep& step) {
+        return step.summary != nullptr &&
+               std::ranges::any_of(step.run->cluster().servers(), has_long_log);
+    });
+}
+
 // Usually the cluster, and beside it the script's own view if that suits a slide, or else the logs.
 std::vector<views::ViewKind> DefaultViews(std::span<const SlideStep> steps,
                                           const session::LoadedScript& script) {
@@ -436,6 +448,7 @@ std::vector<views::ViewKind> DefaultViews(std::span<const SlideStep> steps,
     if (tab == views::ViewById("members") || tab == views::ViewById("clients"))
         return {kRing, *tab};
     if (steps.front().summary != nullptr && !steps.front().summary->shows_logs) return {kRing};
+    if (NeedsFolding(steps)) return {kLogs};
     // In a scenario about elections, the leader's no-op entry alone does not call for the logs.
     const bool ignores_noop_entry =
         IsBuiltinScenario(script) && !IsAbout(script, ScreenPart::kLogs);
@@ -502,6 +515,17 @@ FigureOptions FigureOptionsOf(std::span<const SlideStep> steps, const DeckPart& 
     if (IsBuiltinScenario(part.script) && !IsAbout(part.script, ScreenPart::kClients))
         options.hidden_parts.push_back(ScreenPart::kClients);
     return options;
+}
+
+// Makes the logs look as in the figure of `summary`, where they fold and are labeled in place.
+void FoldLogs(const raft::sim::Summary& summary, FigureOptions& options, SectionLayout& layout) {
+    options.hidden_parts.push_back(ScreenPart::kLegend);
+    options.hidden_parts.push_back(summary.shows_commit_indexes ? ScreenPart::kCommitted
+                                                                : ScreenPart::kCommit);
+    if (options.views != std::vector{views::ViewById("logs")}) return;
+    options.hidden_parts.push_back(ScreenPart::kVotes);
+    options.width_mm = 110;
+    layout.logs_scale = 2.8F;
 }
 
 // Returns the size that the logs should fill, in drawing units.
@@ -744,13 +768,19 @@ Result<Done> DrawClusterPictures(std::span<const SlideStep> steps, const DeckPar
         wanted.push_back({step.run.get(), step.first_line, step.end_line,
                           IsAboutMessages(step, wanted.empty() ? nullptr : &wanted.back())});
     }
-    const views::UiState ui = SlideUiState(part, options);
+    views::UiState ui = SlideUiState(part, options);
     FigureOptions figure_options = FigureOptionsOf(steps, part, layout.has_slide_title, options);
     if (layout.has_slide_title && figure_options.views.size() == 1) {
         // As large as five logs, or the names of the roles, allow.
         const bool is_logs = figure_options.views[0] == views::ViewById("logs");
         layout.logs_scale = is_logs ? 2.1F : 2.2F;
         figure_options.width_mm = is_logs ? 135 : 147;
+    }
+    if (NeedsFolding(steps) &&
+        std::ranges::count(figure_options.views, views::ViewById("logs")) > 0) {
+        FoldLogs(*steps.front().summary, figure_options, layout);
+        for (FigureStep& step : wanted) step.folds_logs = true;
+        ui.show_state_machines = steps.front().summary->shows_values;
     }
     const auto draw = [&] {
         for (std::size_t i = 0; i < steps.size(); ++i) {
@@ -761,6 +791,10 @@ Result<Done> DrawClusterPictures(std::span<const SlideStep> steps, const DeckPar
         return DrawFigureSteps(wanted, ui, figure_options, LogsSize(figure_options, layout));
     };
     auto drawn = draw();
+    if (!drawn.ok() && wanted.front().folds_logs) {
+        figure_options.width_mm *= 3;  // Logs of many different lengths need a column for each.
+        drawn = draw();
+    }
     if (!drawn.ok() && part.views.empty() && figure_options.views.size() > 1) {
         const raft::LocalizedText warning = raft::FormatText(
             _("the {view} view does not fit beside the cluster and was left out; try "

@@ -292,12 +292,30 @@ TextStyle NoteStyle(const Theme& theme, Align align = Align::kLeft) {
     return {theme.alarm, theme.font_size.tiny, FontKind::kSemiBold, align};
 }
 
+// Returns the parts of `text` up to its first comma and after it, or all of it if it has none.
+std::vector<std::string_view> SplitAfterComma(std::string_view text) {
+    for (const std::string_view comma : {", ", "，"}) {
+        const std::size_t at = text.find(comma);
+        if (at == text.npos) continue;
+        const std::size_t rest = at + comma.size();
+        return {text.substr(0, comma.ends_with(' ') ? rest - 1 : rest), text.substr(rest)};
+    }
+    return {text};
+}
+
+// Wraps `text` to `width`. Two lines break after a comma if they can.
 NoteText WrapNote(const UiContext& ui_context, Canvas& canvas, const std::string& text,
                   float width) {
     const TextStyle style = NoteStyle(ui_context.theme);
+    auto lines = WrapLines(FontOf(ui_context.fonts, style.font), style.size, text, width);
+    const auto fits = [&](std::string_view line) {
+        return canvas.MeasureText(line, style).x <= width;
+    };
+    if (const auto clauses = SplitAfterComma(text);
+        lines.size() == clauses.size() && std::ranges::all_of(clauses, fits))
+        lines = clauses;
     NoteText note;
-    for (const auto line :
-         WrapLines(FontOf(ui_context.fonts, style.font), style.size, text, width)) {
+    for (const auto line : lines) {
         note.lines.emplace_back(line);
         note.size = {std::max(note.size.x, canvas.MeasureText(line, style).x),
                      note.size.y + style.size};
@@ -305,10 +323,18 @@ NoteText WrapNote(const UiContext& ui_context, Canvas& canvas, const std::string
     return note;
 }
 
-// Wraps `text` into two lines that are as narrow as possible, or into more if it is long.
+// Wraps `text` into two lines that are as narrow as possible, or into more if it is long. A break
+// after a comma stays.
 NoteText NarrowNote(const UiContext& ui_context, Canvas& canvas, const std::string& text) {
     const TextStyle style = NoteStyle(ui_context.theme);
     NoteText note = WrapNote(ui_context, canvas, text, kNoteWidthMax);
+    if (note.lines.size() == 2 && note.lines[0] == SplitAfterComma(text)[0]) {
+        const NoteText rest = WrapNote(ui_context, canvas, note.lines[1], kNoteWidthMax);
+        note = NarrowNote(ui_context, canvas, note.lines[0]);
+        note.lines.insert(note.lines.end(), rest.lines.begin(), rest.lines.end());
+        note.size = {std::max(note.size.x, rest.size.x), note.size.y + rest.size.y};
+        return note;
+    }
     for (std::size_t at = text.find(' '); at != text.npos; at = text.find(' ', at + 1)) {
         const std::vector lines{text.substr(0, at), text.substr(at + 1)};
         const float width =
@@ -501,11 +527,16 @@ class Annotator {
                     DrawBoxes(target_rects);
                 break;
             case Annotation::Kind::kArrow:
-                if (panel_.labels_in_place && DrawArrowsAfterRows(annotation, text)) return true;
+                if (panel_.labels_in_place && JoinsDiscs(annotation)) {
+                    DrawLoops(annotation, text);  // The ring draws the rest with its other arrows.
+                    return true;
+                }
+                if (DrawArrowsAfterRows(annotation, text)) return true;
                 for (const Rect& from : std::exchange(target_rects, {})) {
                     for (const Rect& end : destination_rects)
-                        target_rects = {
-                            DrawArrow(from, end, !annotation.arrow_targets.servers.empty())};
+                        target_rects = {DrawArrow(from, end,
+                                                  !annotation.arrow_targets.servers.empty(),
+                                                  JoinsDiscs(annotation))};
                 }
                 break;
             case Annotation::Kind::kBox:
@@ -606,6 +637,9 @@ class Annotator {
             rows.push_back(row.box);
             levels.push_back(row.box.center().y);
         }
+        // Three lines need the height of two rows.
+        for (std::size_t i = 1; i < rows.size(); ++i)
+            levels.push_back(Union(rows[i - 1], rows[i]).center().y);
         std::optional<std::pair<NoteText, Rect>> best;
         for (const NoteText& note : {WrapNote(ui_context_, display_list_, text, kNoteWidthMax),
                                      NarrowNote(ui_context_, display_list_, text)}) {
@@ -616,8 +650,8 @@ class Annotator {
                         corner.x = std::max(corner.x, row.max.x + kRowLabelGap);
                 }
                 const Rect box{corner, corner + note.size};
-                if (IsBlank(display_list_, width_, box) && (!best || corner.x < best->second.min.x))
-                    best = {note, box};
+                const bool is_nearer = !best || corner.x + kRowLabelGap < best->second.min.x;
+                if (is_nearer && IsBlank(display_list_, width_, box)) best = {note, box};
             }
         }
         if (!best) return false;
@@ -626,6 +660,15 @@ class Annotator {
             DrawBrace(display_list_, theme_, {left, group.min.y}, {left, group.max.y},
                       {kRowLabelGap - 1, 0});
         return true;
+    }
+
+    // Returns whether `arrow` leads from servers to servers in the ring.
+    [[nodiscard]] bool JoinsDiscs(const Annotation& arrow) const {
+        const auto are_discs = [&](const ScreenTargets& targets) {
+            return std::ranges::all_of(AnchorsOf(targets, panel_),
+                                       [](const Anchor* anchor) { return IsDisc(*anchor); });
+        };
+        return are_discs(arrow.targets) && are_discs(arrow.arrow_targets);
     }
 
     // Draws the arrows from a disc to itself, each on a free side if there is one.
@@ -648,17 +691,34 @@ class Annotator {
         }
     }
 
+    // Draws an arrow that leaves x = `left` at y = `start`, and returns there at y = `end`. Several
+    // share their vertical part, so that they branch and do not cross.
+    void DrawRowArrow(float left, float start, float end) {
+        const float right = left + kRowArrowWidth - 2;
+        const Vec2 back{-kLoopRadius, 0};
+        const Vec2 along{0, std::copysign(kLoopRadius, end - start)};
+        std::vector<Vec2> points{{left, start}};
+        const auto turn = [&](Vec2 corner, Vec2 before, Vec2 after) {
+            const auto arc = BezierPoints(corner + before, corner + before * 0.45F,
+                                          corner + after * 0.45F, corner + after, 4);
+            points.insert(points.end(), arc.begin(), arc.end());
+        };
+        turn({right, start}, back, along);
+        turn({right, end}, along * -1, back);
+        points.push_back({left, end});
+        DrawArrowAlong(std::move(points));
+    }
+
     // Draws arrows between servers, and `text`, after their logs. Returns false for other arrows.
     bool DrawArrowsAfterRows(const Annotation& arrow, const std::string& text) {
+        const auto is_entry = [](const Anchor& anchor) { return !anchor.target.entries.empty(); };
+        if (panel_.time_axis_rect || std::ranges::none_of(panel_.anchors, is_entry)) return false;
         std::vector<float> starts;
         std::vector<float> ends;
         float left = 0;
         for (const Anchor& row : panel_.anchors) {
-            if (row.target.servers.empty() || panel_.time_axis_rect) continue;
-            if (IsDisc(row)) {
-                DrawLoops(arrow, text);  // The ring draws the rest with its other arrows.
-                return !arrow.targets.servers.empty() && !arrow.arrow_targets.servers.empty();
-            }
+            if (row.target.servers.empty()) continue;
+            if (IsDisc(row)) return false;
             left = std::max(left, row.box.max.x + 2);
             const raft::NodeId id = row.target.servers[0];
             if (std::ranges::count(arrow.targets.servers, id) > 0)
@@ -681,20 +741,18 @@ class Annotator {
             free_left += kRowLabelGap;
         if (IsBlank(display_list_, width_, area_at(free_left))) left = free_left;
         row_arrow_areas_.push_back(area_at(left));
-        const float bend = left + 1.25F * kRowArrowWidth;
-        Rect tip;
         for (const float start : starts) {
             for (const float end : ends) {
                 const float spread = start == end ? kLoopRadius : 0;
-                tip = DrawCurvedArrow({left, start - spread}, {bend, start - spread},
-                                      {bend, end + spread}, {left, end + spread});
+                DrawRowArrow(left, start - spread, end + spread);
             }
         }
-        const Vec2 corner{left + kRowArrowWidth + 2, (starts[0] + ends[0] - note.size.y) / 2};
+        const Vec2 middle{left + kRowArrowWidth, (top + bottom) / 2};
+        const Vec2 corner = middle + Vec2{3, -note.size.y / 2};
         if (const Rect box{corner, corner + note.size}; IsBlank(display_list_, width_, box)) {
             Write(note, box, Align::kLeft, theme_.alarm);
         } else if (!text.empty()) {
-            notes_.push_back({text, {tip}, kNoteWidthMax});
+            notes_.push_back({text, {Rect{middle, middle}}, kNoteWidthMax});
         }
         return true;
     }
@@ -956,11 +1014,13 @@ class Annotator {
         return {begin, Vec2{x, begin.y + curvature}, Vec2{x, end.y - curvature}, end};
     }
 
-    // Returns the control points of a cubic curve that bends toward the emptier side.
-    [[nodiscard]] std::array<Vec2, 4> CurveAcross(const Rect& from, const Rect& to) const {
+    // Returns the control points of a cubic curve that bends toward the emptier side. Between
+    // discs, it stays close to their link, where there is no other server and no card.
+    [[nodiscard]] std::array<Vec2, 4> CurveAcross(const Rect& from, const Rect& to,
+                                                  bool joins_discs) const {
         const Vec2 direction = to.center() - from.center();
         const Vec2 middle = Lerp(from.center(), to.center(), 0.5F);
-        const Vec2 side_offset = Vec2{direction.y, -direction.x} * 0.25F;
+        const Vec2 side_offset = Vec2{direction.y, -direction.x} * (joins_discs ? 0.1F : 0.25F);
         const auto covered_area = [&](float side) {
             float area = 0;
             for (const Anchor& anchor : panel_.anchors) {
@@ -972,33 +1032,42 @@ class Annotator {
         };
         const Vec2 bend =
             covered_area(0.5F) <= covered_area(-0.5F) ? middle + side_offset : middle - side_offset;
-        const Vec2 begin = EdgeTowards(from, bend);
-        const Vec2 end = EdgeTowards(to, bend);
+        const auto edge_of = [&](const Rect& box) {
+            if (!joins_discs) return EdgeTowards(box, bend);
+            return Lerp(box.center(), bend, box.width() / 2 / Distance(box.center(), bend));
+        };
+        const Vec2 begin = edge_of(from);
+        const Vec2 end = edge_of(to);
         return {begin, Lerp(begin, bend, 2.0F / 3), Lerp(end, bend, 2.0F / 3), end};
     }
 
     // Draws an arrow, curved so that it differs from messages and links. Returns its midpoint, as
     // an empty rectangle.
-    Rect DrawArrow(const Rect& from, const Rect& to, bool ends_are_servers) {
+    Rect DrawArrow(const Rect& from, const Rect& to, bool ends_are_servers,
+                   bool joins_discs = false) {
         const bool side_by_side =
             std::abs(from.center().x - to.center().x) > std::max(from.width(), to.width()) / 2;
-        const auto [a, b, c, d] =
-            side_by_side ? CurveAcross(from, to) : CurveInColumn(from, to, ends_are_servers);
+        const auto [a, b, c, d] = side_by_side || (joins_discs && from.center() != to.center())
+                                      ? CurveAcross(from, to, joins_discs)
+                                      : CurveInColumn(from, to, ends_are_servers);
         return DrawCurvedArrow(a, b, c, d);
     }
     Rect DrawCurvedArrow(Vec2 a, Vec2 b, Vec2 c, Vec2 d) {
         constexpr int kSteps = 16;
+        const std::vector<Vec2> points = BezierPoints(a, b, c, d, kSteps);
+        DrawArrowAlong(points);
+        return {points[kSteps / 2], points[kSteps / 2]};
+    }
+    void DrawArrowAlong(std::vector<Vec2> points) {
         constexpr float kHeadLength = 7;
-        std::vector<Vec2> points = BezierPoints(a, b, c, d, kSteps);
-        const Vec2 midpoint = points[kSteps / 2];
+        const Vec2 tip = points.back();
         // End the line inside the head, so that the tip stays sharp.
-        while (points.size() > 2 && Distance(points.back(), d) < kHeadLength) points.pop_back();
+        while (points.size() > 2 && Distance(points.back(), tip) < kHeadLength) points.pop_back();
         const Vec2 head_base = points.back();
-        points.push_back(
-            Lerp(d, head_base, kHeadLength / 2 / std::max(Distance(head_base, d), kHeadLength)));
+        points.push_back(Lerp(tip, head_base,
+                              kHeadLength / 2 / std::max(Distance(head_base, tip), kHeadLength)));
         display_list_.Polyline(points, {theme_.alarm, theme_.normal_stroke});
-        DrawArrowHead(display_list_, head_base, d, kHeadLength, 0.4F, theme_.alarm);
-        return {midpoint, midpoint};
+        DrawArrowHead(display_list_, head_base, tip, kHeadLength, 0.4F, theme_.alarm);
     }
 
     const UiContext& ui_context_;
@@ -1072,43 +1141,6 @@ std::vector<std::string> NoteLinesOf(const View& view, raft::NodeId server) {
         lines.insert(lines.end(), note.lines.begin(), note.lines.end());
     }
     return lines;
-}
-
-bool LabelPartsOfEntry(const Theme& theme, DisplayList& display_list, float width,
-                       const FigurePanel& panel, const raft::sim::Cluster& cluster,
-                       raft::Language language) {
-    const TextStyle style{theme.text_muted, theme.font_size.tiny};
-    const raft::sim::Translator translator(language);
-    for (const Anchor& row : panel.anchors) {
-        if (row.target.servers.empty() || IsDisc(row)) continue;
-        const raft::Log& log = cluster.server(row.target.servers[0]).node().log();
-        // After a shorter log, the words would fill the place of a missing entry.
-        const auto is_longer = [&](const raft::sim::Server& other) {
-            return other.node().log().last_index() > log.last_index();
-        };
-        if (log.empty() || std::ranges::any_of(cluster.servers(), is_longer)) continue;
-        const raft::Entry& entry = log.At(log.last_index());
-        const bool is_bare =
-            entry.is_noop() && std::ranges::binary_search(panel.settings->bare_terms, entry.term);
-        std::vector lines{"– " + translator.Say(_("term"))};
-        if (!is_bare && !panel.settings->hides_commands)
-            lines.push_back("– " + translator.Say(_("command")));
-        const float left = row.box.max.x + 3;
-        const float right = left + display_list.MeasureText(lines.back(), style).x;
-        if (!IsBlank(display_list, width, {{left, row.box.min.y - 2}, {right, row.box.max.y + 2}}))
-            continue;
-        // Just above or below a label, the words would seem to continue it.
-        const Rect surroundings{{left + kRowLabelGap, row.box.min.y - style.size},
-                                {right, row.box.max.y + style.size}};
-        if (!IsBlank(display_list, width, surroundings)) continue;
-        float y = row.box.center().y - (lines.size() > 1 ? 0.46F * style.size : 0);
-        for (const std::string& line : lines) {
-            display_list.Text({left, y}, line, style);
-            y += 0.92F * style.size;
-        }
-        return true;
-    }
-    return false;
 }
 
 std::vector<const Annotation*> Annotate(const UiContext& ui_context, DisplayList& display_list,

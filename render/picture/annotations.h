@@ -68,11 +68,6 @@ struct FigureSettings {
 // Returns the lines of the notes on `server`, for a ring that is labeled in place.
 // REQUIRES: `view.report` is set.
 [[nodiscard]] std::vector<std::string> NoteLinesOf(const View& view, raft::NodeId server);
-// Writes "term" and "command" after the last entry of a log in `display_list`, which holds `panel`
-// and is `width` wide. Returns false if no log has room for that.
-bool LabelPartsOfEntry(const Theme& theme, DisplayList& display_list, float width,
-                       const FigurePanel& panel, const raft::sim::Cluster& cluster,
-                       raft::Language language);
 
 // Adds `panel.annotations` to `display_list`, which holds one panel of `cluster` that is `width`
 // wide. Texts go where they cover nothing. Returns the annotations that were left out because the

@@ -50,7 +50,6 @@ class LogFolder {
     }
 
     [[nodiscard]] std::vector<LogColumn> Run(float width) {
-        constexpr float kHalfPageWidth = 321;
         constexpr std::size_t kColumnsMax = 40;
         constexpr std::size_t kShortLogLength = 6;  // It is folded only as a last resort.
         std::set<Index> starts{scene_.oldest_index, scene_.last_index + 1};
@@ -67,7 +66,8 @@ class LogFolder {
         std::ranges::sort(folds);
         std::set<Index> needed_starts = starts;
         const auto needed_width = [&] {
-            return scene_.row.top_left.x + WidthWithLabels(ColumnsAt(needed_starts));
+            constexpr float kSlack = 0.1F;  // For rounding errors.
+            return scene_.row.top_left.x + WidthWithLabels(ColumnsAt(needed_starts)) + kSlack;
         };
         for (const auto& [loss, index] : folds) {
             if (!needed_starts.contains(index)) continue;
@@ -207,11 +207,13 @@ void FoldColumns(const View& view, Canvas& metrics, float right, LogScene& scene
     LogRowLayout& row = scene.row;
     row.columns = folder.Run(right - row.top_left.x);
     scene.right = row.top_left.x + row.columns.back().left;
-    scene.state_left = row.top_left.x + folder.WidthWithLabels(row.columns) - scene.state_width;
+    const float own_offset = folder.WidthWithLabels(row.columns) - scene.state_width;
+    const float offset_max = right - row.top_left.x - scene.state_width;
     // Spare width goes to the labels between the logs and the states.
     constexpr float kLabelWidth = 66;
-    scene.state_left =
-        std::max(scene.state_left, std::min(scene.right + kLabelWidth, right - scene.state_width));
+    float& shared_offset = view.style.shared_log_columns->state_offset;
+    shared_offset = std::max({shared_offset, own_offset, row.columns.back().left + kLabelWidth});
+    scene.state_left = row.top_left.x + std::max(own_offset, std::min(shared_offset, offset_max));
 }
 
 }  // namespace render::views

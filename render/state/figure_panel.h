@@ -25,6 +25,9 @@ namespace render::views {
 
 struct FigureSettings;  // See annotations.h.
 
+// The width of each of two panels across a page, in drawing units.
+inline constexpr int kHalfPageWidth = 322;
+
 // The layout shared by all logs of a figure, so that they line up. Drawing a log extends it.
 struct LogColumns {
     raft::Index first_index = std::numeric_limits<raft::Index>::max();
@@ -55,6 +58,8 @@ struct LogColumns {
     // Space for annotations: right of the logs, and below each server's log (S1 first).
     float margin_right = 0;
     bool has_notes = false;  // Texts that go wherever there is room.
+    // Without a legend: from the first entry to the states, in each panel that is wide enough.
+    float state_offset = 0;
     std::vector<float> margin_below{};
     // Without a legend: the entries that are folded last, and the sides of each partition, by which
     // the rows are grouped.

@@ -9,6 +9,7 @@
 #include <algorithm>
 #include <cmath>
 #include <map>
+#include <set>
 
 #include "app/os/files.h"
 #include "app/session/scripts/assets.h"
@@ -339,17 +340,52 @@ TEST_CASE("figure: without a legend, logs name their parts, and no conflict seem
         "box log S2 2 \"alone\"\nbookmark \"a\"\ntimeout S1\nrun 50ms\nput x 3 to S1 as C2\n"
         "run 99ms\nbookmark \"b\"\nheal\nrun 99ms\ncrash S3\ncut S2 -> S1\nbookmark \"c\"\n";
     const std::string svg = DrawnAs(script, LabeledInPlace("logs"));
-    for (const char* once : {">index<", ">– command<", ">down<", ">link cut: S2 → S1<"})
+    for (const char* once : {">index<", "number in", ">down<", ">link cut: S2 → S1<"})
         CHECK_MESSAGE(Times(svg, once) == 1, std::string(once));
     CHECK(Times(svg, ">leader<") == 4);
     CHECK(Times(svg, ">partition<") == 2);
     CHECK(Times(svg, ">committed<") == 2);  // Not in (b), where S2 still has x=2.
-    CHECK_FALSE(Has(svg, "number in"));
+    CHECK(Read(svg).ends_with("\nThe number in an entry is its term.\n"));
     CHECK(BoxOfText(svg, "(a)").min.y == BoxOfText(svg, "(c)").min.y);
     CHECK(BoxOfText(svg, "S2").min.y > BoxOfText(svg, "partition").min.y);
     CHECK(BoxOfText(svg, "S3").min.y < BoxOfText(svg, "partition").min.y);
     const render::Rect command = BoxOfText(svg, "x=2");
     CHECK(BoxOfText(svg, "alone").Contains({command.center().x + 25, command.min.y}));
+}
+
+TEST_CASE("figure: five panels and their states line up, and a caption fills the sixth cell") {
+    std::string script = "cluster 3\ntimeout S1\nrun 50ms\n";
+    for (const std::string name : {"a", "b", "c", "d", "e"})
+        script += "put x 1\nrun 99ms\nbookmark \"" + name + "\" caption \"" + name + ".\"\n";
+    exports::FigureOptions options = LabeledInPlace("logs");
+    const std::string svg = DrawnAs(script, options);
+    CHECK(BoxOfText(svg, "e.").min.x == doctest::Approx(BoxOfText(svg, "c.").min.x));
+    options.added_parts.push_back(raft::sim::ScreenPart::kValues);
+    std::set<long> state_xs;
+    for (const auto& [text, box] : TextBoxes(DrawnAs(script, options))) {
+        if (text == "State") state_xs.insert(std::lround(box.min.x));
+    }
+    CHECK(state_xs.size() == 3);  // One for each column of panels.
+}
+
+TEST_CASE("figure: a label of two lines breaks after its comma") {
+    const std::string script =
+        "cluster 1\ngiven S1 term 1 log [1]\n"
+        "box log S1 1 \"entry 2 on 4 of 4 old, 3 of 3 new\"\nbookmark \"a\"\n";
+    CHECK(Has(DrawnAs(script, LabeledInPlace("logs")), ">3 of 3 new<"));
+}
+
+TEST_CASE("figure: arrows to several logs share a line, which is labeled at its middle") {
+    const std::string script = "cluster 5\narrow S1 to S2 S3 S4 S5 \"all\"\nbookmark \"a\"\n";
+    const std::string svg = DrawnAs(script, LabeledInPlace("logs"));
+    CHECK(std::abs(BoxOfText(svg, "all").max.y - BoxOfText(svg, "S3").max.y) < 1);
+}
+
+TEST_CASE("figure: panels move closer together to fit a page") {
+    std::string script = "cluster 5\ngiven S1 term 1 log [1]\n";
+    for (const std::string name : {"a", "b", "c", "d"})
+        script += "bookmark \"" + name + "\" caption \"Text.\"\n";
+    CHECK(WarningsOf(FigureOf(script, LabeledInPlace("logs", 60))) == "");
 }
 
 TEST_CASE("figure: without a legend, a long log folds around the ends of a box") {

@@ -414,10 +414,19 @@ TEST_CASE("slides: a plain run has the steps of its summary, unless its author h
     CHECK(DeckOf({ScriptOf("cluster 3\nrun 1s\nnote S1 \"mine\"\n")}).slides.size() == 1);
 }
 
+TEST_CASE("slides: a summary folds a long log") {
+    std::string script = "cluster 3\nrun until leader\n";
+    for (int i = 1; i <= 40; ++i) script += "put x " + std::to_string(i) + "\nrun 50ms\n";
+    const exports::Deck deck = DeckOf({ScriptOf(script)});
+    CHECK(deck.warnings.empty());
+    const std::string svg = exports::SvgOf(deck.slides.back().figure);
+    CHECK((Has(svg, ">…<") && Has(svg, ">x=40<")));
+}
+
 TEST_CASE("slides: logs that are too long are left out with a warning, unless they were chosen") {
     std::string script = "cluster 3\nrun until leader\n";
     for (int i = 0; i < 100; ++i) script += "put x 1\nrun 30ms\n";
-    exports::DeckPart part{ScriptOf(script)};
+    exports::DeckPart part{ScriptOf(script + "bookmark \"end\"\n")};
     CHECK(DeckOf(part).warnings.size() == 1);
     part.views = {views::ViewById("ring"), views::ViewById("logs")};
     CHECK_FALSE(exports::DrawDeck({part}, {}).ok());
