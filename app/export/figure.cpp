@@ -184,8 +184,8 @@ Result<std::vector<Shot>> ShotsOf(session::Run& run, const FigureOptions& option
         shot.earlier_cluster = earlier_cluster;
         if (!time.bookmark_name.empty())
             shot.annotations = AnnotationsBefore(script, time.bookmark_name);
-        const raft::sim::SetBookmark bookmark = session::BookmarkCommandOf(
-            shot_run.script().script, time.offset == 0 ? time.bookmark_name : "");
+        const raft::sim::SetBookmark bookmark =
+            shot_run.history().BookmarkCommand(time.offset == 0 ? time.bookmark_name : "");
         shot.heading = bookmark.title.In(language);
         shot.caption = bookmark.caption.In(language);
         if (times.value().size() == 1) break;

@@ -48,17 +48,17 @@ std::vector<raft::sim::Annotation> CopyAnnotations(const AnnotationLines& lines)
 
 // Returns whether the script sets `bookmark` for a reader to find or for `goto`, and not for a
 // figure. A script with texts tells its run by those, so this is true of all its plain bookmarks.
-bool IsOnlyForNavigation(const raft::sim::Script& script, const std::string& bookmark) {
-    if (BookmarkCommandOf(script, bookmark) != raft::sim::SetBookmark{bookmark} ||
-        !WithoutPageAnnotations(script, AnnotationsBefore(script, bookmark)).empty())
+bool IsOnlyForNavigation(const raft::sim::Script& script, const raft::sim::Bookmark& bookmark) {
+    if (!bookmark.title.empty() || !bookmark.caption.empty() ||
+        !WithoutPageAnnotations(script, AnnotationsBefore(script, bookmark.name)).empty())
         return false;
     bool is_in_script = false;
     bool has_other_use = false;
     for (const raft::sim::Script::Line& line : script.lines) {
         const auto* const go_to = line.command.As<raft::sim::GoTo>();
-        is_in_script |= line.command == raft::sim::Command(raft::sim::SetBookmark{bookmark});
-        has_other_use |=
-            line.command.Is<raft::sim::Say>() || (go_to != nullptr && go_to->bookmark == bookmark);
+        is_in_script |= line.command == raft::sim::Command(bookmark.command());
+        has_other_use |= line.command.Is<raft::sim::Say>() ||
+                         (go_to != nullptr && go_to->bookmark == bookmark.name);
     }
     return is_in_script && has_other_use;
 }
@@ -103,7 +103,7 @@ std::vector<FigureMoment> AuthorsPanels(Run& run, raft::Language language) {
     for (const raft::sim::BranchId id : history.PathTo(history.branch())) {
         for (const raft::sim::Bookmark& bookmark : history.branches()[id].bookmarks) {
             if (bookmark.position <= history.EndPositionOn(id, history.branch()) &&
-                !IsOnlyForNavigation(script, bookmark.name))
+                !IsOnlyForNavigation(script, bookmark))
                 panels.push_back(PanelAt(run, bookmark.position, bookmark.name, language));
         }
     }
@@ -282,7 +282,7 @@ FigureMoment PanelAt(Run& run, raft::sim::Position position, const std::string& 
         return {.position = position, .annotations = CopyAnnotations(AnnotationsHere(run))};
     }
     const raft::sim::Script& script = run.lesson().paged_script();
-    const raft::sim::SetBookmark command = BookmarkCommandOf(script, bookmark);
+    const raft::sim::SetBookmark command = run.history().BookmarkCommand(bookmark);
     return {position, command.title.empty() ? bookmark : command.title.In(language),
             command.caption.In(language), CopyAnnotations(AnnotationsBefore(script, bookmark))};
 }

@@ -18,7 +18,6 @@
 #include "raft/sim/events/fact_log.h"
 #include "raft/sim/history/history_script.h"
 #include "raft/sim/script/fault_commands.h"
-#include "raft/sim/script/history_commands.h"
 #include "raft/sim/script/message_commands.h"
 #include "raft/sim/script/protocol_commands.h"
 
@@ -41,9 +40,8 @@ std::string SessionText(const Run& run, const SessionHeader& header) {
         if (!branch.is_pruned)
             pending.push_back({branch.name, document.runner().RemainingLines(history, id)});
     }
-    return WriteSession(run.script(), run.document().modified(),
-                        WithBookmarkTexts(run.script(), raft::sim::ScriptForTree(history)), pending,
-                        homework, run.document().script_error(), header.source);
+    return WriteSession(run.script(), run.document().modified(), raft::sim::ScriptForTree(history),
+                        pending, homework, run.document().script_error(), header.source);
 }
 
 namespace {
@@ -190,26 +188,6 @@ static raft::sim::Position EndOfSetup(const raft::sim::History& history,
     return end;
 }
 
-std::vector<std::string> WithBookmarkTexts(const LoadedScript& script,
-                                           std::vector<std::string> lines) {
-    std::map<std::string, std::string> full_lines;
-    const auto collect = [&](const raft::sim::Script& part) {
-        for (const raft::sim::Script::Line& line : part.lines) {
-            if (const auto* const bookmark = line.command.As<raft::sim::SetBookmark>())
-                full_lines[Print(raft::sim::SetBookmark{bookmark->name})] = Print(line.command);
-        }
-    };
-    collect(script.script);
-    if (script.saved_session) {
-        for (const PendingScript& pending : script.saved_session->pending_scripts)
-            collect(pending.script);
-    }
-    for (std::string& line : lines) {
-        if (const auto full = full_lines.find(line); full != full_lines.end()) line = full->second;
-    }
-    return lines;
-}
-
 std::string ReplayScriptText(const Document& run, const std::string& title) {
     const raft::sim::History& history = run.history();
     const raft::sim::HistoryCursor cursor = history.cursor();
@@ -218,8 +196,7 @@ std::string ReplayScriptText(const Document& run, const std::string& title) {
     std::erase(pauses, beginning);
     pauses.push_back(beginning);
     std::string text = "# title: " + title + "\n";
-    for (const std::string& line :
-         WithBookmarkTexts(run.script(), raft::sim::ScriptTo(history, cursor, pauses)))
+    for (const std::string& line : raft::sim::ScriptTo(history, cursor, pauses))
         text += line + "\n";
     return text;
 }
@@ -241,7 +218,7 @@ std::string SavedScriptText(const Document& run, bool keeps_rest) {
     text.append(raft::course::kOpensCompleteLine).append("\n");
     const std::vector<std::string> lines =
         WithExplicitSetup(history, ScriptToPlayTree(history, last.position, pauses));
-    for (const std::string& line : WithBookmarkTexts(run.script(), lines)) text += line + "\n";
+    for (const std::string& line : lines) text += line + "\n";
     for (const std::string& line : rest) text += line + "\n";
     return text;
 }

@@ -36,11 +36,6 @@ struct SummaryStop {
                                                       raft::sim::EventId after_event,
                                                       raft::sim::EventId last_event);
 
-// A history records only the names of its bookmarks. Gives those among `lines`, which were written
-// from one, the titles and captions that they have in `script`.
-[[nodiscard]] std::vector<std::string> WithBookmarkTexts(const LoadedScript& script,
-                                                         std::vector<std::string> lines);
-
 // Returns a plain script that replays `run` up to its cursor. It has a `pause-here` after the setup
 // and wherever the run's script had one.
 [[nodiscard]] std::string ReplayScriptText(const Document& run, const std::string& title);

@@ -274,16 +274,6 @@ std::vector<ScriptBookmark> LastingBookmarks(const LoadedScript& script) {
     return bookmarks;
 }
 
-raft::sim::SetBookmark BookmarkCommandOf(const raft::sim::Script& script, const std::string& name) {
-    raft::sim::SetBookmark found{name};
-    for (const raft::sim::Script::Line& line : script.lines) {
-        const auto* const set = line.command.As<raft::sim::SetBookmark>();
-        // A name can be used again once its bookmark has been deleted.
-        if (set != nullptr && set->name == name) found = *set;
-    }
-    return found;
-}
-
 Result<Done> GoToTime(Run& run, const TimeSpec& spec, Edge edge) {
     using raft::sim::GoTo;
     raft::sim::Micros target_time = spec.offset;

@@ -50,10 +50,6 @@ struct ScriptBookmark {
 // order of their lines. Runs the script if it has a `prune`.
 [[nodiscard]] std::vector<ScriptBookmark> LastingBookmarks(const LoadedScript& script);
 
-// Returns the command that sets the bookmark `name`, or one with only that name if there is none.
-[[nodiscard]] raft::sim::SetBookmark BookmarkCommandOf(const raft::sim::Script& script,
-                                                       const std::string& name);
-
 // Which end of an election is meant. It lasts from the first candidacy until a server wins or the
 // next election starts.
 enum class Edge : std::uint8_t { kBeginning, kEnd };

@@ -14,7 +14,6 @@ namespace app::session {
 
 namespace {
 
-using raft::sim::Bookmark;
 using raft::sim::Branch;
 using raft::sim::BranchId;
 using raft::sim::Command;
@@ -33,14 +32,11 @@ bool SameCursor(const HistoryCursor& a, const HistoryCursor& b) {
     return a.branch == b.branch && a.position == b.position;
 }
 
-// Searches the branches on the path to the current one.
+// Returns the bookmark's place on the branch that owns it, which outlives the branches after it.
 std::optional<HistoryCursor> FindBookmarkCursor(const History& history, const std::string& text) {
-    for (const BranchId branch_id : history.PathTo(history.branch())) {
-        for (const Bookmark& bookmark : history.branches()[branch_id].bookmarks) {
-            if (bookmark.name == text) return HistoryCursor{branch_id, bookmark.position};
-        }
-    }
-    return std::nullopt;
+    std::optional<HistoryCursor> cursor = history.FindBookmark(text);
+    if (cursor) cursor->branch = history.OwnerOf(*cursor);
+    return cursor;
 }
 
 // Whether the branch has bookmarks or child branches, which prevent pruning it.
@@ -75,7 +71,7 @@ Status UndoStack::Do(History& history, const Command& command) {
     }
     if (step.kind == UndoStep::Kind::kBranch) step.branch = history.branch();
     if (step.kind == UndoStep::Kind::kBookmark)
-        step.new_bookmark = FindBookmarkCursor(history, step.new_name);
+        step.new_bookmark = FindBookmarkCursor(history, step.bookmark.name);
     step.cursor_after = history.cursor();
     step.gesture = gesture_;
     redo_steps_.clear();
@@ -137,12 +133,12 @@ std::optional<UndoStack::UndoStep> UndoStack::Prepare(const History& history,
     } else if (const auto* set = command.As<raft::sim::SetBookmark>()) {
         step.kind = UndoStep::Kind::kBookmark;
         step.text = _("A bookmark was set.");
-        step.new_name = set->name;
+        step.bookmark = *set;
         step.old_bookmark = FindBookmarkCursor(history, set->name);
     } else if (const auto* remove = command.As<raft::sim::RemoveBookmark>()) {
         step.kind = UndoStep::Kind::kBookmark;
         step.text = _("A bookmark was removed.");
-        step.new_name = remove->name;
+        step.bookmark = history.BookmarkCommand(remove->name);
         step.old_bookmark = FindBookmarkCursor(history, remove->name);
     } else if (const auto* prune = command.As<raft::sim::PruneBranch>()) {
         step.kind = UndoStep::Kind::kPrune;
@@ -202,7 +198,7 @@ Status UndoStack::Undo(History& history) {
             status = history.Do(raft::sim::RenameBranch{step.old_name});
             break;
         case UndoStep::Kind::kBookmark:
-            status = MoveBookmark(history, step.new_name, step.new_bookmark, step.old_bookmark);
+            status = MoveBookmark(history, step.bookmark, step.new_bookmark, step.old_bookmark);
             break;
         case UndoStep::Kind::kPrune:
             if (!history.Unprune(step.branch)) status = NameIsTaken();
@@ -234,7 +230,7 @@ Status UndoStack::Redo(History& history) {
             status = history.Do(raft::sim::RenameBranch{step.new_name});
             break;
         case UndoStep::Kind::kBookmark:
-            status = MoveBookmark(history, step.new_name, step.old_bookmark, step.new_bookmark);
+            status = MoveBookmark(history, step.bookmark, step.old_bookmark, step.new_bookmark);
             break;
         case UndoStep::Kind::kPrune:
             status = history.Do(raft::sim::PruneBranch{history.branches()[step.branch].name});
@@ -265,16 +261,16 @@ void UndoStack::MarkUndone(History& history) const {
     if (SameCursor(redo_steps_.back().cursor_before, history.cursor())) history.MarkUndone();
 }
 
-Status UndoStack::MoveBookmark(History& history, const std::string& text,
+Status UndoStack::MoveBookmark(History& history, const raft::sim::SetBookmark& bookmark,
                                const std::optional<HistoryCursor>& from,
                                const std::optional<HistoryCursor>& to) {
     const HistoryCursor current_cursor = history.cursor();
     Status status;
-    if (from) status = history.Do(raft::sim::RemoveBookmark{text});
+    if (from) status = history.Do(raft::sim::RemoveBookmark{bookmark.name});
     if (status.ok() && to) {
         // A bookmark can be set only at the current position.
         history.Go(*to);
-        status = history.Do(raft::sim::SetBookmark{text});
+        status = history.Do(bookmark);
         history.Go(current_cursor);
     }
     return status;

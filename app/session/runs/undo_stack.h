@@ -13,6 +13,7 @@
 
 #include "raft/sim/cluster/command.h"
 #include "raft/sim/history/history.h"
+#include "raft/sim/script/history_commands.h"
 
 namespace app::session {
 
@@ -65,7 +66,8 @@ class UndoStack {
         raft::sim::HistoryCursor cursor_after{};   // The position that redo returns to.
         raft::sim::BranchId branch{};              // The branch affected.
         std::string old_name{};
-        std::string new_name{};  // For `kBookmark`, the bookmark's text.
+        std::string new_name{};
+        raft::sim::SetBookmark bookmark{};  // For `kBookmark`, its name and texts.
         std::optional<raft::sim::HistoryCursor> old_bookmark{};
         std::optional<raft::sim::HistoryCursor> new_bookmark{};
     };
@@ -86,8 +88,8 @@ class UndoStack {
                       std::uint32_t truncation_count);
     // If the next redo is an action at the current position, tells the history that it is undone.
     void MarkUndone(History& history) const;
-    // Moves the bookmark `text` from `from` to `to`; nullopt means that it does not exist.
-    static raft::sim::Status MoveBookmark(History& history, const std::string& text,
+    // Moves `bookmark` from `from` to `to`; nullopt means that it does not exist.
+    static raft::sim::Status MoveBookmark(History& history, const raft::sim::SetBookmark& bookmark,
                                           const std::optional<raft::sim::HistoryCursor>& from,
                                           const std::optional<raft::sim::HistoryCursor>& to);
 

@@ -308,14 +308,14 @@ Result<ScriptInLines> RunInLines(const Run& shown, KeptBranches kept) {
     const ScriptLines past =
         WithExplicitSetup(history, writes_tree ? ScriptToPlayTree(history, end.position, {})
                                                : ScriptTo(history, history.cursor()));
-    restorer.Append(WithBookmarkTexts(original, past), true, result.lines);
+    restorer.Append(past, true, result.lines);
     restorer.AppendSettings(result.lines);
     result.insert_index = result.lines.size();
     const ScriptLines ahead = ScriptTo(history, end, {}, history.position());
     if (remaining_lines.empty() && end.position.action_count == history.position().action_count &&
         std::ranges::none_of(ahead, &sim::Command::Is<sim::SetBookmark>, CommandIn))
         return result;
-    if (!writes_tree) restorer.Append(WithBookmarkTexts(original, ahead), true, result.lines);
+    if (!writes_tree) restorer.Append(ahead, true, result.lines);
     restorer.ContinueFrom(end);
     const std::size_t recorded_count = result.lines.size();
     restorer.Append(remaining_lines, !run.document().modified(), result.lines);

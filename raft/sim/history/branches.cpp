@@ -6,6 +6,7 @@
 #include <string>
 #include <utility>
 
+#include "raft/base/check.h"
 #include "raft/base/text.h"
 #include "raft/sim/cluster/diagnosis.h"
 #include "raft/sim/cluster/memory.h"
@@ -179,6 +180,10 @@ bool History::Unprune(BranchId branch) {
 
 // ---- Bookmarks ----
 
+SetBookmark Bookmark::command() const {
+    return {name, title, caption};
+}
+
 std::optional<HistoryCursor> History::FindBookmark(const std::string& text) const {
     const auto find_on_own_part = [&](BranchId own,
                                       BranchId branch) -> std::optional<HistoryCursor> {
@@ -196,6 +201,15 @@ std::optional<HistoryCursor> History::FindBookmark(const std::string& text) cons
         if (const auto cursor = find_on_own_part(owner, owner)) return cursor;
     }
     return std::nullopt;
+}
+
+SetBookmark History::BookmarkCommand(const std::string& name) const {
+    const std::optional<HistoryCursor> place = FindBookmark(name);
+    if (!place) return {name};
+    const std::vector<Bookmark>& bookmarks = branches_[OwnerOf(*place)].bookmarks;
+    const auto found = std::ranges::find(bookmarks, name, &Bookmark::name);
+    RAFT_CHECK(found != bookmarks.end());
+    return found->command();
 }
 
 Status History::DoOne(const SetBookmark& command) {
@@ -219,7 +233,8 @@ Status History::DoOne(const SetBookmark& command) {
                          [](const Position& position, const Bookmark& bookmark) {
                              return position < bookmark.position;
                          });
-    bookmarks.insert(insert_position, {command.name, position(), current_.cluster.last_event()});
+    bookmarks.insert(insert_position, {command.name, position(), current_.cluster.last_event(),
+                                       command.title, command.caption});
     change_count_ += 1;
     return Status::Ok();
 }

@@ -51,7 +51,12 @@ struct HistoryAction {
 struct Bookmark {
     std::string name{};
     Position position{};
-    EventId event = 0;  // The last event before it.
+    EventId event = 0;      // The last event before it.
+    LocalizedText title{};  // This and the caption are those of `SetBookmark`.
+    LocalizedText caption{};
+
+    // The command that sets it.
+    [[nodiscard]] SetBookmark command() const;
 };
 
 // A copy of the cluster at `position`. Seeking copies a checkpoint and replays from there.
@@ -228,6 +233,10 @@ class History {
     [[nodiscard]] const std::vector<Branch>& branches() const { return branches_; }
     // Returns the unpruned branch with this name, if any.
     [[nodiscard]] std::optional<BranchId> Find(const std::string& name) const;
+    // Returns where the bookmark named `text` is: on the current branch if that passes through it.
+    [[nodiscard]] std::optional<HistoryCursor> FindBookmark(const std::string& text) const;
+    // Returns the command that has set that bookmark, or one with only the name if there is none.
+    [[nodiscard]] SetBookmark BookmarkCommand(const std::string& name) const;
     // The branches from the root to `branch`, inclusive.
     [[nodiscard]] std::vector<BranchId> PathTo(BranchId branch) const;
     // The branch whose own part contains `cursor`.
@@ -422,7 +431,6 @@ class History {
     // ---- Branches and bookmarks ----
     BranchId Fork(std::string name);  // Creates a branch at the cursor and switches to it.
     [[nodiscard]] std::string UnusedBranchName() const;
-    [[nodiscard]] std::optional<HistoryCursor> FindBookmark(const std::string& text) const;
     Status DoOne(const SwitchBranch& command);
     Status DoOne(const MakeBranch& command);
     Status DoOne(const RenameBranch& command);

@@ -212,7 +212,7 @@ void TreeWriter::CollectBookmarks() {
         for (const Bookmark& bookmark : branches_[id].bookmarks) {
             if (!bookmark_names_.insert(bookmark.name).second) continue;
             points_[id].push_back(
-                {bookmark.position, false, Print(SetBookmark{bookmark.name}), bookmark.position});
+                {bookmark.position, false, Print(bookmark.command()), bookmark.position});
         }
     }
 }
@@ -343,7 +343,7 @@ std::vector<std::string> ScriptTo(const History& history, const HistoryCursor& c
                 !bookmark_names.insert(bookmark.name).second)
                 continue;
             points.push_back(
-                {bookmark.position, false, Print(SetBookmark{bookmark.name}), bookmark.position});
+                {bookmark.position, false, Print(bookmark.command()), bookmark.position});
         }
     }
     for (const Position& position : pauses) {

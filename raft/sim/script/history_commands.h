@@ -77,8 +77,7 @@ struct PruneBranch {
 // `bookmark "the split vote"`: names the current position.
 struct SetBookmark {
     std::string name{};
-    // Of its panel in a figure. Like annotations, these are part of the script, and not of the run.
-    LocalizedText title{};  // If empty, the name is the title.
+    LocalizedText title{};  // Of its panel in a figure. If empty, the name is the title.
     LocalizedText caption{};
 
     static constexpr CommandKind kKind = CommandKind::kHistory;

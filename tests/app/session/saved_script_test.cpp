@@ -4,10 +4,12 @@
 #include <string>
 #include <vector>
 
+#include "app/session/runs/export_script.h"
 #include "app/session/runs/run_text.h"
 #include "app/session/workspace/authoring.h"
 #include "app/session/workspace/open_script.h"
 #include "raft/sim/events/describe.h"
+#include "raft/sim/script/command_table.h"
 #include "tests/app/session_fixtures.h"
 #include "tests/raft/sim/command_generator.h"
 #include "tests/seeds.h"
@@ -177,6 +179,43 @@ TEST_CASE("saved script: a bookmark keeps its title and its caption, also in an 
     session::Workspace resumed = PlayedToEnd(session::SessionText(session::Run(ScriptOf(script))));
     Type(resumed, {"crash S1"});
     check(resumed.run());
+
+    // A typed one replaces the script's, and outlasts undo and redo.
+    session::Workspace typed = PlayedToEnd("cluster 3\nbookmark \"a\" title \"Old\"\nrun 100ms\n");
+    Type(typed, {"unmark \"a\"", bookmark.substr(0, bookmark.size() - 1)});
+    check(typed.run());
+    Type(typed, {"undo", "redo", "unmark \"a\"", "undo"});
+    check(typed.run());
+    const views::FigureMoment panel = session::PanelAt(
+        typed.run(), typed.run().history().position(), "a", raft::Language::kEnglish);
+    CHECK(panel.title == "T");
+    CHECK(panel.caption == "C");
+    // Undo also restores a bookmark of another branch.
+    Type(typed, {"goto 50ms", "crash S1", "run 1ms", "goto 20ms", "crash S2",
+                 "bookmark \"b\" title \"U\"", "goto \"a\"", "unmark \"b\"", "undo"});
+    CHECK(typed.run().document().TextToSave().find("title \"U\"") != std::string::npos);
+}
+
+TEST_CASE("saved script: it has every action that the palette accepts") {
+    std::size_t action_count = 0;
+    for (const sim::CommandSpec& spec : sim::CommandSpecs()) {
+        if (spec.is_query() || !WhyNotInteractive(spec).empty()) continue;
+        for (const std::string page :
+             {"", "ask \"Who?\"\nchoice \"S1\" right\nchoice \"S2\" wrong\n"}) {
+            const TempDir folder;
+            session::Workspace workspace = PlayedToEnd("cluster 5\n" + page + "run 400ms\n");
+            const std::uint64_t index = workspace.run().history().position().action_count;
+            Type(workspace, {spec.example});
+            const sim::History& history = workspace.run().history();
+            if (history.position().action_count <= index) continue;
+            const std::string line = Print(history.branches().front().actions.at(index).command);
+            SaveRun(workspace, folder.At("run.raft"));
+            CHECK_MESSAGE(folder.Read("run.raft").find("\n" + line + "\n") != std::string::npos,
+                          line);
+            action_count += 1;
+        }
+    }
+    CHECK(action_count > 40);
 }
 
 }  // namespace app::saved_script_test
