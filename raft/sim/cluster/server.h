@@ -235,6 +235,13 @@ struct DeferredMessage {
     EventId input_event = 0;  // What produced it; for a reply, the delivery of the request.
 };
 
+// A message that waits for `Servers::SendPostponed`, with the other arguments of `SendMessage`.
+struct PostponedMessage {
+    Message message{};
+    EventId cause = 0;
+    EventId input_event = 0;
+};
+
 // A client request that this server has appended and not yet answered.
 struct UnansweredRequest {
     RequestId request_id = 0;
@@ -456,8 +463,8 @@ class Server {
     Input timer_input_{};
     Ready ready_{};
     std::vector<DeferredMessage> deferred_messages_{};  // Sorted by write number.
-    // Set from `Servers::PostponeSending` to `SendPostponed`: its messages, with their causes.
-    std::optional<std::vector<std::pair<Message, EventId>>> postponed_messages_{};
+    // Set from `Servers::PostponeSending` to `SendPostponed`.
+    std::optional<std::vector<PostponedMessage>> postponed_messages_{};
     std::vector<UnansweredRequest> pending_requests_{};  // In order of appending.
     std::vector<WaitingRead> waiting_reads_{};
     bool snapshot_queued_ = false;  // A `kSnapshot` input is already queued.

@@ -416,7 +416,7 @@ void Servers::SendStage(Simulation& sim, Server& server, Ready& ready, InputHead
     const auto send = [&](Message& message, EventId input_event = 0) {
         if (!server.postponed_messages_)
             return SendMessage(sim, std::move(message), input.cause, input_event);
-        server.postponed_messages_->emplace_back(std::move(message), input.cause);
+        server.postponed_messages_->push_back({std::move(message), input.cause, input_event});
     };
     for (std::size_t i = 0; i < durable_count; ++i)
         send(deferred_messages[i].message, deferred_messages[i].input_event);
@@ -442,7 +442,8 @@ void Servers::PostponeSending(Simulation& sim, Server& server) {
 void Servers::SendPostponed(Simulation& sim, Server& server) {
     auto messages = std::exchange(server.postponed_messages_, std::nullopt);
     if (!messages) return;  // The server has crashed since.
-    for (auto& [message, cause] : *messages) SendMessage(sim, std::move(message), cause);
+    for (auto& [message, cause, input_event] : *messages)
+        SendMessage(sim, std::move(message), cause, input_event);
 }
 
 // ---- Apply ----

@@ -153,6 +153,23 @@ TEST_CASE("diagram: replies that leave together are each paired with their own r
     }
 }
 
+TEST_CASE("diagram: a reply that waits for the disk and is then postponed keeps its request") {
+    HeadlessScreen screen;
+    screen.Play(
+        "cluster 3\nset latency 10ms\nhold timers\nhold S2 -> S1\ntimeout S1\ntimeout S2\n"
+        "run 50ms\nfsync S1 40ms\nput x 1 to S1 at-once\nrelease S2 -> S1\nrun 39999us\n");
+    const raft::sim::EventId first = screen.history.cluster().last_event() + 1;
+    screen.Play("put y 2 to S1 at-once\nrun 1ms\n");
+    raft::sim::EventId input_event = 0;
+    for (const raft::sim::Event& event :
+         screen.history.Events(0, first, screen.history.cluster().last_event())) {
+        const auto* const sent = std::get_if<raft::sim::MessageEvent>(&event.body);
+        if (sent != nullptr && TypeOf(sent->message) == raft::MessageType::kRequestVoteReply)
+            input_event = sent->input_event;
+    }
+    CHECK(input_event != 0);
+}
+
 TEST_CASE("diagram: entries that are resent to a crashed server do not push the write out") {
     CHECK(std::ranges::count(TextsAfter("crash S3\nput x 5\nrun 2s\n"), "write x=5",
                              &Shape::text) == 1);
