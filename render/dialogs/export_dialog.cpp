@@ -53,6 +53,7 @@ struct FigureChoices {
     bool shows_messages = true;
     bool shows_focus = false;
     bool lists_fields = false;
+    bool hides_clients = false;  // Their lanes in a sequence diagram, and then also their cards.
     bool hides_commands = false;
 };
 
@@ -546,6 +547,12 @@ class ExportSheet {
         const std::vector<OfferedMoment*> moments = PanelMoments();
         return moments.size() == 1 && moments[0]->at > 0 ? moments[0] : nullptr;
     }
+    [[nodiscard]] bool OffersClientLanes() const {
+        return HasView(ViewById("diagram")) && !view_.cluster.clients().empty();
+    }
+    [[nodiscard]] bool HidesClients() const {
+        return OffersClientLanes() && choices_.hides_clients;
+    }
     // Returns whether the window and a chosen view can show `part`.
     [[nodiscard]] bool Applies(raft::sim::ScreenPart part) const {
         using enum raft::sim::ScreenPart;
@@ -555,7 +562,8 @@ class ExportSheet {
         if (!view_.Shows(part) && part != kLegend && !is_summary()) return false;
         if (part == kCommit && HasView(ViewById("diagram"))) return true;
         if (part == kCommit || part == kProgress) return has_logs || (has_ring && part == kCommit);
-        if (part == kClients) return has_ring && !view_.cluster.requests().empty();
+        if (part == kClients)
+            return has_ring && !view_.cluster.requests().empty() && !HidesClients();
         return has_ring || (has_logs && part != kLinks && part != kTimers);
     }
     [[nodiscard]] bool HasMark(const FigureMark& mark) const {
@@ -580,8 +588,11 @@ class ExportSheet {
         figure.hides_messages = !choices_.shows_messages && HasView(ViewById("ring"));
         figure.lists_fields = choices_.lists_fields && HasView(ViewById("diagram"));
         for (const FigureMark& mark : kFigureMarks) {
-            if (HasMark(mark) != mark.is_default)
+            if (mark.part == raft::sim::ScreenPart::kClients && HidesClients()) {
+                figure.hidden_parts.push_back(mark.part);
+            } else if (HasMark(mark) != mark.is_default) {
                 (mark.is_default ? figure.hidden_parts : figure.added_parts).push_back(mark.part);
+            }
         }
         const OfferedMoment* const moment = MomentWithAxis();
         if (moment == nullptr || moment != range_.axis_moment) return;
@@ -719,6 +730,8 @@ class ExportSheet {
         if ((HasView(ViewById("ring")) || HasView(ViewById("logs"))) &&
             CheckBox(_("Latest event"), choices_.shows_focus))
             choices_.shows_focus = !choices_.shows_focus;
+        if (OffersClientLanes() && CheckBox(_("Client lanes"), !choices_.hides_clients))
+            choices_.hides_clients = !choices_.hides_clients;
         if (HasView(ViewById("diagram")) && !SettingsOf(view_).has_explicit_fields &&
             CheckBox(_("RPC fields"), choices_.lists_fields))
             choices_.lists_fields = !choices_.lists_fields;

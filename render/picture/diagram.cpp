@@ -118,9 +118,10 @@ std::string ContentOf(const View& view, const MessageArrow& arrow) {
 }
 
 // Returns "write x=1" for a client's request, and "ok", "x=1" or the like for an answer.
-std::string ContentOf(const View& view, const sim::ClientMessage& message) {
+std::string ContentOf(const View& view, const sim::Clients& clients,
+                      const sim::ClientMessage& message) {
     const sim::Reply& reply = message.content;
-    const sim::Request& request = *view.cluster.simulation().clients.RequestOf(reply.request_id);
+    const sim::Request& request = *clients.RequestOf(reply.request_id);
     if (message.hop.type == sim::ClientMessageType::kRequest) {
         return view.translator.Say(sim::NameOfRequest(request.read_mode.has_value(),
                                                       Abbreviated(request.operand()))) +
@@ -740,7 +741,7 @@ class Diagram {
         std::size_t unlabeled_count = 0;
         for (const MessageArrow& arrow : scene_.arrows) {
             if (arrow.client_message == nullptr) continue;
-            std::string text = ContentOf(view_, *arrow.client_message);
+            std::string text = ContentOf(view_, scene_.clients(view_), *arrow.client_message);
             if (ClientsShareLane(view_))
                 text.insert(0, raft::PrintClient(arrow.client_message->hop.client) + ": ");
             // Requests that leave together lie on top of each other.

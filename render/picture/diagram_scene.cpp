@@ -95,14 +95,23 @@ void PairReplies(const raft::sim::IndexedPath& path, bool is_imported,
     }
 }
 
+// Returns the time from which `clients` remember every message and its request.
+Micros RememberedFrom(const raft::sim::Clients& clients) {
+    Micros from = clients.past_complete_from();
+    for (const raft::sim::ClientMessage& message : clients.past_messages()) {
+        if (clients.RequestOf(message.content.request_id) == nullptr) from = message.due_at + 1;
+    }
+    return from;
+}
+
 // Adds the requests and answers of clients, except for generated load, which would hide the rest.
-void AddClientArrows(const View& view, TimeInterval range, std::vector<MessageArrow>& arrows) {
+void AddClientArrows(const View& view, const raft::sim::Clients& clients, TimeInterval range,
+                     std::vector<MessageArrow>& arrows) {
     using enum MessageArrow::Fate;
-    const raft::sim::Clients& clients = view.cluster.simulation().clients;
     const auto lane_of = [&](raft::NodeId server, raft::ClientId id) -> std::size_t {
         if (server != raft::NodeId{}) return SlotOf(view.cluster, server);
-        const auto client = std::ranges::find(clients.all(), id, &raft::sim::Client::id);
-        const auto position = static_cast<std::size_t>(client - clients.all().begin());
+        const auto client = std::ranges::find(view.cluster.clients(), id, &raft::sim::Client::id);
+        const auto position = static_cast<std::size_t>(client - view.cluster.clients().begin());
         return view.cluster.servers().size() + (ClientsShareLane(view) ? 0 : position);
     };
     const auto add = [&](const raft::sim::ClientMessage& message, MessageArrow::Fate fate) {
@@ -129,6 +138,17 @@ void AddClientArrows(const View& view, TimeInterval range, std::vector<MessageAr
     for (const raft::sim::ClientMessage& message : clients.message_slots())
         add(message, message.arrival_time() ? kInFlight : kHeld);
     std::ranges::stable_sort(arrows, {}, &MessageArrow::sent_at);
+}
+
+// Finds the clients that remember most of `range`. Returns the start of the part that they
+// remember.
+Micros RecallClients(const View& view, TimeInterval range, DiagramScene& scene) {
+    if (range.end < view.cluster.now() && RememberedFrom(scene.clients(view)) > range.start) {
+        raft::sim::History& history = view.app_state.history;
+        scene.earlier_cluster = std::make_shared<const raft::sim::Cluster>(
+            history.At(history.CursorAt(history.branch(), range.end)));
+    }
+    return std::max(range.start, std::min(RememberedFrom(scene.clients(view)), range.end));
 }
 
 // Adds the leaders' commits at the times that `scene` shows.
@@ -374,6 +394,10 @@ class IntervalChooser {
 
 }  // namespace
 
+const raft::sim::Clients& DiagramScene::clients(const View& view) const {
+    return (earlier_cluster ? *earlier_cluster : view.cluster).simulation().clients;
+}
+
 bool ClientsShareLane(const View& view) {
     constexpr std::size_t kClientLanesMax = 3;
     return view.cluster.clients().size() > kClientLanesMax;
@@ -408,12 +432,21 @@ DiagramScene DiagramSceneOf(const View& view, float left, float right) {
         start = path.Find(last - kSearchedEventCount).at;
 
     DiagramScene scene{.end_time = std::min(end, view.cluster.now())};
+    if (view.Shows(raft::sim::ScreenPart::kClients)) {
+        const Micros remembered_from = RecallClients(view, {start, end}, scene);
+        if (remembered_from > start && has_start && view.report != nullptr) {
+            view.report->fit_error =
+                _("the diagram would have too many client messages; choose a "
+                  "shorter time range, or hide the clients");
+        }
+        start = remembered_from;
+    }
     // A trace of unknown time scale may last minutes, over which arrows would be vertical lines.
     if (!has_start || !is_imported || end - start <= 2 * raft::sim::kSecond)
         scene.arrows = ArrowsWithin(view, path, start, end);
     PairReplies(path, is_imported, scene.arrows);
     if (view.Shows(raft::sim::ScreenPart::kClients))
-        AddClientArrows(view, {start, end}, scene.arrows);
+        AddClientArrows(view, scene.clients(view), {start, end}, scene.arrows);
     if (scene.arrows.empty()) {
         const Micros length = std::max(end - start, range ? 1 : 10 * raft::sim::kMillisecond);
         scene.axis = BrokenAxis({{start, start + length}}, left, right, view.theme.scale);
@@ -434,7 +467,7 @@ DiagramScene DiagramSceneOf(const View& view, float left, float right) {
     });
     if (view.Shows(raft::sim::ScreenPart::kCommit)) AddCommitMarks(view, path, scene);
     if (scene.arrows.size() <= kArrowsMax) return scene;
-    if (view.report != nullptr) {
+    if (view.report != nullptr && view.report->fit_error.empty()) {
         view.report->fit_error =
             raft::FormatText(_("the diagram would have {n} messages, but the "
                                "limit is {most}; choose a shorter time range"),

@@ -3,6 +3,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <string>
 #include <vector>
@@ -21,7 +22,7 @@ struct MessageArrow {
     std::size_t to_lane = 0;
     raft::sim::Micros sent_at = 0;
     raft::sim::Micros ends_at = 0;  // When it arrives or is lost; if it is held, the end.
-    // Exactly one of these two is set. The pointer is valid until the cluster changes.
+    // Exactly one of these two is set. The pointer is into `DiagramScene::clients`.
     std::optional<raft::MessageType> type{};
     const raft::sim::ClientMessage* client_message = nullptr;
     Fate fate = Fate::kDelivered;
@@ -47,6 +48,12 @@ struct DiagramScene {
     raft::sim::Micros end_time = 0;      // Nothing later is drawn, although the axis may go on.
     std::vector<MessageArrow> arrows{};  // In the order sent.
     std::vector<CommitMark> commits{};   // In order of time.
+    // The cluster at the end of the range, if the view's has forgotten client messages of the
+    // range.
+    std::shared_ptr<const raft::sim::Cluster> earlier_cluster{};
+
+    // Returns the owner of the client messages and of their requests.
+    [[nodiscard]] const raft::sim::Clients& clients(const View& view) const;
 };
 
 // Returns whether there are so many clients that they share one lane.

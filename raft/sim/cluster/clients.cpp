@@ -391,8 +391,10 @@ ClientMessage Clients::TakeMessage(const Simulation& sim, Slot slot) {
     if (message.awaits_manual_delivery) std::erase(manual_requests_, slot);
     const Request* const request = RequestOf(message.content.request_id);
     if (request == nullptr || request->is_generated_load) return message;
-    if (std::ssize(past_messages_) == 2 * kPastKept)
+    if (std::ssize(past_messages_) == 2 * kPastKept) {
+        past_complete_from_ = past_messages_[kPastKept - 1].due_at + 1;
         past_messages_.erase(past_messages_.begin(), past_messages_.end() - kPastKept);
+    }
     ClientMessage& past = EnsureCapacity(past_messages_, 32).emplace_back(message);
     const ClientHop& hop = message.hop;
     past.due_at = sim.now;

@@ -215,6 +215,8 @@ class Clients {
     // Those of generated load are not kept. No event tells these times, and the run does not read
     // them.
     [[nodiscard]] const std::vector<ClientMessage>& past_messages() const { return past_messages_; }
+    // The time from which none is missing there. Their requests may have been discarded, however.
+    [[nodiscard]] Micros past_complete_from() const { return past_complete_from_; }
     // The requests that wait for `deliver request`, oldest first. A request appears once for each
     // time it was sent, even if it has ended since.
     [[nodiscard]] std::vector<RequestInTransit> held_requests() const;
@@ -437,6 +439,7 @@ class Clients {
     bool used_sessions_ = false;
     Slab<ClientMessage> messages_{};
     std::vector<ClientMessage> past_messages_{};
+    Micros past_complete_from_ = 0;
     MessageId last_message_id_ = kClientMessageBase;
     std::vector<Slot> manual_requests_{};  // See `held_requests`.
     std::vector<ForwardedRequest> forwarded_requests_{};

@@ -580,6 +580,20 @@ TEST_CASE("figure: a sequence diagram has the client and the commit, unless they
     }
 }
 
+TEST_CASE("figure: an early time range of a long run has its client messages, or is refused") {
+    const std::string start = "cluster 3\ntimeout S1\nrun 100ms\nput x 5\nrun 100ms\n";
+    std::string reads;
+    for (int i = 0; i < 250; ++i) reads += "get x mode local\nrun 1ms\n";
+    exports::FigureOptions options = Of("diagram");
+    options.range_start = At("90ms");
+    options.range_end = At("190ms");
+    // The cluster forgets the messages in the first run, and their request in the second.
+    for (const std::string& rest : {reads, std::string("load 2000/s\nput y 1\nrun 1s\n")})
+        CHECK(Has(DrawnAs(start + rest, options), "write x=5"));
+    options.range_end.reset();
+    CHECK(Has(TriedAs(start + reads, options), "too many client messages"));
+}
+
 TEST_CASE("figure: a sequence diagram covers whole elections, without the wait between them") {
     const std::string script = ReadWholeFile("assets/scenarios/split-vote.raft").value();
     exports::FigureOptions options = Of("diagram", 88.9);

@@ -82,6 +82,26 @@ TEST_CASE("figures: an author chooses the servers and the time range") {
     CHECK(shown.options.figure->range_end.value().offset < screen.history.now());
 }
 
+TEST_CASE("figures: the clients of a sequence diagram can be switched off") {
+    HeadlessScreen screen;
+    screen.app_state.default_save_path = [](const std::string& ending) { return "/a" + ending; };
+    std::vector<raft::sim::ScreenPart> hidden;
+    screen.app_state.render_figure = [&](const ExportRequest& request) {
+        hidden = request.options.figure.value().hidden_parts;
+        return FigurePreview();
+    };
+    screen.Play("cluster 3\ntimeout S1\nrun 100ms\nput x 1\nrun 100ms\n");
+    screen.Frame();
+    screen.Run("Export a figure, clip or slides");
+    const auto hides_clients_after = [&](const char* id) {
+        ClickItem(screen, WindowRect("###export-sheet"), {id});
+        return std::ranges::count(hidden, raft::sim::ScreenPart::kClients) > 0;
+    };
+    CHECK_FALSE(hides_clients_after("###Diagram"));
+    CHECK(hides_clients_after("###Client lanes"));
+    CHECK_FALSE(hides_clients_after("###Diagram"));
+}
+
 TEST_CASE("figures: editing one panel of a summary changes nothing else") {
     HeadlessScreen screen;
     screen.app_state.default_save_path = [](const std::string& ending) { return "/a" + ending; };
