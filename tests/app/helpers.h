@@ -12,6 +12,8 @@
 #include "app/session/scripts/scenarios.h"
 #include "app/session/workspace/workspace.h"
 #include "raft/sim/cluster/cluster.h"
+#include "raft/sim/events/fact_log.h"
+#include "raft/sim/events/summary.h"
 #include "raft/sim/history/history.h"
 #include "raft/sim/history/script_runner.h"
 
@@ -83,6 +85,18 @@ inline Lines EventsOf(const session::Workspace& workspace) {
 
 inline void SaveRun(const session::Workspace& workspace, const std::string& path) {
     REQUIRE(workspace.work().SaveAs(path, workspace.run().document().TextToSave()).ok());
+}
+
+// Returns the summary of a run up to its cursor, for a reader who has been told each action.
+inline raft::sim::Summary SummaryAfterActions(raft::sim::History& history) {
+    const raft::sim::EventId last = history.cluster().last_event();
+    raft::sim::FactLog log;
+    for (const raft::sim::Event& event : history.Events(history.branch(), 1, last)) log.Add(event);
+    std::vector<raft::sim::EventId> actions;
+    for (const raft::sim::RunFact& fact : log.milestones()) {
+        if (fact.is_action()) actions.push_back(fact.event);
+    }
+    return Summarize(history, 0, last, actions);
 }
 
 }  // namespace app

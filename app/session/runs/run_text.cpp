@@ -104,6 +104,17 @@ struct ActionSentence {
     bool is_told_by_step = false;
 };
 
+// A step tells the crashes, restarts or snapshots of one instant together, at the last of them.
+bool AreToldTogether(const raft::sim::RunFact& action, const raft::sim::RunFact& next) {
+    namespace facts = raft::sim::facts;
+    if (action.at != next.at || action.event == next.event ||
+        action.body.index() != next.body.index())
+        return false;
+    if (!action.Is<facts::Acted>()) return action.Is<facts::Crashed, facts::Restarted>();
+    return action.As<facts::Acted>()->command.Is<raft::sim::TakeSnapshot>() &&
+           next.As<facts::Acted>()->command.Is<raft::sim::TakeSnapshot>();
+}
+
 // Returns a sentence for each action among the events (`after_event`, `last_event`], by its event.
 // Running the simulator by hand, such as delivering a message, does not count.
 std::map<raft::sim::EventId, ActionSentence> ActionSentences(raft::sim::History& history,
@@ -125,15 +136,22 @@ std::map<raft::sim::EventId, ActionSentence> ActionSentences(raft::sim::History&
                                        done->command.Is<sim::FireTimeout>()};
         }
     }
+    const sim::RunFact* previous = nullptr;
     for (const sim::RunFact& fact : log.milestones()) {
         if (!fact.is_action()) continue;
         const bool is_write = fact.Is<sim::facts::Requested>() && !fact.entries.empty();
         sentences[fact.event] = {DescribeFact(fact).sentence,
                                  !is_write && !fact.Is(sim::facts::Acted::Kind::kSetting)};
-        // The picture shows the sides, and the summary lists them if they matter.
+        // The picture shows the sides.
         if (const auto* const action = fact.As<sim::facts::Acted>();
             action != nullptr && action->command.Is<sim::Partition>())
             sentences[fact.event].text = _("The network was partitioned.");
+        if (previous != nullptr && AreToldTogether(*previous, fact)) {
+            raft::LocalizedText& text = sentences[fact.event].text;
+            text = sim::JoinSentences(sentences[previous->event].text, text);
+            sentences.erase(previous->event);
+        }
+        previous = &fact;
     }
     return sentences;
 }
@@ -150,9 +168,14 @@ std::vector<SummaryStop> SummaryStopsOf(raft::sim::History& history, raft::sim::
             history.CursorOf(history.branch(), event).value_or(history.cursor()).position;
         return by_position.try_emplace(position, SummaryStop{position}).first->second;
     };
-    for (const raft::sim::SummaryStep& step : Summarize(history, after_event, last_event).steps)
+    const auto sentences = ActionSentences(history, after_event, last_event);
+    std::vector<raft::sim::EventId> actions;
+    actions.reserve(sentences.size());
+    for (const auto& [event, sentence] : sentences) actions.push_back(event);
+    for (const raft::sim::SummaryStep& step :
+         Summarize(history, after_event, last_event, actions).steps)
         stop_after(step.last_event).step = step;
-    for (const auto& [event, sentence] : ActionSentences(history, after_event, last_event)) {
+    for (const auto& [event, sentence] : sentences) {
         SummaryStop& stop = stop_after(event);
         stop.is_action = stop.is_action || stop.step.text.empty();
         if (!stop.is_action && sentence.is_told_by_step) continue;

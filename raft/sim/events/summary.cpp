@@ -315,6 +315,15 @@ void ReduceSteps(std::vector<StepDraft>& drafts) {
     }
 }
 
+// Removes the clauses that only repeat one of `told_actions` from before the step's own input.
+void OmitToldActions(StepDraft& draft, std::span<const EventId> told_actions, StateFinder& states) {
+    std::erase_if(draft.moments, [&](const KeyMoment& moment) {
+        return moment.weight < KeyMoment::Weight::kResult &&
+               std::ranges::binary_search(told_actions, moment.event) &&
+               states.After(moment.event).last_event() < draft.main.event;
+    });
+}
+
 LocalizedText TextOfStep(const StepDraft& draft) {
     const KeyMoment& last = draft.follows_omission ? draft.main : draft.moments.back();
     const LocalizedText result =
@@ -515,7 +524,8 @@ EventId StateFinder::SkipAhead(EventId from, EventId to,
     return from;
 }
 
-Summary Summarize(History& history, EventId after_event, EventId last_event) {
+Summary Summarize(History& history, EventId after_event, EventId last_event,
+                  std::span<const EventId> told_actions) {
     if (after_event >= last_event) return {};
     const FactsOfRange range = CollectFacts(history, after_event, last_event);
     StateFinder states(history);
@@ -536,6 +546,7 @@ Summary Summarize(History& history, EventId after_event, EventId last_event) {
     if (range.after_event > after_event && first_complete != drafts.end())
         first_complete->follows_omission = true;
     ReduceSteps(drafts);
+    for (StepDraft& draft : drafts) OmitToldActions(draft, told_actions, states);
     Summary summary{
         .shows_logs = context.shows_logs,
         .shows_messages = !context.shows_logs && context.tells_rounds,

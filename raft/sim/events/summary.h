@@ -38,7 +38,10 @@ struct Summary {
 // Summarizes the events (`after_event`, `last_event`] of the current branch, which it replays a few
 // times. A violation ends the summary. There are about four steps, and none if nothing notable has
 // happened. Only a counterexample that was saved as a script can have more than eight.
-[[nodiscard]] Summary Summarize(History& history, EventId after_event, EventId last_event);
+// `told_actions` are the sorted events of actions that the caller tells as they happen. A later
+// step does not repeat these, unless it explains them.
+[[nodiscard]] Summary Summarize(History& history, EventId after_event, EventId last_event,
+                                std::span<const EventId> told_actions = {});
 
 // Returns one line for each step: "(1) ...".
 [[nodiscard]] std::vector<LocalizedText> NumberedLines(std::span<const SummaryStep> steps);

@@ -378,8 +378,7 @@ TEST_CASE("lecture: an added run tells every action, and the steps of its summar
     session::Workspace workspace = PlayedToEnd(
         "cluster 5\ntimeout S1\nrun 100ms\ncrash S5\nrun 10ms\nrestart S5\nrun 50ms\nput x 1\n"
         "run 100ms\nisolate S4\nrun 10ms\nheal\nrun 100ms\nput y 2\n");
-    const auto summary =
-        Summarize(workspace.run().history(), 0, workspace.run().cluster().last_event());
+    const auto summary = SummaryAfterActions(workspace.run().history());
     REQUIRE(session::AddToLecture(workspace, {.slide_title = "Mine"}).ok());
     const std::string text = workspace.run().script().source_text;
     CAPTURE(text);

@@ -195,7 +195,7 @@ TEST_CASE("video: a plain run stops only at its actions and its summary's steps,
     const auto script = session::LoadScript("tests/paper/demos/minority-leader.raft").value();
     session::Run run(script);
     run.document().FinishScript();
-    const auto steps = Summarize(run.history(), 0, run.cluster().last_event()).steps;
+    const auto steps = SummaryAfterActions(run.history()).steps;
     const std::vector<Shot> shots =
         Play(script, {.fps = 30}, [&](const std::string& caption, const Cluster& cluster) {
             // A step's text is shown only with the state that it describes.
@@ -247,6 +247,20 @@ TEST_CASE("video: every lesson and scenario plays to its end, narrated and at au
         CHECK(Play(script, {.target_duration = 5 * kSecond, .fps = 2}).back().at ==
               finished.run().cluster().now());
     }
+}
+
+TEST_CASE("video: a step's caption does not repeat an action that has had its own") {
+    const std::string start = "cluster 5\ntimeout S1\nrun 100ms\nput x 1\nrun 100ms\n";
+    const auto count = [&](const std::string& rest, const char* words) {
+        return std::ranges::count_if(
+            CaptionsOf(Play(ScriptOf(start + rest), {.fps = 2})),
+            [&](const Shot& shot) { return shot.caption.find(words) != std::string::npos; });
+    };
+    const std::string failover = "crash S1\nrun 1s\nput x 2\nrun 100ms\nrestart S1\nrun 1s\n";
+    CHECK(count(failover, "crashed") == 1);
+    CHECK(count(failover, "restarted") == 1);
+    CHECK(count("snapshot S1\nsnapshot S2\nrun 100ms\n", "with a snapshot") == 1);
+    CHECK(count("crash S4\ncrash S5\nrun 100ms\nput x 2\nrun 100ms\n", "crashed") == 1);
 }
 
 TEST_CASE("video: WebVTT cues are timed by frames, escaped, and never blank") {

@@ -142,12 +142,11 @@ TEST_CASE("saved script: it opens complete, and Step plays one round after the o
     // The crash of S5 is only on the other branch.
     CHECK(text ==
           "C1 proposed x=1. S1 was cut off from all other servers.\n"
-          "S1 was cut off from all other servers. Without a majority, S1 could not commit x=1.\n"
+          "Without a majority, S1 could not commit x=1.\n"
           "S3 was elected leader of term 2, while S1 had not stepped down.\n"
           "The network was healed.\n"
           "C2 proposed x=2.\n"
-          "The network was healed, and S1 stepped down. S3 overwrote x=1 on S1; that entry was "
-          "never committed.\n"
+          "S1 stepped down. S3 overwrote x=1 on S1; that entry was never committed.\n"
           "S3 replicated and committed x=2.\n");
     std::vector<sim::Position> stops;
     while (workspace.run().history().now() < 5400 * sim::kMillisecond) {
