@@ -78,6 +78,7 @@ struct Shot {
     bool hides_messages = false;    // From the ring and, on a slide, with the event in focus.
     bool has_client_lanes = false;  // In a sequence diagram, even if `hidden_parts` has the cards.
     bool folds_logs = false;        // As in `FigureStep`.
+    bool has_red_annotations = true;
 };
 
 constexpr std::size_t kTimesMax = 26;
@@ -283,7 +284,9 @@ std::string AltTextOfShots(const std::vector<Shot>& shots, bool include_logs,
     for (const Shot& shot : shots) {
         const raft::sim::Cluster& cluster = shot.run->cluster();
         if (shot.caption.empty()) {
-            add_verbatim(shots.size() > 1 ? shot.heading.substr(0, shot.heading.find(' ')) : "");
+            const bool has_title = !shot.heading.empty() && !shot.heading.ends_with(')');
+            add_verbatim(has_title && !shot.heading.ends_with('.') ? shot.heading + ":"
+                                                                   : shot.heading);
             add(AltTextOf(cluster, language));
         } else {
             add_verbatim(shot.heading.empty() ? shot.caption : shot.heading + ": " + shot.caption);
@@ -785,7 +788,15 @@ class FigureLayout {
                             views::FigurePanel& panel) {
         const raft::sim::Micros to =
             range_.to.value_or(std::max<raft::sim::Micros>(shot.run->history().now(), 1));
-        const raft::sim::Micros from = range_.from.value_or(0);
+        // A caption tells what has happened since the previous panel. An annotation may not.
+        const bool continues =
+            view == views::ViewById("diagram") && !shot.caption.empty() &&
+            shot.earlier_cluster != nullptr && shot.earlier_cluster->now() < to &&
+            std::ranges::none_of(AnnotationsIn(shot.annotations), [](const auto* note) {
+                return note->time_range || note->targets.message_filter;
+            });
+        const raft::sim::Micros from =
+            range_.from.value_or(continues ? shot.earlier_cluster->now() : 0);
         if (to <= from) {
             return Error{
                 raft::FormatText(_("--from must be earlier than the time of the figure, {time}"),
@@ -849,8 +860,11 @@ class FigureLayout {
             render::DisplayList& drawing = *panels.emplace_back(std::move(panel_result.value()));
             hit_areas_.push_back(HitAreasOf(panel));
             panel.annotations = AnnotationsIn(unplaced_annotations);
+            const auto context = ContextFor(drawing);
+            render::Theme theme = context.theme;
+            if (!shot.has_red_annotations) theme.alarm = theme.text;
             const auto missed_annotations =
-                views::Annotate(ContextFor(drawing), drawing, panel_width, panel,
+                views::Annotate({theme, context.fonts}, drawing, panel_width, panel,
                                 shot.run->cluster(), ui_.language);
             std::erase_if(unplaced_annotations, [&](const raft::sim::Script::Line* line) {
                 return std::ranges::count(missed_annotations,
@@ -952,7 +966,7 @@ class FigureLayout {
         }
         if (omitted_label_count_ > 0) {
             figure.warnings.push_back(raft::FormatText(
-                std::ranges::any_of(options_.views, views::HasTimeAxis)
+                shots_.size() == 1 && std::ranges::any_of(options_.views, views::HasTimeAxis)
                     ? _("the figure has no room for {n} of its labels; choose a shorter time range "
                         "or a wider figure")
                     : _("the figure has no room for {n} of its labels; choose a wider figure"),
@@ -1126,6 +1140,7 @@ Result<FigureSteps> DrawFigureSteps(const std::vector<FigureStep>& steps, const 
         Shot& shot = shots.emplace_back(*step.run, options, ui.language);
         shot.earlier_cluster = earlier_cluster;
         shot.folds_logs = step.folds_logs;
+        shot.has_red_annotations = step.has_red_annotations;
         for (std::size_t i = step.first_line; i < step.end_line; ++i) {
             const raft::sim::Script::Line& line = step.run->script().script.lines[i];
             if (line.command.Is<raft::sim::Annotation>()) shot.annotations.push_back(&line);

@@ -61,6 +61,7 @@ struct FigureStep {
     bool is_panel = false;  // It stands beside the earlier steps, and highlights its new entries.
     // The logs are drawn as in print, and so fold if the legend is hidden. The same in all steps.
     bool folds_logs = false;
+    bool has_red_annotations = true;  // Otherwise they have the color of text.
 };
 
 // The parts of a sequence of figures. They are neither cropped nor arranged, and all logs have the

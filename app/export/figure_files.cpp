@@ -15,9 +15,11 @@
 #include "app/export/slide_files.h"
 #include "app/export/video.h"
 #include "app/os/desktop.h"
+#include "app/session/runs/export_script.h"
 #include "app/session/runs/run_text.h"
 #include "app/session/workspace/workspace.h"
 #include "raft/sim/script/lesson_commands.h"
+#include "render/state/view_kinds.h"
 
 namespace app::exports {
 
@@ -54,17 +56,24 @@ std::string EncodePdf(std::span<const Figure> pages) {
 
 // ---- The export dialog ----
 
-// Draws the steps of the open script or, if it has no texts, those of the current run.
-static Result<Deck> DrawDeckOf(session::Run& run, const views::UiState& window_ui) {
+// Draws `panels`, or else the steps of the open script or, if it has no texts, those of the run.
+static Result<Deck> DrawDeckOf(session::Run& run, const views::UiState& window_ui,
+                               const std::vector<views::FigureMoment>& panels) {
     const session::LoadedScript& open_script = run.script();
-    DeckPart part{open_script};
+    DeckPart part{.script = open_script, .is_summary = !panels.empty()};
     const auto is_page = [](const raft::sim::Script::Line& line) {
         return line.command
             .Is<raft::sim::Say, raft::sim::Question, raft::sim::Task, raft::sim::ActionPrompt>();
     };
-    if (std::ranges::none_of(open_script.script.lines, is_page)) {
-        auto replay = session::LoadScriptText(open_script.path_or_id,
-                                              session::ReplayScriptText(run.document(), ""));
+    if (part.is_summary || std::ranges::none_of(open_script.script.lines, is_page)) {
+        // The script of a figure of the logs has every mark.
+        const views::ExportOptions options{.figure =
+                                               FigureOptions{.views = {views::ViewById("logs")}}};
+        const Result<std::string> text =
+            part.is_summary ? session::ExportScriptText(run, window_ui, {options, panels})
+                            : Result<std::string>(session::ReplayScriptText(run.document(), ""));
+        if (!text.ok()) return Error{text.error()};
+        auto replay = session::LoadScriptText(open_script.path_or_id, text.value());
         if (!replay.ok()) return Error{replay.error()};
         part.script = std::move(replay.value());
         part.script.title = open_script.title;
@@ -78,15 +87,16 @@ static views::FigurePreview PreviewFigureOrSlides(session::Run& run,
                                                   const views::UiState& window_ui,
                                                   const views::ExportRequest& request) {
     if (!request.is_slide_deck) return PreviewFigure(run, window_ui, request);
-    const auto deck = DrawDeckOf(run, window_ui);
+    const auto deck = DrawDeckOf(run, window_ui, request.moments);
     if (!deck.ok()) return {.error = deck.error()};
     return {DrawDeckOverview(deck.value()).drawing};
 }
 
 static Result<std::vector<OutputFile>> SlideFilesOf(session::Run& run,
                                                     const views::UiState& window_ui,
-                                                    const std::string& path) {
-    const auto deck = DrawDeckOf(run, window_ui);
+                                                    const views::ExportRequest& request) {
+    const std::string& path = request.options.output_path;
+    const auto deck = DrawDeckOf(run, window_ui, request.moments);
     if (!deck.ok()) return Error{deck.error()};
     if (path.ends_with(".pdf"))
         return std::vector<OutputFile>{{path, EncodePdf(DrawDeckPages(deck.value(), false))}};
@@ -101,7 +111,7 @@ static Result<Done> SaveFigureOrSlides(session::Run& run, const views::UiState& 
                                        const views::ExportRequest& request) {
     const std::string& path = request.options.output_path;
     if (request.is_slide_deck) {
-        const auto files = SlideFilesOf(run, window_ui, path);
+        const auto files = SlideFilesOf(run, window_ui, request);
         return files.ok() ? WriteFilesTogether(files.value()) : Error{files.error()};
     }
     const auto figure = DrawRequestedFigure(run, window_ui, request);

@@ -50,7 +50,8 @@ constexpr double kSlideMillimetresPerPixel = 254.0 / 1280;    // Slides are 10 i
 struct StepList {
     bool has_pages = false;
     std::vector<session::ScriptBookmark> bookmarks{};  // Empty if there are pages.
-    raft::sim::Summary summary{};  // Only of a script without pages, bookmarks and annotations.
+    raft::sim::Summary summary{};    // Has no steps if there are pages, bookmarks or annotations.
+    bool is_edited_summary = false;  // The bookmarks take the place of the steps of `summary`.
     std::size_t count = 1;
 };
 
@@ -96,8 +97,9 @@ bool IsBuiltinScenario(const session::LoadedScript& script) {
 }
 
 // Runs the whole script, so that a failing one is rejected before anything is drawn.
-Result<StepList> ListSteps(const session::LoadedScript& script) {
-    StepList list;
+Result<StepList> ListSteps(const DeckPart& part) {
+    const session::LoadedScript& script = part.script;
+    StepList list{.is_edited_summary = part.is_summary};
     session::Run run(script);
     const std::size_t page_count = run.GoToPage(SIZE_MAX);
     list.has_pages = page_count > 0;
@@ -108,8 +110,9 @@ Result<StepList> ListSteps(const session::LoadedScript& script) {
     const bool is_annotated =
         std::ranges::any_of(script.script.lines, &raft::sim::Command::Is<raft::sim::Annotation>,
                             &raft::sim::Script::Line::command);
-    if (!list.has_pages && list.bookmarks.empty() && !is_annotated)
+    if (part.is_summary || (!list.has_pages && list.bookmarks.empty() && !is_annotated))
         list.summary = Summarize(run.history(), 0, run.cluster().last_event());
+    if (part.is_summary) list.summary.steps.clear();
     const std::vector<raft::NodeId> hidden =
         FigureSettingsHere(run, raft::Language::kEnglish).hidden_servers;
     for (raft::sim::SummaryStep& step : list.summary.steps) {
@@ -155,6 +158,11 @@ Result<SlideStep> GoToStep(session::LoadedScript script, const StepList& step_li
         step.text = (panel.caption.empty() ? panel.title : panel.caption).In(language);
         if (step.text.empty()) step.text = bookmark.name;
         if (!panel.caption.empty()) step.title = panel.title.In(language);
+        if (step_list.is_edited_summary) {
+            step.summary = &step_list.summary;
+            step.title = panel.title.In(language);
+            step.text = panel.caption.In(language);
+        }
         script.script.lines.resize(step.end_line);
     } else if (!step_list.summary.steps.empty()) {
         const raft::sim::SummaryStep& told = step_list.summary.steps[step_number - 1];
@@ -767,6 +775,8 @@ Result<Done> DrawClusterPictures(std::span<const SlideStep> steps, const DeckPar
     for (const SlideStep& step : steps) {
         wanted.push_back({step.run.get(), step.first_line, step.end_line,
                           IsAboutMessages(step, wanted.empty() ? nullptr : &wanted.back())});
+        // A summary also marks what went well.
+        wanted.back().has_red_annotations = step.summary == nullptr;
     }
     views::UiState ui = SlideUiState(part, options);
     FigureOptions figure_options = FigureOptionsOf(steps, part, layout.has_slide_title, options);
@@ -1047,7 +1057,7 @@ struct PartPlan {
 Result<PartPlan> PlanPart(DeckPart part) {
     part.script.saved_session.reset();  // A saved session is then narrated like any other script.
     RemoveInvitations(part.script);
-    const auto list = ListSteps(part.script);
+    const auto list = ListSteps(part);
     if (!list.ok()) return Error{list.error()};
     const auto numbers = SelectSteps(part, list.value().count);
     if (!numbers.ok()) return Error{numbers.error()};

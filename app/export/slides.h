@@ -23,6 +23,7 @@ struct DeckPart {
     std::vector<session::NumberRange> step_ranges{};  // Numbered from 1. Empty: all.
     // Drawn side by side. Empty: the cluster and the logs, as far as the script uses them.
     std::vector<views::ViewKind> views{};
+    bool is_summary = false;  // The bookmarks of the script are the panels of an edited summary.
 };
 
 struct DeckOptions {

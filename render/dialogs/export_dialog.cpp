@@ -14,6 +14,7 @@
 #include <vector>
 
 #include "raft/sim/events/fact_log.h"
+#include "raft/sim/events/key_moments.h"
 #include "raft/sim/history/history_queries.h"
 #include "render/dialogs/dialogs.h"
 #include "render/panels/panels.h"
@@ -55,11 +56,14 @@ struct FigureChoices {
     bool lists_fields = false;
     bool hides_clients = false;  // Their lanes in a sequence diagram, and then also their cards.
     bool hides_commands = false;
+
+    bool operator==(const FigureChoices&) const = default;
 };
 
 // The choices that last from one run to the next. `UiState` has those that outlast the program.
 struct ExportDialog {
     ExportContent content = ExportContent::kFigure;
+    int frames_with_content = 0;  // Since it was chosen, or the dialog was opened.
     FigureChoices figure{};
     std::vector<ViewKind> clip_views{};  // At most two.
     int clip_seconds = 15;
@@ -73,9 +77,16 @@ struct ExportDialog {
     std::optional<ExportRequest> saved_request{};
 };
 
-// A panel whose title or caption the user has typed. It outlasts changes of the run.
-struct TypedPanel {
+// The texts that a moment gets if the user makes it a panel.
+struct PanelWording {
+    raft::LocalizedText title{};
+    raft::LocalizedText caption{};
+};
+
+// A panel that the user has added, removed or reworded. It outlasts changes of the run.
+struct EditedPanel {
     FigureMoment panel{};
+    std::optional<PanelWording> wording{};
     bool has_typed_title = false;
     bool has_typed_caption = false;
     bool is_chosen = true;
@@ -96,7 +107,8 @@ struct OfferedMoment {
     bool is_chosen = false;
     Micros story_start = at;  // For the end of an election: when the first one in a row began.
     std::optional<FigureMoment> panel{};  // Set when it is first chosen, and kept if it is dropped.
-    std::optional<TypedPanel> typed{};
+    std::optional<PanelWording> wording{};  // Unset for a bookmark or a step of the summary.
+    std::optional<EditedPanel> edited{};
 };
 
 // Changes with the cursor, the contents of its branch, the language and the annotations on screen.
@@ -117,6 +129,7 @@ struct ExportRange {
     std::size_t first_listed_index = 0;
     std::optional<std::size_t> scroll_index{};  // Of the moment that the list is yet to scroll to.
     bool is_slider_held = false;
+    double typing_ends_at = 0;  // In the seconds of `ImGui::GetTime`.
     Micros clip_start = 0;
     Micros clip_end = 0;
     // The time axis of a figure with one panel, and the moment for which it was proposed.
@@ -126,13 +139,14 @@ struct ExportRange {
     std::set<raft::NodeId> hidden_servers{};
     std::optional<ExportRequest> previewed_request{};
     FigurePreview preview{};
-    std::vector<TypedPanel> unlisted_panels{};  // On other branches, or in an unseen future.
+    std::vector<EditedPanel> unlisted_panels{};  // On other branches, or in an unseen future.
 };
 
 // The summary is a second figure, which begins with the run's own panels, views and marks.
 struct SummaryExport {
     ExportRange range{};
     FigureChoices choices{};
+    FigureChoices proposed_choices{};
     raft::LocalizedText warning{};
 };
 
@@ -144,8 +158,19 @@ std::string PanelLetter(std::size_t index) {
 
 void ProposeExportPath(const View& view) {
     ExportDialog& dialog = view.ViewState<ExportDialog>();
-    const std::string path = view.app_state.default_save_path(".svg");
+    std::string path = view.app_state.default_save_path(".svg");
+    if (view.app_state.choose_file) path = WithoutFolder(path);  // A browser chooses the folder.
     dialog.stem = dialog.proposed_stem = path.substr(0, path.rfind('.'));
+}
+
+PanelWording WordingOfFact(const raft::sim::RunFact& fact) {
+    return {TitleOfFact(fact), DescribeFact(fact).sentence};
+}
+
+OfferedMoment WordedMoment(const View& view, raft::sim::EventId event, Micros at,
+                           const PanelWording& wording) {
+    return {
+        .event = event, .at = at, .text = view.translator.Say(wording.caption), .wording = wording};
 }
 
 // Adds the latest replies that refuse a vote or reject entries, up to event `last`.
@@ -163,13 +188,15 @@ void ListRejections(const View& view, raft::sim::EventId last,
         };
         const bool is_vote = is_rejection(raft::MessageType::kRequestVoteReply);
         if (!is_vote && !is_rejection(raft::MessageType::kAppendEntriesReply)) return;
-        rejections.push_back(
-            {id, at,
-             view.translator.Say(
-                 _("{server} rejected {request} from {sender}."),
-                 {{"server", view.translator.Server(raft::NodeId{summary.server_number})},
-                  {"request", is_vote ? "RequestVote" : "AppendEntries"},
-                  {"sender", view.translator.Server(raft::NodeId{summary.peer_number})}})});
+        const auto say = [&](const MsgId& text) {
+            return raft::FormatText(
+                text, {{"server", raft::PrintServer(raft::NodeId{summary.server_number})},
+                       {"request", is_vote ? "RequestVote" : "AppendEntries"},
+                       {"sender", raft::PrintServer(raft::NodeId{summary.peer_number})}});
+        };
+        rejections.push_back(WordedMoment(view, id, at,
+                                          {say(_("{server} rejects {request}")),
+                                           say(_("{server} rejected {request} from {sender}."))}));
     };
     const raft::sim::History& history = view.app_state.history;
     const raft::sim::IndexedPath path(history, history.branch());
@@ -177,6 +204,26 @@ void ListRejections(const View& view, raft::sim::EventId last,
     path.Each(last - std::min(last, kScannedMax) + 1, last, add);
     const auto latest = std::span(rejections).last(std::min(rejections.size(), kRejectionsMax));
     moments.insert(moments.end(), latest.begin(), latest.end());
+}
+
+// Adds `mark` to the list, in place of the moment that it directly follows, if any.
+void ListBookmark(const View& view, const raft::sim::Bookmark& mark,
+                  std::vector<OfferedMoment>& moments) {
+    raft::sim::History& history = view.app_state.history;
+    std::string text = view.translator.Say(_("Bookmark: {name}"), {{"name", mark.name}});
+    const auto last = std::ranges::max_element(moments, {}, [&](const OfferedMoment& other) {
+        return other.event <= mark.event ? other.event : 0;
+    });
+    if (last != moments.end() && last->event <= mark.event && last->at == mark.position.at &&
+        last->bookmark.empty()) {
+        // The positions may differ, because an annotation counts as an action.
+        const auto cursor = history.CursorOf(history.branch(), last->event);
+        if (cursor && cursor->position.stage_count == mark.position.stage_count) {
+            text = last->text + " " + text;
+            moments.erase(last);
+        }
+    }
+    moments.push_back({mark.event, mark.position.at, text, mark.name, mark.position});
 }
 
 void ListMoments(const View& view, ExportRange& range) {
@@ -189,8 +236,8 @@ void ListMoments(const View& view, ExportRange& range) {
         using namespace raft::sim::facts;
         // One event is one picture, however many facts it has.
         if (moments.empty() || moments.back().event != milestone.event)
-            moments.push_back({milestone.event, milestone.at,
-                               view.translator.Say(DescribeFact(milestone).sentence)});
+            moments.push_back(
+                WordedMoment(view, milestone.event, milestone.at, WordingOfFact(milestone)));
         if (milestone.Is<Campaigned>() && !election_start) election_start = milestone.at;
         if (milestone.Is<VoteSplit, Elected>())
             moments.back().story_start = election_start.value_or(milestone.at);
@@ -202,26 +249,36 @@ void ListMoments(const View& view, ExportRange& range) {
             if (mark.position > history.EndPositionOn(id, history.branch()) ||
                 (hides_future && mark.position > history.position()))
                 continue;
-            moments.push_back({mark.event, mark.position.at,
-                               view.translator.Say(_("Bookmark: {name}"), {{"name", mark.name}}),
-                               mark.name, mark.position});
+            ListBookmark(view, mark, moments);
         }
     }
     const auto order = [](const OfferedMoment& moment) {
         return std::pair(moment.at, moment.event);
     };
     std::ranges::stable_sort(moments, {}, order);
-    const OfferedMoment current{.event = view.cluster.last_event(),
-                                .at = history.now(),
-                                .text = view.Say(_("The moment on screen")),
-                                .position = history.position()};
+    const OfferedMoment current{
+        .event = view.cluster.last_event(),
+        .at = history.now(),
+        .text = view.Say(_("The moment on screen")),
+        .position = history.position(),
+        .wording = milestones.past().empty()
+                       ? PanelWording{raft::LocalizedText(TimeText(history.now()))}
+                       : WordingOfFact(milestones.past().back())};
     const auto after = std::ranges::upper_bound(moments, order(current), {}, order);
     range.current_index = static_cast<std::size_t>(after - moments.begin());
     moments.insert(after, current);
-    range.first_listed_index =
-        range.current_index - std::min(range.current_index, kListedMomentsMax / 2);
-    if (moments.size() <= kListedMomentsMax) range.first_listed_index = 0;
-    range.scroll_index = range.current_index;
+}
+
+// Returns the index of the first chosen moment, or else the number of moments.
+std::size_t FirstPanelIndex(const ExportRange& range) {
+    return static_cast<std::size_t>(std::ranges::find_if(range.moments, &OfferedMoment::is_chosen) -
+                                    range.moments.begin());
+}
+
+void ApplyWording(const View& view, OfferedMoment& moment) {
+    if (!moment.wording) return;
+    moment.panel.value().title = view.translator.Say(moment.wording->title);
+    moment.panel.value().caption = view.translator.Say(moment.wording->caption);
 }
 
 // Makes the moment with this index a panel.
@@ -235,13 +292,8 @@ void ChoosePanel(const View& view, ExportRange& range, std::size_t index) {
     }
     moment.is_chosen = true;
     if (moment.panel) return;
-    std::string& title =
-        moment.panel.emplace(view.app_state.panel_at(*moment.position, moment.bookmark)).title;
-    if (!title.empty()) return;
-    const auto past = MilestonesOf(view).past();
-    title = index != range.current_index ? moment.text
-            : past.empty()               ? TimeText(moment.at)
-                                         : view.translator.Say(DescribeFact(past.back()).sentence);
+    moment.panel = view.app_state.panel_at(*moment.position, moment.bookmark);
+    ApplyWording(view, moment);
 }
 
 // Chooses `panel` in place of the moment at its position, or else adds it to the list.
@@ -265,66 +317,76 @@ OfferedMoment& ListPanel(const View& view, ExportRange& range, const FigureMomen
     }
     moment->is_chosen = true;
     moment->panel = panel;
+    moment->wording.reset();
     return *moment;
 }
 
-// Records that the user has changed the panel of `moment`, if it differs from `before`.
-void NoteTypedTexts(const raft::sim::History& history, const FigureMoment& before,
-                    OfferedMoment& moment) {
+// Records that the user has edited the panel of `moment`, and returns the record.
+EditedPanel& NotePanelEdit(const raft::sim::History& history, OfferedMoment& moment) {
     const FigureMoment& panel = moment.panel.value();
-    if (panel == before) return;
-    TypedPanel& typed = moment.typed ? *moment.typed : moment.typed.emplace();
-    typed.panel = panel;
-    typed.has_typed_title |= panel.title != before.title;
-    typed.has_typed_caption |= panel.caption != before.caption;
-    typed.branch = history.OwnerOf({history.branch(), panel.position});
-    typed.overwrite_count = history.branches()[typed.branch].overwrite_count;
-    typed.restart_count = history.restart_count();
+    EditedPanel& edited = moment.edited ? *moment.edited : moment.edited.emplace();
+    edited.panel = panel;
+    edited.wording = moment.wording;
+    edited.branch = history.OwnerOf({history.branch(), panel.position});
+    edited.overwrite_count = history.branches()[edited.branch].overwrite_count;
+    edited.restart_count = history.restart_count();
+    return edited;
 }
 
-// Returns the typed panels of `range` whose positions are known to be still in `history`.
-std::vector<TypedPanel> LastingPanels(const raft::sim::History& history, const ExportRange& range) {
-    std::vector<TypedPanel> panels = range.unlisted_panels;
+// Returns the edited panels of `range` whose positions are known to be still in `history`.
+std::vector<EditedPanel> LastingPanels(const raft::sim::History& history,
+                                       const ExportRange& range) {
+    std::vector<EditedPanel> panels = range.unlisted_panels;
     for (const OfferedMoment& moment : range.moments) {
-        if (moment.typed) panels.emplace_back(*moment.typed).is_chosen = moment.is_chosen;
+        if (moment.edited) panels.emplace_back(*moment.edited).is_chosen = moment.is_chosen;
     }
-    std::erase_if(panels, [&](const TypedPanel& typed) {
-        if (typed.restart_count != history.restart_count() ||
-            typed.branch >= history.branches().size())
+    std::erase_if(panels, [&](const EditedPanel& edited) {
+        if (edited.restart_count != history.restart_count() ||
+            edited.branch >= history.branches().size())
             return true;
-        const raft::sim::Branch& branch = history.branches()[typed.branch];
+        const raft::sim::Branch& branch = history.branches()[edited.branch];
         // A branch records only where it was overwritten last.
-        const std::uint32_t overwrites = branch.overwrite_count - typed.overwrite_count;
+        const std::uint32_t overwrites = branch.overwrite_count - edited.overwrite_count;
         return overwrites > 1 ||
-               (overwrites == 1 && typed.panel.position > branch.overwrite_position);
+               (overwrites == 1 && edited.panel.position > branch.overwrite_position);
     });
-    for (TypedPanel& typed : panels)
-        typed.overwrite_count = history.branches()[typed.branch].overwrite_count;
+    for (EditedPanel& edited : panels)
+        edited.overwrite_count = history.branches()[edited.branch].overwrite_count;
     return panels;
 }
 
-// Puts the typed texts into the panels of a new `range`, and adds those panels that it lacks.
-void RestoreTypedPanels(const View& view, const std::vector<TypedPanel>& panels,
-                        ExportRange& range) {
+// Repeats the edits in a new `range`. If it then has no panel, chooses the moment on screen.
+void RestoreEditedPanels(const View& view, const std::vector<EditedPanel>& panels,
+                         ExportRange& range) {
     const raft::sim::History& history = view.app_state.history;
-    for (const TypedPanel& typed : panels) {
-        const raft::sim::Position position = typed.panel.position;
-        if (std::ranges::count(history.PathTo(history.branch()), typed.branch) == 0 ||
-            position > history.EndPositionOn(typed.branch, history.branch()) ||
+    for (const EditedPanel& edited : panels) {
+        const raft::sim::Position position = edited.panel.position;
+        if (std::ranges::count(history.PathTo(history.branch()), edited.branch) == 0 ||
+            position > history.EndPositionOn(edited.branch, history.branch()) ||
             (view.app_state.narration.has_unseen_future && position > history.position())) {
-            range.unlisted_panels.push_back(typed);
+            range.unlisted_panels.push_back(edited);
             continue;
         }
         const auto proposed = std::ranges::find_if(range.moments, [&](const OfferedMoment& other) {
-            return other.is_chosen && !other.typed && other.position == position;
+            if (!other.is_chosen || other.edited) return false;
+            // The panel of the outcome moves with the end of the run.
+            return other.position == position ||
+                   (!edited.is_chosen && !other.wording && other.position > position &&
+                    !edited.panel.caption.empty() &&
+                    other.panel.value().caption == edited.panel.caption);
         });
         const bool is_proposed = proposed != range.moments.end();
-        OfferedMoment& moment = is_proposed ? *proposed : ListPanel(view, range, typed.panel);
-        moment.is_chosen = is_proposed || typed.is_chosen;
-        moment.typed = typed;
-        if (typed.has_typed_title) moment.panel.value().title = typed.panel.title;
-        if (typed.has_typed_caption) moment.panel.value().caption = typed.panel.caption;
+        OfferedMoment& moment = is_proposed ? *proposed : ListPanel(view, range, edited.panel);
+        if (!is_proposed) moment.wording = edited.wording;
+        ApplyWording(view, moment);
+        moment.is_chosen = edited.is_chosen;
+        moment.edited = edited;
+        if (edited.has_typed_title) moment.panel.value().title = edited.panel.title;
+        if (edited.has_typed_caption) moment.panel.value().caption = edited.panel.caption;
+        NotePanelEdit(history, moment);
     }
+    if (FirstPanelIndex(range) == range.moments.size())
+        ChoosePanel(view, range, range.current_index);
 }
 
 SummaryExport& CurrentSummaryExport(const View& view) {
@@ -333,20 +395,33 @@ SummaryExport& CurrentSummaryExport(const View& view) {
     if (!range.moments.empty() && range.version == RunVersionOf(view)) return summary;
     const SummaryFigure figure = view.app_state.summary_figure();
     const FigureOptions& options = figure.options;
-    const std::vector<TypedPanel> typed = LastingPanels(view.app_state.history, range);
+    const std::vector<EditedPanel> edited = LastingPanels(view.app_state.history, range);
+    FigureChoices proposed{.views = options.views, .shows_messages = !options.hides_messages};
+    for (const FigureMark& mark : kFigureMarks) proposed.marks[mark.part] = mark.is_default;
+    for (const raft::sim::ScreenPart part : options.added_parts) proposed.marks[part] = true;
+    for (const raft::sim::ScreenPart part : options.hidden_parts) proposed.marks[part] = false;
     summary = {.range = {.version = RunVersionOf(view)},
-               .choices = {.views = options.views, .shows_messages = !options.hides_messages},
+               .choices = summary.choices == summary.proposed_choices ? proposed : summary.choices,
+               .proposed_choices = proposed,
                .warning = figure.warning};
-    for (const FigureMark& mark : kFigureMarks) summary.choices.marks[mark.part] = mark.is_default;
-    for (const raft::sim::ScreenPart part : options.added_parts) summary.choices.marks[part] = true;
-    for (const raft::sim::ScreenPart part : options.hidden_parts)
-        summary.choices.marks[part] = false;
     ListMoments(view, range);
     for (const FigureMoment& panel : figure.moments) ListPanel(view, range, panel);
-    if (figure.moments.empty()) ChoosePanel(view, range, range.current_index);
-    RestoreTypedPanels(view, typed, range);
-    range.scroll_index = range.first_listed_index = 0;
+    RestoreEditedPanels(view, edited, range);
     return summary;
+}
+
+// Returns the panels of the summary in order, or none unless the user has edited them.
+std::vector<FigureMoment> EditedSummaryPanels(const View& view) {
+    if (view.SessionViewState<SummaryExport>().range.moments.empty()) return {};
+    std::vector<FigureMoment> panels;
+    bool is_edited = false;
+    for (const OfferedMoment& moment : CurrentSummaryExport(view).range.moments) {
+        is_edited |= moment.edited.has_value();
+        if (moment.is_chosen) panels.push_back(moment.panel.value());
+    }
+    if (!is_edited) return {};
+    std::ranges::stable_sort(panels, {}, &FigureMoment::position);
+    return panels;
 }
 
 // A clip shows what happens at its first and its last moment.
@@ -362,11 +437,11 @@ ExportRange& CurrentExportRange(const View& view) {
     const RunVersion version = RunVersionOf(view);
     ExportRange& range = view.SessionViewState<ExportRange>();
     if (!range.moments.empty() && range.version == version) return range;
-    const std::vector<TypedPanel> typed = LastingPanels(view.app_state.history, range);
+    const std::vector<EditedPanel> edited = LastingPanels(view.app_state.history, range);
     range = {.version = version, .clip_end = static_cast<Micros>(EndOfRun(view))};
     ListMoments(view, range);
     ChoosePanel(view, range, range.current_index);
-    RestoreTypedPanels(view, typed, range);
+    RestoreEditedPanels(view, edited, range);
     // Little happens before the first milestone, or more than two round trips after the last.
     const auto milestones = MilestonesOf(view).all();
     if (milestones.empty() ||
@@ -446,6 +521,8 @@ class ExportSheet {
     void Describe() {
         constexpr float kSideWidth = 250;
         const bool is_wide = form_.room().x >= 3 * kSideWidth * theme_.scale;
+        // In one column, scrolling to a moment would hide the options.
+        RevealFirstPanel(/*scrolls=*/is_wide);
         if (is_wide) {
             form_.Split(is_slides() ? std::vector<float>{kSideWidth, 0}
                                     : std::vector<float>{kSideWidth, 0, kSideWidth},
@@ -465,25 +542,23 @@ class ExportSheet {
                 form_.EndSplit();
             }
         } else {
-            // Scrolling to the current moment would hide the options.
-            if (range_.scroll_index == (is_summary() ? 0 : range_.current_index))
-                range_.scroll_index.reset();
             form_.Split({0, 0}, /*scrolls=*/true);
             AddPreview(0);
             form_.NextPart();
             AddOptions();
             AddPanelTexts();
+            AddCopyableLines();
             if (!is_slides()) {
                 AddMomentsHint();
                 AddMoments();
             }
-            AddCopyableLines();
         }
         form_.EndSplit();
         form_.Footer();
         if (is_wide) AddCopyableLines();
         AddStatus();
         AddSaving();
+        if (dialog_.content != content_) dialog_.frames_with_content = 0;
     }
 
   private:
@@ -619,7 +694,10 @@ class ExportSheet {
     // Returns what Save would export, except for its path.
     [[nodiscard]] ExportRequest Request() const {
         ExportRequest request{.options = {.language = ui_.language}, .is_slide_deck = is_slides()};
-        if (is_slides()) return request;
+        if (is_slides()) {
+            request.moments = EditedSummaryPanels(view_);
+            return request;
+        }
         if (is_clip()) {
             AddClipOptions(request.options);
         } else {
@@ -675,6 +753,8 @@ class ExportSheet {
             if (form_.Choice(ChoiceKind::kOneOf, format.name, format.extension == extension()))
                 chosen_extension() = format.extension;
         }
+        if (!view_.app_state.can_export_clips)
+            form_.Note(_("The desktop app also exports PDF, clips and slides."));
         if (is_clip()) {
             ChooseViews();
             ChooseClipOptions();
@@ -686,6 +766,8 @@ class ExportSheet {
         if (is_clip()) {
             form_.Switch(_("Captions"), dialog_.has_captions);
         } else if (is_slides()) {
+            if (!Request().moments.empty())
+                form_.Note(_("The steps are the panels of the summary, as you have edited them."));
             form_.Note(
                 _("Each step or bookmark becomes a slide; the preview shows up to four. PPTX "
                   "needs pandoc. Markdown is a folder for Marp, reveal.js and Quarto."));
@@ -767,6 +849,19 @@ class ExportSheet {
 
     // ---- Moments and the range ----
 
+    // Lists the moments around the first panel, when the content is new.
+    void RevealFirstPanel(bool scrolls) {
+        constexpr int kFrameCount = 3;  // A web page may never show the first frames of a dialog.
+        if (form_.is_new()) dialog_.frames_with_content = 0;
+        if (dialog_.frames_with_content == kFrameCount) return;
+        dialog_.frames_with_content += 1;
+        ui_.needs_another_frame = true;
+        const std::size_t index = FirstPanelIndex(range_);
+        if (range_.moments.size() > kListedMomentsMax)
+            range_.first_listed_index = index - std::min(index, kListedMomentsMax / 2);
+        if (scrolls) range_.scroll_index = index;
+    }
+
     // Lets the user reword and remove the panels.
     void AddPanelTexts() {
         if (!HasPanelTexts()) return;
@@ -780,7 +875,8 @@ class ExportSheet {
             const FigureMoment before = panel;
             const std::string letter = PanelLetter(i);
             // Unlike the letter, it stays the same when another panel is removed.
-            const std::string id = std::to_string(moments[i] - range_.moments.data());
+            const auto index = static_cast<std::size_t>(moments[i] - range_.moments.data());
+            const std::string id = std::to_string(index);
             const std::string title = view_.Say(_("Title"));
             const std::string caption = view_.Say(_("Caption", "of a panel"));
             form_.Paragraph(letter, {.ink = Ink::kMuted, .width = 24});
@@ -793,17 +889,24 @@ class ExportSheet {
             }
             form_.Field(letter + " " + caption, panel.caption,
                         {.width = -kButtonWidth, .hint = caption, .id = "caption-" + id});
-            NoteTypedTexts(view_.app_state.history, before, *moments[i]);
+            if (panel != before) {
+                constexpr double kTypingPauseSeconds = 0.4;
+                EditedPanel& edited = NotePanelEdit(view_.app_state.history, *moments[i]);
+                edited.has_typed_title |= panel.title != before.title;
+                edited.has_typed_caption |= panel.caption != before.caption;
+                range_.typing_ends_at = ImGui::GetTime() + kTypingPauseSeconds;
+            }
             if (form_.Button(
                     _("Remove"),
                     {.is_link = true, .is_enabled = moments.size() > 1, .id = "remove-" + id}))
-                moments[i]->is_chosen = false;
+                Choose(index);
             form_.NewLine();
         }
     }
 
     void Choose(std::size_t index) {
         OfferedMoment& moment = range_.moments[index];
+        const bool was_chosen = moment.is_chosen;
         if (is_clip()) {
             const bool is_start = moment.at < (range_.clip_start + range_.clip_end) / 2;
             if (is_start) range_.clip_start = ClipStartFor(moment.at);
@@ -813,6 +916,7 @@ class ExportSheet {
         } else if (PanelMoments().size() > 1) {
             moment.is_chosen = false;
         }
+        if (moment.is_chosen != was_chosen) NotePanelEdit(view_.app_state.history, moment);
     }
 
     void AddMomentsHint() {
@@ -906,6 +1010,12 @@ class ExportSheet {
 
     // Leaves `free_height` pixels below the picture.
     void AddPreview(float free_height) {
+        if (content_ == ExportContent::kFigure && !HasPanelTexts()) {
+            form_.Paragraph(_("This figure shows one moment."), {.is_small = true, .width = -210});
+            if (form_.Button(_("Summarize the whole run")))
+                dialog_.content = ExportContent::kSummary;
+            form_.NewLine();
+        }
         if (is_clip()) {
             AddRange(range_.clip_start, range_.clip_end, static_cast<Micros>(EndOfRun(view_)),
                      _("{start} to {end}, played in {seconds} s. Drag the handles to change the "
@@ -916,9 +1026,11 @@ class ExportSheet {
                      _("The time axis runs from {start} to {end}. Drag the handles to change it."));
         }
         const ExportRequest request = Request();
-        // A preview takes too long to follow a drag.
+        // A preview takes too long to follow a drag, or each key.
+        const bool is_typing = ImGui::GetTime() < range_.typing_ends_at;
+        ui_.needs_another_frame |= is_typing;
         const bool is_dragging = ImGui::IsMouseDown(ImGuiMouseButton_Left) || range_.is_slider_held;
-        if (range_.previewed_request != request && !is_dragging) {
+        if (range_.previewed_request != request && !is_dragging && !is_typing) {
             range_.preview = view_.app_state.render_figure(is_clip() ? EndsOf(request) : request);
             range_.previewed_request = request;
             if (is_summary() && !summary_->warning.empty())
@@ -987,7 +1099,7 @@ class ExportSheet {
                                                  : range_.preview.alt_text);
     }
 
-    // Adds the path and Save, or a clip's progress and Cancel.
+    // Adds the path and its buttons, or a clip's progress and Cancel.
     void AddSaving() {
         if (const auto progress = ui_.clip_progress) {
             form_.Progress(*progress);
@@ -1023,9 +1135,13 @@ class ExportSheet {
         const Ink ink = notice.tone == Tone::kBad    ? Ink::kBad
                         : notice.tone == Tone::kGood ? Ink::kGood
                                                      : Ink::kMuted;
-        form_.Paragraph(view_.translator.Say(notice.text),
+        // A browser chooses the folder, and may change the name.
+        const bool is_download = view_.app_state.choose_file != nullptr;
+        form_.Paragraph(is_download && notice.tone == Tone::kGood
+                            ? view_.Say(_("The file was sent to your browser's downloads."))
+                            : view_.translator.Say(notice.text),
                         {.ink = ink, .is_strong = true, .is_small = true, .is_announced = true});
-        if (ui_.last_export_path.empty()) return;
+        if (is_download || ui_.last_export_path.empty()) return;
         if (form_.Button(_("Copy path"), {.is_link = true}))
             ImGui::SetClipboardText(ui_.last_export_path.c_str());
         if (view_.app_state.can_show_folders && form_.Button(_("Open folder"), {.is_link = true}))

@@ -101,6 +101,7 @@ void DescribeAddToLectureDialog(Form& form) {
         form.view.PostIntent(request);
     };
     form.Actions({{"###add", _("Add to the lecture"), add}});
+    if (form.Entered()) add();
 }
 
 }  // namespace

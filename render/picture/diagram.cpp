@@ -311,7 +311,8 @@ class Diagram {
         float free_x = area_.min.x;
         const auto tick = [&](Micros at, Micros precision) {
             const std::string text =
-                TickLabel(static_cast<double>(at), static_cast<double>(precision));
+                TickLabel(static_cast<double>(at), static_cast<double>(precision),
+                          view_.style.time_range ? static_cast<double>(scene_.end_time) : 0);
             const float half = canvas_.MeasureText(text, style).x / 2;
             const float x = std::min(X(at), area_.max.x - half - 1);
             if (x - half < free_x) return;
@@ -383,6 +384,9 @@ class Diagram {
         if (span.role == DisplayRole::kUnknown)
             return DrawUnknownInterval(canvas_, theme_, from, to, y);
         if (span.role == DisplayRole::kDown || span.role == DisplayRole::kPaused) {
+            // A role that has ended at the very last moment has no overhang.
+            if (!bars_.empty() && bars_.back().box.Contains({from, y}))
+                bars_.back().box.max.x = std::max(from, bars_.back().box.min.x + 2);
             const float dash = 2 * theme_.scale;
             canvas_.Line({from, y}, {to, y},
                          {theme_.link_color, theme_.thin_stroke, dash, 2 * dash});

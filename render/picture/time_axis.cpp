@@ -119,12 +119,12 @@ double TickStep(double range, float width_pixels, float min_spacing) {
     return 10 * unit;
 }
 
-std::string TickLabel(double time, double step) {
+std::string TickLabel(double time, double step, double end) {
     if (std::abs(time) < 0.5) return "0";
-    if (time < 0) return "-" + TickLabel(-time, step);
+    if (time < 0) return "-" + TickLabel(-time, step, end);
     // The 0.5 catches values that would round up to the next unit.
     if (time >= kAxisMinute - 0.5) return ClockLabel(time, step);
-    const bool in_seconds = time >= kAxisSecond - 0.5;
+    const bool in_seconds = std::max(time, end) >= kAxisSecond - 0.5;
     const double unit = in_seconds ? kAxisSecond : kAxisMillisecond;
     int digits = DigitsOf(step / unit, in_seconds ? 6 : 3);
     // If one decimal is not enough, use three or six.

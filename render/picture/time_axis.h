@@ -50,7 +50,8 @@ class BrokenAxis {
 // duration of `range` spans `width_pixels`.
 [[nodiscard]] double TickStep(double range, float width_pixels, float min_spacing);
 // Formats a tick as "0", "40 ms", "412.650 ms", "1.2 s", "3:20" or "1:02:30", with enough digits to
-// distinguish ticks `step` apart. The label does not depend on the range, so panning keeps it.
-[[nodiscard]] std::string TickLabel(double time, double step);
+// distinguish ticks `step` apart. Only an axis that cannot be panned should give its `end`: if that
+// is a second or more, no label is in milliseconds.
+[[nodiscard]] std::string TickLabel(double time, double step, double end = 0);
 
 }  // namespace render::views

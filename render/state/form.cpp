@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "imgui_internal.h"
+#include "raft/base/text.h"
 #include "render/state/form_output.h"
 #include "render/state/html_state.h"
 
@@ -52,8 +53,11 @@ std::vector<float> Form::PartWidths(std::vector<float> widths) const {
 }
 
 void Form::Copyable(const FormText& label, const std::string& text) {
+    constexpr std::size_t kShownBytesMax = 230;  // A figure's alt text could fill the form.
+    std::string shown(raft::TruncateUtf8(text, kShownBytesMax));
+    if (shown != text) shown += "…";
     Group(label);
-    Paragraph(text, {.is_small = true, .is_code = true, .width = -64});
+    Paragraph(shown, {.is_small = true, .is_code = true, .width = -64});
     if (Button(_("Copy"), {.is_link = true})) ImGui::SetClipboardText(text.c_str());
     EndGroup();
 }

@@ -9,11 +9,16 @@
 
 #include "app/cli/subcommands.h"
 #include "app/export/export_setup.h"
+#include "app/export/figure_files.h"
 #include "app/export/output_files.h"
+#include "app/export/slides.h"
 #include "app/os/files.h"
+#include "app/os/system.h"
+#include "app/session/runs/export_script.h"
 #include "app/session/scripts/scenarios.h"
 #include "app/session/storage/settings.h"
 #include "render/state/html_state.h"
+#include "render/state/view_kinds.h"
 #include "tests/app/helpers.h"
 #include "tests/screen/frame_text.h"
 #include "tests/screen/input_driver.h"
@@ -147,8 +152,9 @@ TEST_CASE_FIXTURE(ExportFixture, "export: milestones and bookmarks become panels
     // Neither the messages nor the moment on screen go away by themselves.
     CHECK_FALSE(Has(command, "--no-messages"));
     CHECK(Has(svg, ">only here<"));
-    CHECK(Has(svg, "S1 is also a leader"));
-    CHECK(Has(svg, ">(c) S3 crashed.<"));
+    CHECK(Has(svg, "(b) Bob wins term 2: Bob was elected"));
+    CHECK(Has(svg, ">(c) S3 crashes<"));
+    CHECK(Has(svg, "(a) cut off: A Raft cluster"));
     CHECK(workspace.run().history().position() == position);
 }
 
@@ -160,6 +166,72 @@ TEST_CASE_FIXTURE(ExportFixture, "export: one click draws the summary, as the co
     REQUIRE(WriteFileAtomically("a.raft", std::string(kPartition) + "crash S3\nrun 7ms\n").ok());
     REQUIRE(cli::RunProgram({"render", "a.raft", "--summary", "-o", "a.svg"}, {}) == 0);
     CHECK((folder.Read("a.svg").value() == svg));
+}
+
+TEST_CASE_FIXTURE(ExportFixture,
+                  "export: a saved summary opens with all panels, each listed once") {
+    for (const char* const choice : {"SVG", "Summary", "Savescript"}) Click(choice);
+    const std::string saved = folder.Read("raftarium-split-1.raft").value();
+    driver.Press(ImGuiKey_Escape);
+    workspace.NarrateLaterScripts();
+    workspace.Apply(views::OpenScenario{folder.PathOf("raftarium-split-1.raft")});
+    Settle();
+    REQUIRE(workspace.run().history().now() == 0);
+    Open();
+    Click("Savescript");
+    const std::string before_render = saved.substr(0, saved.rfind("render "));
+    CHECK(folder.Read("raftarium-split-2.raft").value().starts_with(before_render));
+    auto& page = ui.view_state.Of<views::HtmlPage>();
+    page.is_enabled = true;
+    Settle();
+    CHECK(Has(page.parts[views::HtmlPage::kDialog], ". Bookmark: "));
+    CHECK(Has(page.parts[views::HtmlPage::kDialog], "…</p>"));  // The long line of Markdown.
+}
+
+TEST_CASE_FIXTURE(ExportFixture,
+                  "export: slides have the edited panels, with marks that are not red") {
+    views::ExportRequest request{
+        .options = {.output_path = "deck"},
+        .moments = session::SummaryFigureOf(workspace.run(), ui.language).moments,
+        .is_slide_deck = true};
+    request.moments.at(0).caption = "My own words.";
+    REQUIRE(exports::DesktopPlatform().save_figure(workspace.run(), ui, request).ok());
+    CHECK(Has(folder.Read("deck/marp.md").value(), "My own words."));
+    const auto color_of_note = [&](bool is_summary) {
+        const auto deck =
+            exports::DrawDeck({{.script = ScriptOf(kPartition), .is_summary = is_summary}}, {});
+        const std::string svg = exports::SvgOf(deck.value().slides.at(0).figure);
+        return svg.substr(svg.rfind("fill=", svg.find(">only here<")), 14);
+    };
+    CHECK(color_of_note(true) != color_of_note(false));
+}
+
+TEST_CASE("export: the diagram of a captioned panel begins at the previous panel") {
+    session::Workspace workspace = PlayedToEnd(
+        "cluster 3\ntimeout S1\nrun 30ms\nput x 1 to S1\nrun 30ms\nbookmark \"a\"\n"
+        "run 10ms\ncrash S1\nbookmark \"b\" title \"Crash\" caption \"S1 crashed.\"\n");
+    views::UiState ui;
+    const auto figure =
+        exports::DrawFigure(workspace.run(), ui,
+                            {.views = {views::ViewById("diagram")},
+                             .times = {{.kind = views::TimeSpec::Kind::kBookmark}}});
+    const std::string svg = exports::SvgOf(figure.value());
+    REQUIRE(Has(svg, ">write x=1<"));
+    CHECK(svg.find(">write x=1<") == svg.rfind(">write x=1<"));
+}
+
+TEST_CASE("export: Enter in the title field adds a run to a lecture") {
+    session::Workspace workspace = PlayedToEnd(kPartition);
+    views::UiState ui;
+    InputDriver driver{workspace, ui};
+    driver.DrawFrame();
+    ui.requested_dialog = views::Dialog::kAddToLecture;
+    for (int i = 0; i < 4; ++i) driver.DrawFrame();
+    driver.Click(FindFrameText("Slidetitle").value() + render::Vec2{250, 24});
+    for (int i = 0; i < 3; ++i) driver.DrawFrame();
+    driver.Type("Failover\n");
+    for (int i = 0; i < 4; ++i) driver.DrawFrame();
+    CHECK(workspace.run().narration().slide.title.english() == "Failover");
 }
 
 TEST_CASE_FIXTURE(ExportFixture, "export: the command reproduces titles and servers") {

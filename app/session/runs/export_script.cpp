@@ -369,6 +369,9 @@ Result<std::string> ExportScriptText(Run& run, const views::UiState& ui,
         positions.empty() ? history.branches()[history.branch()].end_position : positions.back()};
     std::string text = raft::course::HeaderComments("title", run.script().title);
     if (ui.uses_classroom_names) text += "# names: class\n";
+    const bool has_render_line = request.options.figure && !request.options.output_path.empty();
+    // The window then has all panels as soon as it opens the script.
+    if (has_render_line) text.append(raft::course::kOpensCompleteLine).append("\n");
     // The pauses mark the places of the new bookmarks.
     const std::string pause = raft::sim::Print(raft::sim::PauseHere{});
     std::size_t moment_count = 0;
@@ -386,8 +389,7 @@ Result<std::string> ExportScriptText(Run& run, const views::UiState& ui,
         text += raft::sim::Print(raft::sim::Hide{.targets = {.servers = request.hidden_servers}}) +
                 "\n";
     if (request.hides_commands) text += "hide commands\n";
-    if (request.options.figure && !request.options.output_path.empty())
-        text += RenderLineOf(request.options);
+    if (has_render_line) text += RenderLineOf(request.options);
     return text;
 }
 

@@ -636,7 +636,7 @@ TEST_CASE("figure: bookmarks of several clusters, two leaders, and the dark them
                             std::string("cluster 5\ntimeout S1\nrun 50ms\nisolate S1\nrun 1s\n") +
                             "bookmark \"five\"\n";
     const std::string svg = DrawnAs(two, {.times = {At("bookmarks")}});
-    CHECK(Has(svg, "(a) A Raft cluster of 3 servers"));
+    CHECK(Has(svg, "(a) three: A Raft cluster of 3 servers"));
     CHECK(Has(svg, " is also a leader, in term 1."));
     CHECK(Has(TriedAs(two, {.times = {At("election:1")}}), "several clusters"));
     session::Workspace workspace = PlayedToEnd(kRun);

@@ -12,6 +12,7 @@
 #include "tests/render/find_item.h"
 #include "tests/render/headless.h"
 #include "tests/render/recording_canvas.h"
+#include "tests/translation_checks.h"
 
 namespace render::views::figure_test {
 
@@ -124,7 +125,7 @@ TEST_CASE("figures: editing one panel of a summary changes nothing else") {
     screen.Run("Export a figure, clip or slides");
     const auto click = [&](const char* id) {
         ClickItem(screen, WindowRect("###export-sheet"), {id});
-        for (int i = 0; i < 3; ++i) screen.Frame();
+        for (int i = 0; i < 15; ++i) screen.Frame();  // The preview waits for a pause in typing.
     };
     const std::vector<FigureMoment>& steps = summary.moments;
     click("###Summary");
@@ -141,6 +142,8 @@ TEST_CASE("figures: editing one panel of a summary changes nothing else") {
     // Typed texts outlast a change of the run, while the other texts follow it.
     click("###caption-0");
     ImGui::GetIO().AddInputCharactersUTF8("Mine.");
+    for (int i = 0; i < 3; ++i) screen.Frame();
+    CHECK(shown.moments.at(0) == steps[0]);
     click("###Summary");
     const std::string typed = shown.moments.at(0).caption;
     REQUIRE(typed != steps[0].caption);
@@ -155,6 +158,38 @@ TEST_CASE("figures: editing one panel of a summary changes nothing else") {
     CHECK(panels_after("goto 3500us\ncrash S1\nrun 5ms\n") ==
           std::vector{first, steps[1], steps[2]});
     CHECK(panels_after("switch main\n") == std::vector{first, steps[1], steps[2], added});
+}
+
+TEST_CASE("figures: added and removed panels outlast a step and a language, and become slides") {
+    HeadlessScreen screen;
+    screen.app_state.default_save_path = [](const std::string& ending) { return "/a" + ending; };
+    ExportRequest shown;
+    screen.app_state.render_figure = [&](const ExportRequest& request) {
+        shown = request;
+        return FigurePreview();
+    };
+    screen.Play("cluster 3\nrun 1ms\ncrash S3\nrun 1ms\n");
+    screen.app_state.summary_figure = [&] {
+        return SummaryFigure{{{screen.history.position(), "Outcome", "Nobody leads."}}};
+    };
+    screen.Frame();
+    screen.Run("Export a figure, clip or slides");
+    const auto only_panel = [&] {
+        for (int i = 0; i < 3; ++i) screen.Frame();
+        REQUIRE(shown.moments.size() == 1);
+        return shown.moments[0].title + ": " + shown.moments[0].caption;
+    };
+    const Rect dialog = WindowRect("###export-sheet");
+    for (const char* const id :
+         {"###Summarize the whole run", "###moment-0", "###remove-1", "###Logs"})
+        ClickItem(screen, dialog, {id});
+    screen.Play("run 1ms\n");
+    CHECK(only_panel() == "S3 crashes: S3 crashed.");
+    CHECK(shown.options.figure.value().views.size() == 2);
+    ClickItem(screen, dialog, {"###Slides"});
+    screen.ui.language = kChinese;
+    CHECK(only_panel().starts_with("S3 崩溃"));
+    CHECK(shown.is_slide_deck);
 }
 
 TEST_CASE("figures: a long list of moments is shown in parts") {
@@ -195,7 +230,26 @@ TEST_CASE("figures: the web app offers only the formats that it can write") {
     const Intents intents = screen.Press(ImGuiKey_Enter);
     CHECK(intents.at(0).As<SaveExport>()->request.options.output_path == "/a.svg");
     CHECK(screen.ShowsText("Summary"));
-    for (const char* const label : {"PDF", "Clip", "Slides"}) CHECK_FALSE(screen.ShowsText(label));
+    for (const char* const label : {"Clip", "Slides"}) CHECK_FALSE(screen.ShowsText(label));
+    // Only the note about the desktop app names PDF.
+    const Vec2 svg = FindItem(screen, WindowRect("###export-sheet"), {"###SVG"}).value();
+    CHECK_FALSE(FindItem(screen, {svg - Vec2{80, 4}, svg + Vec2{160, 12}}, {"###PDF"}));
+    CHECK(screen.ShowsText("The desktop app"));
+}
+
+TEST_CASE("figures: the web app names no folder, since the browser chooses that") {
+    HeadlessScreen screen;
+    screen.app_state.choose_file = [] {};
+    screen.app_state.default_save_path = [](const std::string& ending) { return "/b/a" + ending; };
+    screen.Frame();
+    screen.Run("Export a figure, clip or slides");
+    const Intents intents = screen.Press(ImGuiKey_Enter);
+    CHECK(intents.at(0).As<SaveExport>()->request.options.output_path == "a.pdf");
+    screen.ui.last_export_path = "/b/a.pdf";
+    screen.app_state.notice.tone = Tone::kGood;
+    for (int i = 0; i < 3; ++i) screen.Frame();
+    CHECK(screen.ShowsText("downloads"));
+    CHECK_FALSE(screen.ShowsText("Copy path"));
 }
 
 TEST_CASE("figures: file names are quoted in the command and in Markdown") {

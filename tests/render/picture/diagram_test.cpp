@@ -60,6 +60,19 @@ TEST_CASE(
     CHECK(std::ranges::count_if(scene.arrows, is_later_heartbeat) <= 4);
 }
 
+TEST_CASE("diagram: the bar of a leader ends at its crash, even if that is the last event") {
+    HeadlessScreen screen;
+    const auto bar_end_after = [&](const char* lines) {
+        screen.Play(lines);
+        RecordingCanvas paper;
+        screen.DrawOn(paper, [](const View& view) { DrawDiagram(view, {{0, 0}, {440, 300}}); });
+        const Color color = MakeTheme(screen.ui.theme).Term(0).outline;
+        return paper.First(ShapeKind::kFill, color).bounds.max.x;
+    };
+    const float end = bar_end_after("cluster 3\nset latency 10ms\ntimeout S1\nrun 40ms\n");
+    CHECK(bar_end_after("crash S1\n") < end);
+}
+
 TEST_CASE("diagram: what does not fit is left out in whole steps") {
     HeadlessScreen screen;
     screen.Play("cluster 3\nset latency 10ms\nhold timers\ntimeout S1\nrun 100ms\n");

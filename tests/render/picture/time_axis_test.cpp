@@ -107,6 +107,7 @@ TEST_CASE("time axis: tick steps are 1, 2 or 5 times a unit, and far enough apar
 TEST_CASE("time axis: labels from microseconds to hours") {
     CHECK(TickLabel(0, 40 * kMillisecond) == "0");
     CHECK(TickLabel(40 * kMillisecond, 40 * kMillisecond) == "40 ms");
+    CHECK(TickLabel(980 * kMillisecond, 20 * kMillisecond, 2 * kSecond) == "0.980 s");
     CHECK(TickLabel(412'500, 500) == "412.5 ms");
     CHECK(TickLabel(412'650, 50) == "412.650 ms");
     CHECK(TickLabel(412'651, 1) == "412.651 ms");
