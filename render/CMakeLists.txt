@@ -76,6 +76,7 @@ raftarium_library(render_views
     dialogs/branches_dialog.cpp
     dialogs/evidence_dialog.cpp
     dialogs/export_dialog.cpp
+    dialogs/file_dialogs.cpp
     dialogs/handout_dialog.cpp
     dialogs/help_dialog.cpp
     dialogs/job_dialog.cpp

@@ -545,8 +545,11 @@ session::Platform PlatformOf(GLFWwindow* window, exports::WindowRecorder& record
         recorder.Follow(ui);
     };
     platform.save_screenshot = [](exports::PixelSize size, const std::string& path) {
-        return exports::WritePng(
-            exports::ImageOfFrame(size, session::ReadFramebuffer(size.width, size.height)), path);
+        const exports::Image image =
+            exports::ImageOfFrame(size, session::ReadFramebuffer(size.width, size.height));
+        if (!path.empty()) return exports::WritePng(image, path);
+        const Result<std::string> png = exports::EncodePng(image);
+        return png.ok() ? CopyImage(png.value()) : Error{png.error()};
     };
     platform.capture_frame = [framebuffer_size, &recorder] {
         const Micros now = session::Stopwatch::Now();

@@ -116,6 +116,7 @@ static Result<Done> SaveFigureOrSlides(session::Run& run, const views::UiState& 
     }
     const auto figure = DrawRequestedFigure(run, window_ui, request);
     if (!figure.ok()) return Error{figure.error()};
+    if (path.empty()) return CopyImage(EncodeFigure(figure.value(), FigureFormat::kPng));
     const OutputFile files[] = {
         {path, EncodeFigure(figure.value(), FigureFormatOf(request.options))}};
     return WriteFilesTogether(files);
@@ -153,6 +154,7 @@ session::Platform DesktopPlatform() {
             .start_clip = StartClip,
             .save_handout = SaveHandoutFiles,
             .can_write_pdf = true,
+            .can_copy_images = CanCopyImages(),
             .slide_picture = PresentedPicture,
             .slide_at = PresentedSlide,
             .show_folder_of = CanShowFolders() ? ShowFolderOf : nullptr};

@@ -3,6 +3,8 @@
 
 #include <string>
 
+#include "app/os/result.h"
+
 namespace app {
 
 // Returns the locale of the system's interface, such as "zh-CN". Returns "" on Linux, where
@@ -13,6 +15,12 @@ namespace app {
 [[nodiscard]] bool CanShowFolders();
 // Opens the folder that contains `file` in the file manager, without waiting for it.
 void ShowFolderOf(const std::string& file);
+
+// Whether this system has `CopyImage`. Only Linux does.
+[[nodiscard]] bool CanCopyImages();
+// Puts a PNG file's bytes on the clipboard, with wl-copy under Wayland and otherwise with xclip.
+// Gives up after two seconds. An error names the program. REQUIRES: `CanCopyImages()`.
+[[nodiscard]] Result<Done> CopyImage(const std::string& png);
 
 // Closes the console that Windows creates for a program that is started by a double click. A
 // console that is shared with a shell stays open. Does nothing on other systems.

@@ -92,6 +92,14 @@ std::string DesktopLocale() {
     return name.data();
 }
 
+bool CanCopyImages() {
+    return false;
+}
+
+Result<Done> CopyImage(const std::string& /*png*/) {
+    return Error{_("Not available on this system.")};
+}
+
 bool CanShowFolders() {
     return true;
 }

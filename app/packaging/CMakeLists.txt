@@ -30,8 +30,9 @@ lessons, and exports figures, slides and videos.")
 set(CPACK_DEBIAN_FILE_NAME DEB-DEFAULT)
 set(CPACK_DEBIAN_PACKAGE_SECTION education)
 set(CPACK_DEBIAN_PACKAGE_SHLIBDEPS ON)
-# The window loads these at run time. The subcommands work without them.
+# The window uses these at run time. The subcommands work without them.
 set(CPACK_DEBIAN_PACKAGE_RECOMMENDS "libegl1, libgl1, libx11-6, libxcursor1, libxi6, libxinerama1, \
-libxrandr2, libwayland-egl1, libxkbcommon0, libdecor-0-0, libdecor-0-plugin-1-cairo | libdecor-0-plugin-1-gtk")
+libxrandr2, libwayland-egl1, libxkbcommon0, libdecor-0-0, libdecor-0-plugin-1-cairo | libdecor-0-plugin-1-gtk, \
+wl-clipboard, xclip")
 set(CPACK_DEBIAN_PACKAGE_SUGGESTS "ffmpeg, pandoc")
 include(CPack)

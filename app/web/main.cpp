@@ -645,6 +645,13 @@ EMSCRIPTEN_KEEPALIVE void copy_failed() {
     web_app->loop->Wake();
 }
 
+// The same for an image. Unlike the page's own notice, a toast is also shown in a dialog.
+EMSCRIPTEN_KEEPALIVE void copy_image_failed() {
+    web_app->ui.toast_text =
+        raft::_("The browser did not copy the image. Save it instead.").In(web_app->ui.language);
+    web_app->loop->Wake();
+}
+
 EMSCRIPTEN_KEEPALIVE void text(const char* typed) {
     web_app->loop->Wake();
     ImGui::GetIO().AddInputCharactersUTF8(typed);

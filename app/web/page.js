@@ -389,6 +389,38 @@ async function copy(text) {
   wake();
 }
 
+const pngOfCanvas = source => new Promise(resolve => source.toBlob(resolve));
+
+async function pngOfSvg(svg, pixels) {
+  const image = new Image();
+  image.src = URL.createObjectURL(new Blob(
+      [svg.replace('<style>', `<style>${[...fonts.values()].join('')}`)],
+      {type: 'image/svg+xml'}));
+  await image.decode();
+  const paper = document.createElement('canvas');
+  paper.width = Math.round(pixels);
+  paper.height = Math.round(pixels * image.height / image.width);
+  const drawing = paper.getContext('2d');
+  drawing.fillStyle = '#fff';
+  drawing.fillRect(0, 0, paper.width, paper.height);
+  drawing.drawImage(image, 0, 0, paper.width, paper.height);
+  URL.revokeObjectURL(image.src);
+  return pngOfCanvas(paper);
+}
+
+// Downloads the image that `png` promises or, if `path` is empty, copies it.
+async function deliverPng(path, png) {
+  if (path) return download(path.split('/').pop(), await png);
+  try {
+    // The user's gesture may have expired by the time the image is ready, so pass the promise.
+    await navigator.clipboard.write([new ClipboardItem({'image/png': png})]);
+  } catch {
+    await null;  // Wait for the end of the frame that shows "copied".
+    program._copy_image_failed();
+    wake();
+  }
+}
+
 // A tap on the canvas may open an HTML dialog under the finger. The browser would send its click
 // to that dialog.
 canvas.addEventListener('touchend', event => event.cancelable && event.preventDefault());
@@ -794,24 +826,9 @@ const page = {
     fonts.set(family + weight, `@font-face{font-family:"${family}";font-weight:${weight};` +
                                `src:url(data:font/ttf;base64,${btoa(text)})}`);
   },
-  async png(path, svg, pixels) {
-    const image = new Image();
-    image.src = URL.createObjectURL(new Blob(
-        [svg.replace('<style>', `<style>${[...fonts.values()].join('')}`)],
-        {type: 'image/svg+xml'}));
-    await image.decode();
-    const paper = document.createElement('canvas');
-    paper.width = Math.round(pixels);
-    paper.height = Math.round(pixels * image.height / image.width);
-    const drawing = paper.getContext('2d');
-    drawing.fillStyle = '#fff';
-    drawing.fillRect(0, 0, paper.width, paper.height);
-    drawing.drawImage(image, 0, 0, paper.width, paper.height);
-    URL.revokeObjectURL(image.src);
-    paper.toBlob(blob => download(path.split('/').pop(), blob));
-  },
+  png(path, svg, pixels) { deliverPng(path, pngOfSvg(svg, pixels)); },
   // Called right after drawing, because WebGL keeps the image only until the browser shows it.
-  screenshot(path) { canvas.toBlob(blob => download(path.split('/').pop(), blob)); },
+  screenshot(path) { deliverPng(path, pngOfCanvas(canvas)); },
   chooseFile() {
     const chooser = document.createElement('input');
     chooser.type = 'file';

@@ -109,6 +109,7 @@ session::Platform WebPlatform() {
             .save_figure = DownloadFigure,
             .save_handout = DownloadHandout,
             .save_screenshot = DownloadScreenshot,
+            .can_copy_images = true,
             .slide_picture = exports::PresentedPicture,
             .slide_at = exports::PresentedSlide,
             .choose_file = AskForFile,

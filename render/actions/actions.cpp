@@ -310,17 +310,28 @@ std::vector<ActionSpec> PackageActions() {
     return {spec, handout};
 }
 
+void RequestScreenshot(UiState& ui, bool is_copied) {
+    for (const Dialog menu : {Dialog::kPalette, Dialog::kMainMenu, Dialog::kToolsMenu,
+                              Dialog::kShareMenu, Dialog::kSpeedMenu})
+        ui.Close(menu);
+    ui.menu_target = {};
+    ui.captures_frame = true;
+    ui.copies_captured_frame = is_copied;
+}
+
 std::vector<ActionSpec> ScreenshotActions() {
-    const auto take = [](const View& view) {
-        for (const Dialog menu : {Dialog::kPalette, Dialog::kMainMenu, Dialog::kToolsMenu,
-                                  Dialog::kShareMenu, Dialog::kSpeedMenu})
-            view.ui.Close(menu);
-        view.ui.menu_target = {};
-        view.ui.captures_frame = true;
+    const auto save = [](const View& view) { RequestScreenshot(view.ui, /*is_copied=*/false); };
+    const auto copy = [](const View& view) { RequestScreenshot(view.ui, /*is_copied=*/true); };
+    const auto why_no_copy = [](const View& view) {
+        return Unless(view.app_state.can_copy_images, _("Not available on this system."));
     };
-    return {WithId(Action::kScreenshot,
-                   MakeAction(_("Take a screenshot"), _("Save the window as a PNG image."),
-                              {Global(ImGuiKey_F8)}, take))};
+    return {
+        WithId(Action::kScreenshot,
+               MakeAction(_("Take a screenshot"), _("Save the window as a PNG image."),
+                          {Global(ImGuiKey_F8)}, save)),
+        WithId(Action::kCopyImage,
+               MakeAction(_("Copy image"), _("Copy a screenshot of the window to the clipboard."),
+                          {}, copy, why_no_copy))};
 }
 
 std::vector<ActionSpec> RecordingActions() {
@@ -585,8 +596,8 @@ std::vector<ActionSpec> ProgramActions() {
         DialogAction(_("Command palette"),
                      _("Search the course and all actions, or type a command."),
                      {Global(kCtrl | ImGuiKey_K), '/'}, Dialog::kPalette, Action::kPalette),
-        DialogAction(_("Open file…"), _("Open a script, a saved session or a JSON trace."), {},
-                     Dialog::kOpen, Action::kOpen),
+        DialogAction(_("Open file…"), _("Open a script, a saved session or a JSON trace."),
+                     {Global(kCtrl | ImGuiKey_O)}, Dialog::kOpen, Action::kOpen),
         DialogAction(_("Recent work"), _("Reopen a run, a lecture or a lesson that was closed."),
                      {}, Dialog::kRecentWork, Action::kRecentWork),
         DialogAction(_("Share"), _("Links, figures, videos and lessons for students."), {},

@@ -66,6 +66,7 @@ enum class Action : std::uint8_t {
     kRecentWork,
     kSave,
     kScreenshot,
+    kCopyImage,
     kExport,
     kCopyLink,
     kQrCode,

@@ -62,7 +62,6 @@ void ForgetStartPageSearch(const View& view);
 void DrawMockExamPage(const View& view, const Rect& area);
 void DrawScenariosPage(const View& view, const Rect& area);
 
-void DrawFileBrowser(const View& view, Vec2 screen);
 // Draws the dialog that lists recent work.
 void DrawRecentWork(const View& view, Vec2 screen);
 

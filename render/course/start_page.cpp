@@ -1,13 +1,11 @@
 // The start page, with a live cluster and the ways into the program, the page of scenarios, and the
-// dialogs that list files and recent work.
+// dialog that lists recent work.
 #include <algorithm>
 #include <cmath>
-#include <filesystem>
 #include <map>
 #include <memory>
 #include <string>
 #include <string_view>
-#include <system_error>
 #include <tuple>
 #include <utility>
 #include <variant>
@@ -320,85 +318,6 @@ void DescribeExercises(Form& form) {
             form, {.id = ids[i], .title = RowOf(static_cast<raft::course::Exercise>(i)).title});
     }
     form.EndFold();
-}
-
-// ---- Files ----
-
-struct FileRow {
-    std::string name{};
-    std::string path{};
-    bool is_folder = false;
-};
-
-// A directory listing for the file browser: folders first, then .raft files.
-struct Folder {
-    std::string path{};  // Absolute.
-    std::vector<FileRow> files{};
-    raft::LocalizedText error{};  // Why the listing failed; empty on success.
-};
-
-Folder ReadFolder(const std::string& name) {
-    namespace files = std::filesystem;
-    constexpr std::size_t kFilesMax = 1000;
-    std::error_code error;
-    const files::path path = files::absolute(name.empty() ? "." : name, error).lexically_normal();
-    Folder folder{.path = error ? name : path.string()};
-    files::directory_iterator entries(path, files::directory_options::skip_permission_denied,
-                                      error);
-    if (error) {
-        folder.error = raft::FormatText(_("Cannot read {folder}: {why}"),
-                                        {{"folder", folder.path}, {"why", error.message()}});
-        return folder;
-    }
-    for (const files::directory_iterator end; entries != end; entries.increment(error)) {
-        if (error || folder.files.size() >= kFilesMax) break;
-        const std::string file = entries->path().filename().string();
-        std::error_code ignored_error;
-        const bool is_folder = entries->is_directory(ignored_error);
-        if (file.starts_with('.') || (!is_folder && !file.ends_with(".raft"))) continue;
-        folder.files.push_back({file, entries->path().string(), is_folder});
-    }
-    std::sort(folder.files.begin(), folder.files.end(), [](const auto& a, const auto& b) {
-        return a.is_folder != b.is_folder ? a.is_folder : a.name < b.name;
-    });
-    const files::path parent_path =
-        path.has_filename() ? path.parent_path() : path.parent_path().parent_path();
-    if (!parent_path.empty() && parent_path != path) {
-        folder.files.insert(folder.files.begin(), {"..", parent_path.string(), true});
-    }
-    return folder;
-}
-
-struct FileBrowser {
-    std::string typed_path{};
-    std::string folder_path{};  // Empty for the working directory.
-    Folder folder{};
-    int frames_since_folder_opened = 0;
-};
-
-void DescribeFiles(Form& form) {
-    const View& view = form.view;
-    auto& browser = view.ViewState<FileBrowser>();
-    if (form.is_new()) browser = {.folder_path = browser.folder_path};
-    // Reread periodically, since files may change while the list is shown.
-    constexpr int kRefreshFrames = 60;
-    if (browser.frames_since_folder_opened++ % kRefreshFrames == 0)
-        browser.folder = ReadFolder(browser.folder_path);
-    form.Field({}, browser.typed_path,
-               {.hint = _("Path to a .raft file or a JSON trace"),
-                .takes_focus = form.is_new() && !view.ui.is_touch_input,
-                .id = "path"});
-    form.Paragraph(browser.folder.path, {.ink = Ink::kMuted, .is_small = true, .is_code = true});
-    form.Paragraph(browser.folder.error, {.ink = Ink::kBad, .is_small = true});
-    for (const FileRow& file : browser.folder.files) {
-        if (!form.Row({.title = file.name == ".." ? view.Say(_("Parent folder")) : file.name,
-                       .icon = file.is_folder ? Icon::kCaretRight : Icon::kLog}))
-            continue;
-        if (!file.is_folder) return OpenAndClose(view, {file.path});
-        browser.folder_path = file.path;
-        browser.frames_since_folder_opened = 0;
-    }
-    if (!browser.typed_path.empty() && form.Entered()) OpenAndClose(view, {browser.typed_path});
 }
 
 // ---- Recent work ----
@@ -742,10 +661,6 @@ void DrawStartPage(const View& view, const Rect& area) {
     if (ImGui::IsKeyPressed(ImGuiKey_PageDown, false) && view.app_state.package == nullptr &&
         view.ui.dialogs.empty() && !ImGui::GetIO().WantTextInput)
         TakeCourseStep(view);
-}
-
-void DrawFileBrowser(const View& view, Vec2 /*screen*/) {
-    ShowDialog(view, {"###open", _("Open file"), 528, 460}, DescribeFiles);
 }
 
 void DrawRecentWork(const View& view, Vec2 /*screen*/) {

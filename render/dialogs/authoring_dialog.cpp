@@ -194,14 +194,15 @@ class AuthoringDialog {
     }
 
     // A proposed text is selected, so that typing replaces it. A draft is continued at its end.
-    void AddFirstField(Form& form, const MsgId& label, std::string& text, bool is_draft) {
-        const bool takes_focus = state_.is_focus_pending && !ImGui::IsAnyMouseDown();
-        if (takes_focus) state_.is_focus_pending = false;
-        form.Field(label, text, {.takes_focus = takes_focus, .is_draft = is_draft});
+    void AddFirstField(Form& form, const MsgId& label, std::string& text, FieldStyle style) {
+        style.takes_focus = state_.is_focus_pending && !ImGui::IsAnyMouseDown();
+        if (style.takes_focus) state_.is_focus_pending = false;
+        form.Field(label, text, style);
     }
 
     void AddFirstField(Form& form, const MsgId& label, AuthoredText& text) {
-        AddFirstField(form, label, text.typed, text.typed != text.original.In(view_.ui.language));
+        AddFirstField(form, label, text.typed,
+                      {.is_draft = text.typed != text.original.In(view_.ui.language)});
     }
 
     // Adds one field for each of `texts`, and an empty one for the next.
@@ -298,7 +299,9 @@ class AuthoringDialog {
     }
 
     void AddSaveTab(Form& form) {
-        AddFirstField(form, _("File"), state_.path, /*is_draft=*/false);
+        form.Group(_("File"));
+        AddFirstField(form, _("File"), state_.path, {.width = -90});
+        BrowseButton(form, state_.path, ".raft");
         form.Field(_("Title"), state_.title.typed);
         form.Group(_("Save as"));
         if (form.Choice(ChoiceKind::kOneOf, _("Scenario"), !state_.as_lesson,

@@ -339,9 +339,6 @@ void DrawPrompt(const View& view, Vec2 /*screen*/) {
                        {.title = _("Add a bookmark"), .field_label = _("Name"), .is_name = true},
                        text))
             view.Do(raft::sim::SetBookmark{text});
-    } else if (view.ui.top_dialog() == Dialog::kSave) {
-        if (AskForLine(view, {_("Save as a script"), _("File")}, text))
-            view.PostIntent(SaveScript{text});
     } else if (view.ui.top_dialog() == Dialog::kRenameLecture) {
         if (AskForLine(view, {_("Rename the lecture"), _("Title (for all languages)"), _("Rename")},
                        text)) {
@@ -412,12 +409,6 @@ void OpenBookmarkDialog(const View& view) {
 void OpenRenameLectureDialog(const View& view) {
     view.ViewState<BranchState>().prompt_text = view.translator.Say(view.app_state.title);
     view.ui.Open(Dialog::kRenameLecture);
-}
-
-void OpenSaveDialog(const View& view) {
-    if (view.app_state.has_authored_steps) return OpenAuthoringDialogToSave(view);
-    view.ViewState<BranchState>().prompt_text = view.app_state.default_save_path(".raft");
-    view.ui.Open(Dialog::kSave);
 }
 
 }  // namespace render::views

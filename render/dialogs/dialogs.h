@@ -1,6 +1,9 @@
 // The dialogs. `DrawScreen` draws only the top one, given the size of the screen.
 #pragma once
 
+#include <string>
+
+#include "render/state/form.h"
 #include "render/state/html_writer.h"
 #include "render/state/view.h"
 
@@ -14,7 +17,8 @@ void DrawAuthoringDialog(const View& view, Vec2 screen);
 void DrawEvidence(const View& view, Vec2 screen);
 void DrawJobDialog(const View& view, Vec2 screen);
 void DrawBranchList(const View& view, Vec2 screen);
-// Asks for one line of text. REQUIRES: the top dialog is `kBookmark`, `kSave` or `kHandIn`.
+// Asks for one line of text. REQUIRES: the top dialog is `kBookmark`, `kRenameLecture` or
+// `kHandIn`.
 void DrawPrompt(const View& view, Vec2 screen);
 // REQUIRES: `AppState::damaged_file_error` is set.
 void DrawDamagedFileDialog(const View& view, Vec2 screen);
@@ -22,8 +26,14 @@ void DrawDamagedFileDialog(const View& view, Vec2 screen);
 void DrawConfirmation(const View& view, Vec2 screen);
 // Opens the prompt for a bookmark's name, prefilled with the current time.
 void OpenBookmarkDialog(const View& view);
-// Opens the prompt for a script path, prefilled with the run's file or else an unused one.
+void DrawOpenDialog(const View& view, Vec2 screen);
+// Opens the dialog that saves a script, prefilled with the run's file or else an unused one.
 void OpenSaveDialog(const View& view);
+void DrawSaveDialog(const View& view, Vec2 screen);
+// Adds a button that lets the user choose `path` among folders and the files with `extension`. A
+// `path` without that extension stays without it. Does nothing in the web app.
+void BrowseButton(Form& form, std::string& path, const std::string& extension);
+void DrawBrowseDialog(const View& view, Vec2 screen);
 void OpenRenameLectureDialog(const View& view);
 void DrawExportDialog(const View& view, Vec2 screen);
 // Opens the dialog that exports figures, clips and slides, and pauses playback.

@@ -1107,8 +1107,15 @@ class ExportSheet {
                 {{Form::kCancelId, _("Cancel"), [&] { view_.PostIntent(CancelClip{}); }}});
         }
         form_.NewLine();
-        form_.Field(_("File"), dialog_.stem, {.width = -130, .takes_focus = form_.is_new()});
+        const bool can_copy = view_.app_state.can_copy_images && !is_clip() && !is_slides();
+        // In a narrow form, the buttons wrap.
+        float free_width = 130;
+        if (!form_.is_narrow() && !view_.app_state.choose_file) free_width += 95;
+        if (!form_.is_narrow() && can_copy) free_width += 110;
+        form_.Field(_("File"), dialog_.stem, {.width = -free_width, .takes_focus = form_.is_new()});
         form_.Paragraph(extension(), {.width = 40});
+        BrowseButton(form_, dialog_.stem, extension());
+        if (can_copy && form_.Button(_("Copy image"))) view_.PostIntent(CopyFigure{Request()});
         const bool can_save = has_name() && !is_empty_clip();
         const bool is_pressed =
             form_.Button(_("Save"), {.is_primary = can_save, .is_enabled = can_save});

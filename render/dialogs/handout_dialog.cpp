@@ -93,7 +93,10 @@ void DescribeFile(Form& form, Handout& choices) {
     form.Group(_("Format"));
     for (const ExamFormatSpec& spec : kExamFormats)
         form.OneOf(spec.name, choices.format, spec.format);
-    form.Field(_("File name"), choices.stem);
+    form.Group(_("File name"));
+    form.Field(_("File name"), choices.stem, {.width = -90});
+    BrowseButton(form, choices.stem, "");
+    form.EndGroup();
 }
 
 // Says which file has the answers, so that it is not handed out.

@@ -209,6 +209,7 @@ ActionGroups ShareMenuGroups(const View& view) {
     const bool shows_run = view.ui.page == Page::kSession;
     ActionGroups groups;
     if (shows_run) groups = {{kCopyLink}, {kScreenshot, kExport}};
+    if (shows_run && view.app_state.can_copy_images) groups.front().push_back(kCopyImage);
     if (view.ui.recording_state == Recording::kOn) {
         groups.push_back({kStopRecording});
     } else if (shows_run) {

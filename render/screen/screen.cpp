@@ -342,7 +342,7 @@ DialogFunctions FunctionsOf(Dialog dialog) {
         case Dialog::kOptions:
             return {DrawOptionsDialog};
         case Dialog::kOpen:
-            return {DrawFileBrowser, OpenFileDialog};
+            return {DrawOpenDialog, OpenFileDialog};
         case Dialog::kRecentWork:
             return {DrawRecentWork};
         case Dialog::kSettings:
@@ -359,7 +359,9 @@ DialogFunctions FunctionsOf(Dialog dialog) {
         case Dialog::kBookmark:
             return {DrawPrompt, OpenBookmarkDialog};
         case Dialog::kSave:
-            return {DrawPrompt, OpenSaveDialog};
+            return {DrawSaveDialog, OpenSaveDialog};
+        case Dialog::kBrowse:
+            return {DrawBrowseDialog};
         case Dialog::kRenameLecture:
             return {DrawPrompt, OpenRenameLectureDialog};
         case Dialog::kHandIn:

@@ -210,6 +210,7 @@ struct AppState {
     bool is_own_lecture = false;  // The script is a lecture, and not a built-in one.
     bool can_write_pdf = true;
     bool can_export_clips = true;
+    bool can_copy_images = true;
     bool can_show_folders = false;    // Whether `ShowExportFolder` is supported.
     raft::LocalizedText title{};      // The title of the open script.
     std::string script_path_or_id{};  // Its file path or scenario id.

@@ -397,6 +397,12 @@ struct SaveExport {
 
     bool operator==(const SaveExport&) const = default;
 };
+// Puts a figure on the clipboard. A toast reports the result. REQUIRES: it has no output path.
+struct CopyFigure {
+    ExportRequest request{};
+
+    bool operator==(const CopyFigure&) const = default;
+};
 // Writes the script from which `request` is drawn.
 struct SaveExportScript {
     ExportRequest request{};
@@ -531,10 +537,11 @@ struct SteerWhatIf {
     bool operator==(const SteerWhatIf&) const = default;
 };
 
-using AppIntent = std::variant<SaveScript, Confirm, HandIn, SaveExport, SaveExportScript,
-                               SaveHandout, PrintSheet, CancelClip, ShowExportFolder, RecordVideo,
-                               CopyLink, ShowQrCode, ExportPackage, OpenState, EditStep,
-                               EditLecture, AddToLecture, ShareScript, ActOnDemo, SteerWhatIf>;
+using AppIntent =
+    std::variant<SaveScript, Confirm, HandIn, SaveExport, CopyFigure, SaveExportScript, SaveHandout,
+                 PrintSheet, CancelClip, ShowExportFolder, RecordVideo, CopyLink, ShowQrCode,
+                 ExportPackage, OpenState, EditStep, EditLecture, AddToLecture, ShareScript,
+                 ActOnDemo, SteerWhatIf>;
 
 // ---- Any intent ----
 

@@ -74,6 +74,7 @@ enum class Dialog : std::uint8_t {
     kOpen,
     kRecentWork,
     kSave,
+    kBrowse,  // Chooses the path for the dialog below it.
     kHandIn,
     kExport,
     kAuthoring,
@@ -338,6 +339,7 @@ struct UiState {
     std::optional<float> clip_progress{};
     // The next frame has no menu, tooltip or toast. The app saves it, and then clears this.
     bool captures_frame = false;
+    bool copies_captured_frame = false;  // It goes to the clipboard, and not to a file.
 };
 
 // Returns whether `ui` shows a link's bare view.

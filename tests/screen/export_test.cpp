@@ -1,6 +1,7 @@
 // Tests the export dialog with the mouse: the command that it shows must reproduce its file.
 #include <doctest/doctest.h>
 
+#include <cstdlib>
 #include <filesystem>
 #include <iomanip>
 #include <sstream>
@@ -81,7 +82,7 @@ struct ExportFixture {
 
     // Saves `file`, and returns it after checking that the dialog's command makes the same.
     std::string SaveAndReproduce(const std::string& file) {
-        Click("Copy");
+        Click("CopySavescript");
         command = ImGui::GetClipboardText();
         Click("Save");
         while (ui.clip_progress) driver.DrawFrame();
@@ -355,6 +356,43 @@ TEST_CASE("export: a figure shows the state on screen, on the pages of every bui
             scenario.id);
     }
 }
+
+TEST_CASE_FIXTURE(ExportFixture, "export: Browse chooses the folder and the name") {
+    std::filesystem::create_directory("talks");
+    for (const char* const label : {"SVG", "Browse", "talks"}) Click(label);
+    driver.Type("vote.svg\n");
+    Settle();
+    CHECK_FALSE(std::filesystem::exists("talks/vote.svg"));
+    for (const char* const label : {"PNG", "Save"}) Click(label);
+    CHECK(std::filesystem::exists("talks/vote.png"));
+}
+
+#ifdef __linux__
+TEST_CASE_FIXTURE(ExportFixture, "export: Copy image runs the desktop's tool, or says why not") {
+    const std::string path = Environment("PATH");
+    const std::string display = Environment("WAYLAND_DISPLAY");
+    // `script` stands in for the tool. If it is empty, the tool is missing.
+    const auto copy_with = [&](const std::string& tool, const std::string& script) {
+        if (!script.empty()) {
+            REQUIRE(WriteFileAtomically(tool, "#!/bin/sh\n" + script).ok());
+            std::filesystem::permissions(tool, std::filesystem::perms::owner_all);
+        }
+        setenv("PATH", (script.empty() ? "." : ".:" + path).c_str(), 1);
+        setenv("WAYLAND_DISPLAY", tool == "wl-copy" ? "wayland-0" : "", 1);
+        Click("Copyimage");
+        setenv("PATH", path.c_str(), 1);
+        setenv("WAYLAND_DISPLAY", display.c_str(), 1);
+        return ui.toast_text;
+    };
+    for (const std::string tool : {"xclip", "wl-copy"}) {
+        CHECK(Has(copy_with(tool, ""), "needs " + tool));
+        CHECK(copy_with(tool, "cat >$0.png; sleep 3 &") == "The image was copied.");
+        CHECK(Has(folder.Read(tool + ".png").value(), "IEND"));
+        CHECK(copy_with(tool, "echo no display >&2; exit 1").ends_with(": no display"));
+    }
+    CHECK(Has(copy_with("xclip", "sleep 600"), "xclip did not respond"));
+}
+#endif
 
 TEST_CASE("screenshot: its notice stays off the cluster and the caption") {
     session::Workspace workspace = PlayedToEnd(kPartition);

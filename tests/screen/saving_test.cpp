@@ -341,6 +341,7 @@ TEST_CASE("saving: the title and the kind that were saved stay for the next Save
     window.AddCaption("Start");
     window.driver.PressWith(ImGuiKey_LeftCtrl, ImGuiKey_S);
     window.Settle();
+    window.Press(ImGuiKey_Tab);  // To Browse.
     window.Press(ImGuiKey_Tab);
     window.driver.PressWith(ImGuiKey_LeftCtrl, ImGuiKey_A);
     window.driver.Type("Homework");
@@ -495,12 +496,31 @@ TEST_CASE("saving: changing a translated text or title shows a warning") {
     SUBCASE("the title") {
         window.driver.PressWith(ImGuiKey_LeftCtrl, ImGuiKey_S);
         window.Settle();
+        window.Press(ImGuiKey_Tab);  // To Browse.
         window.Press(ImGuiKey_Tab);
     }
     CHECK_FALSE(FindFrameText("losesitstranslations"));
     window.driver.Type("x");
     window.Settle();
     CHECK(FindFrameText("losesitstranslations"));
+}
+
+TEST_CASE("saving: Ctrl+S and Ctrl+O browse folders, and a typed name is in the folder shown") {
+    Window window;
+    std::filesystem::create_directory("talks");
+    window.Do("crash S2");
+    for (const ImGuiKey key : {ImGuiKey_S, ImGuiKey_O}) {
+        window.ui.toast_text.clear();
+        window.driver.PressWith(ImGuiKey_LeftCtrl, key);
+        window.Settle();
+        window.Click("talks");
+        if (key == ImGuiKey_O) window.Click("Pathtoa");
+        window.driver.Type("vote.raft\n");
+        window.Settle();
+        CHECK(window.workspace.work().file().path == window.folder.At("talks/vote.raft"));
+        window.workspace.Apply(views::NewSandbox{});
+        window.Settle();
+    }
 }
 
 TEST_CASE("saving: what is typed after Ctrl+S names the file, also with questions") {

@@ -2037,6 +2037,26 @@ for (const host of ['127.0.0.1', 'plain.test']) {
   });
 }
 
+if (name === 'chromium') {
+  testAll('Copy image puts a screenshot or a figure on the clipboard, or says that it failed', async () => {
+    const waitForImage = width => waitInPage(`an image of width ${width}`, async wanted => {
+      const [item] = await navigator.clipboard.read();
+      return (await createImageBitmap(await item.getType('image/png'))).width === wanted;
+    }, width);
+    await visit(kMoment, {size: null, still: true});
+    await browser.send('/permissions', {descriptor: {name: 'clipboard-read'}, state: 'granted'});
+    await palette('copy image');
+    await waitForImage(await run(() => canvas.width));
+    await palette('export a figure');
+    await waitInPage('the dialog', () => dialog.open);
+    await click('mouse', 'Copy image');
+    await waitForImage(2126);  // 180 mm at 300 dpi.
+    await run(() => delete Navigator.prototype.clipboard);  // As over plain HTTP.
+    await click('mouse', 'Copy image');
+    await waitInPage('the failure', () => dialog.textContent.includes('did not copy the image'));
+  });
+}
+
 testExtended('a link that cannot be copied is shown', async () => {
   const {url} = await visit(kMoment, {also: () => {
     delete Navigator.prototype.clipboard;

@@ -198,6 +198,7 @@ void ResetForScript(Workspace& workspace, views::UiState& ui) {
         ui.selected_target = {};
         ui.why_event_id.reset();
         ui.Close(views::Dialog::kAuthoring);  // It has the step and the file of the previous one.
+        ui.Close(views::Dialog::kBrowse);
     }
     ui.recorded_answer_count = run.lesson().narrator().answers().size();
     ui.session_view_state = {};
@@ -459,6 +460,7 @@ views::AppState AppStateOf(Run& run, const views::UiState& ui, const Platform& p
         .has_authored_steps = HasAuthoredSteps(run),
         .can_write_pdf = platform.can_write_pdf,
         .can_export_clips = platform.start_clip != nullptr,
+        .can_copy_images = platform.can_copy_images,
         .can_show_folders = platform.show_folder_of != nullptr,
         .title = run.script().title,
         .script_path_or_id = run.script().path_or_id,
@@ -887,6 +889,12 @@ struct Dispatcher {
             ui.view_state.Of<RunningClip>() = {std::move(clip.value()), path};
             ui.clip_progress = 0;
         }
+    }
+    void Handle(const views::CopyFigure& copy) const {
+        const Result<Done> copied = platform.save_figure(workspace.run(), ui, copy.request);
+        const raft::LocalizedText message =
+            copied.ok() ? _("The image was copied.") : copied.error();
+        ui.toast_text = message.In(ui.language);
     }
     void Handle(const views::SaveExportScript& save) const {
         const std::string path = FullPath(save.path, "");

@@ -280,11 +280,14 @@ void MainLoop::Draw() {
 void MainLoop::SaveScreenshot(views::PixelSize size) {
     ui_.captures_frame = false;
     if (!platform_.save_screenshot) return;
-    const std::string path = workspace_.run().document().SuggestedPath(".png");
+    const std::string path =
+        ui_.copies_captured_frame ? "" : workspace_.run().document().SuggestedPath(".png");
     const Result<Done> saved = platform_.save_screenshot(size, path);
     const raft::LocalizedText message =
-        saved.ok() ? raft::FormatText(_("Saved as {path}"), {{"path", raft::LocalizedText(path)}})
-                   : saved.error();
+        !saved.ok() ? saved.error()
+        : path.empty()
+            ? _("The image was copied.")
+            : raft::FormatText(_("Saved as {path}"), {{"path", raft::LocalizedText(path)}});
     ui_.toast_text = message.In(ui_.language);
     Wake();
 }

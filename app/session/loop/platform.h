@@ -41,6 +41,8 @@ struct Platform {
     // Saves the frame that has just been drawn, of this size, as a PNG file at this path.
     std::function<Result<Done>(views::PixelSize, const std::string& path)> save_screenshot{};
     bool can_write_pdf = false;
+    // Given an empty path, `save_figure` and `save_screenshot` put a PNG image on the clipboard.
+    bool can_copy_images = false;
     bool animates_steps = false;  // Frames follow each other in real time.
     // See `AppState::slide_picture` and `AppState::slide_at`.
     std::function<std::shared_ptr<const views::SlidePicture>(Run&, views::UiState&)>
