@@ -171,7 +171,7 @@ TEST_CASE(
     CHECK(gestures_of_several_commands >= 5);
 }
 
-TEST_CASE("gestures: a row with two commands is one step, also when Redo must execute it again") {
+TEST_CASE("gestures: a row with two commands is one step, also when time has passed before Redo") {
     Sandbox box;
     const auto is_on = [&] {
         return box.workspace.saved_run().cluster().options().node.check_quorum;

@@ -453,6 +453,15 @@ TEST_CASE("saving: it asks if later lines fail after the user's actions, and kee
     CHECK(window.workspace.run().script().source_text.find("run: crash S1") != std::string::npos);
 }
 
+TEST_CASE("saving: Redo keeps a what-if run that was made after Undo") {
+    Window window;
+    for (const char* const line : {"run 1s", "pause S1", "undo", "run 1s"}) window.Do(line);
+    for (const ImGuiKey key : {ImGuiKey_W, ImGuiKey_2, ImGuiKey_C}) window.Press(key);
+    window.Do("redo");
+    CHECK(window.workspace.run().history().now() == raft::sim::kSecond);
+    CHECK(window.CountWorkWith("crash S2") == 1);
+}
+
 TEST_CASE("saving: a reload waits for an open what-if run") {
     Window window;
     window.folder.Write("a.raft", "cluster 3\nrun 1s\n");

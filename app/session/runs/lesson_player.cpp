@@ -2,6 +2,8 @@
 
 #include "app/session/runs/lesson_player.h"
 
+#include <utility>
+
 #include "raft/course/what_if_title.h"
 #include "raft/sim/history/history_script.h"
 #include "raft/sim/script/display_settings.h"
@@ -374,6 +376,14 @@ raft::sim::Status LessonPlayer::Do(const Command& command) {
         document_.OnNewCluster(command);
         return raft::sim::Status::Ok();
     }
+    if (command.Is<raft::sim::Redo>() &&
+        document_.undo_stack().IsRedoDiscarded(document_.history())) {
+        // `OnHistoryReplaced` clears the stack, but this one fits the restored history.
+        UndoStack steps = std::exchange(document_.undo_stack(), {});
+        steps.RestoreForRedo(narrator_context(), narrator_);
+        document_.OnHistoryReplaced();
+        document_.undo_stack() = std::move(steps);
+    }
     const bool is_question = KindOf(command) == raft::sim::CommandKind::kQuestion;
     if (!is_question) narrator_.BeforeAct(narrator_context());
     const auto branch = document_.runner().BranchAtScript(document_.history());
@@ -384,6 +394,7 @@ void LessonPlayer::DiscardUndoneFuture() {
     raft::sim::History& history = document_.history();
     const auto undone = document_.undo_stack().NextUndone(history);
     if (!undone) return;
+    document_.undo_stack().KeepForRedo(narrator_context(), narrator_);
     narrator_.BeforeAct(narrator_context());
     const raft::sim::Position position = history.position();
     if (undone->position != position) history.Go(*undone);

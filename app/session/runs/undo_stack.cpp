@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "app/os/result.h"
+#include "raft/base/check.h"
 #include "raft/sim/cluster/print.h"
 #include "raft/sim/events/describe.h"
 #include "raft/sim/script/history_commands.h"
@@ -14,6 +15,7 @@ namespace app::session {
 
 namespace {
 
+using raft::course::Narrator;
 using raft::sim::Branch;
 using raft::sim::BranchId;
 using raft::sim::Command;
@@ -49,9 +51,21 @@ bool HasDependents(const History& history, BranchId id) {
 
 }  // namespace
 
+// A run whose history still has the undone actions, with all that refers to positions in it.
+struct UndoStack::KeptRun {
+    History history;
+    raft::sim::ScriptRunner runner;
+    Narrator narrator;
+    std::vector<UndoStep> undo_steps;
+    std::vector<UndoStep> redo_steps;
+};
+
 Status UndoStack::Do(History& history, const Command& command) {
     // A script may have replaced the cluster meanwhile.
-    if (cluster_generation_ != history.restart_count()) undo_steps_ = redo_steps_ = {};
+    if (cluster_generation_ != history.restart_count()) {
+        undo_steps_ = redo_steps_ = {};
+        kept_run_.reset();
+    }
     cluster_generation_ = history.restart_count();
     if (command.Is<raft::sim::Undo, raft::sim::Redo>())
         return UndoOrRedo(history, command.Is<raft::sim::Redo>());
@@ -75,6 +89,7 @@ Status UndoStack::Do(History& history, const Command& command) {
     step.cursor_after = history.cursor();
     step.gesture = gesture_;
     redo_steps_.clear();
+    kept_run_.reset();
     if (undo_steps_.size() == kUndoStepsMax) undo_steps_.erase(undo_steps_.begin());
     undo_steps_.push_back(std::move(step));
     return Status::Ok();
@@ -106,6 +121,33 @@ std::optional<HistoryCursor> UndoStack::NextUndone(const History& history) const
     return next == redo_steps_.rend() ? std::nullopt : std::optional(next->cursor_before);
 }
 
+void UndoStack::KeepForRedo(Narrator::Run run, const Narrator& narrator) {
+    if (kept_run_ != nullptr) return;
+    kept_run_ = std::make_shared<const KeptRun>(
+        KeptRun{run.history, run.runner, narrator, undo_steps_, redo_steps_});
+}
+
+bool UndoStack::IsRedoDiscarded(const History& history) const {
+    return can_redo() && redo_steps_.back().is_removed_from_history &&
+           cluster_generation_ == history.restart_count();
+}
+
+void UndoStack::RestoreForRedo(Narrator::Run run, Narrator& narrator) {
+    const std::shared_ptr<const KeptRun> kept = std::exchange(kept_run_, nullptr);
+    const std::size_t undone_count = redo_steps_.size();
+    run.history.ReplaceWith(kept->history);
+    run.runner = kept->runner;
+    // An inactive narrator has no page to return to, and its side run may have ended since.
+    if (kept->narrator.active()) {
+        const Narrator replaced = std::exchange(narrator, kept->narrator);
+        narrator.SetAnswers(replaced.answers());
+    }
+    cluster_generation_ = run.history.restart_count();
+    undo_steps_ = kept->undo_steps;
+    redo_steps_ = kept->redo_steps;
+    while (redo_steps_.size() < undone_count && Undo(run.history).ok()) continue;
+}
+
 void UndoStack::DiscardUndoneFuture(History& history) {
     const BranchId branch = history.branch();
     const std::uint32_t truncation_count = history.branches()[branch].overwrite_count;
@@ -117,8 +159,7 @@ void UndoStack::DiscardUndoneFuture(History& history) {
 
 std::optional<UndoStack::UndoStep> UndoStack::Prepare(const History& history,
                                                       const Command& command) {
-    UndoStep step{
-        .command = command, .cursor_before = history.cursor(), .branch = history.branch()};
+    UndoStep step{.cursor_before = history.cursor(), .branch = history.branch()};
     if (IsAction(command)) {
         step.kind = UndoStep::Kind::kAction;
         step.text = raft::sim::SentenceOf(command);
@@ -165,7 +206,8 @@ Status UndoStack::UndoOrRedo(History& history, bool redo) {
     const std::uint64_t gesture = steps.back().gesture;
     do {
         RAFT_RETURN_IF_ERROR(redo ? Redo(history) : Undo(history));
-    } while (gesture != 0 && !steps.empty() && steps.back().gesture == gesture);
+    } while (gesture != 0 && !steps.empty() && steps.back().gesture == gesture &&
+             !(redo && IsRedoDiscarded(history)));
     return Status::Ok();
 }
 
@@ -213,7 +255,7 @@ Status UndoStack::Undo(History& history) {
 
 Status UndoStack::Redo(History& history) {
     UndoStep& step = redo_steps_.back();
-    if (step.is_removed_from_history) return RedoDiscarded(history);
+    RAFT_CHECK(!step.is_removed_from_history);
     Status status;
     switch (step.kind) {
         case UndoStep::Kind::kAction:
@@ -241,17 +283,6 @@ Status UndoStack::Redo(History& history) {
     redo_steps_.pop_back();
     MarkUndone(history);
     return Status::Ok();
-}
-
-Status UndoStack::RedoDiscarded(History& history) {
-    // `Do` clears the steps that can be redone.
-    std::vector<UndoStep> redo_steps = std::exchange(redo_steps_, {});
-    gesture_ = redo_steps.back().gesture;
-    Status status = Do(history, redo_steps.back().command);
-    gesture_ = 0;
-    if (status.ok()) redo_steps.pop_back();
-    redo_steps_ = std::move(redo_steps);
-    return status;
 }
 
 void UndoStack::MarkUndone(History& history) const {

@@ -7,10 +7,12 @@
 #pragma once
 
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <string>
 #include <vector>
 
+#include "raft/course/narrator.h"
 #include "raft/sim/cluster/command.h"
 #include "raft/sim/history/history.h"
 #include "raft/sim/script/history_commands.h"
@@ -39,9 +41,15 @@ class UndoStack {
     // Returns the position just before the first undone action that advancing would replay.
     [[nodiscard]] std::optional<raft::sim::HistoryCursor> NextUndone(
         const raft::sim::History& history) const;
-    // Removes the undone actions from the cursor's future. Redo then executes them again, at the
-    // position that is current by then. REQUIRES: the cursor is at `NextUndone(history)`.
+    // Copies the run for `RestoreForRedo`, unless an earlier copy has all the undone actions.
+    void KeepForRedo(raft::course::Narrator::Run run, const raft::course::Narrator& narrator);
+    // Removes the undone actions from the cursor's future. REQUIRES: `KeepForRedo` was called, and
+    // the cursor is at `NextUndone(history)`.
     void DiscardUndoneFuture(raft::sim::History& history);
+    // Whether the next step to redo was removed in that way, so `RestoreForRedo` must come first.
+    [[nodiscard]] bool IsRedoDiscarded(const raft::sim::History& history) const;
+    // Replaces the run by the copy, with as many steps undone as now. REQUIRES: `IsRedoDiscarded`.
+    void RestoreForRedo(raft::course::Narrator::Run run, raft::course::Narrator& narrator);
     void Clear() { *this = UndoStack(); }
     // Call when `History::restart_count()` has changed although the cluster is the same.
     void FollowRestartCount(std::uint64_t from, std::uint64_t to) {
@@ -51,13 +59,14 @@ class UndoStack {
   private:
     using History = raft::sim::History;
 
+    struct KeptRun;
+
     struct UndoStep {
         // `kAction` is an action at the end of its branch. `kBranch` created a branch, explicitly
         // or by acting in the past.
         enum class Kind { kAction, kBranch, kName, kBookmark, kPrune };
 
         raft::LocalizedText text{};
-        raft::sim::Command command{};
         Kind kind = Kind::kAction;
         std::uint64_t gesture = 0;  // Equal for the steps of one gesture; 0 for a single command.
         // It is no longer in the history, so its positions are invalid.
@@ -81,7 +90,6 @@ class UndoStack {
     // Redo will return to the current position, if that is later on the undone step's branch.
     raft::sim::Status Undo(History& history);
     raft::sim::Status Redo(History& history);
-    raft::sim::Status RedoDiscarded(History& history);
     // Drops the steps whose positions were cut off `branch`, if it no longer has `truncation_count`
     // cuts.
     void DropCutSteps(const History& history, raft::sim::BranchId branch,
@@ -95,7 +103,8 @@ class UndoStack {
 
     std::vector<UndoStep> undo_steps_{};
     std::vector<UndoStep> redo_steps_{};
-    std::uint64_t gesture_ = 0;  // The open gesture, or 0.
+    std::shared_ptr<const KeptRun> kept_run_{};  // Set while a step to redo is discarded.
+    std::uint64_t gesture_ = 0;                  // The open gesture, or 0.
     std::uint64_t gesture_count_ = 0;
     std::uint64_t cluster_generation_ = 0;  // `History::restart_count()` for the recorded steps.
 };

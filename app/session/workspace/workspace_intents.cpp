@@ -89,6 +89,10 @@ struct Workspace::IntentHandler {
         if (!undo_or_redo && !replaces_undone &&
             KindOf(command) != raft::sim::CommandKind::kQuestion)
             lesson.DiscardUndoneFuture();
+        // Redo then returns to an earlier copy of the run, which may lack a what-if run.
+        if (is_redo && document.undo_stack().IsRedoDiscarded(run.history()) &&
+            document.TakeBranchAdded())
+            workspace.KeepAsPrevious(run.Copy());
         const auto step = undo_or_redo ? workspace.UndoOrRedoText(is_redo) : raft::LocalizedText();
         const Content content = run.content();
         run.jobs().Do(command, on_error);

@@ -7,6 +7,8 @@
 #include <string>
 
 #include "app/session/runs/run_text.h"
+#include "raft/base/random.h"
+#include "raft/sim/history/history_script.h"
 #include "tests/app/helpers.h"
 
 namespace app::session_history_test {
@@ -490,6 +492,44 @@ TEST_CASE("session: an undone action stays undone until it is redone") {
         Type(workspace, "run 1s");
         CHECK((up(1) && up(0)));
         CHECK(workspace.redo_text().english() == "S1 was made to crash.");
+    }
+}
+
+TEST_CASE("session: redo restores the run exactly, after any moves in time") {
+    for (std::uint64_t seed = 1; seed <= 40; ++seed) {
+        INFO("seed ", seed);
+        raft::Rng random(seed);
+        session::Workspace workspace = Playing("seed 3\nrun 450ms\ncut S1 S2\nrun 5s\ncrash S5\n");
+        const auto actions = [&] {
+            const raft::sim::History& history = workspace.run().history();
+            return ScriptTo(history, history.cursor());
+        };
+        PlayFor(workspace, 400 * kMillisecond);
+        for (const char* text : {"put x 1", "crash S3", "bookmark \"b\"", "restart S3"}) {
+            Type(workspace, text);
+            PlayFor(workspace, 30 * kMillisecond);
+        }
+        const Lines original = actions();
+        const std::string state = StateOf(workspace.run().cluster());
+        Type(workspace, "undo");
+        for (int i = 0, undone_count = 1; undone_count > 0; ++i) {
+            const std::uint64_t move = random.Below(6);
+            if (move == 0) workspace.Apply(views::StepBack{});
+            if (move == 1) workspace.Apply(views::StepForward{});
+            if (move == 2) workspace.Apply(views::GoToTime{0});
+            if (move == 3) Type(workspace, "goto end");
+            if (move == 4) PlayFor(workspace, 70 * kMillisecond);
+            const bool undoes =
+                i < 12 && undone_count < 4 && (undone_count == 1 || random.Below(2) == 0);
+            Type(workspace, undoes ? "undo" : "redo");
+            undone_count += undoes ? 1 : -1;
+        }
+        CHECK(actions() == original);
+        CHECK(StateOf(workspace.run().cluster()) == state);
+        CHECK(workspace.run().history().branches().size() == 1);
+        // The script goes on from where it was.
+        workspace.run().document().FinishScript();
+        CHECK(workspace.run().history().now() == 5450 * kMillisecond);
     }
 }
 
