@@ -453,6 +453,60 @@ TEST_CASE("saving: it asks if later lines fail after the user's actions, and kee
     CHECK(window.workspace.run().script().source_text.find("run: crash S1") != std::string::npos);
 }
 
+TEST_CASE("saving: an edited script stays in recent work if an action has made a line fail") {
+    for (const std::string first : {"pause S3", "crash S3"}) {
+        for (const std::string way : {"save", "save twice", "caption"}) {
+            INFO(first, ", ", way);
+            Window window;
+            window.Open(
+                "# title: R\n# open: complete\nseed 10\ncluster 5\nrun 400ms\nput base 1\nrun "
+                "100ms\n");
+            window.Press(ImGuiKey_End);
+            window.Do(first);
+            window.AddCaption("late");
+            window.Press(ImGuiKey_Home);
+            window.AddCaption("mid");
+            if (way == "save twice") window.Save();
+            const std::string script = window.workspace.run().script().source_text;
+            window.Do("crash S3");
+            window.NextPage();
+            if (way == "caption") window.AddCaption("last");
+            // Saving again makes no second copy.
+            for (int i = 0; i < 2; ++i) {
+                // "Saved as" would get the click that is meant for Save.
+                window.ui.toast_text.clear();
+                window.workspace.Notify({});
+                window.Save();
+                REQUIRE(window.asks() == (way != "save" && i == 0));
+                if (window.asks()) window.Click("Replace");
+                if (way != "caption")
+                    CHECK(raft::HasSubstring(window.ui.toast_text, "Recent work"));
+            }
+            window.Relaunch();
+            int copy_count = 0;
+            for (const session::WorkRecord& record : window.workspace.recent().List()) {
+                window.workspace.Apply(views::ReopenWork{record.id});
+                window.Settle();
+                const session::Run& run = window.workspace.run();
+                if (!run.has_actions() && run.script().source_text == script) copy_count += 1;
+            }
+            CHECK(copy_count == 1);
+        }
+    }
+}
+
+TEST_CASE("saving: actions that only delay a script's lines need neither a question nor a copy") {
+    Window window;
+    window.Open("cluster 3\nsay \"One.\"\nrun 1s\ncrash S1\nsay \"Two.\"\n");
+    window.AddCaption("Mine");
+    for (const char* const line : {"crash S2", "run 50ms"}) window.Do(line);
+    window.NextPage();
+    window.Save();
+    CHECK(window.FileHas("a.raft", "crash S2"));
+    CHECK(window.CountWorkWith("Mine") == 1);
+    CHECK_FALSE(raft::HasSubstring(window.ui.toast_text, "Recent work"));
+}
+
 TEST_CASE("saving: Redo keeps a what-if run that was made after Undo") {
     Window window;
     for (const char* const line : {"run 1s", "pause S1", "undo", "run 1s"}) window.Do(line);

@@ -830,11 +830,14 @@ struct Dispatcher {
         const bool omits_edits = omits_steps && work.run().script().is_edited_in_app &&
                                  !work.run().lesson().has_origin();
         if (omits_edits) work.MarkEditsUnsaved();
+        const bool omits_lines = !omits_edits && KeepScriptIfLinesAreLost(workspace, work, text);
         // Another window that watches the file must see whose text it has.
         workspace.recent().Flush();
         const raft::MsgId message =
             omits_edits   ? _("Saved as {path}. It has this run, but not all your steps. To save "
                                 "those, choose Start over and save again.")
+            : omits_lines ? _("Saved as {path}. After your actions, it lacks some lines of your "
+                              "script. The earlier version is in Recent work.")
             : omits_steps ? _("Saved as {path}. It has this run, but not all steps of the script.")
                           : _("Saved as {path}. To show it again, choose Open file.");
         workspace.Notify({raft::FormatText(message, {{"path", raft::LocalizedText(path)}}),

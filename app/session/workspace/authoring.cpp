@@ -137,6 +137,50 @@ bool OmitsAnything(std::string_view source, std::string_view saved, const Script
            std::ranges::any_of(pending, is_lost);
 }
 
+// Actions in their standard spelling, each with its time.
+using TimedActions = std::multiset<std::pair<std::string, sim::Micros>>;
+
+// Returns the actions on all branches of the script `text`; nullopt if it is invalid or too long.
+std::optional<TimedActions> TimedActionsOf(std::string_view text) {
+    constexpr std::uint64_t kWorkMax = 500'000;
+    const auto parsed = sim::ParseScript(text);
+    const auto* const script = std::get_if<sim::Script>(&parsed);
+    if (script == nullptr) return std::nullopt;
+    sim::History history;
+    sim::ScriptRunner runner(*script);
+    while (!runner.finished(history) && !runner.problem()) {
+        runner.RunSlice(history);
+        history.ClearEvents();
+        if (history.total_work() > kWorkMax || history.is_budget_exhausted()) return std::nullopt;
+    }
+    TimedActions actions;
+    for (const sim::Branch& branch : history.branches()) {
+        for (const sim::HistoryAction& action : branch.actions) {
+            if (!branch.is_pruned && KindOf(action.command) == sim::CommandKind::kAction)
+                actions.emplace(sim::Print(action.command), action.position.at);
+        }
+    }
+    return actions;
+}
+
+// Returns whether `saved`, which was written from `run`, lacks something that `source` has.
+// Comparing the lines is not enough: the user's `crash S1` makes a later one of the script fail,
+// and would pass for it. An action may come later than it did, since the user can add time.
+bool LosesLines(const Run& run, std::string_view source, std::string_view saved) {
+    const sim::History& history = run.history();
+    const ScriptLines pending = run.document().runner().RemainingLines(history, history.branch());
+    if (OmitsAnything(source, saved, pending)) return true;
+    const auto wanted = run.document().modified() ? TimedActionsOf(source) : std::nullopt;
+    auto unmatched = wanted && !wanted->empty() ? TimedActionsOf(saved) : std::nullopt;
+    if (!wanted || !unmatched) return false;
+    for (const auto& action : *wanted) {
+        const auto match = unmatched->lower_bound(action);
+        if (match == unmatched->end() || match->first != action.first) return true;
+        unmatched->erase(match);
+    }
+    return false;
+}
+
 // Returns whether `saved` lacks a comment that `source` has below its header.
 bool OmitsComment(std::string_view source, std::string_view saved) {
     while (source.starts_with('#')) (void)raft::TakeUpTo(source, '\n');
@@ -815,7 +859,7 @@ bool OmitsSteps(std::string_view source, std::string_view saved) {
 }
 
 raft::MsgId WhyAskBeforeSaving(const Work& work, const std::string& path, std::string_view text) {
-    const Document& run = work.run().document();
+    const Run& run = work.run();
     const UserFile& file = work.file();
     const auto old_text = ReadScriptFile(path);
     if (file.path != path) return _("{path} already exists. Replacing it discards its contents.");
@@ -838,9 +882,8 @@ raft::MsgId WhyAskBeforeSaving(const Work& work, const std::string& path, std::s
             "{path} may have steps, branches or comments that this version lacks. Replacing it "
             "discards them.");
     // What the user has deleted from the script, or given up at an earlier save, is not lost now.
-    const ScriptLines pending = run.runner().RemainingLines(run.history(), run.history().branch());
-    if (OmitsAnything(OriginalOf(run.script()).source_text, text, pending) &&
-        OmitsAnything(old_text.value(), text, pending))
+    if (LosesLines(run, OriginalOf(run.script()).source_text, text) &&
+        LosesLines(run, old_text.value(), text))
         return _(
             "{path} has comments, checks or steps that this run lacks. Replacing it discards "
             "them.");
@@ -848,6 +891,25 @@ raft::MsgId WhyAskBeforeSaving(const Work& work, const std::string& path, std::s
     if (work.has_unsaved_edit() && OmitsComment(old_text.value(), text))
         return _("{path} has comments that your edits have removed. Replacing it discards them.");
     return {};
+}
+
+bool KeepScriptIfLinesAreLost(Workspace& workspace, const Work& work, std::string_view text) {
+    const Run& run = work.run();
+    if (!run.script().is_edited_in_app || !run.has_actions() || run.lesson().has_origin())
+        return false;
+    LoadedScript script = OriginalOf(run.script());
+    if (!LosesLines(run, script.source_text, text)) return false;
+    script.homework = {};
+    auto earlier = std::make_unique<Run>(std::move(script));
+    earlier->GoToPage(1);
+    const auto is_same = [&](const WorkRecord& record) {
+        return record.id != work.id() && record.file.path.empty() &&
+               record.summary.last_actions.empty() &&
+               record.text_hash == earlier->content().text_hash;
+    };
+    if (std::ranges::none_of(workspace.recent().List(), is_same))
+        workspace.KeepAsPrevious(std::move(earlier));
+    return true;
 }
 
 bool HasSlideTitles(const sim::Script& script) {
@@ -930,7 +992,7 @@ Result<KeptBranches> EditStep(Workspace& workspace, const views::EditStep& edit)
         drops_branches ||
         (rewritten && OmitsAnything(run.script().source_text, source.script().source_text, {})) ||
         (!script.page_start_index &&
-         OmitsAnything(OriginalOf(run.script()).source_text, JoinLines(script.lines), {}));
+         LosesLines(run, OriginalOf(run.script()).source_text, JoinLines(script.lines)));
     // Undo ends with the window, so it must not be the only way to branches or answers.
     if (drops_branches || work.run().has_given_answers()) {
         UserFile& file = edited.value().user_file = work.file();
@@ -939,6 +1001,8 @@ Result<KeptBranches> EditStep(Workspace& workspace, const views::EditStep& edit)
         workspace.Open(std::move(edited.value()), Placement::kInPlace, page);
     } else {
         if (script.page_start_index && !rewritten) workspace.KeepActions();
+        if (!script.page_start_index)
+            KeepScriptIfLinesAreLost(workspace, work, JoinLines(script.lines));
         if (may_lack_lines) work.NoteThatFileMayHaveMore();
         workspace.Edit(std::move(edited.value()), page,
                        edit.kind == Kind::kAdd      ? _("A step was added.")

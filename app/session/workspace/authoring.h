@@ -68,6 +68,10 @@ void AdoptSavedTitle(Workspace& workspace, const std::string& text);
 // `path`. It is empty if that is the work's own file, unchanged, and `text` has all that it has.
 [[nodiscard]] raft::MsgId WhyAskBeforeSaving(const Work& work, const std::string& path,
                                              std::string_view text);
+// Call when `text`, which was written from the run of `work`, takes the place of its script. If the
+// script was edited here, and `text` lacks one of its lines after the user's actions, keeps the
+// script as recent work of its own and returns true.
+bool KeepScriptIfLinesAreLost(Workspace& workspace, const Work& work, std::string_view text);
 
 // Returns the script `text` with every text and header field in `language` alone, or in English
 // where it has no such translation. Comments and spacing stay as they are.
