@@ -19,15 +19,13 @@ namespace raft::sim {
 namespace {
 
 template <class Body>
-const Body* ReportedNodeEvent(const RunFact& fact) {
-    const Event* const event = ReportedEvent(fact);
-    return event != nullptr ? NodeEventAs<Body>(*event) : nullptr;
-}
-
-template <class Body>
 const Body* ReportedBody(const RunFact& fact) {
     const Event* const event = ReportedEvent(fact);
     return event != nullptr ? std::get_if<Body>(&event->body) : nullptr;
+}
+
+bool Violates(const RunFact& fact, Property property) {
+    return fact.Is<facts::Violated>() && fact.As<facts::Violated>()->violation.property == property;
 }
 
 // Fills the placeholders of `text` from `own_args`, or else from the fields of `fact`.
@@ -211,6 +209,12 @@ class GroupTeller {
         if (fact_.is_anomaly() || fact_.Is<facts::Violated>()) {
             moment_.weight = kFailure;
             Explain();
+            // The moment of a stale read has the details.
+            const auto is_its_read = [&](const RunFact& other) {
+                return other.is_stale_read() && other.at == fact_.at;
+            };
+            if (Violates(fact_, Property::kLinearizability) && Earlier(is_its_read) != nullptr)
+                moment_.brief = _("Linearizability was violated.");
             return moment_;
         }
         if (IsOverBeforeOpening()) return {};
@@ -393,7 +397,12 @@ class GroupTeller {
         if (!context_.shows_logs || std::ranges::any_of(context_.facts, is_other_fault))
             return true;
         moment_.weight = kRoutine;
-        Arrows({first.from}, to, is_lost ? _("dropped", "an arrow") : _("duplicated", "an arrow"));
+        // An arrow would show a lost message arriving.
+        if (is_lost) {
+            NoteInLogs(to, Say(_("{message} lost"), {{"message", NameOf(TypeOf(first))}}));
+        } else {
+            Arrows({first.from}, to, _("duplicated", "an arrow"));
+        }
         return true;
     }
     void DescribeOneWayCuts() {
@@ -590,7 +599,9 @@ class GroupTeller {
             return true;
         }
         const bool has_violation = context_.facts.back().Is<facts::Violated>();
-        if (context_.shows_logs && IsOfOpening() && !has_violation) return false;
+        if (context_.shows_logs && IsOfOpening() &&
+            !Violates(context_.facts.back(), Property::kElectionSafety))
+            return false;
         moment_.weight = has_violation && !context_.shows_logs ? kResult : kElection;
         moment_.sentence = moment_.brief;
         moment_.brief = Say(_("{server} won term {term}."));
@@ -636,7 +647,7 @@ class GroupTeller {
     bool Refine(const facts::SteppedDown& step_down) {
         moment_.undoes = OwnElection();
         if (step_down.change.reason != RoleReason::kHigherTerm) {
-            NoteInLogs(fact_.servers, _("steps down"));
+            moment_.mark = NoteOn(fact_.servers, _("steps down"));
             return true;
         }
         moment_.reason = {};
@@ -751,10 +762,8 @@ class GroupTeller {
             BoxAround({}, 1, 0, Say(is_named ? _("was {entry}") : _("replaced"), {lost}));
         for (const RunFact& part : group_) {
             const Index last = state.server(part.server()).node().log().last_index();
-            std::ranges::copy(
-                BoxAround(part.servers, part.first_index, std::min(part.last_index, last), {})
-                    .targets.entries,
-                std::back_inserter(moment_.mark->targets.entries));
+            for (const NodeId id : part.servers)
+                ExtendBox(*moment_.mark, id, part.first_index, std::min(part.last_index, last));
         }
         if (is_alike) {
             DescribeLoss(*group_.front().As<facts::Overwritten>(), old_log);
@@ -816,8 +825,8 @@ class GroupTeller {
         });
         if (was_needed) {
             moment_.sentence =
-                Say(_("{peer} had discarded entries that {servers} needed, so it sent its snapshot "
-                      "instead."));
+                Say(_("{peer} had discarded entries that {servers} needed, so it sent an "
+                      "InstallSnapshot instead."));
         }
         moment_.mark =
             BoxAround(fact_.servers, fact_.last_index, fact_.last_index, Say(_("from {peer}")));
@@ -920,10 +929,10 @@ class GroupTeller {
                              : Reaches(state.simulation(), node.id(), progress.id))
                 followers.push_back(progress.id);
         }
-        moment_.weight = kRound;
+        moment_.weight = is_confirmed ? kReplyRound : kRound;
         if (is_confirmed) {
             moment_.title = _("A majority confirms");
-            moment_.brief = Say(_("With the reply of {others}, a majority had confirmed {server} "
+            moment_.brief = Say(_("Once {others} had replied, a majority had confirmed {server} "
                                   "as leader, so it could serve a read."),
                                 {{"others", NamesOfServers(followers)}});
             Arrows(followers, fact_.servers, _("heartbeat reply", "an arrow"));

@@ -23,6 +23,7 @@ struct KeyMoment {
         kAside,  // A picture would show little.
         kDetail,
         kFault,
+        kReplyRound,  // It makes no sense without the round of its requests.
         kRound,
         kRoutine,
         kElection,
@@ -39,10 +40,12 @@ struct KeyMoment {
     std::optional<Annotation> mark{};
     // The `event` of a moment that this one makes invisible, as a restart does a crash; or 0.
     EventId undoes = 0;
-    bool is_commit = false;  // Of commands.
+    bool is_commit = false;        // Of commands.
+    bool is_about_values = false;  // Only the state machines show it.
 
     [[nodiscard]] bool is_optional() const {
-        return weight == Weight::kDetail || weight == Weight::kRound;
+        return weight == Weight::kDetail || weight == Weight::kReplyRound ||
+               weight == Weight::kRound;
     }
 };
 
@@ -116,6 +119,12 @@ struct RunPhase {
 [[nodiscard]] LocalizedText TitleOfFact(const RunFact& fact);
 // Returns the event that a `facts::Reported` tells, or the effect of an action; or else null.
 [[nodiscard]] const Event* ReportedEvent(const RunFact& fact);
+// Returns that event if it is this kind of node event, or else null.
+template <class Body>
+[[nodiscard]] const Body* ReportedNodeEvent(const RunFact& fact) {
+    const Event* const event = ReportedEvent(fact);
+    return event != nullptr ? NodeEventAs<Body>(*event) : nullptr;
+}
 // Returns the step of a request that `fact` reports if it is `step`, or else null.
 [[nodiscard]] const RequestEvent* ReportedRequest(const RunFact& fact, RequestStep step);
 
@@ -124,6 +133,8 @@ constexpr Index kBoxedMax = 64;
 // Returns a box around the entries [`first`, `last`] of `servers`, or the last `kBoxedMax` + 1.
 [[nodiscard]] Annotation BoxAround(const std::vector<NodeId>& servers, Index first, Index last,
                                    LocalizedText label);
+// Adds such entries of one more server to `box`.
+void ExtendBox(Annotation& box, NodeId server, Index first, Index last);
 [[nodiscard]] Annotation NoteOn(std::vector<NodeId> servers, LocalizedText label);
 // Returns the voters of `leader` that have its entry at `index`, and "on 2 of 3" for them.
 [[nodiscard]] std::vector<NodeId> VotersWith(const Cluster& state, NodeId leader, Index index);

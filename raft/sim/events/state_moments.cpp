@@ -240,8 +240,7 @@ class PhaseTeller {
         for (const auto& [id, range] : ranges) {
             is_alike &= range == ranges.begin()->second;
             is_complete &= range.second == last_old;
-            std::ranges::copy(BoxAround({id}, range.first, range.second, {}).targets.entries,
-                              std::back_inserter(box.targets.entries));
+            ExtendBox(box, id, range.first, range.second);
         }
         const bool was_missed = last <= phase_->committed_before || context_.last_given_term != 0;
         KeyMoment& moment = Add(was_missed ? kResult : kFault, state, {leader, first, last},
@@ -301,7 +300,11 @@ class PhaseTeller {
         });
         if (tells_rounds && entries.first == first)
             TellReplication(entries, context_.states.Before(state.last_event()));
-        AddCommit(entries, complete.now() > due || tells_rounds ? state : complete, tells_rounds);
+        const bool has_catch_up = std::ranges::any_of(moments_, [&](const KeyMoment& other) {
+            return other.event == complete.last_event() && other.weight == kResult;
+        });
+        AddCommit(entries, complete.now() > due || tells_rounds || has_catch_up ? state : complete,
+                  tells_rounds);
         if (complete.now() > due) TellLateCopies(entries, state, complete);
         if (context_.is_plain && is_last) TellLearning(entries);
     }
@@ -357,7 +360,7 @@ class PhaseTeller {
             moment.weight = kResult;
             entries.last = std::max(entries.last, own);
             moment.mark = BoxAroundCopies(state, entries.leader, entries.first, entries.last);
-            moment.sentence =
+            moment.brief =
                 Say(_("{leader} committed {own} in its own term, and thereby also {entries}."),
                     state, {entries.leader, entries.first, own - 1}, {},
                     {{"own", context_.NameEntries(log, own, entries.last)}});
@@ -585,13 +588,7 @@ class PhaseTeller {
                                          : phase_->is_interrupted ? kResult
                                                                   : kRound;
         if (gets_stuck) {
-            const bool is_stored = IsOnMajority(state, leader, entries.first);
-            Add(kResult, state, entries, _("{leader} cannot commit"),
-                _("{leader} could not commit {entries}."))
-                .sentence = Say(is_stored || why.counted_voters != CountedVoters::kAll
-                                    ? _("{leader} could not commit {entries}: {cause}.")
-                                    : _("Without a majority, {leader} could not commit {entries}."),
-                                state, entries, {}, {{"cause", DescribeCause(why)}});
+            AddStuck(entries, state, end, why);
         } else if (followers.empty()) {
             Add(weight, state, entries, _("{leader} appends {entry}"),
                 _("The leader {leader} appended {entries} to its log."));
@@ -602,6 +599,33 @@ class PhaseTeller {
                 Say(_("{servers} received {entries}, which {leader} had not committed yet."), state,
                     entries, followers);
         }
+    }
+
+    // The voters have their copies from `state` on, and the leader stays stuck until `end`.
+    void AddStuck(const LeaderEntries& entries, Cluster state, const Cluster& end,
+                  const Diagnosis& why) {
+        const auto learners_in = [&](const Cluster& now) {
+            const Node& node = now.server(entries.leader).node();
+            return ServersWhere(now, [&](const Server& server) {
+                return node.configuration().IsLearner(server.id()) &&
+                       CommonPrefix(server.node().log(), node.log()) >= entries.last;
+            });
+        };
+        const std::vector<NodeId> learners = learners_in(end);
+        state =
+            context_.states.First(state.last_event(), end.last_event(),
+                                  [&](const Cluster& now) { return learners_in(now) == learners; });
+        KeyMoment& moment = Add(kResult, state, entries, _("{leader} cannot commit"),
+                                _("{leader} could not commit {entries}."));
+        const bool is_stored = IsOnMajority(state, entries.leader, entries.first);
+        moment.sentence = Say(is_stored || why.counted_voters != CountedVoters::kAll
+                                  ? _("{leader} could not commit {entries}: {cause}.")
+                                  : _("Without a majority, {leader} could not commit {entries}."),
+                              state, entries, {}, {{"cause", DescribeCause(why)}});
+        if (learners.empty()) return;
+        moment.sentence = JoinSentences(
+            moment.sentence, Say(_("{servers} had a copy, but a learner does not count."), state,
+                                 entries, learners));
     }
 
     void TellHopelessCandidates() {
@@ -635,7 +659,12 @@ class PhaseTeller {
                              : _("Each timeout raised {server}'s term, but it was not connected to "
                                  "a majority."))});
         // With pre-votes, a candidate's term has risen only once.
-        if (!is_pre_vote && node.options().prevote != PreVote::kOff) moments_.back().sentence = {};
+        const bool has_risen_once =
+            node.options().prevote != PreVote::kOff ||
+            node.current_term() <= phase_->start.server(node.id()).node().current_term() + 1;
+        if (!is_pre_vote && has_risen_once)
+            moments_.back().sentence =
+                say(_("Without a majority, {servers} could not win an election."));
         if (context_.shows_logs) moments_.back().mark = NoteOn(candidates, _("no majority"));
     }
 
@@ -694,6 +723,40 @@ std::optional<KeyMoment> MomentOfLeftovers(const SummaryContext& context, const 
         .mark = BoxAround(alike, first, log.last_index(), _("not committed"))};
 }
 
+// All servers were down at once, and some have since applied their old commands again.
+std::optional<KeyMoment> MomentOfRebuiltState(const SummaryContext& context, const Cluster& end) {
+    const auto crash = std::find_if(context.facts.rbegin(), context.facts.rend(),
+                                    std::mem_fn(&RunFact::Is<facts::Crashed>));
+    const auto has_other_outcome = [](const RunFact& fact) {
+        return fact.Is<facts::Requested, facts::Acted, facts::SnapshotInstalled>();
+    };
+    if (crash == context.facts.rend() ||
+        std::any_of(context.facts.rbegin(), crash, has_other_outcome))
+        return {};
+    const Cluster outage = context.states.After(crash->event);
+    if (std::ranges::any_of(outage.servers(), &Server::up)) return {};
+    const Log& log = CommittedLogOf(outage);
+    Index first = log.first_index();
+    Index last = log.last_index();
+    for (const Server& server : end.servers())
+        first = std::max(first, server.node().log().first_index());
+    while (first <= last && log.At(first).command() == nullptr) first += 1;
+    while (first <= last && log.At(last).command() == nullptr) last -= 1;
+    const std::vector<NodeId> servers = ServersWhere(end, [&](const Server& server) {
+        return server.up() && server.node().last_applied() >= last;
+    });
+    if (first > last || servers.empty()) return {};
+    return KeyMoment{
+        .weight = KeyMoment::Weight::kResult,
+        .event = end.last_event(),
+        .title = _("The state is rebuilt"),
+        .brief = FormatText(_("{servers} rebuilt the state by applying {entries} from the log."),
+                            {{"servers", ListOfServers(servers)},
+                             {"entries", context.NameEntries(log, first, last)}}),
+        .mark = BoxAround(servers, first, last, _("applied", "entries")),
+        .is_about_values = true};
+}
+
 }  // namespace
 
 bool SummaryContext::HasEntriesToShow(const Log& log) const {
@@ -729,12 +792,13 @@ LocalizedText SummaryContext::NameEntries(const Log& log, Index first, Index las
 Annotation BoxAround(const std::vector<NodeId>& servers, Index first, Index last,
                      LocalizedText label) {
     Annotation box{.kind = Annotation::Kind::kBox, .text = std::move(label)};
-    for (const NodeId server : servers) {
-        for (Index index = std::max(first, last - std::min(last, kBoxedMax)); index <= last;
-             ++index)
-            box.targets.entries.push_back({server, index});
-    }
+    for (const NodeId server : servers) ExtendBox(box, server, first, last);
     return box;
+}
+
+void ExtendBox(Annotation& box, NodeId server, Index first, Index last) {
+    for (Index index = std::max(first, last - std::min(last, kBoxedMax)); index <= last; ++index)
+        box.targets.entries.push_back({server, index});
 }
 
 Annotation NoteOn(std::vector<NodeId> servers, LocalizedText label) {
@@ -794,6 +858,7 @@ std::optional<KeyMoment> MomentOfOutcome(const SummaryContext& context, const Cl
     const auto leader = end.leader();
     if (!leader || last == nullptr) return {};
     if (auto moment = MomentOfLeftovers(context, end, *leader)) return moment;
+    if (auto moment = MomentOfRebuiltState(context, end)) return moment;
     const Term term = end.server(*leader).node().current_term();
     const std::vector<NodeId> followers = ServersWhere(end, [&](const Server& server) {
         return server.id() != leader && AreConnected(end.simulation(), server.id(), *leader) &&

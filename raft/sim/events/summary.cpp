@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <cctype>
 
+#include "raft/sim/cluster/print.h"
 #include "raft/sim/events/key_moments.h"
 #include "raft/sim/events/outline.h"
 #include "raft/sim/script/protocol_commands.h"
@@ -35,11 +36,6 @@ bool IsUnlogged(const Event& event) {
         return read->reason == ReadReason::kRoundBegun || read->reason == ReadReason::kConfirmed;
     return NodeEventAs<LeaderChanged>(event) != nullptr ||
            NodeEventAs<SnapshotTaken>(event) != nullptr;
-}
-
-bool IsSnapshot(const RunFact& fact) {
-    return ReportedEvent(fact) != nullptr &&
-           NodeEventAs<SnapshotTaken>(*ReportedEvent(fact)) != nullptr;
 }
 
 // The facts of a range of events.
@@ -79,7 +75,8 @@ void DropRepeatedSnapshots(std::vector<RunFact>& list) {
     std::set<NodeId> servers;
     std::erase_if(list, [&](const RunFact& fact) {
         if (fact.is_action() && !fact.Is<facts::Requested>()) servers.clear();
-        return IsSnapshot(fact) && !servers.insert(fact.server()).second;
+        return ReportedNodeEvent<SnapshotTaken>(fact) != nullptr &&
+               !servers.insert(fact.server()).second;
     });
 }
 
@@ -226,6 +223,8 @@ std::vector<KeyMoment> MomentsInDetail(SummaryContext& context, const FactsOfRan
     if (std::ranges::count_if(moments, is_main) > 1 ||
         (context.shows_logs && (main == moments.end() || !main->is_commit)))
         return moments;
+    // Something else follows the write, such as a candidate that cannot win.
+    if (context.shows_logs && moments.back().weight == KeyMoment::Weight::kRound) return moments;
     context.is_plain = true;
     std::vector<EventId> writes;
     Micros last_write_at = -1;
@@ -259,7 +258,10 @@ std::vector<StepDraft> DraftsOf(const std::vector<KeyMoment>& moments, StateFind
         StepDraft& draft = drafts.back();
         if (moment.weight >= draft.main.weight) {
             std::erase_if(draft.moments, std::mem_fn(&KeyMoment::is_optional));
-            draft.main = moment;
+            // A violation has no mark, and keeps that of the failure that reveals it.
+            const KeyMoment previous = std::exchange(draft.main, moment);
+            if (!moment.mark && previous.weight == KeyMoment::Weight::kFailure)
+                draft.main.mark = previous.mark;
         } else if (moment.is_optional()) {
             continue;
         }
@@ -301,7 +303,7 @@ bool MergeIntoNext(std::vector<StepDraft>& drafts, std::size_t i, bool may_hide)
 void ReduceSteps(std::vector<StepDraft>& drafts) {
     using enum KeyMoment::Weight;
     for (const KeyMoment::Weight weight :
-         {kAside, kDetail, kFault, kRound, kRoutine, kElection, kResult}) {
+         {kAside, kDetail, kFault, kReplyRound, kRound, kRoutine, kElection, kResult}) {
         for (std::size_t i = 0; i < drafts.size() && drafts.size() > StepCountFor(weight);) {
             if (drafts[i].main.weight > weight || !MergeIntoNext(drafts, i, weight == kResult))
                 i += 1;
@@ -344,7 +346,8 @@ Cluster Settled(StateFinder& states, const Cluster& state, EventId limit) {
         return std::ranges::any_of(now.servers(), [&](const Server& server) {
             const Node& node = server.node();
             const Node& earlier = state.server(server.id()).node();
-            return node.log().last() != earlier.log().last() ||
+            return server.up() != state.server(server.id()).up() ||
+                   node.log().last() != earlier.log().last() ||
                    node.log().base() != earlier.log().base() || node.role() != earlier.role() ||
                    node.current_term() != earlier.current_term() ||
                    (node.role() == Role::kLeader && node.commit_index() != earlier.commit_index());
@@ -552,6 +555,7 @@ Summary Summarize(History& history, EventId after_event, EventId last_event,
         .shows_messages = !context.shows_logs && context.tells_rounds,
         .shows_commit_indexes = context.shows_logs && (context.is_plain || range.has_violation),
         .shows_values = std::ranges::any_of(range.facts, ConcernsValues) ||
+                        (!drafts.empty() && drafts.back().main.is_about_values) ||
                         (context.shows_logs && context.is_plain)};
     for (std::size_t i = 0; i < drafts.size(); ++i) {
         const KeyMoment& main = drafts[i].main;

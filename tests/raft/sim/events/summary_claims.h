@@ -289,6 +289,7 @@ inline constexpr Claim kElectionClaims[] = {
                 });
      }},
     {"{servers} could not win an election", CannotWin},
+    {"Without a majority, {servers} could not win an election", CannotWin},
     {"{a} got too few pre-votes, so its term stayed at {term}",
      [](const Scene& s) {
          return s.A().role() == Role::kPreCandidate && LacksMajority(s, s.a()) &&
@@ -566,6 +567,26 @@ inline constexpr Claim kLogClaims[] = {
                 s.EntriesIn(s.now(), leader,
                             [&](const Stretch& e) { return HaveReceived(s, leader, e); });
      }},
+    {"{servers} had a copy, but a learner does not count",
+     [](const Scene& s) {
+         return s.Entries([&](const Stretch& e) {
+             return s.Each([&](NodeId id) {
+                 return Holds(s.now(), id, e) && !s.A().configuration().IsVoter(id);
+             });
+         });
+     }},
+    {"{servers} rebuilt the state by applying {entries} from the log",
+     [](const Scene& s) {
+         return s.Each([&](NodeId id) {
+             return s.EntriesIn(s.now(), id, [&](const Stretch& e) {
+                 return s.Of(id).last_applied() >= e.last && s.Once([&](const Scene& t) {
+                     return !t.before().server(id).up() && t.now().server(id).up() &&
+                            t.Of(id).log().base().index < e.first &&
+                            CommittedIn(t.now()).last_index() >= e.last;
+                 });
+             });
+         });
+     }},
     {"{servers} received {entries} only after the commit",
      [](const Scene& s) {
          return s.Each([&](NodeId id) {
@@ -642,7 +663,7 @@ inline constexpr Claim kLogClaims[] = {
      }},
     {"A snapshot keeps the resulting state instead of the commands",
      [](const Scene&) { return true; }},
-    {"{a} had discarded entries that {servers} needed, so it sent its snapshot instead",
+    {"{a} had discarded entries that {servers} needed, so it sent an InstallSnapshot instead",
      [](const Scene& s) {
          return s.EachDid([](const Scene& t, NodeId id) {
              const EntryId base = t.Of(id).log().base();
@@ -678,7 +699,7 @@ inline constexpr Claim kClientClaims[] = {
                     CommittedIn(t.now()).last_index() < CommittedIn(s.now()).last_index();
          });
      }},
-    {"With the reply of {servers}, a majority had confirmed {a} as leader, so it could serve a "
+    {"Once {servers} had replied, a majority had confirmed {a} as leader, so it could serve a "
      "read",
      [](const Scene& s) {
          const Ids all =
@@ -750,6 +771,12 @@ inline constexpr Claim kClientClaims[] = {
              SplitWords(ReplaceAll(text, ",", "")), [&](std::string_view word) {
                  return word == "and" || std::ranges::count(writes, word) > 0;
              });
+     }},
+    {"Linearizability was violated",
+     [](const Scene& s) {
+         return std::ranges::any_of(All<ViolationEvent>(s.now()), [](const ViolationEvent& one) {
+             return one.property == Property::kLinearizability;
+         });
      }},
     {"Some earlier steps are omitted", [](const Scene&) { return true; }},
 };
@@ -830,10 +857,10 @@ inline constexpr std::pair<const char*, const char*> kEchoes[] = {
     {"{a}: refers {client} to {b}", "named {b}|redirected {client} to {b}"},
     {"{a}: {client}'s request", "forwarded {client}'s request"},
     {"{a}: votedFor lost", "forgotten its vote"},
-    {"{a}: dropped", "was dropped"},
+
     {"{a}: duplicated", "was duplicated"},
     {"{a}: heartbeat", "{a} noted its commitIndex"},
-    {"{servers}: heartbeat reply", "reply of {servers}"},
+    {"{servers}: heartbeat reply", "{servers} had replied"},
     {"A majority confirms", "a majority had confirmed"},
     {"A network fault", "delayed|duplicated"},
     {"A rule changes", "rule was"},
@@ -890,6 +917,8 @@ inline constexpr std::pair<const char*, const char*> kEchoes[] = {
     {"{a}: {client} asks here", "{a} rejected {client}|was rejected|{a} was not the leader"},
     {"The reply is lost", "did not reach"},
     {"{a}: reply to {client} lost", "{a}'s reply did not reach {client}"},
+    {"{servers}: {message} lost", "{message} to {servers} was dropped"},
+    {"The state is rebuilt", "rebuilt"},
     {"{client} retries", "{client} sent"},
     {"The duplicate is skipped", "skip the duplicate"},
     {"Executed twice", "a second time"},

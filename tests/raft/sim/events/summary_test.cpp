@@ -77,6 +77,28 @@ TEST_CASE("summary: the transcripts of the ordinary demonstrations") {
     CheckGolden("text/summary-demos.txt", text);
 }
 
+TEST_CASE("summary: with room for one round of a read, it tells the first") {
+    const std::string text = TextOf("set noop on; " + kWritten +
+                                    "crash S1; timeout S2; run 100ms; get x from S2; run 100ms");
+    CHECK(HasSubstring(text, "To serve a read"));
+    CHECK_FALSE(HasSubstring(text, "a majority had confirmed"));
+}
+
+TEST_CASE("summary: the picture of a commit does not show the first of the next crashes") {
+    const Summary summary = SummaryOf(
+        "set noop on; " + kWritten +
+        "run 300ms; crash S2; crash S3; crash S1; restart S1; restart S2; timeout S2; run 200ms");
+    CHECK(NonEmpty(summary.steps).back().title.english() == "The state is rebuilt");
+    CHECK(summary.shows_values);
+    CHECK(summary.steps.front().at < 500 * kMillisecond);
+}
+
+TEST_CASE("summary: a catch-up does not hide how an entry of an earlier term was committed") {
+    CHECK(HasSubstring(TextOf("set noop on; given S1 term 1 log [1:u=3]; given S2 term 1 log "
+                              "[1:u=3]; timeout S2; run 200ms"),
+                       "S2 committed a no-op in its own term, and thereby also u=3.\n"));
+}
+
 TEST_CASE("summary: an overwrite ends its story, which has no no-ops") {
     const std::string commands = "set noop on; " + kOverwrite;
     CHECK(TextOf(commands) ==

@@ -202,7 +202,7 @@ class Auditor {
 
     // Whether the text names the boxed entries, unless its last sentence is about unnamed ones.
     [[nodiscard]] bool IsNamed(const Annotation& box, const std::vector<Stretch>& named) const {
-        for (const char* const words : {"missing entries", "conflicting entries", "its snapshot",
+        for (const char* const words : {"missing entries", "conflicting entries", "InstallSnapshot",
                                         "'s snapshot", "'s write", "configuration that"}) {
             if (HasSubstring(step_->text.english(), words)) return true;
         }
@@ -364,6 +364,11 @@ constexpr const char* kRareRuns[] = {
     // So is the retry of one.
     "cluster 5 extended; run 500ms; put x 1; run 200ms; isolate leader; put x 2; run 1500ms; heal; "
     "run 500ms",
+    "cluster 3 learners 1; timeout S1; run 100ms; crash S2; crash S3; put x 1; run 120ms",
+    "set noop on; timeout S1; run 100ms; put x 1; run 200ms; crash S1; crash S2; crash S3; restart "
+    "S1; restart S2; timeout S2; run 200ms",
+    "break read-own-state; timeout S1; run 100ms; put x 1; run 100ms; isolate S1; timeout S2; run "
+    "100ms; put x 2 to S2; run 100ms; get x from S1 as C2; run 50ms",
     // Figure 8 (d).
     "cluster 3; given S1 term 3 log [1 2]; given S2 term 3 log [1 2]; given S3 term 3 log [1 3]; "
     "timeout S3; run 200ms",
