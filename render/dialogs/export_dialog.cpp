@@ -3,6 +3,7 @@
 #include <cmath>
 #include <cstddef>
 #include <cstdint>
+#include <filesystem>
 #include <map>
 #include <optional>
 #include <set>
@@ -16,6 +17,7 @@
 #include "raft/sim/events/fact_log.h"
 #include "raft/sim/events/key_moments.h"
 #include "raft/sim/history/history_queries.h"
+#include "raft/sim/history/history_script.h"
 #include "render/dialogs/dialogs.h"
 #include "render/panels/panels.h"
 #include "render/picture/annotations.h"
@@ -83,6 +85,27 @@ struct PanelWording {
     raft::LocalizedText caption{};
 };
 
+// All that determines the state at a position: the lines of the setup, and the earlier actions.
+struct LeadUp {
+    std::vector<std::string> setup{};
+    std::vector<std::pair<raft::sim::Position, raft::sim::Command>> actions{};
+
+    bool operator==(const LeadUp&) const = default;
+};
+
+// `position` need not be on the current branch.
+LeadUp LeadUpTo(const raft::sim::History& history, raft::sim::Position position) {
+    LeadUp lead_up{ScriptTo(history, {0, history.branches().front().fork_position})};
+    std::erase_if(lead_up.setup,
+                  [](const std::string& line) { return line.starts_with("bookmark "); });
+    const raft::sim::Position end = history.branches()[history.branch()].end_position;
+    for (const raft::sim::HistoryAction* action : ActionsTo(history, {history.branch(), end})) {
+        if (action->position < position)
+            lead_up.actions.emplace_back(action->position, action->command);
+    }
+    return lead_up;
+}
+
 // A panel that the user has added, removed or reworded. It outlasts changes of the run.
 struct EditedPanel {
     FigureMoment panel{};
@@ -90,10 +113,7 @@ struct EditedPanel {
     bool has_typed_title = false;
     bool has_typed_caption = false;
     bool is_chosen = true;
-    // The branch whose own part has the position, and the counts at which that was last true.
-    raft::sim::BranchId branch = 0;
-    std::uint32_t overwrite_count = 0;
-    std::uint64_t restart_count = 0;
+    LeadUp lead_up{};
 };
 
 // A milestone, a rejection, a bookmark, a step of the summary or the current position.
@@ -139,7 +159,7 @@ struct ExportRange {
     std::set<raft::NodeId> hidden_servers{};
     std::optional<ExportRequest> previewed_request{};
     FigurePreview preview{};
-    std::vector<EditedPanel> unlisted_panels{};  // On other branches, or in an unseen future.
+    std::vector<EditedPanel> unlisted_panels{};  // Not on this branch, or in an unseen future.
 };
 
 // The summary is a second figure, which begins with the run's own panels, views and marks.
@@ -156,11 +176,30 @@ std::string PanelLetter(std::size_t index) {
 
 // ---- What is on offer ----
 
+// Returns `folder`/`name` with the first number at its end that no file has, with any extension.
+std::filesystem::path UnusedStemIn(const std::filesystem::path& folder, const std::string& name) {
+    std::set<std::string> used;
+    std::error_code error;
+    for (std::filesystem::directory_iterator entry(folder, error), end; !error && entry != end;
+         entry.increment(error))
+        used.insert(entry->path().stem().string());
+    const std::string prefix = name.substr(0, name.find_last_not_of("0123456789") + 1);
+    int number = 1;
+    while (used.contains(prefix + std::to_string(number))) number += 1;
+    return folder / (prefix + std::to_string(number));
+}
+
 void ProposeExportPath(const View& view) {
     ExportDialog& dialog = view.ViewState<ExportDialog>();
     std::string path = view.app_state.default_save_path(".svg");
     if (view.app_state.choose_file) path = WithoutFolder(path);  // A browser chooses the folder.
-    dialog.stem = dialog.proposed_stem = path.substr(0, path.rfind('.'));
+    std::filesystem::path stem = path.substr(0, path.rfind('.'));
+    // A folder that the user has chosen stays.
+    const std::filesystem::path folder = std::filesystem::path(dialog.stem).parent_path();
+    if (std::error_code error;
+        folder != stem.parent_path() && std::filesystem::is_directory(folder, error))
+        stem = UnusedStemIn(folder, stem.filename().string());
+    dialog.stem = dialog.proposed_stem = stem.string();
 }
 
 PanelWording WordingOfFact(const raft::sim::RunFact& fact) {
@@ -327,31 +366,15 @@ EditedPanel& NotePanelEdit(const raft::sim::History& history, OfferedMoment& mom
     EditedPanel& edited = moment.edited ? *moment.edited : moment.edited.emplace();
     edited.panel = panel;
     edited.wording = moment.wording;
-    edited.branch = history.OwnerOf({history.branch(), panel.position});
-    edited.overwrite_count = history.branches()[edited.branch].overwrite_count;
-    edited.restart_count = history.restart_count();
+    edited.lead_up = LeadUpTo(history, panel.position);
     return edited;
 }
 
-// Returns the edited panels of `range` whose positions are known to be still in `history`.
-std::vector<EditedPanel> LastingPanels(const raft::sim::History& history,
-                                       const ExportRange& range) {
+std::vector<EditedPanel> EditedPanelsOf(const ExportRange& range) {
     std::vector<EditedPanel> panels = range.unlisted_panels;
     for (const OfferedMoment& moment : range.moments) {
         if (moment.edited) panels.emplace_back(*moment.edited).is_chosen = moment.is_chosen;
     }
-    std::erase_if(panels, [&](const EditedPanel& edited) {
-        if (edited.restart_count != history.restart_count() ||
-            edited.branch >= history.branches().size())
-            return true;
-        const raft::sim::Branch& branch = history.branches()[edited.branch];
-        // A branch records only where it was overwritten last.
-        const std::uint32_t overwrites = branch.overwrite_count - edited.overwrite_count;
-        return overwrites > 1 ||
-               (overwrites == 1 && edited.panel.position > branch.overwrite_position);
-    });
-    for (EditedPanel& edited : panels)
-        edited.overwrite_count = history.branches()[edited.branch].overwrite_count;
     return panels;
 }
 
@@ -361,8 +384,8 @@ void RestoreEditedPanels(const View& view, const std::vector<EditedPanel>& panel
     const raft::sim::History& history = view.app_state.history;
     for (const EditedPanel& edited : panels) {
         const raft::sim::Position position = edited.panel.position;
-        if (std::ranges::count(history.PathTo(history.branch()), edited.branch) == 0 ||
-            position > history.EndPositionOn(edited.branch, history.branch()) ||
+        if (position > history.branches()[history.branch()].end_position ||
+            edited.lead_up != LeadUpTo(history, position) ||
             (view.app_state.narration.has_unseen_future && position > history.position())) {
             range.unlisted_panels.push_back(edited);
             continue;
@@ -395,12 +418,16 @@ SummaryExport& CurrentSummaryExport(const View& view) {
     if (!range.moments.empty() && range.version == RunVersionOf(view)) return summary;
     const SummaryFigure figure = view.app_state.summary_figure();
     const FigureOptions& options = figure.options;
-    const std::vector<EditedPanel> edited = LastingPanels(view.app_state.history, range);
+    const std::vector<EditedPanel> edited = EditedPanelsOf(range);
     FigureChoices proposed{.views = options.views, .shows_messages = !options.hides_messages};
     for (const FigureMark& mark : kFigureMarks) proposed.marks[mark.part] = mark.is_default;
     for (const raft::sim::ScreenPart part : options.added_parts) proposed.marks[part] = true;
     for (const raft::sim::ScreenPart part : options.hidden_parts) proposed.marks[part] = false;
-    summary = {.range = {.version = RunVersionOf(view)},
+    std::set<raft::NodeId> hidden = range.hidden_servers;
+    std::erase_if(hidden,
+                  [&](raft::NodeId id) { return !view.app_state.history.cluster().Has(id); });
+    if (hidden.size() >= view.app_state.history.cluster().servers().size()) hidden.clear();
+    summary = {.range = {.version = RunVersionOf(view), .hidden_servers = hidden},
                .choices = summary.choices == summary.proposed_choices ? proposed : summary.choices,
                .proposed_choices = proposed,
                .warning = figure.warning};
@@ -437,7 +464,7 @@ ExportRange& CurrentExportRange(const View& view) {
     const RunVersion version = RunVersionOf(view);
     ExportRange& range = view.SessionViewState<ExportRange>();
     if (!range.moments.empty() && range.version == version) return range;
-    const std::vector<EditedPanel> edited = LastingPanels(view.app_state.history, range);
+    const std::vector<EditedPanel> edited = EditedPanelsOf(range);
     range = {.version = version, .clip_end = static_cast<Micros>(EndOfRun(view))};
     ListMoments(view, range);
     ChoosePanel(view, range, range.current_index);

@@ -98,15 +98,24 @@ bool DescribeFolder(Form& form, FolderBrowser& browser) {
     return is_file_pressed;
 }
 
+// Returns whether `typed_path` names a folder, which it then enters.
+bool EnterTypedFolder(FolderBrowser& browser) {
+    std::error_code error;
+    if (browser.typed_path.empty() || !files::is_directory(browser.path(), error)) return false;
+    browser = {.folder = browser.path(), .extension = browser.extension};
+    return true;
+}
+
 void DescribeOpenDialog(Form& form) {
     const View& view = form.view;
     FolderBrowser& browser = view.ViewState<FileDialogs>().open;
     if (form.is_new()) browser = {.folder = browser.folder};
     form.Field({}, browser.typed_path,
                {.hint = _("Path to a .raft file or a JSON trace"),
-                .takes_focus = form.is_new() && !view.ui.is_touch_input,
+                .takes_focus = browser.frames_in_folder == 0 && !view.ui.is_touch_input,
                 .id = "path"});
     if (!DescribeFolder(form, browser) && (browser.typed_path.empty() || !form.Entered())) return;
+    if (EnterTypedFolder(browser)) return;
     // What is not a file of this folder may be a scenario's id, or a link.
     std::error_code error;
     view.PostIntent(OpenScenario{
@@ -123,7 +132,7 @@ bool AskForPath(const View& view, const MsgId& title, const MsgId& button_label,
     const bool has_folders = !view.app_state.choose_file;  // The web app downloads its files.
     bool is_confirmed = false;
     ShowDialog(view, {"###path-sheet", title, 528, has_folders ? 460.0F : 0.0F}, [&](Form& form) {
-        bool takes_focus = form.is_new();
+        bool takes_focus = form.is_new() || (has_folders && browser.frames_in_folder == 0);
         if (has_folders) {
             takes_focus |= DescribeFolder(form, browser) || browser.frames_in_folder == 0;
             form.Footer();
@@ -131,7 +140,8 @@ bool AskForPath(const View& view, const MsgId& title, const MsgId& button_label,
         form.Field(_("File"), browser.typed_path, {.width = -1, .takes_focus = takes_focus});
         const bool has_name = !WithoutFolder(raft::Trim(browser.typed_path)).empty();
         form.Actions({{"###save", button_label, [&] { is_confirmed = true; }, has_name}});
-        if (form.Entered() && has_name) is_confirmed = true;
+        if (is_confirmed || form.Entered())
+            is_confirmed = !(has_folders && EnterTypedFolder(browser)) && has_name;
     });
     if (is_confirmed) view.ui.Close(dialog);
     return is_confirmed;

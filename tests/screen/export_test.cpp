@@ -365,6 +365,11 @@ TEST_CASE_FIXTURE(ExportFixture, "export: Browse chooses the folder and the name
     CHECK_FALSE(std::filesystem::exists("talks/vote.svg"));
     for (const char* const label : {"PNG", "Save"}) Click(label);
     CHECK(std::filesystem::exists("talks/vote.png"));
+    ui.Close(views::Dialog::kExport);
+    Settle();
+    Open();
+    Click("Save");
+    CHECK(std::filesystem::exists("talks/raftarium-split-1.png"));
 }
 
 #ifdef __linux__

@@ -577,7 +577,10 @@ TEST_CASE("saving: Ctrl+S and Ctrl+O browse folders, and a typed name is in the 
         window.driver.PressWith(ImGuiKey_LeftCtrl, key);
         window.Settle();
         window.Click("talks");
-        if (key == ImGuiKey_O) window.Click("Pathtoa");
+        for (const char* const folder : {"..\n", "talks\n"}) {
+            window.driver.Type(folder);
+            window.Settle();
+        }
         window.driver.Type("vote.raft\n");
         window.Settle();
         CHECK(window.workspace.work().file().path == window.folder.At("talks/vote.raft"));

@@ -184,6 +184,7 @@ TEST_CASE("figures: added and removed panels outlast a step and a language, and 
          {"###Summarize the whole run", "###moment-0", "###remove-1", "###Logs"})
         ClickItem(screen, dialog, {id});
     screen.Play("run 1ms\n");
+    screen.history.ReplaceWith(screen.history);  // As Redo can.
     CHECK(only_panel() == "S3 crashes: S3 crashed.");
     CHECK(shown.options.figure.value().views.size() == 2);
     ClickItem(screen, dialog, {"###Slides"});
