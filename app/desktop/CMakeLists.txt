@@ -1,6 +1,8 @@
 # The window and the `raftarium` executable.
-target_sources(app PRIVATE window.cpp)
+target_sources(app PRIVATE monitors.cpp window.cpp)
 target_link_libraries(app PRIVATE glad glfw)
+raftarium_embed(app HEADER app/desktop/window.h NAMESPACE app::desktop TYPE session::Asset
+    FUNCTION WindowIcons ROWS "raftarium.png|${PROJECT_SOURCE_DIR}/app/packaging/raftarium.png")
 
 add_executable(raftarium main.cpp)
 target_link_libraries(raftarium PRIVATE app)

@@ -6,17 +6,20 @@
 #define GLFW_INCLUDE_NONE
 #include <GLFW/glfw3.h>
 #include <glad/gl.h>
+#include <png.h>
 #include <algorithm>
+#include <csignal>
 #include <filesystem>
 #include <memory>
 #include <optional>
-#include <span>
 #include <string>
 #include <string_view>
 #include <system_error>
 #include <utility>
+#include <vector>
 
 #include "app/cli/subcommands.h"
+#include "app/desktop/monitors.h"
 #include "app/export/figure_files.h"
 #include "app/export/package_file.h"
 #include "app/export/window_recorder.h"
@@ -48,15 +51,15 @@ namespace app::desktop {
 
 namespace views = render::views;
 
-long Overlap(const Area& a, const Area& b) {
-    const long width = std::min(a.x + a.width, b.x + b.width) - std::max(a.x, b.x);
-    const long height = std::min(a.y + a.height, b.y + b.height) - std::max(a.y, b.y);
-    return std::max(width, 0L) * std::max(height, 0L);
-}
-
 namespace {
 
 using raft::sim::Micros;
+
+// Of the projector's window while it fills no monitor.
+constexpr views::PixelSize kProjectorSize{960, 540};
+// Under Wayland, a new window shows this many frames before any is resized. Mutter can go back to a
+// window's old size if the focus moves during a resize, and a new window takes the focus.
+constexpr int kFramesBeforeResize = 6;
 
 // GLFW reports error messages only through a callback.
 std::string& LastGlfwError() {
@@ -82,10 +85,6 @@ Error NoOpenGl() {
           "without OpenGL; see raftarium --help.")};
 }
 
-bool IsWindows() {
-    return glfwGetPlatform() == GLFW_PLATFORM_WIN32;
-}
-
 struct GlfwWindowDeleter {
     void operator()(GLFWwindow* window) const {
         if (window != nullptr) glfwDestroyWindow(window);
@@ -94,28 +93,23 @@ struct GlfwWindowDeleter {
 };
 using Window = std::unique_ptr<GLFWwindow, GlfwWindowDeleter>;
 
-// Returns the default place of the window: 1600x900 in the middle of the screen, limited to 95% of
-// the screen. On Windows, it grows with the monitor's scale and leaves room for the title bar.
-Area DefaultArea() {
-    Area area{0, 0, 1600, 900};
-    GLFWmonitor* monitor = glfwGetPrimaryMonitor();
-    if (monitor == nullptr) return area;
-    Area screen;
-    glfwGetMonitorWorkarea(monitor, &screen.x, &screen.y, &screen.width, &screen.height);
-    if (screen.width <= 0 || screen.height <= 0) return area;
-    float scale = 1;
-    if (IsWindows()) glfwGetMonitorContentScale(monitor, &scale, nullptr);
-    const auto scaled = [&](int size) {
-        return static_cast<int>(static_cast<float>(size) * scale);
-    };
-    area.width = std::min(scaled(area.width), screen.width * 95 / 100);
-    area.height = std::min(scaled(area.height), screen.height * (IsWindows() ? 90 : 95) / 100);
-    area.x = screen.x + (screen.width - area.width) / 2;
-    area.y = screen.y + (screen.height - area.height) / 2;
-    return area;
+// Only X11 takes the icon from the window. The other systems find it by the program.
+void SetWindowIcon(GLFWwindow* window) {
+    if (glfwGetPlatform() != GLFW_PLATFORM_X11) return;
+    const std::string_view png = WindowIcons().front().bytes;
+    png_image header{};
+    header.version = PNG_IMAGE_VERSION;
+    if (png_image_begin_read_from_memory(&header, png.data(), png.size()) == 0) return;
+    header.format = PNG_FORMAT_RGBA;
+    std::vector<png_byte> samples(std::size_t{4} * header.width * header.height);
+    if (png_image_finish_read(&header, nullptr, samples.data(), 0, nullptr) == 0) return;
+    const GLFWimage image{static_cast<int>(header.width), static_cast<int>(header.height),
+                          samples.data()};
+    glfwSetWindowIcon(window, 1, &image);
 }
 
-Result<Window> OpenWindow(const cli::WindowOptions& options) {
+// Sets `ui.is_window_maximized` if the window should be. Under Wayland, `WindowPlacer` does that.
+Result<Window> OpenWindow(const cli::WindowOptions& options, views::UiState& ui) {
     glfwSetErrorCallback(OnGlfwError);
     // GLFW would otherwise try Wayland first, whose library prints an error if there is no session.
     if (glfwPlatformSupported(GLFW_PLATFORM_X11) == GLFW_TRUE &&
@@ -129,29 +123,36 @@ Result<Window> OpenWindow(const cli::WindowOptions& options) {
     glfwWindowHint(GLFW_CONTEXT_VERSION_MINOR, 3);
     glfwWindowHint(GLFW_OPENGL_PROFILE, GLFW_OPENGL_CORE_PROFILE);
     glfwWindowHint(GLFW_OPENGL_FORWARD_COMPAT, GLFW_TRUE);
-#ifdef GLFW_WAYLAND_APP_ID
-    // The desktop finds the window's icon by this id.
+    // The desktop finds raftarium.desktop by these.
     glfwWindowHintString(GLFW_WAYLAND_APP_ID, "raftarium");
-#endif
-    Area area = DefaultArea();
+    glfwWindowHintString(GLFW_X11_CLASS_NAME, "Raftarium");
+    // A full-screen slide would otherwise be minimized when another window gets the focus.
+    glfwWindowHint(GLFW_AUTO_ICONIFY, GLFW_FALSE);
+    const WindowPlace place = FirstWindowPlace(ui.window_size);
+    Area area = place.area;
     if (options.size) area = {area.x, area.y, options.size->width, options.size->height};
     // Windows keeps the window's apparent size when it moves to another monitor. It does not place
     // or size a new window well, so that is done here, before the window is shown.
     glfwWindowHint(GLFW_SCALE_TO_MONITOR, IsWindows() ? GLFW_TRUE : GLFW_FALSE);
-    glfwWindowHint(GLFW_VISIBLE, IsWindows() ? GLFW_FALSE : GLFW_TRUE);
+    glfwWindowHint(GLFW_VISIBLE, GLFW_FALSE);
     Window window(glfwCreateWindow(area.width, area.height, "Raftarium", nullptr, nullptr));
     if (window == nullptr) return NoOpenGl();
     if (IsWindows()) {
         glfwSetWindowMonitor(window.get(), nullptr, area.x, area.y, area.width, area.height,
                              GLFW_DONT_CARE);
-        glfwShowWindow(window.get());
     }
+    if (!options.size && place.is_maximized) ui.is_window_maximized = true;
+    if (!options.size && ui.is_window_maximized && !IsWayland()) glfwMaximizeWindow(window.get());
+    SetWindowIcon(window.get());
+    glfwShowWindow(window.get());
     glfwMakeContextCurrent(window.get());
     const int version = gladLoadGL(glfwGetProcAddress);
     if (version < GLAD_MAKE_VERSION(3, 3)) return NoOpenGl();
     LogDebug("glad loaded OpenGL " + std::to_string(GLAD_VERSION_MAJOR(version)) + "." +
              std::to_string(GLAD_VERSION_MINOR(version)));
-    glfwSwapInterval(1);
+    // Under Wayland, the swap of a covered window would wait until it is shown again. The
+    // compositor prevents tearing, and `TimeUntilFrame` sets the pace.
+    glfwSwapInterval(IsWayland() ? 0 : 1);
     return window;
 }
 
@@ -171,61 +172,6 @@ session::Surface SurfaceOf(GLFWwindow* window) {
     return {.size = {static_cast<float>(width), static_cast<float>(height)},
             .framebuffer_size = {static_cast<float>(pixel_width), static_cast<float>(pixel_height)},
             .density = std::clamp(content_scale / std::max(system_scale, 0.5F), 0.75F, 4.0F)};
-}
-
-std::span<GLFWmonitor*> Monitors() {
-    int count = 0;
-    GLFWmonitor** monitors = glfwGetMonitors(&count);
-    return {monitors, static_cast<std::size_t>(count)};
-}
-
-// Returns an empty area if the monitor has no video mode.
-Area AreaOf(GLFWmonitor* monitor) {
-    const GLFWvidmode* mode = glfwGetVideoMode(monitor);
-    if (mode == nullptr) return {};
-    Area area{0, 0, mode->width, mode->height};
-    glfwGetMonitorPos(monitor, &area.x, &area.y);
-    return area;
-}
-
-Area AreaOf(GLFWwindow* window) {
-    Area area;
-    glfwGetWindowPos(window, &area.x, &area.y);
-    glfwGetWindowSize(window, &area.width, &area.height);
-    return area;
-}
-
-// Returns the monitor that shows most of `window`; null if there is no monitor.
-GLFWmonitor* MonitorOf(GLFWwindow* window) {
-    if (GLFWmonitor* const filled = glfwGetWindowMonitor(window)) return filled;
-    const Area area = AreaOf(window);
-    GLFWmonitor* best = glfwGetPrimaryMonitor();
-    long largest_overlap = 0;
-    for (GLFWmonitor* const monitor : Monitors()) {
-        const long overlap = Overlap(area, AreaOf(monitor));
-        if (overlap <= largest_overlap) continue;
-        largest_overlap = overlap;
-        best = monitor;
-    }
-    return best;
-}
-
-// Returns a monitor that neither shows `window` nor mirrors the one that does; null if none.
-GLFWmonitor* OtherMonitor(GLFWwindow* window) {
-    if (Monitors().size() < 2) return nullptr;
-    const Area own_area = AreaOf(MonitorOf(window));
-    for (GLFWmonitor* const monitor : Monitors()) {
-        const Area area = AreaOf(monitor);
-        if (area.width > 0 && Overlap(area, own_area) == 0) return monitor;
-    }
-    return nullptr;
-}
-
-// Makes `window` full screen on `monitor`, in its current video mode. Does nothing for null.
-void FillMonitor(GLFWwindow* window, GLFWmonitor* monitor) {
-    const GLFWvidmode* mode = monitor != nullptr ? glfwGetVideoMode(monitor) : nullptr;
-    if (mode == nullptr) return;
-    glfwSetWindowMonitor(window, monitor, 0, 0, mode->width, mode->height, mode->refreshRate);
 }
 
 // The window's user pointer is the `MainLoop`.
@@ -287,23 +233,130 @@ bool IsMinimized(GLFWwindow* window) {
     return glfwGetWindowAttrib(window, GLFW_ICONIFIED) == GLFW_TRUE;
 }
 
-class FullScreen {
+// Puts the main window, and the projector's if it is open, on their monitors.
+class WindowPlacer {
   public:
-    // Enters or leaves full-screen mode to match `fullscreen`. GLFW leaves it when the monitor is
-    // unplugged; the window then fills another one.
-    void Follow(GLFWwindow* window, bool fullscreen) {
-        if (fullscreen == (glfwGetWindowMonitor(window) != nullptr)) return;
-        if (fullscreen) return Enter(window, MonitorOf(window));
-        glfwSetWindowMonitor(window, nullptr, windowed_area_.x, windowed_area_.y,
-                             windowed_area_.width, windowed_area_.height, GLFW_DONT_CARE);
+    // `has_given_size`: the command line has set a size, which is only for this session.
+    WindowPlacer(GLFWwindow* main_window, views::UiState& ui, bool has_given_size)
+        : main_window_(main_window), ui_(ui), has_given_size_(has_given_size) {
+        if (IsWayland() && ui.is_window_maximized && !has_given_size)
+            frames_until_maximized_ = kFramesBeforeResize;
     }
-    void Enter(GLFWwindow* window, GLFWmonitor* monitor) {
-        if (glfwGetWindowMonitor(window) == nullptr) windowed_area_ = AreaOf(window);
-        FillMonitor(window, monitor);
+
+    void OnFrameShown() {
+        if (frames_until_maximized_ > 0 && --frames_until_maximized_ == 0)
+            glfwMaximizeWindow(main_window_);
+    }
+
+    // Makes the windows match the UI state and the connected monitors. `projector` may be null.
+    void Follow(GLFWwindow* projector) {
+        if (projector == nullptr && std::exchange(is_full_for_notes_, false))
+            ui_.fullscreen = false;
+        if (std::exchange(ui_.swaps_screens, false)) Swap(projector);
+        if (projector != nullptr && glfwGetWindowMonitor(projector) == nullptr &&
+            HasSeveralMonitors())
+            PlaceBoth(projector, SlideMonitor());
+        if (!IsMinimized(main_window_)) FollowFullScreen(projector);
+        ui_.can_swap_screens = HasSeveralMonitors() && (projector != nullptr || ui_.fullscreen);
+    }
+
+    // Makes the main window full screen on `monitor`, until the user ends that.
+    void Fill(GLFWmonitor* monitor) {
+        if (glfwGetWindowMonitor(main_window_) == nullptr && !windowed_place_) {
+            windowed_place_ = {AreaOf(main_window_), is_maximized()};
+            RememberSize();
+        }
+        FillMonitor(main_window_, monitor);
+        ui_.fullscreen = true;
+        is_full_for_notes_ = false;
+    }
+
+    // Keeps the main window's size for the next session, unless it is full screen or minimized.
+    void RememberSize() {
+        if (has_given_size_ || glfwGetWindowMonitor(main_window_) != nullptr ||
+            IsMinimized(main_window_))
+            return;
+        ui_.is_window_maximized = is_maximized();
+        const session::Surface surface = SurfaceOf(main_window_);
+        if (!ui_.is_window_maximized) ui_.window_size = surface.size * (1 / surface.density);
     }
 
   private:
-    Area windowed_area_{};
+    [[nodiscard]] bool is_maximized() const {
+        return glfwGetWindowAttrib(main_window_, GLFW_MAXIMIZED) == GLFW_TRUE;
+    }
+
+    [[nodiscard]] GLFWmonitor* SlideMonitor() const {
+        if (GLFWmonitor* const chosen = MonitorNamed(ui_.slide_monitor_name)) return chosen;
+        return IsWayland() ? LikelyProjector() : NextMonitor(MonitorOf(main_window_));
+    }
+
+    // The notes fill another monitor, unless they are known to be on one.
+    void PlaceBoth(GLFWwindow* projector, GLFWmonitor* slide_monitor) {
+        GLFWmonitor* const other_monitor = NextMonitor(slide_monitor);
+        if (other_monitor == nullptr) return;
+        GLFWmonitor* const notes_monitor = MonitorOf(main_window_);
+        if (notes_monitor == nullptr || notes_monitor == slide_monitor) {
+            // Sway ends a window's full screen if another one fills its monitor, and GLFW does not
+            // notice.
+            if (glfwGetWindowMonitor(projector) != nullptr)
+                glfwSetWindowMonitor(projector, nullptr, 0, 0, kProjectorSize.width,
+                                     kProjectorSize.height, GLFW_DONT_CARE);
+            const bool was_windowed = is_full_for_notes_ || !ui_.fullscreen;
+            Fill(other_monitor);
+            is_full_for_notes_ = was_windowed;
+        }
+        FillMonitor(projector, slide_monitor);
+        if (!IsWayland()) glfwFocusWindow(main_window_);  // See `kFramesBeforeResize`.
+    }
+
+    void Swap(GLFWwindow* projector) {
+        GLFWmonitor* const next =
+            NextMonitor(MonitorOf(projector != nullptr ? projector : main_window_));
+        if (next == nullptr) {
+            ui_.toast_text =
+                _("The screens are mirrored. Extend the desktop instead.").In(ui_.language);
+            return;
+        }
+        // Elsewhere, a single window fills the monitor that it is on.
+        if (projector != nullptr || IsWayland()) ui_.slide_monitor_name = MonitorName(next);
+        projector != nullptr ? PlaceBoth(projector, next) : Fill(next);
+    }
+
+    void FollowFullScreen(GLFWwindow* projector) {
+        if (!ui_.fullscreen) return LeaveFullScreen();
+        // GLFW leaves full screen when the monitor is unplugged; the window then fills another one.
+        const bool is_full = glfwGetWindowMonitor(main_window_) != nullptr;
+        if (!IsWayland()) {
+            if (!is_full) Fill(MonitorOf(main_window_));
+        } else if (projector != nullptr && MonitorOf(projector) != nullptr) {
+            if (!is_full) Fill(NextMonitor(MonitorOf(projector)));
+        } else {
+            Fill(SlideMonitor());
+            // A slide's toolbar has a link for this, and the class should see no message.
+            if (is_full || !HasSeveralMonitors() || ui_.in_present_mode) return;
+            ui_.toast_text =
+                raft::FormatText(
+                    _("To use the other screen, press {keys} and choose Swap screens."),
+                    {{"keys", views::ShortcutLabel(views::Action::kPalette, ui_.language)}})
+                    .In(ui_.language);
+        }
+    }
+
+    void LeaveFullScreen() {
+        const std::optional<WindowPlace> place = std::exchange(windowed_place_, std::nullopt);
+        if (!place) return;
+        glfwSetWindowMonitor(main_window_, nullptr, place->area.x, place->area.y, place->area.width,
+                             place->area.height, GLFW_DONT_CARE);
+        if (place->is_maximized) glfwMaximizeWindow(main_window_);
+    }
+
+    GLFWwindow* main_window_;
+    views::UiState& ui_;
+    bool has_given_size_;
+    int frames_until_maximized_ = 0;
+    std::optional<WindowPlace> windowed_place_{};  // Set while the main window is full screen.
+    bool is_full_for_notes_ = false;  // The presenter view has made it so, and not the user.
 };
 
 // GLFW names a key by its place on a US keyboard. Returns the key that has the same character in
@@ -318,8 +371,8 @@ int KeyInLayout(int key, int scancode) {
     return kCharacterKeys.find(static_cast<char>(code)) != std::string_view::npos ? code : key;
 }
 
-// The second window of the presenter view. It fills another monitor as soon as there is one, and
-// passes its keys on to the main window, whose OpenGL context is current between calls.
+// The second window of the presenter view. It passes its keys on to the main window, whose OpenGL
+// context is current between calls.
 class ProjectorWindow {
   public:
     ProjectorWindow(GLFWwindow* main_window, session::MainLoop& loop, views::UiState& ui)
@@ -330,27 +383,11 @@ class ProjectorWindow {
 
     [[nodiscard]] bool is_open() const { return window_ != nullptr; }
 
-    // Opens or closes the window to match the UI state. If either window has been closed or the
-    // projector is gone, the presenter view ends, and the main window shows the slide.
-    void Follow(FullScreen& full_screen) {
-        if (!views::ShowsPresenterView(ui_)) return Close();
-        if (!is_open() && !Open()) return End(_("Cannot open a second window."));
-        GLFWmonitor* const monitor = glfwGetWindowMonitor(window_);
-        if (glfwWindowShouldClose(window_) == GLFW_TRUE || (fills_monitor_ && monitor == nullptr))
-            return End(_("The projector's window has closed. Press {key} to open it again."));
-        if (glfwWindowShouldClose(main_window_) == GLFW_TRUE) {
-            // The main window has the session's input, so it takes the other one's place.
-            glfwSetWindowShouldClose(main_window_, GLFW_FALSE);
-            End({});
-            if (monitor == nullptr) return;
-            ui_.fullscreen = true;
-            return full_screen.Enter(main_window_, monitor);
-        }
-        GLFWmonitor* const other_monitor = fills_monitor_ ? nullptr : OtherMonitor(main_window_);
-        if (other_monitor == nullptr) return;
-        FillMonitor(window_, other_monitor);
-        fills_monitor_ = true;
-        glfwFocusWindow(main_window_);
+    // Opens or closes the window to match the UI state, and places both windows.
+    void Follow(WindowPlacer& placer) {
+        OpenOrClose(placer);
+        placer.Follow(frames_until_placed_ == 0 ? window_ : nullptr);
+        fills_monitor_ = is_open() && glfwGetWindowMonitor(window_) != nullptr;
     }
 
     void Draw() {
@@ -358,6 +395,7 @@ class ProjectorWindow {
         glfwMakeContextCurrent(window_);
         loop_.DrawProjector(*projector_, SurfaceOf(window_).framebuffer_size);
         glfwSwapBuffers(window_);
+        frames_until_placed_ = std::max(frames_until_placed_ - 1, 0);
         glfwMakeContextCurrent(main_window_);
     }
 
@@ -373,14 +411,30 @@ class ProjectorWindow {
                        action != GLFW_RELEASE);
     }
 
+    // If either window has been closed or the projector is gone, the presenter view ends, and the
+    // main window shows the slide.
+    void OpenOrClose(WindowPlacer& placer) {
+        if (!views::ShowsPresenterView(ui_)) return Close();
+        if (!is_open() && !Open()) return End(_("Cannot open a second window."));
+        GLFWmonitor* const monitor = glfwGetWindowMonitor(window_);
+        const bool is_unplugged = fills_monitor_ && (monitor == nullptr || !HasSeveralMonitors());
+        if (glfwWindowShouldClose(window_) == GLFW_TRUE || is_unplugged)
+            return End(_("The projector's window has closed. Press {key} to open it again."));
+        if (glfwWindowShouldClose(main_window_) == GLFW_FALSE) return;
+        // The main window has the session's input, so it takes the other one's place.
+        glfwSetWindowShouldClose(main_window_, GLFW_FALSE);
+        End({});
+        if (monitor != nullptr) placer.Fill(monitor);
+    }
+
     bool Open() {
         glfwWindowHint(GLFW_VISIBLE, GLFW_TRUE);
-        // A full-screen window would otherwise be minimized when the other one gets the focus.
-        glfwWindowHint(GLFW_AUTO_ICONIFY, GLFW_FALSE);
         const char* const title = _("Raftarium: projector").In(ui_.language);
-        window_ = glfwCreateWindow(960, 540, title, nullptr, nullptr);
+        window_ =
+            glfwCreateWindow(kProjectorSize.width, kProjectorSize.height, title, nullptr, nullptr);
         if (window_ == nullptr) return false;
-        glfwSetWindowAttrib(main_window_, GLFW_AUTO_ICONIFY, GLFW_FALSE);
+        frames_until_placed_ = IsWayland() ? kFramesBeforeResize : 0;
+        SetWindowIcon(window_);
         glfwSetWindowUserPointer(window_, &loop_);
         glfwSetKeyCallback(window_, PassKeyOn);
         glfwSetCharCallback(window_, [](GLFWwindow*, unsigned character) {
@@ -391,6 +445,8 @@ class ProjectorWindow {
             ImGui::GetIO().AddFocusEvent(has_focus == GLFW_TRUE);
         });
         glfwSetWindowRefreshCallback(window_, Wake);
+        glfwSetFramebufferSizeCallback(window_, [](GLFWwindow* w, int, int) { Wake(w); });
+        loop_.Wake();
         glfwMakeContextCurrent(window_);
         glfwSwapInterval(0);  // Waiting for both monitors would halve the frame rate.
         const bool ok = projector_.emplace().gui().ok();
@@ -404,8 +460,6 @@ class ProjectorWindow {
         projector_.reset();
         glfwMakeContextCurrent(main_window_);
         glfwDestroyWindow(std::exchange(window_, nullptr));
-        fills_monitor_ = false;
-        glfwSetWindowAttrib(main_window_, GLFW_AUTO_ICONIFY, GLFW_TRUE);
         glfwFocusWindow(main_window_);
         ImGui::GetIO().ClearInputKeys();  // That window cannot report their release any more.
         loop_.Wake();
@@ -422,26 +476,33 @@ class ProjectorWindow {
     GLFWwindow* window_ = nullptr;
     std::optional<session::Projector> projector_{};  // Set while the window is open.
     bool fills_monitor_ = false;
+    int frames_until_placed_ = 0;
 };
 
-// Blocks until input arrives or the next frame is due.
-void Wait(const session::MainLoop& loop, bool is_visible, bool watches_file) {
-    constexpr Micros kFrameInterval = raft::sim::kSecond / 60;
-    if (loop.is_animating() && is_visible) {
-        // Limit the rate to 60 frames per second, in case vsync does not.
-        const Micros time_left = kFrameInterval - loop.time_since_frame();
-        if (time_left <= 0) return glfwPollEvents();
-        return glfwWaitEventsTimeout(static_cast<double>(time_left) / 1e6);
-    }
-    constexpr double kFilePollSeconds = static_cast<double>(FileWatcher::kPollInterval) / 1e6;
-    auto timeout_seconds = loop.seconds_until_frame();
-    if (watches_file)
-        timeout_seconds = std::min(timeout_seconds.value_or(kFilePollSeconds), kFilePollSeconds);
-    if (timeout_seconds) {
-        glfwWaitEventsTimeout(*timeout_seconds);
-    } else {
-        glfwWaitEvents();
-    }
+// Returns the time until the next frame is due, which may have passed; nullopt: only after input.
+std::optional<Micros> TimeUntilFrame(const session::MainLoop& loop, bool is_visible) {
+    // Frames also advance the simulation and exports, so a minimized window still has some.
+    if (loop.is_animating())
+        return raft::sim::kSecond / (is_visible ? 60 : 10) - loop.time_since_frame();
+    const auto seconds = loop.seconds_until_frame();
+    if (!seconds) return std::nullopt;
+    return static_cast<Micros>(*seconds * 1e6) - loop.time_since_frame();
+}
+
+// Handles the window system's events, after waiting for one for at most `timeout`.
+void WaitForEvents(std::optional<Micros> timeout) {
+    if (!timeout) return glfwWaitEvents();
+    if (*timeout <= 0) return glfwPollEvents();
+    glfwWaitEventsTimeout(static_cast<double>(*timeout) / 1e6);
+}
+
+// Returns "talk.raft – Raftarium", after an asterisk if no file has the user's changes.
+std::string WindowTitleOf(const session::Work& work, const views::UiState& ui) {
+    if (ui.page == views::Page::kStart) return "Raftarium";
+    std::string name = views::WithoutFolder(work.file().path);
+    if (name.empty()) name = work.run().script().title.In(ui.language);
+    if (name.empty()) name = _("Sandbox").In(ui.language);
+    return (work.depends_on_autosave() ? "*" : "") + name + " – Raftarium";
 }
 
 // Reloads the open script when its file changes. If the new version does not load, shows the error
@@ -562,9 +623,8 @@ session::Platform PlatformOf(GLFWwindow* window, exports::WindowRecorder& record
 
 void RunLoop(GLFWwindow* window, session::MainLoop& loop, session::Workspace& workspace,
              views::UiState& ui, exports::WindowRecorder& recorder,
-             const TerminationSignals& signals) {
-    constexpr double kMinimizedWaitSeconds = 0.5;
-    FullScreen full_screen;
+             const TerminationSignals& signals, WindowPlacer& placer) {
+    bool has_had_size = false;
     ProjectorWindow projector(window, loop, ui);
     ScriptReloader reloader(workspace, ui);
     glfwSetWindowUserPointer(window, &loop);
@@ -576,30 +636,37 @@ void RunLoop(GLFWwindow* window, session::MainLoop& loop, session::Workspace& wo
             if (IsMinimized(window)) glfwRestoreWindow(window);
             loop.Wake();
         }
+        const bool is_visible = !IsMinimized(window) || projector.is_open();
+        has_had_size |= !IsEmpty(window);
+        const auto time_until_frame = [&] {
+            return has_had_size ? TimeUntilFrame(loop, is_visible) : std::nullopt;
+        };
+        std::optional<Micros> timeout = time_until_frame();
         // Another window may replace the autosave while this one is idle.
-        const bool watches_file =
-            reloader.watches_file() || workspace.script_work().depends_on_autosave();
-        Wait(loop, !IsMinimized(window) || projector.is_open(), watches_file);
-        projector.Follow(full_screen);
+        if (reloader.watches_file() || workspace.script_work().depends_on_autosave())
+            timeout =
+                std::min(timeout.value_or(FileWatcher::kPollInterval), FileWatcher::kPollInterval);
+        WaitForEvents(timeout);
+        const bool could_swap = ui.can_swap_screens;
+        projector.Follow(placer);
+        if (ui.can_swap_screens != could_swap) loop.Wake();
         if (reloader.PollFile()) loop.Wake();
         if (recorder.Follow(ui)) loop.Wake();
-        // Do not redraw after waking only to poll the file.
-        if (watches_file && !loop.is_frame_due()) {
-            loop.Save();
-            continue;
+        // Not every event needs a frame. A Wayland compositor even answers each frame with one.
+        if (time_until_frame().value_or(1) <= 0) {
+            const bool was_animating = loop.is_animating();
+            loop.Draw();
+            // Other frames are for the lecturer's clock or text cursor.
+            if (was_animating || loop.is_animating()) projector.Draw();
+            // Swapping the buffers of a minimized window can block until it is shown again.
+            if (!IsMinimized(window)) glfwSwapBuffers(window);
+            placer.OnFrameShown();
+            const std::string title = WindowTitleOf(workspace.script_work(), ui);
+            if (title != glfwGetWindowTitle(window)) glfwSetWindowTitle(window, title.c_str());
         }
-        if (IsEmpty(window) && !projector.is_open()) {
-            loop.Save();
-            glfwWaitEventsTimeout(kMinimizedWaitSeconds);
-            continue;
-        }
-        if (!IsMinimized(window)) full_screen.Follow(window, ui.fullscreen);
-        loop.Draw();
-        projector.Draw();
-        // Swapping the buffers of a minimized window can block until it is shown again.
-        if (!IsMinimized(window)) glfwSwapBuffers(window);
         loop.Save();
     }
+    placer.RememberSize();
     loop.Flush();
     glfwSetWindowUserPointer(window, nullptr);
 }
@@ -609,6 +676,10 @@ void RunLoop(GLFWwindow* window, session::MainLoop& loop, session::Workspace& wo
 // Opens the window, and returns the exit status once it is closed.
 static int RunWindow(const cli::WindowOptions& options) {
     CloseOwnConsole();
+#ifdef SIGPIPE
+    // Under Wayland, copied text is written to a pipe, which the pasting program may have closed.
+    std::signal(SIGPIPE, SIG_IGN);
+#endif
     const TerminationSignals signals(glfwPostEmptyEvent);
     const InstanceLock lock(UserFilePath(UserFolder::kState, "window.lock"));
     // A second window starts a new session.
@@ -627,8 +698,6 @@ static int RunWindow(const cli::WindowOptions& options) {
     if (options.start.new_session && workspace.value().run().lesson().homework().page > 0) {
         workspace.value().Apply(views::Restart{});
     }
-    const auto window = OpenWindow(options);
-    if (!window.ok()) return fail(window.error());
 
     views::UiState ui;
     session::SettingsFile settings(session::SettingsPath());
@@ -638,6 +707,8 @@ static int RunWindow(const cli::WindowOptions& options) {
     if (options.start.link) session::ApplyLinkAppearance(*options.start.link, ui);
     if (options.theme) ui.theme = *options.theme;
     ui.language = options.language.value_or(ui.language);
+    const auto window = OpenWindow(options, ui);
+    if (!window.ok()) return fail(window.error());
     GLFWwindow* const glfw_window = window.value().get();
     session::Gui gui(session::ScaleOf(SurfaceOf(glfw_window)) * ui.user_ui_scale);
     ListenForInput(glfw_window);
@@ -652,7 +723,8 @@ static int RunWindow(const cli::WindowOptions& options) {
     exports::WindowRecorder recorder;
     session::MainLoop loop(begin_frame, gui, workspace.value(), ui, settings,
                            PlatformOf(glfw_window, recorder));
-    RunLoop(glfw_window, loop, workspace.value(), ui, recorder, signals);
+    WindowPlacer placer(glfw_window, ui, options.size.has_value());
+    RunLoop(glfw_window, loop, workspace.value(), ui, recorder, signals, placer);
     ImGui_ImplGlfw_Shutdown();
     return 0;
 }

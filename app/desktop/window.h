@@ -1,20 +1,16 @@
 // The desktop window.
 #pragma once
 
+#include <span>
+
+#include "app/session/scripts/assets.h"
+
 namespace app::desktop {
 
 // Runs a subcommand or the window, and returns the exit status. The arguments are those of `main`.
 int Main(int argc, char** argv);
 
-// The rectangle of a window or monitor, in screen coordinates.
-struct Area {
-    int x = 0;
-    int y = 0;
-    int width = 0;
-    int height = 0;
-};
-
-// Returns the area of the intersection of `a` and `b`; 0 if they are disjoint.
-[[nodiscard]] long Overlap(const Area& a, const Area& b);
+// Returns the embedded PNG images of the window's icon.
+[[nodiscard]] std::span<const session::Asset> WindowIcons();
 
 }  // namespace app::desktop

@@ -433,6 +433,19 @@ ActionSpec PresenterViewAction() {
                           {ImGuiKey_V}, toggle, disabled_reason, ShowsPresenterView)));
 }
 
+ActionSpec SwapScreensAction() {
+    const auto disabled_reason = [](const View& view) {
+        return Unless(view.ui.can_swap_screens,
+                      _("Available in the desktop program with two screens, in full screen or in "
+                        "the presenter view."));
+    };
+    return WithId(
+        Action::kSwapScreens,
+        MakeAction(
+            _("Swap screens"), _("Move the slide, or the full-screen window, to the other screen."),
+            {}, [](const View& view) { view.ui.swaps_screens = true; }, disabled_reason));
+}
+
 ActionSpec CaptionAction() {
     ActionSpec spec =
         Switch(_("Show or hide the caption"),
@@ -562,6 +575,7 @@ std::vector<ActionSpec> AppearanceActions() {
                &UiState::is_screen_blank, {ImGuiKey_B, ImGuiKey_Period}),
         Switch(_("Full screen"), _("Fill the whole screen."), &UiState::fullscreen,
                {Global(ImGuiKey_F11)}),
+        SwapScreensAction(),
     };
 }
 

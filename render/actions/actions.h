@@ -83,6 +83,7 @@ enum class Action : std::uint8_t {
     kStartPresenting,
     kAllSlides,
     kPresenterView,
+    kSwapScreens,
     kLanguage,
     kSandbox,
     kCourse,

@@ -227,6 +227,9 @@ void DrawSlideControls(const View& view, Vec2 screen) {
     if (link("###slides-all", _("All slides"))) Perform(view, Action::kAllSlides);
     if (!view.ui.is_touch_input && link("###presenter-view", _("Presenter view")))
         Perform(view, Action::kPresenterView);
+    if (view.ui.can_swap_screens && !ShowsPresenterView(view.ui) &&
+        link("###swap-screens", _("Swap screens")))
+        Perform(view, Action::kSwapScreens);
     if (view.app_state.has_web_address && link("###qr-code", _("QR code")))
         Perform(view, Action::kQrCode);
     if (view.app_state.narration.kind == RunKind::kLecture &&

@@ -85,8 +85,9 @@ void DrawPresenterButtons(const UiContext& context, UiState& ui, const Rect& row
 }
 
 // Returns whether Reset was clicked.
-bool DrawPresenterClocks(const UiContext& context, Language language, const Rect& row,
+bool DrawPresenterClocks(const UiContext& context, UiState& ui, const Rect& row,
                          const PresenterContent& content) {
+    const Language language = ui.language;
     const Theme& theme = context.theme;
     ImguiCanvas canvas = WindowCanvas(context);
     const std::int64_t seconds = content.elapsed_seconds % 60;
@@ -104,6 +105,11 @@ bool DrawPresenterClocks(const UiContext& context, Language language, const Rect
     canvas.Text({row.max.x, at.y - 6 * theme.scale}, content.time_of_day,
                 {theme.text_muted, 42 * theme.scale, FontKind::kSemiBold, Align::kRight});
     small.color = theme.accent;
+    const Vec2 swap_at{row.min.x + row.width() * 0.6F, at.y};
+    if (ui.can_swap_screens &&
+        TextLink(context, "###swap-screens", _("Swap screens").In(language), swap_at, small)
+            .clicked)
+        ui.swaps_screens = true;
     return TextLink(context, "###reset", _("Reset").In(language), at, small).clicked;
 }
 
@@ -173,7 +179,7 @@ bool DrawPresenterView(const UiFonts& fonts, UiState& ui, const PresenterLayout&
                      ImGuiWindowFlags_NoBringToFrontOnFocus | ImGuiWindowFlags_NoFocusOnAppearing);
     ImGui::PopStyleVar();
     DrawPresenterButtons(context, ui, layout.buttons, content.was_blank);
-    const bool resets_time = DrawPresenterClocks(context, language, layout.clocks, content);
+    const bool resets_time = DrawPresenterClocks(context, ui, layout.clocks, content);
     ImGui::End();
     return resets_time;
 }

@@ -266,9 +266,14 @@ struct UiState {
 
     float scale = 1;               // Overall scale, such as 2 on a HiDPI display. Set by the app.
     bool in_present_mode = false;  // Present mode: only the cluster, the logs and a large caption.
-    bool uses_presenter_view = false;    // In Present mode; see `ShowsPresenterView`.
-    bool fullscreen = false;             // The requested state, which the app applies.
-    float pointer_zoom = 1;              // Magnification around the pointer, which the app applies.
+    bool uses_presenter_view = false;  // In Present mode; see `ShowsPresenterView`.
+    bool fullscreen = false;           // The requested state, which the app applies.
+    bool can_swap_screens = false;     // A window fills one of several screens. Set by the app.
+    bool swaps_screens = false;        // A request, which the app carries out and clears.
+    std::string slide_monitor_name{};  // Where the last swap has put the slide; empty before one.
+    Vec2 window_size{};                // For the next session, in logical pixels; 0x0: the default.
+    bool is_window_maximized = false;  // For the next session.
+    float pointer_zoom = 1;            // Magnification around the pointer, which the app applies.
     raft::course::MockExam mock_exam{};  // It has no questions until it is first opened.
     bool shows_all_panels = false;       // Show all panels while experimenting within a lesson.
     std::uint32_t today = 0;  // Days since 1970, which seed the mock exam. Set by the app.

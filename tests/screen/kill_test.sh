@@ -50,8 +50,8 @@ for kill in $(seq "$kills"); do
         check
         continue
     fi
-    wait_for "the window: $(tail -n 3 "$folder/err")" xdotool search --onlyvisible --name '^Raftarium$'
-    until xdotool search --name '^Raftarium$' windowfocus 2>/dev/null; do sleep 0.05; done
+    wait_for "the window: $(tail -n 3 "$folder/err")" xdotool search --onlyvisible --name 'Raftarium$'
+    until xdotool search --name 'Raftarium$' windowfocus 2>/dev/null; do sleep 0.05; done
     # Wait until the program accepts input.
     known=$(wc -l <"$folder/before")
     until (($(acts) > known)) && { [ -z "$fresh" ] || ! cmp -s "$saved" "$folder/last"; }; do

@@ -18,7 +18,6 @@ look() { import -silent -window root -crop "1024x720+$1+0" -format "$2" info:; }
 is_black() { [ "$(look "$1" '%[max]')" = 0 ]; }
 is_lit() { ! is_black "$1"; }
 differs_from() { [ "$(look 1280 '%#')" != "$1" ]; }
-on_slide() { wait_for "slide $1 $2" kept "^# page: $1$"; }
 open_presenter_view() {
     say v
     wait_for "the projector's window" projector
@@ -26,12 +25,9 @@ open_presenter_view() {
 }
 
 set_monitor DUMMY0 1280 720 0
-{
-    echo $'# title: Talk\ncluster 3\nrun 1ms'  # A run in which no time has passed is not saved.
-    printf 'slide "Slide %s"\npoint "A point"\nsay "A caption."\n' 1 2 3 4
-} >"$folder/talk.raft"
+write_talk
 open_window "$folder/talk.raft"
-main=$(xdotool search --name '^Raftarium$')
+main=$(xdotool search --name 'Raftarium$')
 
 # With one monitor, the second window is an ordinary one. It moves to a projector that is plugged in.
 say v

@@ -13,7 +13,7 @@ act_and_close() {
     open_window "$folder/three.raft"
     say 1 c
     wait_for "autosave to fail" grep -q 'raftarium/work/' "$folder/err"
-    close_window "$(xdotool search --name '^Raftarium$')"
+    close_window "$(xdotool search --name 'Raftarium$')"
     settle
     has_ended 2>/dev/null && fail "the window has closed without a question"
 }

@@ -13,7 +13,7 @@ printf '# title: Short\n# lesson: 99\ncluster 3\nsay "One."\nsay "Two."\nsay "Th
 # Without ffmpeg, a recording is a GIF.
 printf '#!/bin/sh\nPATH=/nonexistent exec "%s" "$@"\n' "$program" >../without-ffmpeg
 chmod +x ../without-ffmpeg
-shot() { import -window "$(xdotool search --onlyvisible --name '^Raftarium$' | head -1)" "$1"; }
+shot() { import -window "$(xdotool search --onlyvisible --name 'Raftarium$' | head -1)" "$1"; }
 # The number of pixels in which two pictures clearly differ.
 difference() { compare -metric AE -fuzz 35% "$1" "$2" null: 2>&1; }
 for format in gif mp4; do
@@ -35,7 +35,7 @@ for format in gif mp4; do
         say F9
     else
         # The indicator is in the bottom right corner.
-        xdotool mousemove --window "$(xdotool search --onlyvisible --name '^Raftarium$' | head -1)" 930 530
+        xdotool mousemove --window "$(xdotool search --onlyvisible --name 'Raftarium$' | head -1)" 930 530
         sleep 0.5
         xdotool click 1
         sleep 0.5

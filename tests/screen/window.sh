@@ -67,8 +67,8 @@ wait_for() {
 open_window() {
     "$program" --size $size "$@" 2>>"$folder/err" &
     window=$!
-    wait_for "the window" xdotool search --onlyvisible --name '^Raftarium$'
-    xdotool windowfocus "$(xdotool search --name '^Raftarium$' | head -1)" 2>/dev/null
+    wait_for "the window" xdotool search --onlyvisible --name 'Raftarium$'
+    xdotool windowfocus "$(xdotool search --name 'Raftarium$' | head -1)" 2>/dev/null
     sleep 2
 }
 # Kills the program without letting it save.
@@ -104,6 +104,13 @@ read_to_end() {
 }
 # kept PATTERN : the saved session has a matching line.
 kept() { grep -qE "$1" "$saved"; }
+# Writes a lecture of four slides to $folder/talk.raft.
+write_talk() {
+    echo $'# title: Talk\ncluster 3\nrun 1ms'  # A run in which no time has passed is not saved.
+    printf 'slide "Slide %s"\npoint "A point"\nsay "A caption."\n' 1 2 3 4
+} >"$folder/talk.raft"
+# on_slide NUMBER WHEN : waits until the saved session is at that slide.
+on_slide() { wait_for "slide $1 $2" kept "^# page: $1$"; }
 # Waits for the autosave, which follows a change by one second.
 settle() { sleep 1.8; }
 # end_by SIGNAL : the program exits cleanly and saves a change made just after the last autosave.

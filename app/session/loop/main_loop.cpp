@@ -191,12 +191,6 @@ std::optional<double> MainLoop::seconds_until_frame() const {
     return std::nullopt;
 }
 
-bool MainLoop::is_frame_due() const {
-    const auto delay_seconds = seconds_until_frame();
-    return is_animating() ||
-           (delay_seconds && static_cast<double>(time_since_frame()) >= *delay_seconds * 1e6);
-}
-
 void MainLoop::Save() {
     const Micros elapsed = save_stopwatch_.Lap();
     workspace_.recent().SaveIfDue(elapsed);

@@ -111,10 +111,8 @@ class MainLoop {
 
     // Whether something is animating, so that the next frame is due at the next screen refresh.
     [[nodiscard]] bool is_animating() const;
-    // If not `is_animating()`: the seconds until the next frame is due; nullopt: only after input.
+    // If not `is_animating()`: seconds from the last frame to the next; nullopt: only after input.
     [[nodiscard]] std::optional<double> seconds_until_frame() const;
-    // Whether a frame is due now, by `is_animating()` or `seconds_until_frame()`.
-    [[nodiscard]] bool is_frame_due() const;
     [[nodiscard]] raft::sim::Micros time_since_frame() const { return stopwatch_.SinceLap(); }
 
     // Runs one frame and draws it into the current framebuffer.

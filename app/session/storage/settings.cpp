@@ -105,6 +105,7 @@ void ForFlags(Ui& ui, Visit visit) {
     visit("suggestions", ui.shows_suggestions);
     visit("start-page", ui.show_start_page_at_launch);
     visit("figure-serif", ui.figure_uses_serif);
+    visit("window-maximized", ui.is_window_maximized);
 }
 
 // Visits the lengths, in logical pixels; 0 means automatic.
@@ -112,6 +113,8 @@ template <class Ui, class Visit>
 void ForLengths(Ui& ui, Visit visit) {
     visit("side-width", ui.side_panel_width);
     visit("logs-height", ui.logs_height);
+    visit("window-width", ui.window_size.x);
+    visit("window-height", ui.window_size.y);
 }
 
 // ---- The progress ----
@@ -213,6 +216,7 @@ Json PreferencesOf(const UiState& ui) {
     settings["figure-width"] = ui.figure_width_mm;
     settings["figure-format"] = ui.figure_extension;
     settings["clip-format"] = ui.clip_extension;
+    settings["slide-monitor"] = ui.slide_monitor_name;
     return settings;
 }
 
@@ -269,6 +273,7 @@ std::vector<std::string> ApplySettings(const std::string& text, UiState& ui) {
     load_setting("figure-width", NumberWithin(40, 1000), ui.figure_width_mm);
     load_setting("figure-format", text_of, ui.figure_extension);
     load_setting("clip-format", text_of, ui.clip_extension);
+    load_setting("slide-monitor", text_of, ui.slide_monitor_name);
     if (settings.contains("progress")) ui.progress.Merge(ProgressFrom(settings["progress"]));
     return warnings;
 }

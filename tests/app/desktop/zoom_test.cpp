@@ -2,7 +2,7 @@
 //
 // Zooming must keep the point under the pointer fixed, stay on screen and converge. Full screen
 // must choose the monitor that the window is on.
-#include "app/desktop/window.h"
+#include "app/desktop/monitors.h"
 #include "app/session/loop/main_loop.h"
 
 #include <doctest/doctest.h>
