@@ -188,6 +188,7 @@ constexpr float kBraceDepth = 7;
 constexpr float kNoteWidthMax = 140;
 constexpr float kSideTextWidthMax = 80;
 constexpr float kRowLabelGap = 5;
+constexpr float kRowBraceGap = 3;     // In addition, after a brace that joins rows.
 constexpr float kRowArrowWidth = 18;  // Of an arrow from the end of one log to that of another.
 constexpr float kLoopRadius = 6;      // Of an arrow from a server to itself.
 constexpr float kGroupOpacity = 0.11F;
@@ -637,6 +638,7 @@ class Annotator {
             rows.push_back(row.box);
             levels.push_back(row.box.center().y);
         }
+        const bool has_brace = joins_rows && rows.size() > 1;
         // Three lines need the height of two rows.
         for (std::size_t i = 1; i < rows.size(); ++i)
             levels.push_back(Union(rows[i - 1], rows[i]).center().y);
@@ -644,7 +646,8 @@ class Annotator {
         for (const NoteText& note : {WrapNote(ui_context_, display_list_, text, kNoteWidthMax),
                                      NarrowNote(ui_context_, display_list_, text)}) {
             for (const float y : levels) {
-                Vec2 corner{left + kRowLabelGap, y - note.size.y / 2};
+                Vec2 corner{left + kRowLabelGap + (has_brace ? kRowBraceGap : 0),
+                            y - note.size.y / 2};
                 for (const Rect& row : rows) {
                     if (row.min.y < corner.y + note.size.y && row.max.y > corner.y)
                         corner.x = std::max(corner.x, row.max.x + kRowLabelGap);
@@ -656,7 +659,7 @@ class Annotator {
         }
         if (!best) return false;
         Write(best->first, best->second, Align::kLeft, theme_.alarm);
-        if (joins_rows && rows.size() > 1)
+        if (has_brace)
             DrawBrace(display_list_, theme_, {left, group.min.y}, {left, group.max.y},
                       {kRowLabelGap - 1, 0});
         return true;
@@ -1125,7 +1128,8 @@ float WidthOfRowLabel(const View& view, Canvas& canvas, raft::NodeId server) {
             std::ranges::any_of(annotation->targets.entries, is_in_shorter_log))
             continue;
         const std::string text = AnnotationText(*annotation, *view.report, view.ui.language);
-        width = std::max(width, (is_arrow ? kRowArrowWidth : 0) + kRowLabelGap +
+        const float brace_gap = annotation->targets.servers.size() > 1 ? kRowBraceGap : 0;
+        width = std::max(width, (is_arrow ? kRowArrowWidth : brace_gap) + kRowLabelGap +
                                     NarrowNote(view, canvas, text).size.x);
     }
     return width;

@@ -196,6 +196,8 @@ RingLabel CaptionLabel(const View& view, const Server& server, bool is_non_membe
     const Slot slot = SlotOf(view.cluster, server.id());
     RingLabel label{{LabelSpec::Kind::kCaption, slot}};
     if (view.style.labels_in_place) {
+        if (server.paused() && RoleOf(server) == DisplayRole::kLeader)
+            label.lines.push_back({view.Say(_("leader")), theme.text});
         if (const std::string role = RoleLabel(view, server); !role.empty())
             label.lines.push_back({role, server.up() ? theme.text : theme.alarm});
         for (std::string& line : NoteLinesOf(view, server.id()))

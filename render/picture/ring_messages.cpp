@@ -631,7 +631,9 @@ NamedArrows NamedArrowsOf(const View& view, const RingScene& scene) {
             if (std::holds_alternative<raft::RequestVoteReply>(message->body)) {
                 arrow = VoteArrow(view, message->to, symbol.is_success, true);
             } else if (symbol.is_routine) {
-                // One arrow stands for a heartbeat until it is answered.
+                // One arrow stands for a heartbeat until it is answered. Of those that cannot be,
+                // only some would still be in flight.
+                if (!view.cluster.server(link.second).up()) continue;
                 if (raft::IsReply(symbol.type)) std::swap(link.first, link.second);
                 arrow = {view.Say(_("heartbeat", "an arrow")), view.theme.text_muted};
             }

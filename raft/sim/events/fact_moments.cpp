@@ -620,6 +620,8 @@ class GroupTeller {
                 different.push_back(id);
         }
         if (!different.empty() && log.last().term < fact_.term) {
+            // After a list of the voters, this would seem to say why the others did not vote.
+            moment_.sentence = {};
             moment_.reason = Say(different.size() == 1
                                      ? _("{others}'s log differed from the new leader's.")
                                      : _("The logs of {others} differed from the new leader's."),
@@ -646,10 +648,8 @@ class GroupTeller {
     }
     bool Refine(const facts::SteppedDown& step_down) {
         moment_.undoes = OwnElection();
-        if (step_down.change.reason != RoleReason::kHigherTerm) {
-            moment_.mark = NoteOn(fact_.servers, _("steps down"));
-            return true;
-        }
+        moment_.mark = NoteOn(fact_.servers, _("steps down"));
+        if (step_down.change.reason != RoleReason::kHigherTerm) return true;
         moment_.reason = {};
         const RunFact* const election = ElectionOf(fact_.term);
         if (election != nullptr && fact_.peer == NodeId{}) {
@@ -663,18 +663,18 @@ class GroupTeller {
                 Say(_("{server} learned of term {term}, which {peer} had reached by timing out "
                       "repeatedly, and had to step down."));
         } else {
-            moment_.weight = kFault;
+            moment_.weight = context_.shows_logs ? kFault : kElection;
             const RunFact* const campaign = Earlier([&](const RunFact& other) {
                 return other.Is<facts::Campaigned>() && other.term == fact_.term &&
                        !other.As<facts::Campaigned>()->is_pre_vote;
             });
             if (campaign != nullptr) {
-                moment_.brief =
-                    Say(_("{server} stepped down after {candidate} had started term {term}."),
-                        {{"candidate", PrintServer(campaign->server())}});
+                moment_.brief = Say(_("{server} stepped down on seeing term {term}, which "
+                                      "{candidate} had started."),
+                                    {{"candidate", PrintServer(campaign->server())}});
             }
         }
-        NoteInLogs(fact_.servers, _("steps down"));
+
         for (const Message& message :
              context_.states.MessagesOf(fact_.event, MessageFate::kDelivered)) {
             if (message.term == fact_.term)

@@ -183,8 +183,8 @@ class PhaseTeller {
                   "matched, at {entries}."),
                 {followers.begin(), followers.end()});
         followers.insert(leader);
-        moment.mark =
-            BoxAround({followers.begin(), followers.end()}, index, index, _("last match"));
+        moment.mark = BoxAround({followers.begin(), followers.end()}, index, index,
+                                FormatText(_("last match: entry {index}"), {{"index", index}}));
     }
 
     // Returns the first entry of `leader` that `id` lacks, apart from those that a fact gives it.

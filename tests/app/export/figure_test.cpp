@@ -368,6 +368,12 @@ TEST_CASE("figure: five panels and their states line up, and a caption fills the
     CHECK(state_xs.size() == 3);  // One for each column of panels.
 }
 
+TEST_CASE("figure: a paused leader is labeled as both") {
+    const std::string svg = DrawnAs("cluster 3\ntimeout S1\nrun 50ms\npause S1\nbookmark \"a\"\n",
+                                    LabeledInPlace("ring"));
+    CHECK((Has(svg, ">leader<") && Has(svg, ">paused<")));
+}
+
 TEST_CASE("figure: a label of two lines breaks after its comma") {
     const std::string script =
         "cluster 1\ngiven S1 term 1 log [1]\n"

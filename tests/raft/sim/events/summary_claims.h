@@ -276,7 +276,7 @@ inline constexpr Claim kElectionClaims[] = {
      }},
     {"Each heartbeat resets a follower's election timer", HasRaftsRules},
     {"{a} stepped down", StepsDown},
-    {"{a} stepped down after {servers} had started term {term}",
+    {"{a} stepped down on seeing term {term}, which {servers} had started",
      [](const Scene& s) { return StepsDown(s) && StartedTerm(s); }},
     {"{a} learned of term {term}, which {servers} had reached by timing out repeatedly, and had to "
      "step down",
@@ -982,10 +982,10 @@ inline constexpr BoxClaim kBoxClaims[] = {
                     (!Holds(t.before(), id, e) || t.Of(id).log().base() != t.Old(id).log().base());
          });
      }},
-    {"last match",
+    {"last match: entry {index}",
      [](const Scene& s, NodeId id, const Stretch& e) {
          const Entry* const next = EntryAt(s.now(), id, e.last + 1);
-         return Holds(s.now(), s.a(), e) &&
+         return e.last == s.Number("index") && Holds(s.now(), s.a(), e) &&
                 (id == s.a() || next == nullptr ||
                  !Holds(s.now(), s.a(), {e.last, e.last + 1, next->term}));
      }},
