@@ -19,8 +19,9 @@ fi
 printf '%s\n' 'xwayland disable' 'swaybg_command -' "output $projector mode 800x600 pos 0 0" \
     "output $laptop mode 1080x720 pos 800 0 scale 1.5" >"$folder/sway.conf"
 chmod a+r "$folder/sway.conf"
+# With direct scan-out, a screenshot of a full-screen window can show an old frame.
 WLR_BACKENDS=headless WLR_HEADLESS_OUTPUTS=2 WLR_RENDERER=pixman \
-    "${as_user[@]}" sway -c "$folder/sway.conf" 2>>"$folder/err" &
+    "${as_user[@]}" sway -D noscanout -c "$folder/sway.conf" 2>>"$folder/err" &
 server=$!
 wait_for "Sway" swaymsg nop
 export WAYLAND_DISPLAY=wayland-1
