@@ -470,7 +470,10 @@ class GroupTeller {
         if ((election == nullptr || campaign.is_pre_vote) &&
             WhyNoWin(state.simulation(), fact_.server()).cause == StallCause::kMinority)
             return false;
-        moment_.weight = context_.shows_logs ? kDetail : kRound;
+        const bool is_undecided = std::ranges::none_of(context_.facts, [&](const RunFact& other) {
+            return other.Is<facts::Elected, facts::VoteSplit>() && other.event > fact_.event;
+        });
+        moment_.weight = context_.shows_logs || is_undecided ? kDetail : kRound;
         if (campaign.reason == RoleReason::kTransfer) {
             moment_.weight = kElection;
             moment_.title = Say(_("{server} gets TimeoutNow"));
