@@ -1439,6 +1439,45 @@ TEST_CASE("saving: a version on screen outlasts what another window does to its 
               [](const session::WorkRecord& record) { return record.summary.page_text; }) == 1);
 }
 
+TEST_CASE("saving: Undo outlasts what another window does to closed work") {
+    Window window;
+    window.workspace.recent().UseStore(window.folder.At("state/last.raft"));
+    window.Open(kTwoSlides);
+    const auto add = [](session::Workspace& workspace, const char* text) {
+        const raft::sim::Say caption{raft::LocalizedText(text)};
+        REQUIRE(EditStep(workspace, {views::EditStep::Kind::kAdd, {caption}}).ok());
+        workspace.FinishWork();
+    };
+    const auto has = [&](const char* text) {
+        return raft::HasSubstring(window.workspace.run().script().source_text, text);
+    };
+    add(window.workspace, "Kept");
+    window.Settle();
+    add(window.workspace, "Mine");
+    window.Settle();
+    REQUIRE(EditStep(window.workspace, {views::EditStep::Kind::kDelete}).ok());
+    window.Settle();
+    const std::string path = window.workspace.work().file().path;
+    window.ui.in_present_mode = false;
+    window.Settle();
+    window.folder.Write("b.raft", "cluster 3\nrun 1ms\n");
+    window.workspace.Apply(views::OpenScenario{"b.raft"});
+    window.Settle();
+    window.workspace.Flush();
+    session::Workspace other = std::move(
+        session::StartWorkspace({.file = path}, window.folder.At("state/last.raft")).value());
+    other.Narrate();
+    other.FinishWork();
+    add(other, "Theirs");
+    other.Flush();
+    window.workspace.Apply(views::OpenScenario{path});
+    window.Settle();
+    INFO(window.workspace.run().script().source_text);
+    REQUIRE((has("Theirs") && !has("Mine")));
+    for (int i = 0; i < 2; ++i) window.Do("undo");
+    CHECK(has("Mine"));
+}
+
 TEST_CASE("saving: Recent work says that a file is missing") {
     Window window;
     window.AddCaption("Saved");

@@ -29,6 +29,7 @@ Work& RecentWork::Add(std::unique_ptr<Work> work) {
     } else {
         work->SetOrigin(added->origin_id());
         work->SetDrafts(std::move(added->drafts()));
+        work->TakeEditsOf(*added);
         *added = std::move(*work);
     }
     MarkUsed(*added);

@@ -20,6 +20,8 @@ namespace app::session {
 
 namespace {
 
+constexpr std::size_t kUndoableEditsMax = 100;
+
 WorkSummary SummaryOfWork(const Run& run) {
     constexpr std::size_t kPageBytesMax = 60;
     constexpr std::size_t kActionsMax = 3;
@@ -189,8 +191,7 @@ std::unique_ptr<Run> Work::ExchangeRun(std::unique_ptr<Run> next) {
 }
 
 void Work::Edit(std::unique_ptr<Run> next, raft::LocalizedText step) {
-    constexpr std::size_t kEditsMax = 100;
-    if (edits_.size() == kEditsMax) edits_.erase(edits_.begin());
+    if (edits_.size() == kUndoableEditsMax) edits_.erase(edits_.begin());
     edits_.push_back({ExchangeRun(std::move(next)), std::move(step)});
     undone_edits_.clear();
 }
@@ -204,6 +205,18 @@ void Work::Reload(std::unique_ptr<Run> next) {
     }
     MarkSaved(run_->script().user_file);
     is_reloaded_ = true;
+}
+
+void Work::TakeEditsOf(Work& older) {
+    edits_ = std::move(older.edits_);
+    if (older.run_->content() == run_->content()) {
+        undone_edits_ = std::move(older.undone_edits_);
+    } else if (!edits_.empty()) {
+        if (edits_.size() == kUndoableEditsMax) edits_.erase(edits_.begin());
+        edits_.push_back({.run = std::move(older.run_),
+                          .text = _("Another window changed this work."),
+                          .is_reload = true});
+    }
 }
 
 std::unique_ptr<Work> Work::StartOver(std::unique_ptr<Run> next) {

@@ -54,6 +54,9 @@ class Work {
     void Edit(std::unique_ptr<Run> next, raft::LocalizedText step);
     // Replaces the run by one that has just been read from the file. Undo takes that back.
     void Reload(std::unique_ptr<Run> next);
+    // Takes the history of edits from `older`, this window's version of the same work, which is
+    // then unusable. Undo first takes back what another window has changed.
+    void TakeEditsOf(Work& older);
     // Replaces the run by one of the same script. Returns the old one as work of its own, without
     // the file, if it has actions or answers; otherwise null.
     [[nodiscard]] std::unique_ptr<Work> StartOver(std::unique_ptr<Run> next);
