@@ -69,10 +69,20 @@ async function streamOf(name, asked) {
   return answer.body;
 }
 
-// Resolves to the Chinese catalog in .mo format, or to null if the download fails.
-const fetchTranslations = () => streamOf('chinese.bin')
-    .then(bytes => new Response(bytes.pipeThrough(new DecompressionStream('gzip'))).arrayBuffer())
-    .catch(() => null);
+// It decompresses one stream at a time; another waits until that has been read to its end.
+const decompress = stream => new window['xz-decompress'].XzReadableStream(stream);
+
+// Resolves to the Chinese catalog in .mo format, or to null if the download fails. The promise
+// `decompressorLoaded` is needed only before the program has started.
+async function fetchTranslations(decompressorLoaded) {
+  try {
+    const packed = await new Response(await streamOf('chinese.bin')).arrayBuffer();
+    await decompressorLoaded;
+    return await new Response(decompress(new Response(packed).body)).arrayBuffer();
+  } catch {
+    return null;
+  }
+}
 
 function showProgress(value) {
   progressBar.value = value;
@@ -94,7 +104,7 @@ async function loadDecompressor() {
 async function* programParts() {
   try {
     const packed = await streamOf('program.bin', window.asked);
-    const reader = new window['xz-decompress'].XzReadableStream(packed).getReader();
+    const reader = decompress(packed).getReader();
     let rest = new Uint8Array();
     const take = async length => {
       const bytes = new Uint8Array(length);
@@ -112,7 +122,10 @@ async function* programParts() {
     const lengths = new Uint32Array(await take(4 * count));
     progressBar.value = 0;
     progressBar.max = lengths.reduce((sum, length) => sum + length);
-    for (const length of lengths) yield await take(length);
+    for (const length of lengths.subarray(0, -1)) yield await take(length);
+    const lastPart = await take(lengths.at(-1));
+    while (!(await reader.read()).done) continue;  // See `decompress`.
+    yield lastPart;
   } catch (error) {
     reportMissingFile(canFetch ? 'program.bin' : 'program.bin.js');
     throw error;
@@ -122,6 +135,7 @@ async function* programParts() {
 // Returns a truthy value if the browser and the site's policy allow the program to run; otherwise
 // shows an error.
 async function canRun() {
+  // DecompressionStream stands for the browsers of 2023.
   if (!window.WebAssembly || !window.DecompressionStream) {
     return fatal('This browser is too old for Raftarium, or WebAssembly is disabled. ' +
                      'Please use a browser from 2023 or later.',
@@ -210,9 +224,9 @@ async function load() {
   progressBar.ariaLabel = chinese ? '正在加载' : 'Loading';
   progressBar.hidden = false;
   showProgress(progressBar.value);
-  const translations = chinese && !isStandalone ? fetchTranslations() : null;
   if (!await canRun()) return;
   const decompressorLoaded = loadDecompressor();
+  const translations = chinese && !isStandalone ? fetchTranslations(decompressorLoaded) : null;
   webgl = requestGpu();  // While the program downloads.
   await decompressorLoaded;
   const parts = programParts();

@@ -6,7 +6,6 @@ BUILD contains raftarium.js, raftarium.wasm, source_digest.txt and assets/. PAGE
 The other arguments are the licenses of the libraries and fonts that CMake has found.
 """
 import base64
-import gzip
 import hashlib
 import json
 import lzma
@@ -53,14 +52,18 @@ def script():
     return run("node", terser, "--mangle", given=source)
 
 
+def compress(data):
+    """xz needs a decompressor, xz.js, but its output is a fifth smaller than gzip's."""
+    how = {"id": lzma.FILTER_LZMA2, "preset": 9 | lzma.PRESET_EXTREME,
+           "dict_size": 1 << 23, "lc": 4, "pb": 0}
+    return lzma.compress(data, check=lzma.CHECK_CRC32, filters=[how])
+
+
 def program(catalog):
     """Returns program.bin: the number of parts, their lengths and the parts, xz-compressed."""
     parts = [script(), catalog, (build / "raftarium.wasm").read_bytes()]
-    # xz needs a decompressor, xz.js, but its output is a fifth smaller than gzip's.
-    how = {"id": lzma.FILTER_LZMA2, "preset": 9 | lzma.PRESET_EXTREME,
-           "dict_size": 1 << 23, "lc": 4, "pb": 0}
     table = struct.pack(f"<{1 + len(parts)}I", len(parts), *map(len, parts))
-    return lzma.compress(table + b"".join(parts), check=lzma.CHECK_CRC32, filters=[how])
+    return compress(table + b"".join(parts))
 
 
 def language_name():
@@ -122,7 +125,7 @@ lessons = sorted(root.glob("assets/scenarios/lesson-*.raft"))
 catalog = chinese()
 # The names avoid .xz and .gz, which some servers decompress or reject.
 files = {"program.bin": program(language_name()), "index.html": index_page(),
-         "chinese.bin": gzip.compress(catalog, 9, mtime=0)}
+         "chinese.bin": compress(catalog)}
 for name in "offline.js", "embed.js", "example.html":
     files[name] = (sources / name).read_bytes()
 files["xz.js"] = (xz_package / "dist/package/xz-decompress.min.js").read_bytes()
