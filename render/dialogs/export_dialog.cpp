@@ -75,6 +75,8 @@ struct ExportDialog {
 
     std::string stem{};  // The path, without the extension.
     std::string proposed_stem{};
+    std::filesystem::path
+        folder{};  // For a bare name: the one that was last proposed or browsed to.
     // What was saved last. While it is set, the current notice is about it.
     std::optional<ExportRequest> saved_request{};
 };
@@ -195,11 +197,13 @@ void ProposeExportPath(const View& view) {
     if (view.app_state.choose_file) path = WithoutFolder(path);  // A browser chooses the folder.
     std::filesystem::path stem = path.substr(0, path.rfind('.'));
     // A folder that the user has chosen stays.
-    const std::filesystem::path folder = std::filesystem::path(dialog.stem).parent_path();
+    std::filesystem::path folder = std::filesystem::path(dialog.stem).parent_path();
+    if (folder.empty()) folder = dialog.folder;
     if (std::error_code error;
         folder != stem.parent_path() && std::filesystem::is_directory(folder, error))
         stem = UnusedStemIn(folder, stem.filename().string());
     dialog.stem = dialog.proposed_stem = stem.string();
+    dialog.folder = stem.parent_path();
 }
 
 PanelWording WordingOfFact(const raft::sim::RunFact& fact) {
@@ -618,7 +622,7 @@ class ExportSheet {
     [[nodiscard]] std::string stem() const {
         std::string stem = dialog_.stem;
         if (stem.ends_with(extension())) stem.resize(stem.size() - extension().size());
-        return stem;
+        return stem == WithoutFolder(stem) ? (dialog_.folder / stem).string() : stem;
     }
     [[nodiscard]] std::vector<ViewKind>& chosen_views() const {
         return is_clip() ? dialog_.clip_views : choices_.views;
@@ -1141,7 +1145,12 @@ class ExportSheet {
         if (!form_.is_narrow() && can_copy) free_width += 110;
         form_.Field(_("File"), dialog_.stem, {.width = -free_width, .takes_focus = form_.is_new()});
         form_.Paragraph(extension(), {.width = 40});
-        BrowseButton(form_, dialog_.stem, extension());
+        std::string browsed = stem();
+        BrowseButton(form_, browsed, extension());
+        if (browsed != stem()) {
+            dialog_.stem = browsed;
+            dialog_.folder = std::filesystem::path(browsed).parent_path();
+        }
         if (can_copy && form_.Button(_("Copy image"))) view_.PostIntent(CopyFigure{Request()});
         const bool can_save = has_name() && !is_empty_clip();
         const bool is_pressed =
@@ -1164,7 +1173,16 @@ class ExportSheet {
             if (dialog_.stem == dialog_.proposed_stem) ProposeExportPath(view_);
         }
         if (is_empty_clip()) return form_.Note(_("No time has passed in this run. Play it first."));
-        if (!dialog_.saved_request) return;
+        if (!dialog_.saved_request) {
+            const auto is_reworded = [](const OfferedMoment& moment) {
+                return moment.edited &&
+                       (moment.edited->has_typed_title || moment.edited->has_typed_caption);
+            };
+            if (!is_slides() && std::ranges::any_of(range_.moments, is_reworded))
+                form_.Note(
+                    _("Your panels are not saved with the run. To keep them, click Save script."));
+            return;
+        }
         const Notice& notice = view_.app_state.notice;
         const Ink ink = notice.tone == Tone::kBad    ? Ink::kBad
                         : notice.tone == Tone::kGood ? Ink::kGood

@@ -370,6 +370,12 @@ TEST_CASE_FIXTURE(ExportFixture, "export: Browse chooses the folder and the name
     Open();
     Click("Save");
     CHECK(std::filesystem::exists("talks/raftarium-split-1.png"));
+    ui.Close(views::Dialog::kExport);
+    Settle();
+    Open();
+    driver.Type("typed\n");
+    Settle();
+    CHECK(std::filesystem::exists("talks/typed.png"));
 }
 
 #ifdef __linux__
