@@ -1109,21 +1109,22 @@ Result<Done> AddPart(const PartPlan& plan, const DeckOptions& options, std::size
 // The slides of the script in the window. They are laid out by section, when first asked for.
 class SlideShow {
   public:
-    SlideShow(const session::LoadedScript& script, const views::UiState& ui)
-        : part_{script},
+    SlideShow(const session::Run& run, const views::UiState& ui)
+        : part_{run.script()},
           options_{.language = ui.language, .theme = ui.theme},
           slide_text_(ui.theme) {
+        part_.script.script = run.lesson().paged_script();
         part_.script.saved_session.reset();
         part_.script.homework = {};
         part_.script.use_student_names = ui.uses_classroom_names;
     }
 
-    [[nodiscard]] bool IsFor(const session::LoadedScript& script, const views::UiState& ui) const {
+    [[nodiscard]] bool IsFor(const session::Run& run, const views::UiState& ui) const {
         using Line = raft::sim::Script::Line;
         return ui.language == options_.language && ui.theme == options_.theme &&
                ui.uses_classroom_names == part_.script.use_student_names &&
-               std::ranges::equal(script.script.lines, part_.script.script.lines, {}, &Line::text,
-                                  &Line::text);
+               std::ranges::equal(run.lesson().paged_script().lines, part_.script.script.lines, {},
+                                  &Line::text, &Line::text);
     }
 
     [[nodiscard]] std::shared_ptr<const views::SlideContent> SlideAt(std::size_t number) {
@@ -1235,9 +1236,9 @@ class SlideShow {
 // REQUIRES: an `ImguiContextScope` exists.
 SlideShow& SlideShowOf(const session::Run& run, views::UiState& ui) {
     std::shared_ptr<SlideShow>& show = ui.view_state.Of<std::shared_ptr<SlideShow>>();
-    if (show == nullptr || !show->IsFor(run.script(), ui)) {
+    if (show == nullptr || !show->IsFor(run, ui)) {
         show.reset();
-        show = std::make_shared<SlideShow>(run.script(), ui);
+        show = std::make_shared<SlideShow>(run, ui);
     }
     return *show;
 }

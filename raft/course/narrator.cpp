@@ -130,6 +130,8 @@ void Narrator::Resume(Run run) {
         std::optional<Page> page = PageAt(line.line_index);
         if (!page) continue;
         page->cursor = {history.branch(), line.position_after};
+        page->is_finished =
+            page->kind == Page::Kind::kTask && page->line_after_task <= executed.size();
         pages_.push_back(std::move(*page));
     }
     page_count_ = pages_.size();
@@ -142,6 +144,17 @@ void Narrator::Resume(Run run) {
         page_index_ += 1;
     NumberExamples(history, 0, history.cursor());
     Arrive(run);
+    if (!Is<OpenTask>()) return;
+    // A goal can depend on any event since the task began.
+    sim::History replay = history;
+    replay.Go(current_page().cursor);
+    Wait(replay);
+    while (Is<OpenTask>() && replay.cluster().last_event() < history.cluster().last_event()) {
+        const bool has_stepped = replay.StepEvent();
+        CheckTaskDone(replay);
+        replay.ClearEvents();
+        if (!has_stepped) break;
+    }
 }
 
 struct Narrator::LookAheadState {

@@ -111,7 +111,7 @@ class Narrator {
 
     // Takes over a run that has come this far without this narrator. The pages are those whose
     // texts the current branch has recorded; without any, it becomes inactive. REQUIRES: it has no
-    // page yet, the script has only texts and questions, and the runner has the same line indexes.
+    // page yet, the script has no `act` or `be`, and the runner has the same line indexes.
     void Resume(Run run);
     // Advances animations and running tasks by `elapsed` microseconds of wall-clock time.
     void Advance(Run run, Micros elapsed);

@@ -159,11 +159,16 @@ static bool CanResumePages(const raft::sim::Script& script, const SavedSession& 
                std::equal(rest.rbegin(), rest.rend() - 1, script.lines.rbegin(),
                           [](const Line& a, const Line& b) { return a.command == b.command; });
     };
+    const auto has = [&](auto is_wanted) {
+        return std::ranges::any_of(script.lines, is_wanted, &Line::command);
+    };
+    // A slide is found by its number, but the history lacks the pages of earlier clusters.
+    if (has(&sim::Command::Is<sim::SlideTitle>) &&
+        std::ranges::count_if(script.lines, &sim::Command::Is<sim::MakeCluster>, &Line::command) >
+            1)
+        return false;
     return script.scenes.empty() && std::ranges::all_of(saved.pending_scripts, is_end_of_script) &&
-           std::ranges::none_of(
-               script.lines,
-               &sim::Command::Is<sim::Task, sim::ActionPrompt, sim::PlayAsServer, sim::SlideTitle>,
-               &Line::command);
+           !has(&sim::Command::Is<sim::ActionPrompt, sim::PlayAsServer>);
 }
 
 void ResumeWork(LoadedScript& script, const WorkRecord& record) {

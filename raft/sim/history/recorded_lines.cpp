@@ -9,11 +9,12 @@
 
 namespace raft::sim {
 
-// A history records a question as a text.
+// A history records a question or a task as a text.
 static bool IsRecordedAs(const Command& line, const Command& recorded) {
     const auto* const say = recorded.As<Say>();
     if (say == nullptr) return line == recorded;
     if (const auto* const question = line.As<Question>()) return question->text == say->text;
+    if (const auto* const task = line.As<Task>()) return task->text == say->text;
     return line.Is<Say>() && line.As<Say>()->text == say->text;
 }
 
@@ -28,7 +29,7 @@ std::vector<RecordedLine> FindRecordedLines(const History& history, BranchId bra
         // An action may be the user's, and must not be taken for a line of an earlier page.
         const auto found = std::find_if(next, executed.rend(), [&](const Script::Line& line) {
             return IsRecordedAs(line.command, command) ||
-                   (!command.Is<Say>() && line.command.Is<Say, Question>());
+                   (!command.Is<Say>() && line.command.Is<Say, Question, Task>());
         });
         if (found == executed.rend() || !IsRecordedAs(found->command, command)) continue;
         next = found + 1;
