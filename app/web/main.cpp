@@ -671,6 +671,11 @@ EMSCRIPTEN_KEEPALIVE void save_now() {
     web_app->loop->Flush();
 }
 
+// Another tab has changed a stored file. An idle or hidden tab has no frame in which to notice.
+EMSCRIPTEN_KEEPALIVE void restore_lost_autosaves() {
+    web_app->workspace.recent().RestoreLostAutosaves();
+}
+
 // Returns `RecentWork::ids` and a final 0, separated by spaces. Valid until another string is
 // returned.
 EMSCRIPTEN_KEEPALIVE const char* work_ids() {

@@ -565,6 +565,19 @@ function mirrorFiles(FS) {
   FS.unlink = path => { unlink(path); note(path); };
 }
 
+// Takes a file that another tab has changed. If that replaces the version which this tab shows, the
+// program stores it again at once, because the browser may discard an idle tab without warning.
+function takeChangedFile(path, contents) {
+  if (!store) return;
+  mirrorFile?.(path, contents);
+  queueMicrotask(() => {  // After the other files of the same change.
+    if (!isRunning) return;
+    program._restore_lost_autosaves();
+    if (changedPaths.size > 0) wake();
+    persistFiles();
+  });
+}
+
 function persistFiles() {
   if (changedPaths.size === 0 || !store) return;
   const paths = [...changedPaths];
@@ -977,7 +990,7 @@ async function start(nextPart, requestedTranslations) {
   const catalog = nextPart();
   const compiled = nextPart().then(WebAssembly.compile);
   await takeNewVersion();
-  const reading = embedded || packageText ? null : FileStore.read((...file) => store && mirrorFile?.(...file)).catch(() => null);
+  const reading = embedded || packageText ? null : FileStore.read(takeChangedFile).catch(() => null);
   const script = fetchedUrl && await fetch(fetchedUrl)
       .then(answer => answer.ok ? answer.text() : '').catch(() => '');
   await compiled;

@@ -622,6 +622,20 @@ if (name === 'chromium') {
     assert.equal(await run(() => pressed), false);
   });
 
+  testAll('a tab without frames stores its work again if another tab has removed it', async () => {
+    const {url} = await site({});
+    await browser.go(url + kMoment);
+    await waitForStart();
+    await command('bookmark "idle tab"');
+    await waitUntilStored('idle tab');
+    await run(async () => {
+      drawsFrames = false;
+      window.otherTab = await FileStore.read(() => {});
+      await otherTab.write([...otherTab.files.keys()], () => null);
+    });
+    await waitInPage('the work', () => [...otherTab.files.keys()].some(path => path.includes('/work/')));
+  });
+
   testAll("a reload shows the run of its tab, and each tab has the other's work", async () => {
     const {url} = await site({});
     await browser.go(url + kMoment);
