@@ -14,6 +14,7 @@ raftarium_library(app
     storage/background_save.cpp
     storage/export_paths.cpp
     storage/settings.cpp
+    storage/work_format.cpp
     storage/work_store.cpp
     runs/analyses.cpp
     runs/comparison.cpp

@@ -237,7 +237,7 @@ void DrawSlideControls(const View& view, Vec2 screen) {
         EditSlides(view, view.app_state.narration.page);
     if (view.app_state.can_write_pdf && link("###slides-pdf", _("Export PDF")))
         view.PostIntent(
-            SaveExport{{.options = {.output_path = view.app_state.default_save_path(".pdf")},
+            SaveExport{{.options = {.output_path = view.app_state.default_save_path(".pdf", "")},
                         .is_slide_deck = true}});
     EndPanel();
 }
@@ -357,7 +357,9 @@ void DrawEditButtons(const View& view, OverviewState& state, Rect& area) {
     if (ImGui::IsKeyChordPressed(ImGuiMod_Ctrl | ImGuiKey_Y) ||
         ImGui::IsKeyChordPressed(ImGuiMod_Ctrl | ImGuiMod_Shift | ImGuiKey_Z))
         Perform(view, Action::kRedo);
-    const auto save = [&] { view.PostIntent(ShareScript{app_state.default_save_path(".raft")}); };
+    const auto save = [&] {
+        view.PostIntent(ShareScript{app_state.default_save_path(".raft", "")});
+    };
     if (ImGui::IsKeyChordPressed(ImGuiMod_Ctrl | ImGuiKey_S)) save();
     const bool is_narrow = IsPhoneWidth(WindowSize().x, view.theme.scale);
     DrawButtonRow(view, _("The shaded slides are one example. Drag it to move it."),

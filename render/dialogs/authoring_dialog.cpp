@@ -619,7 +619,7 @@ void OpenAuthoringDialog(const View& view) {
     state.title.Set(view.app_state.title, view.ui.language);
     state.as_lesson = view.app_state.is_saved_as_lesson();
     state.in_one_language = state.has_shown_draft = false;
-    state.path = view.app_state.default_save_path(".raft");
+    state.path = view.app_state.default_save_path(".raft", "");
     if (is_rewording) AuthoringDialog(view).EditStepOnScreen();
     view.ui.Open(Dialog::kAuthoring);
     if (view.app_state.playing) view.PostIntent(Pause{});

@@ -14,8 +14,9 @@
 #include <utility>
 #include <vector>
 
+#include "raft/base/text.h"
 #include "raft/sim/events/fact_log.h"
-#include "raft/sim/events/key_moments.h"
+#include "raft/sim/events/summary.h"
 #include "raft/sim/history/history_queries.h"
 #include "raft/sim/history/history_script.h"
 #include "render/dialogs/dialogs.h"
@@ -23,6 +24,7 @@
 #include "render/picture/annotations.h"
 #include "render/picture/diagram_scene.h"
 #include "render/picture/time_axis.h"
+#include "render/state/edited_panel.h"
 #include "render/state/export_options.h"
 #include "render/state/form.h"
 #include "render/state/view_kinds.h"
@@ -81,42 +83,61 @@ struct ExportDialog {
     std::optional<ExportRequest> saved_request{};
 };
 
-// The texts that a moment gets if the user makes it a panel.
-struct PanelWording {
-    raft::LocalizedText title{};
-    raft::LocalizedText caption{};
-};
-
-// All that determines the state at a position: the lines of the setup, and the earlier actions.
-struct LeadUp {
-    std::vector<std::string> setup{};
-    std::vector<std::pair<raft::sim::Position, raft::sim::Command>> actions{};
-
-    bool operator==(const LeadUp&) const = default;
-};
-
-// `position` need not be on the current branch.
-LeadUp LeadUpTo(const raft::sim::History& history, raft::sim::Position position) {
-    LeadUp lead_up{ScriptTo(history, {0, history.branches().front().fork_position})};
-    std::erase_if(lead_up.setup,
-                  [](const std::string& line) { return line.starts_with("bookmark "); });
-    const raft::sim::Position end = history.branches()[history.branch()].end_position;
-    for (const raft::sim::HistoryAction* action : ActionsTo(history, {history.branch(), end})) {
-        if (action->position < position)
-            lead_up.actions.emplace_back(action->position, action->command);
-    }
-    return lead_up;
+std::vector<const raft::sim::HistoryAction*> ActionsOfBranch(const raft::sim::History& history) {
+    return ActionsTo(history,
+                     {history.branch(), history.branches()[history.branch()].end_position});
 }
 
-// A panel that the user has added, removed or reworded. It outlasts changes of the run.
-struct EditedPanel {
-    FigureMoment panel{};
-    std::optional<PanelWording> wording{};
-    bool has_typed_title = false;
-    bool has_typed_caption = false;
-    bool is_chosen = true;
-    LeadUp lead_up{};
-};
+// Whether `action` only changes what is displayed, as a caption does.
+bool IsOnlyDisplayed(const raft::sim::HistoryAction& action) {
+    return KindOf(action.command) == raft::sim::CommandKind::kLesson ||
+           EffectOf(action.command) >= raft::sim::CommandEffect::kNarration;
+}
+
+// Hashes all that determines the state at `position`: the setup and the earlier actions.
+std::uint64_t MomentHash(const raft::sim::History& history, raft::sim::Position position) {
+    std::string text;
+    const auto add_time = [&](const raft::sim::Position& time) {
+        text += " " + std::to_string(time.at) + " " + std::to_string(time.step_count) + " " +
+                std::to_string(time.stage_count);
+    };
+    for (const std::string& line :
+         ScriptTo(history, {0, history.branches().front().fork_position})) {
+        if (!line.starts_with("bookmark ")) text += line;
+    }
+    for (const raft::sim::HistoryAction* action : ActionsOfBranch(history)) {
+        if (action->position.action_count >= position.action_count || IsOnlyDisplayed(*action))
+            continue;
+        text += Print(action->command);
+        add_time(action->position);
+    }
+    add_time(position);
+    return raft::Fnv1a(text);
+}
+
+// Returns where the current branch has the moment of `edited`, if it does. A caption counts as an
+// action, so adding or deleting one shifts the later positions.
+std::optional<raft::sim::Position> FindEditedMoment(const raft::sim::History& history,
+                                                    const EditedPanel& edited) {
+    const raft::sim::Position end = history.branches()[history.branch()].end_position;
+    const auto actions = ActionsOfBranch(history);
+    std::optional<raft::sim::Position> found;
+    raft::sim::Position position = edited.panel.position;
+    for (std::size_t i = 0; i <= actions.size() && found != edited.panel.position; ++i) {
+        const raft::sim::Position next = i < actions.size() ? actions[i]->position : end;
+        position.action_count = next.action_count;
+        const bool is_in_gap = position <= next && position.at <= next.at &&
+                               (i == 0 || actions[i - 1]->position_after <= position);
+        if (is_in_gap && MomentHash(history, position) == edited.moment_hash) found = position;
+    }
+    return found;
+}
+
+// Returns the edited panels of the work on screen.
+std::vector<EditedPanel>& EditedPanelsOf(const View& view) {
+    std::vector<EditedPanel>* const panels = view.app_state.edited_panels;
+    return panels != nullptr ? *panels : view.SessionViewState<std::vector<EditedPanel>>();
+}
 
 // A milestone, a rejection, a bookmark, a step of the summary or the current position.
 struct OfferedMoment {
@@ -129,17 +150,18 @@ struct OfferedMoment {
     bool is_chosen = false;
     Micros story_start = at;  // For the end of an election: when the first one in a row began.
     std::optional<FigureMoment> panel{};  // Set when it is first chosen, and kept if it is dropped.
-    std::optional<PanelWording> wording{};  // Unset for a bookmark or a step of the summary.
-    std::optional<EditedPanel> edited{};
+    std::optional<PanelWording> wording{};    // Unset for a bookmark or a step of the summary.
+    std::optional<std::size_t> edit_index{};  // In `EditedPanelsOf`.
 };
 
-// Changes with the cursor, the contents of its branch, the language and the annotations on screen.
+// Changes with the work, the cursor, the contents of its branch, the language and the annotations
+// on screen.
 auto RunVersionOf(const View& view) {
     const raft::sim::History& history = view.app_state.history;
     const raft::sim::Branch& branch = history.branches()[history.branch()];
     return std::tuple(history.branch(), history.position(), branch.end_position,
                       branch.overwrite_count, history.change_count(), history.restart_count(),
-                      view.ui.language, view.app_state.annotations);
+                      view.ui.language, view.app_state.annotations, view.app_state.edited_panels);
 }
 using RunVersion = decltype(RunVersionOf(std::declval<View>()));
 
@@ -161,7 +183,6 @@ struct ExportRange {
     std::set<raft::NodeId> hidden_servers{};
     std::optional<ExportRequest> previewed_request{};
     FigurePreview preview{};
-    std::vector<EditedPanel> unlisted_panels{};  // Not on this branch, or in an unseen future.
 };
 
 // The summary is a second figure, which begins with the run's own panels, views and marks.
@@ -178,30 +199,15 @@ std::string PanelLetter(std::size_t index) {
 
 // ---- What is on offer ----
 
-// Returns `folder`/`name` with the first number at its end that no file has, with any extension.
-std::filesystem::path UnusedStemIn(const std::filesystem::path& folder, const std::string& name) {
-    std::set<std::string> used;
-    std::error_code error;
-    for (std::filesystem::directory_iterator entry(folder, error), end; !error && entry != end;
-         entry.increment(error))
-        used.insert(entry->path().stem().string());
-    const std::string prefix = name.substr(0, name.find_last_not_of("0123456789") + 1);
-    int number = 1;
-    while (used.contains(prefix + std::to_string(number))) number += 1;
-    return folder / (prefix + std::to_string(number));
-}
-
 void ProposeExportPath(const View& view) {
     ExportDialog& dialog = view.ViewState<ExportDialog>();
-    std::string path = view.app_state.default_save_path(".svg");
-    if (view.app_state.choose_file) path = WithoutFolder(path);  // A browser chooses the folder.
-    std::filesystem::path stem = path.substr(0, path.rfind('.'));
     // A folder that the user has chosen stays.
     std::filesystem::path folder = std::filesystem::path(dialog.stem).parent_path();
     if (folder.empty()) folder = dialog.folder;
-    if (std::error_code error;
-        folder != stem.parent_path() && std::filesystem::is_directory(folder, error))
-        stem = UnusedStemIn(folder, stem.filename().string());
+    if (std::error_code error; !std::filesystem::is_directory(folder, error)) folder.clear();
+    std::string path = view.app_state.default_save_path(".svg", folder.string());
+    if (view.app_state.choose_file) path = WithoutFolder(path);  // A browser chooses the folder.
+    const std::filesystem::path stem = path.substr(0, path.rfind('.'));
     dialog.stem = dialog.proposed_stem = stem.string();
     dialog.folder = stem.parent_path();
 }
@@ -364,38 +370,36 @@ OfferedMoment& ListPanel(const View& view, ExportRange& range, const FigureMomen
     return *moment;
 }
 
-// Records that the user has edited the panel of `moment`, and returns the record.
-EditedPanel& NotePanelEdit(const raft::sim::History& history, OfferedMoment& moment) {
-    const FigureMoment& panel = moment.panel.value();
-    EditedPanel& edited = moment.edited ? *moment.edited : moment.edited.emplace();
-    edited.panel = panel;
-    edited.wording = moment.wording;
-    edited.lead_up = LeadUpTo(history, panel.position);
-    return edited;
-}
-
-std::vector<EditedPanel> EditedPanelsOf(const ExportRange& range) {
-    std::vector<EditedPanel> panels = range.unlisted_panels;
-    for (const OfferedMoment& moment : range.moments) {
-        if (moment.edited) panels.emplace_back(*moment.edited).is_chosen = moment.is_chosen;
+// Records in the work that the user has edited the panel of `moment`, which was `before`.
+void NotePanelEdit(const View& view, bool is_summary, const FigureMoment& before,
+                   OfferedMoment& moment) {
+    std::vector<EditedPanel>& panels = EditedPanelsOf(view);
+    if (!moment.edit_index || *moment.edit_index >= panels.size()) {
+        moment.edit_index = panels.size();
+        panels.push_back({.is_in_summary = is_summary});
     }
-    return panels;
+    EditedPanel& edited = panels[*moment.edit_index];
+    edited.panel = moment.panel.value();
+    edited.wording = moment.wording;
+    edited.has_typed_title |= edited.panel.title != before.title;
+    edited.has_typed_caption |= edited.panel.caption != before.caption;
+    edited.is_chosen = moment.is_chosen;
+    edited.moment_hash = MomentHash(view.app_state.history, edited.panel.position);
 }
 
 // Repeats the edits in a new `range`. If it then has no panel, chooses the moment on screen.
-void RestoreEditedPanels(const View& view, const std::vector<EditedPanel>& panels,
-                         ExportRange& range) {
+void RestoreEditedPanels(const View& view, bool is_summary, ExportRange& range) {
     const raft::sim::History& history = view.app_state.history;
-    for (const EditedPanel& edited : panels) {
-        const raft::sim::Position position = edited.panel.position;
-        if (position > history.branches()[history.branch()].end_position ||
-            edited.lead_up != LeadUpTo(history, position) ||
-            (view.app_state.narration.has_unseen_future && position > history.position())) {
-            range.unlisted_panels.push_back(edited);
+    for (std::size_t i = 0; i < EditedPanelsOf(view).size(); ++i) {
+        EditedPanel edited = EditedPanelsOf(view)[i];
+        if (edited.is_in_summary != is_summary) continue;
+        const auto position = FindEditedMoment(history, edited);
+        if (!position ||
+            (view.app_state.narration.has_unseen_future && position > history.position()))
             continue;
-        }
+        edited.panel.position = *position;
         const auto proposed = std::ranges::find_if(range.moments, [&](const OfferedMoment& other) {
-            if (!other.is_chosen || other.edited) return false;
+            if (!other.is_chosen || other.edit_index) return false;
             // The panel of the outcome moves with the end of the run.
             return other.position == position ||
                    (!edited.is_chosen && !other.wording && other.position > position &&
@@ -407,10 +411,9 @@ void RestoreEditedPanels(const View& view, const std::vector<EditedPanel>& panel
         if (!is_proposed) moment.wording = edited.wording;
         ApplyWording(view, moment);
         moment.is_chosen = edited.is_chosen;
-        moment.edited = edited;
+        moment.edit_index = i;
         if (edited.has_typed_title) moment.panel.value().title = edited.panel.title;
         if (edited.has_typed_caption) moment.panel.value().caption = edited.panel.caption;
-        NotePanelEdit(history, moment);
     }
     if (FirstPanelIndex(range) == range.moments.size())
         ChoosePanel(view, range, range.current_index);
@@ -422,7 +425,6 @@ SummaryExport& CurrentSummaryExport(const View& view) {
     if (!range.moments.empty() && range.version == RunVersionOf(view)) return summary;
     const SummaryFigure figure = view.app_state.summary_figure();
     const FigureOptions& options = figure.options;
-    const std::vector<EditedPanel> edited = EditedPanelsOf(range);
     FigureChoices proposed{.views = options.views, .shows_messages = !options.hides_messages};
     for (const FigureMark& mark : kFigureMarks) proposed.marks[mark.part] = mark.is_default;
     for (const raft::sim::ScreenPart part : options.added_parts) proposed.marks[part] = true;
@@ -437,17 +439,17 @@ SummaryExport& CurrentSummaryExport(const View& view) {
                .warning = figure.warning};
     ListMoments(view, range);
     for (const FigureMoment& panel : figure.moments) ListPanel(view, range, panel);
-    RestoreEditedPanels(view, edited, range);
+    RestoreEditedPanels(view, /*is_summary=*/true, range);
     return summary;
 }
 
 // Returns the panels of the summary in order, or none unless the user has edited them.
 std::vector<FigureMoment> EditedSummaryPanels(const View& view) {
-    if (view.SessionViewState<SummaryExport>().range.moments.empty()) return {};
+    if (std::ranges::none_of(EditedPanelsOf(view), &EditedPanel::is_in_summary)) return {};
     std::vector<FigureMoment> panels;
     bool is_edited = false;
     for (const OfferedMoment& moment : CurrentSummaryExport(view).range.moments) {
-        is_edited |= moment.edited.has_value();
+        is_edited |= moment.edit_index.has_value();
         if (moment.is_chosen) panels.push_back(moment.panel.value());
     }
     if (!is_edited) return {};
@@ -468,11 +470,10 @@ ExportRange& CurrentExportRange(const View& view) {
     const RunVersion version = RunVersionOf(view);
     ExportRange& range = view.SessionViewState<ExportRange>();
     if (!range.moments.empty() && range.version == version) return range;
-    const std::vector<EditedPanel> edited = EditedPanelsOf(range);
     range = {.version = version, .clip_end = static_cast<Micros>(EndOfRun(view))};
     ListMoments(view, range);
     ChoosePanel(view, range, range.current_index);
-    RestoreEditedPanels(view, edited, range);
+    RestoreEditedPanels(view, /*is_summary=*/false, range);
     // Little happens before the first milestone, or more than two round trips after the last.
     const auto milestones = MilestonesOf(view).all();
     if (milestones.empty() ||
@@ -922,9 +923,7 @@ class ExportSheet {
                         {.width = -kButtonWidth, .hint = caption, .id = "caption-" + id});
             if (panel != before) {
                 constexpr double kTypingPauseSeconds = 0.4;
-                EditedPanel& edited = NotePanelEdit(view_.app_state.history, *moments[i]);
-                edited.has_typed_title |= panel.title != before.title;
-                edited.has_typed_caption |= panel.caption != before.caption;
+                NotePanelEdit(view_, is_summary(), before, *moments[i]);
                 range_.typing_ends_at = ImGui::GetTime() + kTypingPauseSeconds;
             }
             if (form_.Button(
@@ -947,7 +946,8 @@ class ExportSheet {
         } else if (PanelMoments().size() > 1) {
             moment.is_chosen = false;
         }
-        if (moment.is_chosen != was_chosen) NotePanelEdit(view_.app_state.history, moment);
+        if (moment.is_chosen != was_chosen)
+            NotePanelEdit(view_, is_summary(), moment.panel.value(), moment);
     }
 
     void AddMomentsHint() {
@@ -1173,16 +1173,7 @@ class ExportSheet {
             if (dialog_.stem == dialog_.proposed_stem) ProposeExportPath(view_);
         }
         if (is_empty_clip()) return form_.Note(_("No time has passed in this run. Play it first."));
-        if (!dialog_.saved_request) {
-            const auto is_reworded = [](const OfferedMoment& moment) {
-                return moment.edited &&
-                       (moment.edited->has_typed_title || moment.edited->has_typed_caption);
-            };
-            if (!is_slides() && std::ranges::any_of(range_.moments, is_reworded))
-                form_.Note(
-                    _("Your panels are not saved with the run. To keep them, click Save script."));
-            return;
-        }
+        if (!dialog_.saved_request) return;
         const Notice& notice = view_.app_state.notice;
         const Ink ink = notice.tone == Tone::kBad    ? Ink::kBad
                         : notice.tone == Tone::kGood ? Ink::kGood

@@ -124,11 +124,9 @@ void DescribeOpenDialog(Form& form) {
     view.ui.Open(Page::kSession);
 }
 
-// Asks for the folder and the name of a file to write. Returns true, and closes the dialog, once
-// they are confirmed.
+// Asks for the folder and the name of a file to write. Returns true once they are confirmed.
 bool AskForPath(const View& view, const MsgId& title, const MsgId& button_label,
                 FolderBrowser& browser) {
-    const Dialog dialog = view.ui.dialogs.back();
     const bool has_folders = !view.app_state.choose_file;  // The web app downloads its files.
     bool is_confirmed = false;
     ShowDialog(view, {"###path-sheet", title, 528, has_folders ? 460.0F : 0.0F}, [&](Form& form) {
@@ -143,7 +141,6 @@ bool AskForPath(const View& view, const MsgId& title, const MsgId& button_label,
         if (is_confirmed || form.Entered())
             is_confirmed = !(has_folders && EnterTypedFolder(browser)) && has_name;
     });
-    if (is_confirmed) view.ui.Close(dialog);
     return is_confirmed;
 }
 
@@ -156,7 +153,7 @@ void DrawOpenDialog(const View& view, Vec2 /*screen*/) {
 void OpenSaveDialog(const View& view) {
     if (view.app_state.has_authored_steps) return OpenAuthoringDialogToSave(view);
     view.ViewState<FileDialogs>().save =
-        BrowserAt(view.app_state.default_save_path(".raft"), ".raft");
+        BrowserAt(view.app_state.default_save_path(".raft", ""), ".raft");
     view.ui.Open(Dialog::kSave);
 }
 
@@ -177,7 +174,7 @@ void BrowseButton(Form& form, std::string& path, const std::string& extension) {
     if (view.app_state.choose_file || !form.Button(_("Browse…"))) return;
     dialogs.browse = BrowserAt(path, extension);
     if (std::error_code error; !files::is_directory(dialogs.browse.folder, error))
-        dialogs.browse.folder = files::path(view.app_state.default_save_path("")).parent_path();
+        dialogs.browse.folder = files::path(view.app_state.default_save_path("", "")).parent_path();
     view.ui.requested_dialog = Dialog::kBrowse;
 }
 
@@ -185,6 +182,7 @@ void DrawBrowseDialog(const View& view, Vec2 /*screen*/) {
     FileDialogs& dialogs = view.ViewState<FileDialogs>();
     dialogs.has_chosen =
         AskForPath(view, _("Choose a folder and a name"), _("Choose"), dialogs.browse);
+    if (dialogs.has_chosen) view.ui.Close(Dialog::kBrowse);
 }
 
 }  // namespace render::views

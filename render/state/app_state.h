@@ -138,6 +138,7 @@ struct RecentItem {
     bool is_on_screen = false;
 };
 
+struct EditedPanel;
 struct StepDrafts;
 
 // The input of all views for one frame. Built in app/session/loop/frame.cpp.
@@ -160,10 +161,10 @@ struct AppState {
     std::function<std::vector<JsonField>(const Target&)> json_fields_of = [](const Target&) {
         return std::vector<JsonField>();
     };
-    // Returns the default path for saving this run with the given file extension.
-    std::function<std::string(const std::string&)> default_save_path = [](const std::string&) {
-        return std::string();
-    };
+    // Returns the default path for saving this run with this file extension. Unless `folder` is
+    // empty, that is an unused path in it.
+    std::function<std::string(const std::string& extension, const std::string& folder)>
+        default_save_path = [](const std::string&, const std::string&) { return std::string(); };
     // Renders a figure, or the first slides of a deck. REQUIRES: the request is not for a clip.
     std::function<FigurePreview(const ExportRequest&)> render_figure = [](const ExportRequest&) {
         return FigurePreview();
@@ -188,6 +189,7 @@ struct AppState {
         return std::vector<raft::sim::Command>();
     };
     StepDrafts* drafts = nullptr;  // Those of the script on screen. Null without a workspace.
+    std::vector<EditedPanel>* edited_panels = nullptr;  // Those of the work. Null likewise.
     // Returns the number of the first slide of each example of the open lecture, in order.
     std::function<std::vector<std::size_t>()> example_starts = [] {
         return std::vector<std::size_t>();

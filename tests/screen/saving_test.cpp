@@ -1075,6 +1075,110 @@ TEST_CASE("saving: a resumed run with actions has its pages, even if its file is
     CHECK(window.FileHas("b.raft", kQuestion));
 }
 
+TEST_CASE("saving: a resumed run with actions has its task and its slides") {
+    Window window;
+    window.Open(
+        "cluster 3\nsay \"One\"\nrun 1ms\ntask \"Stop S1.\" until S1 crashed\ncrash S1\ndone\n"
+        "run 1ms\nsay \"Two\"\nrun 1ms\nslide \"Title\"\nsay \"Three\"\n");
+    const auto page = [&] { return window.workspace.run().narration(); };
+    window.NextPage();
+    window.Do("crash S2");
+    window.Relaunch();
+    CHECK(page().prompt.english() == "Stop S1.");
+    CHECK(window.workspace.run().lesson().narrator().waits_for_action());
+    window.Do("crash S1");
+    window.Relaunch();
+    CHECK_FALSE(window.workspace.run().lesson().narrator().waits_for_action());
+    for (int i = 0; i < 2; ++i) window.NextPage();
+    window.Relaunch();
+    CHECK((page().page == 4 && page().slide.title.english() == "Title"));
+    CHECK_FALSE(window.workspace.run().cluster().servers()[1].up());
+}
+
+TEST_CASE("saving: drafts are autosaved") {
+    Window window;
+    window.Open("cluster 3\nsay \"One\" zh \"一\"\n");
+    window.Relaunch();
+    window.BeginRewording("Typed");
+    window.workspace.work().drafts().new_step.choices[1] = {{"No \"one\""}, true};
+    CHECK(window.Quit());
+    window.Relaunch();
+    const views::AuthoredChoice choice = window.workspace.work().drafts().new_step.choices.at(1);
+    CHECK((choice.text.typed == "No \"one\"" && choice.is_correct));
+    window.OpenDialog(Dialog::kAuthoring);
+    for (const char* const label : {"Editthisstep", "Replace"}) window.Click(label);
+    window.Relaunch();
+    CHECK(window.workspace.run().narration().text.english() == "Typed");
+    CHECK(window.workspace.work().drafts().rewordings.empty());
+}
+
+TEST_CASE("saving: edited panels outlast a restart, a new caption, and Save and Open") {
+    Window window;
+    for (const char* const line : {"cluster 3", "run 1s", "crash leader", "run 1s"})
+        window.Do(line);
+    window.Save("a");
+    window.OpenDialog(Dialog::kExport);
+    for (const char* const label : {"Summary", "Remove"}) window.Click(label);
+    window.driver.Click(FindFrameText("Remove").value() + render::Vec2{-40, 4});
+    window.driver.PressWith(ImGuiKey_LeftCtrl, ImGuiKey_A);
+    window.driver.Type("Mine");
+    const auto has_edits = [&] {
+        window.OpenDialog(Dialog::kExport);
+        const bool has = FindFrameText("Mine") && !FindFrameText("(c)");
+        window.ui.dialogs.clear();
+        window.Settle();
+        return has;
+    };
+    REQUIRE(has_edits());
+    window.Relaunch();
+    CHECK(has_edits());
+    CHECK(window.workspace.work().has_unsaved_changes());
+    window.Save();
+    CHECK_FALSE(window.workspace.work().has_unsaved_changes());
+
+    window.folder.Write("b.raft", window.folder.Read("a.raft"));
+    window.workspace.Apply(views::OpenScenario{"b.raft"});
+    window.Settle();
+    CHECK(has_edits());
+    window.Save();
+    CHECK_FALSE(window.asks());
+    CHECK(window.folder.Read("b.raft") == window.folder.Read("a.raft"));
+    window.Do("goto 10ms");
+    window.AddCaption("Early");
+    window.NextPage();
+    CHECK(has_edits());
+}
+
+TEST_CASE("saving: a failed Save keeps its dialog and the typed name") {
+    Window window;
+    window.folder.Write("blocked", "");
+    window.Save("blocked/demo");
+    REQUIRE(window.ui.top_dialog() == Dialog::kSave);
+    CHECK(FindFrameText("blocked/demo"));
+}
+
+TEST_CASE("saving: a new sandbox is blank until its first action") {
+    Window window;
+    window.workspace.Apply(views::NewSandbox{});
+    window.Do("run 1s");
+    CHECK(window.workspace.work().is_blank());
+    window.Do("crash S1");
+    CHECK_FALSE(window.workspace.work().is_blank());
+}
+
+TEST_CASE("saving: an undone action is not replayed, although a what-if run needs it") {
+    Window window;
+    for (const char* const line : {"cluster 3", "run 1s"}) window.Do(line);
+    for (const ImGuiKey key :
+         {ImGuiKey_P, ImGuiKey_RightArrow, ImGuiKey_W, ImGuiKey_C, ImGuiKey_Escape})
+        window.Press(key);
+    REQUIRE(window.workspace.run().history().branches().size() == 2);
+    REQUIRE_FALSE(window.workspace.run().cluster().requests().empty());
+    for (const char* const line : {"undo", "run 1s"}) window.Do(line);
+    CHECK(window.workspace.run().cluster().requests().empty());
+    CHECK(window.workspace.run().history().branches().size() == 3);
+}
+
 TEST_CASE("saving: the export of a resumed run has the style of its script") {
     Window window;
     // The script has more lines than the autosave replays.

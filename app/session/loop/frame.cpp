@@ -414,12 +414,10 @@ std::vector<views::RecentItem> RecentItemsOf(const Workspace& workspace, views::
              .is_on_screen = record.id == workspace.work().id()});
         // A browser has only temporary copies of the user's files.
         if (!platform.choose_file) NoteMissingFile(record.file, cache.items.back());
-        if (const Work* const work = workspace.recent().Find(record.id);
-            work != nullptr && work->has_draft()) {
+        if (!record.drafts.empty()) {
             views::RecentItem& item = cache.items.back();
             item.summary =
                 raft::FormatText(_("Has a draft · {summary}"), {{"summary", item.summary}});
-            item.is_only_watched = false;
         }
     }
     return cache.items;
@@ -594,11 +592,14 @@ views::AppState AppStateOf(Workspace& workspace, views::UiState& ui, views::UiSt
     state.is_saved_as_lesson = [&workspace] { return IsSavedAsLesson(workspace.saved_work()); };
     state.sandbox_work_id =
         workspace.recent().FindBySource([](std::string_view source) { return source.empty(); });
-    state.default_save_path = [&](const std::string& extension) {
+    state.default_save_path = [&](const std::string& extension, const std::string& folder) {
+        if (!folder.empty())
+            return UnusedPath(workspace.run().script().title.english(), folder, extension);
         return extension == ".raft" ? workspace.work().SuggestedPath()
                                     : workspace.run().document().SuggestedPath(extension);
     };
     state.drafts = &workspace.script_work().drafts();
+    state.edited_panels = &workspace.saved_work().panels();
     state.can_add_step = [&workspace] { return CanAddStep(workspace.saved_run()); };
     state.analyses = workspace.analyses().jobs();
     state.what_if = workspace.comparison().runs();
@@ -674,7 +675,7 @@ void ReportExport(Workspace& workspace, views::UiState& ui, const std::string& p
                   const Result<Done>& result) {
     if (!result.ok()) return workspace.Notify({result.error(), raft::sim::Tone::kBad});
     ui.last_export_path = path;
-    workspace.Notify({raft::FormatText(_("Saved as {path}"), {{"path", raft::LocalizedText(path)}}),
+    workspace.Notify({raft::FormatText(_("Saved as {path}"), {{"path", ShownPath(path)}}),
                       raft::sim::Tone::kGood});
     // The dialog shows the result, which then needs no toast.
     if (ui.IsOpen(views::Dialog::kExport) || ui.IsOpen(views::Dialog::kHandout))
@@ -840,8 +841,8 @@ struct Dispatcher {
                               "script. The earlier version is in Recent work.")
             : omits_steps ? _("Saved as {path}. It has this run, but not all steps of the script.")
                           : _("Saved as {path}. To show it again, choose Open file.");
-        workspace.Notify({raft::FormatText(message, {{"path", raft::LocalizedText(path)}}),
-                          raft::sim::Tone::kGood});
+        workspace.Notify(
+            {raft::FormatText(message, {{"path", ShownPath(path)}}), raft::sim::Tone::kGood});
         return true;
     }
     // The same for a file that belongs to no work.
@@ -979,12 +980,14 @@ struct Dispatcher {
     void Handle(const views::EditStep& edit) const { (void)Edit(edit); }
     // Returns whether `edit` was carried out. If not, a toast says why.
     [[nodiscard]] bool Edit(const views::EditStep& edit) const {
-        // The edit may make new work, to which the other drafts then belong.
+        // The edit may make new work, to which the other drafts and the panels then belong.
+        const std::vector<views::EditedPanel> panels = workspace.script_work().panels();
         views::StepDrafts drafts = std::exchange(workspace.script_work().drafts(), {});
         const auto kept = EditStep(workspace, edit);
         workspace.FinishWork();  // Canceling the load would discard the typed step.
         if (kept.ok()) drafts.OnEdit(edit);
         workspace.script_work().SetDrafts(std::move(drafts));
+        workspace.script_work().panels() = panels;
         const raft::LocalizedText message =
             !kept.ok() ? kept.error()
             : kept.value() == KeptBranches::kCurrent
@@ -1057,7 +1060,9 @@ std::optional<views::Confirmation> QuestionBeforeQuit(const Workspace& workspace
             {{"title", work->run().script().title}}));
         question.offers_save = work == &workspace.work();
     }
-    if (const Work* const work = workspace.recent().FindWithDraft()) {
+    const bool autosaves = workspace.recent().store() && workspace.save_error().empty();
+    if (const Work* const work = workspace.recent().FindWithDraft();
+        work != nullptr && !(autosaves && work->is_storable())) {
         reasons.push_back(raft::FormatText(_("Some text that you have typed for \"{title}\" is not "
                                              "in a step yet. Quitting discards it."),
                                            {{"title", work->run().script().title}}));

@@ -6,6 +6,7 @@
 #include <chrono>
 #include <cmath>
 
+#include "app/session/storage/export_paths.h"
 #include "app/session/workspace/learning.h"
 #include "imgui.h"
 #include "imgui_internal.h"
@@ -278,10 +279,9 @@ void MainLoop::SaveScreenshot(views::PixelSize size) {
         ui_.copies_captured_frame ? "" : workspace_.run().document().SuggestedPath(".png");
     const Result<Done> saved = platform_.save_screenshot(size, path);
     const raft::LocalizedText message =
-        !saved.ok() ? saved.error()
-        : path.empty()
-            ? _("The image was copied.")
-            : raft::FormatText(_("Saved as {path}"), {{"path", raft::LocalizedText(path)}});
+        !saved.ok()    ? saved.error()
+        : path.empty() ? _("The image was copied.")
+                       : raft::FormatText(_("Saved as {path}"), {{"path", ShownPath(path)}});
     ui_.toast_text = message.In(ui_.language);
     Wake();
 }

@@ -10,9 +10,9 @@
 #include <system_error>
 
 #include "app/os/files.h"
-#include "app/os/json_line.h"
 #include "app/os/system.h"
 #include "app/session/scripts/parse_values.h"
+#include "app/session/storage/work_format.h"
 #include "raft/base/text.h"
 
 namespace app::session {
@@ -23,79 +23,9 @@ namespace files = std::filesystem;
 
 constexpr std::string_view kRecordPrefix = "# work: ";
 
-// Calls `visit(name, field)` for each field. app/web/storage.js also reads "version" and "base".
-template <class Record, class Visit>
-void VisitRecord(Record& record, const Visit& visit) {
-    visit("id", record.id);
-    visit("version", record.version);
-    visit("base", record.base_version);
-    visit("used_at_ms", record.used_at_ms);
-    visit("origin", record.origin_id);
-    visit("kind", record.kind);
-    visit("effort", record.effort);
-    visit("title", record.title);
-    visit("page", record.summary.page);
-    visit("page_count", record.summary.page_count);
-    visit("has_slides", record.summary.has_slides);
-    visit("page_text", record.summary.page_text);
-    visit("duration", record.summary.duration);
-    visit("last_actions", record.summary.last_actions);
-    visit("source", record.source);
-    visit("text_hash", record.text_hash);
-    visit("attempt", record.attempt_id);
-    visit("answers", record.answer_count);
-    visit("file", record.file.path);
-    visit("file_hash", record.file.text_hash);
-    visit("file_may_have_more", record.file.may_have_more);
-    visit("unsaved", record.has_unsaved_changes);
-    visit("written", record.has_written_file);
-    visit("on_page", record.is_on_page);
-}
-
-std::string TranslatedName(const std::string& name, std::size_t language) {
-    return name + "_" + std::string(raft::Languages()[language]);
-}
-
-struct RecordWriter {
-    Json& json;
-
-    void operator()(const std::string& name, const std::string& text) const { json[name] = text; }
-    void operator()(const std::string& name, const raft::LocalizedText& text) const {
-        for (std::size_t i = 0; i < raft::Languages().size(); ++i)
-            json[TranslatedName(name, i)] = text.In(static_cast<raft::Language>(i));
-    }
-    template <class Number>
-    void operator()(const std::string& name, Number number) const {
-        json[name] = static_cast<std::uint64_t>(number);
-    }
-};
-
-// A field that is missing, or has another type, keeps its default.
-struct RecordReader {
-    Json& json;
-
-    void operator()(const std::string& name, std::string& text) const {
-        if (json[name].is_string()) text = json[name].get<std::string>();
-    }
-    void operator()(const std::string& name, raft::LocalizedText& text) const {
-        for (std::size_t i = 0; i < raft::Languages().size(); ++i) {
-            std::string translation;
-            (*this)(TranslatedName(name, i), translation);
-            text.Write(static_cast<raft::Language>(i), translation);
-        }
-    }
-    template <class Number>
-    void operator()(const std::string& name, Number& number) const {
-        if (json[name].is_number_unsigned())
-            number = static_cast<Number>(json[name].get<std::uint64_t>());
-    }
-};
-
 std::string WithRecord(std::string session_text, const WorkRecord& record) {
-    Json json;
-    VisitRecord(record, RecordWriter{json});
     session_text.insert(session_text.find('\n') + 1,
-                        std::string(kRecordPrefix) + ToJsonLine(json) + "\n");
+                        std::string(kRecordPrefix) + FormatRecord(record) + "\n");
     return session_text;
 }
 
@@ -108,7 +38,7 @@ std::uint64_t RandomId() {
 }
 
 std::optional<WorkRecord> ReadWorkRecord(const std::string& path) {
-    constexpr std::size_t kHeadBytesMax = std::size_t{1} << 20U;
+    constexpr std::size_t kHeadBytesMax = std::size_t{16} << 20U;
     std::string head;
     (void)ReadInChunks(path, [&](std::string_view bytes) {
         head += bytes;
@@ -118,11 +48,7 @@ std::optional<WorkRecord> ReadWorkRecord(const std::string& path) {
     (void)raft::TakeUpTo(rest, '\n');
     const std::string_view line = raft::TakeUpTo(rest, '\n');
     if (!line.starts_with(kRecordPrefix)) return std::nullopt;
-    Json json = Json::parse(line.substr(kRecordPrefix.size()), nullptr, false);
-    if (!json.is_object()) return std::nullopt;
-    WorkRecord record;
-    VisitRecord(record, RecordReader{json});
-    return record;
+    return ParseRecord(line.substr(kRecordPrefix.size()));
 }
 
 std::string WorkStore::folder() const {

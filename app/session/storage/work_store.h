@@ -27,7 +27,7 @@ enum class Effort : std::uint8_t {
     kNone,       // It was only watched.
     kFewClicks,  // A side run, an exercise, or a file that was only opened.
     kAnswers,    // An attempt at a lesson.
-    kOwnRun,     // A run with actions, or a lecture that is also in a file.
+    kOwnRun,     // A run with actions, drafts or panels, or a lecture that is also in a file.
     kUnsavedEdit,
 };
 
@@ -69,6 +69,9 @@ struct WorkRecord {
     bool has_unsaved_changes = false;  // Since it was opened, or saved to `file`.
     bool has_written_file = false;  // The text that `file` stands for was saved, and not only read.
     bool is_on_page = false;
+    std::string drafts{};       // See `FormatDrafts`.
+    std::string panel_lines{};  // See `WithPanels`.
+    bool has_unsaved_panels = false;
 };
 
 // Returns the record in the autosave at `path`; nullopt if that is unreadable or has none.

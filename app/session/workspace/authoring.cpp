@@ -14,6 +14,7 @@
 
 #include "app/session/runs/run_text.h"
 #include "app/session/scripts/link.h"
+#include "app/session/storage/work_format.h"
 #include "app/session/workspace/open_script.h"
 #include "raft/base/text.h"
 #include "raft/course/script_pages.h"
@@ -110,12 +111,12 @@ bool IsRestated(const sim::Command& command) {
            KindOf(command) == sim::CommandKind::kHistory;
 }
 
-// Returns the comments of `text` and its commands in their standard spelling, apart from the title
-// and what `IsRestated`.
+// Returns the comments of `text` and its commands in their standard spelling, apart from the title,
+// the panels and what `IsRestated`.
 std::multiset<std::string> ItemsOf(std::string_view text) {
     std::multiset<std::string> items;
     for (const std::string& line : SplitLines(text)) {
-        if (IsTitleField(line)) continue;
+        if (IsTitleField(line) || line.starts_with(kPanelPrefix)) continue;
         const std::string_view comment = raft::Trim(TrailingComment(line));
         if (!comment.empty()) items.emplace(comment);
         const sim::Command command = CommandIn(line);

@@ -28,7 +28,6 @@ Work& RecentWork::Add(std::unique_ptr<Work> work) {
         added = works_.emplace_back(std::move(work)).get();
     } else {
         work->SetOrigin(added->origin_id());
-        work->SetDrafts(std::move(added->drafts()));
         work->TakeEditsOf(*added);
         *added = std::move(*work);
     }

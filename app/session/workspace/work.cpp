@@ -10,6 +10,7 @@
 #include "app/session/runs/run_text.h"
 #include "app/session/scripts/link.h"
 #include "app/session/storage/export_paths.h"
+#include "app/session/storage/work_format.h"
 #include "app/session/workspace/open_script.h"
 #include "raft/base/text.h"
 #include "raft/sim/history/history_script.h"
@@ -94,7 +95,8 @@ WorkRecord::Kind RecordKindOf(const Run& run) {
     return IsOwnLecture(run.script()) && !run.has_actions() ? kOwnLecture : kRun;
 }
 
-Work::Work(std::unique_ptr<Run> run) : id_(RandomId()), run_(std::move(run)) {
+Work::Work(std::unique_ptr<Run> run)
+    : id_(RandomId()), run_(std::move(run)), panels_(PanelsIn(run_->script().source_text)) {
     // A side run has the script of its page, but must not be saved over that one's file.
     if (run_->lesson().has_origin()) {
         MarkSaved({});
@@ -108,21 +110,27 @@ Work::Work(std::unique_ptr<Run> run) : id_(RandomId()), run_(std::move(run)) {
 Work::Work(std::unique_ptr<Run> run, const WorkRecord& stored)
     : id_(stored.id),
       run_(std::move(run)),
+      panels_(PanelsIn(stored.panel_lines)),
       known_effort_({run_->content(), std::min(stored.effort, Effort::kOwnRun)}),
       is_kept_(true),
       version_(stored.version),
       base_version_(stored.version),
       version_content_(run_->content()),
       version_file_(stored.file),
+      version_panels_(panels_),
       loaded_answer_count_(run_->content().answer_count) {
     MarkSaved(stored.file);
     NoteSaveOf(stored);
+    SetDrafts(ParseDrafts(stored.drafts));
+    version_drafts_ = FormatDrafts(drafts_);
+    if (stored.has_unsaved_panels) saved_panels_.reset();
     if (stored.has_unsaved_changes) saved_content_.reset();
     if (stored.effort == Effort::kUnsavedEdit) saved_text_hash_ = 0;
 }
 
 Effort Work::effort() const {
     if (has_unsaved_edit()) return Effort::kUnsavedEdit;
+    if (has_draft() || has_unsaved_panels()) return Effort::kOwnRun;
     if (has_written_file() && !RecordsAnswers(run_->script().kind)) return Effort::kOwnRun;
     const Effort least = file_.path.empty() ? Effort::kNone : Effort::kFewClicks;
     if (known_effort_ && known_effort_->first == run_->content())
@@ -149,7 +157,10 @@ WorkRecord Work::Record() const {
             .file = file_,
             .has_unsaved_changes = has_unsaved_changes(),
             .has_written_file = has_written_file(),
-            .is_on_page = run_->lesson().narrator().active()};
+            .is_on_page = run_->lesson().narrator().active(),
+            .drafts = FormatDrafts(drafts_),
+            .panel_lines = WithPanels("", panels_),
+            .has_unsaved_panels = has_unsaved_panels()};
 }
 
 void Work::MarkUsed(std::uint64_t now_ms) {
@@ -175,6 +186,13 @@ void Work::Close() {
 void Work::SetDrafts(views::StepDrafts drafts) {
     drafts_ = std::move(drafts);
     drafts_.OnScript(run_->lesson().paged_script());
+}
+
+bool Work::is_blank() const {
+    const std::vector<raft::sim::Branch>& branches = run_->history().branches();
+    return run_->script().kind == RunKind::kSandbox && file_.path.empty() && !has_draft() &&
+           panels_.empty() && branches.size() == 1 && branches.front().actions.empty() &&
+           branches.front().bookmarks.empty();
 }
 
 // ---- Changing the run ----
@@ -203,7 +221,7 @@ void Work::Reload(std::unique_ptr<Run> next) {
         Edit(std::move(next), _("The file was reloaded."));
         edits_.back().is_reload = true;
     }
-    MarkSaved(run_->script().user_file);
+    MarkRead();
     is_reloaded_ = true;
 }
 
@@ -227,6 +245,7 @@ std::unique_ptr<Work> Work::StartOver(std::unique_ptr<Run> next) {
     if (old->has_actions() && run_->content().text_hash != file_.text_hash)
         NoteThatFileMayHaveMore();
     auto previous = std::make_unique<Work>(std::move(old));
+    previous->panels_ = panels_;
     previous->MarkSaved({});
     previous->Close();
     return previous;
@@ -285,6 +304,11 @@ void Work::MarkSaved(UserFile file) {
     stored_revision_.reset();
 }
 
+void Work::MarkRead() {
+    MarkSaved(run_->script().user_file);
+    if (!has_unsaved_panels()) saved_panels_ = panels_ = PanelsIn(run_->script().source_text);
+}
+
 void Work::NoteSaveOf(const WorkRecord& stored) {
     if (stored.has_written_file) written_hash_ = stored.file.text_hash;
 }
@@ -304,7 +328,8 @@ bool Work::has_unsaved_edit() const {
 }
 
 bool Work::has_unsaved_changes() const {
-    return saved_content_ != run_->content() || run_->content().answer_count > 0;
+    return saved_content_ != run_->content() || run_->content().answer_count > 0 ||
+           has_unsaved_panels();
 }
 
 std::string Work::SuggestedPath() const {
@@ -317,9 +342,11 @@ std::string Work::SuggestedPath() const {
 }
 
 Result<Done> Work::SaveAs(const std::string& path, const std::string& text) {
-    Result<Done> written = WriteFileAtomically(path, text);
+    const std::string whole_text = WithPanels(text, panels_);
+    Result<Done> written = WriteFileAtomically(path, whole_text);
     if (!written.ok()) return written;
-    written_hash_ = raft::Fnv1a(text);
+    written_hash_ = raft::Fnv1a(whole_text);
+    saved_panels_ = panels_;
     MarkSaved({path, written_hash_});
     return written;
 }
@@ -331,17 +358,22 @@ bool Work::is_storable() const {
     if (document.starts_from_cluster_copy()) return false;
     // A lesson gets its answers back only when it has reached its page again.
     if (run_->content().answer_count < loaded_answer_count_) return false;
-    if (is_kept_ || has_draft() || effort() != Effort::kNone) return true;
+    if (is_kept_ || effort() != Effort::kNone) return true;
     // Any web site can open links, and must not displace the last session in that way.
     return run_->has_advanced() && !run_->lesson().has_origin() && !run_->is_unchanged_since_link();
 }
 
 bool Work::needs_autosave() const {
-    return stored_revision_ != run_->revision() && is_storable();
+    return (stored_revision_ != run_->revision() || has_typed_since_version()) && is_storable();
 }
 
 bool Work::has_changed_since_version() const {
-    return version_ == 0 || version_content_ != run_->content() || version_file_ != file_;
+    return version_ == 0 || version_content_ != run_->content() || version_file_ != file_ ||
+           has_typed_since_version();
+}
+
+bool Work::has_typed_since_version() const {
+    return version_panels_ != panels_ || version_drafts_ != FormatDrafts(drafts_);
 }
 
 bool Work::IsSupersededBy(const WorkRecord& stored) const {
@@ -350,7 +382,7 @@ bool Work::IsSupersededBy(const WorkRecord& stored) const {
 
 bool Work::depends_on_autosave() const {
     if (!is_open_ || !is_storable()) return false;
-    if (has_unsaved_edit() || has_draft() || deferred_reload_) return true;
+    if (has_unsaved_edit() || has_draft() || has_unsaved_panels() || deferred_reload_) return true;
     if (RecordKindOf(*run_) == WorkRecord::Kind::kLesson) return false;
     std::error_code error;
     return std::filesystem::exists(file_.path, error) ? has_unsaved_changes()
@@ -368,11 +400,15 @@ void Work::ForgetAutosave() {
 
 WorkWrite Work::BeginAutosave() {
     const bool matches_file = !file_.path.empty() && !has_unsaved_changes();
+    const std::string drafts = FormatDrafts(drafts_);
     // Two windows that have read the same text from the file agree on its version.
     if (has_changed_since_version())
-        version_ = matches_file ? file_.text_hash ^ raft::Fnv1a(file_.path) : RandomId();
+        version_ = matches_file ? file_.text_hash ^ raft::Fnv1a(file_.path + drafts) : RandomId();
+    if (drafts != version_drafts_) is_reloaded_ = false;
     version_content_ = run_->content();
     version_file_ = file_;
+    version_drafts_ = drafts;
+    version_panels_ = panels_;
     stored_revision_ = run_->revision();
     is_kept_ = true;
     const bool is_read_from_file = matches_file && is_reloaded_;

@@ -10,6 +10,7 @@
 
 #include "app/session/runs/run.h"
 #include "app/session/storage/work_store.h"
+#include "render/state/edited_panel.h"
 #include "render/state/step_drafts.h"
 
 namespace app::session {
@@ -41,10 +42,14 @@ class Work {
     // Call when it leaves the stack. A side run becomes a run of its own.
     void Close();
 
-    // They outlast every change of the run, but are not autosaved.
+    // They outlast every change of the run, and are autosaved. The user's file lacks them.
     [[nodiscard]] views::StepDrafts& drafts() { return drafts_; }
     void SetDrafts(views::StepDrafts drafts);
     [[nodiscard]] bool has_draft() const { return drafts_.has_text(); }
+    // The panels of the export dialog. They outlast every change too, and are saved with the run.
+    [[nodiscard]] std::vector<views::EditedPanel>& panels() { return panels_; }
+    // Whether it is a sandbox in which at most time has passed.
+    [[nodiscard]] bool is_blank() const;
 
     // ---- Changing the run ----
 
@@ -79,7 +84,8 @@ class Work {
     [[nodiscard]] const UserFile& file() const { return file_; }
     // Whether the script's text has changed since it was opened or saved.
     [[nodiscard]] bool has_unsaved_edit() const;
-    // Whether that or the actions have changed, or there are answers, which no script holds.
+    // Whether that, the actions or the panels have changed, or there are answers, which no script
+    // holds.
     [[nodiscard]] bool has_unsaved_changes() const;
     // Whether the text that `file()` stands for was saved from this work, and not only read.
     [[nodiscard]] bool has_written_file() const {
@@ -90,14 +96,17 @@ class Work {
     void OnFileMoved(std::string path);
     // Declares that `file` has the current content.
     void MarkSaved(UserFile file);
+    // The same for the file from which the run has just been read. Takes its panels, unless that
+    // would discard unsaved ones.
+    void MarkRead();
     // Declares that the file lacks edits of the script, so opening it must not replace them.
     void MarkEditsUnsaved();
     // Makes the next Save ask; see `UserFile::may_have_more`.
     void NoteThatFileMayHaveMore() { file_.may_have_more = true; }
     // The file's path, or else an unused one.
     [[nodiscard]] std::string SuggestedPath() const;
-    // Writes `text`, a script of the run, to the absolute `path`, which becomes the work's file. It
-    // replaces any file, so ask `WhyAskBeforeSaving` first.
+    // Writes `text`, a script of the run, and the panels to the absolute `path`, which becomes the
+    // work's file. It replaces any file, so ask `WhyAskBeforeSaving` first.
     Result<Done> SaveAs(const std::string& path, const std::string& text);
     // New contents of the file, which wait for Start over because there are unsaved changes.
     [[nodiscard]] std::optional<LoadedScript>& deferred_reload() { return deferred_reload_; }
@@ -131,7 +140,10 @@ class Work {
         bool is_reload = false;
     };
 
+    [[nodiscard]] bool has_unsaved_panels() const { return saved_panels_ != panels_; }
     [[nodiscard]] bool has_changed_since_version() const;
+    // The part of that which the run's revision does not show: drafts and panels.
+    [[nodiscard]] bool has_typed_since_version() const;
 
     WorkId id_;
     WorkId origin_id_ = 0;
@@ -139,6 +151,7 @@ class Work {
     std::uint64_t used_at_ms_ = 0;
     std::unique_ptr<Run> run_;
     views::StepDrafts drafts_{};
+    std::vector<views::EditedPanel> panels_{};
     std::vector<UndoStep> edits_{};  // In both, the nearest is last.
     std::vector<UndoStep> undone_edits_{};
     std::unique_ptr<Run> example_{};  // The copy for `TakeReplacedExample`.
@@ -150,14 +163,17 @@ class Work {
     std::uint64_t written_hash_ = 0;          // Of the text that was saved last.
     std::optional<Content> saved_content_{};  // As opened or saved; nullopt if it is unknown.
     std::uint64_t saved_text_hash_ = 0;       // The same for its text; 0 if it is unknown.
+    std::optional<std::vector<views::EditedPanel>> saved_panels_ = panels_;  // Likewise.
     std::optional<LoadedScript> deferred_reload_{};
 
     bool is_kept_ = false;
     bool is_reloaded_ = false;        // The last change came from the file, and not from the user.
     std::uint64_t version_ = 0;       // Of the last write that was begun.
     std::uint64_t base_version_ = 0;  // Of the last write that has succeeded.
-    Content version_content_{};       // What `version_` stands for, with `version_file_`.
+    Content version_content_{};       // What `version_` stands for, with the next three.
     UserFile version_file_{};
+    std::string version_drafts_{};
+    std::vector<views::EditedPanel> version_panels_{};
     std::uint64_t loaded_answer_count_ = 0;
     std::optional<Revision> stored_revision_{};
 };

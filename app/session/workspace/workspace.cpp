@@ -72,7 +72,6 @@ void Workspace::MarkTopUsed() {
 // Whether the user may have replaced `closed` by mistake, and so is offered the way back.
 static bool MayBeMissed(const Work& closed, const Work& next) {
     if (!closed.is_storable()) return false;
-    if (closed.has_draft()) return true;
     const LoadedScript& script = closed.run().script();
     if (SourceOf(script) == SourceOf(next.run().script())) return true;  // As after Start over.
     // Moving on from one lesson to the next is no mistake.
@@ -239,6 +238,7 @@ void Workspace::KeepAsPrevious(std::unique_ptr<Run> copy) {
     if (copy == nullptr) return;
     copy->document().AssignNewId();
     Work& kept = recent_->Add(std::make_unique<Work>(std::move(copy)));
+    kept.panels() = script_work().panels();
     kept.MarkSaved({});
     kept.Close();
     previous_work_id_ = kept.id();

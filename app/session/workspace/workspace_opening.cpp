@@ -85,7 +85,7 @@ void Workspace::ShowLoaded(std::unique_ptr<Run> next, const Destination& to) {
     // The record is from the store, and not from this window's memory.
     if (target == nullptr || (to.work && recent_->FindCurrent(to.work->id) == nullptr)) {
         auto stored = std::make_unique<Work>(std::move(next), *to.work);
-        if (to.change == kReload) stored->MarkSaved(stored->run().script().user_file);
+        if (to.change == kReload) stored->MarkRead();
         return Show(recent_->Add(std::move(stored)), to.placement);
     }
     WorkId previous_id = 0;

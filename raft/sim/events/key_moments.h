@@ -115,8 +115,6 @@ struct RunPhase {
                                                        const Cluster& end, const KeyMoment* last);
 
 [[nodiscard]] bool BeginsPhase(const RunFact& fact);
-// Returns a title in the present tense: "S3 crashes".
-[[nodiscard]] LocalizedText TitleOfFact(const RunFact& fact);
 // Returns the event that a `facts::Reported` tells, or the effect of an action; or else null.
 [[nodiscard]] const Event* ReportedEvent(const RunFact& fact);
 // Returns that event if it is this kind of node event, or else null.

@@ -43,6 +43,9 @@ struct Summary {
 [[nodiscard]] Summary Summarize(History& history, EventId after_event, EventId last_event,
                                 std::span<const EventId> told_actions = {});
 
+// Returns a title in the present tense: "S3 crashes".
+[[nodiscard]] LocalizedText TitleOfFact(const RunFact& fact);
+
 // Returns one line for each step: "(1) ...".
 [[nodiscard]] std::vector<LocalizedText> NumberedLines(std::span<const SummaryStep> steps);
 

@@ -46,6 +46,7 @@ struct Item {
     std::string file{};
     Words file_words{};  // As it has last read or written them.
     int change = 0;      // Tells apart two changes that lead to the same words.
+    std::vector<std::vector<raft::sim::Command>> drafts{};  // The steps that they reword.
 
     [[nodiscard]] bool is_saved() const { return !file.empty() && words == file_words; }
     bool operator==(const Item&) const = default;
@@ -55,8 +56,7 @@ struct Window {
     std::optional<session::Workspace> workspace{};
     WorkId id = 0;  // On screen; 0 for none of the model's items.
     Item item{};
-    std::vector<Words> undo{};    // Only what was edited since it was shown or reloaded.
-    std::size_t draft_count = 0;  // Of the item on screen.
+    std::vector<Words> undo{};  // Only what was edited since it was shown or reloaded.
 };
 
 class Model {
@@ -71,7 +71,7 @@ class Model {
         INFO("window ", &window - windows_.data(), ", choice ", choice);
         // A window that is about to be killed has no chance to notice anything.
         if (choice != 7) NoticesOtherWindow(window);
-        if (choice < 3 || choice == 13 || choice == 14) DiscardDrafts(window);
+        if (choice == 13 || choice == 14) DiscardDrafts(window);
         if (choice == 0 || items_.empty()) {
             Create(window);
         } else if (choice < 3) {
@@ -107,7 +107,6 @@ class Model {
     // As a tab that is reloaded.
     void Start(Window& window) {
         window.workspace.reset();
-        window.draft_count = 0;
         window.workspace = WindowWith(window.id);
         if (window.id != 0) Shows(window, window.id);
     }
@@ -127,7 +126,7 @@ class Model {
     // A version on screen that no file has becomes an item of its own once it has been replaced.
     void NoticesOtherWindow(Window& window) {
         if (window.id == 0 || items_.at(window.id) == window.item) return;
-        if (window.item.is_saved() && window.draft_count == 0 &&
+        if (window.item.is_saved() && window.item.drafts.empty() &&
             !window.workspace->work().deferred_reload())
             return;
         window.workspace->Flush();
@@ -140,13 +139,19 @@ class Model {
     void Draft(Window& window) {
         const auto step = StepCommands(window.workspace->run());
         window.workspace->work().drafts().rewordings.push_back(
-            {.new_commands = {raft::sim::Say{}}, .script_commands = step});
-        window.draft_count += 1;
-        NoticesOtherWindow(window);
+            {.old_commands = {raft::sim::Say{}}, .script_commands = step});
+        Item item = window.item;
+        item.drafts.push_back(step);
+        Changes(window, item);
     }
-    static void DiscardDrafts(Window& window) {
+    void DiscardDrafts(Window& window) {
+        if (window.item.drafts.empty()) return;
+        window.workspace->Apply(views::ReopenWork{window.id});
+        window.workspace->FinishWork();
         window.workspace->work().drafts() = {};
-        window.draft_count = 0;
+        Item item = window.item;
+        item.drafts.clear();
+        Changes(window, item);
     }
 
     // A change to what another window has changed since makes a copy, and says so.
@@ -273,9 +278,7 @@ class Model {
     void Check(const Window& window) {
         REQUIRE(window.workspace->work().id() == window.id);
         REQUIRE(WordsOf(window.workspace->run()) == window.item.words);
-        REQUIRE(window.workspace->work().drafts().rewordings.size() == window.draft_count);
-        REQUIRE((window.workspace->recent().FindWithDraft() != nullptr) ==
-                (window.draft_count > 0));
+        REQUIRE(window.workspace->work().drafts().rewordings.size() == window.item.drafts.size());
         for (const auto& [name, words] : files_) REQUIRE(WordsIn(folder_.Read(name)) == words);
         std::size_t count = 0;
         std::set<Words> missing_copies = required_copies_;
@@ -294,6 +297,7 @@ class Model {
             REQUIRE(std::filesystem::path(record.file.path).filename().string() == item.file);
             const session::Workspace third = WindowWith(record.id);
             REQUIRE(WordsOf(third.run()) == item.words);
+            REQUIRE(third.work().drafts().rewordings.size() == item.drafts.size());
             REQUIRE(third.work().has_unsaved_edit() == (item.is_lecture && !item.is_saved()));
         }
         REQUIRE(count == items_.size());

@@ -21,7 +21,7 @@ using Intents = std::vector<Intent>;
 TEST_CASE("figures: the selection is previewed, then saved") {
     HeadlessScreen screen;
     std::vector<ExportRequest> shown;
-    screen.app_state.default_save_path = [](const std::string& ending) {
+    screen.app_state.default_save_path = [](const std::string& ending, const std::string&) {
         return "/tmp/a" + ending;
     };
     screen.app_state.render_figure = [&](const ExportRequest& request) {
@@ -56,7 +56,9 @@ TEST_CASE("figures: the selection is previewed, then saved") {
 
 TEST_CASE("figures: an author chooses the servers and the time range") {
     HeadlessScreen screen;
-    screen.app_state.default_save_path = [](const std::string& ending) { return "/a" + ending; };
+    screen.app_state.default_save_path = [](const std::string& ending, const std::string&) {
+        return "/a" + ending;
+    };
     ExportRequest shown;
     screen.app_state.render_figure = [&](const ExportRequest& request) {
         shown = request;
@@ -85,7 +87,9 @@ TEST_CASE("figures: an author chooses the servers and the time range") {
 
 TEST_CASE("figures: the clients of a sequence diagram can be switched off") {
     HeadlessScreen screen;
-    screen.app_state.default_save_path = [](const std::string& ending) { return "/a" + ending; };
+    screen.app_state.default_save_path = [](const std::string& ending, const std::string&) {
+        return "/a" + ending;
+    };
     std::vector<raft::sim::ScreenPart> hidden;
     screen.app_state.render_figure = [&](const ExportRequest& request) {
         hidden = request.options.figure.value().hidden_parts;
@@ -105,7 +109,9 @@ TEST_CASE("figures: the clients of a sequence diagram can be switched off") {
 
 TEST_CASE("figures: editing one panel of a summary changes nothing else") {
     HeadlessScreen screen;
-    screen.app_state.default_save_path = [](const std::string& ending) { return "/a" + ending; };
+    screen.app_state.default_save_path = [](const std::string& ending, const std::string&) {
+        return "/a" + ending;
+    };
     ExportRequest shown;
     screen.app_state.render_figure = [&](const ExportRequest& request) {
         shown = request;
@@ -162,7 +168,9 @@ TEST_CASE("figures: editing one panel of a summary changes nothing else") {
 
 TEST_CASE("figures: added and removed panels outlast a step and a language, and become slides") {
     HeadlessScreen screen;
-    screen.app_state.default_save_path = [](const std::string& ending) { return "/a" + ending; };
+    screen.app_state.default_save_path = [](const std::string& ending, const std::string&) {
+        return "/a" + ending;
+    };
     ExportRequest shown;
     screen.app_state.render_figure = [&](const ExportRequest& request) {
         shown = request;
@@ -195,7 +203,9 @@ TEST_CASE("figures: added and removed panels outlast a step and a language, and 
 
 TEST_CASE("figures: a long list of moments is shown in parts") {
     HeadlessScreen screen;
-    screen.app_state.default_save_path = [](const std::string& ending) { return "/a" + ending; };
+    screen.app_state.default_save_path = [](const std::string& ending, const std::string&) {
+        return "/a" + ending;
+    };
     screen.Play("cluster 3\n");
     for (int i = 1000; i < 1120; ++i) screen.Play("bookmark \"b" + std::to_string(i) + "\"\n");
     screen.Frame();
@@ -225,7 +235,9 @@ TEST_CASE("figures: LaTeX gets the document's own line width, unless that would 
 TEST_CASE("figures: the web app offers only the formats that it can write") {
     HeadlessScreen screen;
     screen.app_state.can_write_pdf = screen.app_state.can_export_clips = false;
-    screen.app_state.default_save_path = [](const std::string& ending) { return "/a" + ending; };
+    screen.app_state.default_save_path = [](const std::string& ending, const std::string&) {
+        return "/a" + ending;
+    };
     screen.Frame();
     screen.Run("Export a figure, clip or slides");
     const Intents intents = screen.Press(ImGuiKey_Enter);
@@ -241,7 +253,9 @@ TEST_CASE("figures: the web app offers only the formats that it can write") {
 TEST_CASE("figures: the web app names no folder, since the browser chooses that") {
     HeadlessScreen screen;
     screen.app_state.choose_file = [] {};
-    screen.app_state.default_save_path = [](const std::string& ending) { return "/b/a" + ending; };
+    screen.app_state.default_save_path = [](const std::string& ending, const std::string&) {
+        return "/b/a" + ending;
+    };
     screen.Frame();
     screen.Run("Export a figure, clip or slides");
     const Intents intents = screen.Press(ImGuiKey_Enter);
