@@ -6,9 +6,7 @@
 #define GLFW_INCLUDE_NONE
 #include <GLFW/glfw3.h>
 #include <glad/gl.h>
-#include <png.h>
 #include <algorithm>
-#include <csignal>
 #include <filesystem>
 #include <memory>
 #include <optional>
@@ -21,6 +19,7 @@
 #include "app/cli/subcommands.h"
 #include "app/desktop/monitors.h"
 #include "app/export/figure_files.h"
+#include "app/export/image.h"
 #include "app/export/package_file.h"
 #include "app/export/window_recorder.h"
 #include "app/os/desktop.h"
@@ -96,15 +95,9 @@ using Window = std::unique_ptr<GLFWwindow, GlfwWindowDeleter>;
 // Only X11 takes the icon from the window. The other systems find it by the program.
 void SetWindowIcon(GLFWwindow* window) {
     if (glfwGetPlatform() != GLFW_PLATFORM_X11) return;
-    const std::string_view png = WindowIcons().front().bytes;
-    png_image header{};
-    header.version = PNG_IMAGE_VERSION;
-    if (png_image_begin_read_from_memory(&header, png.data(), png.size()) == 0) return;
-    header.format = PNG_FORMAT_RGBA;
-    std::vector<png_byte> samples(std::size_t{4} * header.width * header.height);
-    if (png_image_finish_read(&header, nullptr, samples.data(), 0, nullptr) == 0) return;
-    const GLFWimage image{static_cast<int>(header.width), static_cast<int>(header.height),
-                          samples.data()};
+    auto icon = exports::DecodePng(WindowIcons().front().bytes);
+    if (!icon) return;
+    const GLFWimage image{icon->size.width, icon->size.height, icon->samples.data()};
     glfwSetWindowIcon(window, 1, &image);
 }
 
@@ -497,12 +490,12 @@ void WaitForEvents(std::optional<Micros> timeout) {
 }
 
 // Returns "talk.raft – Raftarium", after an asterisk if no file has the user's changes.
-std::string WindowTitleOf(const session::Work& work, const views::UiState& ui) {
+std::string WindowTitleOf(const session::Work& work, const views::UiState& ui, bool is_unsaved) {
     if (ui.page == views::Page::kStart) return "Raftarium";
     std::string name = views::WithoutFolder(work.file().path);
     if (name.empty()) name = work.run().script().title.In(ui.language);
     if (name.empty()) name = _("Sandbox").In(ui.language);
-    return (work.depends_on_autosave() ? "*" : "") + name + " – Raftarium";
+    return (is_unsaved && !work.is_blank() ? "*" : "") + name + " – Raftarium";
 }
 
 // Reloads the open script when its file changes. If the new version does not load, shows the error
@@ -642,8 +635,11 @@ void RunLoop(GLFWwindow* window, session::MainLoop& loop, session::Workspace& wo
             return has_had_size ? TimeUntilFrame(loop, is_visible) : std::nullopt;
         };
         std::optional<Micros> timeout = time_until_frame();
+        const bool is_unsaved = workspace.script_work().depends_on_autosave();
+        const std::string title = WindowTitleOf(workspace.script_work(), ui, is_unsaved);
+        if (title != glfwGetWindowTitle(window)) glfwSetWindowTitle(window, title.c_str());
         // Another window may replace the autosave while this one is idle.
-        if (reloader.watches_file() || workspace.script_work().depends_on_autosave())
+        if (reloader.watches_file() || is_unsaved)
             timeout =
                 std::min(timeout.value_or(FileWatcher::kPollInterval), FileWatcher::kPollInterval);
         WaitForEvents(timeout);
@@ -661,8 +657,6 @@ void RunLoop(GLFWwindow* window, session::MainLoop& loop, session::Workspace& wo
             // Swapping the buffers of a minimized window can block until it is shown again.
             if (!IsMinimized(window)) glfwSwapBuffers(window);
             placer.OnFrameShown();
-            const std::string title = WindowTitleOf(workspace.script_work(), ui);
-            if (title != glfwGetWindowTitle(window)) glfwSetWindowTitle(window, title.c_str());
         }
         loop.Save();
     }
@@ -676,10 +670,8 @@ void RunLoop(GLFWwindow* window, session::MainLoop& loop, session::Workspace& wo
 // Opens the window, and returns the exit status once it is closed.
 static int RunWindow(const cli::WindowOptions& options) {
     CloseOwnConsole();
-#ifdef SIGPIPE
     // Under Wayland, copied text is written to a pipe, which the pasting program may have closed.
-    std::signal(SIGPIPE, SIG_IGN);
-#endif
+    IgnoreBrokenPipes();
     const TerminationSignals signals(glfwPostEmptyEvent);
     const InstanceLock lock(UserFilePath(UserFolder::kState, "window.lock"));
     // A second window starts a new session.

@@ -70,15 +70,24 @@ Result<std::string> EncodePng(const Image& image, const char* comment_text) {
     return file;
 }
 
-std::string ReducePngColors(const std::string& png, std::size_t colors_max) {
+std::optional<RgbaImage> DecodePng(std::string_view png) {
     png_image header{};
     header.version = PNG_IMAGE_VERSION;
-    if (png_image_begin_read_from_memory(&header, png.data(), png.size()) == 0) return png;
-    header.format = PNG_FORMAT_RGB;
-    std::vector<png_byte> samples(std::size_t{3} * header.width * header.height);
-    if (png_image_finish_read(&header, nullptr, samples.data(), 0, nullptr) == 0) return png;
-    Image image{{static_cast<int>(header.width), static_cast<int>(header.height)}};
-    for (std::size_t i = 0; i < samples.size(); i += 3)
+    if (png_image_begin_read_from_memory(&header, png.data(), png.size()) == 0) return std::nullopt;
+    header.format = PNG_FORMAT_RGBA;
+    RgbaImage image{{static_cast<int>(header.width), static_cast<int>(header.height)}};
+    image.samples.resize(std::size_t{4} * header.width * header.height);
+    if (png_image_finish_read(&header, nullptr, image.samples.data(), 0, nullptr) == 0)
+        return std::nullopt;
+    return image;
+}
+
+std::string ReducePngColors(const std::string& png, std::size_t colors_max) {
+    const std::optional<RgbaImage> decoded = DecodePng(png);
+    if (!decoded) return png;
+    const std::vector<std::uint8_t>& samples = decoded->samples;
+    Image image{decoded->size};
+    for (std::size_t i = 0; i < samples.size(); i += 4)
         image.pixels.push_back(Rgb{samples[i]} << 16U | Rgb{samples[i + 1]} << 8U | samples[i + 2]);
 
     ColorCounts counts;
@@ -93,6 +102,10 @@ std::string ReducePngColors(const std::string& png, std::size_t colors_max) {
     indices.reserve(image.pixels.size());
     for (const Rgb color : image.pixels) indices.push_back(palette.Nearest(color));
 
+    png_image header{};
+    header.version = PNG_IMAGE_VERSION;
+    header.width = static_cast<png_uint_32>(image.size.width);
+    header.height = static_cast<png_uint_32>(image.size.height);
     header.format = PNG_FORMAT_RGB_COLORMAP;
     header.colormap_entries = static_cast<png_uint_32>(palette.colors().size());
     // Writing fails if the result is larger than the original.

@@ -3,7 +3,9 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "app/os/result.h"
@@ -37,6 +39,14 @@ struct Image {
     }
 };
 
+// An image with four bytes per pixel: red, green, blue and alpha.
+struct RgbaImage {
+    PixelSize size{};
+    std::vector<std::uint8_t> samples{};
+};
+
+// Returns the pixels of the PNG file `png`; nullopt if libpng fails.
+[[nodiscard]] std::optional<RgbaImage> DecodePng(std::string_view png);
 // Returns `image` as an RGB PNG file. It uses compression level 3 without filtering, which is six
 // times faster than the default and barely larger for drawings. `comment_text`, if not null, is
 // stored as a comment of at most 63 bytes.

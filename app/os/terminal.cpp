@@ -106,6 +106,8 @@ std::string FormatTable(const std::vector<std::vector<std::string>>& rows) {
 }
 
 void PrintError(std::string_view text) {
+    // If both streams go to one file, a half-written line of output would be cut in two.
+    (void)FlushStdout();
     Write(text, stderr);
 }
 
@@ -175,6 +177,12 @@ void OnTerminationSignal(int signal) {
 }
 
 }  // namespace
+
+void IgnoreBrokenPipes() {
+#ifdef SIGPIPE
+    std::signal(SIGPIPE, SIG_IGN);
+#endif
+}
 
 TerminationSignals::TerminationSignals(std::function<void()> wake, Set set) {
     signal_state = kSignalAwaited;

@@ -69,6 +69,9 @@ void LogWarning(std::string_view text);
 
 // ---- Termination signals ----
 
+// Makes a write to a closed pipe fail, instead of ending the program.
+void IgnoreBrokenPipes();
+
 // The interrupt flag. While this object exists, the first termination signal only sets the flag, so
 // that the program can finish in an orderly way. A later signal exits immediately. Signals that the
 // parent process set to be ignored, as nohup does, stay ignored. At most one object may exist.
