@@ -17,7 +17,7 @@ constexpr Usage kWindowUsage{
         _(R"(Raftarium is an interactive visualizer and simulator for the Raft consensus algorithm.
 
 Open the window:
-  raftarium                        resume the last session
+  raftarium                        show the start page, which offers to resume your work
   raftarium FILE                   open a script, a JSON trace, or a scenario by name
   raftarium 'LINK'                 open a link, such as '#figure-8&at=80ms'
 
