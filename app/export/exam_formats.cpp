@@ -150,8 +150,9 @@ WebQuestion MakeWebQuestion(const Exam& exam, std::size_t variant, std::size_t i
         web_question.png =
             ReducePngColors(EncodeFigure(figure, FigureFormat::kPng), kFigureColorsMax);
     }
-    web_question.xhtml +=
-        "<p " + lang + "><small>" + EscapeXml(exam.instructions) + "</small></p>\n";
+    const std::string instructions =
+        raft::course::ExamInstructions(!question.figure.rows.empty()).In(language);
+    web_question.xhtml += "<p " + lang + "><small>" + EscapeXml(instructions) + "</small></p>\n";
     return web_question;
 }
 

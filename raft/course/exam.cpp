@@ -8,6 +8,7 @@
 
 #include "raft/base/check.h"
 #include "raft/base/random.h"
+#include "raft/sim/cluster/print.h"
 
 namespace raft::course {
 
@@ -110,8 +111,17 @@ std::vector<ExamTopic> AllExamTopics() {
     return topics;
 }
 
+LocalizedText ExamInstructions(bool has_figure) {
+    const MsgId assumptions =
+        _("Assume Raft as described in the paper, without snapshots or pre-vote.");
+    if (!has_figure) return assumptions;
+    return sim::JoinSentences(assumptions,
+                              _("Each box in a figure is a log entry and shows the entry's term. "
+                                "[1 1 3] stands for three entries with the terms 1, 1 and 3."));
+}
+
 std::optional<Exam> MakeExam(const ExamPlan& plan, const ExamProgress& progress) {
-    Exam exam{.plan = plan, .instructions = kExamInstructions.In(plan.language)};
+    Exam exam{.plan = plan};
     QuestionPicker picker(exam);
     for (std::size_t variant = 0; variant < plan.variant_count; ++variant) {
         std::vector<Question>& questions = exam.variants.emplace_back();
@@ -125,6 +135,11 @@ std::optional<Exam> MakeExam(const ExamPlan& plan, const ExamProgress& progress)
         }
         questions.insert(questions.end(), plan.own_questions.begin(), plan.own_questions.end());
     }
+    bool has_figure = false;
+    for (const std::vector<Question>& questions : exam.variants) {
+        for (const Question& question : questions) has_figure |= !question.figure.rows.empty();
+    }
+    exam.instructions = ExamInstructions(has_figure).In(plan.language);
     return exam;
 }
 

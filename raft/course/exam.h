@@ -56,15 +56,12 @@ struct ExamPlan {
 
 struct Exam {
     ExamPlan plan{};
-    std::string instructions{};  // `kExamInstructions` in the language of the plan.
+    std::string instructions{};  // `ExamInstructions` for all questions, in the plan's language.
     std::vector<std::vector<Question>> variants{};  // Each question has choices.
 };
 
-// The assumptions and the notation of all questions.
-inline constexpr MsgId kExamInstructions =
-    _("Assume Raft as described in the paper, without snapshots or pre-vote. Each box in a "
-      "figure is a log entry and shows the entry's term. [1 1 3] stands for three entries with "
-      "the terms 1, 1 and 3.");
+// Returns the assumptions of all questions, and the notation of those that have a figure.
+[[nodiscard]] LocalizedText ExamInstructions(bool has_figure);
 
 // Is called with the number of finished questions, over all variants. Returns false to cancel.
 using ExamProgress = std::function<bool(std::size_t done)>;

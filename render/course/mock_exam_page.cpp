@@ -192,7 +192,8 @@ void DescribeQuestion(Form& form, const MockExam& exam) {
     if (form.is_narrow()) DescribeColumns(form, question.figure, false, true);
     DescribeColumns(form, question.figure, true, !form.is_narrow());
     DescribeChoices(form, exam);
-    if (!exam.is_submitted) return form.Note(raft::course::kExamInstructions);
+    if (!exam.is_submitted)
+        return form.Note(raft::course::ExamInstructions(!question.figure.rows.empty()));
     form.Paragraph(question.explanation, {.is_announced = true});
     DescribeTopicLinks(form, question);
 }

@@ -223,6 +223,7 @@ def check_moodle(data, path):
         assert element.findtext("defaultgrade") == str(question["points"])
         file = element.find("questiontext/file")
         assert (file is None) == (body.find("p/img") is None) == (question["figure"] is None)
+        assert ("[1 1 3]" in body.findtext("p/small")) == bool(question["figure"])
         if question["figure"]:
             assert body.find("p/img").get("class") == "img-fluid"
             assert body.find("p/img").get("src") == "@@PLUGINFILE@@/" + file.get("name")
