@@ -122,12 +122,16 @@ Json FailureJson(const FuzzCommandOptions& options, std::uint64_t seed,
     return FailureJson(options, seed, shrunk.failure, {shrunk.failure.name + ": " + detail}, lines);
 }
 
-// Returns a line for each verdict, for the reason, and for what was searched in vain.
+// Returns a line for each verdict, for the reason of the worse one, whose run is printed, and for
+// what was searched in vain.
 std::vector<std::string> VerdictLines(const raft::verify::RuleSearch& search, Language language) {
     std::vector<std::string> lines;
-    for (const raft::verify::RuleAnswer& answer : search.Answers())
+    raft::LocalizedText reason;
+    for (const raft::verify::RuleAnswer& answer : search.Answers()) {
         lines.push_back(answer.Text().In(language));
-    for (const raft::LocalizedText& text : {search.Reason(), search.Coverage()}) {
+        reason = answer.reason;
+    }
+    for (const raft::LocalizedText& text : {reason, search.Coverage()}) {
         if (!text.empty()) lines.push_back(text.In(language));
     }
     return lines;

@@ -62,6 +62,7 @@ struct RoleChanged {
         return (voter_count != 0 && 2 * vote_count <= voter_count) ||
                (outgoing_voter_count != 0 && 2 * outgoing_vote_count <= outgoing_voter_count);
     }
+    bool operator==(const RoleChanged&) const = default;
 };
 
 // currentTerm increased, and votedFor was reset (§5.1).
@@ -70,6 +71,7 @@ struct TermChanged {
     Term to = 0;
     std::optional<NodeId> sender{};  // The sender of the higher term; nullopt for its own election.
     bool is_pre_vote = false;  // It was inferred from the sender's PreVote, which carried `to` + 1.
+    bool operator==(const TermChanged&) const = default;
 };
 
 // A RequestVote was decided. If a real vote was granted, votedFor is now the candidate.
@@ -82,11 +84,13 @@ struct VoteJudged {
     // Microseconds since the last leader contact (kLeaderHeard, kLeaderNamed) or since the restart
     // (kRestarted); otherwise 0.
     std::uint32_t time_since_leader_contact = 0;
+    bool operator==(const VoteJudged&) const = default;
 };
 
 // The server voted for itself on starting an election (§5.2).
 struct VotedForSelf {
     Term term = 0;
+    bool operator==(const VotedForSelf&) const = default;
 };
 
 enum class CountVerdict : std::uint8_t {
@@ -109,12 +113,14 @@ struct VoteCounted {
     std::uint32_t outgoing_votes_needed = 0;
     bool is_pre_vote = false;
     ServerMask granted_by_mask = 0;  // The servers whose votes have been counted so far.
+    bool operator==(const VoteCounted&) const = default;
 };
 
 // The server learned the leader of its term, or no longer knows one (nullopt).
 struct LeaderChanged {
     std::optional<NodeId> leader{};
     Term term = 0;
+    bool operator==(const LeaderChanged&) const = default;
 };
 
 enum class TimerReason : std::uint8_t {
@@ -138,6 +144,7 @@ enum class TimerReason : std::uint8_t {
 struct TimerRestarted {
     Micros timeout = 0;
     TimerReason reason = TimerReason::kStarted;
+    bool operator==(const TimerRestarted&) const = default;
 };
 
 // The outcome of an AppendEntries. The steps are those of Figure 2.
@@ -168,6 +175,7 @@ struct AppendJudged {
     Term current_term = 0;
     Index commit_index = 0;  // The receiver's, before step 5.
     Index leader_commit = 0;
+    bool operator==(const AppendJudged&) const = default;
 };
 
 enum class LogReason : std::uint8_t {
@@ -208,6 +216,7 @@ struct LogChanged {
         return reason == LogReason::kConflict || reason == LogReason::kDropped ||
                reason == LogReason::kRolledBack;
     }
+    bool operator==(const LogChanged&) const = default;
 };
 
 // How the leader replicates to one follower (progress.h).
@@ -252,6 +261,7 @@ struct ProgressJudged {
     std::uint64_t bytes_stored = 0;  // For snapshots: the bytes that the follower has.
     std::uint64_t total_bytes = 0;   // For snapshots: the size in bytes.
     Index rejected_index = 0;        // For rejections: the request's prevLogIndex.
+    bool operator==(const ProgressJudged&) const = default;
 };
 
 enum class CommitReason : std::uint8_t {
@@ -276,6 +286,7 @@ struct CommitAdvanced {
     [[nodiscard]] bool is_by_leader() const {
         return reason == CommitReason::kMajority || reason == CommitReason::kAnyTerm;
     }
+    bool operator==(const CommitAdvanced&) const = default;
 };
 
 enum class HoldBackReason : std::uint8_t {
@@ -295,6 +306,7 @@ struct CommitHeldBack {
     NodeId lease_holder{};
     Micros lease_remaining = 0;  // For leases: the time until the blocking lease expires.
     Index match_index = 0;       // kUnmatched: the logs are known to match up to this index.
+    bool operator==(const CommitHeldBack&) const = default;
 };
 
 enum class ConfigurationReason : std::uint8_t {
@@ -313,6 +325,7 @@ struct ConfigurationChanged {
     std::uint32_t outgoing_voter_count = 0;
     std::uint32_t learner_count = 0;
     bool config_when_applied = false;  // NodeOptions::config_when_applied.
+    bool operator==(const ConfigurationChanged&) const = default;
 };
 
 enum class IgnoreReason : std::uint8_t {
@@ -335,6 +348,7 @@ struct MessageIgnored {
     Term term = 0;
     IgnoreReason reason = IgnoreReason::kStaleTerm;
     Term current_term = 0;
+    bool operator==(const MessageIgnored&) const = default;
 };
 
 // The outcome of Node::Propose.
@@ -343,6 +357,7 @@ struct ProposalJudged {
     std::optional<NodeId> leader_hint{};  // If rejected: the leader to redirect to, if known.
     EntryId entry_id{};                   // If accepted: the new entry.
     bool transfer_in_progress = false;    // Rejected because of a leadership transfer.
+    bool operator==(const ProposalJudged&) const = default;
 };
 
 // ---- Snapshots (§7) ----
@@ -351,6 +366,7 @@ struct ProposalJudged {
 struct SnapshotTaken {
     EntryId last_included{};
     std::uint64_t size_bytes = 0;
+    bool operator==(const SnapshotTaken&) const = default;
 };
 
 enum class SnapshotVerdict : std::uint8_t {
@@ -376,6 +392,7 @@ struct SnapshotJudged {
     std::uint64_t bytes_stored = 0;  // The bytes received of this snapshot afterwards.
     bool kept_log = false;           // kInstalled: the entries after the snapshot were retained.
     Term current_term = 0;
+    bool operator==(const SnapshotJudged&) const = default;
 };
 
 // ---- Membership (§6; dissertation chapter 4) ----
@@ -417,6 +434,7 @@ struct ChangeJudged {
     // kReplace: the servers that would become voters, and those that would cease to be.
     ServerMask joining_mask = 0;
     ServerMask leaving_mask = 0;
+    bool operator==(const ChangeJudged&) const = default;
 };
 
 enum class CatchUpReason : std::uint8_t {
@@ -435,6 +453,7 @@ struct CatchUpEvent {
     std::uint32_t round = 0;
     Index target_index = 0;
     Micros duration = 0;  // The duration of the round that just ended; kSilent: of the silence.
+    bool operator==(const CatchUpEvent&) const = default;
 };
 
 // ---- Leadership transfer (dissertation §3.10) ----
@@ -455,6 +474,7 @@ struct TransferEvent {
     TransferReason reason = TransferReason::kStarted;
     Index match_index = 0;     // The target's matchIndex.
     Index last_log_index = 0;  // The leader's last log index.
+    bool operator==(const TransferEvent&) const = default;
 };
 
 // ---- Reads (§8; dissertation §6.4) ----
@@ -495,6 +515,7 @@ struct ReadJudged {
     std::uint64_t round = 0;
     NodeId peer{};  // The follower that forwarded the read, or a follower's leader, or none.
     Micros lease_remaining = 0;  // The time remaining on the lease; negative if it has expired.
+    bool operator==(const ReadJudged&) const = default;
 };
 
 enum class LeaseReason : std::uint8_t { kGranted, kRenewed };
@@ -504,6 +525,7 @@ struct LeaseTaken {
     LeaseReason reason = LeaseReason::kGranted;
     Micros lease_remaining = 0;  // The time remaining on it.
     Term term = 0;
+    bool operator==(const LeaseTaken&) const = default;
 };
 
 using NodeEvent = std::variant<RoleChanged, TermChanged, VoteJudged, VotedForSelf, VoteCounted,

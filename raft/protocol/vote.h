@@ -15,6 +15,7 @@ struct Ballot {
     Term current_term = 0;
     std::optional<NodeId> voted_for{};
     EntryId last_log_id{};
+    bool operator==(const Ballot&) const = default;
 };
 
 // The arguments of RequestVote.
@@ -22,6 +23,7 @@ struct Candidacy {
     NodeId candidate_id{};
     Term term = 0;
     EntryId last_log_id{};  // lastLogTerm and lastLogIndex
+    bool operator==(const Candidacy&) const = default;
 };
 
 // The outcome of a vote request. Everything but kGranted is a reason for rejecting it.

@@ -22,6 +22,7 @@ raftarium_library(raft_sim
     events/rule_trace.cpp
     events/situation_sentence.cpp
     events/split_votes.cpp
+    events/stall_obstacle.cpp
     events/step_caption.cpp
     events/fact_moments.cpp
     events/outline.cpp

@@ -30,6 +30,7 @@ using raft::verify::RuleVerdict;
 struct RulesPageState {
     std::optional<raft::sim::Rule> open_rule{};  // The rule whose alternatives are listed.
     bool is_large = false;                       // The answer fills the page.
+    bool combines = false;       // A change is added to the others, and does not replace them.
     bool votes_first = false;    // It is hidden until the reader has chosen a verdict.
     raft::BugSet voted_rules{};  // The changes for which that has happened,
     std::size_t vote = 0;        // and the choice.
@@ -55,7 +56,9 @@ void DescribeAlternatives(Form& form, const std::vector<const RuleEdit*>& edits)
     const auto describe = [&](const RuleEdit* edit, const std::string& text, bool is_chosen) {
         if (!form.Choice(ChoiceKind::kOneOf, text, is_chosen, {.has_own_line = true})) return;
         for (const RuleEdit* const other : edits) bugs.Set(other->bug, false);
-        if (edit != nullptr) raft::sim::ChooseBug(bugs, edit->bug);
+        if (edit == nullptr) return;
+        if (!form.view.ViewState<RulesPageState>().combines) bugs = {};
+        raft::sim::ChooseBug(bugs, edit->bug);
     };
     form.Indent(1);
     describe(
@@ -236,6 +239,8 @@ void DescribeFindings(Form& form, const raft::verify::RuleSearch* search) {
     if (!state.is_large) form.Heading(_("What goes wrong?"), HeadingLevel::kMajor);
     if (bugs.empty())
         return form.Paragraph(kNothingChanged, {.ink = Ink::kMuted, .is_announced = true});
+    if (bugs.size() > 1)
+        form.Paragraph(_("Raft is changed in all of the following ways."), {.is_strong = true});
     for (const raft::Bug bug : bugs) form.Paragraph(raft::sim::SpecOf(bug).description);
     if (IsVerdictHidden(view)) return DescribeVote(form);
     if (state.votes_first)
@@ -252,11 +257,14 @@ void DescribeFindings(Form& form, const raft::verify::RuleSearch* search) {
                        {.ink = ink, .is_strong = true, .is_announced = search->done()});
         form.Note(answer.scope);
     }
-    form.Paragraph(search->Reason(), {.is_announced = search->done()});
+    // The reason of a single change covers both of its verdicts.
+    const bool has_one_reason = answers.front().reason == answers.back().reason;
+    if (has_one_reason) form.Paragraph(answers.front().reason, {.is_announced = search->done()});
     DescribeLessonLinks(form);
     for (const raft::verify::RuleAnswer& answer : answers) {
         if (answer.run == nullptr) continue;
         if (answers.size() > 1) form.Heading(answer.headline);
+        if (!has_one_reason) form.Paragraph(answer.reason);
         DescribeFailingRun(form, *answer.run, state.is_large);
     }
     if (search->done()) form.Note(search->Coverage());
@@ -298,7 +306,11 @@ void DescribeVerdictButtons(Form& form, const raft::verify::RuleSearch* search) 
         form.Progress(search->progress());
     }
     if (!view.ui.changed_rules.empty()) {
-        if (form.Button(_("Play this run"), {.is_primary = true, .is_enabled = has_run}))
+        const bool has_two_runs = has_run &&
+                                  search->Answers().front().verdict == RuleVerdict::kCanStall &&
+                                  search->verdict() == RuleVerdict::kUnsafe;
+        if (form.Button(has_two_runs ? _("Play the unsafe run") : _("Play this run"),
+                        {.is_primary = true, .is_enabled = has_run}))
             view.PostIntent(WatchRun{
                 search->run()->counterexample.AllCommands(raft::verify::Captions::kForPlayback),
                 /*from_current_state=*/false});
@@ -307,10 +319,20 @@ void DescribeVerdictButtons(Form& form, const raft::verify::RuleSearch* search) 
         if (form.Button(_("Use in sandbox"))) UseRulesInSandbox(view);
         if (form.Button(_("Save a handout…"), {.is_enabled = is_done}))
             view.PostIntent(ShowHandout{raft::course::QuestionScriptOf(*search)});
-        if (form.Button(_("Restore Raft"))) view.ui.changed_rules = {};
+        if (form.Button(_("Restore Raft"))) {
+            view.ui.changed_rules = {};
+            state.combines = false;
+        }
     }
     if (form.Button(_("Print"))) PrintRules(view);
     form.Switch(_("Vote before the verdict is shown"), state.votes_first);
+    if (state.is_large) return;
+    // A link or a lesson can bring several changes, and the next click then adds to them.
+    raft::BugSet& bugs = view.ui.changed_rules;
+    const std::vector<raft::Bug> changes = bugs.List();
+    state.combines |= changes.size() > 1;
+    form.Switch(_("Combine changes"), state.combines);
+    for (std::size_t i = 1; i < changes.size() && !state.combines; ++i) bugs.Set(changes[i], false);
 }
 
 }  // namespace

@@ -86,6 +86,19 @@ TEST_CASE("rules page: a changed rule gets a verdict, whose run plays and leads 
     CHECK(FindFrameText("TheseareRaft'sownrules"));
 }
 
+TEST_CASE("rules page: a second change replaces the first, unless changes are combined") {
+    for (const bool combines : {false, true}) {
+        RulesFixture fixture;
+        if (combines) fixture.Click("Combinechanges");
+        fixture.ui.changed_rules.Set(Bug::kCommitAlone, true);
+        fixture.LetLongerLogWin();
+        CHECK(fixture.ui.changed_rules.Has(Bug::kLongerLogWins));
+        CHECK(fixture.ui.changed_rules.Has(Bug::kCommitAlone) == combines);
+        fixture.Click("Combinechanges");
+        CHECK(fixture.ui.changed_rules.List().size() == 1);
+    }
+}
+
 TEST_CASE("rules page: a class votes first, and then gets the reason and a picture of each step") {
     RulesFixture fixture;
     fixture.Click("Votebefore");
@@ -152,7 +165,7 @@ TEST_CASE("rules page: the lesson your-raft ends on it, with the rules of the st
     fixture.Click("TestyourRaft");
     CHECK(fixture.ui.changed_rules == workspace.saved_run().narration().chosen_bugs);
     CHECK(FindFrameText("Unsafe:"));
-    CHECK(FindFrameText("Thisrunneedsonly"));
+    CHECK(FindFrameText("Therunobeysall"));
 }
 
 TEST_CASE("rules page: the figure of a key shows the logs only if they have entries") {

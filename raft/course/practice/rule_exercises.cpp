@@ -110,7 +110,8 @@ std::optional<Question> QuestionAboutBug(Bug bug, const BugSet& bugs) {
          /*extended_steps_max=*/0});
     search.Finish();
     if (search.verdict() != verdict) return std::nullopt;
-    return WriteRuleQuestion(bugs, search.Answers().front(), search.Reason(), false);
+    const verify::RuleAnswer answer = search.Answers().front();
+    return WriteRuleQuestion(bugs, answer, answer.reason, false);
 }
 
 }  // namespace
@@ -138,7 +139,7 @@ std::string QuestionScriptOf(const verify::RuleSearch& search) {
     const verify::RuleAnswer answer = search.Answers().front();
     // Without a run, the key says how far the search can be trusted.
     const LocalizedText reason = sim::JoinSentences(
-        search.Reason(), answer.run == nullptr ? search.Coverage() : LocalizedText());
+        answer.reason, answer.run == nullptr ? search.Coverage() : LocalizedText());
     return HeaderComments("title", RowOf(Exercise::kWhatGoesWrong).title) +
            practice::WriteRuleQuestion(search.options().bugs, answer, reason, true).script;
 }

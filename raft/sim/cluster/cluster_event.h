@@ -71,6 +71,7 @@ struct PersistEvent {
     HardState hard_state{};
     Index last_index = 0;
     Index snapshot_index = 0;  // Last index of the snapshot in the write; 0 if none.
+    bool operator==(const PersistEvent&) const = default;
 };
 
 // A fault of a disk. The first four are its possible conditions; the others damage its data.
@@ -104,6 +105,7 @@ struct DiskEvent {
     DiskReason reason = DiskReason::kOk;
     Index index = 0;       // The damaged entry or the last index of the missing snapshot; else 0.
     Index last_index = 0;  // The last index of the durable log, before the event.
+    bool operator==(const DiskEvent&) const = default;
 };
 
 // The state machine applied an entry or, if `restored_snapshot`, loaded a snapshot up to that
@@ -122,6 +124,7 @@ struct AppliedEvent {
     [[nodiscard]] bool skipped() const {
         return verdict != ApplyVerdict::kDone && verdict != ApplyVerdict::kNoCommand;
     }
+    bool operator==(const AppliedEvent&) const = default;
 };
 
 enum class LifecycleChange : std::uint8_t { kCrashed, kRestarted, kPaused, kResumed, kWiped };
@@ -209,6 +212,7 @@ struct RequestEvent {
     bool is_increment = false;
 
     [[nodiscard]] LocalizedText Name() const;  // See `NameOfRequest`.
+    bool operator==(const RequestEvent&) const = default;
 };
 
 // Returns "write x=1" or "read x", or "register" if `operand` is empty. See `Request::operand`.
@@ -277,8 +281,7 @@ enum class StallCause : std::uint8_t {
     kClientLink,      // A cut or a hold stops the client's requests or the replies to them.
     kClientLoss,      // The client's only request, or the reply to it, was lost.
     kNoRetry,         // The client asked one server, once, and still waits for that server.
-    kChangedRule,  // A replay with the rule restored does not stall. Only a counterexample has it.
-    kNotKnown,     // No check found a cause. It must come last.
+    kNotKnown,        // No check found a cause. It must come last.
 };
 
 // The voters that a count refers to. A joint configuration has the last two.

@@ -7,6 +7,7 @@
 
 #include "raft/sim/cluster/print.h"
 #include "raft/sim/events/key_moments.h"
+#include "raft/sim/events/translator.h"
 #include "raft/sim/script/bug_table.h"
 
 namespace raft::sim {
@@ -71,12 +72,15 @@ Item& ItemOf(const RuleMark& mark, Items& items) {
     if (before != nullptr && (mark.text.empty() || mark.event == 0)) return *before;
     if (before != nullptr) before->is_required = true;
     const EventId event = mark.event != 0 ? mark.event : mark.first_event;
-    return *items.insert(std::ranges::upper_bound(items, event, {}, &Item::event),
-                         {{.body = facts::Noted{facts::Noted::Kind::kRule, mark.text},
-                           .event = event,
-                           .at = mark.at},
-                          false,
-                          true});
+    // If the rule leaves out a whole input, that event happens later than the mark.
+    const auto position_of = [](const Item& item) { return std::pair(item.event, item.at); };
+    return *items.insert(
+        std::ranges::upper_bound(items, std::pair(event, mark.at), {}, position_of),
+        {{.body = facts::Noted{facts::Noted::Kind::kRule, mark.text},
+          .event = event,
+          .at = mark.at},
+         false,
+         true});
 }
 
 void Attach(const RuleMark& mark, Items& items) {
@@ -128,6 +132,16 @@ class Selection {
             const bool is_required = item.is_required || !item.bugs.empty() || is_cause;
             const bool is_needed =
                 item.is_action() && std::ranges::count(selected, item.event, &Item::needs) > 0;
+            if (!is_required && IsFirstRetryOfStall(item)) {
+                selected.emplace_back(item).body =
+                    facts::Noted{facts::Noted::Kind::kRule,
+                                 FormatText(_("The client got no answer and retried {entry}, which "
+                                              "{server} appended again at index {index}."),
+                                            {{"entry", item.entries.back().Name()},
+                                             {"server", PrintServer(item.server())},
+                                             {"index", item.entries.back().id.index}})};
+                continue;
+            }
             if (!is_required && !is_needed && !Matters(item)) continue;
             Item& copy = selected.emplace_back(item);
             copy.is_required = is_required || HasSubject(item) || is_violation_;
@@ -197,6 +211,14 @@ class Selection {
 
     [[nodiscard]] bool HasRelevantEntry(const Item& item) const {
         if (HasSubject(item)) return true;
+        // No write has a part in it if leaders keep changing.
+        const auto* const stalled = outcome_ != nullptr ? outcome_->As<facts::Stalled>() : nullptr;
+        const auto is_write = [](const NamedEntry& entry) {
+            return entry.content.command() != nullptr;
+        };
+        if (stalled != nullptr && stalled->stall.kind == Stall::kLeaderChurn &&
+            std::ranges::all_of(item.entries, is_write))
+            return false;
         if (item.is_about_noops()) {
             // A shrunk run's last note says that the cluster runs by itself from there on.
             const auto is_note = [](const Item& one) { return one.is_action() && one.is_required; };
@@ -235,6 +257,10 @@ class Selection {
         }
         if (item.Is<Overwritten>()) return item.entries.empty() || HasRelevantEntry(item);
         if (IsUseOfEntries(item)) return item.is_anomaly() && HasRelevantEntry(item);
+        // The stall says the same, with a reason.
+        if (item.Is<Stuck>() && item.As<Stuck>()->why.cause == StallCause::kNotKnown &&
+            outcome_ != nullptr && outcome_->Is<Stalled>())
+            return false;
         if (item.Is<Appended, Replicated, Committed, Stuck, HeldBack>())
             return HasRelevantEntry(item) && (is_violation_ || !IsRetry(item));
         return !item.is_detail;
@@ -259,6 +285,22 @@ class Selection {
                    earlier.servers == item.servers && !earlier.entries.empty() &&
                    earlier.entries.back().content == item.entries.back().content;
         });
+    }
+
+    // Whether `item` is the second append of a write, whose copies a picture of the logs shows.
+    // Only a run with a mark is known to have no two equal writes.
+    [[nodiscard]] bool IsFirstRetryOfStall(const Item& item) const {
+        const auto is_write = [](const Item& one) {
+            return one.Is<facts::Appended>() && !one.entries.empty() &&
+                   one.entries.back().content.command() != nullptr;
+        };
+        const auto is_same_write = [&](const Item& earlier) {
+            return is_write(earlier) && *earlier.entries.back().content.command() ==
+                                            *item.entries.back().content.command();
+        };
+        return !is_violation_ && is_write(item) && HasRelevantEntry(item) &&
+               std::ranges::any_of(items_, [](const Item& one) { return !one.bugs.empty(); }) &&
+               std::count_if(items_.data(), &item, is_same_write) == 1;
     }
 
     // Whether a leader steps down because of `candidacy`, before that has a winner.
@@ -532,11 +574,44 @@ bool BeginsStep(const Item& item, std::span<const Item> step) {
     return !LeadsIn(previous) && (LeadsIn(item) || item.Is<Elected>());
 }
 
-SummaryStep StepOf(std::span<const Item> items, EventId first_event) {
+// Like `BeginsStep`, for the panels of a summary.
+bool BeginsPanel(const Item& item, std::span<const Item> panel, const OutlineOptions& options) {
+    const bool is_full = panel.size() >= 2 || !DescribeFact(panel.back()).explanation.empty() ||
+                         !DescribeFact(item).explanation.empty();
+    return (is_full || BeginsStep(item, panel)) &&
+           options.end_of_input(panel.back().event) < item.event;
+}
+
+// Tells `items` in at most two sentences. The last item, which the picture shows, has its own.
+LocalizedText TextOfPanel(std::span<const Item> items) {
+    LocalizedText lead;
+    for (const Item& item : items.first(items.size() - 1))
+        lead = JoinSentences(lead, DescribeFact(item).WithExplanation());
+    const FactText last = DescribeFact(items.back());
+    const auto as_one = [](const LocalizedText& text) {
+        return text.empty() ? text : JoinAsClauses({text});
+    };
+    return lead.empty() ? JoinSentences(as_one(last.sentence), as_one(last.explanation))
+                        : JoinSentences(as_one(lead), as_one(last.WithExplanation()));
+}
+
+FactText DescribeItem(const Item& item, const OutlineOptions& options) {
+    const auto* const stalled = item.As<facts::Stalled>();
+    if (stalled == nullptr || stalled->stall.cause != StallCause::kNotKnown ||
+        options.stall_obstacle.empty())
+        return DescribeFact(item);
+    return {FormatText(SpecOf(stalled->stall.kind).Description().text,
+                       {{"server", PrintServer(item.server())},
+                        {"length", DurationText(stalled->stall.duration)},
+                        {"cause", options.stall_obstacle}})};
+}
+
+SummaryStep StepOf(std::span<const Item> items, EventId first_event,
+                   const OutlineOptions& options) {
     SummaryStep step{first_event, items.back().event, items.back().at};
     int importance = -1;
     for (const Item& item : items) {
-        const FactText text = DescribeFact(item);
+        const FactText text = DescribeItem(item, options);
         if (item.input) step.text = JoinSentences(step.text, DescribeInput(*item.input, item));
         step.text = JoinSentences(step.text, text.WithExplanation());
         if (Importance(item) >= importance && !text.sentence.empty()) {
@@ -552,6 +627,10 @@ SummaryStep StepOf(std::span<const Item> items, EventId first_event) {
                 step.correct_text,
                 FormatText(_("In correct Raft: {what}"), {{"what", spec.correct_rule_text}}));
         }
+    }
+    if (options.end_of_input) {
+        step.last_event = options.end_of_input(step.last_event);
+        step.text = TextOfPanel(items);
     }
     if (std::ranges::any_of(items, &Item::follows_omission))
         step.text = JoinSentences(step.text, _("Some earlier steps are omitted."));
@@ -575,9 +654,11 @@ std::vector<SummaryStep> OutlineOf(const FactLog& log, const OutlineOptions& opt
     auto first = items.begin();
     for (auto item = items.begin(); item != items.end(); ++item) {
         const std::span<const Item> step(first, item + 1);
-        if (item + 1 != items.end() && !BeginsStep(item[1], step)) continue;
-        steps.push_back(
-            StepOf(step, (steps.empty() ? options.after_event : steps.back().last_event) + 1));
+        if (item + 1 != items.end() && !(options.end_of_input ? BeginsPanel(item[1], step, options)
+                                                              : BeginsStep(item[1], step)))
+            continue;
+        steps.push_back(StepOf(
+            step, (steps.empty() ? options.after_event : steps.back().last_event) + 1, options));
         first = item + 1;
     }
     return steps;

@@ -2,6 +2,7 @@
 // shrunk, so unlike a summary, the outline can leave out no write, fault or late message.
 #pragma once
 
+#include <functional>
 #include <optional>
 #include <vector>
 
@@ -28,6 +29,11 @@ struct OutlineOptions {
     EventId after_event = 0;  // Earlier events only supply the names of entries.
     std::vector<RuleMark> marks{};
     std::vector<RunFact> notes{};  // Of the kind `facts::Noted`. These are always told.
+    LocalizedText
+        stall_obstacle{};  // If not empty, it is told in place of a stall's unknown cause.
+    // Returns the last event of the input that has this event. If it is set, the steps are the
+    // panels of a summary: each ends with an input, and has at most two sentences.
+    std::function<EventId(EventId)> end_of_input{};
 };
 
 // Returns the steps that lead to the violation, stale read or stall among the events that `log` has

@@ -383,19 +383,12 @@ bool ConcernsValues(const RunFact& fact) {
            (answer != nullptr && (answer->operation.is_read || answer->reply->is_duplicate));
 }
 
-// One input can end several steps of an outline, and has only one picture.
-Summary SummaryOfOutline(std::vector<SummaryStep> outline, StateFinder& states, bool shows_logs) {
-    Summary summary{.shows_logs = shows_logs, .shows_commit_indexes = true};
-    for (SummaryStep& step : outline) {
-        step.last_event = states.After(step.last_event).last_event();
-        if (!summary.steps.empty() && summary.steps.back().last_event == step.last_event) {
-            step.text = JoinSentences(summary.steps.back().text, step.text);
-            step.first_event = summary.steps.back().first_event;
-            summary.steps.pop_back();
-        }
-        summary.steps.push_back(std::move(step));
-    }
-    return summary;
+Summary SummaryOfOutline(const FactLog& log, EventId after_event, StateFinder& states,
+                         bool shows_logs) {
+    const auto end_of_input = [&](EventId event) { return states.After(event).last_event(); };
+    return {.steps = OutlineOf(log, {.after_event = after_event, .end_of_input = end_of_input}),
+            .shows_logs = shows_logs,
+            .shows_commit_indexes = true};
 }
 
 // Removes the capital of the sentence that starts at `start`.
@@ -541,7 +534,7 @@ Summary Summarize(History& history, EventId after_event, EventId last_event,
         context.HasEntriesToShow(states.After(range.last_event)) ||
         std::ranges::any_of(range.facts, &RunFact::Is<facts::Overwritten, facts::Requested>);
     if (range.has_violation && range.log.is_hand_delivered())
-        return SummaryOfOutline(OutlineOf(range.log, {after_event}), states, context.shows_logs);
+        return SummaryOfOutline(range.log, after_event, states, context.shows_logs);
 
     std::vector<StepDraft> drafts = DraftsOf(MomentsInDetail(context, range), states);
     const auto first_complete = std::ranges::find_if(

@@ -362,8 +362,6 @@ constexpr PhraseSpec<StallCause> kStallCauses[] = {
      _("the client's request or the reply to it was lost, and the client does not retry")},
     {StallCause::kNoRetry, "no-retry",
      _("the client sent its request to another server and does not retry")},
-    {StallCause::kChangedRule, "changed-rule",
-     _("the changed rule was the cause, since correct Raft made progress in the same run")},
     {StallCause::kNotKnown, "not-known", _("the cause is unknown")},
 };
 // clang-format on

@@ -25,8 +25,9 @@ namespace {
 constexpr Micros kTimeoutsPerStepMax = 60;
 constexpr int kLeadersMax = 20;
 
-// The key that a client writes and reads during recovery, and that client.
-constexpr const char* kProbeKey = "ping";
+// The keys that a client writes in turn during recovery, and that client. It reads the first. Each
+// key has its own value, so that a reader can tell the writes apart.
+constexpr const char* kProbeKeys[] = {"a", "b", "c", "d", "e", "f", "g", "h"};
 constexpr ClientId kProbeClient{9};
 
 sim::Fact FactOf(sim::Fact::Kind kind, NodeId server = {}, std::uint64_t number = 0) {
@@ -204,9 +205,11 @@ class Recovery {
     void Write() {
         if (!cluster_.options().clients_retry)
             Do(sim::SetOption{.name = sim::OptionName::kClientRetry, .is_on = true});
-        Do(sim::ClientCommand{.operation = {Operation::Kind::kPut, kProbeKey, "yes"},
-                              .client = kProbeClient,
-                              .no_session = true});  // The write is idempotent.
+        const std::size_t i = write_count_++ % std::size(kProbeKeys);
+        Do(sim::ClientCommand{
+            .operation = {Operation::Kind::kPut, kProbeKeys[i], std::to_string(i + 1)},
+            .client = kProbeClient,
+            .no_session = true});  // The write is idempotent.
     }
 
     void FollowLeader() {
@@ -275,7 +278,7 @@ class Recovery {
         } else if (step == Step::kRead && checks_reads_) {
             for (const NodeId id : leader().configuration().Members()) {
                 if (!Contains(down_, id))
-                    Do(sim::GetValue{kProbeKey, id, kProbeClient, ReadMode::kReadIndex, true});
+                    Do(sim::GetValue{kProbeKeys[0], id, kProbeClient, ReadMode::kReadIndex, true});
             }
         }
     }
@@ -407,6 +410,7 @@ class Recovery {
     Index goal_index_ = 0;        // The index that the step must commit or apply.
     NodeId leader_{};             // NodeId{} if there is none.
     Term term_ = 0;
+    std::size_t write_count_ = 0;
     int leader_count_ = 0;  // How many leaders there have been.
 };
 

@@ -36,45 +36,6 @@ LocalizedText NameOfRaft(const Features& features) {
                       {{"extensions", sim::JoinWithAnd(names)}});
 }
 
-// `own` are the features of the changed rules, and `run` may be null.
-RuleAnswer AnswerOf(const FailingRun* run, const Features& own) {
-    if (run == nullptr) {
-        return {.headline = _("No problem found"),
-                .scope = FormatText(_("{what}."), {{"what", NameOfRaft(own)}})};
-    }
-    Features all = own;
-    for (const FeatureSpec& spec : FeatureSpecs()) {
-        if (run->features.Has(spec.feature)) all.Set(spec.feature, true);
-    }
-    // Reads, leases and membership changes come with the no-op.
-    Features implied = own;
-    if (all.Has(Feature::kReads) || all.Has(Feature::kLeases) ||
-        all.Has(Feature::kMembershipChanges))
-        implied.Set(Feature::kNoop, true);
-    const std::vector<LocalizedText> needs = all.ExtensionsBeyond(implied);
-    RuleAnswer answer{.verdict = VerdictOf(run), .run = run};
-    const LocalizedText verdict =
-        answer.verdict == RuleVerdict::kUnsafe ? _("Unsafe") : _("Can stall");
-    answer.headline = FormatText(
-        needs.empty() ? _("{verdict}: {outcome}") : _("{verdict} with {extensions}: {outcome}"),
-        {{"verdict", verdict},
-         {"extensions", needs.empty() ? LocalizedText() : sim::JoinWithAnd(needs)},
-         {"outcome", OutcomeOf(*run)}});
-    answer.scope =
-        FormatText(_("{raft}, on {n} servers."),
-                   {{"raft", NameOfRaft(all)}, {"n", run->final_cluster.servers().size()}});
-    std::vector<LocalizedText> properties;
-    for (const Violation& violation : run->final_cluster.violations()) {
-        const LocalizedText name = NamesOf(violation.property);
-        if (std::ranges::count(properties, name) == 0) properties.push_back(name);
-    }
-    if (!run->anomaly) return answer;
-    answer.scope = sim::JoinSentences(answer.scope,
-                                      FormatText(_("The run violates {properties}."),
-                                                 {{"properties", sim::JoinWithAnd(properties)}}));
-    return answer;
-}
-
 // Explains why two changed quorums are safe together; empty if they are not.
 LocalizedText DescribeOverlap(const BugSet& bugs) {
     const std::size_t count = bugs.FixedServerCount().value_or(3);
@@ -86,6 +47,77 @@ LocalizedText DescribeOverlap(const BugSet& bugs) {
     return FormatText(_("Among {n} servers, the {elect} that elect a leader include one of the "
                         "{commit} that store a committed entry, because {elect} + {commit} > {n}."),
                       {{"n", count}, {"elect", elect}, {"commit", commit}});
+}
+
+// `run` may be null.
+LocalizedText ReasonOf(const FailingRun* run, const BugSet& bugs) {
+    const RuleVerdict verdict = VerdictOf(run);
+    const std::vector<Bug> needed = (run != nullptr ? run->needed_bugs : bugs).List();
+    LocalizedText text;
+    if (needed != bugs.List()) {
+        text = _("The run obeys all chosen rules, but its failure needs only the following.");
+        for (const Bug bug : needed) text = sim::JoinSentences(text, sim::SpecOf(bug).description);
+    } else if (run != nullptr && needed.size() > 1) {
+        text = _("This run fails only with these changes together.");
+    }
+    // The reason of a stall describes a run with that change alone.
+    if (verdict == RuleVerdict::kCanStall && needed.size() > 1)
+        return sim::JoinSentences(text, DescribeOverlap(bugs));
+    // The reason of a change also says what it does with extensions.
+    const bool is_extended =
+        run != nullptr && needed.size() == 1 &&
+        !run->features.ExtensionsBeyond(FeaturesOfRules(run->needed_bugs)).empty();
+    for (const Bug bug : needed) {
+        if (VerdictOfReason(bug) == verdict || (is_extended && verdict < VerdictOfReason(bug)))
+            text = sim::JoinSentences(text, sim::NotesOf(bug).reason);
+    }
+    return verdict == RuleVerdict::kUnsafe ? text : sim::JoinSentences(text, DescribeOverlap(bugs));
+}
+
+LocalizedText DescribeOtherRules(const Features& features) {
+    return FormatText(_("The unchanged rules are those of {raft}."),
+                      {{"raft", NameOfRaft(features)}});
+}
+
+// `run` may be null.
+RuleAnswer AnswerOf(const FailingRun* run, const BugSet& bugs) {
+    const Features own = FeaturesOfRules(bugs);
+    if (run == nullptr) {
+        return {.headline = _("No problem found"),
+                .scope = DescribeOtherRules(own),
+                .reason = ReasonOf(run, bugs)};
+    }
+    Features all = own;
+    for (const FeatureSpec& spec : FeatureSpecs()) {
+        if (run->features.Has(spec.feature)) all.Set(spec.feature, true);
+    }
+    // Reads, leases and membership changes come with the no-op.
+    Features implied = own;
+    if (all.Has(Feature::kReads) || all.Has(Feature::kLeases) ||
+        all.Has(Feature::kMembershipChanges))
+        implied.Set(Feature::kNoop, true);
+    const std::vector<LocalizedText> needs = all.ExtensionsBeyond(implied);
+    RuleAnswer answer{.verdict = VerdictOf(run), .reason = ReasonOf(run, bugs), .run = run};
+    const LocalizedText verdict =
+        answer.verdict == RuleVerdict::kUnsafe ? _("Unsafe") : _("Can stall");
+    answer.headline = FormatText(
+        needs.empty() ? _("{verdict}: {outcome}") : _("{verdict} with {extensions}: {outcome}"),
+        {{"verdict", verdict},
+         {"extensions", needs.empty() ? LocalizedText() : sim::JoinWithAnd(needs)},
+         {"outcome", OutcomeOf(*run)}});
+    std::vector<LocalizedText> properties;
+    for (const Violation& violation : run->final_cluster.violations()) {
+        const LocalizedText name = NamesOf(violation.property);
+        if (std::ranges::count(properties, name) == 0) properties.push_back(name);
+    }
+    const FormatArg size{"n", run->final_cluster.servers().size()};
+    answer.scope = sim::JoinSentences(
+        properties.empty()
+            ? FormatText(_("The changed protocol stalls on {n} servers."), {size})
+            : FormatText(_("On {n} servers, the changed protocol violates {properties}."),
+                         {size, {"properties", sim::JoinWithAnd(properties)}}),
+        DescribeOtherRules(all));
+    return answer;
 }
 
 }  // namespace
@@ -118,6 +150,9 @@ LocalizedText DescribeAssumptions(const BugSet& bugs) {
                    {{"raft", NameOfRaft(own)}, {"facts", sim::JoinWithAnd(facts)}});
     if (keeps(sim::Rule::kIgnoreStaleReply))
         text = sim::JoinSentences(text, _("Replies from earlier terms are ignored."));
+    // Otherwise nextIndex could fall into the snapshot, although the follower has those entries.
+    if (own.Has(Feature::kSnapshots))
+        text = sim::JoinSentences(text, _("A repeated rejection does not lower nextIndex again."));
     return sim::JoinSentences(text,
                               _("Servers may crash, messages may be late, lost or duplicated, and "
                                 "a request may carry only some of the entries."));
@@ -181,27 +216,8 @@ std::vector<RuleAnswer> RuleSearch::Answers() const {
     const Features own = FeaturesOfRules(options_.bugs);
     // The second search may come upon a run that the first has missed.
     if (run() == first_.run() || run()->features.ExtensionsBeyond(own).empty())
-        return {AnswerOf(run(), own)};
-    return {AnswerOf(first_.run(), own), AnswerOf(run(), own)};
-}
-
-LocalizedText RuleSearch::Reason() const {
-    const std::vector<RuleAnswer> answers = Answers();
-    if (answers.empty()) return {};
-    const RuleAnswer& first = answers.front();
-    const BugSet& needed = first.run != nullptr ? first.run->counterexample.bugs : options_.bugs;
-    LocalizedText text;
-    for (const Bug bug : needed.List()) {
-        if (VerdictOfReason(bug) == first.verdict)
-            text = sim::JoinSentences(text, sim::NotesOf(bug).reason);
-    }
-    if (first.verdict != RuleVerdict::kUnsafe)
-        text = sim::JoinSentences(text, DescribeOverlap(options_.bugs));
-    if (needed == options_.bugs) return text;
-    text = sim::JoinSentences(text, _("This run needs only the following."));
-    for (const Bug bug : needed.List())
-        text = sim::JoinSentences(text, sim::SpecOf(bug).description);
-    return text;
+        return {AnswerOf(run(), options_.bugs)};
+    return {AnswerOf(first_.run(), options_.bugs), AnswerOf(run(), options_.bugs)};
 }
 
 LocalizedText RuleSearch::Coverage() const {

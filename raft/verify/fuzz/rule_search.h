@@ -34,6 +34,9 @@ struct RuleAnswer {
     LocalizedText headline{};
     // Sentences on which Raft it is about, how many servers its run has, and what that violates.
     LocalizedText scope{};
+    // Why `run` fails, or why nothing does. A hand-written reason is included only if it argues for
+    // what the search has found, so this can be empty.
+    LocalizedText reason{};
     const FailingRun* run = nullptr;  // Null for `kNoProblemFound`. It belongs to the search.
 
     // Returns the headline and the scope, as sentences.
@@ -71,9 +74,6 @@ class RuleSearch : public Job {
     // The worse verdict, and its run.
     [[nodiscard]] RuleVerdict verdict() const;
     [[nodiscard]] const FailingRun* run() const;
-    // Returns why the changes have their verdicts. A hand-written reason is included only if it
-    // argues for what the search has found, so this can be empty.
-    [[nodiscard]] LocalizedText Reason() const;
     // Returns sentences on what was searched in vain; empty if the first verdict is unsafe.
     [[nodiscard]] LocalizedText Coverage() const;
 

@@ -128,10 +128,12 @@ std::vector<WalkStep> ReadKnownWalk(const DataValue& run, WalkSetup& setup) {
         const auto server_at = [&](std::size_t i) {
             return NodeId{static_cast<std::uint32_t>(words.at(i).back() - '0')};
         };
-        constexpr std::array kKinds{std::pair{"timeout", kTimeout}, std::pair{"put", kPut},
-                                    std::pair{"read", kRead},       std::pair{"restart", kRestart},
-                                    std::pair{"stop", kStop},       std::pair{"change", kChange},
-                                    std::pair{"wait", kWait}};
+        constexpr std::array kKinds{
+            std::pair{"timeout", kTimeout},  std::pair{"put", kPut},
+            std::pair{"read", kRead},        std::pair{"restart", kRestart},
+            std::pair{"stop", kStop},        std::pair{"change", kChange},
+            std::pair{"wait", kWait},        std::pair{"heartbeat", kHeartbeat},
+            std::pair{"snapshot", kSnapshot}};
         WalkStep& step = steps.emplace_back(WalkStep{.server = server_at(1)});
         for (const auto& [name, kind] : kKinds) step.kind = words[0] == name ? kind : step.kind;
         if (step.kind != kDeliver) {
@@ -140,9 +142,10 @@ std::vector<WalkStep> ReadKnownWalk(const DataValue& run, WalkSetup& setup) {
             continue;
         }
         step.sender = std::exchange(step.server, server_at(2));
+        if (words.back() == "copy") step.fault = StepFault::kDuplicate;
         for (; words[0] != NameOf(step.type);
              step.type = static_cast<MessageType>(static_cast<int>(step.type) + 1)) {
-            if (step.type == MessageType::kAppendEntriesReply) line.Fail("unknown step");
+            if (step.type == MessageType::kInstallSnapshotReply) line.Fail("unknown step");
         }
     }
     return steps;

@@ -133,9 +133,10 @@ struct WalkStep {
 };
 
 // Reads a run of `BugNotes::known_runs`, which has "servers", "features" and "steps". A step is
-// "timeout S1", "put S1", "read S1", "restart S1", "stop S1", "change S1" followed by the new
-// voters, "wait" followed by the fast clocks, or a message such as "RequestVote S1 S2", which
-// delivers the newest of its kind.
+// "timeout S1", "heartbeat S1", "put S1", "read S1", "snapshot S1", "restart S1", "stop S1",
+// "change S1" followed by the new voters, "wait" followed by the fast clocks, or a message such as
+// "RequestVote S1 S2", which delivers the newest of its kind. If "copy" follows, a copy of it stays
+// in flight.
 [[nodiscard]] std::vector<WalkStep> ReadKnownWalk(const DataValue& run, WalkSetup& setup);
 
 // Executes steps on a cluster, and keeps those that took place.

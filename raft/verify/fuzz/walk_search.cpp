@@ -6,6 +6,7 @@
 #include <tuple>
 
 #include "raft/base/minimize.h"
+#include "raft/sim/cluster/print.h"
 #include "raft/sim/cluster/property_verdict.h"
 #include "raft/sim/events/rules.h"
 #include "raft/sim/script/bug_table.h"
@@ -42,6 +43,33 @@ std::optional<FuzzFailure> Recover(const PreparedCluster& start, const Features&
     RAFT_CHECK(Execute(cluster, CommandsOfRelease(start)).ok());
     return CheckRecovery(cluster, script,
                          features.Has(Feature::kReads) || features.Has(Feature::kLeases));
+}
+
+// Like `Recover`, but updates `failure`, and returns the recovery as a step that ends with its
+// `expect`.
+StagedStep StageRecovery(const PreparedCluster& start, const Features& features, bool follows_steps,
+                         sim::Cluster& cluster, FuzzFailure& failure) {
+    const Micros walk_duration = cluster.now();
+    LocalizedText preface = !follows_steps ? _("There were no faults.")
+                            : cluster.network().InFlight().empty()
+                                ? _("There were no further faults.")
+                                : _("The messages in flight were lost, which was the last fault.");
+    FuzzScript script;
+    failure = Recover(start, features, cluster, script).value_or(failure);
+    // The recovery does not notice a leader that steps down at once.
+    if (failure.lacks_leader &&
+        std::ranges::count(cluster.stalls(), sim::Stall::kLeaderChurn, &sim::StallEvent::kind) > 0)
+        failure.stall_text = _("no leader lasts");
+    for (TimedCommand& timed_command : script.commands) timed_command.at -= walk_duration;
+    script.ends_at -= walk_duration;
+    const auto is_crash = [](const TimedCommand& each) { return each.command.Is<sim::Crash>(); };
+    if (std::ranges::any_of(script.commands, is_crash))
+        preface = sim::JoinSentences(
+            preface, _("A removed server was later crashed on purpose, to end its elections."));
+    StagedStep step{CommandsOfRelease(start), preface, /*is_preface_key=*/true, /*is_long=*/true};
+    for (const sim::Command& command : ToScriptCommands(script, failure))
+        step.commands.push_back(command);
+    return step;
 }
 
 // Takes `steps` in `walk`, and returns what fails in them or, if it `recovers`, afterwards.
@@ -153,15 +181,17 @@ class WalkSearch::FindingShrinker {
                  removals.RemoveChunks(1) || (!best_.recovers && removals.RemovePairs()));
     }
 
-    // This comes last, so that the run still fails with all the changes.
+    // Removes the changes that the failure does not need. Those without any effect go first, since
+    // they might otherwise take the place of the one that has caused it.
     void RemoveBugs() {
-        for (const Bug bug : best_.setup.bugs.List()) {
-            WalkSetup setup = best_.setup;
-            setup.bugs.Set(bug, false);
-            // A cluster that runs by itself may stall in a way that the removed change forbids.
-            if (setup.bugs.empty() || (best_.recovers && CourseOf(setup) != CourseOf(best_.setup)))
-                continue;
-            TrySetup(setup, best_.steps);
+        for (const bool keeps_course : {true, false}) {
+            for (const Bug bug : best_.setup.bugs.List()) {
+                WalkSetup setup = best_.setup;
+                setup.bugs.Set(bug, false);
+                if (!setup.bugs.empty() &&
+                    (!keeps_course || CourseOf(setup) == CourseOf(best_.setup)))
+                    TrySetup(setup, best_.steps);
+            }
         }
     }
 
@@ -170,8 +200,9 @@ class WalkSearch::FindingShrinker {
     [[nodiscard]] std::pair<std::uint64_t, Term> CourseOf(const WalkSetup& setup) const {
         const PreparedCluster start = setup.Prepare();
         Walk walk(start.cluster, setup.features, Walk::End::kAtViolation);
-        (void)FailureOfSteps(start, walk, best_.steps, /*recovers=*/true);
-        return {walk.cluster().delivered_count(), walk.cluster().highest_term()};
+        (void)FailureOfSteps(start, walk, best_.steps, best_.recovers);
+        return {walk.cluster().last_event() - start.cluster.last_event(),
+                walk.cluster().highest_term()};
     }
 
     bool Try(const WalkSetup& setup, const PreparedCluster& start,
@@ -317,11 +348,11 @@ void WalkSearch::TryKnownRuns() {
                 setup.server_count != options_.server_count.value_or(setup.server_count))
                 continue;
             const PreparedCluster start = setup.Prepare();
-            Walk walk(start.cluster, setup.features, Walk::End::kAtViolation);
+            Walk walk(start.cluster, setup.features, Walk::End::kAtAnomaly);
             std::optional<FuzzFailure> failure = FailureOfSteps(start, walk, steps, false);
             if (failure && failure->violated_property) {
                 // The run was chosen for what it teaches, so a shorter one is no better.
-                best_ = {setup, walk.steps(), false, *std::move(failure)};
+                best_ = {setup, walk.steps(), false, *std::move(failure), walk.anomaly()};
                 violations_ = {*best_};
                 refine_until_ = last_step_ = step_count_;
                 return;
@@ -458,7 +489,8 @@ void WalkSearch::WriteRun() {
         if (!best_->anomaly || best_->steps.size() > violation.steps.size() + kStepsToAnomaly)
             ContinueToAnomaly(violation);
     }
-    FindingShrinker(*this, *best_).RemoveBugs();
+    Finding reduced = *best_;
+    FindingShrinker(*this, reduced).RemoveBugs();
     const Features& features = best_->setup.features;
     PreparedCluster start = best_->setup.Prepare();
     Walk walk(start.cluster, features,
@@ -472,20 +504,7 @@ void WalkSearch::WriteRun() {
     FuzzFailure failure = SafetyFailureOf(cluster).value_or(best_->failure);
     Commands expect_commands;
     if (best_->recovers) {
-        const Micros walk_duration = cluster.now();
-        const MsgId preface =
-            staged.empty() ? _("There were no faults.")
-            : cluster.network().InFlight().empty()
-                ? _("There were no further faults.")
-                : _("The messages in flight were lost, which was the last fault.");
-        FuzzScript script;
-        failure = Recover(start, features, cluster, script).value_or(failure);
-        for (TimedCommand& timed_command : script.commands) timed_command.at -= walk_duration;
-        script.ends_at -= walk_duration;
-        staged.push_back(
-            {CommandsOfRelease(start), preface, /*is_preface_key=*/true, /*is_long=*/true});
-        for (const sim::Command& command : ToScriptCommands(script, failure))
-            staged.back().commands.push_back(command);
+        staged.push_back(StageRecovery(start, features, !staged.empty(), cluster, failure));
         // The `expect` of the failure is no part of what the two clusters are compared on.
         expect_commands = {staged.back().commands.back()};
         start.restore_commands.clear();
@@ -493,7 +512,7 @@ void WalkSearch::WriteRun() {
     }
     start.cluster.SetRecording(true);
     Counterexample counterexample = CounterexampleOf(
-        start, staged, {.anomaly = walk.anomaly_text(), .needs_all_changes = true});
+        start, staged, {.anomaly = walk.anomaly_text(), .needed_bugs = reduced.setup.bugs});
     if (best_->recovers) counterexample.expect_commands = expect_commands;
     const Commands creation = best_->setup.CreationCommands();
     counterexample.setup_commands.insert(counterexample.setup_commands.begin(), creation.begin(),
@@ -509,7 +528,8 @@ void WalkSearch::WriteRun() {
             std::move(counterexample),
             std::move(cluster),
             best_->steps.size() + static_cast<std::size_t>(fault_count),
-            features};
+            features,
+            reduced.setup.bugs};
     run_->outline_clusters = ClustersOfOutline(run_->counterexample);
 }
 

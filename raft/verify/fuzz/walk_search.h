@@ -18,8 +18,8 @@ namespace raft::verify {
 // these include no extension.
 [[nodiscard]] Features FeaturesOfRules(const BugSet& bugs);
 
-// A run that shows what goes wrong. Without any one of its steps, faults, features or bugs, it
-// would not. Only a known run keeps all its steps.
+// A run that obeys all changed rules, and shows what goes wrong. Without any one of its steps,
+// faults or features, it would not. Only a known run keeps all its steps.
 struct FailingRun {
     FuzzFailure failure{};             // Its first violation, or its stall.
     std::optional<Anomaly> anomaly{};  // Where it ends, if a violation was found to lead to one.
@@ -27,6 +27,7 @@ struct FailingRun {
     sim::Cluster final_cluster{};
     std::size_t step_count = 0;  // Deliveries, timeouts, commands and faults.
     Features features{};
+    BugSet needed_bugs{};  // Its steps fail in the same way without the other changes.
     std::vector<sim::Cluster>
         outline_clusters{};  // After each step of the outline, without events.
 };

@@ -2,12 +2,15 @@
 #include "raft/verify/model_check/counterexample.h"
 
 #include <algorithm>
+#include <concepts>
+#include <tuple>
 #include <utility>
 
 #include "raft/base/text.h"
 #include "raft/sim/cluster/print.h"
 #include "raft/sim/events/describe.h"
 #include "raft/sim/events/outline.h"
+#include "raft/sim/events/stall_obstacle.h"
 #include "raft/sim/script/bug_table.h"
 #include "raft/sim/script/expect_commands.h"
 #include "raft/sim/script/history_commands.h"
@@ -91,6 +94,51 @@ LocalizedText PrefaceOf(const Move& move, const sim::Cluster& cluster) {
                       {{"leaps", LocalizedText(jumps_text)}});
 }
 
+// The ids and delays of messages depend on how many have been sent before.
+bool IsSameBody(const sim::MessageEvent& a, const sim::MessageEvent& b) {
+    const auto* const ours = std::get_if<AppendEntries>(&a.message.body);
+    const auto* const theirs = std::get_if<AppendEntries>(&b.message.body);
+    const auto key_of = [](const sim::MessageEvent& event) {
+        const Message& message = event.message;
+        return std::tuple(event.fate, message.from, message.to, message.term, TypeOf(message));
+    };
+    // What another message says follows from an event of its sender.
+    return key_of(a) == key_of(b) &&
+           (ours == nullptr ||
+            (ours->prev_log == theirs->prev_log && ours->entries.size() == theirs->entries.size()));
+}
+
+// A changed rule alters the inputs of a vote, also where the verdict stays the same.
+bool IsSameBody(const VoteJudged& a, const VoteJudged& b) {
+    return a.candidacy.candidate_id == b.candidacy.candidate_id && a.verdict == b.verdict;
+}
+
+// What the request does to the log has its own events.
+bool IsSameBody(const AppendJudged& a, const AppendJudged& b) {
+    return a.leader == b.leader && a.verdict == b.verdict && a.appended_count == b.appended_count;
+}
+
+// The events that have no `operator==` hold no decision of a rule.
+template <class Body>
+bool IsSameBody(const Body& a, const Body& b) {
+    if constexpr (std::equality_comparable<Body>) return a == b;
+    return true;
+}
+
+// Whether two copies of a cluster have done the same.
+bool IsSameEvent(const sim::Event& a, const sim::Event& b) {
+    return a.at == b.at && a.server == b.server &&
+           sim::VisitBody(a, [&]<class Body>(const Body& ours) {
+               const Body* theirs = nullptr;
+               if constexpr (std::is_constructible_v<NodeEvent, Body>) {
+                   theirs = sim::NodeEventAs<Body>(b);
+               } else {
+                   theirs = std::get_if<Body>(&b.body);
+               }
+               return theirs != nullptr && IsSameBody(ours, *theirs);
+           });
+}
+
 // Returns the first event of `cluster` that `other` did not have, or null.
 const sim::Event* FirstOnlyIn(const sim::Cluster& cluster, const sim::Cluster& other,
                               bool include_timers, bool include_disks) {
@@ -103,8 +151,7 @@ const sim::Event* FirstOnlyIn(const sim::Cluster& cluster, const sim::Cluster& o
             (!include_disks && std::holds_alternative<sim::PersistEvent>(event.body)))
             continue;
         const auto is_same_event = [&](const sim::Event& other_event) {
-            return other_event.at == event.at &&
-                   sim::Describe(other_event).text == sim::Describe(event).text;
+            return IsSameEvent(event, other_event);
         };
         if (std::ranges::none_of(other.events(), is_same_event)) return &event;
     }
@@ -207,13 +254,25 @@ class SideBySide {
             const sim::Command expect = ExpectViolation(raft::NameOf(violation.property));
             if (std::ranges::count(expects, expect) == 0) expects.push_back(expect);
         }
-        for (const Bug bug : counterexample_.bugs.List()) Mark(bug);
+        const BugSet& needed =
+            failure_.needed_bugs.empty() ? counterexample_.bugs : failure_.needed_bugs;
+        for (const Bug bug : needed.List()) {
+            BugSet kept = counterexample_.bugs;
+            kept.Set(bug, false);
+            if (Mark(bug, kept) || needed == counterexample_.bugs ||
+                !counterexample_.violates_safety)
+                continue;
+            // A change that is not needed has the same effect, and hides this one.
+            kept = needed;
+            kept.Set(bug, false);
+            Mark(bug, kept);
+        }
         counterexample_.outline = Outline();
         return std::move(counterexample_);
     }
 
   private:
-    [[nodiscard]] std::vector<sim::SummaryStep> Outline() const {
+    [[nodiscard]] std::vector<sim::SummaryStep> Outline() {
         sim::FactLog log(/*keeps_details=*/true);
         bool has_told_anomaly = failure_.anomaly.empty();
         for (const sim::Cluster& state : std::span(states_).subspan(1)) {
@@ -225,14 +284,11 @@ class SideBySide {
                     violation->detail = failure_.anomaly;
                     has_told_anomaly = true;
                 }
-                auto* const stall = std::get_if<sim::StallEvent>(&event.body);
-                if (stall != nullptr && stall->cause == sim::StallCause::kNotKnown &&
-                    (failure_.needs_all_changes || passes_when_restored_))
-                    stall->cause = sim::StallCause::kChangedRule;
                 log.Add(event);
             }
         }
         sim::OutlineOptions options = outline_options_;
+        if (!counterexample_.violates_safety) options.stall_obstacle = ObstacleOfFirstStall();
         if (!has_told_anomaly) {
             options.notes.push_back(
                 {.body = sim::facts::Noted{sim::facts::Noted::Kind::kAnomaly,
@@ -243,6 +299,24 @@ class SideBySide {
         return sim::OutlineOf(log, options);
     }
 
+    // Replays the step of the first stall up to that event. Empty if there is none.
+    [[nodiscard]] LocalizedText ObstacleOfFirstStall() {
+        for (std::size_t i = 0; i + 1 < states_.size(); ++i) {
+            for (const sim::Event& event : states_[i + 1].events()) {
+                if (!std::holds_alternative<sim::StallEvent>(event.body)) continue;
+                sim::Cluster cluster = states_[i].SaveState();
+                for (const sim::Command& command : counterexample_.steps[i].commands) {
+                    const auto* const run = command.As<sim::RunFor>();
+                    if (run != nullptr && cluster.now() + run->duration >= event.at) break;
+                    (void)cluster.Do(command);
+                }
+                if (cluster.now() < event.at) cluster.RunUntil(event.at);
+                return sim::DescribeObstacle(cluster, event);
+            }
+        }
+        return {};
+    }
+
     // The note precedes the events of the next step.
     void AddNote(const LocalizedText& text) {
         outline_options_.notes.push_back({.body = sim::facts::Noted{.text = text},
@@ -250,10 +324,12 @@ class SideBySide {
                                           .at = states_.back().now()});
     }
 
-    // Returns the cluster before step `i`, with the rule of `bug` restored.
-    [[nodiscard]] sim::Cluster Restored(Bug bug, std::size_t i) {
+    // Returns the cluster before step `i`, with all rules restored but those of `kept`.
+    [[nodiscard]] sim::Cluster Restored(const BugSet& kept, std::size_t i) {
         sim::Cluster cluster = states_[i].SaveState();
-        (void)cluster.Do(sim::SetBug{bug, false});
+        for (const Bug bug : counterexample_.bugs.List()) {
+            if (!kept.Has(bug)) (void)cluster.Do(sim::SetBug{bug, false});
+        }
         return cluster;
     }
 
@@ -266,27 +342,26 @@ class SideBySide {
 
     // Returns the last step before which restoring the rule still prevents the failure. A rule
     // often acts earlier too, but harmlessly.
-    [[nodiscard]] std::optional<std::size_t> LastChanceFor(Bug bug) {
+    [[nodiscard]] std::optional<std::size_t> LastChanceFor(const BugSet& kept) {
         const std::vector<Counterexample::Step>& steps = counterexample_.steps;
         for (std::size_t first = steps.size(); first-- > 0;) {
-            sim::Cluster cluster = Restored(bug, first);
+            sim::Cluster cluster = Restored(kept, first);
             cluster.SetRecording(false);
             std::size_t i = first;
             while (i < steps.size() && Execute(cluster, steps[i].commands).ok()) ++i;
-            if (HasFailed(cluster)) continue;
-            passes_when_restored_ |= i == steps.size();
-            return first;
+            if (!HasFailed(cluster)) return first;
         }
         return std::nullopt;
     }
 
-    // Marks the step at which `bug` makes the difference, if there is one.
-    void Mark(Bug bug) {
+    // Marks the step at which `bug` makes the difference to a cluster with only the changes `kept`.
+    // Returns whether there is one.
+    bool Mark(Bug bug, const BugSet& kept) {
         std::optional<std::size_t> first;
-        if (HasFailed(states_.back())) first = LastChanceFor(bug);
+        if (HasFailed(states_.back())) first = LastChanceFor(kept);
         // With several changes, one may be needed only for the anomaly.
-        if (!first && counterexample_.violates_safety && !failure_.needs_all_changes) return;
-        sim::Cluster correct = Restored(bug, first.value_or(0));
+        if (!first && counterexample_.violates_safety && failure_.needed_bugs.empty()) return false;
+        sim::Cluster correct = Restored(kept, first.value_or(0));
         bool disks_differ = false;
         for (std::size_t i = first.value_or(0); i < counterexample_.steps.size(); ++i) {
             const std::optional<Difference> found = Compare(i, correct, !disks_differ);
@@ -294,9 +369,10 @@ class SideBySide {
             if (!disks_differ) outline_options_.marks.push_back(MarkOf(bug, i, *found));
             // A difference on disk takes effect only later, so keep comparing and show that too.
             if (!found->buggy || !std::holds_alternative<sim::PersistEvent>(found->buggy->body))
-                return;
+                return true;
             disks_differ = true;
         }
+        return disks_differ;
     }
 
     // Takes step `i` on `correct`. If that differs from the trace, says so in the step.
@@ -355,7 +431,6 @@ class SideBySide {
     std::vector<sim::Cluster> states_;  // At the start, and after each step with its events.
     std::vector<bool> is_long_{};       // By step.
     KnownFailure failure_;
-    bool passes_when_restored_ = false;  // With a rule restored, all steps ran without the failure.
     sim::OutlineOptions outline_options_{};
     Counterexample counterexample_{};
 };

@@ -76,8 +76,8 @@ struct StagedStep {
 struct KnownFailure {
     // A clause on what the violation has done to the application; may be empty.
     LocalizedText anomaly{};
-    // Correct Raft does not fail in this trace, and each changed rule has a part in it.
-    bool needs_all_changes = false;
+    // The changed rules that have a part in it, if that is known. Only these are marked.
+    BugSet needed_bugs{};
 };
 
 // Describes the steps, which follow `prepared`. REQUIRES: its cluster records events.

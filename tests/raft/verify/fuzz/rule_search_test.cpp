@@ -31,6 +31,32 @@ RuleSearch Searched(const WalkSearchOptions& options, std::uint64_t extended_ste
     return search;
 }
 
+std::string OutlineText(const FailingRun& run) {
+    return Join(run.counterexample.outline, "\n", [](auto& step) { return step.text.english(); });
+}
+
+// Replays the printed steps with all of `bugs`. Each must do what it says, with the same result.
+void CheckObeys(const FailingRun& run, const BugSet& bugs) {
+    const Counterexample& told = run.counterexample;
+    sim::Cluster cluster;
+    REQUIRE(Execute(cluster, told.setup_commands).ok());
+    REQUIRE(cluster.options().node.bugs == bugs);
+    for (const Counterexample::Step& step : told.steps) {
+        cluster.ClearEvents();
+        for (const sim::Command& command : step.commands)
+            REQUIRE(ExecuteLines(cluster, {sim::Print(command)}).ok());
+        // The first sentence may be a preface, which has no event.
+        for (std::size_t i = 1; i < step.descriptions.size(); ++i) {
+            CHECK(std::ranges::any_of(cluster.events(), [&](const sim::Event& event) {
+                return sim::Describe(event).text == step.descriptions[i].english();
+            }));
+        }
+    }
+    CHECK(cluster.delivered_count() == run.final_cluster.delivered_count());
+    CHECK(Execute(cluster, told.expect_commands).ok());
+    for (const sim::Cluster& panel : run.outline_clusters) CHECK(panel.options().node.bugs == bugs);
+}
+
 // Replays the run as it is played, with the `expect` of its failure, and describes all its events.
 void CheckRun(const FailingRun& run) {
     const Counterexample& told = run.counterexample;
@@ -55,12 +81,17 @@ void CheckRun(const FailingRun& run) {
     std::string outline;
     for (const LocalizedText& line : NumberedLines(told.outline)) outline += line.english() + "\n";
     CAPTURE(outline);
-    for (const Bug bug : told.bugs.List()) {
+    for (const Bug bug : run.needed_bugs.List()) {
         const sim::BugSpec& spec = sim::SpecOf(bug);
         CHECK(HasSubstring(outline, "In correct Raft: " + spec.correct_rule_text.english()));
         CHECK_FALSE(HasSubstring(outline, spec.name));
     }
     CHECK_FALSE(HasSubstring(outline, "#"));
+    CHECK_FALSE(HasSubstring(outline, "the cause is unknown"));
+    for (const Counterexample::Step& step : told.steps) {
+        if (step.diverges() && told.bugs.List().size() == 1)
+            CHECK(step.buggy_event_text.english() != step.correct_event_text.english());
+    }
     sim::Cluster narrated;
     ScriptLines narrated_lines = told.Lines(Captions::kForPlayback);
     std::erase_if(narrated_lines, [](auto& line) { return line.starts_with("bookmark "); });
@@ -105,8 +136,7 @@ TEST_CASE("rule search: an outline tells what the failure depends on, in a few s
     for (const auto& [bug, cause] : kCauses) {
         const RuleSearch search = Searched({.bugs = SetOf({bug})});
         const Counterexample& told = search.run()->counterexample;
-        const std::string text =
-            Join(told.outline, "\n", [](auto& step) { return step.text.english(); });
+        const std::string text = OutlineText(*search.run());
         CHECK_MESSAGE(HasSubstring(text, cause), text);
         CHECK(told.outline.size() <= 6);
         // Playback has a page for each step, and one for what Raft does instead.
@@ -125,7 +155,7 @@ TEST_CASE("rule search: the mark is at the step that makes the difference") {
     CHECK_FALSE(outline[1].correct_text.empty());
     const RuleSearch pair =
         Searched({.bugs = SetOf({Bug::kNoopAsHeartbeat, Bug::kInstallOldSnapshot})});
-    CHECK(pair.run()->counterexample.bugs.List().size() == 2);
+    CHECK(pair.run()->needed_bugs.List().size() == 2);
     CheckRun(*pair.run());
 }
 
@@ -133,8 +163,10 @@ TEST_CASE(
     "rule search: each single change has the verdict for which its reason argues, and a run") {
     // Their violations cannot reach a state machine, or were not found to.
     const BugSet without_anomaly = SetOf({Bug::kStepDownClearsVote});
-    const std::map<Bug, std::uint32_t> server_counts{
-        {Bug::kHalfOfVotesWins, 4}, {Bug::kCountDuplicateVotes, 4}, {Bug::kChangeBeforeCommit, 4}};
+    const std::map<Bug, std::uint32_t> server_counts{{Bug::kHalfOfVotesWins, 4},
+                                                     {Bug::kCountDuplicateVotes, 4},
+                                                     {Bug::kChangeBeforeCommit, 4},
+                                                     {Bug::kCountOldAnswers, 5}};
     for (const sim::BugSpec& spec : sim::BugSpecs()) {
         CAPTURE(spec.name);
         const RuleVerdict verdict = VerdictOfReason(spec.bug);
@@ -150,7 +182,7 @@ TEST_CASE(
         const std::vector<RuleAnswer> answers = search.Answers();
         CHECK(answers.front().verdict == verdict);
         CHECK(answers.size() == (!is_quick && kSecondVerdicts.contains(spec.bug) ? 2 : 1));
-        CHECK(search.Reason().english() == sim::NotesOf(spec.bug).reason.english());
+        CHECK(answers.front().reason.english() == sim::NotesOf(spec.bug).reason.english());
         CHECK(HasSubstring(search.Coverage().english(), "not a proof") ==
               (verdict != RuleVerdict::kUnsafe));
         const FailingRun* const run = answers.front().run;
@@ -176,7 +208,8 @@ TEST_CASE("rule search: a second verdict names the extensions that its run needs
                                            RuleSearchOptions().extended_steps_max);
         const std::vector<RuleAnswer> answers = search.Answers();
         REQUIRE(answers.size() == 2);
-        CHECK(answers[0].scope.english().starts_with("Raft as in Figure 2"));
+        CHECK(answers[0].scope.english().ends_with("those of Raft as in Figure 2."));
+        CHECK(answers[1].reason == sim::NotesOf(bug).reason);
         CHECK(answers[1].headline.english().starts_with(headline + ":"));
         CHECK(search.run() == answers[1].run);
         CheckRun(*search.run());
@@ -197,6 +230,63 @@ TEST_CASE("rule search: the run of a stall obeys all changes") {
     const RuleSearch search = Searched({.bugs = bugs, .stops_at_stall = true});
     for (const sim::SummaryStep& step : search.run()->counterexample.outline)
         CHECK_FALSE(HasSubstring(step.text.english(), "S2 timed out"));
+    // The other change would stall too, but never gets to act.
+    CHECK(search.run()->needed_bugs == SetOf({Bug::kFirstServerCampaigns}));
+}
+
+TEST_CASE("rule search: a run obeys a change that it does not need, and has its own reason") {
+    const BugSet bugs = SetOf({Bug::kElectionQuorum4, Bug::kCommitAlone});
+    const RuleSearch search = Searched({.bugs = bugs, .steps_max = 10'000});
+    CheckObeys(*search.run(), bugs);
+    CHECK(search.run()->needed_bugs == SetOf({Bug::kCommitAlone}));
+    CHECK(search.Answers().front().reason.english().ends_with(
+        sim::NotesOf(Bug::kCommitAlone).reason.english()));
+}
+
+TEST_CASE("rule search: a stall is explained by what blocks it") {
+    const std::pair<Bug, const char*> kObstacles[] = {
+        {Bug::kFirstServerCampaigns, "S1 was down; no election timer was running on S2 and S3"},
+        {Bug::kAskAMajority, "counted only 1 of 2 required votes; S2 did not ask S3"},
+        {Bug::kCommitUnanimously, "was down; entry 1 had only 2 of 3 required replicas"},
+        {Bug::kStopAtOldTerm, "commitIndex stopped before entry 1"},
+        {Bug::kStopAtOldTerm, "retried b=2"},
+        {Bug::kNeverBackOff, "lacked the leader's entry 1, and nextIndex["},
+        {Bug::kIgnoreLeaderCommit, "its commitIndex was still 0"}};
+    for (const auto& [bug, obstacle] : kObstacles) {
+        const std::string text =
+            OutlineText(*Searched({.bugs = SetOf({bug}), .stops_at_stall = true}).run());
+        CHECK_MESSAGE(HasSubstring(text, obstacle), text);
+    }
+}
+
+TEST_CASE("rule search: count-old-answers counts an old acknowledgement") {
+    const RuleSearch search = Searched({.bugs = SetOf({Bug::kCountOldAnswers})});
+    CHECK(HasSubstring(OutlineText(*search.run()), "S2's AppendEntriesReply of term 1 reached S1"));
+}
+
+TEST_CASE("rule search: unanimous commits do not make it safe to discard the log") {
+    const BugSet bugs = SetOf({Bug::kSnapshotDiscardsLog, Bug::kCommitUnanimously});
+    const RuleSearch search = Searched({.bugs = bugs, .stops_at_stall = true}, 1);
+    const std::vector<RuleAnswer> answers = search.Answers();
+    REQUIRE(answers.size() == 2);
+    CHECK(
+        answers[1].headline.english().starts_with("Unsafe with fast backoff: different commands"));
+    CheckObeys(*answers[1].run, bugs);
+    CHECK(answers[0].reason.english().ends_with(
+        sim::NotesOf(Bug::kCommitUnanimously).reason.english()));
+    CHECK(answers[1].reason.english().ends_with(
+        sim::NotesOf(Bug::kSnapshotDiscardsLog).reason.english()));
+}
+
+TEST_CASE("rule search: the summary of a saved run has at most two sentences per panel") {
+    const RuleSearch search = Searched({.bugs = SetOf({Bug::kCountOldAnswers})});
+    sim::History history;
+    for (const sim::Command& command : search.run()->counterexample.AllCommands(Captions::kNone))
+        REQUIRE(history.Do(command).ok());
+    const sim::Summary summary = Summarize(history, 0, history.cluster().last_event());
+    for (const sim::SummaryStep& step : summary.steps)
+        CHECK_MESSAGE(std::ranges::count(step.text.english(), '.') <= 2, step.text.english());
+    CHECK(HasSubstring(summary.steps.back().text.english(), "State Machine Safety was violated"));
 }
 
 TEST_CASE("rule search: its assumptions omit a rule that is changed") {
@@ -226,7 +316,7 @@ TEST_CASE("rule search: quorums are safe exactly if any two that elect or commit
         {.bugs = SetOf({kElectionQuorum4, kCommitQuorum2}),
          .steps_max = std::max<std::uint64_t>(Scaled(RuleSearchOptions().steps_max), 30'000)});
     CHECK(flexible.verdict() == RuleVerdict::kCanStall);
-    CHECK(HasSubstring(flexible.Reason().english(), "4 + 2 > 5"));
+    CHECK(HasSubstring(flexible.Answers().front().reason.english(), "4 + 2 > 5"));
     for (const BugSet& bugs :
          {SetOf({kCommitQuorum2}), SetOf({kElectionQuorum2, kCommitQuorum4})}) {
         const RuleSearch search = Searched({.bugs = bugs});
@@ -246,15 +336,15 @@ TEST_CASE("rule search: the hardest runs are short, on few servers, and the same
     CHECK(in_slices.run()->counterexample.Lines(Captions::kForPlayback) ==
           figure_8.run()->counterexample.Lines(Captions::kForPlayback));
 
-    const RuleSearch change =
-        Searched({.bugs = SetOf({Bug::kChangeBeforeCommit, Bug::kSendOneEntry})});
+    const RuleSearch change = Searched({.bugs = SetOf({Bug::kChangeBeforeCommit})});
     REQUIRE(change.run() != nullptr);
     CHECK(change.run()->final_cluster.servers().size() == 4);
     CHECK(change.run()->step_count <= 37);  // With the steps from the violation to its anomaly.
-    CHECK(change.run()->counterexample.bugs == SetOf({Bug::kChangeBeforeCommit}));
 }
 
-TEST_CASE("rule search: random pairs and triples of changes abort nothing") {
+TEST_CASE(
+    "rule search: random pairs and triples of changes abort nothing, and their runs obey them") {
+    std::uint64_t pair_count = 0;
     Rng rng(1);
     for (std::uint64_t seed = 1; seed <= Scaled(200); ++seed) {
         BugSet bugs;
@@ -263,9 +353,14 @@ TEST_CASE("rule search: random pairs and triples of changes abort nothing") {
         CAPTURE(sim::BugNames(bugs.List(), " "));
         const RuleSearch search =
             Searched({.bugs = bugs, .seed = seed, .steps_max = 10'000}, 10'000);
-        if (search.run() != nullptr) CheckRun(*search.run());
+        if (search.run() != nullptr) {
+            CheckRun(*search.run());
+            CheckObeys(*search.run(), bugs);
+            if (bugs.List().size() == 2) pair_count += 1;
+        }
         for (std::uint64_t i = 0; i < 10; ++i) (void)RunFuzzer(seed * 10 + i, {.bugs = bugs});
     }
+    CHECK(pair_count >= Scaled(50));
 }
 
 }  // namespace raft::verify::rule_search_test
