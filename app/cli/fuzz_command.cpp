@@ -260,7 +260,7 @@ class FuzzCampaign {
             if (first->second.failed) ReportFailure(first->second.failure);
             if (!first->second.verdict.empty() && !options_.json_output) {
                 progress_.Clear();
-                options_.Report(first->second.verdict + "\n");
+                Report(first->second.verdict + "\n");
             }
         }
         if (HasEnoughFailures()) runner_.Stop();
@@ -276,6 +276,13 @@ class FuzzCampaign {
 
     [[nodiscard]] bool HasEnoughFailures() const {
         return options_.failures_max != 0 && failure_count_ >= options_.failures_max;
+    }
+
+    // Keeps `text` out of a script on standard output, which may be redirected to a file.
+    void Report(const std::string& text) const {
+        const bool has_printed_script =
+            failure_count_ > 0 && options_.output_path.empty() && options_.output_dir.empty();
+        has_printed_script ? PrintError(text) : options_.Report(text);
     }
 
     void PrintSummary() const {
@@ -308,14 +315,14 @@ class FuzzCampaign {
              {"found", outcome}});
         const std::string prefix =
             runner_.interrupted() ? translator_.Say(_("Interrupted: ")) : std::string();
-        options_.Report(prefix + text + "\n");
+        Report(prefix + text + "\n");
         if (unchecked_count_ == 0) return;
         const raft::LocalizedText unchecked = raft::FormatText(
             _("Runs with an incomplete check: {n}. The first is seed {seed}. {why}"),
             {{"n", unchecked_count_},
              {"seed", first_unchecked_seed_},
              {"why", first_unchecked_reason_}});
-        options_.Report(unchecked.In(options_.language) + "\n");
+        Report(unchecked.In(options_.language) + "\n");
     }
 
     // REQUIRES: `mutex_` is held.

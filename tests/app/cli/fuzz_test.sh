@@ -52,7 +52,10 @@ expect 0 --break send-one-entry --time 300ms
 tr '\n' ' ' <"$folder/out" | grep '^No problem found.*not a proof' >/dev/null ||
     fail "no verdict: $(cat "$folder/out")"
 expect 1 --break apply-when-appended --set noop=on
-grep -q ' events, ' "$folder/out" || fail "--set did not select the timed runs: $(cat "$folder/out")"
+grep -q ' events, ' "$folder/err" || fail "--set did not select the timed runs: $(cat "$folder/err")"
+cp "$folder/out" "$folder/printed.raft"
+"$program" run "$folder/printed.raft" | grep '^Violated: State Machine Safety' >/dev/null ||
+    fail "the printed script does not show the harm of the changed rule"
 expect 0 --break vote-for-all --servers 1 --seeds 1..20
 
 # The failures and their order do not depend on the number of threads.
