@@ -123,6 +123,8 @@ MsgId NamesOf(Property property) {
             return _("Linearizability");
         case Property::kConfigurationInvariant:
             return _("Configuration Invariant");
+        case Property::kRuleConformance:
+            return _("Rule Conformance");
     }
     RAFT_CHECK(false);
 }

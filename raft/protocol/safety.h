@@ -31,9 +31,13 @@ enum class Property : std::uint8_t {
     // A server uses the latest configuration in its log, and a snapshot has the one that is
     // committed as of its last entry (§4.1, §5.1).
     kConfigurationInvariant,
+    // Each decision of a server follows its rule. Only the simulator checks this, and on request.
+    kRuleConformance,
 };
 
+// The properties that every run checks, and those including `kRuleConformance`.
 constexpr std::size_t kPropertyCount = 7;
+constexpr std::size_t kAllPropertyCount = kPropertyCount + 1;
 
 // Returns the English name, such as "Election Safety".
 [[nodiscard]] const char* NameOf(Property property);

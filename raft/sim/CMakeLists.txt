@@ -79,6 +79,7 @@ raftarium_library(raft_sim
     cluster/cluster_event.cpp
     cluster/command.cpp
     cluster/conditions.cpp
+    cluster/decision_checks.cpp
     cluster/diagnosis.cpp
     cluster/linearizability.cpp
     cluster/linearization_search.cpp

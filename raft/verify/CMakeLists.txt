@@ -6,8 +6,6 @@ raftarium_library(raft_verify
     experiment/figure_16.cpp
     experiment/timeout_costs.cpp
     experiment/trial.cpp
-    fuzz/fuzzer.cpp
-    fuzz/replay.cpp
     fuzz/rule_search.cpp
     fuzz/shrinker.cpp
     fuzz/walk_search.cpp
@@ -21,7 +19,8 @@ raftarium_library(raft_verify
     reconstruct/reconstruction.cpp
     reconstruct/story_writer.cpp
   O2
-    fuzz/invariants.cpp
+    fuzz/fuzzer.cpp
+    fuzz/replay.cpp
     fuzz/walk.cpp
     model_check/expansion.cpp
     model_check/explorer.cpp

@@ -132,7 +132,7 @@ PropertyStatus PropertyStatusOf(const View& view, Property property) {
 void AddPropertyList(Form& form, Property selected_property) {
     const View& view = form.view;
     form.Split({0, 0});
-    for (std::size_t i = 0; i < raft::kPropertyCount; ++i) {
+    for (std::size_t i = 0; i < raft::sim::PropertyCountOf(view.cluster); ++i) {
         if (i == (raft::kPropertyCount + 1) / 2) form.NextPart();
         const auto property = static_cast<Property>(i);
         const PropertyStatus status = PropertyStatusOf(view, property);
@@ -188,6 +188,10 @@ void AddInjectedBugs(Form& form, bool violated) {
 
 void DescribeEvidence(Form& form) {
     const View& view = form.view;
+    // The selection may stem from a run that checked more.
+    if (static_cast<std::size_t>(view.ui.evidence_property) >=
+        raft::sim::PropertyCountOf(view.cluster))
+        view.ui.evidence_property = Property::kElectionSafety;
     const Property property = view.ui.evidence_property;
     const PropertyStatement& statement = PropertyStatementOf(property);
     AddPropertyList(form, property);

@@ -467,6 +467,8 @@ PropertyStatement PropertyStatementOf(raft::Property property) {
                       "config-when-applied, the latest applied one), and a snapshot has the "
                       "configuration that is committed as of its last entry."),
                     "§6, §7"};
+        case Property::kRuleConformance:
+            return {_("Each decision of a server follows the rules of Raft."), "§5"};
     }
     RAFT_CHECK(false);
 }

@@ -650,7 +650,7 @@ Json EventJson(const raft::sim::Event& event) {
 static Json VerdictsJson(const Cluster& cluster) {
     constexpr const char* kKindNames[] = {"holds", "not-checked", "not-linearizable", "violated"};
     Json verdicts = Json::array();
-    for (std::size_t i = 0; i < raft::kPropertyCount; ++i) {
+    for (std::size_t i = 0; i < raft::sim::PropertyCountOf(cluster); ++i) {
         const auto [property, kind, detail] =
             raft::sim::VerdictOf(cluster, static_cast<raft::Property>(i));
         verdicts.push_back(

@@ -1,7 +1,9 @@
 // Collects the violations and the limits of all checkers.
 
 #include "raft/sim/cluster/property_verdict.h"
+#include "raft/sim/cluster/decision_checks.h"
 
+#include <algorithm>
 #include <map>
 #include <string>
 #include <utility>
@@ -30,6 +32,14 @@ static LocalizedText WhyIncomplete(const Cluster& cluster, Property property) {
     if (!sim.clients.checks_linearizability())
         return _("replies are not checked after an InstallSnapshot message was injected");
     return sim.clients.linearizability_monitor().why_unchecked();
+}
+
+std::size_t PropertyCountOf(const Cluster& cluster) {
+    const bool has_wrong_decision =
+        std::ranges::count(cluster.violations(), Property::kRuleConformance, &Violation::property) >
+        0;
+    return has_wrong_decision || ChecksDecisions(cluster.simulation()) ? kAllPropertyCount
+                                                                       : kPropertyCount;
 }
 
 PropertyVerdict VerdictOf(const Cluster& cluster, Property property) {
@@ -65,7 +75,9 @@ std::vector<LocalizedText> IncompleteChecks(const Cluster& cluster) {
 }
 
 void ScriptVerdicts::Add(const Cluster& cluster) {
-    for (std::size_t i = 0; i < kPropertyCount; ++i) {
+    const std::size_t count = PropertyCountOf(cluster);
+    verdicts_.resize(std::max(verdicts_.size(), count));
+    for (std::size_t i = 0; i < count; ++i) {
         PropertyVerdict verdict = VerdictOf(cluster, static_cast<Property>(i));
         if (verdict.kind >= verdicts_.at(i).kind) verdicts_.at(i) = std::move(verdict);
     }

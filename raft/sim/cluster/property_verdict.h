@@ -1,7 +1,6 @@
 // What is known about each safety property of a run: whether it holds, and if not, why.
 #pragma once
 
-#include <array>
 #include <cstdint>
 #include <vector>
 
@@ -26,6 +25,9 @@ struct PropertyVerdict {
     LocalizedText detail{};
 };
 
+// The number of properties that `cluster` checks. They are the first ones of `Property`.
+[[nodiscard]] std::size_t PropertyCountOf(const Cluster& cluster);
+
 // The verdict for the run so far. `kHolds` means that no check was skipped or gave up.
 [[nodiscard]] PropertyVerdict VerdictOf(const Cluster& cluster, Property property);
 
@@ -42,7 +44,7 @@ class ScriptVerdicts {
     [[nodiscard]] std::vector<LocalizedText> Summary(Language language, bool stopped_early) const;
 
   private:
-    std::array<PropertyVerdict, kPropertyCount> verdicts_{};
+    std::vector<PropertyVerdict> verdicts_ = std::vector<PropertyVerdict>(kPropertyCount);
     bool has_unlisted_violations_ = false;
 };
 

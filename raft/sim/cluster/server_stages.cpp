@@ -7,6 +7,7 @@
 #include <utility>
 #include <vector>
 
+#include "raft/sim/cluster/decision_checks.h"
 #include "raft/sim/cluster/diagnosis.h"
 #include "raft/sim/cluster/message_delivery.h"
 #include "raft/sim/cluster/servers.h"
@@ -28,6 +29,13 @@ Index IndexOf(const std::shared_ptr<const Snapshot>& snapshot) {
 
 bool IsTimeInput(const InputHead& input) {
     return input.kind == Input::Kind::kTimer || input.kind == Input::Kind::kTick;
+}
+
+// `JudgeStep`, if decisions are checked. Report its result after the events of the step.
+const char* ProblemOfStep(Simulation& sim, const Server& server, const InputHead& input,
+                          const Message* message) {
+    if (!ChecksDecisions(sim)) return nullptr;
+    return JudgeStep(DecisionRecordOf(sim, server.id()), server, input, message, server.ready());
 }
 
 }  // namespace
@@ -128,14 +136,16 @@ bool Servers::TryRunInline(Simulation& sim, Server& server, InputHead input) {
     sim.position.stage_count += kStageCount;
     sim.position.stages_since_step += std::uint32_t{kStageCount};
     const ProposeResult proposal = StepNode(sim, server, input);
-    if (input.kind == Input::Kind::kMessage) {
-        const auto slot = static_cast<Network::Slot>(input.argument);
-        server.node_.Step(sim.network.at(slot).message);
-        sim.network.Remove(slot);
-    }
+    const auto slot = static_cast<Network::Slot>(input.argument);
+    const Message* const message =
+        input.kind == Input::Kind::kMessage ? &sim.network.at(slot).message : nullptr;
+    if (message != nullptr) server.node_.Step(*message);
     Ready& ready = server.ready_;
     if (server.node_.HasReady()) server.node_.TakeReady(ready);
+    const char* const problem = ProblemOfStep(sim, server, input, message);
+    if (message != nullptr) sim.network.Remove(slot);
     AfterStep(sim, server, input, ready, proposal);
+    ReportDecision(sim, server.id(), problem);
     if (ready.must_save()) PersistStage(sim, server, ready, input.cause);
     SendStage(sim, server, ready, input);
     ApplyStage(sim, server, ready);
@@ -240,12 +250,15 @@ void Servers::StepStageOf(Simulation& sim, Server& server) {
     if (CrashesAt(sim, server, Stage::kStep)) return;
     const Input& input = *server.current_input();
     const ProposeResult proposal = StepNode(sim, server, input);
-    if (input.kind == Input::Kind::kMessage) server.node_.Step(input.message);
+    const Message* const message = input.kind == Input::Kind::kMessage ? &input.message : nullptr;
+    if (message != nullptr) server.node_.Step(*message);
     if (input.kind == Input::Kind::kChange && input.change != nullptr)
         server.node_.ChangeMembership(*input.change);
     if (server.node_.HasReady()) server.node_.TakeReady(server.ready_);
+    const char* const problem = ProblemOfStep(sim, server, input, message);
     // Copy the input: from here on, replies can trigger client requests that reallocate the queue.
     AfterStep(sim, server, InputHead(input), server.ready_, proposal);
+    ReportDecision(sim, server.id(), problem);
 }
 
 ProposeResult Servers::StepNode(Simulation& sim, Server& server, const InputHead& input) {
@@ -260,8 +273,14 @@ ProposeResult Servers::StepNode(Simulation& sim, Server& server, const InputHead
     // write it does not, or it would repeat a failing write forever.
     const bool is_from_disk =
         input.kind == Input::Kind::kWritten || input.kind == Input::Kind::kWriteFailed;
-    if (sim.HasWaitingChange() && !is_from_disk && leader() == server.id())
+    if (sim.HasWaitingChange() && !is_from_disk && leader() == server.id()) {
         server.node_.PrepareChange();
+        // The input may depose the leader, and delete this no-op again.
+        if (ChecksDecisions(sim)) {
+            ReportDecision(sim, server.id(),
+                           JudgeOwnEntries(DecisionRecordOf(sim, server.id()), server.node_));
+        }
+    }
     return input.kind == Input::Kind::kMessage ? ProposeResult{}
                                                : DispatchToNode(sim, server, input);
 }
@@ -414,6 +433,10 @@ void Servers::SendStage(Simulation& sim, Server& server, Ready& ready, InputHead
     if (sends_messages && CrashesAt(sim, server, Stage::kSend)) return;
 
     const auto send = [&](Message& message, EventId input_event = 0) {
+        if (ChecksDecisions(sim)) {
+            ReportDecision(sim, server.id(),
+                           JudgeDeparture(server.node_, server.disk_.durable(), message));
+        }
         if (!server.postponed_messages_)
             return SendMessage(sim, std::move(message), input.cause, input_event);
         server.postponed_messages_->push_back({std::move(message), input.cause, input_event});
@@ -517,6 +540,8 @@ void Servers::RestoreMachine(Simulation& sim, Server& server, const Snapshot& sn
     const EventId id = sim.Emit(server.id(), server.cause_events.commit_advanced,
                                 AppliedEvent{last_included.index, last_included.term, true});
     server.cause_events.last_apply = id;
+    if (ChecksDecisions(sim))
+        ReportDecision(sim, server.id(), JudgeLoadedState(sim, server.state_machine_));
     // The snapshot does not reveal whether it includes a pending request's entry, and entries after
     // it may have been discarded. Those requests fail with an unknown result.
     const Log& log = server.node_.log();

@@ -9,6 +9,7 @@
 #include <variant>
 
 #include "raft/protocol/trace.h"
+#include "raft/sim/cluster/decision_checks.h"
 #include "raft/sim/cluster/diagnosis.h"
 #include "raft/sim/cluster/message_delivery.h"
 #include "raft/sim/cluster/simulation.h"
@@ -155,6 +156,7 @@ std::shared_ptr<const Snapshot> SnapshotOf(
 }  // namespace
 
 void Servers::ApplyGivenState(Simulation& sim, const GivenServer& given) {
+    EndDecisionChecks(sim);
     Server& server = (*this)[given.server];
     GivenState state;
     const Term term = given.term;
@@ -404,6 +406,11 @@ void Servers::RestartNow(Simulation& sim, Server& server) {
     FlushNodeEvents(sim, server, id);
     if (discarded) sim.Emit(server.id(), id, *discarded);
     ScheduleTimer(sim, server);
+    if (!ChecksDecisions(sim)) return;
+    const char* const problem =
+        JudgeRestart(DecisionRecordOf(sim, server.id()), server.node_, disk.durable());
+    ReportDecision(sim, server.id(),
+                   problem ? problem : JudgeLoadedState(sim, server.state_machine_));
 }
 
 void Servers::PauseNow(Simulation& sim, Server& server) {

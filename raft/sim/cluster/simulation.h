@@ -72,6 +72,8 @@ struct TraceInfo {
     [[nodiscard]] const std::vector<std::string>* ShortNames() const;
 };
 
+struct DecisionRecord;
+
 struct Simulation {
     // Event ids start at `last_event_id` + 1. `should_record` initializes `record_events`.
     Simulation(ClusterShape initial_shape, std::uint64_t initial_seed,
@@ -148,6 +150,8 @@ struct Simulation {
     Network network{};
     Clients clients{};
     SafetyMonitor safety_monitor{};
+    // One per server if decisions are checked (decision_checks.h), and otherwise empty.
+    std::vector<DecisionRecord> decision_records;
     StallDetector stall_detector{};
     RoundTracker rounds;
     // What the run has met since its profile was chosen, in order of first occurrence.

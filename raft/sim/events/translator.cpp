@@ -165,7 +165,7 @@ std::size_t KeptAtFront(std::string_view text) {
         const std::size_t end = text.find('"', 1);
         return end == std::string_view::npos ? 0 : end + 1;
     }
-    for (std::size_t i = 0; i < kPropertyCount; ++i) {
+    for (std::size_t i = 0; i < kAllPropertyCount; ++i) {
         const MsgId name = NamesOf(static_cast<Property>(i));
         for (std::size_t language = 0; language < Languages().size(); ++language) {
             const std::string_view translated = name.In(static_cast<Language>(language));

@@ -8,6 +8,7 @@
 
 #include "raft/base/check.h"
 #include "raft/protocol/bugs.h"
+#include "raft/sim/cluster/decision_checks.h"
 #include "raft/sim/script/command_table.h"
 #include "raft/sim/script/figure_commands.h"
 #include "raft/sim/script/history_commands.h"
@@ -75,9 +76,10 @@ Writer::Writer(const Cluster& initial_cluster) {
         initial_cluster.initial_membership() == defaults.initial_membership() &&
         initial_cluster.seed() == defaults.seed() &&
         initial_cluster.last_event() == defaults.last_event();
-    if (default_options && is_default_cluster && !is_extended) return;
+    const bool is_checked = ChecksDecisions(initial_cluster.simulation());
+    if (default_options && is_default_cluster && !is_extended && !is_checked) return;
     const std::string cluster =
-        Print(MakeCluster{initial_cluster.initial_membership(), is_extended});
+        Print(MakeCluster{initial_cluster.initial_membership(), is_extended, is_checked});
     const std::string seed = Print(SetSeed{initial_cluster.seed()});
     if (default_options && initial_cluster.seed() != defaults.seed()) Say(seed);
     Say(cluster);

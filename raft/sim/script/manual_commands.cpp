@@ -8,6 +8,7 @@
 #include <utility>
 #include <variant>
 
+#include "raft/sim/cluster/decision_checks.h"
 #include "raft/sim/cluster/memory.h"
 #include "raft/sim/cluster/print.h"
 #include "raft/sim/cluster/simulation.h"
@@ -438,6 +439,7 @@ Status Inject::Do(Simulation& sim) const {
     // A forged snapshot replaces the whole state machine, so replies can no longer be checked.
     if (std::holds_alternative<InstallSnapshot>(message.body))
         sim.clients.DisableLinearizabilityCheck();
+    EndDecisionChecks(sim);
     const Network::Slot slot = sim.network.Inject(message, sim.now);
     sim.network.at(slot).cause =
         sim.EmitMessageEvent(MessageFate::kInjected, sim.network.at(slot), sim.command_event);

@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "raft/base/text.h"
+#include "raft/sim/cluster/decision_checks.h"
 #include "raft/sim/cluster/message_delivery.h"
 #include "raft/sim/cluster/print.h"
 #include "raft/sim/cluster/simulation.h"
@@ -38,7 +39,9 @@ static Arguments ClusterArguments(MakeCluster& cluster) {
             .Expecting(_("the number of learners")),
         Optional("spare", shape.spare_count, kCountOrZeroArg)
             .Expecting(_("the number of spare servers")),
-        OptionalFlag("extended", cluster.is_extended), Validated<WhyClusterIsTooLarge>(shape)};
+        OptionalFlag("extended", cluster.is_extended),
+        OptionalFlag("checked", cluster.checks_decisions),
+        Validated<WhyClusterIsTooLarge>(shape)};
 }
 
 constexpr CommandSpec kClusterCommand{
@@ -50,7 +53,9 @@ constexpr CommandSpec kClusterCommand{
     .details = _("Resets the time to 0 and all options to their defaults, which are Figure 2 of "
                  "the paper.\nSpare servers are in no "
                  "configuration.\nWith extended, it starts with noop on, backoff fast, inflight 0, "
-                 "client-sessions on,\nclient-retry on, fsync 1ms and latency 5ms..15ms.\nIt also "
+                 "client-sessions on,\nclient-retry on, fsync 1ms and latency 5ms..15ms.\nWith "
+                 "checked, each decision of a server is checked against the rules, as in the "
+                 "fuzzer.\nThe command also "
                  "resets show, hide, fields, name and footnote, "
                  "except those at the very top of the script.\nThe seed stays."),
     .forms = {Form<ClusterArguments>()},
@@ -72,6 +77,7 @@ Status MakeCluster::Do(Simulation& sim) const {
     std::move(new_sim.events.begin(), new_sim.events.end(), std::back_inserter(sim.events));
     new_sim.events = std::move(sim.events);
     sim = std::move(new_sim);
+    if (checks_decisions) StartDecisionChecks(sim);
     return Status::Ok();
 }
 

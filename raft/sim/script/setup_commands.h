@@ -18,6 +18,7 @@ struct MakeCluster {
     ClusterShape initial_membership{};
     // Start with `ExtendedOptions()` instead of the default options.
     bool is_extended = false;
+    bool checks_decisions = false;  // `checked`: see decision_checks.h.
 
     [[nodiscard]] ClusterOptions options() const {
         return is_extended ? ExtendedOptions() : ClusterOptions();

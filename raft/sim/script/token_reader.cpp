@@ -957,16 +957,17 @@ void ReadMessageFact(TokenReader& reader, Fact& fact) {
 // Reads an optional property name in any language and returns its English name. "Liveness" means a
 // stall.
 std::string ReadProperty(TokenReader& reader) {
-    std::array<const char*, kPropertyCount + 1> names{};
+    std::array<const char*, kAllPropertyCount + 1> names{};
     names.back() = kLivenessName;
-    for (std::size_t i = 0; i < kPropertyCount; ++i) names.at(i) = NameOf(static_cast<Property>(i));
+    for (std::size_t i = 0; i < kAllPropertyCount; ++i)
+        names.at(i) = NameOf(static_cast<Property>(i));
     for (const char* const name : names) reader.AddCompletion(Quote(name));
 
     if (!reader.NextIs('"')) return {};
     const std::size_t at = reader.Offset();
     const std::string text = reader.TakeText(_("the name of a property"));
     for (std::size_t language = 0; language < Languages().size(); ++language) {
-        for (std::size_t i = 0; i < kPropertyCount; ++i) {
+        for (std::size_t i = 0; i < kAllPropertyCount; ++i) {
             const MsgId name = NamesOf(static_cast<Property>(i));
             if (EqualsIgnoreCase(name.In(static_cast<Language>(language)), text))
                 return names.at(i);

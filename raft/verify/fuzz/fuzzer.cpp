@@ -23,6 +23,7 @@
 #include <utility>
 
 #include "raft/base/random.h"
+#include "raft/sim/cluster/decision_checks.h"
 #include "raft/sim/script/client_commands.h"
 #include "raft/sim/script/fault_commands.h"
 #include "raft/sim/script/message_commands.h"
@@ -219,10 +220,19 @@ class FuzzRun {
             }
         }
         if (!result_.failure) {
-            result_.failure = CheckInvariants(cluster_);
+            result_.failure = SafetyFailureOf(cluster_);
             result_.script.ends_at = cluster_.now();
         }
-        if (!options_.record_script) result_.script.commands.clear();
+        if (!options_.record_script) {
+            result_.script.commands.clear();
+        } else if (result_.failure &&
+                   result_.failure->violated_property == Property::kRuleConformance) {
+            // Only this failure needs the checks in order to show again.
+            sim::Command& first = result_.script.commands.front().command;
+            sim::MakeCluster checked = *first.As<sim::MakeCluster>();
+            checked.checks_decisions = true;
+            first = checked;
+        }
         result_.incomplete_checks = sim::IncompleteChecks(cluster_);
         result_.event_count = cluster_.last_event();
         result_.delivered_count = cluster_.delivered_count();
@@ -238,26 +248,14 @@ class FuzzRun {
     using Action = void (FuzzRun::*)();
     using enum sim::OptionName;
 
-    [[nodiscard]] bool HasFailed() const {
-        return result_.failure.has_value() || !cluster_.violations().empty();
-    }
-
-    // Checks the invariants. The script ends where one is first seen to be broken, because a later
-    // command can repair it.
-    void Inspect() {
-        if (HasFailed()) return;
-        constexpr int kThoroughInterval = 8;  // A thorough check takes several times as long.
-        result_.failure = CheckInvariants(cluster_, ++inspection_count_ % kThoroughInterval == 0);
-        result_.script.ends_at = cluster_.now();
-    }
+    [[nodiscard]] bool HasFailed() const { return !cluster_.violations().empty(); }
 
     // Executes and records `command`, unless it is rejected or leaves the run's fault model.
     template <class CommandStruct>
     void Do(const CommandStruct& command) {
         const sim::Command borrowed = sim::Command::Borrowed(command);
         if (features_.uses_leases && BreaksLeaseAssumptions(cluster_, borrowed)) return;
-        Inspect();
-        if (cluster_.Do(borrowed).ok() && !result_.failure) Record(command);
+        if (cluster_.Do(borrowed).ok()) Record(command);
     }
     template <class CommandStruct>
     void Record(const CommandStruct& command) {
@@ -315,9 +313,12 @@ class FuzzRun {
         if (options_.server_count.has_value()) shape = {*options_.server_count, 0, 0};
         // Number the events as a replay does. There, `cluster` replaces a default cluster whose
         // servers have each emitted a start event.
-        return sim::Cluster(sim::Simulation(shape, seed,
-                                            sim::MakeCluster{shape, StartsExtended(seed)}.options(),
-                                            sim::ClusterShape{}.server_count(), false));
+        sim::Simulation simulation(shape, seed,
+                                   sim::MakeCluster{shape, StartsExtended(seed)}.options(),
+                                   sim::ClusterShape{}.server_count(), false);
+        // A changed rule is judged by the harm that it does, and not by being a change.
+        if (options_.bugs.empty()) sim::StartDecisionChecks(simulation);
+        return sim::Cluster(std::move(simulation));
     }
 
     // Shortens `duration` by the drift bound, as a lease is shortened.
@@ -1501,7 +1502,6 @@ class FuzzRun {
     std::int64_t key_number_ = 1;                  // The number of the key that clients write.
     sim::RequestId last_request_before_key_ = 0;   // The last request before that key was chosen.
     std::uint64_t last_put_value_ = 0;  // The value of the last put, so that each is unique.
-    int inspection_count_ = 0;
     FuzzResult result_{};
 };
 

@@ -64,10 +64,9 @@ struct FuzzFailure {
     // "Election Safety", "No Leader". Failures with equal names count as the same.
     std::string name{};
     std::string detail{};  // One sentence.
-    // A condition that demonstrates the failure, for the script's final `expect`. A broken
-    // invariant has none, since scripts cannot check invariants.
+    // A condition that demonstrates the failure, for the script's final `expect`.
     sim::Condition demonstrating_condition{};
-    std::optional<Property> violated_property{};  // For `kSafety`, except for an invariant.
+    std::optional<Property> violated_property{};  // For `kSafety`.
     bool lacks_leader = false;                    // For `kLiveness`: no leader lasts.
     MsgId stall_text{};                           // For `kLiveness`: what stops, as a clause.
 };
@@ -89,14 +88,6 @@ struct FuzzResult {
 
 // Returns the cluster's first safety violation, if any.
 [[nodiscard]] std::optional<FuzzFailure> SafetyFailureOf(const sim::Cluster& cluster);
-
-// The same or, if there is none, the first broken invariant: of a server's memory and disk, of its
-// indexes, or of the votes and replicas that it counts. `is_thorough` also compares whole logs and
-// state machines, and checks the messages in flight. Checks no invariant while a rule is changed or
-// after a disk has lost data, since those break invariants on purpose.
-// REQUIRES: the cluster began with empty logs, applies automatically, and is between inputs.
-[[nodiscard]] std::optional<FuzzFailure> CheckInvariants(const sim::Cluster& cluster,
-                                                         bool is_thorough = true);
 
 // A cluster counts as free of faults only up to this latency and this duration of a disk write.
 constexpr Micros kRecoveryLatencyMax = 10 * kMillisecond;
@@ -139,7 +130,7 @@ constexpr sim::Range kShortTimeouts{50 * kMillisecond, 100 * kMillisecond};
 [[nodiscard]] std::string KnownDeviationBehind(const FuzzScript& script);
 
 // Converts `script` to ordinary commands, with `run` for the time between them. If there is a
-// `failure`, they end at it, with an `expect` of any `demonstrating_condition`.
+// `failure`, they end at it, with an `expect` of its `demonstrating_condition`.
 [[nodiscard]] std::vector<sim::Command> ToScriptCommands(const FuzzScript& script,
                                                          const std::optional<FuzzFailure>& failure);
 

@@ -495,10 +495,10 @@ std::optional<FuzzFailure> ReplayFuzzScript(FuzzScript& script) {
     cluster.SetRecording(false);
     // As in a script, no events are processed between two commands with the same time.
     const auto run_until = [&](Micros time) {
-        if (CheckInvariants(cluster)) return false;
+        if (!cluster.violations().empty()) return false;
         if (time <= cluster.now()) return true;
         cluster.RunUntil(time);
-        return cluster.simulation().scheduled_error.ok() && !CheckInvariants(cluster);
+        return cluster.simulation().scheduled_error.ok() && cluster.violations().empty();
     };
     const bool uses_leases = std::ranges::any_of(script.commands, ReadsByLease);
     std::vector<TimedCommand> accepted_commands;
@@ -521,7 +521,7 @@ std::optional<FuzzFailure> ReplayFuzzScript(FuzzScript& script) {
         return std::nullopt;
     std::optional<FuzzFailure> failure;
     if (script.recovery_start) failure = CheckRecovery(cluster, script);
-    return failure ? failure : CheckInvariants(cluster);
+    return failure ? failure : SafetyFailureOf(cluster);
 }
 
 bool IsKnownStall(const sim::Cluster& cluster, const FuzzFailure& failure) {
@@ -594,15 +594,14 @@ std::vector<sim::Command> ToScriptCommands(const FuzzScript& script,
         wait_until(timed_command.at);
         commands.push_back(timed_command.command);
     }
-    const bool expects = failure && failure->demonstrating_condition != sim::Condition{};
-    if (!expects || failure->kind == FuzzFailure::Kind::kLiveness) {
+    if (!failure || failure->kind == FuzzFailure::Kind::kLiveness) {
         wait_until(script.ends_at);
     } else if (script.ends_at > now) {
         // Stop at the event that causes the violation.
         commands.emplace_back(
             sim::RunUntilHolds{failure->demonstrating_condition, script.ends_at - now});
     }
-    if (expects) commands.emplace_back(sim::ExpectCondition{failure->demonstrating_condition});
+    if (failure) commands.emplace_back(sim::ExpectCondition{failure->demonstrating_condition});
     return commands;
 }
 

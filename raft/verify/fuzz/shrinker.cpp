@@ -135,7 +135,8 @@ class Shrinker {
             commands().empty() ? nullptr : commands().front().command.As<sim::MakeCluster>();
         if (cluster == nullptr || !cluster->is_extended) return;
         FuzzScript plain = best_.script;
-        plain.commands.front().command = sim::MakeCluster{cluster->initial_membership};
+        plain.commands.front().command = sim::MakeCluster{
+            cluster->initial_membership, /*is_extended=*/false, cluster->checks_decisions};
         // Without the no-op, the recovery phase adds a write for each leader.
         const auto length_of = [](FuzzScript script) {
             (void)ReplayFuzzScript(script);
@@ -161,7 +162,8 @@ class Shrinker {
             } else {
                 return;
             }
-            script.commands.front().command = sim::MakeCluster{shape, make_cluster->is_extended};
+            script.commands.front().command =
+                sim::MakeCluster{shape, make_cluster->is_extended, make_cluster->checks_decisions};
             if (!Try(std::move(script))) return;
         }
     }
@@ -306,9 +308,7 @@ class Shrinker {
     void Write() {
         if (!IsSafetyFailure()) (void)ReplayFuzzScript(best_.script);  // Adds the recovery phase.
         best_.commands = ToScriptCommands(best_.script, best_.failure);
-        if (best_.commands.size() <= kShrunkLinesMax ||
-            best_.failure.demonstrating_condition == sim::Condition{})
-            return;
+        if (best_.commands.size() <= kShrunkLinesMax) return;
         // `at` can reorder things that happen at the same time, so verify that the script still
         // fails.
         std::vector<sim::Command> shorter_commands = WithAtCommands();

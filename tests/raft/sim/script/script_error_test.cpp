@@ -47,6 +47,7 @@ constexpr Row kWords[] = {
     {"box log S1 2..", 12, "expected an index, or a range like 2..5, found \"2..\""},
     {"brace RequestVote", 7, "a brace spans servers or entries; use note or box for a message"},
     {"group log S1 2", 7, "a group consists of servers; use box for entries or a message"},
+    {"arrow C1 to C2", 7, "an arrow joins clients to one server, like C1 to S2 or S2 to C1"},
     {"arrow S1 \"x\"", 10, "expected to, found a string in quotes"},
     {"name S1 \"\"", 9, "a server's name must be one line of text, and not empty"},
     {"fields term term", 13, "\"term\" is given twice"},
@@ -180,7 +181,7 @@ constexpr Row kSentences[] = {
      "unknown property \"Log Maching\"; the properties are Election Safety, Leader Append-Only, "
      "Log "
      "Matching, Leader Completeness, State Machine Safety, Linearizability, Configuration "
-     "Invariant or Liveness"},
+     "Invariant, Rule Conformance or Liveness"},
     {"given S1 log [1:2]", 18, "expected = and a value directly after the key, found \"]\""},
     {"given S1 log [1:x=1", 20, "expected ], found the end of the line"},
     {"given S1 log [1:x=1@X]", 21, "expected a client like C1 or C1/7 after @"},

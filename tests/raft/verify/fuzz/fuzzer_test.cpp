@@ -9,8 +9,8 @@
 
 #include <cstdint>
 #include <string>
-#include <tuple>
 
+#include "raft/sim/history/history_script.h"
 #include "raft/sim/script/protocol_commands.h"
 #include "raft/sim/script/script.h"
 #include "raft/sim/script/setup_commands.h"
@@ -146,36 +146,17 @@ TEST_CASE("fuzzer: the script of a run repeats it on a fresh cluster") {
     }
 }
 
-TEST_CASE(
-    "fuzzer: a broken invariant is found before it causes a violation, unless a rule is changed") {
-    // Each bug is removed again, and leaves only the state that it has caused.
-    const std::string elected = "timeout S1\nrun until leader S1\nrun 100ms\n";
-    const std::tuple<std::string, std::string, std::string> cases[] = {
-        {"forget-term", elected, "S1 has not written its currentTerm"},
-        {"forget-vote", elected, "S1 has not written its votedFor"},
-        {"persist-only-committed", elected + "isolate S1\nput x 1 to S1\nrun 20ms",
-         "S1 has not written the end of its log"},
-        {"match-when-sent", elected + "isolate S1\nput x 1 to S1\nrun 20ms",
-         "S1 has a matchIndex for"},
-        {"vote-before-disk", "fsync S2 1s\ntimeout S1\nrun 7ms", "S2 has sent a vote"},
-        {"vote-before-disk", "fsync S2 1s\ncrash S3\n" + elected, "S1 counts a vote"},
-        {"answer-before-disk", elected + "fsync S2 1s\nhold S2 -> S1\nput x 1 to S1\nrun 20ms",
-         "S2 has acknowledged entries"}};
-    for (const auto& [bug, commands, detail] : cases) {
-        const std::string text =
-            "cluster 3 extended\nset latency 5ms\nbreak " + bug + "\n" + commands;
-        CAPTURE(text);
-        sim::Cluster cluster;
-        const auto script = sim::ParseScript(text);
-        for (const auto& line : std::get<sim::Script>(script).lines)
-            REQUIRE(cluster.Do(line.command).ok());
-        CHECK_FALSE(CheckInvariants(cluster).has_value());
-        for (const Bug injected : cluster.options().node.bugs.List())
-            REQUIRE(cluster.Do(sim::SetBug{injected, false}).ok());
-        const std::string found = CheckInvariants(cluster).value_or(FuzzFailure{}).detail;
-        CAPTURE(found);
-        CHECK(found.starts_with(detail));
-    }
+TEST_CASE("fuzzer: a wrong decision shows again after shrinking, and in a saved session") {
+    FuzzScript script{.commands = {{0, sim::MakeCluster{{5}, true, /*checks_decisions=*/true}},
+                                   {0, sim::SetBug{Bug::kForgetVote, true}}},
+                      .ends_at = kSecond};
+    const std::optional<FuzzFailure> failure = ReplayFuzzScript(script);
+    REQUIRE(failure.has_value());
+    const ShrinkResult shrunk = Shrink(script, *failure);
+    CHECK(sim::Print(shrunk.commands.back()) == "expect violation \"Rule Conformance\"");
+    sim::History history;
+    for (const sim::Command& command : shrunk.commands) CHECK(history.Do(command).ok());
+    CHECK(sim::ScriptForTree(history).front() == "cluster 1 checked");
 }
 
 TEST_CASE("fuzzer: progress is required while a minority is down, but not of a minority") {

@@ -1,0 +1,97 @@
+// Checks each decision of a server when it is made, in the fuzzer and in `cluster N checked`.
+//
+// A bug makes many wrong decisions before one of them violates a safety property. These checks keep
+// their own record of what each server has stored, received and sent, and compare the server's new
+// state and output with it. They restate the rules on purpose: they call none of the protocol's
+// functions that decide, and do not read its events.
+//
+// Each `Judge` function returns what the server did wrong, as a predicate, or null. These texts are
+// for those who change the protocol's code, and are not translated.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <vector>
+
+#include "raft/sim/cluster/simulation.h"
+
+namespace raft::sim {
+
+// What is known about one server as of its last input. Times are on `Node::clock`.
+struct DecisionRecord {
+    // All copies of an entry share its payload, so the address identifies it. It is never followed.
+    struct Slot {
+        Term term = 0;
+        const Payload* payload = nullptr;
+        bool operator==(const Slot&) const = default;
+    };
+    // What the server has exchanged with another in its current term.
+    struct Peer {
+        bool has_voted = false;
+        bool has_pre_voted = false;  // For the next term.
+        Index acked_index = 0;
+        std::uint64_t acked_round = 0;
+        Micros reported_clock = 0;  // The latest on the peer's own clock.
+        Micros lease_until = 0;     // The lease that it was granted may last until then.
+    };
+    // A read, and the leader's state when it first arrived.
+    struct Read {
+        std::uint64_t id = 0;
+        Index commit_index = 0;
+        std::uint64_t first_unsent_round = 0;
+    };
+
+    Term term = 0;
+    std::optional<NodeId> vote{};
+    Role role = Role::kFollower;
+    Index commit_index = 0;
+    Index snapshot_index = 0;
+    std::vector<Slot> log{Slot{}};           // By index. Meaningless below `snapshot_index`.
+    std::optional<Index> unwritten_index{};  // The first entry that the next write must include.
+    Micros started_at = 0;
+    Micros leader_heard_at = kDistantPast;  // A lease may rely on this, so it outlasts a crash.
+    Micros earliest_timeout_at = 0;  // That time plus the minimum election timeout as it was then.
+    Micros election_elapsed = 0;
+
+    // The rest lasts for one term.
+    std::vector<Peer> peers{};  // By server number.
+    Micros lease_until = 0;     // The end of its follower lease.
+    // Only for a leader:
+    Configuration configuration{};
+    // By heartbeat round: the end of the lease that a reply to it supports.
+    std::vector<Micros> round_lease_ends{};
+    std::vector<Read> reads{};
+    Micros older_leases_until = 0;
+    bool has_sent_timeout_now = false;
+};
+
+// The records must cover the whole run. So the checks end at their first failure, and when a script
+// gives a state, injects a message or makes a disk lose data.
+void StartDecisionChecks(Simulation& sim);
+void EndDecisionChecks(Simulation& sim);
+[[nodiscard]] inline bool ChecksDecisions(const Simulation& sim) {
+    return !sim.decision_records.empty() && !sim.has_lost_disk_data && !sim.imported_trace;
+}
+// REQUIRES: `ChecksDecisions(sim)`.
+[[nodiscard]] DecisionRecord& DecisionRecordOf(Simulation& sim, NodeId server);
+
+// Judges the `input` that `server` has just processed, with its `message` (or null) and its output
+// `ready`, and brings `record` up to date.
+[[nodiscard]] const char* JudgeStep(DecisionRecord& record, const Server& server,
+                                    const InputHead& input, const Message* message,
+                                    const Ready& ready);
+// Judges and records the entries that a leader has appended. `JudgeStep` includes this.
+[[nodiscard]] const char* JudgeOwnEntries(DecisionRecord& record, const Node& leader);
+// Judges a message as it leaves: it may promise nothing that a crash could undo.
+[[nodiscard]] const char* JudgeDeparture(const Node& sender, const DiskState& durable,
+                                         const Message& message);
+// Judges the state in which `node` has restarted from `durable`, and resets `record` to it.
+[[nodiscard]] const char* JudgeRestart(DecisionRecord& record, const Node& node,
+                                       const DiskState& durable);
+// Judges a state machine that was just loaded from a snapshot.
+[[nodiscard]] const char* JudgeLoadedState(const Simulation& sim, const StateMachine& machine);
+
+// Unless `problem` is null, reports it as a violation of `Property::kRuleConformance`.
+void ReportDecision(Simulation& sim, NodeId server, const char* problem);
+
+}  // namespace raft::sim
