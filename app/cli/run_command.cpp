@@ -128,13 +128,17 @@ std::string AnswerReconstruct(const raft::sim::Cluster& cluster, const RunOption
     return ToJsonLine(json) + "\n";
 }
 
+void PrintProfileNotice(const raft::sim::Cluster& cluster, Language language) {
+    if (const auto notice = ProfileNotice(cluster.simulation()); !notice.empty())
+        PrintError(notice.In(language) + "\n");
+}
+
 // The notice of a profile goes to standard error. With --json the output holds only JSON, so the
 // checks that were skipped go there too.
 void AddVerdicts(const raft::sim::Cluster& cluster, const RunOptions& options,
                  raft::sim::ScriptVerdicts& verdicts) {
     verdicts.Add(cluster);
-    if (const auto notice = ProfileNotice(cluster.simulation()); !notice.empty())
-        PrintError(notice.In(options.language) + "\n");
+    PrintProfileNotice(cluster, options.language);
     if (!options.json) return;
     for (const auto& sentence : raft::sim::IncompleteChecks(cluster))
         PrintError(sentence.In(options.language) + "\n");
@@ -197,6 +201,7 @@ raft::LocalizedText RunByRounds(const raft::sim::Script& script, const RunOption
     raft::sim::History history;
     raft::sim::ScriptRunner runner(script);
     ListRounds(history, runner, options.language, emit);
+    PrintProfileNotice(history.cluster(), options.language);
     const auto problem = runner.problem() ? runner.problem() : raft::sim::CheckScenes(script);
     if (!problem) return {};
     return raft::LocalizedText(

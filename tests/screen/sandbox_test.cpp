@@ -60,7 +60,9 @@ TEST_CASE("sandbox: a notice says once that the run has left what its profile co
     for (const char* const line : {"timeout S1", "run 1s", "crash S3"})
         CHECK(toast_after(line).empty());
     CHECK(toast_after("remove S2").starts_with("The profile of etcd 3.5.30 does not cover adding"));
-    for (const char* const line : {"run 1s", "pause S1"}) CHECK(toast_after(line).empty());
+    CHECK(toast_after("run 1s").empty());
+    CHECK(toast_after("clock S1 2").find("nor clock drift") != std::string::npos);
+    for (const char* const line : {"clock S2 2", "goto 1500ms"}) CHECK(toast_after(line).empty());
 }
 
 TEST_CASE("sandbox: the milestone of a split vote links to its lesson") {

@@ -166,18 +166,18 @@ void ShowWorkToast(Workspace& workspace, views::UiState& ui, bool has_returned) 
                        views::ReopenWork{previous_id, /*is_in_place=*/true}};
 }
 
-struct ShownProfileNotice {
-    raft::LocalizedText text{};
+struct ShownProfileNotices {
+    std::vector<raft::LocalizedText> texts{};
 };
 
-// Says once that the run has left the situations that its profile covers. A lesson or a slide has
-// its own account of the system.
+// Shows a notice once for each situation that the run's profile does not cover. A lesson or a slide
+// has its own account of the system.
 void ShowProfileNotice(const Run& run, views::UiState& ui) {
     if (ui.page != views::Page::kSession || ui.slide || run.lesson().InLesson()) return;
     const raft::LocalizedText notice = ProfileNotice(run.cluster().simulation());
-    raft::LocalizedText& shown = ui.session_view_state.Of<ShownProfileNotice>().text;
-    if (notice.empty() || notice == shown) return;
-    shown = notice;
+    auto& shown = ui.session_view_state.Of<ShownProfileNotices>().texts;
+    if (notice.empty() || std::count(shown.begin(), shown.end(), notice) > 0) return;
+    shown.push_back(notice);
     ui.toast_text = notice.In(ui.language);
 }
 

@@ -374,6 +374,8 @@ Status Simulation::Do(const Command& command) {
     }
     if (is_action && status.ok() && command.type().is_fault) stall_detector.MarkDisturbed(now);
     if (is_action && status.ok()) RecordCurrentSituations(*this);
+    if (KindOf(command) <= CommandKind::kSilentAction && status.ok())
+        RecordSituationsOfAction(*this, command);
     command_event = outer_command_event;
     // Run all stages that the command triggered, unless the user is stepping by stages. A command
     // such as a crash can also end an input that was in progress.

@@ -156,6 +156,7 @@ struct Simulation {
     RoundTracker rounds;
     // What the run has met since its profile was chosen, in order of first occurrence.
     std::vector<Situation> situations{};
+    Command first_other_action{};  // Valid if `situations` contains `kOtherAction`.
     // Occurrence counts, for stepping to the next occurrence.
     std::uint64_t delivered_count = 0;
     std::uint64_t role_change_count = 0;

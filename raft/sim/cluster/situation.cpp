@@ -27,7 +27,8 @@ void RecordServerFaults(Simulation& sim) {
     for (const Server& server : sim.servers) {
         const Disk& disk = server.disk();
         if (!server.up()) RecordSituation(sim, kServerDown);
-        if (server.paused()) RecordSituation(sim, kPause);
+        if (server.paused())
+            RecordSituation(sim, server.node().leading() != nullptr ? kLeaderPause : kOtherPause);
         if (server.clock().rate() != kRatioOne) RecordSituation(sim, kClockDrift);
         const Range fsync = server.fsync_duration_override().value_or(sim.options.fsync_duration);
         if (fsync.high > kHealthyDurationMax) RecordSituation(sim, kSlowDisk);

@@ -9,6 +9,7 @@
 
 namespace raft::sim {
 
+class Command;
 struct Simulation;
 
 // profiles.cpp describes each.
@@ -18,7 +19,8 @@ enum class Situation : std::uint8_t {
     kOtherSize,
     kServerDown,
     kAllDown,
-    kPause,
+    kLeaderPause,
+    kOtherPause,
     kPartition,
     kPartialPartition,
     kUnreliableLink,
@@ -35,6 +37,8 @@ enum class Situation : std::uint8_t {
     kPromotion,
     kOtherChange,
     kChangeDuringFault,
+    kChangedSetting,
+    kOtherAction,  // See `Simulation::first_other_action`.
 };
 
 // Returns the situation in which a client's message of `type` is lost or held; for nullopt, a
@@ -44,5 +48,8 @@ enum class Situation : std::uint8_t {
 void RecordSituation(Simulation& sim, Situation situation);
 // Records the situations that show in the state of `sim`. Commands record the others themselves.
 void RecordCurrentSituations(Simulation& sim);
+// Records the situations of `action`, which has just been executed. It is `kOtherAction` unless the
+// other situations are known to describe it. Defined with the profiles.
+void RecordSituationsOfAction(Simulation& sim, const Command& action);
 
 }  // namespace raft::sim

@@ -8,8 +8,15 @@
 #include "raft/base/data_file.h"
 #include "raft/base/text.h"
 #include "raft/sim/cluster/simulation.h"
+#include "raft/sim/script/client_commands.h"
 #include "raft/sim/script/command_table.h"
+#include "raft/sim/script/fault_commands.h"
+#include "raft/sim/script/figure_commands.h"
+#include "raft/sim/script/lesson_commands.h"
+#include "raft/sim/script/message_commands.h"
+#include "raft/sim/script/protocol_commands.h"
 #include "raft/sim/script/setup_commands.h"
+#include "raft/sim/script/time_commands.h"
 
 namespace raft::sim {
 
@@ -27,13 +34,15 @@ struct SituationSpec {
     MsgId description{};      // A noun phrase.
 };
 
+// `kOtherAction` has no row, so that no profile can claim it.
 constexpr SituationSpec kSituationSpecs[] = {
     {Situation::kThreeServers, "three-servers", _("a cluster of three")},
     {Situation::kFiveServers, "five-servers", _("a cluster of five")},
     {Situation::kOtherSize, "other-size", _("a cluster of this size")},
     {Situation::kServerDown, "server-down", _("a crash or shutdown")},
     {Situation::kAllDown, "all-down", _("a crash of all servers")},
-    {Situation::kPause, "pause", _("a paused server")},
+    {Situation::kLeaderPause, "leader-pause", _("a paused leader")},
+    {Situation::kOtherPause, "other-pause", _("a paused server other than the leader")},
     {Situation::kPartition, "partition", _("a network partition")},
     {Situation::kPartialPartition, "partial-partition", _("a partial or one-way partition")},
     {Situation::kUnreliableLink, "unreliable-link",
@@ -53,6 +62,7 @@ constexpr SituationSpec kSituationSpecs[] = {
     {Situation::kOtherChange, "other-change", _("demoting or replacing voters")},
     {Situation::kChangeDuringFault, "change-during-fault",
      _("adding or removing a server while a link is cut or another member is down or paused")},
+    {Situation::kChangedSetting, "changed-setting", _("a changed option or rule")},
 };
 
 MsgId DescribeSituation(Situation situation) {
@@ -120,6 +130,36 @@ bool IsSetByProfiles(OptionName name) {
            name == kFsync || name == kNoop || name == kPreVote || name == kCheckQuorum ||
            name == kMembership || name == kBackoff || name == kInflight ||
            name == kClientSessions || name == kClientRetry;
+}
+
+// Whether `options` differ from their profile, other than in the quality of the network and the
+// disks, which has situations of its own.
+bool DiffersFromProfile(const ClusterOptions& options) {
+    using enum OptionName;
+    ClusterOptions expected = OptionsLike(options.profile_index);
+    for (const OptionName name : {kLatency, kLoss, kDuplicate, kBandwidth, kReorder, kFsync})
+        StoreOptionValue(expected, ValueOf(options, name));
+    return options != expected;
+}
+
+// Whether `action` is ordinary use of a cluster, or records situations that say all that it does.
+// No profile covers a command that is missing here, such as a new one.
+bool IsDescribedBySituations(const Simulation& sim, const Command& action) {
+    // Before the first election, a timeout only chooses the first leader.
+    if (action.Is<FireTimeout>()) return sim.term_change_count == 0;
+    if (const auto* const read = action.As<GetValue>())
+        return read->mode == ReadMode::kReadIndex && !read->mode_is_explicit;
+    const bool is_write = action.Is<ClientCommand, Load>();
+    const bool is_setting = action.Is<UseProfile, SetOption, SetBug, SetSeed>();
+    const bool is_server_fault = action.Is<Crash, Restart, StopServer, Pause, Resume, SetClockRate,
+                                           SetServerFsync, SetDiskFault, Wipe>();
+    const bool is_network_fault =
+        action.Is<Cut, Heal, Partition, Isolate, SetLinkLatency, SetLinkLoss, SetLinkBandwidth,
+                  Drop, Duplicate, Delay, Hold, Release>();
+    // A scheduled command is judged when it runs.
+    const bool is_neutral = action.Is<At, Cancel, Say, Footnote, ReleaseTimers>();
+    return is_write || is_setting || is_server_fault || is_network_fault || is_neutral ||
+           action.Is<ChangeMembers>();
 }
 
 }  // namespace
@@ -225,16 +265,35 @@ LocalizedText ProfileHeading(const Profile& profile) {
          {"day", profile.measurement_date}});
 }
 
+void RecordSituationsOfAction(Simulation& sim, const Command& action) {
+    if (sim.options.profile_index == 0) return;
+    if (action.Is<UseProfile, SetOption, SetBug>() && DiffersFromProfile(sim.options))
+        RecordSituation(sim, Situation::kChangedSetting);
+    if (IsDescribedBySituations(sim, action) ||
+        std::ranges::count(sim.situations, Situation::kOtherAction) > 0)
+        return;
+    RecordSituation(sim, Situation::kOtherAction);
+    sim.first_other_action = action.Owned();
+}
+
 LocalizedText ProfileNotice(const Simulation& sim) {
     const Profile& profile = Profiles()[sim.options.profile_index];
+    LocalizedText uncovered;
     for (const Situation situation : sim.situations) {
         if (std::ranges::count(profile.situations, situation) > 0) continue;
-        return FormatText(
-            _("The profile of {system} does not cover {situation}. The real system "
-              "may behave differently."),
-            {{"system", profile.Release()}, {"situation", DescribeSituation(situation)}});
+        const LocalizedText description =
+            situation == Situation::kOtherAction
+                ? FormatText(_("the command \"{command}\""),
+                             {{"command", Print(sim.first_other_action)}})
+                : LocalizedText(DescribeSituation(situation));
+        uncovered = uncovered.empty() ? description
+                                      : FormatText(_("{first}, nor {last}"),
+                                                   {{"first", uncovered}, {"last", description}});
     }
-    return {};
+    if (uncovered.empty()) return {};
+    return FormatText(_("The profile of {system} does not cover {situation}. The real system may "
+                        "behave differently."),
+                      {{"system", profile.Release()}, {"situation", uncovered}});
 }
 
 }  // namespace raft::sim

@@ -64,8 +64,8 @@ struct Profile {
 // Returns a line that names the system, its version and the date of measurement.
 [[nodiscard]] LocalizedText ProfileHeading(const Profile& profile);
 
-// Returns a notice that names the first situation of the run that its profile does not cover. It is
-// empty if there is none, and stays the same until the next `like`.
+// Returns a notice that names the situations since the last `like` that its profile does not cover.
+// It is empty if there are none.
 [[nodiscard]] LocalizedText ProfileNotice(const Simulation& sim);
 
 }  // namespace raft::sim

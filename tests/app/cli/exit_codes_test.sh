@@ -85,6 +85,8 @@ expect 2 render first-election -o "$folder/x.png" --page 0
 printf '%s\n' 'cluster 3' 'timeout S1' 'run 1s' 'crash S3' 'remove S2' 'pause S1' >"$folder/removal.raft"
 expect 0 run "$folder/removal.raft" --like etcd
 [ "$(grep -c 'etcd 3.5.30 does not cover' "$folder/err")" = 1 ] || { echo "not one notice"; failures=1; }
+"$program" run "$folder/removal.raft" --like etcd --rounds >"$folder/both" 2>&1
+tail -1 "$folder/both" | grep -q '^The profile of' || { echo "the notice does not follow the rounds"; failures=1; }
 
 # An export overwrites only a file of the same kind, and never its input.
 cp "$folder/good.raft" "$folder/read.raft"

@@ -36,7 +36,7 @@ TEST_CASE("like: switching profiles mid-run works, and \"paper\" restores the de
     CHECK(Help("etcd")->find("Not simulated: ") != std::string::npos);
 }
 
-TEST_CASE("like: the notice names the first situation that the profile does not cover") {
+TEST_CASE("like: the notice names the situations that the profile does not cover") {
     struct Case {
         std::string profile;
         std::string commands;
@@ -44,51 +44,64 @@ TEST_CASE("like: the notice names the first situation that the profile does not 
     };
     const std::string during_fault = "adding or removing a server while";
     const std::string unreliable = "messages between servers";
-    for (const Case& one :
-         std::vector<Case>{{"etcd", "crash S3;remove S2", during_fault},
-                           {"etcd", "crash S3;add S4 learner", during_fault},
-                           {"etcd", "crash S3;at 4s remove S2;run 2s;restart S3", during_fault},
-                           {"nats", "isolate S3;remove S3", during_fault},
-                           {"nats", "remove S3;isolate S3", during_fault},
-                           {"etcd", "remove S2;crash S3", during_fault},
-                           {"etcd", "add S4;crash S3", during_fault},
-                           {"etcd", "remove S3;crash S3", ""},
-                           {"nats", "remove S3;run 3s;isolate S3", ""},
-                           {"nomad", "pause S3;remove S2", during_fault},
-                           {"etcd", "crash S3;remove S3;run 1s;add S4", ""},
-                           {"etcd", "crash S3;restart S3;remove S2", ""},
-                           {"ovsdb", "remove S3;run 1s;remove S1", "a cluster of this size"},
-                           {"etcd", "demote S3", "demoting"},
-                           {"vault", "add S4 learner;run 1s;promote S4", "promoting"},
-                           {"seaweedfs", "add S4", "adding a server"},
-                           {"rabbitmq", "remove S3", "removing a server"},
-                           {"etcd", "pause S1;resume S1;clock S1 2", "a paused server"},
-                           {"etcd-3.4", "pause S1;resume S1;clock S1 2", "clock drift"},
-                           {"vault", "crash S1;crash S2;crash S3", "all servers"},
-                           {"rabbitmq", "partition {S1} {S2 S3};isolate S2", ""},
-                           {"rabbitmq", "cut S1 S2", "partial"},
-                           {"rabbitmq", "isolate S1;heal S1 -> S2;heal", "partial"},
-                           {"etcd", "set loss 1%", unreliable},
-                           {"etcd", "latency S1 S2 1s", unreliable},
-                           {"etcd", "latency S1 S2 10ms", ""},
-                           {"etcd", "hold S1 -> S2", unreliable},
-                           {"etcd", "heartbeat S1;drop S1 -> S2", unreliable},
-                           {"etcd", "heartbeat S1;delay S1 -> S2 1s", unreliable},
-                           {"etcd", "heartbeat S1;duplicate S1 -> S2", unreliable},
-                           {"etcd", "bandwidth S1 S2 1MB/s", "bandwidth"},
-                           {"etcd", "cut S1 -> C1", ""},
-                           {"vault", "cut S1 -> C1", "lost reply"},
-                           {"etcd", "put x 1 to S1;drop ClientRequest", "lost client request"},
-                           {"nats-2.9", "fsync S1 5s", "slow disk"},
-                           {"nomad", "disk S1 full", "full disk"},
-                           {"etcd", "disk S1 hung", "damaged disk"},
-                           {"etcd", "crash S2 torn", "damaged disk"},
-                           {"etcd", "wipe S2", "lost its data"},
-                           {"seaweedfs", "crash S2;restart S2", ""},
-                           {"paper", "crash S3;remove S2", ""},
-                           {"paper", "pause S3;resume S3;like etcd", ""},
-                           {"paper", "pause S3;like etcd", "a paused server"},
-                           {"etcd", "pause S3;like paper", ""}}) {
+    for (const Case& one : std::vector<Case>{
+             {"etcd", "crash S3;remove S2", during_fault},
+             {"etcd", "crash S3;add S4 learner", during_fault},
+             {"etcd", "crash S3;at 4s remove S2;run 2s;restart S3", during_fault},
+             {"nats", "isolate S3;remove S3", during_fault},
+             {"nats", "remove S3;isolate S3", during_fault},
+             {"etcd", "remove S2;crash S3", during_fault},
+             {"etcd", "add S4;crash S3", during_fault},
+             {"etcd", "remove S3;crash S3", ""},
+             {"nats", "remove S3;run 3s;isolate S3", ""},
+             {"nomad", "pause S3;remove S2", during_fault},
+             {"nomad", "pause S2;transfer S2", "leader, nor the command"},
+             {"etcd", "crash S3;remove S3;run 1s;add S4", ""},
+             {"etcd", "crash S3;restart S3;remove S2", ""},
+             {"ovsdb", "remove S3;run 1s;remove S1", "a cluster of this size"},
+             {"etcd", "demote S3", "demoting"},
+             {"vault", "add S4 learner;run 1s;promote S4", "promoting"},
+             {"seaweedfs", "add S4", "adding a server"},
+             {"rabbitmq", "remove S3", "removing a server"},
+             {"etcd", "pause S1;resume S1;clock S1 2", "a paused leader"},
+             {"etcd-3.4", "pause S1;resume S1;clock S1 2", "clock drift"},
+             {"etcd-3.4", "pause S2", "other than the leader"},
+             {"etcd-3.4", "pause S1;pause S2;pause S3", "other than the leader"},
+             {"nats", "crash S2;transfer S2;snapshot S1", "\"transfer S2\""},
+             {"nats", "at 4s transfer S2", ""},
+             {"nats", "at 4s transfer S2;run 2s", "\"transfer S2\""},
+             {"etcd", "snapshot S1", "\"snapshot S1\""},
+             {"etcd", "timeout S2", "\"timeout S2\""},
+             {"etcd", "put x 1;get x;say \"Hello\"", ""},
+             {"etcd", "get x mode local", "mode local"},
+             {"etcd", "set prevote on", ""},
+             {"etcd", "set prevote off", "a changed option"},
+             {"paper", "break forget-vote;like etcd", "option or rule"},
+             {"vault", "crash S1;crash S2;crash S3", "all servers"},
+             {"rabbitmq", "partition {S1} {S2 S3};isolate S2", ""},
+             {"rabbitmq", "cut S1 S2", "partial"},
+             {"rabbitmq", "isolate S1;heal S1 -> S2;heal", "partial"},
+             {"etcd", "set loss 1%", unreliable},
+             {"etcd", "latency S1 S2 1s", unreliable},
+             {"etcd", "latency S1 S2 10ms", ""},
+             {"etcd", "hold S1 -> S2", unreliable},
+             {"etcd", "run until sent AppendEntries S1 S2;drop S1 -> S2", unreliable},
+             {"etcd", "run until sent AppendEntries S1 S2;delay S1 -> S2 1s", unreliable},
+             {"etcd", "run until sent AppendEntries S1 S2;duplicate S1 -> S2", unreliable},
+             {"etcd", "bandwidth S1 S2 1MB/s", "bandwidth"},
+             {"etcd", "cut S1 -> C1", ""},
+             {"vault", "cut S1 -> C1", "lost reply"},
+             {"etcd", "put x 1 to S1;drop ClientRequest", "lost client request"},
+             {"nats-2.9", "fsync S1 5s", "slow disk"},
+             {"nomad", "disk S1 full", "full disk"},
+             {"etcd", "disk S1 hung", "damaged disk"},
+             {"etcd", "crash S2 torn", "damaged disk"},
+             {"etcd", "wipe S2", "lost its data"},
+             {"seaweedfs", "crash S2;restart S2", ""},
+             {"paper", "crash S3;remove S2", ""},
+             {"paper", "pause S3;resume S3;like etcd", ""},
+             {"paper", "pause S3;like etcd", "a paused server"},
+             {"etcd", "pause S3;like paper", ""}}) {
         INFO(one.profile, ": ", one.commands);
         Cluster cluster = WithLeader("like " + one.profile);
         REQUIRE(ProfileNotice(cluster.simulation()).empty());
@@ -98,6 +111,18 @@ TEST_CASE("like: the notice names the first situation that the profile does not 
         CHECK(notice.empty() == one.situation.empty());
         CHECK(notice.find(one.situation) != std::string::npos);
     }
+}
+
+// Stands for a command whose author has not thought of profiles.
+struct NewCommand {
+    static constexpr CommandKind kKind = CommandKind::kSilentAction;
+    bool operator==(const NewCommand&) const = default;
+};
+
+TEST_CASE("like: no profile covers a command that is added later") {
+    Simulation sim({.voter_count = 3}, 1, OptionsLike(*FindProfile("etcd")), 0, false);
+    REQUIRE(sim.Do(NewCommand{}).ok());
+    CHECK(sim.situations == std::vector{Situation::kOtherAction});
 }
 
 TEST_CASE("like: a profile's clients retry, unless they were measured not to") {
