@@ -1,6 +1,7 @@
 // `raftarium test`: runs each stage on all cores, and stops after the first stage that fails.
 #include <map>
 #include <mutex>
+#include <set>
 
 #include "app/cli/common_flags.h"
 #include "app/cli/seed_runner.h"
@@ -52,13 +53,13 @@ struct TestCommandOptions {
     CampaignOptions campaign{};  // The seeds to run at each stage.
 };
 
-// Returns a failure as --json prints it, with the report's "text" and the "script".
+// Returns a failure or warning as --json prints it, with the report's "text" and the "script".
 Json FailureJson(const lab_tester::LabFinding& finding, Language language) {
     const lab_tester::LabReport report = ReportLabFinding(finding, language);
     const lab_tester::LabPlan& plan = finding.run.plan;
     const std::string script = raft::json_trace::ScriptOfJsonTrace(report.json_trace) +
                                "\n# For raftarium test --replay:\n" + LabPlanText(plan);
-    return {{"kind", "failure"},
+    return {{"kind", finding.run.failure_kind() == "warning" ? "warning" : "failure"},
             {"stage", NameOf(plan.stage)},
             {"seed", plan.seed},
             {"category", report.category},
@@ -103,10 +104,13 @@ Result<lab_tester::LabProgram> BuildSolution(const TestCommandOptions& options,
 // Runs all seeds of one stage, or replays one plan.
 class StageRunner {
   public:
+    // `explained_warnings` has the names of the warnings that earlier stages have explained.
     StageRunner(const TestCommandOptions& options, const lab_tester::LabProgram& program,
-                lab_tester::TestStage stage, const TerminationSignals& signals)
+                lab_tester::TestStage stage, const TerminationSignals& signals,
+                std::set<std::string>& explained_warnings)
         : options_(options),
           stage_(stage),
+          explained_warnings_(explained_warnings),
           runner_(options.campaign, signals),
           lab_(program, [this] { return runner_.stopped(); }) {}
 
@@ -160,8 +164,10 @@ class StageRunner {
         for (const char* const name : {"inputs", "leaders", "commits", "crashes", "milliseconds"})
             totals_[name] += run.result.value(name, 0U);
         undecided_runs_.Add(run.plan.seed, undecided_text);
-        if (!has_failed && undecided_text.empty())
+        if (!has_failed && undecided_text.empty() && run.result.contains("warning")) {
             deviating_runs_.Add(run.plan.seed, LabNotice(run, "warning", language_));
+            if (!first_warning_) first_warning_ = WithWarningAsFailure(run);
+        }
         if (undecided_runs_.count >= kUndecidedRunsToGiveUp && MostlyUndecided()) runner_.Stop();
         progress_.Update(
             [&] { return NameOf(stage_) + (": " + raft::sim::GroupDigits(totals_["runs"])); });
@@ -171,7 +177,9 @@ class StageRunner {
         const Json failure = FailureJson(finding, language_);
         lock.lock();
         if (runner_.stopped()) return;
-        ReportFailure(failure, finding.run.solution_output);
+        has_repeated_warning_ = run.failure_kind() == "warning";
+        (has_repeated_warning_ ? deviating_runs_.count : failure_count_) += 1;
+        ReportAndSave(failure, finding.run.solution_output);
         if (failure_count_ == campaign_.failures_max || !error_.empty()) runner_.Stop();
     }
 
@@ -185,13 +193,28 @@ class StageRunner {
                 language_);
             error_ = raft::LocalizedText(NameOf(stage_) + (": " + text.substr(0, text.size() - 1)));
         }
+        if (error_.empty()) Summarize();
+        if (error_.empty() && failure_count_ == 0 && first_warning_)
+            ExplainWarning(*first_warning_);
         if (!error_.empty()) return ReportError(error_, language_);
-        Summarize();
         return failure_count_ > 0 ? 1 : runner_.interrupted() ? kExitInterrupted : 0;
     }
 
-    void ReportFailure(const Json& failure, const std::string& solution_output) {
-        failure_count_ += 1;
+    void ExplainWarning(const lab_tester::LabRun& run) {
+        // -o holds one script, which a failure of a later stage would need.
+        const bool is_last_stage =
+            options_.stage || is_replay() || stage_ == lab_tester::TestStage::kSnapshots;
+        if (!campaign_.output_path.empty() && !is_last_stage) return;
+        if (runner_.stopped() || !explained_warnings_.insert(run.plan.warning).second) return;
+        (void)FlushStdout();  // The summary, since shrinking takes a while.
+        const lab_tester::LabFinding finding = lab_.Shrink(run);
+        if (runner_.stopped()) return;
+        if (!campaign_.json_output) campaign_.Report("\n");
+        ReportAndSave(FailureJson(finding, language_), finding.run.solution_output);
+        if (!campaign_.json_output) campaign_.Report("\n");
+    }
+
+    void ReportAndSave(const Json& failure, const std::string& solution_output) {
         progress_.Clear();
         campaign_.Report(campaign_.json_output ? ToJsonLine(failure) + "\n"
                                                : failure.value("text", ""));
@@ -237,7 +260,7 @@ class StageRunner {
                          {"out_of_time", runner_.ran_out_of_time()}});
             return Print(ToJsonLine(json) + "\n");
         }
-        if (failure_count_ > 0) return;
+        if (failure_count_ > 0 || has_repeated_warning_) return;
         const auto sum = [&](const char* name) {
             return raft::FormatArg(name, raft::sim::GroupDigits(totals_[name]));
         };
@@ -278,6 +301,7 @@ class StageRunner {
     const CampaignOptions& campaign_ = options_.campaign;
     Language language_ = campaign_.language;
     lab_tester::TestStage stage_;
+    std::set<std::string>& explained_warnings_;
     SeedRunner runner_;
     const lab_tester::LabRunner lab_;
 
@@ -286,7 +310,9 @@ class StageRunner {
     std::map<std::string, std::uint64_t> totals_{
         {"runs", 0}, {"inputs", 0}, {"leaders", 0}, {"commits", 0}, {"crashes", 0}};
     std::uint64_t failure_count_ = 0;
-    NotedRuns deviating_runs_{};  // Runs that passed despite a deviation.
+    NotedRuns deviating_runs_{};                         // Runs that passed despite a deviation.
+    std::optional<lab_tester::LabRun> first_warning_{};  // The first of them.
+    bool has_repeated_warning_ = false;  // Whether a replay has met its saved warning again.
     NotedRuns undecided_runs_{};
     raft::LocalizedText error_{};
 };
@@ -301,7 +327,8 @@ Result<int> TestMain(CommandLine& args) {
         ValueSyntax<lab_tester::TestStage>{"STAGE", lab_tester::ParseTestStage,
                                            _("elections, log, persistence or snapshots"), "log"},
         options.stage, _("Run only this stage: elections, log, persistence or snapshots"));
-    args.Add("--replay", "FILE", options.replay_path, _("Repeat the steps of a saved failure"));
+    args.Add("--replay", "FILE", options.replay_path,
+             _("Repeat the steps of a saved failure or warning"));
     options.campaign.AddTo(args,
                            _("Seeds to run per stage (default: 1..500, or unlimited with --time)"),
                            _("Directory for the scripts of failures (default: the current one)"));
@@ -323,13 +350,15 @@ Result<int> TestMain(CommandLine& args) {
     const auto program = BuildSolution(options, signals);
     if (signals.received()) return kExitInterrupted;
     if (!program.ok()) return Error{program.error()};
+    std::set<std::string> explained_warnings;
     if (saved_plan)
-        return StageRunner(options, program.value(), saved_plan->stage, signals)
+        return StageRunner(options, program.value(), saved_plan->stage, signals, explained_warnings)
             .Replay(*saved_plan);
     for (std::size_t i = 0; i < lab_tester::kTestStageNames.size(); ++i) {
         const auto stage = static_cast<lab_tester::TestStage>(i);
         if (options.stage && stage != options.stage) continue;
-        const int code = StageRunner(options, program.value(), stage, signals).RunSeeds();
+        const int code =
+            StageRunner(options, program.value(), stage, signals, explained_warnings).RunSeeds();
         if (code != 0) return code;
     }
     if (!options.campaign.json_output) {

@@ -54,6 +54,8 @@ constexpr LabSentence kLabSentences[] = {
     {"reply", _("S{server} receives S{other}'s reply {text} to {other_text}")},
     {"apply", _("S{server} applies {text} at index {index}.")},
     {"snapshot", _("The service calls Snapshot({index}) on S{server}.")},
+    {"save-snapshot",
+     _("S{server} saves a snapshot up to index {index}, which is ahead of its service.")},
     {"install", _("S{server} applies a snapshot up to index {index}.")},
     {"restore", _("The service of S{server} reads the saved snapshot, up to index {index}.")},
     // Failures.
@@ -124,6 +126,12 @@ constexpr LabSentence kLabSentences[] = {
                         "{index}, but restarted without it")},
     {"erases-snapshot",
      _("S{server} replaced its saved snapshot, up to index {index}, with an empty one")},
+    {"entry-before-snapshot", _("S{server} saved a snapshot up to index {index}, but index {count} "
+                                "reached applyCh without that snapshot before it")},
+    {"entry-after-snapshot", _("S{server} sent a snapshot up to index {index} on applyCh, but did "
+                               "not skip index {count}, which the snapshot covers")},
+    {"snapshot-overtaken", _("S{server} saved a snapshot up to index {index}, but its service "
+                             "reached index {count} before that snapshot arrived on applyCh")},
     {"same-retry", _("S{server} sent S{other} the same prevLogIndex, {index}, {count} times, "
                      "although the logs do not match there")},
     {"no-requests", _("no server has sent any RPC")},
@@ -194,6 +202,10 @@ constexpr LabRule kLabRules[] = {
        "snapshot that the service has received.")},
     {"install", _("§7 and Figure 13"),
      _("A snapshot may only advance the service's state, never move it back.")},
+    {"snapshot-order", _("§7 and Figure 13"),
+     _("A snapshot takes the place of the entries that it covers: the service receives none of "
+       "them after it, and no later entry before it. Separate goroutines that send on applyCh can "
+       "overtake each other.")},
     {"keep-snapshot", _("§7"),
      _("A server keeps its latest snapshot in stable storage, together with the log that follows "
        "it.")},
@@ -220,6 +232,7 @@ constexpr LabFailureKind kLabFailureKinds[] = {
     {"rpc", "program", _("Invalid RPC")},
     {"exit", "program", _("Program exit")},
     {"panic", "program", _("Panic")},
+    {"warning", "warning", _("Warning")},
 };
 
 // Returns null if the table has no such row.
@@ -287,10 +300,12 @@ class LabReporter {
     }
 
     [[nodiscard]] std::string Heading() const {
-        std::string text = LineOf(_("{stage}: seed {seed} fails, with {servers} servers."),
-                                  {{"stage", NameOf(plan_.stage)},
-                                   {"seed", plan_.seed},
-                                   {"servers", plan_.server_count}});
+        std::string text =
+            LineOf(is_warning_ ? _("{stage}: seed {seed} has a warning, with {servers} servers.")
+                               : _("{stage}: seed {seed} fails, with {servers} servers."),
+                   {{"stage", NameOf(plan_.stage)},
+                    {"seed", plan_.seed},
+                    {"servers", plan_.server_count}});
         if (plan_.server_count < finding_.original_server_count) {
             text +=
                 LineOf(_("The cluster was shrunk from {all} servers to {needed}."),
@@ -357,9 +372,16 @@ class LabReporter {
         return text.empty() ? "" : text + "\n";
     }
 
+    [[nodiscard]] std::string WarningHeadline() const {
+        return FormatText(_("Warning: {detail}."), {Clause("detail", failure_["detail"])})
+            .In(language_);
+    }
+
     [[nodiscard]] std::string Verdict() const {
-        std::string text = LineOf(_("FAILED. {name}: {detail}."),
-                                  {{"name", kind_.name}, Clause("detail", failure_["detail"])});
+        std::string text =
+            is_warning_ ? WarningHeadline() + "\n"
+                        : LineOf(_("FAILED. {name}: {detail}."),
+                                 {{"name", kind_.name}, Clause("detail", failure_["detail"])});
         text += LabStacksText(failure_);
         if (failure_.contains("last_lock")) {
             text += LineOf(_("The server's last successful Lock was at {place}."),
@@ -372,7 +394,8 @@ class LabReporter {
                                          .substr(output.rfind('\n', output.size() - 2) + 1)}});
         }
         if (rule_ == nullptr) {
-            if (failure_.contains("stacks") || kind_.category == std::string_view("program"))
+            if (is_warning_ || failure_.contains("stacks") ||
+                kind_.category == std::string_view("program"))
                 return text + Warning();
             return text + LineOf(_("The run does not show which rule of the paper was broken.")) +
                    Warning();
@@ -399,6 +422,10 @@ class LabReporter {
     }
 
     [[nodiscard]] std::string Repeatability() const {
+        if (is_warning_) {
+            return LineOf(finding_.is_reproducible ? _("A second run gave the same warning.")
+                                                   : _("This warning may not repeat."));
+        }
         if (finding_.is_reproducible) return LineOf(_("A second run failed in the same way."));
         return LineOf(finding_.run.trace_lines.empty()
                           ? _("The failure did not occur again, so its events were not recorded.")
@@ -442,6 +469,11 @@ class LabReporter {
         }
         const double end = std::max(now, failure_["detail"].value("at", 0.0));
         add_cause_before(end + 1);
+        if (is_warning_) {
+            add({{"note", WarningHeadline()}}, end);
+            add({{"verdict", "pass"}}, end);
+            return trace;
+        }
         Json verdict{{"verdict", "fail"}, {"text", Say(failure_["detail"])}};
         if (kind_.in_figure_3) verdict["property"] = kind_.name.english();
         add(std::move(verdict), end);
@@ -453,6 +485,7 @@ class LabReporter {
     const LabPlan& plan_ = finding_.run.plan;
     const Json& failure_ = finding_.run.result["failure"];
     const LabFailureKind& kind_ = *LabRow(kLabFailureKinds, finding_.run.failure_kind());
+    const bool is_warning_ = kind_.key == "warning";
     // The harness looks for a cause only in a traced run.
     const Json cause_ =
         finding_.run.trace_lines.empty() ? Json::object() : failure_.value("cause", Json::object());

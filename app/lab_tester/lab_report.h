@@ -10,7 +10,7 @@ namespace app::lab_tester {
 
 // The parts of a failure's report.
 struct LabReport {
-    const char* category = "";   // "safety", "liveness" or "program".
+    const char* category = "";   // "safety", "liveness", "program" or "warning".
     raft::MsgId failure_name{};  // The violated property, or the kind of failure.
     std::string detail{};
     // Where the paper states the rule that was likely broken; empty: unknown.

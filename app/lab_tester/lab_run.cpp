@@ -23,6 +23,7 @@ std::string HarnessRequest(const LabProgram& program, const LabPlan& plan, bool 
                  {"Timing", plan.timing_seed},
                  {"Servers", plan.server_count},
                  {"Trace", traced},
+                 {"Warning", plan.warning},
                  {"Module", program.module_folder},
                  {"CallsCondInstall", program.calls_cond_install_snapshot},
                  {"SkipsRepeats", program.skips_repeated_applies}};
@@ -199,6 +200,7 @@ std::string LabPlanText(const LabPlan& plan) {
     text << raft::sim::kFormatLine << '\n';
     text << "# lab-plan: " << NameOf(plan.stage) << ' ' << plan.seed << ' ' << plan.server_count
          << ' ' << plan.timing_seed << '\n';
+    if (!plan.warning.empty()) text << "# lab-warning: " << plan.warning << '\n';
     for (const std::string& step : *plan.steps) text << "# lab-step: " << step << '\n';
     return text.str();
 }
@@ -222,6 +224,8 @@ Result<LabPlan> ReadLabPlan(const std::string& script) {
                 ParseTestStage(word) && plan.server_count >= 1 && plan.server_count <= kServersMax;
             plan.stage = ParseTestStage(word).value_or(plan.stage);
             plan.steps.emplace();
+        } else if (line.starts_with("# lab-warning:")) {
+            words >> plan.warning;
         } else if (line.starts_with("# lab-step:")) {
             int argument = -1;
             words >> word >> argument;
@@ -239,6 +243,14 @@ Result<LabPlan> ReadLabPlan(const std::string& script) {
 
 std::string LabRun::failure_kind() const {
     return result.contains("failure") ? result["failure"].value("kind", "") : "";
+}
+
+LabRun WithWarningAsFailure(LabRun run) {
+    const Json warning = run.result["warning"];
+    run.plan.warning = warning.value("say", "");
+    run.result.erase("warning");
+    run.result["failure"] = {{"kind", "warning"}, {"detail", warning}};
+    return run;
 }
 
 LabRun LabRunner::Run(const LabPlan& plan, bool traced) const {

@@ -36,6 +36,9 @@ struct LabPlan {
     std::uint32_t server_count = 0;  // 0: chosen by the seed.
     // Each is a verb of lab/harness/steps.go and a number. Default: generated from the seed.
     std::optional<std::vector<std::string>> steps{};
+    // The name of a warning, such as "two-votes", that ends the run with a failure of the kind
+    // "warning". It can thus be shrunk, saved and replayed like any other. Usually empty.
+    std::string warning{};
 };
 
 // Serializes a plan that has steps as script comments.
@@ -54,6 +57,10 @@ struct LabRun {
     // The kind of failure, such as "election-safety", or "".
     [[nodiscard]] std::string failure_kind() const;
 };
+
+// Returns `run` with its warning as its failure; see `LabPlan::warning`. REQUIRES: it has a
+// warning.
+[[nodiscard]] LabRun WithWarningAsFailure(LabRun run);
 
 // A failing run, ready to be reported.
 struct LabFinding {

@@ -230,8 +230,19 @@ class ReplayBuilder {
         Say(intro);
     }
 
+    // Returns the caption at the very end of a run whose own verdict is a pass, or null. It may
+    // qualify that verdict, which would otherwise replace it on screen.
+    [[nodiscard]] const TraceNote* ClosingNote() const {
+        if (!run_.has_verdict || !run_.failures.empty() || run_.notes.empty()) return nullptr;
+        const TraceNote& note = run_.notes.back();
+        const TraceEvent& event = note.trace_event;
+        return event.server == kNobody && event.at == run_.ends_at ? &note : nullptr;
+    }
+
     void RecordResult() {
         LocalizedText result = Conclusion(run_);
+        if (const TraceNote* const note = ClosingNote())
+            result = sim::JoinSentences(result, LocalizedText(note->text));
         bool failure_reported = false;
         for (const TraceFailure& failure : run_.failures) {
             if (failure.source < TraceFailure::Source::kVerdict) continue;
@@ -263,6 +274,7 @@ class ReplayBuilder {
     }
 
     void Record(const TraceNote& note) {
+        if (&note == ClosingNote()) return;
         if (note.trace_event.server == kNobody) return Say(LocalizedText(note.text));
         RecordObservation({.server = note.trace_event.server, .text = LocalizedText(note.text)});
     }

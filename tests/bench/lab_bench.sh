@@ -31,7 +31,7 @@ else:
 
 def simulate(seeds):
     waiting, cpu, output = measure(program, 'test', '--json', '--seeds', f'1..{seeds}', lab)
-    return waiting, cpu, sum(json.loads(line)['milliseconds'] for line in output.splitlines()) / 1000
+    return waiting, cpu, sum(json.loads(line).get('milliseconds', 0) for line in output.splitlines()) / 1000
 
 seeds, simulated = 1, simulate(1)[2]
 while simulated < theirs:

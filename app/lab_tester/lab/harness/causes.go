@@ -45,6 +45,31 @@ func causeOfDivergence(index int) *deviation {
 	})
 }
 
+// causeOfMisplacedEntry explains why the apply channel has an index that the service does not expect.
+func (in *instance) causeOfMisplacedEntry(index int) *deviation {
+	if saved, ok := in.undelivered[index-1]; ok && index > in.applied {
+		return misorderedSnapshot(sentence{Say: "entry-before-snapshot", Count: index}, saved)
+	}
+	if index > 0 && index <= in.applied && in.installed.Index == in.applied {
+		return misorderedSnapshot(sentence{Say: "entry-after-snapshot", Count: index}, in.installed)
+	}
+	return in.causeOfDisorder("apply")
+}
+
+// causeOfOldSnapshot explains why the apply channel has a snapshot that is behind the service.
+func (in *instance) causeOfOldSnapshot(index int) *deviation {
+	if saved, ok := in.undelivered[index]; ok {
+		return misorderedSnapshot(sentence{Say: "snapshot-overtaken", Count: in.applied}, saved)
+	}
+	return in.causeOfDisorder("install")
+}
+
+// misorderedSnapshot takes the server, the index and the time from an event of the snapshot.
+func misorderedSnapshot(what, event sentence) *deviation {
+	what.Server, what.Index, what.At = event.Server, event.Index, event.At
+	return &deviation{Rule: "snapshot-order", What: &what, Cited: []sentence{event}}
+}
+
 // causeOfDisorder returns the rule that the apply channel itself shows to be broken, unless the
 // first message after a restart is wrong: the cause may then lie in what was saved.
 func (in *instance) causeOfDisorder(rule string) *deviation {

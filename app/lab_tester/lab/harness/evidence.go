@@ -116,8 +116,9 @@ func (in *instance) noteBallot(m *message) {
 		rule, what.Say = "persist-vote", "two-votes-restart"
 	}
 	granted := slices.DeleteFunc([]*message{first.request, m}, func(m *message) bool { return m.from == in.id })
-	deviate(rule, what, granted...)
-	warn(what)
+	cause := *deviate(rule, what, granted...)
+	cause.What = nil // It would repeat the warning.
+	warn(what, &cause)
 }
 
 func (in *instance) noteReply(m *message) {
@@ -362,6 +363,9 @@ func (in *instance) noteSavedSnapshot() {
 		deviate("keep-snapshot", sentence{Say: "erases-snapshot", Server: in.id, Index: in.savedSnapshot})
 	}
 	in.savedSnapshot = indexOfSnapshot(data)
+	if _, known := in.undelivered[in.savedSnapshot]; !known && in.savedSnapshot > in.applied {
+		put(&in.undelivered, in.savedSnapshot, stamp(sentence{Say: "save-snapshot", Server: in.id, Index: in.savedSnapshot}))
+	}
 }
 
 // ---- The recovery phase ----

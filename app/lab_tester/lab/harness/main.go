@@ -36,6 +36,7 @@ var request struct {
 	Servers int     // Zero: chosen by the seed.
 	Steps   *[]step // Absent: generated from the seed.
 	Trace   bool    // Write the trace and the timeline, and look for the cause of a failure.
+	Warning string  // The name of a warning that ends the run as a failure would, if any.
 
 	Module string // The folder of go.mod, with forward slashes.
 	// How the lab's tester of that year treats the apply channel.

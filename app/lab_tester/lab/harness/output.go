@@ -114,8 +114,11 @@ func traceMessage(line object) {
 	}
 }
 
-// warn reports the run's first finding that is not a failure.
-func warn(s sentence) {
+// warn reports the run's first finding that is not a failure. The cause may be nil.
+func warn(s sentence, cause *deviation, cited ...sentence) {
+	if s.Say == request.Warning {
+		fail(failure{Kind: "warning", Detail: s, Cited: cited}, cause)
+	}
 	if result.Warning == nil {
 		result.Warning = &s
 	}

@@ -115,7 +115,7 @@ func visit(pc uintptr, owner int32, acquired bool) (inSolution, busy bool) {
 	hooks.Unlock()
 	if becomesBusy {
 		mu.Lock()
-		warn(sentence{Say: "busy-loop", Text: placeOf(pc)})
+		warn(sentence{Say: "busy-loop", Text: placeOf(pc)}, nil)
 		mu.Unlock()
 	}
 	return s.inSolution, s.busy && s.visits > busyVisitsMax

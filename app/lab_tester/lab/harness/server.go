@@ -48,6 +48,9 @@ type instance struct {
 	applied      int
 	hasApplied   bool
 	recent       []sentence // Its last few inputs and outputs, if the run is traced.
+	installed    sentence   // The last snapshot that the service received from the apply channel.
+	// The saves of snapshots that were ahead of the service and have not reached it, by last index.
+	undelivered map[int]sentence
 	lockState
 }
 

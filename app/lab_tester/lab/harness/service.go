@@ -89,13 +89,13 @@ func (in *instance) accept(index int, command any) bool {
 	if index != in.applied+1 && !resumes {
 		detail := sentence{Say: "out-of-order", Server: in.id, Index: index, Count: in.applied + 1}
 		if index > in.applied || !request.SkipsRepeats {
-			fail(failure{Kind: "apply-order", Detail: detail, Cited: in.recent}, in.causeOfDisorder("apply"))
+			fail(failure{Kind: "apply-order", Detail: detail, Cited: in.recent}, in.causeOfMisplacedEntry(index))
 		}
-		warn(detail)
+		warn(detail, in.causeOfMisplacedEntry(index), in.recent...)
 		return false
 	}
 	if index != in.applied+1 && in.applied == 0 && request.Stage < stageSnapshots {
-		warn(sentence{Say: "resumes", Server: in.id, Index: index})
+		warn(sentence{Say: "resumes", Server: in.id, Index: index}, nil, event)
 	}
 	first, known := committed[index]
 	if known && !reflect.DeepEqual(first.command, command) {
@@ -134,7 +134,7 @@ func (in *instance) install(index, term int, data []byte) {
 	if in.dead || (index <= 0 && len(data) == 0 && in.applied == 0) {
 		return
 	}
-	in.remember(sentence{Say: "install", Server: in.id, Index: index})
+	event := in.remember(sentence{Say: "install", Server: in.id, Index: index})
 	trace(object{"server": in.id, "restore": index})
 	if actual := indexOfSnapshot(data); actual != index {
 		detail := sentence{Say: "other-snapshot", Server: in.id, Index: index, Count: actual}
@@ -145,8 +145,10 @@ func (in *instance) install(index, term int, data []byte) {
 	}
 	if index < in.applied {
 		fail(failure{Kind: "apply-order", Cited: in.recent, Detail: sentence{
-			Say: "old-snapshot", Server: in.id, Index: index, Count: in.applied}}, in.causeOfDisorder("install"))
+			Say: "old-snapshot", Server: in.id, Index: index, Count: in.applied}}, in.causeOfOldSnapshot(index))
 	}
+	in.installed = event
+	delete(in.undelivered, index)
 	in.advanceTo(index)
 }
 

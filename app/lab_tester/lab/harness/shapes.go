@@ -58,7 +58,7 @@ func shapeOf(t reflect.Type) *shape {
 	t = pointee(t)
 	for i := 0; t.Kind() == reflect.Struct && i < t.NumField(); i++ {
 		if !t.Field(i).IsExported() {
-			warn(sentence{Say: "unexported", Text: t.Name() + "." + t.Field(i).Name})
+			warn(sentence{Say: "unexported", Text: t.Name() + "." + t.Field(i).Name}, nil)
 		}
 	}
 	number := func(matches func(name string) bool) int {

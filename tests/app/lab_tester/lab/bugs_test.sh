@@ -25,8 +25,7 @@ rule_of() {
         applies-concurrently) echo 'Figure 2, All Servers, lastApplied' ;;
         snapshot-term-not-saved | vote-kept-in-new-term) echo '' ;;
         *-not-saved | term-saved-before-self-vote | saves-in-background) echo 'Figure 2, persistent state( and RequestVote)?' ;;
-        snapshot-races-commit | entry-after-snapshot) echo '(Figure 2, All Servers, lastApplied|§7 and Figure 13)?' ;;
-        stale-snapshot-installed) echo '§7 and Figure 13' ;;
+        snapshot-races-commit | entry-after-snapshot | stale-snapshot-installed) echo '§7 and Figure 13' ;;
         snapshot-*) echo '(§7)?' ;;
     esac
 }
@@ -45,6 +44,7 @@ while IFS='|' read -r bug _ stage symptoms _; do
     [[ " $symptoms " == *" $symptom "* ]] || fail "$bug cannot cause $name"
     [[ $rule =~ ^$expected$ ]] || fail "$bug is blamed on '$rule'"
     [ "$(field reproducible)" = True ] || fail "$bug does not repeat"
+    [[ $bug != snapshot-races-commit && $bug != entry-after-snapshot ]] || says 'Likely cause, [^:]*: S. (sent|saved) a snapshot'
     detail=$(field detail)
 
     # The saved file plays to the same verdict, and fails again.
@@ -73,6 +73,21 @@ if is_full && [ -e votes-twice.raft ]; then
     RAFT_BUG=votes-twice run_test --replay votes-twice.raft "$package"
     says 'does not show which rule'
 fi
+
+if is_full; then
+    # If its goroutine is slow, later entries overtake the snapshot.
+    package=$("$tests/make_layout" 2025 slow)
+    sed -i 's/^import .*/&\nimport "time"/; s/go func() { rf.applyCh/go func() { time.Sleep(time.Second); rf.applyCh/' "$package/apply.go"
+    RAFT_BUG=snapshot-races-commit ends 1 '^Likely cause, .* without that snapshot before it' --stage snapshots "$package"
+fi
+
+# A warning does not fail the stage, but has a timeline, and shows again in the window and in a replay.
+RAFT_BUG=votes-twice ends 0 '^>> .* RequestVote' --stage elections --seed 4 "$lab"
+warning=$(grep '^Warning: S[0-4] voted for both' said) || fail "there is no warning: $(cat said)"
+"$program" run test-elections-4.raft >said 2>&1
+says "The test passed.* $warning"
+RAFT_BUG=votes-twice ends 0 "^$warning" --replay test-elections-4.raft "$lab"
+! grep 'no longer fail' said || fail "a warning that repeats is called fixed"
 
 # Every sentence that the harness can say has a text.
 sources=$tests/../../../../app/lab_tester
