@@ -244,33 +244,6 @@ std::string TermsInLogs(const raft::sim::Cluster& cluster, const views::FigureSe
     return text;
 }
 
-// "entries 1 to 3 on S1 and S2"
-std::string TargetsInWords(const raft::sim::ScreenTargets& targets, raft::Language language) {
-    std::vector<raft::LocalizedText> items;
-    for (const raft::NodeId server : targets.servers) items.emplace_back(raft::PrintServer(server));
-    std::map<std::pair<raft::Index, raft::Index>, std::vector<raft::LocalizedText>>
-        servers_by_range;
-    for (auto entry = targets.entries.begin(); entry != targets.entries.end();) {
-        const auto [server, first] = *entry;
-        raft::Index last = first;
-        while (++entry != targets.entries.end() && entry->server == server &&
-               entry->index == last + 1)
-            last += 1;
-        servers_by_range[{first, last}].emplace_back(raft::PrintServer(server));
-    }
-    for (const auto& [range, servers] : servers_by_range) {
-        items.push_back(raft::FormatText(range.first == range.second
-                                             ? _("entry {first} on {servers}")
-                                             : _("entries {first} to {last} on {servers}"),
-                                         {{"first", range.first},
-                                          {"last", range.second},
-                                          {"servers", raft::sim::JoinWithAnd(servers)}}));
-    }
-    if (targets.message_filter)
-        items.emplace_back(raft::ReplaceAll(PrintFilter(*targets.message_filter), "->", "→"));
-    return raft::sim::JoinWithAnd(items).In(language);
-}
-
 std::string AltTextOfShots(const std::vector<Shot>& shots, bool include_logs,
                            const AnnotationLines& omitted_annotations, raft::Language language) {
     std::string text;
@@ -300,10 +273,7 @@ std::string AltTextOfShots(const std::vector<Shot>& shots, bool include_logs,
         for (const auto* line : shot.annotations) {
             const auto& note = *line->command.template As<raft::sim::Annotation>();
             if (note.text.empty() || std::ranges::count(omitted_annotations, line) > 0) continue;
-            const std::string to = note.arrow_targets.empty()
-                                       ? ""
-                                       : " → " + TargetsInWords(note.arrow_targets, language);
-            add(TargetsInWords(note.targets, language) + to + ": " + note.text.In(language) + ".");
+            add(render::views::SubjectOf(note).In(language) + ": " + note.text.In(language) + ".");
         }
     }
     return text;

@@ -432,11 +432,7 @@ std::vector<std::string> MarkItems(const View& view) {
         ScreenTargetsText(view, view.app_state.narration.highlighted_targets);
     if (!highlighted.empty()) items.push_back(Labeled(view, view.Say(_("In focus")), highlighted));
     for (const raft::sim::Annotation* annotation : view.app_state.annotations) {
-        std::string subject = ScreenTargetsText(view, annotation->targets);
-        if (const auto& filter = annotation->targets.message_filter)
-            AppendPhrase(view, subject, view.translator.Relabel(raft::sim::PrintFilter(*filter)));
-        if (!annotation->arrow_targets.empty())
-            subject += " → " + ScreenTargetsText(view, annotation->arrow_targets);
+        const std::string subject = view.translator.Say(SubjectOf(*annotation));
         items.push_back(Labeled(view, subject, view.translator.Say(annotation->text)));
     }
     if (const auto comparison =

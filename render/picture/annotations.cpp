@@ -11,12 +11,15 @@
 #include <span>
 #include <variant>
 
+#include "raft/base/text.h"
+#include "raft/sim/cluster/print.h"
 #include "raft/sim/script/display_settings.h"
 #include "raft/sim/script/server_names.h"
 #include "raft/sim/script/setup_commands.h"
 #include "raft/sim/script/trace_commands.h"
 #include "render/picture/picture.h"
 #include "render/picture/shapes.h"
+#include "render/widgets/icons.h"
 
 namespace render::views {
 
@@ -193,6 +196,35 @@ constexpr float kRowArrowWidth = 18;  // Of an arrow from the end of one log to 
 constexpr float kLoopRadius = 6;      // Of an arrow from a server to itself.
 constexpr float kGroupOpacity = 0.11F;
 
+// "entries 1 to 3 on S1 and S2"
+raft::LocalizedText TargetsInWords(const ScreenTargets& targets) {
+    std::vector<raft::LocalizedText> items;
+    for (const raft::NodeId server : targets.servers) items.emplace_back(raft::PrintServer(server));
+    for (const raft::ClientId client : targets.clients)
+        items.emplace_back(raft::PrintClient(client));
+    std::map<std::pair<raft::Index, raft::Index>, std::vector<raft::LocalizedText>>
+        servers_by_range;
+    for (auto entry = targets.entries.begin(); entry != targets.entries.end();) {
+        const auto [server, first] = *entry;
+        raft::Index last = first;
+        while (++entry != targets.entries.end() && entry->server == server &&
+               entry->index == last + 1)
+            last += 1;
+        servers_by_range[{first, last}].emplace_back(raft::PrintServer(server));
+    }
+    for (const auto& [range, servers] : servers_by_range) {
+        items.push_back(raft::FormatText(range.first == range.second
+                                             ? _("entry {first} on {servers}")
+                                             : _("entries {first} to {last} on {servers}"),
+                                         {{"first", range.first},
+                                          {"last", range.second},
+                                          {"servers", raft::sim::JoinWithAnd(servers)}}));
+    }
+    if (targets.message_filter)
+        items.emplace_back(raft::ReplaceAll(PrintFilter(*targets.message_filter), "->", "→"));
+    return raft::sim::JoinWithAnd(items);
+}
+
 // Returns the anchors of `targets`, or none if one is missing. If several messages match, uses the
 // last.
 std::vector<const Anchor*> AnchorsOf(const ScreenTargets& targets, const FigurePanel& panel) {
@@ -362,6 +394,38 @@ bool IsBlank(const DisplayList& display_list, float width, const Rect& box) {
                                 [&](const Rect& other) { return other.Overlaps(box); });
 }
 
+// The parts of an arrow between a log and clients, from left to right: a level shaft with the text
+// above it, a fork if there are several clients, and a column of their cards.
+struct ClientArrow {
+    raft::NodeId server{};
+    std::vector<raft::ClientId> clients{};
+    NoteText text{};
+    float shaft_length = 0;
+    Vec2 card_size{};
+    float card_pitch = 0;  // From the middle of one card to that of the next.
+    Vec2 size{};
+};
+
+// REQUIRES: `arrow.has_clients()`.
+ClientArrow MeasureClientArrow(const UiContext& ui_context, Canvas& canvas, const Annotation& arrow,
+                               const std::string& text) {
+    const TextStyle style = NoteStyle(ui_context.theme);
+    const bool is_reply = arrow.targets.clients.empty();
+    ClientArrow parts{.server = (is_reply ? arrow.targets : arrow.arrow_targets).servers.front(),
+                      .clients = (is_reply ? arrow.arrow_targets : arrow.targets).clients,
+                      .text = WrapNote(ui_context, canvas, text, kNoteWidthMax)};
+    parts.shaft_length = std::max(parts.text.size.x, kRowArrowWidth) + 4 * kRowLabelGap;
+    for (const raft::ClientId client : parts.clients) {
+        const float width = canvas.MeasureText(raft::PrintClient(client), style).x;
+        parts.card_size = {std::max(parts.card_size.x, width + style.size), 1.6F * style.size};
+    }
+    parts.card_pitch = parts.card_size.y + 3;
+    const float fork_width = parts.clients.size() > 1 ? kRowArrowWidth : 0;
+    parts.size = {parts.shaft_length + fork_width + parts.card_size.x,
+                  parts.card_pitch * static_cast<float>(parts.clients.size())};
+    return parts;
+}
+
 struct BraceBelow {
     Rect brace{};
     NoteText text{};
@@ -498,18 +562,22 @@ Rect PlaceForNote(const Rect& corner_range, std::span<const Rect> occupied_boxes
 class Annotator {
   public:
     Annotator(const UiContext& ui_context, DisplayList& display_list, float width,
-              const FigurePanel& panel, raft::Language language, std::span<const Rect> labels = {})
+              const FigurePanel& panel, raft::Language language, Color fault_color,
+              std::span<const Rect> labels = {})
         : ui_context_(ui_context),
           theme_(ui_context.theme),
           display_list_(display_list),
           width_(width),
           panel_(panel),
           language_(language),
+          fault_color_(fault_color),
           labels_(labels) {}
 
     // Returns false and draws nothing if the panel does not show a target.
     bool DrawShapes(const Annotation& annotation, const raft::sim::Cluster& cluster) {
         const std::string text = AnnotationText(annotation, panel_, language_);
+        is_arrow_lost_ = annotation.is_lost;
+        if (annotation.has_clients()) return DrawClientArrow(annotation, text);
         if (annotation.kind == Annotation::Kind::kArrow && annotation.arrow_targets.empty())
             return DrawMessages(*annotation.targets.message_filter, text, cluster);
         std::vector<Rect> target_rects = RectsOf(annotation.targets, panel_, annotation.time_range);
@@ -528,7 +596,7 @@ class Annotator {
                     DrawBoxes(target_rects);
                 break;
             case Annotation::Kind::kArrow:
-                if (panel_.labels_in_place && JoinsDiscs(annotation)) {
+                if (panel_.labels_in_place && JoinsDiscs(annotation) && !annotation.is_lost) {
                     DrawLoops(annotation, text);  // The ring draws the rest with its other arrows.
                     return true;
                 }
@@ -762,6 +830,48 @@ class Annotator {
             Write(note, box, Align::kLeft, theme_.alarm);
         } else if (!text.empty()) {
             notes_.push_back({text, {Rect{middle, middle}}, kNoteWidthMax});
+        }
+        return true;
+    }
+
+    // Draws the clients of `arrow` after the logs, level with their server. Where there are no logs
+    // or there is no room, a note says the same. Returns false if the server is not shown.
+    bool DrawClientArrow(const Annotation& arrow, const std::string& text) {
+        const ClientArrow parts = MeasureClientArrow(ui_context_, display_list_, arrow, text);
+        const std::vector<const Anchor*> anchors = AnchorsOf({.servers = {parts.server}}, panel_);
+        if (anchors.empty()) return false;
+        const Rect& row = anchors.front()->box;
+        const Vec2 log_end{row.max.x + 2, row.center().y};
+        float left = log_end.x;
+        for (const Anchor& other : panel_.anchors) {
+            if (!other.target.servers.empty()) left = std::max(left, other.box.max.x + 2);
+        }
+        const Vec2 fork{left + parts.shaft_length, log_end.y};
+        const Vec2 text_corner{left + (parts.shaft_length - parts.text.size.x) / 2,
+                               log_end.y - parts.text.size.y - 2};
+        const Rect text_box{text_corner, text_corner + parts.text.size};
+        const Rect cards{{left + parts.size.x - parts.card_size.x, log_end.y - parts.size.y / 2},
+                         {left + parts.size.x, log_end.y + parts.size.y / 2}};
+        if (IsDisc(*anchors.front()) || panel_.time_axis_rect ||
+            !IsBlank(display_list_, width_, cards) || !IsBlank(display_list_, width_, text_box)) {
+            const std::string subject =
+                AnnotationText({.text = SubjectOf(arrow)}, panel_, language_);
+            notes_.push_back(
+                {text.empty() ? subject : subject + "\n" + text, {row}, kNoteWidthMax});
+            return true;
+        }
+        Write(parts.text, text_box, Align::kCenter, theme_.alarm);
+        Vec2 center{cards.center().x, cards.min.y + parts.card_pitch / 2};
+        for (const raft::ClientId client : parts.clients) {
+            const Rect card{center - parts.card_size * 0.5F, center + parts.card_size * 0.5F};
+            display_list_.StrokeRect(card, card.height() / 2, {theme_.alarm, theme_.normal_stroke});
+            display_list_.Text(center, raft::PrintClient(client),
+                               NoteStyle(theme_, Align::kCenter));
+            std::vector points{log_end, Vec2{card.min.x - 1, center.y}};
+            if (parts.clients.size() > 1) points.insert(points.begin() + 1, fork);
+            if (!arrow.targets.clients.empty()) std::reverse(points.begin(), points.end());
+            DrawArrowAlong(std::move(points));
+            center.y += parts.card_pitch;
         }
         return true;
     }
@@ -1067,11 +1177,26 @@ class Annotator {
         DrawArrowAlong(points);
         return {points[kSteps / 2], points[kSteps / 2]};
     }
+    // Draws a line along `points` that ends early, in a cross.
+    void DrawLostArrowAlong(std::vector<Vec2> points) {
+        constexpr float kCrossSize = 9;
+        const Vec2 target = points.back();
+        const auto shorten_to = [&](float gap) {
+            while (points.size() > 1 && Distance(points.back(), target) <= gap) points.pop_back();
+            points.push_back(
+                Lerp(target, points.back(), gap / std::max(Distance(points.back(), target), gap)));
+        };
+        shorten_to(0.7F * kCrossSize);
+        DrawIcon(display_list_, Icon::kCross, points.back(), kCrossSize, fault_color_);
+        shorten_to(1.3F * kCrossSize);
+        display_list_.Polyline(points, {theme_.alarm, theme_.normal_stroke});
+    }
     void DrawArrowAlong(std::vector<Vec2> points) {
+        if (is_arrow_lost_) return DrawLostArrowAlong(std::move(points));
         constexpr float kHeadLength = 7;
         const Vec2 tip = points.back();
         // End the line inside the head, so that the tip stays sharp.
-        while (points.size() > 2 && Distance(points.back(), tip) < kHeadLength) points.pop_back();
+        while (points.size() > 1 && Distance(points.back(), tip) < kHeadLength) points.pop_back();
         const Vec2 head_base = points.back();
         points.push_back(Lerp(tip, head_base,
                               kHeadLength / 2 / std::max(Distance(head_base, tip), kHeadLength)));
@@ -1085,7 +1210,9 @@ class Annotator {
     const float width_;
     const FigurePanel& panel_;
     const raft::Language language_;
+    const Color fault_color_;  // `theme_.alarm`, the color of all marks, need not be red.
     const std::span<const Rect> labels_;  // Those of the ring in the window.
+    bool is_arrow_lost_ = false;          // Of the annotation that `DrawShapes` is drawing.
     std::vector<Note> notes_{};
     std::vector<Rect> note_boxes_{};
     std::vector<Rect> row_arrow_areas_{};  // Of the arrows after the logs, with their texts.
@@ -1095,6 +1222,17 @@ class Annotator {
 };
 
 }  // namespace
+
+raft::LocalizedText SubjectOf(const Annotation& annotation) {
+    raft::LocalizedText subject = TargetsInWords(annotation.targets);
+    if (!annotation.arrow_targets.empty()) {
+        subject =
+            raft::FormatText(_("{from} → {to}"),
+                             {{"from", subject}, {"to", TargetsInWords(annotation.arrow_targets)}});
+    }
+    return annotation.is_lost ? raft::FormatText(_("{arrow} (lost)"), {{"arrow", subject}})
+                              : subject;
+}
 
 std::vector<Rect> AreasOfBracesBelow(const View& view, Canvas& canvas, float width) {
     std::vector<Rect> areas;
@@ -1121,6 +1259,12 @@ float WidthOfSideBraces(const View& view, Canvas& canvas) {
 float WidthOfRowLabel(const View& view, Canvas& canvas, raft::NodeId server) {
     float width = 0;
     for (const Annotation* annotation : view.report->annotations) {
+        const std::string text = AnnotationText(*annotation, *view.report, view.ui.language);
+        if (annotation->has_clients()) {
+            width = std::max(
+                width, kRowLabelGap + MeasureClientArrow(view, canvas, *annotation, text).size.x);
+            continue;
+        }
         // The label of a box can stand after the shortest of its logs.
         const auto is_in_shorter_log = [&](const ScreenTargets::EntryOf& entry) {
             return view.cluster.Has(entry.server) &&
@@ -1133,7 +1277,6 @@ float WidthOfRowLabel(const View& view, Canvas& canvas, raft::NodeId server) {
         if (!(is_arrow || IsLabelOf(*annotation, servers.empty() ? server : servers.front())) ||
             std::ranges::any_of(annotation->targets.entries, is_in_shorter_log))
             continue;
-        const std::string text = AnnotationText(*annotation, *view.report, view.ui.language);
         const float brace_gap = annotation->targets.servers.size() > 1 ? kRowBraceGap : 0;
         width = std::max(width, (is_arrow ? kRowArrowWidth : brace_gap) + kRowLabelGap +
                                     NarrowNote(view, canvas, text).size.x);
@@ -1161,7 +1304,8 @@ std::vector<const Annotation*> Annotate(const UiContext& ui_context, DisplayList
     Theme theme = ui_context.theme;
     if (panel.labels_in_place) theme.alarm = theme.text;
     const UiContext inked_context{theme, ui_context.fonts};
-    Annotator annotator(inked_context, display_list, width, panel, language);
+    Annotator annotator(inked_context, display_list, width, panel, language,
+                        ui_context.theme.alarm);
     std::vector<const Annotation*> omitted_annotations;
     std::vector<const Annotation*> ordered = panel.annotations;
     // A label can avoid an arrow, but an arrow cannot avoid a label.
@@ -1223,7 +1367,7 @@ void DrawAnnotated(const View& view, Theme theme, const std::function<void(const
     // A target that is scrolled out of view or in a closed panel is no error here.
     const UiContext ui_context{theme, view.fonts};
     Annotator annotator(ui_context, display_list, panel.bounds->max.x, panel, view.ui.language,
-                        labels);
+                        view.theme.alarm, labels);
     for (const Annotation& annotation : annotations) annotator.DrawShapes(annotation, view.cluster);
     annotator.DrawNotes();
     view.ViewState<PictureBoxes>().notes = annotator.note_boxes();

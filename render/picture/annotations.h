@@ -56,6 +56,9 @@ struct FigureSettings {
 [[nodiscard]] std::vector<std::string> RpcFieldTexts(const raft::Message& message,
                                                      const FigureSettings& settings);
 
+// Returns what `annotation` marks: "entries 2 to 3 on S1", or "S1 → C2".
+[[nodiscard]] raft::LocalizedText SubjectOf(const raft::sim::Annotation& annotation);
+
 // Returns the areas that the braces below entries or time ranges will cover, with their texts.
 // Considers only targets that the view has anchored so far. REQUIRES: `view.report` is set.
 [[nodiscard]] std::vector<Rect> AreasOfBracesBelow(const View& view, Canvas& canvas, float width);

@@ -642,6 +642,7 @@ NamedArrows NamedArrowsOf(const View& view, const RingScene& scene) {
         }
     }
     for (const raft::sim::Annotation* arrow : view.report->annotations) {
+        if (arrow->is_lost) continue;  // `Annotate` draws it.
         for (const raft::NodeId from : arrow->targets.servers) {
             for (const raft::NodeId to : arrow->arrow_targets.servers) {
                 if (from != to && view.cluster.Has(from) && view.cluster.Has(to))

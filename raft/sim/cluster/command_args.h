@@ -159,9 +159,10 @@ struct ScreenTargets {
     std::vector<NodeId> servers{};
     std::vector<EntryOf> entries{};
     std::optional<MessageFilter> message_filter{};
+    std::vector<ClientId> clients{};  // Only at one end of an arrow, whose other end is a server.
 
     [[nodiscard]] bool empty() const {
-        return servers.empty() && entries.empty() && !message_filter.has_value();
+        return servers.empty() && entries.empty() && !message_filter && clients.empty();
     }
     bool operator==(const ScreenTargets&) const = default;
 };

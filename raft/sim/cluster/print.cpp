@@ -189,6 +189,7 @@ std::string PrintScreenTargets(const ScreenTargets& targets) {
     std::string text;
     const auto add = [&](const std::string& word) { text += (text.empty() ? "" : " ") + word; };
     for (const NodeId server : targets.servers) add(PrintServer(server));
+    for (const ClientId client : targets.clients) add(PrintClient(client));
     const auto& entries = targets.entries;
     for (std::size_t i = 0; i < entries.size();) {
         const auto [server, first_index] = entries[i];

@@ -241,9 +241,18 @@ class GroupTeller {
     }
     void Arrows(std::vector<NodeId> from, std::vector<NodeId> to, LocalizedText label) {
         if (from.empty() || to.empty()) return;
-        moment_.mark = NoteOn(std::move(from), std::move(label));
-        moment_.mark->kind = Annotation::Kind::kArrow;
-        moment_.mark->arrow_targets.servers = std::move(to);
+        moment_.mark = ArrowBetween({.servers = std::move(from)}, {.servers = std::move(to)},
+                                    std::move(label));
+    }
+    // Between `client` and the fact's server. The ring shows clients itself.
+    void ArrowFrom(ClientId client, LocalizedText label) {
+        if (!context_.shows_logs || fact_.servers.size() != 1) return;
+        moment_.mark =
+            ArrowBetween({.clients = {client}}, {.servers = fact_.servers}, std::move(label));
+    }
+    void ArrowTo(ClientId client, LocalizedText label) {
+        ArrowFrom(client, std::move(label));
+        if (moment_.mark) std::swap(moment_.mark->targets, moment_.mark->arrow_targets);
     }
     // Returns the last fact before the group that passes `test`, or null.
     [[nodiscard]] const RunFact* Earlier(const std::function<bool(const RunFact&)>& test) const {
@@ -397,12 +406,10 @@ class GroupTeller {
         if (!context_.shows_logs || std::ranges::any_of(context_.facts, is_other_fault))
             return true;
         moment_.weight = kRoutine;
-        // An arrow would show a lost message arriving.
-        if (is_lost) {
-            NoteInLogs(to, Say(_("{message} lost"), {{"message", NameOf(TypeOf(first))}}));
-        } else {
-            Arrows({first.from}, to, _("duplicated", "an arrow"));
-        }
+        Arrows({first.from}, to,
+               Say(is_lost ? _("{message} lost") : _("duplicated", "an arrow"),
+                   {{"message", NameOf(TypeOf(first))}}));
+        moment_.mark->is_lost = is_lost;
         return true;
     }
     void DescribeOneWayCuts() {
@@ -451,6 +458,7 @@ class GroupTeller {
     bool Refine(const facts::Requested& request) {
         moment_.weight = kDetail;
         moment_.title = Say(_("{client} asks to read"), {{"client", PrintClient(request.client)}});
+        ArrowFrom(request.client, _("read", "an arrow"));
         return fact_.entries.empty();
     }
 
@@ -851,11 +859,16 @@ class GroupTeller {
             const bool has_failed = reply.status == RequestStatus::kFailed;
             if (has_failed && !reply.read_mode && reply.entry_id.index != 0)
                 moment_.weight = kDetail;
-            moment_.title =
-                say(has_failed ? _("{client} gets no result") : _("{server} rejects {client}"));
-            NoteInLogs(fact_.servers,
-                       say(has_failed ? _("no result for {client}") : _("{client} asks here")));
-            if (reply.status == RequestStatus::kRefused && reply.leader_hint) NoteRedirect(reply);
+            if (has_failed) {
+                moment_.title = say(_("{client} gets no result"));
+                ArrowFrom(reply.client, _("no result", "an arrow"));
+            } else if (reply.status == RequestStatus::kRefused && reply.leader_hint) {
+                moment_.title = say(_("{server} redirects {client}"));
+                MarkRedirect(reply);
+            } else {
+                moment_.title = say(_("{server} rejects {client}"));
+                ArrowTo(reply.client, _("rejected", "an arrow"));
+            }
             return true;
         }
         if (!reply.read_mode) {
@@ -865,14 +878,13 @@ class GroupTeller {
                                      _("skipped", "a duplicate"));
             return reply.is_duplicate;
         }
-        const LocalizedText result =
-            say(reply.value ? _("{client} reads {key}={value}") : _("{client} finds no {key}"));
-        NoteInLogs(fact_.servers, result);
+        ArrowTo(reply.client, say(reply.value ? _("{key}={value}") : _("{key} not found")));
         if (reply.is_stale) {
             moment_.weight = kFailure;
             return true;
         }
-        moment_.title = result;
+        moment_.title =
+            say(reply.value ? _("{client} reads {key}={value}") : _("{client} finds no {key}"));
         moment_.reason =
             answer.used_lease ? Say(_("{server} relied on its lease, and asked no other server."))
             : reply.read_mode >= ReadMode::kValidated
@@ -911,13 +923,11 @@ class GroupTeller {
     bool Refine(const facts::Waiting& waiting) {
         moment_.title =
             Say(_("{client} must wait"), {{"client", PrintClient(waiting.operation.client)}});
-        NoteInLogs(fact_.servers, moment_.title);
+        ArrowFrom(waiting.operation.client, _("no answer", "an arrow"));
         return true;
     }
-    void NoteRedirect(const RequestEvent& reply) {
-        NoteInLogs(fact_.servers, Say(_("refers {client} to {leader}"),
-                                      {{"client", PrintClient(reply.client)},
-                                       {"leader", PrintServer(*reply.leader_hint)}}));
+    void MarkRedirect(const RequestEvent& reply) {
+        ArrowTo(reply.client, About(*reply.leader_hint, _("try {server}")));
     }
     bool RefineRead(const ReadJudged& read) {
         const Cluster state = context_.states.After(fact_.event);
@@ -960,7 +970,8 @@ class GroupTeller {
         if (request.step == RequestStep::kReplyInTransit) {
             moment_.title = _("The reply is lost");
             moment_.brief = say(_("{server}'s reply did not reach {client}."));
-            NoteInLogs(fact_.servers, say(_("reply to {client} lost")));
+            ArrowTo(request.client, _("reply", "an arrow"));
+            if (moment_.mark) moment_.mark->is_lost = true;
             return true;
         }
         const bool forwards = request.step == RequestStep::kForwarded;
@@ -970,7 +981,7 @@ class GroupTeller {
                 ? _("{server} was not the leader, and forwarded {client}'s request to {leader}.")
                 : _("{server} was not the leader, and redirected {client} to {leader}."));
         forwards ? Arrows(fact_.servers, {*request.leader_hint}, say(_("{client}'s request")))
-                 : NoteRedirect(request);
+                 : MarkRedirect(request);
         // After a change of leader, a client's search for it goes without saying.
         return Earlier([](const RunFact& other) {
                    return other.Is<facts::Elected>() && other.term > 1;
@@ -1015,6 +1026,13 @@ const Event* ReportedEvent(const RunFact& fact) {
 const RequestEvent* ReportedRequest(const RunFact& fact, RequestStep step) {
     const auto* const request = ReportedBody<RequestEvent>(fact);
     return request != nullptr && request->step == step ? request : nullptr;
+}
+
+Annotation ArrowBetween(ScreenTargets from, ScreenTargets to, LocalizedText label) {
+    return {.kind = Annotation::Kind::kArrow,
+            .targets = std::move(from),
+            .arrow_targets = std::move(to),
+            .text = std::move(label)};
 }
 
 bool BeginsPhase(const RunFact& fact) {

@@ -134,6 +134,7 @@ constexpr Index kBoxedMax = 64;
 // Adds such entries of one more server to `box`.
 void ExtendBox(Annotation& box, NodeId server, Index first, Index last);
 [[nodiscard]] Annotation NoteOn(std::vector<NodeId> servers, LocalizedText label);
+[[nodiscard]] Annotation ArrowBetween(ScreenTargets from, ScreenTargets to, LocalizedText label);
 // Returns the voters of `leader` that have its entry at `index`, and "on 2 of 3" for them.
 [[nodiscard]] std::vector<NodeId> VotersWith(const Cluster& state, NodeId leader, Index index);
 [[nodiscard]] Annotation BoxAroundCopies(const Cluster& state, NodeId leader, Index first,

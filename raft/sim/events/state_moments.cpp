@@ -27,6 +27,16 @@ Index CommonPrefix(const Log& log, const Log& other) {
     return index;
 }
 
+// The label stands after the logs, so it names the index if another entry lies in between.
+Annotation BoxAroundApplied(const Cluster& state, const std::vector<NodeId>& servers, Index first,
+                            Index last) {
+    const bool is_at_end = std::ranges::all_of(
+        servers, [&](NodeId id) { return state.server(id).node().log().last_index() == last; });
+    return BoxAround(servers, first, last,
+                     FormatText(is_at_end ? _("applied", "entries") : _("entry {index} applied"),
+                                {{"index", last}}));
+}
+
 template <class Test>
 std::vector<NodeId> ServersWhere(const Cluster& state, Test test) {
     std::vector<NodeId> found;
@@ -365,12 +375,15 @@ class PhaseTeller {
                     state, {entries.leader, entries.first, own - 1}, {},
                     {{"own", context_.NameEntries(log, own, entries.last)}});
         } else if (holders.size() > 1) {
-            moment.sentence =
-                Say(!is_on_all ? _("{servers} were a majority, so {leader} committed {entries}.")
-                    : tells_rounds ? _("{leader} learned that a majority had {entries}, and "
-                                       "advanced its commitIndex.")
-                                   : _("{leader} replicated and committed {entries}."),
-                    state, entries, holders);
+            if (is_on_all) {
+                moment.sentence =
+                    Say(tells_rounds ? _("{leader} learned that a majority had {entries}, and "
+                                         "advanced its commitIndex.")
+                                     : _("{leader} replicated and committed {entries}."),
+                        state, entries);
+            } else {
+                DescribePartialCommit(moment, entries, state);
+            }
             const std::vector<NodeId> followers = AllBut(holders, {entries.leader});
             if (std::ranges::all_of(followers, [&](NodeId id) {
                     return WasDropped(entries.leader, id, entries.last, state);
@@ -386,6 +399,26 @@ class PhaseTeller {
                 ServersWhere(state, knows).size() == 1)
                 moment.reason = _("The followers did not know yet.");
         }
+    }
+
+    // The leader commits as soon as it knows of a majority. So only a bare majority is named as the
+    // cause: of a larger one, the leader may have counted any part.
+    void DescribePartialCommit(KeyMoment& commit, const LeaderEntries& entries,
+                               const Cluster& state) const {
+        const Node& node = state.server(entries.leader).node();
+        const std::vector<NodeId> holders = VotersWith(state, entries.leader, entries.last);
+        const auto is_spare = [&](NodeId spare) {
+            return MajorityAgrees(node.configuration(),
+                                  [&](NodeId id) { return id != spare && Contains(holders, id); });
+        };
+        if (std::ranges::none_of(holders, is_spare)) {
+            commit.sentence = Say(_("{servers} were a majority, so {leader} committed {entries}."),
+                                  state, entries, holders);
+            return;
+        }
+        commit.sentence = Say(_("{leader} committed {entries} without waiting for {servers}."),
+                              state, entries, AllBut(node.configuration().voters, holders));
+        if (node.options().bugs.empty()) commit.reason = _("A majority is enough.");
     }
 
     void TellAppend(const LeaderEntries& entries, bool tells_rounds) {
@@ -407,12 +440,14 @@ class PhaseTeller {
 
     // Who has sent the entries matters if several clients have, or one had to find the leader.
     void NameClients(KeyMoment& append, const LeaderEntries& entries, const Cluster& state) const {
-        std::vector<LocalizedText> clients;
+        std::vector<ClientId> clients;
+        std::vector<LocalizedText> names;
         for (Index index = entries.first; index <= entries.last; ++index) {
             const LogCommand* const command = LogIn(state, entries.leader).At(index).command();
             if (command == nullptr || clients.size() > kNamedEntriesMax) return;
-            LocalizedText name(PrintClient(command->client));
-            if (std::ranges::count(clients, name) == 0) clients.push_back(std::move(name));
+            if (std::ranges::count(clients, command->client) > 0) continue;
+            clients.push_back(command->client);
+            names.emplace_back(PrintClient(command->client));
         }
         const bool was_refused = std::ranges::any_of(context_.facts, [&](const RunFact& fact) {
             const auto* const answer = fact.As<facts::Answered>();
@@ -426,7 +461,12 @@ class PhaseTeller {
                     ? _("{clients} sent {entries} to the leader {leader}, which appended it.")
                     : _("{clients} sent {entries} to the leader {leader}, which put them in one "
                         "order."),
-                state, entries, {}, {{"clients", JoinWithAnd(clients)}});
+                state, entries, {}, {{"clients", JoinWithAnd(names)}});
+        append.mark = ArrowBetween(
+            {.clients = clients}, {.servers = {entries.leader}},
+            entries.first == entries.last
+                ? context_.NameEntries(LogIn(state, entries.leader), entries.first, entries.last)
+                : LocalizedText(_("writes", "an arrow")));
         append.reason = {};
     }
 
@@ -504,7 +544,7 @@ class PhaseTeller {
         Add(kElection, state, entries, _("Followers apply {entry}"),
             _("{servers} learned of the commit from a later AppendEntries, and applied {entries}."),
             followers)
-            .mark = BoxAround(followers, entries.first, entries.last, _("applied", "entries"));
+            .mark = BoxAroundApplied(state, followers, entries.first, entries.last);
         if (entries.last > 1 && followers.size() + 1 == state.servers().size() &&
             state.server(entries.leader).node().last_applied() >= entries.last)
             moments_.back().reason = _("All servers applied the same commands in the same order.");
@@ -753,7 +793,7 @@ std::optional<KeyMoment> MomentOfRebuiltState(const SummaryContext& context, con
         .brief = FormatText(_("{servers} rebuilt the state by applying {entries} from the log."),
                             {{"servers", ListOfServers(servers)},
                              {"entries", context.NameEntries(log, first, last)}}),
-        .mark = BoxAround(servers, first, last, _("applied", "entries")),
+        .mark = BoxAroundApplied(end, servers, first, last),
         .is_about_values = true};
 }
 

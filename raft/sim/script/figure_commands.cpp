@@ -29,13 +29,19 @@ constexpr ArgumentType<Annotation> kAnnotatedArg{
                                      : targets;
     }};
 
+static void ReadArrowEnd(TokenReader& reader, ScreenTargets& end) {
+    while (!reader.failed() && !NextIsServer(reader) && NextIsClient(reader))
+        end.clients.push_back(ReadClient(reader));
+    if (end.clients.empty()) kTargetsArg.read(reader, end);
+}
+
 // The fields `targets` and `arrow_targets`.
 constexpr ArgumentType<Annotation> kArrowEndsArg{
     "MESSAGE|THING to THING ...",
     [](TokenReader& reader, Annotation& arrow) {
-        kTargetsArg.read(reader, arrow.targets);
+        ReadArrowEnd(reader, arrow.targets);
         if (reader.TakeWord("to")) {
-            kTargetsArg.read(reader, arrow.arrow_targets);
+            ReadArrowEnd(reader, arrow.arrow_targets);
         } else if (!arrow.targets.message_filter) {
             reader.FailExpected(LocalizedText("to"));
         }
@@ -46,6 +52,13 @@ constexpr ArgumentType<Annotation> kArrowEndsArg{
                    ? from
                    : from + " to " + PrintScreenTargets(arrow.arrow_targets);
     }};
+
+static LocalizedText WhyArrowIsInvalid(const Annotation& arrow) {
+    if (!arrow.has_clients() ||
+        arrow.targets.servers.size() + arrow.arrow_targets.servers.size() == 1)
+        return {};
+    return _("an arrow joins clients to one server, like C1 to S2 or S2 to C1");
+}
 
 static LocalizedText WhyBraceIsInvalid(const Annotation& brace) {
     if (!brace.targets.message_filter) return {};
@@ -59,6 +72,7 @@ static Arguments NoteArguments(Annotation& note) {
 
 static Arguments ArrowArguments(Annotation& arrow) {
     return {Fixed<Annotation::Kind::kArrow>(arrow.kind), Required(arrow, kArrowEndsArg),
+            Validated<WhyArrowIsInvalid>(arrow), OptionalFlag("lost", arrow.is_lost),
             Optional(arrow.text, kLocalizedArg)};
 }
 
@@ -107,7 +121,8 @@ constexpr CommandSpec kArrowCommand{
     .details =
         _("THING: as for note. MESSAGE: a message in flight, like AppendEntries S1 -> S3. Its "
           "arrow leads from\nthe sender to the receiver and, without TEXT, shows the RPC's "
-          "fields."),
+          "fields. One end may be clients, as in\nS2 to C1; they are drawn after the server's log. "
+          "lost: the arrow ends in a cross."),
     .forms = {Form<ArrowArguments>()},
 };
 

@@ -26,6 +26,11 @@ struct Annotation {
     // matches.
     ScreenTargets arrow_targets{};
     LocalizedText text{};  // May be empty, except for a note.
+    bool is_lost = false;  // An arrow ends in a cross, before it reaches its target.
+
+    [[nodiscard]] bool has_clients() const {
+        return !targets.clients.empty() || !arrow_targets.clients.empty();
+    }
 
     static constexpr CommandKind kKind = CommandKind::kLesson;
     bool operator==(const Annotation&) const = default;

@@ -924,6 +924,22 @@ TEST_CASE("figure: without a legend, crowded labels stay legible") {
         CHECK(Has(ring, ">loop<"));
         CHECK(Has(ring, "stroke-dasharray"));
     }
+    SUBCASE("a client is drawn level with its server, or else named in a note") {
+        const std::string script = elected + "arrow S2 to C7 \"try S1\"\n";
+        const std::string logs = drawn(script, "logs", 90);
+        CHECK(BoxOfText(logs, "try S1").max.x < BoxOfText(logs, "C7").min.x);
+        CHECK(std::abs(BoxOfText(logs, "C7").center().y - BoxOfText(logs, "S2").center().y) < 3);
+        CHECK(Has(drawn(script, "ring", 90), ">S2 → C7<"));
+    }
+    SUBCASE("a lost arrow has no head") {
+        for (const char* view : {"logs", "ring"}) {
+            const auto heads = [&](const std::string& line) {
+                return Times(drawn(elected + line, view, 90), "<polygon");
+            };
+            CHECK(heads("arrow S2 to S3\n") > heads(""));
+            CHECK(heads("arrow S2 to S3 lost\n") == heads(""));
+        }
+    }
     SUBCASE("a large ring names its leader and its crashed server") {
         const std::string svg = drawn("cluster 30\ntimeout S1\nrun 40ms\ncrash S9\n", "ring", 90);
         CHECK(Has(svg, ">S1<"));

@@ -470,10 +470,26 @@ inline constexpr Claim kCommitClaims[] = {
      CommitsWithMajority},
     {"{servers} were a majority, so {a} committed {entries}",
      [](const Scene& s) {
-         return IsMajority(s, s.Servers()) && s.Entries([&](const Stretch& e) {
-             return HasCommitted(s, e) && std::ranges::includes(s.Holders(e), s.Servers());
+         // Otherwise the leader need not have counted them all.
+         const auto is_needed = [&](NodeId id) {
+             Ids others = s.Servers();
+             std::erase(others, id);
+             return !IsQuorum(s.A().configuration(), others);
+         };
+         return IsMajority(s, s.Servers()) && std::ranges::all_of(s.Servers(), is_needed) &&
+                s.Entries([&](const Stretch& e) {
+                    return HasCommitted(s, e) && std::ranges::includes(s.Holders(e), s.Servers());
+                });
+     }},
+    {"{a} committed {entries} without waiting for {servers}",
+     [](const Scene& s) {
+         return s.Entries([&](const Stretch& e) {
+             return HasCommitted(s, e) && IsMajority(s, s.Holders(e)) &&
+                    std::ranges::none_of(s.Servers(),
+                                         [&](NodeId id) { return Holds(s.now(), id, e); });
          });
      }},
+    {"A majority is enough", [](const Scene& s) { return s.A().options().bugs.empty(); }},
     {"The followers did not know yet",
      [](const Scene& s) {
          return s.Entries([&](const Stretch& e) {
@@ -854,7 +870,7 @@ inline constexpr std::pair<const char*, const char*> kEchoes[] = {
     {"A link is cut", "was cut"},
     {"Links are cut", "were cut"},
     {"Message loss", "dropped"},
-    {"{a}: refers {client} to {b}", "named {b}|redirected {client} to {b}"},
+    {"{a} to {client}: try {b}", "named {b}|redirected {client} to {b}"},
     {"{a}: {client}'s request", "forwarded {client}'s request"},
     {"{a}: votedFor lost", "forgotten its vote"},
 
@@ -900,24 +916,27 @@ inline constexpr std::pair<const char*, const char*> kEchoes[] = {
     {"{client} asks to read", "{client} asked"},
     {"{a} checks that it leads", "{a} noted its commitIndex"},
     {"{client} reads {key}={value}", "{client} read the value {value}"},
-    {"{a}: {client} reads {key}={value}",
+    {"{a} to {client}: {key}={value}",
      "{client} read the value {value} from {a}|{client} got a stale read from {a}: the value "
      "{value}"},
     {"{client} finds no {key}", "had no value"},
-    {"{a}: {client} finds no {key}", "{a} that the key had no value|{a}: no value"},
+    {"{a} to {client}: {key} not found", "{a} that the key had no value|{a}: no value"},
     {"A stale read", "got a stale read"},
     {"{client} must wait", "could not answer {client}|had to wait"},
-    {"{a}: {client} must wait", "{a} could not"},
+    {"{client} to {a}: no answer", "{a} could not"},
     {"The client waits", "No leader had appended"},
     {"{client} gets no result", "got no result"},
-    {"{a}: no result for {client}", "got no result from {a}"},
+    {"{client} to {a}: no result", "got no result from {a}"},
     {"{a} rejects {client}", "{a} rejected {client}|was rejected"},
-    {"{a} redirects {client}", "redirected {client}"},
+    {"{a} redirects {client}", "redirected {client}|, and named"},
     {"{a} forwards", "{a} was not the leader, and forwarded"},
-    {"{a}: {client} asks here", "{a} rejected {client}|was rejected|{a} was not the leader"},
+    {"{a} to {client}: rejected", "{a} rejected {client}|was rejected|{a} was not the leader"},
     {"The reply is lost", "did not reach"},
-    {"{a}: reply to {client} lost", "{a}'s reply did not reach {client}"},
-    {"{servers}: {message} lost", "{message} to {servers} was dropped"},
+    {"{a} loses to {client}: reply", "{a}'s reply did not reach {client}"},
+    {"{a} loses to {servers}: {message} lost", "{a}'s {message} to {servers} was dropped"},
+    {"{client} to {a}: read", "{client} asked {a}"},
+    {"{clients} to {a}: writes", "{clients} sent"},
+    {"{client} to {a}: {entries}", "{client} sent {entries} to the leader {a}"},
     {"The state is rebuilt", "rebuilt"},
     {"{client} retries", "{client} sent"},
     {"The duplicate is skipped", "skip the duplicate"},
@@ -1004,6 +1023,10 @@ inline constexpr BoxClaim kBoxClaims[] = {
      }},
     {"applied",
      [](const Scene& s, NodeId id, const Stretch& e) { return s.Of(id).last_applied() >= e.last; }},
+    {"entry {index} applied",
+     [](const Scene& s, NodeId id, const Stretch& e) {
+         return s.Of(id).last_applied() >= e.last && s.values.at("index") == s.values.at("last");
+     }},
     {"not committed",
      [](const Scene& s, NodeId, const Stretch& e) {
          return CommittedIn(s.now()).TermAt(e.last) != e.term;

@@ -213,6 +213,12 @@ class Auditor {
         });
     }
 
+    static std::string NamesIn(const ScreenTargets& end) {
+        std::vector<LocalizedText> clients;
+        for (const ClientId client : end.clients) clients.emplace_back(PrintClient(client));
+        return (clients.empty() ? NamesOfServers(end.servers) : JoinWithAnd(clients)).english();
+    }
+
     void CheckStep(const SummaryStep& step, bool is_picture_later) {
         step_ = &step;
         picture_ = StateAfter(step.last_event);
@@ -234,11 +240,14 @@ class Auditor {
                       "TITLE: " << step.title.english() << " / " << text);
         if (!step.mark) return;
         const std::string label = step.mark->text.english();
+        const Annotation& mark = *step.mark;
+        std::string subject = NamesOfServers(mark.targets.servers).english();
+        if (mark.has_clients() || mark.is_lost)
+            subject = NamesIn(mark.targets) + (mark.is_lost ? " loses to " : " to ") +
+                      NamesIn(mark.arrow_targets);
         const bool is_true =
-            has_box ? ProveBox(*scene, *step.mark)
-                    : ProveHeading(*scene, NamesOfServers(step.mark->targets.servers).english() +
-                                               ": " + label);
-        CHECK_MESSAGE(is_true, "MARK: " << label << " / " << text);
+            has_box ? ProveBox(*scene, mark) : ProveHeading(*scene, subject + ": " + label);
+        CHECK_MESSAGE(is_true, "MARK: " << subject << ": " << label << " / " << text);
     }
 
     // A step tells each crash and each change of leader among its events, or says that it does not.

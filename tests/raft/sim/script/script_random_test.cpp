@@ -190,6 +190,9 @@ Command AnyOfFigures(ValueGenerator& draw) {
     if (annotation.kind == Annotation::Kind::kArrow) {
         if (!annotation.targets.message_filter || draw.Maybe())
             annotation.arrow_targets = draw.AnyScreenTargets();
+        if (annotation.targets.servers.size() == 1 && draw.Maybe())
+            annotation.arrow_targets = {.clients = {ClientId{2}}};
+        annotation.is_lost = draw.Maybe();
     } else if (!annotation.targets.servers.empty() && draw.Maybe()) {
         annotation.time_range = Range{kMillisecond, draw.In(1, 500) * kMillisecond};
     }
