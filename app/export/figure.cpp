@@ -20,6 +20,7 @@
 #include "raft/sim/script/bug_table.h"
 #include "raft/sim/script/history_commands.h"
 #include "raft/sim/script/lesson_commands.h"
+#include "raft/sim/script/profiles.h"
 #include "raft/sim/script/script.h"
 #include "raft/sim/script/setup_commands.h"
 #include "raft/verify/experiment/experiment_report.h"
@@ -381,7 +382,13 @@ class FigureLayout {
           theme_(is_for_slides ? render::UnscaledTheme(ui.theme) : render::MakeTheme(ui.theme)),
           imgui_({width_, kHeightMax}, options.use_serif_font),
           draw_list_(ImGui::GetDrawListSharedData()),
-          metrics_(draw_list_, imgui_.fonts()) {}
+          metrics_(draw_list_, imgui_.fonts()) {
+        for (const Shot& shot : shots_) {
+            const raft::LocalizedText warning = ProfileWarningOf(*shot.run);
+            if (!warning.empty() && std::count(warnings_.begin(), warnings_.end(), warning) == 0)
+                warnings_.push_back(warning);
+        }
+    }
 
     // With `forced_columns`, the grid has that many, even if they are crowded.
     [[nodiscard]] Result<Figure> Draw(std::optional<std::size_t> forced_columns = {}) {
@@ -400,7 +407,10 @@ class FigureLayout {
         const auto arrange = [&](bool is_tight) {
             render::DisplayList combined(metrics_);
             std::size_t first = 0;
-            for (const PanelRow& row : rows) {
+            for (PanelRow row : rows) {
+                // A caption beside a lone panel would seem to belong to the panel above it.
+                if (HasOwnWidths() && !is_tight && row.size() == 1 && rows.front().size() > 1)
+                    row.front().left = std::round((width_ - row.front().width) / 2);
                 DrawRow(panels, first, row, is_tight, combined);
                 first += row.size();
             }
@@ -618,7 +628,7 @@ class FigureLayout {
             const float free_left =
                 ColumnGap() +
                 (is_tight && row.size() == 1 ? panels[first]->Bounds().width() : right);
-            if (i + 1 == row.size() && (i == 0 || first > 0) && HasOwnWidths() &&
+            if (i + 1 == row.size() && (i == 0 ? row[i].left == 0 : first > 0) && HasOwnWidths() &&
                 free_left + kCaptionWidthMin <= width_)
                 box = {{free_left, picture_top + 1.4F * theme_.font_size.tiny},
                        {width_, kHeightMax}};
@@ -1040,6 +1050,11 @@ std::string AltTextOf(const raft::sim::Cluster& cluster, raft::Language language
             text += " " + say(_("{server} is also a leader, in term {term}."), server.node());
     }
     return text;
+}
+
+raft::LocalizedText ProfileWarningOf(const session::Run& run) {
+    if (RecordsAnswers(run.script().kind)) return {};
+    return ProfileNotice(run.cluster().simulation());
 }
 
 Result<Figure> DrawFigure(session::Run& run, views::UiState& ui, const FigureOptions& options) {

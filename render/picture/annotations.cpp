@@ -596,7 +596,8 @@ class Annotator {
                     DrawBoxes(target_rects);
                 break;
             case Annotation::Kind::kArrow:
-                if (panel_.labels_in_place && JoinsDiscs(annotation) && !annotation.is_lost) {
+                if (panel_.labels_in_place && JoinsDiscs(annotation) &&
+                    (!annotation.is_lost || annotation.targets == annotation.arrow_targets)) {
                     DrawLoops(annotation, text);  // The ring draws the rest with its other arrows.
                     return true;
                 }

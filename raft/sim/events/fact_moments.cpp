@@ -120,7 +120,7 @@ LocalizedText TitleOfChange(const std::vector<NodeId>& old_voters,
     if (changed.size() != 1) return _("The new configuration");
     return About(changed.front(), Contains(voters, changed.front())
                                       ? _("{server} is a voter")
-                                      : _("{server} no longer votes"));
+                                      : _("{server} is no longer a voter"));
 }
 
 // ---- Groups ----
@@ -458,7 +458,6 @@ class GroupTeller {
     bool Refine(const facts::Requested& request) {
         moment_.weight = kDetail;
         moment_.title = Say(_("{client} asks to read"), {{"client", PrintClient(request.client)}});
-        ArrowFrom(request.client, _("read", "an arrow"));
         return fact_.entries.empty();
     }
 
@@ -861,7 +860,8 @@ class GroupTeller {
                 moment_.weight = kDetail;
             if (has_failed) {
                 moment_.title = say(_("{client} gets no result"));
-                ArrowFrom(reply.client, _("no result", "an arrow"));
+                // An arrow would claim that the request or a reply has arrived.
+                NoteInLogs(fact_.servers, say(_("no result for {client}")));
             } else if (reply.status == RequestStatus::kRefused && reply.leader_hint) {
                 moment_.title = say(_("{server} redirects {client}"));
                 MarkRedirect(reply);

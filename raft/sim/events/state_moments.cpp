@@ -242,6 +242,17 @@ class PhaseTeller {
             });
         });
         if (CommonPrefix(LogIn(state, leader), log) < last_old) return;
+        const bool was_missed = ranges.begin()->second.second <= phase_->committed_before ||
+                                context_.last_given_term != 0;
+        // The box also covers a no-op that has come with the entries.
+        const auto has_next = [&](NodeId id) {
+            return CommonPrefix(LogIn(state, id), log) > last_old;
+        };
+        while (std::ranges::all_of(followers, has_next) &&
+               context_.IsBookkeeping(log.At(last_old + 1))) {
+            last_old += 1;
+            for (auto& [id, range] : ranges) range.second = last_old;
+        }
         const auto [first, last] = ranges.begin()->second;
         Annotation box =
             BoxAround({}, 1, 0, FormatText(_("from {peer}"), {{"peer", PrintServer(leader)}}));
@@ -252,7 +263,6 @@ class PhaseTeller {
             is_complete &= range.second == last_old;
             ExtendBox(box, id, range.first, range.second);
         }
-        const bool was_missed = last <= phase_->committed_before || context_.last_given_term != 0;
         KeyMoment& moment = Add(was_missed ? kResult : kFault, state, {leader, first, last},
                                 !is_complete || !was_missed ? _("Replication")
                                 : followers.size() == 1     ? _("{servers} catches up")
@@ -315,8 +325,23 @@ class PhaseTeller {
         });
         AddCommit(entries, complete.now() > due || tells_rounds || has_catch_up ? state : complete,
                   tells_rounds);
-        if (complete.now() > due) TellLateCopies(entries, state, complete);
+        ExplainDeletion(moments_.back(), log, entries);
+        // A catch-up already tells of the entries of earlier terms.
+        const bool is_old = log.TermAt(last) != state.server(entries.leader).node().current_term();
+        if (complete.now() > due && !(has_catch_up && is_old))
+            TellLateCopies(entries, state, complete);
         if (context_.is_plain && is_last) TellLearning(entries);
+    }
+
+    // Unlike x=1, the notation -x does not explain itself.
+    static void ExplainDeletion(KeyMoment& commit, const Log& log, const LeaderEntries& entries) {
+        for (Index index = entries.first; index <= entries.last; ++index) {
+            const LogCommand* const command = log.At(index).command();
+            if (command == nullptr || command->operation.kind != Operation::Kind::kDelete) continue;
+            commit.reason = FormatText(_("The command {command} deletes the key {key}."),
+                                       {{"command", PrintEntryContent(command->operation)},
+                                        {"key", QuoteKeyOrValue(command->operation.key)}});
+        }
     }
 
     // Where each commitIndex is drawn, those of `entries` that were committed before `state` need a
@@ -430,8 +455,9 @@ class PhaseTeller {
             node.log().TermAt(entries.first) != node.current_term() ||
             told_.contains({node.current_term(), entries.last}))
             return;
-        Add(tells_rounds ? kRound : kDetail, state, entries, _("{leader} appends {entry}"),
-            _("The leader {leader} appended {entries} to its log."))
+        const bool tells_each_write = context_.is_plain && !context_.tells_rounds;
+        Add(tells_rounds || tells_each_write ? kRound : kDetail, state, entries,
+            _("{leader} appends {entry}"), _("The leader {leader} appended {entries} to its log."))
             .reason = node.options().bugs.empty()
                           ? _("An entry is not committed until a majority has it.")
                           : MsgId();
@@ -874,7 +900,7 @@ Annotation BoxAroundCopies(const Cluster& state, NodeId leader, Index first, Ind
     return BoxAround(
         holders, first, last,
         FormatText(configuration.joint()
-                       ? _("entry {index} on {old} of {old_all} old, {count} of {all} new")
+                       ? _("entry {index} on {old} of {old_all} old, {count} of {all} new voters")
                        : _("on {count} of {all}"),
                    {{"count", count_in(configuration.voters)},
                     {"index", last},

@@ -30,8 +30,10 @@ constexpr ArgumentType<Annotation> kAnnotatedArg{
     }};
 
 static void ReadArrowEnd(TokenReader& reader, ScreenTargets& end) {
-    while (!reader.failed() && !NextIsServer(reader) && NextIsClient(reader))
-        end.clients.push_back(ReadClient(reader));
+    while (!reader.failed() && !NextIsServer(reader) && NextIsClient(reader)) {
+        const ClientId client = ReadClient(reader);
+        if (std::ranges::count(end.clients, client) == 0) end.clients.push_back(client);
+    }
     if (end.clients.empty()) kTargetsArg.read(reader, end);
 }
 

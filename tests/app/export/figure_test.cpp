@@ -368,6 +368,17 @@ TEST_CASE("figure: five panels and their states line up, and a caption fills the
     CHECK(state_xs.size() == 3);  // One for each column of panels.
 }
 
+TEST_CASE("figure: a lone last panel is centered, with its caption below it") {
+    std::string script = "cluster 3\ntimeout S1\nrun 50ms\nput x 1\n";
+    for (const std::string name : {"a", "b", "c"})
+        script += "run 99ms\nbookmark \"" + name + "\" caption \"" + name + ".\"\n";
+    exports::FigureOptions options = LabeledInPlace("logs");
+    options.width_mm = 90;
+    const std::string svg = DrawnAs(script, options);
+    CHECK(BoxOfText(svg, "a.").min.x + 10 < BoxOfText(svg, "c.").min.x);
+    CHECK(BoxOfText(svg, "c.").min.x + 10 < BoxOfText(svg, "b.").min.x);
+}
+
 TEST_CASE("figure: a paused leader is labeled as both") {
     const std::string svg = DrawnAs("cluster 3\ntimeout S1\nrun 50ms\npause S1\nbookmark \"a\"\n",
                                     LabeledInPlace("ring"));

@@ -489,6 +489,8 @@ inline constexpr Claim kCommitClaims[] = {
                                          [&](NodeId id) { return Holds(s.now(), id, e); });
          });
      }},
+    {"The command {command} deletes the key {key}",
+     [](const Scene& s) { return s.values.at("command") == "-" + s.values.at("key"); }},
     {"A majority is enough", [](const Scene& s) { return s.A().options().bugs.empty(); }},
     {"The followers did not know yet",
      [](const Scene& s) {
@@ -838,7 +840,7 @@ inline constexpr Claim kHeadingClaims[] = {
      [](const Scene& s) {
          return Contains(s.A().committed_configuration().voters, s.Servers("others").at(0));
      }},
-    {"{others} no longer votes",
+    {"{others} is no longer a voter",
      [](const Scene& s) {
          return !s.A().committed_configuration().IsVoter(s.Servers("others").at(0));
      }},
@@ -926,7 +928,7 @@ inline constexpr std::pair<const char*, const char*> kEchoes[] = {
     {"{client} to {a}: no answer", "{a} could not"},
     {"The client waits", "No leader had appended"},
     {"{client} gets no result", "got no result"},
-    {"{client} to {a}: no result", "got no result from {a}"},
+    {"{a}: no result for {client}", "got no result from {a}"},
     {"{a} rejects {client}", "{a} rejected {client}|was rejected"},
     {"{a} redirects {client}", "redirected {client}|, and named"},
     {"{a} forwards", "{a} was not the leader, and forwarded"},
@@ -934,7 +936,6 @@ inline constexpr std::pair<const char*, const char*> kEchoes[] = {
     {"The reply is lost", "did not reach"},
     {"{a} loses to {client}: reply", "{a}'s reply did not reach {client}"},
     {"{a} loses to {servers}: {message} lost", "{a}'s {message} to {servers} was dropped"},
-    {"{client} to {a}: read", "{client} asked {a}"},
     {"{clients} to {a}: writes", "{clients} sent"},
     {"{client} to {a}: {entries}", "{client} sent {entries} to the leader {a}"},
     {"The state is rebuilt", "rebuilt"},
@@ -992,7 +993,7 @@ inline constexpr BoxClaim kBoxClaims[] = {
      [](const Scene& s, NodeId id, const Stretch& e) {
          return CountsCopies(s, id, e) && CommittedIn(s.now()).TermAt(e.last) == e.term;
      }},
-    {"entry {index} on {old} of {n} old, {count} of {all} new", CountsCopies},
+    {"entry {index} on {old} of {n} old, {count} of {all} new voters", CountsCopies},
     {"entry {index} on {count} of {all}", CountsCopies},
     {"from {a}",
      [](const Scene& s, NodeId id, const Stretch& e) {

@@ -267,6 +267,19 @@ TEST_CASE("summary: an entry that is replicated after the next election did reac
     CHECK_FALSE(HasSubstring(text, "no other log"));
 }
 
+TEST_CASE("summary: a client's arrow is drawn only for a message that has arrived") {
+    const auto last_mark = [](const std::string& commands) {
+        return NonEmpty(SummaryOf(kWritten + commands).steps).back().mark.value();
+    };
+    CHECK(last_mark("get x from S1; run 100ms").arrow_targets.clients.size() == 1);
+    CHECK_FALSE(last_mark("crash S3; get x from S3; run 1000s").has_clients());
+}
+
+TEST_CASE("summary: writes that overlap are told with their clients") {
+    CHECK(HasSubstring(TextOf("timeout S1; run 100ms; put x 1; run 3ms; put x 2 as C2; run 200ms"),
+                       "C1 and C2 sent x=1 and x=2"));
+}
+
 TEST_CASE("summary: all the writes that are stuck are told") {
     std::string commands = "timeout S1; run 100ms; isolate S1; ";
     for (int i = 1; i <= 5; ++i) commands += "put x " + std::to_string(i) + " to S1; ";

@@ -245,6 +245,10 @@ class Auditor {
         if (mark.has_clients() || mark.is_lost)
             subject = NamesIn(mark.targets) + (mark.is_lost ? " loses to " : " to ") +
                       NamesIn(mark.arrow_targets);
+        const bool reaches_crashed =
+            !mark.targets.clients.empty() &&
+            !states_.at(picture_).server(mark.arrow_targets.servers.at(0)).up();
+        CHECK_FALSE_MESSAGE(reaches_crashed, "ARROW: " << text);
         const bool is_true =
             has_box ? ProveBox(*scene, mark) : ProveHeading(*scene, subject + ": " + label);
         CHECK_MESSAGE(is_true, "MARK: " << subject << ": " << label << " / " << text);
@@ -355,6 +359,9 @@ constexpr const char* kRareRuns[] = {
     "timeout S1; run 50ms",
     "break count-old-terms; timeout S1; run 100ms; put x 1; run 25ms; crash S1; timeout S2; run "
     "200ms",
+    "timeout S1; run 100ms; put x 1; run 100ms; delete x; run 100ms",
+    "set noop on; timeout S1; run 100ms; put x 1; run 100ms; crash S1; crash S2; crash S3; restart "
+    "S1; restart S2; restart S3; timeout S2; run 200ms",
     // An acknowledgement is on its way when its sender is lost.
     "timeout S1; run 100ms; latency S1 S2 80ms; crash S3; put x 1; run 110ms; cut S1 -> S2; run "
     "20ms; get x; run 200ms",
