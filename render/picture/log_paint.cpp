@@ -413,7 +413,7 @@ void DrawCommittedPrefix(const View& view, Canvas& canvas, const LogScene& scene
 }
 
 // Draws each running server's commitIndex as a bar, and names the lowest bar at y = `top`. Below
-// tallies, which a line to the bar would cross, the name has a sample of the bar.
+// tallies or a crashed server, which a line to the bar would cross, the name has a sample of it.
 void DrawLabeledCommitIndexes(const View& view, Canvas& canvas, const LogScene& scene, float top) {
     const Theme& theme = view.theme;
     std::optional<Vec2> end;
@@ -427,7 +427,7 @@ void DrawLabeledCommitIndexes(const View& view, Canvas& canvas, const LogScene& 
     }
     if (!end) return;
     const TextStyle style{theme.success, scene.font_size};
-    if (!scene.tallies.empty()) {
+    if (!scene.tallies.empty() || !scene.logs.back().server->up()) {
         const Vec2 at{scene.left + scene.head_style.padding, top + scene.font_size * 0.7F};
         const Vec2 half{0, scene.font_size / 2};
         canvas.Line(at - half, at + half, {theme.success, theme.thick_stroke});
