@@ -117,7 +117,7 @@ def mutants(args, folder):
                 text = text.replace(old, new)
             (folder / "mutant.cpp").write_text(text)
             mutated = {**objects, path.stem: compile_to(folder / "mutant.cpp", "mutant")}
-            others = [word for word in link[1:] if not word.endswith("libraft_protocol.a")]
+            others = [word for word in link[1:] if "raft_protocol" not in word]
             subprocess.run([link[0], *mutated.values(), *others], cwd=build, check=True)
             yield f"{path.stem}: {name}", [str(folder / "raftarium"), "fuzz"]
 
