@@ -12,8 +12,8 @@
 
 namespace raft::sim {
 
-// `cluster 5 [learners N] [spare N] [extended]`: replaces the cluster with a new one at time 0,
-// with the current seed.
+// `cluster 5 [learners N] [spare N] [extended] [checked]`: replaces the cluster with a new one at
+// time 0, with the current seed.
 struct MakeCluster {
     ClusterShape initial_membership{};
     // Start with `ExtendedOptions()` instead of the default options.
