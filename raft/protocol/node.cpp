@@ -285,13 +285,6 @@ void Node::SetLeader(std::optional<NodeId> leader) {
     forwarded_reads_.FailAll(leader_, outbox());
 }
 
-Role Node::role() const {
-    if (std::holds_alternative<Leader>(state_)) return Role::kLeader;
-    if (std::holds_alternative<Candidate>(state_)) return Role::kCandidate;
-    if (std::holds_alternative<PreCandidate>(state_)) return Role::kPreCandidate;
-    return Role::kFollower;
-}
-
 // ---- The log ----
 
 void Node::AdvanceCommit(Index index, CommitReason reason) {

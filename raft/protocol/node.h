@@ -186,7 +186,12 @@ class Node {
     [[nodiscard]] bool CommittedOwnTerm() const;
     // At most commit_index(), except with the bug apply-when-appended.
     [[nodiscard]] Index last_applied() const { return last_applied_; }
-    [[nodiscard]] Role role() const;
+    [[nodiscard]] Role role() const {
+        if (std::holds_alternative<Leader>(state_)) return Role::kLeader;
+        if (std::holds_alternative<Candidate>(state_)) return Role::kCandidate;
+        if (std::holds_alternative<PreCandidate>(state_)) return Role::kPreCandidate;
+        return Role::kFollower;
+    }
     [[nodiscard]] Ballot ballot() const { return {current_term_, voted_for_, log_.last()}; }
     // The leader of the current term, if this server knows it.
     [[nodiscard]] std::optional<NodeId> leader() const { return leader_; }

@@ -319,7 +319,8 @@ EventId Clients::EmitRequestEvent(Simulation& sim, NodeId server, const Request&
 // ---- Requests and replies in flight ----
 
 void Clients::MarkLost(Request& request, const ClientMessage& message) {
-    if (!request.is_generated_load) past_messages_.back().was_lost = true;
+    if (!request.is_generated_load && !past_messages_.empty())
+        past_messages_.back().was_lost = true;
     // The client may have made another attempt since.
     if (request.waiting() && request.attempt_count == message.content.origin.attempt_number)
         request.lost_on = message.hop;
@@ -389,6 +390,7 @@ ClientMessage Clients::TakeMessage(const Simulation& sim, Slot slot) {
     ClientMessage message = messages_.Take(slot);
     messages_[slot].id = 0;
     if (message.awaits_manual_delivery) std::erase(manual_requests_, slot);
+    if (!sim.may_be_shown) return message;
     const Request* const request = RequestOf(message.content.request_id);
     if (request == nullptr || request->is_generated_load) return message;
     if (std::ssize(past_messages_) == 2 * kPastKept) {

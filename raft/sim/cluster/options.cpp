@@ -3,8 +3,7 @@
 #include "raft/sim/cluster/options.h"
 
 #include <algorithm>
-
-#include "raft/base/check.h"
+#include <array>
 
 namespace raft::sim {
 
@@ -19,10 +18,12 @@ std::string OptionSpec::ValueHint() const {
 }
 
 const OptionSpec& RowOf(OptionName name) {
-    for (const OptionSpec& spec : kOptions) {
-        if (spec.id == name) return spec;
-    }
-    RAFT_CHECK(false);
+    static constexpr auto kRowsByName = [] {
+        std::array<const OptionSpec*, std::size(kOptions)> rows{};
+        for (const OptionSpec& spec : kOptions) rows.at(static_cast<std::size_t>(spec.id)) = &spec;
+        return rows;
+    }();
+    return *kRowsByName.at(static_cast<std::size_t>(name));
 }
 
 ClusterOptions ExtendedOptions() {

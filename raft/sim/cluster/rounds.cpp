@@ -95,6 +95,7 @@ void RoundTracker::Note(const NodeEvent& event) {
 }
 
 void RoundTracker::EndInput(const Simulation& sim) {
+    if (!sim.may_be_shown) return;
     const Effect effect = std::exchange(input_effect_, Effect::kNone);
     if (sim.last_event != end_.event) {
         if (has_ended_ || effect == Effect::kAction) {

@@ -229,7 +229,7 @@ void Simulation::Record(std::optional<NodeId> server, EventId cause, EventBody b
 
 EventId Simulation::EmitNodeEvent(NodeId server, EventId cause, const raft::NodeEvent& event) {
     last_event += 1;
-    rounds.Note(event);
+    if (may_be_shown) rounds.Note(event);
     if (record_events) RecordNodeEvent(server, cause, event);
     return last_event;
 }

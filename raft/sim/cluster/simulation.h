@@ -176,6 +176,8 @@ struct Simulation {
     std::vector<Event> events{};
     EventId last_event = 0;
     bool record_events = true;
+    // If false (faster), `rounds` and `Clients::past_messages` are not kept: only views use them.
+    bool may_be_shown = true;
     MessageSightings message_sightings{};
 
   private:
