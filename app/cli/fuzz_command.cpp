@@ -74,9 +74,10 @@ std::vector<std::string> InjectedBugNames(const FuzzCommandOptions& options) {
     return names;
 }
 
-// Returns the command line that reproduces this seed.
-std::string ReproCommand(const FuzzCommandOptions& options, std::uint64_t seed) {
-    std::string command = "raftarium fuzz --seeds " + std::to_string(seed);
+// Returns the command line that reproduces this seed, or only its other options.
+std::string ReproCommand(const FuzzCommandOptions& options, std::optional<std::uint64_t> seed) {
+    std::string command = "raftarium fuzz";
+    if (seed.has_value()) command += " --seeds " + std::to_string(*seed);
     if (options.server_count.has_value())
         command += " --servers " + std::to_string(*options.server_count);
     for (const std::string& bug : InjectedBugNames(options)) command += " --break " + bug;
@@ -164,9 +165,11 @@ class FuzzCampaign {
 
     // Returns the exit status.
     int Run() {
-        runner_.Run([this] { options_.searches_rules() ? SearchRules() : Work(); });
+        runner_.Run([this] { options_.searches_rules() ? SearchRules() : Work(); },
+                    ReproCommand(options_, std::nullopt).c_str());
         progress_.Clear();
         PrintSummary();
+        if (unchecked_count_ > 0) ReportIncompleteCheck();
         if (!error_.empty()) return ReportError(error_, options_.language);
         if (failure_count_ > 0) return 1;
         // An interrupt is the usual end of a long run, but zero runs have shown nothing.
@@ -184,14 +187,17 @@ class FuzzCampaign {
         std::string verdict{};  // Of a search that has found nothing.
     };
 
+    [[nodiscard]] raft::verify::FuzzOptions OptionsOfRuns(bool record_script) const {
+        return {.server_count = options_.server_count,
+                .bugs = options_.bugs,
+                .profile_index = options_.cluster.profile_index.value_or(0),
+                .option_commands = ClusterFlags{.settings = options_.cluster.settings}.Commands(),
+                .record_script = record_script};
+    }
+
     // Runs on each worker thread.
     void Work() {
-        const raft::verify::FuzzOptions fuzz_options{
-            .server_count = options_.server_count,
-            .bugs = options_.bugs,
-            .profile_index = options_.cluster.profile_index.value_or(0),
-            .option_commands = ClusterFlags{.settings = options_.cluster.settings}.Commands(),
-            .record_script = false};
+        const raft::verify::FuzzOptions fuzz_options = OptionsOfRuns(/*record_script=*/false);
         while (const auto seed = StartRun()) {
             const auto result = raft::verify::RunFuzzer(*seed, fuzz_options);
             // Shrinking is slow, and only the failures that are reported need it.
@@ -267,11 +273,16 @@ class FuzzCampaign {
         progress_.Update([&] {
             const double rate = static_cast<double>(run_count_) / runner_.elapsed_seconds();
             return translator_.Say(
-                _("{runs} runs, {rate} per second, {found} found"),
-                {{"runs", raft::sim::GroupDigits(run_count_)},
+                _("{runs}, {rate} per second, {found} found"),
+                {{"runs", RunCountText()},
                  {"rate", raft::sim::GroupDigits(static_cast<std::uint64_t>(rate))},
                  {"found", raft::sim::GroupDigits(failure_count_)}});
         });
+    }
+
+    [[nodiscard]] std::string RunCountText() const {
+        return translator_.Say(run_count_ == 1 ? _("1 run") : _("{n} runs"),
+                               {{"n", raft::sim::GroupDigits(run_count_)}});
     }
 
     [[nodiscard]] bool HasEnoughFailures() const {
@@ -307,22 +318,48 @@ class FuzzCampaign {
         std::array<char, 32> duration_text{};
         std::snprintf(duration_text.data(), duration_text.size(), "%.1f s", seconds);
         const std::string text = translator_.Say(
-            options_.searches_rules() ? _("{runs} runs, {events} steps, {length}: {found}")
-                                      : _("{runs} runs, {events} events, {length}: {found}"),
-            {{"runs", raft::sim::GroupDigits(run_count_)},
+            options_.searches_rules() ? _("{runs}, {events} steps, {length}: {found}")
+                                      : _("{runs}, {events} events, {length}: {found}"),
+            {{"runs", RunCountText()},
              {"events", raft::sim::GroupDigits(event_count_)},
              {"length", duration_text.data()},
              {"found", outcome}});
         const std::string prefix =
             runner_.interrupted() ? translator_.Say(_("Interrupted: ")) : std::string();
         Report(prefix + text + "\n");
-        if (unchecked_count_ == 0) return;
+    }
+
+    // Names the first run with an incomplete check, and saves its script if there is a place for
+    // it.
+    void ReportIncompleteCheck() {
+        const std::string command = ReproCommand(options_, first_unchecked_seed_);
+        const std::string name = "unchecked-" + FileNameOf(options_, first_unchecked_seed_);
+        const bool saves =
+            options_.output_path.empty() ? !options_.output_dir.empty() : failure_count_ == 0;
+        if (saves) {
+            const auto run = raft::verify::RunFuzzer(first_unchecked_seed_,
+                                                     OptionsOfRuns(/*record_script=*/true));
+            std::string script =
+                "# " + first_unchecked_reason_.english() + "\n# Found by: " + command + "\n";
+            for (const raft::sim::Command& line : ToScriptCommands(run.script, std::nullopt))
+                script += raft::sim::Print(line) + "\n";
+            if (const auto written = options_.Save(name, script); !written.ok())
+                error_ = written.error();
+        }
+        if (options_.json_output) return;
         const raft::LocalizedText unchecked = raft::FormatText(
             _("Runs with an incomplete check: {n}. The first is seed {seed}. {why}"),
             {{"n", unchecked_count_},
              {"seed", first_unchecked_seed_},
              {"why", first_unchecked_reason_}});
         Report(unchecked.In(options_.language) + "\n");
+        if (!saves) {
+            Report(translator_.Say(_("To save its script: {command}"),
+                                   {{"command", command + " -o " + name}}) +
+                   "\n");
+        } else if (error_.empty() && options_.output_path != kStandardOutput) {
+            Report(options_.PathFor(name) + "\n");
+        }
     }
 
     // REQUIRES: `mutex_` is held.

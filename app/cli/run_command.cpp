@@ -144,6 +144,16 @@ void AddVerdicts(const raft::sim::Cluster& cluster, const RunOptions& options,
         PrintError(sentence.In(options.language) + "\n");
 }
 
+// Returns a line about the stall that the window would show for `cluster`, or "" if there is none.
+std::string StallLine(const raft::sim::Cluster& cluster, Language language) {
+    const auto goal = OverdueGoal(cluster);
+    if (!goal) return {};
+    const raft::LocalizedText text =
+        raft::FormatText(_("The run ends in a stall. {why}"),
+                         {{"why", SummarizeWhyNot(ExplainWhyNot(cluster, *goal))}});
+    return WithOwnNames(text.In(language), cluster, language) + "\n";
+}
+
 // Runs `script` and passes its output to `emit`. Returns why the script failed, or an empty text.
 raft::LocalizedText RunScript(const raft::sim::Script& script, const RunOptions& options,
                               const std::function<void(std::string_view)>& emit) {
@@ -187,6 +197,7 @@ raft::LocalizedText RunScript(const raft::sim::Script& script, const RunOptions&
         for (const auto& sentence :
              verdicts.Summary(options.language, stop_reason != Stop::kFinished))
             emit(sentence.In(options.language) + "\n");
+        if (stop_reason == Stop::kFinished) emit(StallLine(history.cluster(), options.language));
     }
     auto problem = runner.TakeProblem();
     if (stop_reason == Stop::kFinished) problem = raft::sim::CheckScenes(script);

@@ -16,14 +16,17 @@ namespace app::cli {
 namespace {
 
 thread_local std::optional<std::uint64_t> current_seed;
+const char* command_of_seeds = nullptr;
 std::map<int, void (*)(int)> previous_crash_handlers;
 
 // Runs on the crashing thread, and then passes the signal to the previous handler.
 void PrintSeedOfCrash(int signal) {
     // Not async-signal-safe, but the process is ending anyway.
     if (current_seed) {
-        std::fprintf(stderr, "raftarium: crashed while running seed %llu\n",
-                     static_cast<unsigned long long>(*current_seed));
+        const auto seed = static_cast<unsigned long long>(*current_seed);
+        std::fprintf(stderr, "raftarium: crashed while running seed %llu\n", seed);
+        if (command_of_seeds != nullptr)
+            std::fprintf(stderr, "To see it again: %s --seeds %llu\n", command_of_seeds, seed);
     }
     std::signal(signal, previous_crash_handlers.at(signal));
     std::raise(signal);
@@ -62,7 +65,8 @@ bool NthSeed(const SeedOptions& options, std::uint64_t n, std::uint64_t& seed) {
     return true;
 }
 
-void SeedRunner::Run(const std::function<void()>& worker) {
+void SeedRunner::Run(const std::function<void()>& worker, const char* command) {
+    command_of_seeds = command;
     for (const int signal : {SIGABRT, SIGSEGV, SIGFPE})
         previous_crash_handlers[signal] = std::signal(signal, PrintSeedOfCrash);
     const std::size_t jobs = ThreadCount(options_.thread_count);

@@ -44,8 +44,9 @@ class SeedRunner {
         : options_(options), signals_(signals) {}
 
     // Calls `worker` once per job, in parallel, and waits for all calls. A worker takes its seeds
-    // from `Next`. If a worker crashes, its seed is printed and the whole program ends.
-    void Run(const std::function<void()>& worker);
+    // from `Next`. If a worker crashes, the whole program ends. It prints the seed, and
+    // `command`, if given: the command line that runs a seed again, except for `--seeds`.
+    void Run(const std::function<void()>& worker, const char* command = nullptr);
     // Returns the next seed, or nullopt at the end. The time limit does not apply to the first
     // seed, so that a verdict never rests on zero runs.
     [[nodiscard]] std::optional<std::uint64_t> Next();

@@ -11,6 +11,7 @@
 #include "raft/protocol/bugs.h"
 #include "raft/sim/cluster/cluster.h"
 #include "raft/sim/cluster/command.h"
+#include "raft/sim/cluster/goal.h"
 #include "raft/sim/cluster/time.h"
 
 namespace raft::verify {
@@ -69,6 +70,9 @@ struct FuzzFailure {
     std::optional<Property> violated_property{};  // For `kSafety`.
     bool lacks_leader = false;                    // For `kLiveness`: no leader lasts.
     MsgId stall_text{};                           // For `kLiveness`: what stops, as a clause.
+    // For `kLiveness`: what the cluster has not reached, if `sim::OverdueGoal` does not name it. A
+    // replay then shows it only if the script asks `why not`.
+    std::optional<sim::Goal> unnoticed_goal{};
 };
 
 // The outcome of one run, with counts of events and delivered messages and the highest term and
@@ -144,7 +148,7 @@ constexpr sim::Range kShortTimeouts{50 * kMillisecond, 100 * kMillisecond};
 struct ShrinkResult {
     FuzzScript script{};
     FuzzFailure failure{};
-    // `script` in its final written form. See `ToScriptCommands`.
+    // `script` in its final written form. See `ToScriptCommands` and `unnoticed_goal`.
     std::vector<sim::Command> commands{};
     std::size_t replay_count = 0;
 };

@@ -29,6 +29,11 @@ constexpr int kLeadersMax = 20;
 // key has its own value, so that a reader can tell the writes apart.
 constexpr const char* kProbeKeys[] = {"a", "b", "c", "d", "e", "f", "g", "h"};
 constexpr ClientId kProbeClient{9};
+constexpr ClientId kRefusedClient{8};  // See `Recovery::ReadStall`.
+
+sim::Command ProbeRead(NodeId server, ClientId client) {
+    return sim::GetValue{kProbeKeys[0], server, client, ReadMode::kReadIndex, true};
+}
 
 sim::Fact FactOf(sim::Fact::Kind kind, NodeId server = {}, std::uint64_t number = 0) {
     sim::Fact fact;
@@ -277,8 +282,7 @@ class Recovery {
             goal_index_ = leader().commit_index();
         } else if (step == Step::kRead && checks_reads_) {
             for (const NodeId id : leader().configuration().Members()) {
-                if (!Contains(down_, id))
-                    Do(sim::GetValue{kProbeKeys[0], id, kProbeClient, ReadMode::kReadIndex, true});
+                if (!Contains(down_, id)) Do(ProbeRead(id, kProbeClient));
             }
         }
     }
@@ -327,15 +331,19 @@ class Recovery {
     }
 
     [[nodiscard]] FuzzFailure Failure(const char* name, const MsgId& stall_text,
-                                      const std::string& detail,
-                                      std::vector<sim::Fact> evidence) const {
+                                      const std::string& detail, std::vector<sim::Fact> evidence,
+                                      const sim::Goal& goal) const {
+        const std::optional<sim::Goal> overdue = OverdueGoal(cluster_);
+        const bool is_noticed = overdue && overdue->kind == goal.kind &&
+                                overdue->server == goal.server && overdue->client == goal.client;
         const char* const situation =
             down_.empty() ? "all faults are healed, but " : "only a minority is down, but ";
         return {.kind = FuzzFailure::Kind::kLiveness,
                 .name = name,
                 .detail = situation + detail,
                 .demonstrating_condition = {std::move(evidence)},
-                .stall_text = stall_text};
+                .stall_text = stall_text,
+                .unnoticed_goal = is_noticed ? std::nullopt : std::optional(goal)};
     }
 
     // Whether a server whose removal is not committed yet can depose the leader. Without pre-vote
@@ -352,49 +360,79 @@ class Recovery {
     [[nodiscard]] std::optional<FuzzFailure> Instability() const {
         return Failure("Leaders Change", _("no leader lasts"),
                        "the leader has changed " + std::to_string(kLeadersMax) + " times",
-                       {FactOf(sim::Fact::Kind::kTerm, {}, term_)});
+                       {FactOf(sim::Fact::Kind::kTerm, {}, term_)}, {sim::Goal::Kind::kStable});
+    }
+
+    // Describes a membership change that waits for a new server, or else for its next entry.
+    [[nodiscard]] FuzzFailure ChangeStall(const std::string& detail) const {
+        const Index next_index = leader().commit_index() + 1;
+        sim::Goal goal{sim::Goal::Kind::kCommit, leader_, next_index};
+        if (const auto& change = leader().leading()->pending_change)
+            goal = {sim::Goal::Kind::kMember, change->newcomers().front().server};
+        return Failure("Unfinished Change", _("a membership change never ends"), detail,
+                       {FactOf(sim::Fact::Kind::kLeaderIs, leader_),
+                        Not(FactOf(sim::Fact::Kind::kServerCommit, leader_, next_index))},
+                       goal);
+    }
+
+    // Describes a read that still waits after `elapsed`, or was refused.
+    [[nodiscard]] FuzzFailure ReadStall(Micros elapsed) {
+        using enum sim::Fact::Kind;
+        const sim::Request& read = *UnservedRead();
+        const NodeId server = read.last_contacted_server;
+        std::vector evidence{FactOf(kLeaderIs, leader_)};
+        sim::Goal goal{.kind = sim::Goal::Kind::kAnswered, .client = kProbeClient};
+        if (read.waiting()) {
+            evidence.push_back(FactOf(kWaiting, {}, static_cast<std::uint64_t>(elapsed)));
+        } else {
+            // `why not` asks about a client's last request, so this one needs a client of its own.
+            goal.client = kRefusedClient;
+            for (auto& [at, command] : script_.commands) {
+                if (at == read.created_at && command == ProbeRead(server, kProbeClient))
+                    command = ProbeRead(server, kRefusedClient);
+            }
+        }
+        return Failure(
+            "No Read", _("a read is never served"),
+            PrintServer(server) + " does not serve a read within " + sim::PrintDuration(elapsed),
+            evidence, goal);
     }
 
     // Describes the current step, which has run out of time.
-    [[nodiscard]] FuzzFailure Stall() const {
+    [[nodiscard]] FuzzFailure Stall() {
         using enum sim::Fact::Kind;
         const Micros elapsed = cluster_.now() - step_started_at_;
         const std::string within_text = " within " + sim::PrintDuration(elapsed);
         if (leader_ == NodeId{}) {
-            FuzzFailure failure = Failure("No Leader", _("no leader is elected"),
-                                          "no leader lasts" + within_text, {Not(FactOf(kLeader))});
+            FuzzFailure failure =
+                Failure("No Leader", _("no leader is elected"), "no leader lasts" + within_text,
+                        {Not(FactOf(kLeader))}, {sim::Goal::Kind::kLeader});
             failure.lacks_leader = true;
             return failure;
         }
         const sim::Fact is_leader_fact = FactOf(kLeaderIs, leader_);
         const std::string leader_text =
             PrintServer(leader_) + ", the leader of term " + std::to_string(term_) + ",";
-        if (step_ == Step::kChange) {
-            return Failure("Unfinished Change", _("a membership change never ends"),
-                           leader_text + " does not finish its membership change" + within_text,
-                           {is_leader_fact});
-        }
-        if (step_ == Step::kRead) {
-            const sim::Request& read = *UnservedRead();
-            std::vector evidence{is_leader_fact};
-            if (read.waiting())
-                evidence.push_back(FactOf(kWaiting, {}, static_cast<std::uint64_t>(elapsed)));
-            return Failure(
-                "No Read", _("a read is never served"),
-                PrintServer(read.last_contacted_server) + " does not serve a read" + within_text,
-                evidence);
-        }
+        if (step_ == Step::kChange)
+            return ChangeStall(leader_text + " does not finish its membership change" +
+                               within_text);
+        if (step_ == Step::kRead) return ReadStall(elapsed);
         const std::string index_text = " index " + std::to_string(goal_index_) + within_text;
         if (step_ != Step::kReplicate && leader().commit_index() < goal_index_) {
             return Failure(
                 "No Commit", _("the leader cannot commit"),
                 leader_text + " does not commit" + index_text,
-                {is_leader_fact, Not(FactOf(kServerCommit, leader_, leader().commit_index() + 1))});
+                {is_leader_fact, Not(FactOf(kServerCommit, leader_, leader().commit_index() + 1))},
+                {sim::Goal::Kind::kCommit, leader_, goal_index_});
         }
         const NodeId lagging_server = step_ == Step::kReplicate ? LaggingMember() : leader_;
+        const auto goal_kind = cluster_.server(lagging_server).node().commit_index() < goal_index_
+                                   ? sim::Goal::Kind::kCommit
+                                   : sim::Goal::Kind::kApplied;
         return Failure("Not Caught Up", _("a follower never applies the committed entries"),
                        PrintServer(lagging_server) + " does not apply" + index_text,
-                       {is_leader_fact, Not(FactOf(kServerApplied, lagging_server, goal_index_))});
+                       {is_leader_fact, Not(FactOf(kServerApplied, lagging_server, goal_index_))},
+                       {goal_kind, lagging_server, goal_index_});
     }
 
     sim::Cluster& cluster_;

@@ -9,9 +9,11 @@
 #include "raft/sim/script/client_commands.h"
 #include "raft/sim/script/expect_commands.h"
 #include "raft/sim/script/fault_commands.h"
+#include "raft/sim/script/lesson_commands.h"
 #include "raft/sim/script/message_commands.h"
 #include "raft/sim/script/setup_commands.h"
 #include "raft/sim/script/time_commands.h"
+#include "raft/sim/script/why_not_command.h"
 #include "raft/verify/fuzz/fuzzer.h"
 
 namespace raft::verify {
@@ -328,7 +330,13 @@ class Shrinker {
 }  // namespace
 
 ShrinkResult Shrink(FuzzScript script, FuzzFailure failure) {
-    return Shrinker(std::move(script), std::move(failure)).Run();
+    ShrinkResult result = Shrinker(std::move(script), std::move(failure)).Run();
+    if (const auto& goal = result.failure.unnoticed_goal) {
+        result.commands.emplace_back(sim::AskWhyNot{*goal});
+        // The window shows the answer only beside a caption.
+        result.commands.emplace_back(sim::Say{LocalizedText("The fuzzer stopped waiting here.")});
+    }
+    return result;
 }
 
 }  // namespace raft::verify

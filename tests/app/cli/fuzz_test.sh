@@ -58,6 +58,18 @@ cp "$folder/out" "$folder/printed.raft"
     fail "the printed script does not show the harm of the changed rule"
 expect 0 --break vote-for-all --servers 1 --seeds 1..20
 
+# A stall shows again in its replay, but not once its cause is gone.
+expect 1 --like nats-2.15 --seeds 122
+grep -q '^1 run, ' "$folder/err" || fail "not one run: $(cat "$folder/err")"
+"$program" run - <"$folder/out" | grep '^The run ends in a stall. Why is there no leader' >/dev/null ||
+    fail "the replay does not end in the stall"
+sed '/^expect /d; /^like /a set ignore-empty-votes off' "$folder/out" | "$program" run - 2>/dev/null |
+    tail -n 1 | grep '^All safety' >/dev/null || fail "the replay stalls without the deviation"
+# The simulator does not watch for this kind of stall, so the script asks about it.
+expect 1 --set apply=manual --servers 1 --seeds 8
+"$program" run - <"$folder/out" | grep '^S1 has committed .* but has not applied' >/dev/null ||
+    fail "the replay does not show what the fuzzer waited for"
+
 # The failures and their order do not depend on the number of threads.
 for jobs in 1 4; do
     expect 1 --break vote-for-all --seeds 1..8 --failures 5 --jobs $jobs --json
@@ -72,9 +84,10 @@ expect 2 --shard 20000/30000
 expect 0 --time 1us --jobs 2
 grep -q '^[1-9]' "$folder/out" || fail "no run was made: $(cat "$folder/out")"
 
-# A crash of the program names its seed.
-(ulimit -c 0 && timeout --foreground -s ABRT 1 "$program" fuzz --time 20s --jobs 1) 2>"$folder/err"
+# A crash of the program names its seed, and the command that repeats it.
+(ulimit -c 0 && timeout --foreground -s ABRT 1 "$program" fuzz --time 20s --jobs 1 --servers 3) 2>"$folder/err"
 grep -q 'crashed while running seed [1-9]' "$folder/err" || fail "a crash: $(cat "$folder/err")"
+grep -q 'raftarium fuzz --servers 3 --seeds [1-9]' "$folder/err" || fail "a crash gives no command"
 
 expect 2 --seeds 9..1
 expect 2 --seeds many
