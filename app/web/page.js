@@ -565,12 +565,17 @@ function mirrorFiles(FS) {
   FS.unlink = path => { unlink(path); note(path); };
 }
 
+let isRestoreQueued = false;
+
 // Takes a file that another tab has changed. If that replaces the version which this tab shows, the
 // program stores it again at once, because the browser may discard an idle tab without warning.
 function takeChangedFile(path, contents) {
   if (!store) return;
   mirrorFile?.(path, contents);
+  if (isRestoreQueued) return;
+  isRestoreQueued = true;
   queueMicrotask(() => {  // After the other files of the same change.
+    isRestoreQueued = false;
     if (!isRunning) return;
     program._restore_lost_autosaves();
     if (changedPaths.size > 0) wake();
