@@ -64,7 +64,7 @@ Result<render::views::PackagedScript> ScriptToPackage(const std::string& operand
         if (!text.ok()) return Error{text.error()};
         // The extension keeps it apart from the built-in scripts.
         return render::views::PackagedScript{std::filesystem::path(path).stem().string() + ".raft",
-                                             text.value()};
+                                             session::SplitOffPanels(text.value()).script};
     }
     const auto script = session::LoadScript(operand);
     if (!script.ok()) return Error{script.error()};

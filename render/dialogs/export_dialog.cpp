@@ -115,9 +115,31 @@ std::uint64_t MomentHash(const raft::sim::History& history, raft::sim::Position 
     return raft::Fnv1a(text);
 }
 
+// Returns the position of the current branch that equals the untrusted `key`, if there is one.
+// REQUIRES: `start` is on that branch, which has no action and no end between it and `key`.
+std::optional<raft::sim::Position> ReplayToPosition(raft::sim::History& history,
+                                                    raft::sim::Position start,
+                                                    const raft::sim::Position& key) {
+    if (start.at < key.at) start = history.CursorAt(history.branch(), key.at - 1).position;
+    raft::sim::Cluster cluster = history.At({history.branch(), start});
+    const auto reached = [&] {
+        raft::sim::Position position = cluster.position();
+        position.action_count = start.action_count;
+        return position;
+    };
+    while (reached() < key && cluster.now() <= key.at) {
+        if (reached().step_count == key.step_count && reached().stage_count == key.stage_count) {
+            cluster.RunUntil(key.at);
+            break;
+        }
+        if (!cluster.StepStage()) break;
+    }
+    return reached() == key ? std::optional(reached()) : std::nullopt;
+}
+
 // Returns where the current branch has the moment of `edited`, if it does. A caption counts as an
 // action, so adding or deleting one shifts the later positions.
-std::optional<raft::sim::Position> FindEditedMoment(const raft::sim::History& history,
+std::optional<raft::sim::Position> FindEditedMoment(raft::sim::History& history,
                                                     const EditedPanel& edited) {
     const raft::sim::Position end = history.branches()[history.branch()].end_position;
     const auto actions = ActionsOfBranch(history);
@@ -126,9 +148,11 @@ std::optional<raft::sim::Position> FindEditedMoment(const raft::sim::History& hi
     for (std::size_t i = 0; i <= actions.size() && found != edited.panel.position; ++i) {
         const raft::sim::Position next = i < actions.size() ? actions[i]->position : end;
         position.action_count = next.action_count;
-        const bool is_in_gap = position <= next && position.at <= next.at &&
-                               (i == 0 || actions[i - 1]->position_after <= position);
-        if (is_in_gap && MomentHash(history, position) == edited.moment_hash) found = position;
+        const raft::sim::Position start =
+            i > 0 ? actions[i - 1]->position_after : history.branches().front().fork_position;
+        const bool is_in_gap = start <= position && position <= next && position.at <= next.at;
+        if (is_in_gap && MomentHash(history, position) == edited.moment_hash)
+            found = ReplayToPosition(history, start, position);
     }
     return found;
 }
@@ -138,6 +162,20 @@ std::vector<EditedPanel>& EditedPanelsOf(const View& view) {
     std::vector<EditedPanel>* const panels = view.app_state.edited_panels;
     return panels != nullptr ? *panels : view.SessionViewState<std::vector<EditedPanel>>();
 }
+
+// Returns those of the summary, or those of the figure.
+std::vector<EditedPanel> EditedPanelsOf(const View& view, bool is_summary) {
+    std::vector<EditedPanel> panels = EditedPanelsOf(view);
+    std::erase_if(panels, [&](const EditedPanel& one) { return one.is_in_summary != is_summary; });
+    return panels;
+}
+
+// What the dialog would propose for a moment that the user has edited.
+struct UneditedPanel {
+    bool is_chosen = false;
+    std::string title{};  // This and the caption are empty if they are no longer known.
+    std::string caption{};
+};
 
 // A milestone, a rejection, a bookmark, a step of the summary or the current position.
 struct OfferedMoment {
@@ -150,8 +188,9 @@ struct OfferedMoment {
     bool is_chosen = false;
     Micros story_start = at;  // For the end of an election: when the first one in a row began.
     std::optional<FigureMoment> panel{};  // Set when it is first chosen, and kept if it is dropped.
-    std::optional<PanelWording> wording{};    // Unset for a bookmark or a step of the summary.
-    std::optional<std::size_t> edit_index{};  // In `EditedPanelsOf`.
+    std::optional<PanelWording> wording{};  // Unset for a bookmark or a step of the summary.
+    std::optional<EditedPanel> edit{};      // A copy of its record in the work.
+    UneditedPanel unedited{};               // Valid if it has one.
 };
 
 // Changes with the work, the cursor, the contents of its branch, the language and the annotations
@@ -168,6 +207,7 @@ using RunVersion = decltype(RunVersionOf(std::declval<View>()));
 // The choices that are valid only while the run and its position stay the same.
 struct ExportRange {
     RunVersion version{};
+    std::vector<EditedPanel> edits{};  // A reload may replace the work's, which outdates the range.
     std::vector<OfferedMoment> moments{};  // In order. At least one is chosen.
     std::size_t current_index = 0;
     std::size_t first_listed_index = 0;
@@ -371,49 +411,58 @@ OfferedMoment& ListPanel(const View& view, ExportRange& range, const FigureMomen
 }
 
 // Records in the work that the user has edited the panel of `moment`, which was `before`.
-void NotePanelEdit(const View& view, bool is_summary, const FigureMoment& before,
+void NotePanelEdit(const View& view, bool is_summary, const UneditedPanel& before,
                    OfferedMoment& moment) {
+    if (!moment.edit) moment.unedited = before;
+    const FigureMoment& panel = moment.panel.value();
+    const EditedPanel edited{.is_in_summary = is_summary,
+                             .panel = panel,
+                             .wording = moment.wording,
+                             .has_typed_title = panel.title != moment.unedited.title,
+                             .has_typed_caption = panel.caption != moment.unedited.caption,
+                             .is_chosen = moment.is_chosen,
+                             .moment_hash = MomentHash(view.app_state.history, panel.position)};
     std::vector<EditedPanel>& panels = EditedPanelsOf(view);
-    if (!moment.edit_index || *moment.edit_index >= panels.size()) {
-        moment.edit_index = panels.size();
-        panels.push_back({.is_in_summary = is_summary});
-    }
-    EditedPanel& edited = panels[*moment.edit_index];
-    edited.panel = moment.panel.value();
-    edited.wording = moment.wording;
-    edited.has_typed_title |= edited.panel.title != before.title;
-    edited.has_typed_caption |= edited.panel.caption != before.caption;
-    edited.is_chosen = moment.is_chosen;
-    edited.moment_hash = MomentHash(view.app_state.history, edited.panel.position);
+    auto place = moment.edit ? std::ranges::find(panels, *moment.edit) : panels.end();
+    if (place != panels.end()) place = panels.erase(place);
+    moment.edit.reset();
+    if (edited.has_typed_title || edited.has_typed_caption ||
+        edited.is_chosen != moment.unedited.is_chosen)
+        moment.edit = *panels.insert(place, edited);
 }
 
 // Repeats the edits in a new `range`. If it then has no panel, chooses the moment on screen.
 void RestoreEditedPanels(const View& view, bool is_summary, ExportRange& range) {
-    const raft::sim::History& history = view.app_state.history;
-    for (std::size_t i = 0; i < EditedPanelsOf(view).size(); ++i) {
-        EditedPanel edited = EditedPanelsOf(view)[i];
-        if (edited.is_in_summary != is_summary) continue;
+    raft::sim::History& history = view.app_state.history;
+    range.edits = EditedPanelsOf(view, is_summary);
+    for (const EditedPanel& record : range.edits) {
+        EditedPanel edited = record;
         const auto position = FindEditedMoment(history, edited);
         if (!position ||
             (view.app_state.narration.has_unseen_future && position > history.position()))
             continue;
         edited.panel.position = *position;
         const auto proposed = std::ranges::find_if(range.moments, [&](const OfferedMoment& other) {
-            if (!other.is_chosen || other.edit_index) return false;
+            if (!other.is_chosen || other.edit) return false;
             // The panel of the outcome moves with the end of the run.
             return other.position == position ||
                    (!edited.is_chosen && !other.wording && other.position > position &&
                     !edited.panel.caption.empty() &&
                     other.panel.value().caption == edited.panel.caption);
         });
+        if (edited.has_typed_title) edited.panel.title.clear();
+        if (edited.has_typed_caption) edited.panel.caption.clear();
         const bool is_proposed = proposed != range.moments.end();
         OfferedMoment& moment = is_proposed ? *proposed : ListPanel(view, range, edited.panel);
         if (!is_proposed) moment.wording = edited.wording;
         ApplyWording(view, moment);
         moment.is_chosen = edited.is_chosen;
-        moment.edit_index = i;
-        if (edited.has_typed_title) moment.panel.value().title = edited.panel.title;
-        if (edited.has_typed_caption) moment.panel.value().caption = edited.panel.caption;
+        moment.edit = record;
+        FigureMoment& panel = moment.panel.value();
+        moment.unedited = {is_proposed, panel.title, panel.caption};
+        if (edited.has_typed_title) panel.title = record.panel.title;
+        if (edited.has_typed_caption) panel.caption = record.panel.caption;
+        if (moment.text.empty()) moment.text = panel.title;
     }
     if (FirstPanelIndex(range) == range.moments.size())
         ChoosePanel(view, range, range.current_index);
@@ -422,7 +471,9 @@ void RestoreEditedPanels(const View& view, bool is_summary, ExportRange& range) 
 SummaryExport& CurrentSummaryExport(const View& view) {
     SummaryExport& summary = view.SessionViewState<SummaryExport>();
     ExportRange& range = summary.range;
-    if (!range.moments.empty() && range.version == RunVersionOf(view)) return summary;
+    if (!range.moments.empty() && range.version == RunVersionOf(view) &&
+        range.edits == EditedPanelsOf(view, /*is_summary=*/true))
+        return summary;
     const SummaryFigure figure = view.app_state.summary_figure();
     const FigureOptions& options = figure.options;
     FigureChoices proposed{.views = options.views, .shows_messages = !options.hides_messages};
@@ -449,7 +500,7 @@ std::vector<FigureMoment> EditedSummaryPanels(const View& view) {
     std::vector<FigureMoment> panels;
     bool is_edited = false;
     for (const OfferedMoment& moment : CurrentSummaryExport(view).range.moments) {
-        is_edited |= moment.edit_index.has_value();
+        is_edited |= moment.edit.has_value();
         if (moment.is_chosen) panels.push_back(moment.panel.value());
     }
     if (!is_edited) return {};
@@ -469,7 +520,9 @@ Micros ClipEndFor(const View& view, Micros at) {
 ExportRange& CurrentExportRange(const View& view) {
     const RunVersion version = RunVersionOf(view);
     ExportRange& range = view.SessionViewState<ExportRange>();
-    if (!range.moments.empty() && range.version == version) return range;
+    if (!range.moments.empty() && range.version == version &&
+        range.edits == EditedPanelsOf(view, /*is_summary=*/false))
+        return range;
     range = {.version = version, .clip_end = static_cast<Micros>(EndOfRun(view))};
     ListMoments(view, range);
     ChoosePanel(view, range, range.current_index);
@@ -923,7 +976,7 @@ class ExportSheet {
                         {.width = -kButtonWidth, .hint = caption, .id = "caption-" + id});
             if (panel != before) {
                 constexpr double kTypingPauseSeconds = 0.4;
-                NotePanelEdit(view_, is_summary(), before, *moments[i]);
+                NoteEdit({true, before.title, before.caption}, *moments[i]);
                 range_.typing_ends_at = ImGui::GetTime() + kTypingPauseSeconds;
             }
             if (form_.Button(
@@ -932,6 +985,25 @@ class ExportSheet {
                 Choose(index);
             form_.NewLine();
         }
+    }
+
+    // Only the user can tell whether another branch, a later page or Undo still needs these edits.
+    void OfferToDiscardUnusedEdits() {
+        const auto is_unused = [&](const EditedPanel& edited) {
+            return edited.is_in_summary == is_summary() &&
+                   std::ranges::none_of(range_.moments, [&](const OfferedMoment& moment) {
+                       return moment.edit == edited;
+                   });
+        };
+        if (std::ranges::none_of(range_.edits, is_unused)) return;
+        if (form_.Button(_("Discard edits of unlisted moments"), {.is_link = true}))
+            std::erase_if(EditedPanelsOf(view_), is_unused);
+        form_.NewLine();
+    }
+
+    void NoteEdit(const UneditedPanel& before, OfferedMoment& moment) {
+        NotePanelEdit(view_, is_summary(), before, moment);
+        range_.edits = EditedPanelsOf(view_, is_summary());
     }
 
     void Choose(std::size_t index) {
@@ -947,7 +1019,8 @@ class ExportSheet {
             moment.is_chosen = false;
         }
         if (moment.is_chosen != was_chosen)
-            NotePanelEdit(view_, is_summary(), moment.panel.value(), moment);
+            NoteEdit({was_chosen, moment.panel.value().title, moment.panel.value().caption},
+                     moment);
     }
 
     void AddMomentsHint() {
@@ -955,6 +1028,7 @@ class ExportSheet {
         form_.Note(is_clip()
                        ? _("Click a moment to start or end the clip there.")
                        : _("What happened in this run, in order. Each checked moment is a panel."));
+        if (!is_clip()) OfferToDiscardUnusedEdits();
     }
 
     void AddMoments() {

@@ -10,8 +10,10 @@
 #include "app/session/runs/export_script.h"
 #include "app/session/runs/run_text.h"
 #include "app/session/scripts/scenarios.h"
+#include "app/session/storage/work_format.h"
 #include "app/session/workspace/authoring.h"
 #include "app/session/workspace/open_script.h"
+#include "app/session/workspace/run_links.h"
 #include "app/session/workspace/start.h"
 #include "raft/base/text.h"
 #include "raft/sim/script/fault_commands.h"
@@ -96,6 +98,15 @@ struct Window {
         driver.Type(text);
         for (int i = 0; i < 2 && !ui.dialogs.empty(); ++i) Press(ImGuiKey_Escape);
         REQUIRE(workspace.work().has_draft());
+    }
+    void AddPanel(const std::string& caption) {
+        workspace.work().panels().push_back({.panel = {.caption = caption}});
+    }
+    [[nodiscard]] std::string panel_captions() const {
+        std::string captions;
+        for (const views::EditedPanel& edited : workspace.work().panels())
+            captions += edited.panel.caption;
+        return captions;
     }
     // Autosaves, and starts again with nothing in memory.
     void Relaunch() {
@@ -986,19 +997,23 @@ TEST_CASE("saving: a rewording can be discarded, also once its step is gone") {
     window.BeginRewording("Typed");
     window.OpenDialog(Dialog::kAuthoring);
     SUBCASE("on its step") {
-        for (const char* const label : {"Editthisstep", "Discarddraft"}) window.Click(label);
+        for (const char* const label : {"Editthisstep", "Discarddraft", "Discard"})
+            window.Click(label);
         CHECK_FALSE(FindFrameText("Typed"));
     }
     SUBCASE("with all others") {
-        for (const char* const label : {"Saveandshare", "Discardalldrafts"}) window.Click(label);
+        for (const char* const label : {"Saveandshare", "Discardalldrafts", "Discard"})
+            window.Click(label);
     }
     SUBCASE("its step is deleted") {
         window.Click("Deletethisstep");
         CHECK(window.workspace.work().has_draft());
         window.OpenDialog(Dialog::kAuthoring);
-        for (const char* const label : {"Continueithere", "Discarddraft"}) window.Click(label);
+        for (const char* const label : {"Continueithere", "Discarddraft", "Discard"})
+            window.Click(label);
     }
-    CHECK(window.workspace.recent().FindWithDraft() == nullptr);
+    CHECK(window.workspace.recent().FindIf(
+              [](const session::Work& one) { return one.has_draft(); }) == nullptr);
 }
 
 TEST_CASE("saving: drafts that fit a lecture's changed file do not keep it from being reloaded") {
@@ -1147,6 +1162,123 @@ TEST_CASE("saving: edited panels outlast a restart, a new caption, and Save and 
     window.AddCaption("Early");
     window.NextPage();
     CHECK(has_edits());
+}
+
+TEST_CASE("saving: damaged panels are dropped, and Save asks before it deletes them") {
+    Window window;
+    std::string text = kTwoSlides;
+    std::size_t count = 0;
+    SUBCASE("no JSON") {
+        text += "# edited-panel: {\n";
+    }
+    SUBCASE("too many, with bad annotations") {
+        for (int i = 0; i < 201; ++i)
+            text += "# edited-panel: {\"annotations\":[\"?\"],\"mark\":1}\n";
+        count = 200;
+    }
+    window.Open(text);
+    CHECK(window.workspace.work().panels() == std::vector<views::EditedPanel>(count));
+    window.Save();
+    CHECK(window.asks());
+}
+
+TEST_CASE("saving: damaged records and drafts are harmless") {
+    CHECK_FALSE(
+        session::ParseRecord("{\"a\":" + std::string(99, '[') + std::string(99, ']') + "}"));
+    CHECK(session::ParseRecord(session::FormatRecord({.drafts = '"' + std::string(999, '[')})));
+    CHECK(session::ParseDrafts(R"({"rewordings":[{"language":99}]})").rewordings.at(0).language ==
+          raft::Language{});
+}
+
+TEST_CASE("saving: panels neither change a lesson nor reach its students") {
+    Window window;
+    const std::string lesson = "# lesson: own\ncluster 3\n" + kQuestion;
+    window.Open(lesson);
+    const std::string link = session::EmbeddedScriptLink("a.raft", "").value();
+    window.AddPanel("Mine");
+    window.OpenDialog(Dialog::kSave);
+    window.Click("Save");
+    REQUIRE(window.FileHas("a.raft", "Mine"));
+    CHECK(session::LoadScript("a.raft").value().homework.lesson_text == lesson);
+    CHECK(session::EmbeddedScriptLink("a.raft", "").value() == link);
+}
+
+TEST_CASE("saving: Start over keeps the file to which panels were saved") {
+    Window window;
+    SUBCASE("a plain script") {
+        window.Open("cluster 3\nrun 1s\n");
+    }
+    SUBCASE("with a question") {
+        window.Open("cluster 3\n" + kQuestion);
+    }
+    window.AddPanel("Mine");
+    window.Save();
+    REQUIRE(window.FileHas("a.raft", "Mine"));
+    for (int i = 0; i < 2; ++i) {
+        window.workspace.Apply(views::Restart{});
+        window.Settle();
+        CHECK(window.workspace.work().file().path == window.folder.At("a.raft"));
+        CHECK(window.panel_captions() == "Mine");
+        window.Relaunch();
+    }
+}
+
+TEST_CASE("saving: a reload keeps unsaved panels, and Save asks if the file has others") {
+    Window window;
+    std::string text = "cluster 3\n" + kQuestion;
+    SUBCASE("a scenario") {}
+    SUBCASE("a lesson") {
+        text.insert(0, "# lesson: own\n");
+    }
+    window.Open(text);
+    window.AddPanel("Mine");
+    for (const char* const line : {"# edited-panel: {\"caption\":\"Theirs\"}\n", "say \"Two\"\n"}) {
+        text += line;
+        window.folder.Write("a.raft", text);
+        CHECK(window.Reload() == session::FileChange::kReloaded);
+        window.Settle();
+        window.Relaunch();
+        CHECK(window.panel_captions() == "Mine");
+    }
+    window.OpenDialog(Dialog::kSave);
+    window.Click("Save");
+    CHECK(window.asks());
+}
+
+TEST_CASE("saving: a side run begins with the current panels, and a new step keeps its own") {
+    Window window;
+    window.Open(kTwoSlides);
+    window.AddPanel("A");
+    window.Do("crash S1");
+    REQUIRE(window.workspace.run().lesson().has_origin());
+    CHECK(window.panel_captions() == "A");
+    window.AddPanel("B");
+    window.OpenDialog(Dialog::kAuthoring);
+    window.driver.Type("New\n");
+    window.Settle();
+    REQUIRE_FALSE(window.workspace.run().lesson().has_origin());
+    CHECK(window.panel_captions() == "AB");
+}
+
+TEST_CASE("saving: only drafts that cannot be autosaved stay in memory and make Quit ask") {
+    Window window;
+    window.Relaunch();
+    session::RecentWork& recent = window.workspace.recent();
+    const auto add_draft = [&](std::unique_ptr<session::Run> run) {
+        session::Work& work = recent.Add(std::make_unique<session::Work>(std::move(run)));
+        work.drafts().new_step.caption.typed = "Typed";
+        return work.id();
+    };
+    const auto start = std::make_shared<const raft::sim::Cluster>(window.workspace.run().cluster());
+    const session::WorkId scene =
+        add_draft(std::make_unique<session::Run>(session::Document({}, start), /*narrates=*/false));
+    std::vector<session::WorkId> ids(52);
+    for (session::WorkId& id : ids) id = add_draft(window.workspace.run().Copy());
+    recent.Trim({&window.workspace.work()});
+    CHECK(recent.Find(scene) != nullptr);
+    CHECK(recent.Find(ids.front()) == nullptr);
+    CHECK_FALSE(recent.store()->Find(ids.front()).value_or(session::WorkRecord()).drafts.empty());
+    CHECK(QuestionBeforeQuit(window.workspace, window.ui));
 }
 
 TEST_CASE("saving: a failed Save keeps its dialog and the typed name") {
@@ -1701,6 +1833,135 @@ TEST_CASE("saving: the message about a reload names Recent work once") {
     window.Settle();
     CHECK(window.ui.toast_text == message);
     CHECK(FindFrameText("Reopenthepreviousrun"));
+}
+
+TEST_CASE("saving: Enter goes to the next row of a list, and never selects typed text") {
+    Window window;
+    window.OpenDialog(Dialog::kAuthoring);
+    const views::StepDraft& draft = window.workspace.work().drafts().new_step;
+    const auto type_near = [&](const char* label, render::Vec2 offset) {
+        window.driver.Click(FindFrameText(label).value() + offset);
+        window.Settle();
+        window.driver.Type("one\ntwo\nthree");
+        window.Settle();
+    };
+    SUBCASE("speaker notes") {
+        type_near("Speakernotes", {20, 29});
+        CHECK(draft.speaker_notes.at(0).typed == "one");
+        CHECK(draft.speaker_notes.at(2).typed == "three");
+    }
+    SUBCASE("a question and its choices") {
+        window.Click("Question");
+        window.driver.Type("Who\n?");
+        type_near("Right", {200, 4});
+        CHECK(draft.question.typed == "Who?");
+        CHECK(draft.choices.at(1).text.typed == "one");
+        CHECK(draft.choices.at(3).text.typed == "three");
+    }
+}
+
+TEST_CASE("saving: on the web, Enter in a list goes to the next row, and does not add the step") {
+    Window window;
+    views::HtmlPage& page = window.ui.view_state.Of<views::HtmlPage>();
+    page.is_enabled = true;
+    window.workspace.work().drafts().new_step = {.points = {{"one"}}, .caption = {"Mine"}};
+    window.OpenDialog(Dialog::kAuthoring);
+    page.input = {"authoring entered", "authoring point-0"};
+    window.driver.DrawFrame(0);
+    CHECK(window.workspace.work().has_draft());
+    const std::string& html = page.parts[views::HtmlPage::kDialog];
+    CHECK(html.find("point-1") < html.find("autofocus"));
+    CHECK(html.find("autofocus") < html.find("speaker-note-0"));
+}
+
+TEST_CASE("saving: Discard draft keeps its place, and asks first") {
+    Window window;
+    window.OpenDialog(Dialog::kAuthoring);
+    const render::Vec2 place = FindFrameText("Discarddraft").value();
+    window.driver.Type("Mine\n");
+    window.OpenDialog(Dialog::kAuthoring);
+    CHECK(FindFrameText("Discarddraft") == place);
+    window.driver.Type("Typed");
+    window.Click("Discarddraft");
+    window.driver.Click(place);
+    window.Click("Keepit");
+    CHECK(window.workspace.work().has_draft());
+}
+
+TEST_CASE("saving: a caption in the past keeps the time after the last action") {
+    Window window;
+    SUBCASE("after an action") {
+        window.Do("crash S1");
+    }
+    SUBCASE("beyond the end of a watched script") {
+        window.Open("cluster 3\nrun 100ms\n");
+    }
+    for (const char* const line : {"goto 247ms", "goto 70ms"}) window.Do(line);
+    window.AddCaption("Mine");
+    const session::Workspace whole = PlayedToEnd(window.workspace.run().script().source_text);
+    CHECK(whole.run().history().now() == 247 * raft::sim::kMillisecond);
+}
+
+TEST_CASE("saving: an autosave that was out of reach is not taken for another window's") {
+    Window window;
+    window.Do("crash S1");
+    window.Relaunch();
+    std::filesystem::rename("state", "away");
+    window.folder.Write("state", "");
+    window.Do("crash S2");
+    window.workspace.Flush();
+    std::filesystem::remove("state");
+    std::filesystem::rename("away", "state");
+    window.workspace.Flush();
+    CHECK(window.workspace.recent().TakeConflict().empty());
+    CHECK(window.workspace.recent().List().size() == 1);
+}
+
+TEST_CASE("saving: the version that a reload keeps names its file, and does not follow it") {
+    Window window;
+    window.AddCaption("Mine");
+    window.Save("a");
+    window.folder.Write("a.raft", "cluster 3\nsay \"Other\"\n");
+    REQUIRE(window.Reload() == session::FileChange::kReplaced);
+    window.Settle();
+    window.Click("Reopenthepreviousrun");
+    CHECK(window.workspace.work().file().path.ends_with("a.raft"));
+    CHECK(window.Reload() == session::FileChange::kDeferred);
+    window.Open("cluster 3\nsay \"Third\"\n");
+    CHECK(std::ranges::count(window.workspace.recent().List(), "Mine",
+                             [](const auto& record) { return record.summary.page_text; }) == 1);
+}
+
+TEST_CASE("saving: a toast gives way to a dialog") {
+    Window window;
+    window.OpenDialog(Dialog::kExport);
+    window.ui.toast_text = "Toast";
+    window.Settle();
+    CHECK(FindFrameText("Toast").value().y < FindFrameText("Content").value().y);
+}
+
+TEST_CASE("saving: Export shows a rewording whose moment an inserted action has removed") {
+    Window window;
+    window.Do("run 400ms");
+    window.OpenDialog(Dialog::kExport);
+    window.Click("Summary");
+    window.driver.Click(FindFrameText("Remove").value() + render::Vec2{-60, 4});
+    window.Settle();
+    window.driver.PressWith(ImGuiKey_LeftCtrl, ImGuiKey_A);
+    window.driver.Type("Reworded");
+    window.Settle();
+    window.ui.dialogs.clear();
+    window.Do("goto 10ms");
+    window.AddCaption("One");
+    window.Do("crash S1");
+    window.AddCaption("Two");
+    window.OpenDialog(Dialog::kExport);
+    for (const char* const content : {"Slides", "Summary"}) {
+        window.Click(content);
+        CHECK(FindFrameText("RewordedCopy"));
+    }
+    window.Click("Discardedits");
+    CHECK(window.workspace.work().panels().empty());
 }
 
 }  // namespace app::saving_test

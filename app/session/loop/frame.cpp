@@ -407,7 +407,7 @@ std::vector<views::RecentItem> RecentItemsOf(const Workspace& workspace, views::
              .file_name = views::WithoutFolder(record.file.path),
              .differs_from_file = record.kind == WorkRecord::Kind::kLesson
                                       ? record.effort == Effort::kUnsavedEdit
-                                      : record.has_unsaved_changes,
+                                      : record.has_unsaved_changes || record.has_unsaved_panels(),
              .has_file_changed = ui.view_state.Of<FileHashes>().HasChanged(record.file),
              .is_lecture = record.kind == WorkRecord::Kind::kOwnLecture,
              .is_only_watched = record.effort == Effort::kNone,
@@ -981,13 +981,13 @@ struct Dispatcher {
     // Returns whether `edit` was carried out. If not, a toast says why.
     [[nodiscard]] bool Edit(const views::EditStep& edit) const {
         // The edit may make new work, to which the other drafts and the panels then belong.
-        const std::vector<views::EditedPanel> panels = workspace.script_work().panels();
+        const std::vector<views::EditedPanel> panels = workspace.saved_work().panels();
         views::StepDrafts drafts = std::exchange(workspace.script_work().drafts(), {});
         const auto kept = EditStep(workspace, edit);
         workspace.FinishWork();  // Canceling the load would discard the typed step.
         if (kept.ok()) drafts.OnEdit(edit);
         workspace.script_work().SetDrafts(std::move(drafts));
-        workspace.script_work().panels() = panels;
+        if (kept.ok()) workspace.script_work().panels() = panels;
         const raft::LocalizedText message =
             !kept.ok() ? kept.error()
             : kept.value() == KeptBranches::kCurrent
@@ -1061,8 +1061,12 @@ std::optional<views::Confirmation> QuestionBeforeQuit(const Workspace& workspace
         question.offers_save = work == &workspace.work();
     }
     const bool autosaves = workspace.recent().store() && workspace.save_error().empty();
-    if (const Work* const work = workspace.recent().FindWithDraft();
-        work != nullptr && !(autosaves && work->is_storable())) {
+    const auto has_draft = [](const Work& one) { return one.has_draft(); };
+    const auto has_unstorable_draft = [](const Work& one) {
+        return one.has_draft() && !one.is_storable();
+    };
+    if (const Work* const work = autosaves ? workspace.recent().FindIf(has_unstorable_draft)
+                                           : workspace.recent().FindIf(has_draft)) {
         reasons.push_back(raft::FormatText(_("Some text that you have typed for \"{title}\" is not "
                                              "in a step yet. Quitting discards it."),
                                            {{"title", work->run().script().title}}));

@@ -152,7 +152,26 @@ raft::LocalizedText ValidPrefixText(std::size_t command_count, bool ends_early) 
 
 }  // namespace
 
+ScriptAndPanels SplitOffPanels(std::string_view text) {
+    ScriptAndPanels parts;
+    std::size_t skipped_count = 0;
+    while (!text.empty()) {
+        const std::string_view rest = text;
+        const std::string_view line = raft::TakeUpTo(text, '\n');
+        if (line.starts_with(kPanelPrefix)) {
+            parts.panel_lines.append(line.substr(0, line.find('\r'))).append("\n");
+            skipped_count += 1;
+        } else {
+            parts.script.append(std::exchange(skipped_count, 0), '\n');
+            parts.script.append(rest.substr(0, line.size() + 1));
+        }
+    }
+    return parts;
+}
+
 Result<LoadedScript> LoadScriptText(const std::string& source, std::string_view text) {
+    const ScriptAndPanels parts = SplitOffPanels(text);
+    text = parts.script;
     auto parsed = raft::sim::ParseScript(text);
     auto saved = ParseSavedSession(text);
     const auto* error = std::get_if<raft::sim::SyntaxError>(&parsed);
@@ -187,7 +206,8 @@ Result<LoadedScript> LoadScriptText(const std::string& source, std::string_view 
         .saved_session = std::move(saved.value()),
         .homework = {.lesson_text =
                          is_lesson ? raft::course::NormalizeLineEndings(text) : std::string()},
-        .source_text = keeps_text ? std::string(text) : std::string()};
+        .source_text = keeps_text ? std::string(text) : std::string(),
+        .panel_lines = parts.panel_lines};
 }
 
 OpenedScript OpenScriptText(const std::string& source, std::string_view text) {

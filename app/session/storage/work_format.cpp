@@ -2,7 +2,6 @@
 
 #include "app/session/storage/work_format.h"
 
-#include <algorithm>
 #include <cstdint>
 #include <type_traits>
 #include <utility>
@@ -32,6 +31,11 @@ struct JsonCodec {
     void Visit(Number& number) const {
         if (!reads) json = static_cast<std::uint64_t>(number);
         if (json.is_number_unsigned()) number = static_cast<Number>(json.get<std::uint64_t>());
+    }
+    void Visit(raft::Language& language) const {
+        auto index = static_cast<std::size_t>(language);
+        Visit(index);
+        if (index < raft::Languages().size()) language = static_cast<raft::Language>(index);
     }
     template <class Value>
     void Visit(std::vector<Value>& list) const {
@@ -102,13 +106,14 @@ struct JsonCodec {
         Field("answers", record.answer_count);
         Field("file", record.file.path);
         Field("file_hash", record.file.text_hash);
+        Field("script_hash", record.file.script_hash);
         Field("file_may_have_more", record.file.may_have_more);
         Field("unsaved", record.has_unsaved_changes);
         Field("written", record.has_written_file);
         Field("on_page", record.is_on_page);
         Field("drafts", record.drafts);
         Field("panels", record.panel_lines);
-        Field("unsaved_panels", record.has_unsaved_panels);
+        Field("saved_panels", record.saved_panel_lines);
     }
 
     void Visit(views::AuthoredText& text) const {
@@ -154,9 +159,6 @@ struct JsonCodec {
         Field("actions", position.action_count);
         Field("steps", position.step_count);
         Field("stages", position.stage_count);
-        Field("steps_at_time", position.steps_at_current_time);
-        Field("stages_since_step", position.stages_since_step);
-        Field("quiescent", position.is_quiescent);
     }
     void Visit(views::PanelWording& wording) const {
         Field("title", wording.title);
@@ -172,6 +174,9 @@ struct JsonCodec {
         Field("wording", edited.wording);
         Field("annotations", edited.panel.annotations);
         Field("mark", edited.panel.mark);
+        const raft::sim::Annotation unreadable;
+        std::erase(edited.panel.annotations, unreadable);
+        if (edited.panel.mark == unreadable) edited.panel.mark.reset();
         Field("position", edited.panel.position);
         Field("hash", edited.moment_hash);
     }
@@ -185,8 +190,25 @@ std::string EncodeObject(Value& value) {
     return raft::ReplaceAll(ToJsonLine(json), "\x7F", "\\u007f");
 }
 
+// Copying a deeply nested value would overflow the stack.
+bool IsNestedTooDeeply(std::string_view json) {
+    constexpr int kDepthMax = 32;
+    int depth = 0;
+    bool is_in_string = false;
+    for (std::size_t i = 0; i < json.size() && depth <= kDepthMax; ++i) {
+        const char letter = json[i];
+        if (letter == '\\') i += 1;
+        if (letter == '"') is_in_string = !is_in_string;
+        if (is_in_string) continue;
+        if (letter == '[' || letter == '{') depth += 1;
+        if (letter == ']' || letter == '}') depth -= 1;
+    }
+    return depth > kDepthMax;
+}
+
 template <class Value>
 std::optional<Value> DecodeObject(std::string_view line) {
+    if (IsNestedTooDeeply(line)) return std::nullopt;
     Json json = Json::parse(line, nullptr, false);
     if (!json.is_object()) return std::nullopt;
     Value value;
@@ -215,25 +237,19 @@ views::StepDrafts ParseDrafts(std::string_view line) {
     return DecodeObject<views::StepDrafts>(line).value_or(views::StepDrafts());
 }
 
-std::string WithPanels(std::string_view script, std::vector<views::EditedPanel> panels) {
+std::string FormatPanels(std::vector<views::EditedPanel> panels) {
     std::string text;
-    while (!script.empty()) {
-        const std::string_view line = raft::TakeUpTo(script, '\n');
-        if (!line.starts_with(kPanelPrefix)) text.append(line).append("\n");
-    }
     for (views::EditedPanel& panel : panels)
         text.append(kPanelPrefix).append(EncodeObject(panel)).append("\n");
     return text;
 }
 
-std::vector<views::EditedPanel> PanelsIn(std::string_view script) {
-    constexpr std::ptrdiff_t kBracketsMax = 500;  // Deep nesting would overflow the stack.
+std::vector<views::EditedPanel> ParsePanels(std::string_view lines) {
+    constexpr std::size_t kPanelsMax = 200;  // The dialog replays a part of the run for each.
     std::vector<views::EditedPanel> panels;
-    while (!script.empty()) {
-        const std::string_view line = raft::TakeUpTo(script, '\n');
-        if (!line.starts_with(kPanelPrefix) ||
-            std::ranges::count(line, '[') + std::ranges::count(line, '{') > kBracketsMax)
-            continue;
+    while (!lines.empty() && panels.size() < kPanelsMax) {
+        const std::string_view line = raft::TakeUpTo(lines, '\n');
+        if (!line.starts_with(kPanelPrefix)) continue;
         if (auto panel = DecodeObject<views::EditedPanel>(line.substr(kPanelPrefix.size())))
             panels.push_back(std::move(*panel));
     }

@@ -24,12 +24,9 @@ namespace app::session {
 // The result needs `StepDrafts::OnScript`.
 [[nodiscard]] render::views::StepDrafts ParseDrafts(std::string_view line);
 
-// Begins the comment line of a script that holds one edited panel.
-constexpr std::string_view kPanelPrefix = "# edited-panel: ";
-// Returns `script` with a line for each of `panels` at its end, in place of those that it had.
-[[nodiscard]] std::string WithPanels(std::string_view script,
-                                     std::vector<render::views::EditedPanel> panels);
-// Returns the panels of `script`, which is untrusted.
-[[nodiscard]] std::vector<render::views::EditedPanel> PanelsIn(std::string_view script);
+// Returns a line that begins with `kPanelPrefix` for each of `panels`.
+[[nodiscard]] std::string FormatPanels(std::vector<render::views::EditedPanel> panels);
+// Returns the first 200 readable panels of `lines`, which are untrusted. So are their positions.
+[[nodiscard]] std::vector<render::views::EditedPanel> ParsePanels(std::string_view lines);
 
 }  // namespace app::session

@@ -66,12 +66,14 @@ struct WorkRecord {
     std::uint64_t attempt_id = 0;  // `Homework::session_id`.
     std::uint64_t answer_count = 0;
     UserFile file{};
-    bool has_unsaved_changes = false;  // Since it was opened, or saved to `file`.
+    bool has_unsaved_changes = false;  // Of the run, since it was opened or saved to `file`.
     bool has_written_file = false;  // The text that `file` stands for was saved, and not only read.
     bool is_on_page = false;
-    std::string drafts{};       // See `FormatDrafts`.
-    std::string panel_lines{};  // See `WithPanels`.
-    bool has_unsaved_panels = false;
+    std::string drafts{};             // See `FormatDrafts`.
+    std::string panel_lines{};        // See `FormatPanels`.
+    std::string saved_panel_lines{};  // Those that it has last taken from a file, or saved.
+
+    [[nodiscard]] bool has_unsaved_panels() const { return panel_lines != saved_panel_lines; }
 };
 
 // Returns the record in the autosave at `path`; nullopt if that is unreadable or has none.

@@ -14,7 +14,6 @@
 
 #include "app/session/runs/run_text.h"
 #include "app/session/scripts/link.h"
-#include "app/session/storage/work_format.h"
 #include "app/session/workspace/open_script.h"
 #include "raft/base/text.h"
 #include "raft/course/script_pages.h"
@@ -357,9 +356,6 @@ Result<ScriptInLines> RunInLines(const Run& shown, KeptBranches kept) {
     restorer.AppendSettings(result.lines);
     result.insert_index = result.lines.size();
     const ScriptLines ahead = ScriptTo(history, end, {}, history.position());
-    if (remaining_lines.empty() && end.position.action_count == history.position().action_count &&
-        std::ranges::none_of(ahead, &sim::Command::Is<sim::SetBookmark>, CommandIn))
-        return result;
     if (!writes_tree) restorer.Append(ahead, true, result.lines);
     restorer.ContinueFrom(end);
     const std::size_t recorded_count = result.lines.size();
@@ -417,6 +413,15 @@ std::optional<ScriptInLines> WatchedLines(const Run& run) {
     const ScriptLines way = TimeBetween(run.history(), done_at, here);
     const std::size_t insert_index = static_cast<std::size_t>(at - lines.begin()) + way.size();
     lines.insert(at, way.begin(), way.end());
+    // The user may have watched beyond the script's end, and then gone back.
+    const sim::Position end = EndOfRun(run.history()).position;
+    while (!runner.finished(replay) && !runner.problem() && replay.position() < end) {
+        runner.StepOne(replay);
+        replay.ClearEvents();
+        if (replay.total_work() > kEventsMax) return std::nullopt;
+    }
+    if (const sim::Position last = std::max(here, replay.position()); last < end)
+        std::ranges::move(TimeBetween(run.history(), last, end), std::back_inserter(lines));
     return ScriptInLines{std::move(lines), insert_index};
 }
 
@@ -878,7 +883,7 @@ raft::MsgId WhyAskBeforeSaving(const Work& work, const std::string& path, std::s
         return _(
             "Some later lines of {path} fail after your actions. Replacing it turns them into "
             "comments, and later captions may no longer be true.");
-    if (file.may_have_more)
+    if (file.may_have_more || work.LacksPanelsOf(old_text.value()))
         return _(
             "{path} may have steps, branches or comments that this version lacks. Replacing it "
             "discards them.");
@@ -1112,6 +1117,10 @@ Result<std::string> AuthoredScriptText(const Run& run, const std::string& title,
                                        KeptBranches kept) {
     const LoadedScript& open_script = run.script();
     const bool is_unchanged = !open_script.source_text.empty() && !run.has_actions();
+    // Even an added seed or title would make it another lesson, which earlier hand-ins do not fit.
+    if (is_unchanged && as_lesson && RecordsAnswers(open_script.kind) &&
+        kept == KeptBranches::kAll && (title.empty() || title == open_script.title.english()))
+        return open_script.source_text;
     auto script_in_lines =
         is_unchanged ? Result<ScriptInLines>(ScriptInLines{SplitLines(open_script.source_text)})
                      : RunInLines(run, kept);

@@ -30,7 +30,8 @@ OpenedScript OpenScript(const std::string& source) {
         OpenedScript opened = OpenScriptText(source, text.value());
         if (auto* script = std::get_if<LoadedScript>(&opened);
             script != nullptr && !script->saved_session && source.ends_with(".raft")) {
-            script->user_file = {ResolvePath(source), raft::Fnv1a(text.value())};
+            script->user_file = {ResolvePath(source), raft::Fnv1a(text.value()),
+                                 raft::Fnv1a(script->source_text)};
         }
         return opened;
     }
@@ -192,7 +193,7 @@ void ResumeWork(LoadedScript& script, const WorkRecord& record) {
         return;
     }
     script.path_or_id = script.is_edited_in_app ? scenario : record.source;
-    if (raft::Fnv1a(script.source_text) != record.file.text_hash) return;
+    if (raft::Fnv1a(script.source_text) != record.file.script_hash) return;
     script.user_file = record.file;
     // The source may be relative to another working directory.
     if (std::error_code error; !script.is_edited_in_app && !FindScenario(record.source) &&

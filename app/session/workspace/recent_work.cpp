@@ -54,7 +54,9 @@ void RecentWork::Trim(const std::vector<Work*>& open) {
     std::vector<Work*> closed;  // The oldest first.
     std::vector<Work*> dropped;
     for (const auto& work : works_) {
-        if (std::ranges::count(open, work.get()) > 0 || work->has_draft()) continue;
+        if (std::ranges::count(open, work.get()) > 0) continue;
+        // Memory is the only place that has such a draft.
+        if (work->has_draft() && !(store_ && work->is_storable())) continue;
         const bool is_from_scene = work->run().document().starts_from_cluster_copy();
         const bool has_content =
             is_from_scene ? work->effort() != Effort::kNone : work->is_storable();
@@ -90,11 +92,6 @@ Work* RecentWork::FindIf(bool (*is_wanted)(const Work&)) const {
         if (is_wanted(*work) && FindCurrent(work->id()) != nullptr) return work.get();
     }
     return nullptr;
-}
-
-const Work* RecentWork::FindWithDraft() const {
-    const auto found = std::ranges::find_if(works_, &Work::has_draft);
-    return found == works_.end() ? nullptr : found->get();
 }
 
 Work* RecentWork::FindCurrent(WorkId id) const {
@@ -155,7 +152,8 @@ void RecentWork::RestoreLostAutosaves() {
         if (!work->HasLostAutosave(stored)) continue;
         // Evicted work must not be the next to go, but a copy must not pass for the newer version.
         if (!stored) work->MarkUsed(NextTimeMs());
-        work->ForgetAutosave();
+        // One that is only out of reach may return, and must not pass for another window's then.
+        if (stored) work->ForgetAutosave();
         pending_.push_back({.work = work.get(), .result = store_->Write(work->BeginAutosave())});
     }
     Finish();

@@ -36,7 +36,6 @@ class RecentWork {
     // These return null if there is none. Of several, they return the most recently used.
     [[nodiscard]] Work* Find(WorkId id) const;
     [[nodiscard]] Work* FindIf(bool (*is_wanted)(const Work&)) const;
-    [[nodiscard]] const Work* FindWithDraft() const;
     // Like `Find`, but also null if another window has stored a newer version.
     [[nodiscard]] Work* FindCurrent(WorkId id) const;
 

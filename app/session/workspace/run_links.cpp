@@ -57,6 +57,7 @@ Result<std::string> EmbeddedScriptLink(const std::string& source, const std::str
     const auto builtin = is_file ? std::nullopt : FindScenario(ScenarioIdOf(source));
     auto text = builtin ? Result<std::string>(std::string(*builtin)) : ReadScriptFile(source);
     if (!text.ok()) return text;
+    text = SplitOffPanels(text.value()).script;
     if (const auto script = LoadScriptText(source, text.value()); !script.ok())
         return Error{script.error()};
     if (text.value().size() <= kPackedTextMax) {

@@ -96,7 +96,7 @@ WorkRecord::Kind RecordKindOf(const Run& run) {
 }
 
 Work::Work(std::unique_ptr<Run> run)
-    : id_(RandomId()), run_(std::move(run)), panels_(PanelsIn(run_->script().source_text)) {
+    : id_(RandomId()), run_(std::move(run)), panels_(ParsePanels(run_->script().panel_lines)) {
     // A side run has the script of its page, but must not be saved over that one's file.
     if (run_->lesson().has_origin()) {
         MarkSaved({});
@@ -110,8 +110,9 @@ Work::Work(std::unique_ptr<Run> run)
 Work::Work(std::unique_ptr<Run> run, const WorkRecord& stored)
     : id_(stored.id),
       run_(std::move(run)),
-      panels_(PanelsIn(stored.panel_lines)),
+      panels_(ParsePanels(stored.panel_lines)),
       known_effort_({run_->content(), std::min(stored.effort, Effort::kOwnRun)}),
+      saved_panels_(ParsePanels(stored.saved_panel_lines)),
       is_kept_(true),
       version_(stored.version),
       base_version_(stored.version),
@@ -123,7 +124,6 @@ Work::Work(std::unique_ptr<Run> run, const WorkRecord& stored)
     NoteSaveOf(stored);
     SetDrafts(ParseDrafts(stored.drafts));
     version_drafts_ = FormatDrafts(drafts_);
-    if (stored.has_unsaved_panels) saved_panels_.reset();
     if (stored.has_unsaved_changes) saved_content_.reset();
     if (stored.effort == Effort::kUnsavedEdit) saved_text_hash_ = 0;
 }
@@ -155,12 +155,12 @@ WorkRecord Work::Record() const {
             .attempt_id = run_->script().homework.session_id,
             .answer_count = run_->content().answer_count,
             .file = file_,
-            .has_unsaved_changes = has_unsaved_changes(),
+            .has_unsaved_changes = has_unsaved_run(),
             .has_written_file = has_written_file(),
             .is_on_page = run_->lesson().narrator().active(),
             .drafts = FormatDrafts(drafts_),
-            .panel_lines = WithPanels("", panels_),
-            .has_unsaved_panels = has_unsaved_panels()};
+            .panel_lines = FormatPanels(panels_),
+            .saved_panel_lines = FormatPanels(saved_panels_)};
 }
 
 void Work::MarkUsed(std::uint64_t now_ms) {
@@ -242,7 +242,7 @@ std::unique_ptr<Work> Work::StartOver(std::unique_ptr<Run> next) {
     std::unique_ptr<Run> old = ExchangeRun(std::move(next));
     if (!had_unsaved_edit) MarkSaved(file_);
     if (!old->has_actions() && old->content().answer_count == 0) return nullptr;
-    if (old->has_actions() && run_->content().text_hash != file_.text_hash)
+    if (old->has_actions() && run_->content().text_hash != file_.script_hash)
         NoteThatFileMayHaveMore();
     auto previous = std::make_unique<Work>(std::move(old));
     previous->panels_ = panels_;
@@ -306,7 +306,9 @@ void Work::MarkSaved(UserFile file) {
 
 void Work::MarkRead() {
     MarkSaved(run_->script().user_file);
-    if (!has_unsaved_panels()) saved_panels_ = panels_ = PanelsIn(run_->script().source_text);
+    const std::vector<views::EditedPanel> read = ParsePanels(run_->script().panel_lines);
+    if (!has_unsaved_panels()) panels_ = read;
+    if (panels_ == read) saved_panels_ = read;
 }
 
 void Work::NoteSaveOf(const WorkRecord& stored) {
@@ -327,9 +329,13 @@ bool Work::has_unsaved_edit() const {
     return saved_text_hash_ != run_->content().text_hash;
 }
 
-bool Work::has_unsaved_changes() const {
-    return saved_content_ != run_->content() || run_->content().answer_count > 0 ||
-           has_unsaved_panels();
+bool Work::has_unsaved_run() const {
+    return saved_content_ != run_->content() || run_->content().answer_count > 0;
+}
+
+bool Work::LacksPanelsOf(const std::string& file_text) const {
+    const std::string lines = SplitOffPanels(file_text).panel_lines;
+    return !lines.empty() && lines != FormatPanels(saved_panels_) && lines != FormatPanels(panels_);
 }
 
 std::string Work::SuggestedPath() const {
@@ -342,12 +348,13 @@ std::string Work::SuggestedPath() const {
 }
 
 Result<Done> Work::SaveAs(const std::string& path, const std::string& text) {
-    const std::string whole_text = WithPanels(text, panels_);
+    const std::string script = text.ends_with('\n') ? text : text + "\n";
+    const std::string whole_text = script + FormatPanels(panels_);
     Result<Done> written = WriteFileAtomically(path, whole_text);
     if (!written.ok()) return written;
     written_hash_ = raft::Fnv1a(whole_text);
     saved_panels_ = panels_;
-    MarkSaved({path, written_hash_});
+    MarkSaved({path, written_hash_, raft::Fnv1a(script)});
     return written;
 }
 
@@ -402,8 +409,10 @@ WorkWrite Work::BeginAutosave() {
     const bool matches_file = !file_.path.empty() && !has_unsaved_changes();
     const std::string drafts = FormatDrafts(drafts_);
     // Two windows that have read the same text from the file agree on its version.
-    if (has_changed_since_version())
-        version_ = matches_file ? file_.text_hash ^ raft::Fnv1a(file_.path + drafts) : RandomId();
+    if (has_changed_since_version()) {
+        const std::string rest = file_.path + drafts + FormatPanels(panels_);
+        version_ = matches_file ? file_.text_hash ^ raft::Fnv1a(rest) : RandomId();
+    }
     if (drafts != version_drafts_) is_reloaded_ = false;
     version_content_ = run_->content();
     version_file_ = file_;

@@ -48,6 +48,9 @@ class Work {
     [[nodiscard]] bool has_draft() const { return drafts_.has_text(); }
     // The panels of the export dialog. They outlast every change too, and are saved with the run.
     [[nodiscard]] std::vector<views::EditedPanel>& panels() { return panels_; }
+    [[nodiscard]] bool has_unsaved_panels() const { return saved_panels_ != panels_; }
+    // Begins with the panels of `origin`, which do not count as changes of this work.
+    void InheritPanels(const Work& origin) { saved_panels_ = panels_ = origin.panels_; }
     // Whether it is a sandbox in which at most time has passed.
     [[nodiscard]] bool is_blank() const;
 
@@ -84,9 +87,13 @@ class Work {
     [[nodiscard]] const UserFile& file() const { return file_; }
     // Whether the script's text has changed since it was opened or saved.
     [[nodiscard]] bool has_unsaved_edit() const;
-    // Whether that, the actions or the panels have changed, or there are answers, which no script
-    // holds.
-    [[nodiscard]] bool has_unsaved_changes() const;
+    // Whether that or the actions have changed, or there are answers, which no script holds.
+    [[nodiscard]] bool has_unsaved_run() const;
+    [[nodiscard]] bool has_unsaved_changes() const {
+        return has_unsaved_run() || has_unsaved_panels();
+    }
+    // Whether `file_text` has panels that this work could not read, or has not taken.
+    [[nodiscard]] bool LacksPanelsOf(const std::string& file_text) const;
     // Whether the text that `file()` stands for was saved from this work, and not only read.
     [[nodiscard]] bool has_written_file() const {
         return !file_.path.empty() && written_hash_ == file_.text_hash;
@@ -140,7 +147,6 @@ class Work {
         bool is_reload = false;
     };
 
-    [[nodiscard]] bool has_unsaved_panels() const { return saved_panels_ != panels_; }
     [[nodiscard]] bool has_changed_since_version() const;
     // The part of that which the run's revision does not show: drafts and panels.
     [[nodiscard]] bool has_typed_since_version() const;
@@ -163,7 +169,7 @@ class Work {
     std::uint64_t written_hash_ = 0;          // Of the text that was saved last.
     std::optional<Content> saved_content_{};  // As opened or saved; nullopt if it is unknown.
     std::uint64_t saved_text_hash_ = 0;       // The same for its text; 0 if it is unknown.
-    std::optional<std::vector<views::EditedPanel>> saved_panels_ = panels_;  // Likewise.
+    std::vector<views::EditedPanel> saved_panels_ = panels_;  // As last taken or saved.
     std::optional<LoadedScript> deferred_reload_{};
 
     bool is_kept_ = false;

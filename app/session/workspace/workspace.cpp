@@ -113,7 +113,9 @@ void Workspace::Show(Work& next, Placement placement) {
 bool Workspace::Push(std::unique_ptr<Run> next) {
     if (next == nullptr) return false;
     LeaveRun();
-    Show(recent_->Add(std::make_unique<Work>(std::move(next))), Placement::kOnTop);
+    Work& pushed = recent_->Add(std::make_unique<Work>(std::move(next)));
+    if (pushed.run().lesson().has_origin()) pushed.InheritPanels(saved_work());
+    Show(pushed, Placement::kOnTop);
     return true;
 }
 
@@ -229,7 +231,9 @@ raft::LocalizedText Workspace::KeepWhatIfRun() {
     auto copy = std::make_unique<Run>(run().document().CopyForSideRun(), /*narrates=*/true);
     copy->document().Detach();
     (void)copy->lesson().Do(raft::sim::SwitchBranch{comparison_.Keep(copy->document())});
-    recent_->Add(std::make_unique<Work>(std::move(copy))).MarkSaved({});
+    Work& kept = recent_->Add(std::make_unique<Work>(std::move(copy)));
+    kept.InheritPanels(work());
+    kept.MarkSaved({});
     MarkTopUsed();
     return _("The what-if run is kept in Recent work.");
 }

@@ -8,6 +8,7 @@
 
 #include "app/session/scripts/input_files.h"
 #include "app/session/scripts/link.h"
+#include "app/session/storage/work_format.h"
 #include "app/session/workspace/open_script.h"
 #include "app/session/workspace/workspace.h"
 #include "raft/base/text.h"
@@ -137,8 +138,9 @@ static FileChange JudgeChange(const WorkRecord& work, const UserFile& file,
         if (other.id != work.id) return FileChange::kDeferred;
         is_own_text = true;
     }
-    const bool is_only_read = !work.has_written_file && work.source != kStoryPrefix &&
-                              work.kind == WorkRecord::Kind::kOwnLecture;
+    const bool is_only_read =
+        !work.has_written_file && work.source != kStoryPrefix &&
+        (work.kind == WorkRecord::Kind::kOwnLecture || work.has_unsaved_panels());
     return is_own_text || is_only_read ? FileChange::kReloaded : FileChange::kReplaced;
 }
 
@@ -322,7 +324,12 @@ FileChange Workspace::ReloadScript(LoadedScript script) {
         current.NoteSaveOf(*stored);
     if (change == FileChange::kReplaced) {
         KeepAsPrevious(current.run().Copy());
-        recent_->Find(previous_work_id_)->KeepAsOwnRun();
+        Work& kept = *recent_->Find(previous_work_id_);
+        kept.KeepAsOwnRun();
+        // It is now like any closed work whose file has changed.
+        kept.MarkSaved(record.file);
+        kept.NoteSaveOf(record);
+        if (!current.has_unsaved_panels()) kept.InheritPanels(current);
     }
     std::size_t page = current.run().narration().page;
     // The pages may have moved, and a student who is led past a question forfeits it.
@@ -351,6 +358,17 @@ void Workspace::Resize(std::uint32_t voter_count) {
     if (auto error = run().lesson().RejectionReason(start); !error.empty())
         return run().document().ReportError(std::move(error));
     Load(SandboxLike(run().cluster(), start), {Placement::kInPlace});
+}
+
+// Returns whether the file of `work` holds its original `script`, and no actions of the user.
+static bool HasFileOfScript(const Work& work, const LoadedScript& script) {
+    const UserFile& file = work.file();
+    if (file.path.empty()) return false;
+    if (script.user_file.path == file.path && script.user_file.script_hash == file.script_hash)
+        return true;
+    // Save may have respelled the script, or added its title and seed.
+    return !work.run().script().source_text.empty() && !FindScenario(script.path_or_id) &&
+           !work.run().has_actions() && !work.has_unsaved_run();
 }
 
 void Workspace::Restart() {
@@ -383,11 +401,11 @@ void Workspace::Restart() {
         script.homework.lesson_text = raft::course::NormalizeLineEndings(script.source_text);
     // The user's own script keeps its identity, and its actions or answers become other work. A
     // file to which actions were saved stays with those.
-    const bool has_own_file = !script.user_file.path.empty() && script.user_file == current.file();
-    if (script.is_edited_in_app || IsOwnLecture(script) || has_own_file) {
+    if (script.is_edited_in_app || IsOwnLecture(script) || HasFileOfScript(current, script)) {
         to.change = Destination::Change::kStartOver;
     } else if (!old.script().saved_session) {
         script.user_file = {};
+        if (!script.source_text.empty()) script.panel_lines = FormatPanels(current.panels());
     }
     Load(std::move(script), std::move(to));
 }

@@ -1,6 +1,6 @@
-// Two windows edit, draft, save, open, return, reload and are killed at random. After each step,
-// every file, every recent item and the screen are compared with a model that knows only lists of
-// words.
+// Two windows edit, draft, add panels, save, open, return, reload and are killed at random. After
+// each step, every file, every recent item and the screen are compared with a model that knows only
+// lists of words.
 #include <doctest/doctest.h>
 
 #include <array>
@@ -40,15 +40,31 @@ Words WordsOf(const session::Run& run) {
     return WordsIn(IsOwnLecture(run.script()) ? run.script().source_text : SessionText(run));
 }
 
+Words PanelsOf(session::Work& work) {
+    Words words;
+    for (const views::EditedPanel& edited : work.panels()) words += edited.panel.caption;
+    return words;
+}
+
+struct FileText {
+    Words words{};
+    Words panels{};
+
+    bool operator==(const FileText&) const = default;
+};
+
 struct Item {
     bool is_lecture = false;
     Words words{};
     std::string file{};
-    Words file_words{};  // As it has last read or written them.
-    int change = 0;      // Tells apart two changes that lead to the same words.
+    FileText file_text{};  // As it has last read or written it.
+    int change = 0;        // Tells apart two changes that lead to the same words.
     std::vector<std::vector<raft::sim::Command>> drafts{};  // The steps that they reword.
+    Words panels{};
+    Words saved_panels{};
 
-    [[nodiscard]] bool is_saved() const { return !file.empty() && words == file_words; }
+    [[nodiscard]] bool is_saved() const { return !file.empty() && words == file_text.words; }
+    [[nodiscard]] bool matches_file() const { return is_saved() && panels == saved_panels; }
     bool operator==(const Item&) const = default;
 };
 
@@ -67,7 +83,7 @@ class Model {
 
     void Step() {
         Window& window = windows_[random_.Below(2)];
-        const std::uint64_t choice = random_.Below(window.id == 0 ? 3 : 19);
+        const std::uint64_t choice = random_.Below(window.id == 0 ? 3 : 22);
         INFO("window ", &window - windows_.data(), ", choice ", choice);
         // A window that is about to be killed has no chance to notice anything.
         if (choice != 7) NoticesOtherWindow(window);
@@ -85,6 +101,8 @@ class Model {
             Start(window);
         } else if (choice == 9) {
             window.workspace->Apply(views::Return{});
+        } else if (choice >= 19) {
+            AddPanel(window);
         } else if (window.item.is_lecture) {
             if (choice == 10) Undo(window);
             if (choice == 11 || choice == 12) Save(window);
@@ -126,7 +144,7 @@ class Model {
     // A version on screen that no file has becomes an item of its own once it has been replaced.
     void NoticesOtherWindow(Window& window) {
         if (window.id == 0 || items_.at(window.id) == window.item) return;
-        if (window.item.is_saved() && window.item.drafts.empty() &&
+        if (window.item.matches_file() && window.item.drafts.empty() &&
             !window.workspace->work().deferred_reload())
             return;
         window.workspace->Flush();
@@ -144,6 +162,13 @@ class Model {
         item.drafts.push_back(step);
         Changes(window, item);
     }
+    void AddPanel(Window& window) {
+        const Words word = "w" + std::to_string(++word_count_) + "w";
+        window.workspace->work().panels().push_back({.panel = {.caption = word}});
+        Item item = window.item;
+        item.panels += word;
+        Changes(window, item);
+    }
     void DiscardDrafts(Window& window) {
         if (window.item.drafts.empty()) return;
         window.workspace->Apply(views::ReopenWork{window.id});
@@ -156,7 +181,7 @@ class Model {
 
     // A change to what another window has changed since makes a copy, and says so.
     void Changes(Window& window, Item item) {
-        item.change = item.is_saved() ? 0 : ++counter_;
+        item.change = item.matches_file() ? 0 : ++counter_;
         const Item& stored = items_.at(window.id);
         const bool conflicts = stored != window.item && stored != item && item != window.item;
         window.workspace->FinishWork();
@@ -220,26 +245,30 @@ class Model {
         } else {
             REQUIRE(work.SuggestedPath() == folder_.At(item.file));
             const bool asks = !WhyAskBeforeSaving(work, work.SuggestedPath(), text).empty();
-            REQUIRE(asks == (files_.at(item.file) != item.file_words));
+            const FileText& file = files_.at(item.file);
+            REQUIRE(asks == (file != item.file_text || file.panels != item.saved_panels));
             if (asks) return;
         }
         REQUIRE(work.SaveAs(folder_.At(item.file), text).ok());
-        saved_words_[item.file] = files_[item.file] = item.file_words = item.words;
+        saved_texts_[item.file] = files_[item.file] = item.file_text = {item.words, item.panels};
+        item.saved_panels = item.panels;
         ever_saved_words_.insert(item.words);
         Changes(window, item);
     }
     void ChangeFileElsewhere(const std::string& file) {
         if (file.empty()) return;
         const Words word = "w" + std::to_string(++word_count_) + "w";
-        folder_.Write(file, folder_.Read(file) + "say \"" + word + "\"\n");
-        files_.at(file) += word;
+        std::string text = folder_.Read(file);
+        text.insert(std::min(text.find("# edited-panel"), text.size()), "say \"" + word + "\"\n");
+        folder_.Write(file, text);
+        files_.at(file).words += word;
     }
     // Opening a file shows its work, also with unsaved edits.
     void OpenFile(Window& window) {
         const Item& stored = items_.at(window.id);
         const auto has_file = [&](const auto& other) { return other.second.file == stored.file; };
         if (stored.file.empty() || std::ranges::count_if(items_, has_file) > 1 ||
-            files_.at(stored.file) != stored.file_words)
+            files_.at(stored.file) != stored.file_text)
             return;
         window.workspace->Apply(views::OpenScenario{folder_.At(stored.file)});
         Shows(window, window.id);
@@ -258,20 +287,25 @@ class Model {
     // A saved lecture follows its file, unless another item has been saved over that.
     [[nodiscard]] bool FollowsFile(const Window& window) const {
         const Item& item = window.item;
-        return item.is_saved() && files_.at(item.file) != item.words &&
+        return item.is_saved() && files_.at(item.file) != item.file_text &&
                std::ranges::none_of(items_, [&](const auto& other) {
                    return other.first != window.id && other.second.file == item.file &&
-                          other.second.file_words == files_.at(item.file);
+                          other.second.file_text == files_.at(item.file);
                });
     }
     void Reloads(Window& window) {
         Item& item = window.item;
         const bool is_newest = items_.at(window.id) == item;
         // What Save has written must stay, since the file may now be an older copy.
-        if (is_newest && saved_words_[item.file] == item.words) required_copies_.insert(item.words);
+        if (is_newest && saved_texts_[item.file] == item.file_text)
+            required_copies_.insert(item.words);
         replaced_words_.insert(item.words);
         window.undo.clear();
-        item.words = item.file_words = files_.at(item.file);
+        item.file_text = files_.at(item.file);
+        item.words = item.file_text.words;
+        if (item.panels == item.saved_panels) item.panels = item.file_text.panels;
+        if (item.panels == item.file_text.panels) item.saved_panels = item.panels;
+        item.change = item.matches_file() ? 0 : ++counter_;
         if (is_newest) items_[window.id] = item;
     }
 
@@ -279,7 +313,9 @@ class Model {
         REQUIRE(window.workspace->work().id() == window.id);
         REQUIRE(WordsOf(window.workspace->run()) == window.item.words);
         REQUIRE(window.workspace->work().drafts().rewordings.size() == window.item.drafts.size());
-        for (const auto& [name, words] : files_) REQUIRE(WordsIn(folder_.Read(name)) == words);
+        REQUIRE(PanelsOf(window.workspace->work()) == window.item.panels);
+        for (const auto& [name, text] : files_)
+            REQUIRE(WordsIn(folder_.Read(name)) == text.words + text.panels);
         std::size_t count = 0;
         std::set<Words> missing_copies = required_copies_;
         for (const session::WorkRecord& record : window.workspace->recent().List()) {
@@ -297,6 +333,7 @@ class Model {
             REQUIRE(std::filesystem::path(record.file.path).filename().string() == item.file);
             const session::Workspace third = WindowWith(record.id);
             REQUIRE(WordsOf(third.run()) == item.words);
+            REQUIRE(PanelsOf(third.work()) == item.panels);
             REQUIRE(third.work().drafts().rewordings.size() == item.drafts.size());
             REQUIRE(third.work().has_unsaved_edit() == (item.is_lecture && !item.is_saved()));
         }
@@ -309,9 +346,9 @@ class Model {
     std::array<Window, 2> windows_{};
     std::map<WorkId, Item> items_{};
     std::vector<WorkId> ids_{};  // In the order of creation, since their values are random.
-    std::map<std::string, Words> files_{};
-    std::map<std::string, Words> saved_words_{};  // What Save has last written to each file.
-    std::set<Words> replaced_words_{};            // The versions that a reload has replaced.
+    std::map<std::string, FileText> files_{};
+    std::map<std::string, FileText> saved_texts_{};  // What Save has last written to each file.
+    std::set<Words> replaced_words_{};               // The versions that a reload has replaced.
     std::set<Words> ever_saved_words_{};
     std::set<Words> required_copies_{};
     int counter_ = 0;

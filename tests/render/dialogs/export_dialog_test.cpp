@@ -6,6 +6,7 @@
 
 #include <array>
 
+#include "render/state/edited_panel.h"
 #include "render/state/view_kinds.h"
 #include "render/widgets/display_list.h"
 #include "render/widgets/svg_canvas.h"
@@ -199,6 +200,46 @@ TEST_CASE("figures: added and removed panels outlast a step and a language, and 
     screen.ui.language = kChinese;
     CHECK(only_panel().starts_with("S3 崩溃"));
     CHECK(shown.is_slide_deck);
+}
+
+TEST_CASE("figures: the dialog follows the work's panels, and trusts no stored position") {
+    HeadlessScreen screen;
+    std::vector<EditedPanel> panels;
+    screen.app_state.edited_panels = &panels;
+    screen.app_state.default_save_path = [](const std::string& ending, const std::string&) {
+        return "/a" + ending;
+    };
+    ExportRequest shown;
+    screen.app_state.render_figure = [&](const ExportRequest& request) {
+        shown = request;
+        return FigurePreview();
+    };
+    const auto play = [&](const char* lines) {
+        screen.Play(lines);
+        for (int i = 0; i < 3; ++i) screen.Frame();
+    };
+    const auto click = [&](const char* id) {
+        ClickItem(screen, WindowRect("###export-sheet"), {id});
+    };
+    play("cluster 3\nrun 400ms\n");
+    screen.Run("Export a figure, clip or slides");
+    for (int i = 0; i < 2; ++i) click("###moment-1");
+    CHECK(panels.empty());
+
+    click("###moment-1");
+    const raft::sim::Position real = panels.at(0).panel.position;
+    panels[0].panel.position.steps_at_current_time = 99;
+    panels[0].panel.caption = "Reloaded";
+    panels[0].has_typed_caption = true;
+    play("");
+    CHECK(shown.moments.at(0).caption == "Reloaded");
+    play("run 1ms\n");
+    CHECK(shown.moments.at(0).position.steps_at_current_time == real.steps_at_current_time);
+
+    panels.push_back({.moment_hash = 1});
+    play("");
+    click("###Discard edits of unlisted moments");
+    CHECK(panels.size() == 1);
 }
 
 TEST_CASE("figures: a long list of moments is shown in parts") {
