@@ -16,6 +16,14 @@ DecisionRecord::Slot RecordedSlot(const Entry& entry) {
     return {entry.term, entry.payload.get()};
 }
 
+// Whether `log` has the recorded entries from `first` on. REQUIRES: both end at the same index.
+bool HasRecordedEntries(const DecisionRecord& record, const Log& log, Index first) {
+    for (Index index = std::max(first, log.first_index()); index <= log.last_index(); ++index) {
+        if (RecordedSlot(log.At(index)) != record.log[index]) return false;
+    }
+    return true;
+}
+
 bool IsListedVoter(const Configuration& configuration, NodeId id) {
     return std::ranges::count(configuration.voters, id) > 0 ||
            std::ranges::count(configuration.outgoing_voters, id) > 0;
@@ -69,6 +77,60 @@ const char* JudgeNewConfiguration(const Node& leader, Index index) {
         return "began a membership change before it had committed an entry of its term";
     if (!MayFollow(*previous, *log.At(index).configuration()))
         return "appended a configuration that may not follow the previous one";
+    return nullptr;
+}
+
+// Judges what the disk of `server` will hold once its writes are durable.
+const char* JudgePendingWrites(const Server& server) {
+    const Node& node = server.node();
+    const Disk& disk = server.disk();
+    const HardState state = disk.HardStateAfterWrites();
+    const EntryId last = node.log().last();
+    const bool is_complete =
+        state.term == node.current_term() && state.voted_for == node.voted_for() &&
+        disk.LastIndexAfter() == last.index && disk.TermAfterWrites(last.index) == last.term;
+    return is_complete ? nullptr : "is writing another state than it has in memory";
+}
+
+// Judges a disk that has no pending writes.
+const char* JudgeIdleDisk(DecisionRecord& record, const Server& server) {
+    const Node& node = server.node();
+    const Log& log = node.log();
+    const DiskState& durable = server.disk().durable();
+    if (durable.hard_state.term != node.current_term() ||
+        durable.hard_state.voted_for != node.voted_for() || durable.snapshot != node.snapshot())
+        return "has another term, vote or snapshot on its disk than in memory";
+    if (durable.log.base() != log.base() || durable.log.last() != log.last() ||
+        !HasRecordedEntries(record, durable.log, record.compared_index + 1))
+        return "has other entries on its disk than in its log";
+    record.compared_index = log.last_index();
+    if (node.saved_index() != log.last_index() && server.queued() == 0)
+        return "does not count its written entries as durable";
+    return nullptr;
+}
+
+// Judges where the log of `node` begins, and how far it is committed.
+const char* JudgeLogBounds(const Node& node, const Log& committed_log) {
+    if (node.log().base() != (node.snapshot() ? node.snapshot()->last_included : EntryId{}))
+        return "has a log that does not begin after its snapshot";
+    const std::optional<Term> term = node.log().TermAt(node.commit_index());
+    if (!term || !committed_log.Matches({*term, node.commit_index()}))
+        return "has a commitIndex that is not at a committed entry of its log";
+    return nullptr;
+}
+
+// Compares the whole log and state machine, and makes `JudgeIdleDisk` compare the whole disk.
+const char* AuditContents(DecisionRecord& record, const Simulation& sim, const Server& server) {
+    record.inputs_since_audit = 0;
+    record.compared_index = 0;
+    if (!HasRecordedEntries(record, server.node().log(), 1)) return "changed an entry of its log";
+    const StateMachine& machine = server.state_machine();
+    for (const Server& other : sim.servers) {
+        if (other.state_machine().last_applied() != machine.last_applied()) continue;
+        // Equality is transitive, so the first server at this index stands for all.
+        if (&other == &server || other.state_machine() == machine) break;
+        return "has another state than a server that has applied as many entries";
+    }
     return nullptr;
 }
 
@@ -235,6 +297,7 @@ class StepJudge {
         record_.role = role_;
         record_.election_elapsed = node_.election_elapsed();
         record_.commit_index = node_.commit_index();
+        record_.saved_index = node_.saved_index();
         record_.snapshot_index = node_.log().base().index;
         record_.unwritten_index.reset();
         if (leads_ && ready_.must_save()) record_.configuration = node_.configuration();
@@ -320,6 +383,8 @@ class StepJudge {
         Require(
             record_.role == Role::kCandidate && MostVotersAgree(node_.configuration(), has_voted),
             "leads a term without having won the votes of a majority");
+        Require(std::ranges::all_of(node_.leading()->elected_by, has_voted),
+                "counts a vote that it has not received in this term");
         record_.configuration = node_.configuration();
         EnsureCapacity(record_.round_lease_ends, 64).assign(1, kDistantPast);
         record_.reads.clear();
@@ -340,6 +405,9 @@ class StepJudge {
         if (log.base().index != record_.snapshot_index) FollowSnapshot(log.base());
         Require(log.last_index() >= last_index(), "lacks entries that it had to keep or append");
         Require(log.last() == last_entry(), "has entries that it had to delete or reject");
+        if (problem_ != nullptr || !record_.unwritten_index) return;
+        Require(HasRecordedEntries(record_, log, *record_.unwritten_index),
+                "appended other entries than it received");
     }
 
     // Steps 2 to 5 of AppendEntries.
@@ -398,10 +466,14 @@ class StepJudge {
         Require(base.index == record_.snapshot_index ||
                     (ready_.snapshot && ready_.snapshot->last_included == base),
                 "did not write its snapshot");
-        if (!ready_.must_save() && input_.kind != Input::Kind::kWritten) return;
-        const Disk& disk = server_.disk();
         const Index saved_index = node_.saved_index();
-        const bool is_synced = !ready_.must_save() && input_.argument == disk.last_write_number();
+        const bool has_written = input_.kind == Input::Kind::kWritten;
+        if (!ready_.must_save() && !has_written && saved_index == record_.saved_index &&
+            role_ == record_.role)
+            return;
+        const Disk& disk = server_.disk();
+        const bool is_synced =
+            has_written && !ready_.must_save() && input_.argument == disk.last_write_number();
         // A follower does not use the index, and a pending write may be about to make it true.
         Require(
             saved_index <= last_index() && (!is_synced || saved_index == last_index()) &&
@@ -568,14 +640,15 @@ class StepJudge {
     }
 
     void CheckProgress() {
-        for (const Progress& follower : node_.leading()->progress) {
+        const Leader& leader = *node_.leading();
+        for (const Progress& follower : leader.progress) {
             const DecisionRecord::Peer& peer = PeerOf(follower.id);
             Require(follower.match_index <= peer.acked_index,
                     "has a matchIndex that the follower has not acknowledged in this term");
             Require(follower.match_index < follower.next_index &&
                         follower.next_index <= last_index() + 1,
                     "has a nextIndex that is not between matchIndex and the end of its log");
-            Require(follower.acked_round <= peer.acked_round,
+            Require(follower.acked_round <= std::min(peer.acked_round, leader.heartbeat_round),
                     "counts a reply to a heartbeat round that it has not received");
         }
     }
@@ -648,7 +721,9 @@ void StartDecisionChecks(Simulation& sim) {
     sim.decision_records.resize(sim.servers.size());
 }
 
-void EndDecisionChecks(Simulation& sim) {
+void EndDecisionChecks(Simulation& sim, const MsgId& reason) {
+    if (sim.decision_records.empty()) return;
+    sim.safety_monitor.ReportUnchecked(Property::kRuleConformance, reason);
     sim.decision_records.clear();
 }
 
@@ -701,6 +776,27 @@ const char* JudgeDeparture(const Node& sender, const DiskState& durable, const M
     return has_term && has_entries ? nullptr : "acknowledged entries that are not on its disk";
 }
 
+const char* JudgeState(DecisionRecord& record, const Simulation& sim, const Server& server,
+                       const Ready& ready) {
+    const Node& node = server.node();
+    const Index applied_index = server.state_machine().last_applied();
+    if (node.last_applied() != applied_index ||
+        (applied_index != node.commit_index() && sim.options.apply_mode == DriveMode::kAuto))
+        return "has not applied exactly the entries up to its commitIndex";
+    if (ready.first_changed_index)
+        record.compared_index = std::min(record.compared_index, *ready.first_changed_index - 1);
+
+    // A longer log is audited less often, which bounds the cost per input.
+    constexpr std::uint64_t kAuditIntervalMin = 32;
+    const bool audits = ++record.inputs_since_audit >= kAuditIntervalMin + record.log.size();
+    const char* problem = audits ? AuditContents(record, sim, server) : nullptr;
+    if (!problem && (audits || ready.must_save() || ready.last_apply_index != 0))
+        problem = JudgeLogBounds(node, sim.safety_monitor.committed_log());
+    if (problem != nullptr) return problem;
+    if (!server.disk().has_pending_writes()) return JudgeIdleDisk(record, server);
+    return audits ? JudgePendingWrites(server) : nullptr;
+}
+
 const char* JudgeRestart(DecisionRecord& record, const Node& node, const DiskState& durable) {
     const Log& log = durable.log;
     record = {.term = durable.hard_state.term,
@@ -717,7 +813,8 @@ const char* JudgeRestart(DecisionRecord& record, const Node& node, const DiskSta
         record.log[index] = RecordedSlot(log.At(index));
 
     if (node.current_term() != record.term || node.voted_for() != record.vote ||
-        node.log().last() != log.last() || node.snapshot() != durable.snapshot)
+        node.log().base() != log.base() || node.log().last() != log.last() ||
+        !HasRecordedEntries(record, node.log(), 1) || node.snapshot() != durable.snapshot)
         return "restarted with another state than is on its disk";
     const bool remembers = node.role() != Role::kFollower || node.leader() || node.LeaseLeft() ||
                            node.snapshot_bytes_stored() ||
@@ -738,7 +835,7 @@ const char* JudgeLoadedState(const Simulation& sim, const StateMachine& machine)
 
 void ReportDecision(Simulation& sim, NodeId server, const char* problem) {
     if (problem == nullptr) return;
-    EndDecisionChecks(sim);
+    sim.decision_records.clear();
     const std::size_t old_violation_count = sim.safety_monitor.violations().size();
     sim.safety_monitor.Report(Property::kRuleConformance, server,
                               LocalizedText(PrintServer(server) + " " + problem), 0);

@@ -45,9 +45,12 @@ struct DecisionRecord {
     std::optional<NodeId> vote{};
     Role role = Role::kFollower;
     Index commit_index = 0;
+    Index saved_index = 0;
     Index snapshot_index = 0;
     std::vector<Slot> log{Slot{}};           // By index. Meaningless below `snapshot_index`.
     std::optional<Index> unwritten_index{};  // The first entry that the next write must include.
+    Index compared_index = 0;  // The disk's log was found to equal the server's up to here.
+    std::uint64_t inputs_since_audit = 0;  // See `JudgeState`.
     Micros started_at = 0;
     Micros leader_heard_at = kDistantPast;  // A lease may rely on this, so it outlasts a crash.
     Micros earliest_timeout_at = 0;  // That time plus the minimum election timeout as it was then.
@@ -68,9 +71,10 @@ struct DecisionRecord {
 // The records must cover the whole run. So the checks end at their first failure, and when a script
 // gives a state, injects a message or makes a disk lose data.
 void StartDecisionChecks(Simulation& sim);
-void EndDecisionChecks(Simulation& sim);
+// If decisions were checked, their verdict becomes "not checked, because `reason`".
+void EndDecisionChecks(Simulation& sim, const MsgId& reason);
 [[nodiscard]] inline bool ChecksDecisions(const Simulation& sim) {
-    return !sim.decision_records.empty() && !sim.has_lost_disk_data && !sim.imported_trace;
+    return !sim.decision_records.empty() && !sim.imported_trace;
 }
 // REQUIRES: `ChecksDecisions(sim)`.
 [[nodiscard]] DecisionRecord& DecisionRecordOf(Simulation& sim, NodeId server);
@@ -85,6 +89,11 @@ void EndDecisionChecks(Simulation& sim);
 // Judges a message as it leaves: it may promise nothing that a crash could undo.
 [[nodiscard]] const char* JudgeDeparture(const Node& sender, const DiskState& durable,
                                          const Message& message);
+// Judges the state of `server` once it has written and applied `ready`: its memory, disk and state
+// machine must agree. New entries are compared when they are durable. An audit compares everything,
+// after a number of inputs that depends only on the run, so that a replay fails at the same point.
+[[nodiscard]] const char* JudgeState(DecisionRecord& record, const Simulation& sim,
+                                     const Server& server, const Ready& ready);
 // Judges the state in which `node` has restarted from `durable`, and resets `record` to it.
 [[nodiscard]] const char* JudgeRestart(DecisionRecord& record, const Node& node,
                                        const DiskState& durable);

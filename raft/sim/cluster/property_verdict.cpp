@@ -38,8 +38,10 @@ std::size_t PropertyCountOf(const Cluster& cluster) {
     const bool has_wrong_decision =
         std::ranges::count(cluster.violations(), Property::kRuleConformance, &Violation::property) >
         0;
-    return has_wrong_decision || ChecksDecisions(cluster.simulation()) ? kAllPropertyCount
-                                                                       : kPropertyCount;
+    const Simulation& sim = cluster.simulation();
+    const bool has_ended = !sim.safety_monitor.WhyUnchecked(Property::kRuleConformance).empty();
+    return has_wrong_decision || has_ended || !sim.decision_records.empty() ? kAllPropertyCount
+                                                                            : kPropertyCount;
 }
 
 PropertyVerdict VerdictOf(const Cluster& cluster, Property property) {
@@ -62,7 +64,7 @@ PropertyVerdict VerdictOf(const Cluster& cluster, Property property) {
 
 std::vector<LocalizedText> IncompleteChecks(const Cluster& cluster) {
     std::vector<LocalizedText> sentences;
-    for (std::size_t i = 0; i < kPropertyCount; ++i) {
+    for (std::size_t i = 0; i < PropertyCountOf(cluster); ++i) {
         const auto property = static_cast<Property>(i);
         const LocalizedText why = WhyIncomplete(cluster, property);
         if (why.empty() || !WhyInapplicable(cluster, property).empty() ||

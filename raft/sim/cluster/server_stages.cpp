@@ -482,6 +482,10 @@ void Servers::ApplyStage(Simulation& sim, Server& server, const Ready& ready) {
     if (has_unapplied && sim.options.apply_mode == DriveMode::kAuto)
         ApplyUpTo(sim, server, server.apply_limit_index_);
     if (!server.waiting_reads_.empty()) sim.clients.AnswerReads(sim, server, 0);
+    if (ChecksDecisions(sim) && server.up_) {
+        ReportDecision(sim, server.id(),
+                       JudgeState(DecisionRecordOf(sim, server.id()), sim, server, ready));
+    }
 }
 
 void Servers::ApplyUpTo(Simulation& sim, Server& server, Index last_index) {

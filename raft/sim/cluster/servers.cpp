@@ -156,7 +156,7 @@ std::shared_ptr<const Snapshot> SnapshotOf(
 }  // namespace
 
 void Servers::ApplyGivenState(Simulation& sim, const GivenServer& given) {
-    EndDecisionChecks(sim);
+    EndDecisionChecks(sim, _("a server's state was set by hand"));
     Server& server = (*this)[given.server];
     GivenState state;
     const Term term = given.term;
@@ -397,6 +397,7 @@ void Servers::RestartNow(Simulation& sim, Server& server) {
             DiskEventOf(DiskReason::kDiscardedDamaged, disk, disk.damaged_indexes().front());
         disk.DiscardDamagedEntries();
         sim.has_lost_disk_data = true;
+        EndDecisionChecks(sim, _("a disk lost data"));
     }
     server.up_ = true;
     server.node_ticked_until_ = server.clock_.At(sim.now);
@@ -435,6 +436,7 @@ void Servers::WipeDisk(Simulation& sim, Server& server) {
     if (server.up()) CrashNow(sim, server, std::nullopt, sim.command_event);
     server.disk_.Wipe();
     sim.has_lost_disk_data = true;
+    EndDecisionChecks(sim, _("a disk lost data"));
     server.LoadMachine();
     server.node_.Restart(server.disk_.durable());
     server.node_.DiscardReady();

@@ -268,6 +268,7 @@ Status Edit::Do(Simulation& sim) const {
     }
     sim.Begin();
     sim.has_lost_disk_data = true;
+    EndDecisionChecks(sim, _("a server's state was set by hand"));
     EditEvent event{.hard_state = disk.hard_state, .last_log_id = disk.log.last()};
     event.term_edited = term.has_value();
     event.vote_edited = vote.has_value();
@@ -439,7 +440,7 @@ Status Inject::Do(Simulation& sim) const {
     // A forged snapshot replaces the whole state machine, so replies can no longer be checked.
     if (std::holds_alternative<InstallSnapshot>(message.body))
         sim.clients.DisableLinearizabilityCheck();
-    EndDecisionChecks(sim);
+    EndDecisionChecks(sim, _("a message was injected"));
     const Network::Slot slot = sim.network.Inject(message, sim.now);
     sim.network.at(slot).cause =
         sim.EmitMessageEvent(MessageFate::kInjected, sim.network.at(slot), sim.command_event);

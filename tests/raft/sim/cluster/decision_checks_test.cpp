@@ -14,6 +14,18 @@ Value& Writable(const Value& value) {
     return const_cast<Value&>(value);  // NOLINT(cppcoreguidelines-pro-type-const-cast)
 }
 
+// Gives the entry at `index` another payload, in this log only.
+void ForgeEntry(const Log& log, Index index) {
+    Log forged;
+    forged.ResetTo(log.base());
+    for (Index i = log.first_index(); i <= log.last_index(); ++i) {
+        Entry entry = log.At(i);
+        if (i == index) entry.payload = std::make_shared<const Payload>(EntryLabel{"forged"});
+        forged.Append(entry);
+    }
+    Writable(log) = forged;
+}
+
 // One input: the record before it, and the server and its output after it.
 struct Step {
     DecisionRecord record;
@@ -112,6 +124,10 @@ constexpr Falsification kFalsifications[] = {
      [](Step& s) {
          if (const auto* const votes = s.node().candidate_votes()) Writable(*votes).Add(kS3, true);
      }},
+    {"counts a vote",
+     [](Step& s) {
+         if (const Leader* const leader = s.node().leading()) Writable(leader->elected_by) = {kS3};
+     }},
     {"did not reset its election timer", [](Step& s) { Writable(s.node()).Tick(1); }},
     {"timer without a reason", [](Step& s) { s.record.election_elapsed = kLate; }},
     {"misstated", [](Step& s) { s.Sent<RequestVote>().last_log.index += 1; }},
@@ -131,6 +147,7 @@ constexpr Falsification kFalsifications[] = {
 
     {"lacks entries", [](Step& s) { s.record.log.push_back({1}); }},
     {"had to delete or reject", [](Step& s) { s.Received<AppendEntries>().prev_log.term += 1; }},
+    {"appended other entries", [](Step& s) { ForgeEntry(s.node().log(), s.record.log.size()); }},
     {"entry of another term", [](Step& s) { Writable(s.node().log()).Append({9}); }},
     {"before the previous one was committed",
      [](Step& s) {
@@ -186,6 +203,10 @@ constexpr Falsification kFalsifications[] = {
     {"has a matchIndex", [](Step& s) { s.RaiseProgress(&Progress::match_index); }},
     {"has a nextIndex", [](Step& s) { s.RaiseProgress(&Progress::next_index); }},
     {"counts a reply", [](Step& s) { s.RaiseProgress(&Progress::acked_round); }},
+    {"counts a reply",
+     [](Step& s) {
+         if (const Leader* const leader = s.node().leading()) Writable(leader->heartbeat_round) = 0;
+     }},
 
     {"forwarded a read", [](Step& s) { s.Sent<ReadIndex>().read_id += 1; }},
     {"neither the leader nor", [](Step& s) { s.Received<ReadIndexReply>().read_index += 1; }},
@@ -226,6 +247,48 @@ TEST_CASE("decisions: a restart must load the disk, and a snapshot the committed
     CHECK(JudgeRestart(record, server.node(), disk) == nullptr);
     disk.hard_state.voted_for = kS4;
     CHECK(JudgeRestart(record, server.node(), disk) != nullptr);
+    disk = server.disk().durable();
+    ForgeEntry(disk.log, 1);
+    CHECK(JudgeRestart(record, server.node(), disk) != nullptr);
+}
+
+TEST_CASE("decisions: a server's memory, disk and state machine must agree") {
+    const std::pair<std::string, void (*)(const Server&)> corruptions[] = {
+        {"changed an entry", [](const Server& s) { ForgeEntry(s.node().log(), 1); }},
+        {"other entries on its disk",
+         [](const Server& s) { ForgeEntry(s.disk().durable().log, 1); }},
+        {"vote or snapshot on its disk",
+         [](const Server& s) { Writable(s.disk()).ForceTermAndVote(1, kS3); }},
+        {"is writing another state",
+         [](const Server& s) {
+             Writable(s.disk()).Add({99, HardState{}});
+         }},
+        {"does not begin after",
+         [](const Server& s) {
+             Writable(s.node().snapshot()) = Writable(s.disk().durable().snapshot) =
+                 std::make_shared<const Snapshot>(Snapshot{.last_included = {1, 1}});
+         }},
+        {"has not applied exactly",
+         [](const Server& s) { Writable(s.state_machine()).Apply(3, {}, 0); }},
+        {"another state than a server",
+         [](const Server& s) { Writable(s.state_machine().values()).clear(); }}};
+    for (const auto& [problem, corrupt] : corruptions) {
+        Cluster cluster;
+        DoAll(cluster, "cluster 3 checked; timeout S1; run 100ms; put x 1; put y 2; run 500ms");
+        corrupt(cluster.server(kS2));
+        DoAll(cluster, "run 3s");
+        const std::string expected = problem;
+        const std::string found = VerdictOf(cluster, Property::kRuleConformance).detail.english();
+        CHECK_MESSAGE(found.find(expected) != std::string::npos, expected, ": ", found);
+    }
+}
+
+TEST_CASE("decisions: writing and applying by hand is no violation") {
+    Cluster cluster;
+    DoAll(cluster,
+          "cluster 3 checked; set apply manual; run until leader; put x 1; run 3s; "
+          "set persist manual; put y 2; run 3s; set persist auto; set apply auto; run 3s");
+    CHECK(VerdictOf(cluster, Property::kRuleConformance).kind == PropertyVerdict::Kind::kHolds);
 }
 
 TEST_CASE("decisions: a harmless wrong decision is a violation only in a checked cluster") {
@@ -250,11 +313,18 @@ TEST_CASE("decisions: a harmless wrong decision is a violation only in a checked
     }
 }
 
-TEST_CASE("decisions: the checks end when a script forges a state or a message") {
+TEST_CASE("decisions: the check is incomplete once a script forges a state or a message") {
     for (const std::string forgery : {"given S1 term 2 log [1 2]", "run 1s; wipe S1; restart S1",
-                                      "inject TimeoutNow S1 -> S2"}) {
+                                      "crash S1; edit S1 term 5", "inject TimeoutNow S1 -> S2"}) {
         Cluster cluster;
         DoAll(cluster, "cluster 3 checked; " + forgery + "; run 1s");
+        CHECK(IncompleteChecks(cluster).size() == 1);
+        ScriptVerdicts verdicts;
+        verdicts.Add(cluster);
+        const std::string verdict = verdicts.Summary(Language{}, false).back().english();
+        CHECK(verdict.starts_with("Not checked, because"));
+        CHECK(verdict.ends_with(": Rule Conformance."));
+        DoAll(cluster, "cluster 3; " + forgery);
         CHECK(PropertyCountOf(cluster) == kPropertyCount);
     }
 }
