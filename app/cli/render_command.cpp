@@ -670,6 +670,9 @@ Result<int> RenderOne(session::LoadedScript script, const RenderOptions& options
         Print(WithOwnNames(exports::AltTextOf(run.cluster(), options.language), run.cluster(),
                            options.language) +
               "\n");
+    // A figure has it among its own warnings.
+    if (const auto warning = exports::ProfileWarningOf(run); !warning.empty() && !options.figure)
+        ReportError(warning, options.language);
     if (!run.document().script_problem()) return 0;
     ReportError(raft::FormatText(_("{file}: {sentence}"),
                                  {{"file", options.input_path},

@@ -4,6 +4,8 @@
 
 #include <algorithm>
 #include <functional>
+#include <utility>
+#include <vector>
 
 #include "raft/sim/cluster/simulation.h"
 
@@ -75,6 +77,20 @@ void RecordNetworkFaults(Simulation& sim) {
     }
 }
 
+// A pause was measured only by itself. With a second fault, the outcome depends on whether a
+// system's timers expire during the pause.
+void RecordFaults(Simulation& sim) {
+    std::vector<Situation> earlier = std::exchange(sim.situations, {});
+    RecordServerFaults(sim);
+    RecordNetworkFaults(sim);
+    const std::vector<Situation> current = std::exchange(sim.situations, std::move(earlier));
+    for (const Situation fault : current) RecordSituation(sim, fault);
+    const auto paused_count =
+        std::count_if(sim.servers.begin(), sim.servers.end(), std::mem_fn(&Server::paused));
+    if (paused_count > 1 || (paused_count == 1 && current.size() > 1))
+        RecordSituation(sim, Situation::kPauseDuringFault);
+}
+
 // Records a fault that begins while a server is being added or removed. The command that starts a
 // change records the faults that began earlier.
 void RecordFaultDuringChange(Simulation& sim) {
@@ -113,8 +129,7 @@ void RecordSituation(Simulation& sim, Situation situation) {
 void RecordCurrentSituations(Simulation& sim) {
     if (sim.options.profile_index == 0) return;
     RecordSize(sim);
-    RecordServerFaults(sim);
-    RecordNetworkFaults(sim);
+    RecordFaults(sim);
     RecordFaultDuringChange(sim);
 }
 

@@ -37,6 +37,7 @@ enum class Situation : std::uint8_t {
     kPromotion,
     kOtherChange,
     kChangeDuringFault,
+    kPauseDuringFault,
     kChangedSetting,
     kOtherAction,  // See `Simulation::first_other_action`.
 };

@@ -62,6 +62,7 @@ constexpr SituationSpec kSituationSpecs[] = {
     {Situation::kOtherChange, "other-change", _("demoting or replacing voters")},
     {Situation::kChangeDuringFault, "change-during-fault",
      _("adding or removing a server while a link is cut or another member is down or paused")},
+    {Situation::kPauseDuringFault, "pause-during-fault", _("a pause together with another fault")},
     {Situation::kChangedSetting, "changed-setting", _("a changed option or rule")},
 };
 
