@@ -101,13 +101,19 @@ Result<lab_tester::LabProgram> BuildSolution(const TestCommandOptions& options,
     return program;
 }
 
+// The warnings of all stages so far.
+struct ExplainedWarnings {
+    std::set<std::string> names{};
+    // For `-o -`, which cannot be overwritten: the script to print unless a failure follows.
+    std::string deferred_script{};
+};
+
 // Runs all seeds of one stage, or replays one plan.
 class StageRunner {
   public:
-    // `explained_warnings` has the names of the warnings that earlier stages have explained.
     StageRunner(const TestCommandOptions& options, const lab_tester::LabProgram& program,
                 lab_tester::TestStage stage, const TerminationSignals& signals,
-                std::set<std::string>& explained_warnings)
+                ExplainedWarnings& explained_warnings)
         : options_(options),
           stage_(stage),
           explained_warnings_(explained_warnings),
@@ -132,14 +138,14 @@ class StageRunner {
     }
 
   private:
-    // Counts the runs that have a warning, or no verdict, and keeps the text of the first.
+    // Counts the runs that have a warning, or no verdict, and keeps the text of the lowest seed.
     struct NotedRuns {
         std::uint64_t count = 0;
         std::uint64_t seed = 0;
         std::string text{};
 
         void Add(std::uint64_t run_seed, const std::string& description) {
-            if (description.empty() || count++ > 0) return;
+            if (description.empty() || (count++ > 0 && seed < run_seed)) return;
             seed = run_seed;
             text = description;
         }
@@ -166,7 +172,8 @@ class StageRunner {
         undecided_runs_.Add(run.plan.seed, undecided_text);
         if (!has_failed && undecided_text.empty() && run.result.contains("warning")) {
             deviating_runs_.Add(run.plan.seed, LabNotice(run, "warning", language_));
-            if (!first_warning_) first_warning_ = WithWarningAsFailure(run);
+            if (!first_warning_ || run.plan.seed < first_warning_->plan.seed)
+                first_warning_ = WithWarningAsFailure(run);
         }
         if (undecided_runs_.count >= kUndecidedRunsToGiveUp && MostlyUndecided()) runner_.Stop();
         progress_.Update(
@@ -201,11 +208,7 @@ class StageRunner {
     }
 
     void ExplainWarning(const lab_tester::LabRun& run) {
-        // -o holds one script, which a failure of a later stage would need.
-        const bool is_last_stage =
-            options_.stage || is_replay() || stage_ == lab_tester::TestStage::kSnapshots;
-        if (!campaign_.output_path.empty() && !is_last_stage) return;
-        if (runner_.stopped() || !explained_warnings_.insert(run.plan.warning).second) return;
+        if (runner_.stopped() || !explained_warnings_.names.insert(run.plan.warning).second) return;
         (void)FlushStdout();  // The summary, since shrinking takes a while.
         const lab_tester::LabFinding finding = lab_.Shrink(run);
         if (runner_.stopped()) return;
@@ -221,6 +224,10 @@ class StageRunner {
         const bool output_requested =
             !campaign_.output_path.empty() || !campaign_.output_dir.empty();
         if (!output_requested && (campaign_.json_output || is_replay())) return;
+        const bool is_deferred =
+            campaign_.output_path == kStandardOutput && failure["kind"] == "warning";
+        explained_warnings_.deferred_script = is_deferred ? failure.value("script", "") : "";
+        if (is_deferred) return;
         const auto save = [this](const std::string& name, const std::string& text) {
             if (const auto written = campaign_.Save(name, text); !written.ok())
                 error_ = written.error();
@@ -301,7 +308,7 @@ class StageRunner {
     const CampaignOptions& campaign_ = options_.campaign;
     Language language_ = campaign_.language;
     lab_tester::TestStage stage_;
-    std::set<std::string>& explained_warnings_;
+    ExplainedWarnings& explained_warnings_;
     SeedRunner runner_;
     const lab_tester::LabRunner lab_;
 
@@ -311,7 +318,7 @@ class StageRunner {
         {"runs", 0}, {"inputs", 0}, {"leaders", 0}, {"commits", 0}, {"crashes", 0}};
     std::uint64_t failure_count_ = 0;
     NotedRuns deviating_runs_{};                         // Runs that passed despite a deviation.
-    std::optional<lab_tester::LabRun> first_warning_{};  // The first of them.
+    std::optional<lab_tester::LabRun> first_warning_{};  // The one with the lowest seed.
     bool has_repeated_warning_ = false;  // Whether a replay has met its saved warning again.
     NotedRuns undecided_runs_{};
     raft::LocalizedText error_{};
@@ -350,17 +357,17 @@ Result<int> TestMain(CommandLine& args) {
     const auto program = BuildSolution(options, signals);
     if (signals.received()) return kExitInterrupted;
     if (!program.ok()) return Error{program.error()};
-    std::set<std::string> explained_warnings;
-    if (saved_plan)
-        return StageRunner(options, program.value(), saved_plan->stage, signals, explained_warnings)
-            .Replay(*saved_plan);
-    for (std::size_t i = 0; i < lab_tester::kTestStageNames.size(); ++i) {
+    if (saved_plan) options.stage = saved_plan->stage;
+    ExplainedWarnings explained_warnings;
+    int status = 0;
+    for (std::size_t i = 0; i < lab_tester::kTestStageNames.size() && status == 0; ++i) {
         const auto stage = static_cast<lab_tester::TestStage>(i);
         if (options.stage && stage != options.stage) continue;
-        const int code =
-            StageRunner(options, program.value(), stage, signals, explained_warnings).RunSeeds();
-        if (code != 0) return code;
+        StageRunner runner(options, program.value(), stage, signals, explained_warnings);
+        status = saved_plan ? runner.Replay(*saved_plan) : runner.RunSeeds();
     }
+    Print(explained_warnings.deferred_script);
+    if (status != 0 || saved_plan) return status;
     if (!options.campaign.json_output) {
         const MsgId scope =
             _("Not checked: client sessions, reads, membership changes, data races, "

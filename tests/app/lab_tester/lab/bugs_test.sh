@@ -89,6 +89,23 @@ says "The test passed.* $warning"
 RAFT_BUG=votes-twice ends 0 "^$warning" --replay test-elections-4.raft "$lab"
 ! grep 'no longer fail' said || fail "a warning that repeats is called fixed"
 
+# -o ends up with one run. Both seeds warn in the first stage, and 14 fails in a later one.
+RAFT_BUG=votes-twice ends 1 '^Warning: ' --seed 14 -o last.raft "$lab"
+head -1 last.raft | grep -qv Warning || fail "a failure does not replace a warning"
+if is_full; then
+    for seed in 7 14; do
+        RAFT_BUG=votes-twice run_test --seed $seed -o $seed.raft "$lab"
+        RAFT_BUG=votes-twice "$program" test --seed $seed -o - "$lab" >printed.raft 2>said
+        cmp $seed.raft printed.raft || fail "-o - and -o FILE differ for seed $seed"
+    done
+    # Either run may finish first.
+    for _ in 1 2 3 4; do
+        RAFT_BUG=votes-twice "$program" test --stage elections --seeds 7..8 --jobs 2 "$lab" >said 2>&1
+        says 'With seed 7:'
+        says 'test-elections-7.raft'
+    done
+fi
+
 # Every sentence that the harness can say has a text.
 sources=$tests/../../../../app/lab_tester
 while read -r key; do
