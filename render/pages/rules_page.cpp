@@ -31,6 +31,7 @@ struct RulesPageState {
     std::optional<raft::sim::Rule> open_rule{};  // The rule whose alternatives are listed.
     bool is_large = false;                       // The answer fills the page.
     bool combines = false;       // A change is added to the others, and does not replace them.
+    raft::Bug last_chosen{};     // It stays when `combines` is turned off.
     bool votes_first = false;    // It is hidden until the reader has chosen a verdict.
     raft::BugSet voted_rules{};  // The changes for which that has happened,
     std::size_t vote = 0;        // and the choice.
@@ -57,7 +58,9 @@ void DescribeAlternatives(Form& form, const std::vector<const RuleEdit*>& edits)
         if (!form.Choice(ChoiceKind::kOneOf, text, is_chosen, {.has_own_line = true})) return;
         for (const RuleEdit* const other : edits) bugs.Set(other->bug, false);
         if (edit == nullptr) return;
-        if (!form.view.ViewState<RulesPageState>().combines) bugs = {};
+        auto& state = form.view.ViewState<RulesPageState>();
+        if (!state.combines) bugs = {};
+        state.last_chosen = edit->bug;
         raft::sim::ChooseBug(bugs, edit->bug);
     };
     form.Indent(1);
@@ -332,7 +335,9 @@ void DescribeVerdictButtons(Form& form, const raft::verify::RuleSearch* search) 
     const std::vector<raft::Bug> changes = bugs.List();
     state.combines |= changes.size() > 1;
     form.Switch(_("Combine changes"), state.combines);
-    for (std::size_t i = 1; i < changes.size() && !state.combines; ++i) bugs.Set(changes[i], false);
+    if (state.combines || changes.empty()) return;
+    const raft::Bug kept = bugs.Has(state.last_chosen) ? state.last_chosen : changes.front();
+    for (const raft::Bug bug : changes) bugs.Set(bug, bug == kept);
 }
 
 }  // namespace

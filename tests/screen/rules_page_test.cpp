@@ -90,12 +90,12 @@ TEST_CASE("rules page: a second change replaces the first, unless changes are co
     for (const bool combines : {false, true}) {
         RulesFixture fixture;
         if (combines) fixture.Click("Combinechanges");
-        fixture.ui.changed_rules.Set(Bug::kCommitAlone, true);
+        fixture.ui.changed_rules.Set(Bug::kVoteForAll, true);
         fixture.LetLongerLogWin();
         CHECK(fixture.ui.changed_rules.Has(Bug::kLongerLogWins));
-        CHECK(fixture.ui.changed_rules.Has(Bug::kCommitAlone) == combines);
+        CHECK(fixture.ui.changed_rules.Has(Bug::kVoteForAll) == combines);
         fixture.Click("Combinechanges");
-        CHECK(fixture.ui.changed_rules.List().size() == 1);
+        CHECK(fixture.ui.changed_rules.List() == std::vector{Bug::kLongerLogWins});
     }
 }
 
