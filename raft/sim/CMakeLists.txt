@@ -7,6 +7,7 @@ raftarium_library(raft_sim
     cluster/print.cpp
     cluster/property_verdict.cpp
     cluster/situation.cpp
+    cluster/stall_obstacle.cpp
     cluster/status.cpp
     cluster/table_completion.cpp
     events/cluster_sentences.cpp
@@ -22,7 +23,6 @@ raftarium_library(raft_sim
     events/rule_trace.cpp
     events/situation_sentence.cpp
     events/split_votes.cpp
-    events/stall_obstacle.cpp
     events/step_caption.cpp
     events/fact_moments.cpp
     events/outline.cpp

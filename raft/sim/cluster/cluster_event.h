@@ -306,6 +306,29 @@ struct TimerFired {
     Diagnosis why_no_win{};   // `WhyNoWin`, if this is the election timeout of a candidate.
 };
 
+// One thing that blocks a cluster with changed rules, whose stall no fault explains.
+struct StallObstacle {
+    enum class Kind : std::uint8_t {
+        kDown,            // `servers` are down.
+        kNoTimer,         // No election timer runs on `servers`.
+        kNoVote,          // No running server has counted a vote.
+        kTooFewVotes,     // The best candidate, `server`, got `value` of `needed` votes.
+        kUnasked,         // `server` has never asked `servers` for a vote.
+        kNextIndex,       // `server` lacks the entry `index`, and its nextIndex is `value`.
+        kMatchIndex,      // `server` has the entry `index`, but its matchIndex is `value`.
+        kCommitIndex,     // `server` has all entries, but its commitIndex is `value`.
+        kTooFewReplicas,  // The entry `index` has `value` of `needed` replicas.
+        kEarlierTerm,     // The entry `index` waits for the entry `value`, of an earlier term.
+    };
+    Kind kind = Kind::kDown;
+    NodeId server{};
+    Index index = 0;
+    std::uint64_t value = 0;
+    std::uint64_t needed = 0;
+    std::vector<NodeId> servers{};
+    bool operator==(const StallObstacle&) const = default;
+};
+
 struct StallEvent {
     Stall kind = Stall::kNoLeader;
     StallCause cause = StallCause::kNotKnown;
@@ -313,6 +336,7 @@ struct StallEvent {
     std::uint32_t count = 0;
     std::uint32_t majority_size = 0;
     CountedVoters counted_voters = CountedVoters::kAll;
+    std::vector<StallObstacle> obstacles{};  // Only with a changed rule and an unknown `cause`.
 };
 
 // Text that a script shows to the reader.

@@ -609,8 +609,11 @@ void Servers::EmitNodeEvents(Simulation& sim, Server& server,
             server.timer_moved_ = true;
             continue;
         }
-        if (IsOneOf<AppendJudged, ProgressJudged, VoteCounted, LeaderChanged, MessageIgnored>(
-                event))
+        if (const auto* tally = std::get_if<VoteCounted>(&event)) {
+            sim.stall_detector.WatchTally(sim.now, server.id(), *tally);
+            continue;
+        }
+        if (IsOneOf<AppendJudged, ProgressJudged, LeaderChanged, MessageIgnored>(event))
             continue;  // Frequent, and nothing tracks them.
         TrackNodeEvent(sim, server, event, id);
         if (SafetyMonitor::IsRelevantEvent(event)) sim.CheckSafety(server, event, id);

@@ -243,6 +243,8 @@ EventId Simulation::EmitMessageEvent(MessageFate fate, const InFlightMessage& in
                                      EventId cause, LossReason loss, MessageId original_id) {
     last_event += 1;
     rounds.Note(RoundTracker::Effect::kTraffic);
+    if (fate == MessageFate::kSent && std::holds_alternative<RequestVote>(in_flight.message.body))
+        stall_detector.WatchVoteRequest(in_flight.message);
     if (record_events) RecordMessage(fate, in_flight, cause, loss, original_id);
     return last_event;
 }

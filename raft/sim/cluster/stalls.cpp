@@ -198,6 +198,7 @@ void StallDetector::WatchRole(Simulation& sim, const Server& server, const RoleC
         last_candidacy_term_ = std::max(last_candidacy_term_, change.term);
     }
     if (change.to != Role::kLeader) return;
+    for (Campaigns& campaigns : campaigns_) campaigns.counted_at = -1;
     failed_elections_ = 0;
     split_votes_ = 0;
     last_term_has_rivals_ = false;
@@ -494,12 +495,14 @@ void StallDetector::CheckFollowerProgress(Simulation& sim, const Server& leader,
 void StallDetector::ReportStall(Simulation& sim, Stall kind, Micros since,
                                 const Diagnosis& diagnosis, std::optional<NodeId> server,
                                 EventId cause) {
-    const StallEvent stall{kind,
-                           diagnosis.cause,
-                           sim.now - since,
-                           diagnosis.count,
-                           diagnosis.majority_size,
-                           diagnosis.counted_voters};
+    StallEvent stall{kind,
+                     diagnosis.cause,
+                     sim.now - since,
+                     diagnosis.count,
+                     diagnosis.majority_size,
+                     diagnosis.counted_voters};
+    if (stall.cause == StallCause::kNotKnown && !sim.options.node.bugs.empty())
+        stall.obstacles = FindObstacles(sim, kind, server);
     sim.Emit(server, cause, stall);
     if (stall.kind != Stall::kLagging) stalled_at_ = sim.now;
     if (++stall_count_ <= kStallsMax) stalls_.push_back(stall);

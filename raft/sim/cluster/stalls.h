@@ -2,6 +2,7 @@
 #pragma once
 
 #include <array>
+#include <bitset>
 #include <cstdint>
 #include <optional>
 #include <vector>
@@ -62,6 +63,9 @@ class StallDetector {
     void MarkDisturbed(Micros now) { disturbed_at_ = now; }
     // Counts elections, and may report leader churn.
     void WatchRole(Simulation& sim, const Server& server, const RoleChanged& change, EventId id);
+    // These record how far each candidate gets, because the events may be gone when a stall is due.
+    void WatchVoteRequest(const Message& request);
+    void WatchTally(Micros now, NodeId candidate, const VoteCounted& tally);
     // Called when a server is deliberately stopped or cut off.
     void WatchFault(const Simulation& sim, const Server& server);
     void WatchCrash(const Simulation& sim, const Server& server);
@@ -85,6 +89,19 @@ class StallDetector {
         // Records where the follower is now; true if that is progress.
         bool Advance(const Progress& progress, Index gap);
     };
+
+    // What one server has achieved as a candidate.
+    struct Campaigns {
+        std::bitset<kServersMax + 1> asked{};  // Whom it has ever asked for a vote, by number.
+        VoteCounted best_tally{};  // The first of its highest tallies since there was a leader,
+        Micros counted_at = -1;    // and the time of that tally, or -1.
+    };
+
+    Campaigns& CampaignsOf(NodeId candidate);
+    // Returns what blocks the cluster. `server` is that of the stall's event.
+    [[nodiscard]] std::vector<StallObstacle> FindObstacles(const Simulation& sim, Stall kind,
+                                                           std::optional<NodeId> server) const;
+    void AddElectionObstacles(std::vector<StallObstacle>& obstacles, const Simulation& sim) const;
 
     // Returns whether a condition that has held since `since` is a stall by now. If not, schedules
     // a check for the time at which it will be.
@@ -120,6 +137,7 @@ class StallDetector {
     bool last_term_has_rivals_ = false;  // `last_candidacy_term_` has several candidates,
     std::uint32_t split_votes_ = 0;      // and so had this many terms in a row before it.
     bool reported_no_leader_ = false;
+    std::vector<Campaigns> campaigns_{};  // By server, S1 first.
 
     // Leader churn: a ring buffer of the latest election times. A leader fault or a requested
     // election resets the count.

@@ -628,9 +628,39 @@ LocalizedText DescribeCause(const Diagnosis& diagnosis) {
         {{"count", diagnosis.count}, {"needed", diagnosis.majority_size}, {"voters", voters}});
 }
 
+static LocalizedText DescribeObstacle(const StallObstacle& obstacle) {
+    // In the order of `StallObstacle::Kind`.
+    const MsgId clauses[] = {
+        obstacle.servers.size() == 1 ? _("{servers} was down") : _("{servers} were down"),
+        _("no election timer was running on {servers}"),
+        _("no running server counted a vote"),
+        _("the best candidate, {server}, counted only {value} of {needed} required votes"),
+        _("{server} did not ask {servers}"),
+        _("{server} lacked the leader's entry {index}, and nextIndex[{server}] was still {value}"),
+        _("{server} had the leader's entry {index}, but matchIndex[{server}] was still {value}"),
+        _("{server} had all committed entries, but its commitIndex was still {value}"),
+        _("entry {index} had only {value} of {needed} required replicas"),
+        _("entry {index} had enough replicas, but commitIndex stopped before entry {value}, which "
+          "was from an earlier term")};
+    return FormatText(clauses[static_cast<std::size_t>(obstacle.kind)],
+                      {{"server", PrintServer(obstacle.server)},
+                       {"servers", ListOfServers(obstacle.servers)},
+                       {"index", obstacle.index},
+                       {"value", obstacle.value},
+                       {"needed", obstacle.needed}});
+}
+
 EventDescription DescribeBody(const EventFormatter& formatter, const StallEvent& event) {
-    const LocalizedText cause =
-        DescribeCause({event.cause, event.count, event.majority_size, event.counted_voters});
+    LocalizedText cause;
+    for (const StallObstacle& obstacle : event.obstacles) {
+        const LocalizedText next = DescribeObstacle(obstacle);
+        cause = cause.empty()
+                    ? next
+                    : FormatText(_("{clause}; {next}"), {{"clause", cause}, {"next", next}});
+    }
+    if (cause.empty())
+        cause =
+            DescribeCause({event.cause, event.count, event.majority_size, event.counted_voters});
     return formatter.Say(
         SpecOf(event.kind).Description(),
         {{"length", DurationText(event.duration)}, {"cause", formatter.In(cause)}});

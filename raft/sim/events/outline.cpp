@@ -31,6 +31,11 @@ std::optional<Property> ViolatedProperty(const RunFact& fact) {
     return violated != nullptr ? std::optional(violated->violation.property) : std::nullopt;
 }
 
+// Whether `item` is one of `OutlineOptions::notes` about what was done to the cluster.
+bool IsNote(const Item& item) {
+    return item.is_action() && item.is_required;
+}
+
 bool IsDisruption(const RunFact& fact) {
     return fact.Is<facts::SteppedDown>() && fact.peer != NodeId{};
 }
@@ -221,9 +226,8 @@ class Selection {
             return false;
         if (item.is_about_noops()) {
             // A shrunk run's last note says that the cluster runs by itself from there on.
-            const auto is_note = [](const Item& one) { return one.is_action() && one.is_required; };
             return !is_violation_ && (item.Is<facts::Stuck, facts::HeldBack>() ||
-                                      std::any_of(&item, items_.data() + items_.size(), is_note));
+                                      std::any_of(&item, items_.data() + items_.size(), IsNote));
         }
         return true;
     }
@@ -312,10 +316,12 @@ class Selection {
                next->term == candidacy.term && !IsDisruption(*next);
     }
 
-    // Whether another step says what came of `candidacy`.
+    // Whether another step says what came of `candidacy`. It must precede the next note, which may
+    // speak of the candidate's messages.
     [[nodiscard]] bool HasResult(const Item& candidacy) const {
         using namespace facts;
-        return std::ranges::any_of(items_, [&](const Item& item) {
+        const Item* const note = std::find_if(&candidacy, items_.data() + items_.size(), IsNote);
+        return std::any_of(items_.data(), note, [&](const Item& item) {
             return (item.Is<CannotWin>() &&
                     (item.servers == candidacy.servers || item.event > candidacy.event)) ||
                    (item.event > candidacy.event && (item.Is<Elected, VoteSplit>()));
@@ -595,23 +601,12 @@ LocalizedText TextOfPanel(std::span<const Item> items) {
                         : JoinSentences(as_one(lead), as_one(last.WithExplanation()));
 }
 
-FactText DescribeItem(const Item& item, const OutlineOptions& options) {
-    const auto* const stalled = item.As<facts::Stalled>();
-    if (stalled == nullptr || stalled->stall.cause != StallCause::kNotKnown ||
-        options.stall_obstacle.empty())
-        return DescribeFact(item);
-    return {FormatText(SpecOf(stalled->stall.kind).Description().text,
-                       {{"server", PrintServer(item.server())},
-                        {"length", DurationText(stalled->stall.duration)},
-                        {"cause", options.stall_obstacle}})};
-}
-
 SummaryStep StepOf(std::span<const Item> items, EventId first_event,
                    const OutlineOptions& options) {
     SummaryStep step{first_event, items.back().event, items.back().at};
     int importance = -1;
     for (const Item& item : items) {
-        const FactText text = DescribeItem(item, options);
+        const FactText text = DescribeFact(item);
         if (item.input) step.text = JoinSentences(step.text, DescribeInput(*item.input, item));
         step.text = JoinSentences(step.text, text.WithExplanation());
         if (Importance(item) >= importance && !text.sentence.empty()) {

@@ -29,8 +29,6 @@ struct OutlineOptions {
     EventId after_event = 0;  // Earlier events only supply the names of entries.
     std::vector<RuleMark> marks{};
     std::vector<RunFact> notes{};  // Of the kind `facts::Noted`. These are always told.
-    LocalizedText
-        stall_obstacle{};  // If not empty, it is told in place of a stall's unknown cause.
     // Returns the last event of the input that has this event. If it is set, the steps are the
     // panels of a summary: each ends with an input, and has at most two sentences.
     std::function<EventId(EventId)> end_of_input{};

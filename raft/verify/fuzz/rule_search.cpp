@@ -44,34 +44,57 @@ LocalizedText DescribeOverlap(const BugSet& bugs) {
     if (!bugs.ChangesElectionQuorum() || !bugs.ChangesCommitQuorum() ||
         elect <= MajorityOf(count) || elect + commit <= count)
         return {};
-    return FormatText(_("Among {n} servers, the {elect} that elect a leader include one of the "
-                        "{commit} that store a committed entry, because {elect} + {commit} > {n}."),
+    return FormatText(_("Among {n} servers, every election quorum of {elect} overlaps every commit "
+                        "quorum of {commit}, because {elect} + {commit} > {n}."),
                       {{"n", count}, {"elect", elect}, {"commit", commit}});
+}
+
+// Returns the hand-written reason of `bug` if it explains `run`, or why that is null.
+LocalizedText MatchingReason(Bug bug, const FailingRun* run) {
+    const RuleVerdict verdict = VerdictOf(run);
+    const bool is_only_cause = run != nullptr && run->needed_bugs.List().size() == 1;
+    // The reason of a stall describes a run with that change alone.
+    if (verdict == RuleVerdict::kCanStall && !is_only_cause) return {};
+    // The reason of a change also says what it does with extensions.
+    const bool is_extended =
+        is_only_cause && !run->features.ExtensionsBeyond(FeaturesOfRules(run->needed_bugs)).empty();
+    if (VerdictOfReason(bug) == verdict || (is_extended && verdict < VerdictOfReason(bug)))
+        return sim::NotesOf(bug).reason;
+    return {};
+}
+
+// Describes one of several changes, with its `reason` or, if that is empty, its own verdict.
+// Neither need hold for the combination.
+LocalizedText DescribeAlone(Bug bug, const LocalizedText& reason) {
+    // In the order of `RuleVerdict`.
+    constexpr MsgId kOwnVerdicts[] = {
+        _("That change alone is unsafe."), _("That change alone can stall."),
+        _("That change alone, without further extensions, has no known problem.")};
+    return sim::JoinSentences(
+        sim::SpecOf(bug).description,
+        reason.empty() ? LocalizedText(kOwnVerdicts[static_cast<std::size_t>(VerdictOfReason(bug))])
+                       : FormatText(_("With that change alone: {reason}"), {{"reason", reason}}));
 }
 
 // `run` may be null.
 LocalizedText ReasonOf(const FailingRun* run, const BugSet& bugs) {
-    const RuleVerdict verdict = VerdictOf(run);
-    const std::vector<Bug> needed = (run != nullptr ? run->needed_bugs : bugs).List();
+    if (bugs.empty()) return {};
+    if (bugs.List().size() == 1) return MatchingReason(bugs.List().front(), run);
+    const BugSet& needed = run != nullptr ? run->needed_bugs : bugs;
     LocalizedText text;
-    if (needed != bugs.List()) {
-        text = _("The run obeys all chosen rules, but its failure needs only the following.");
-        for (const Bug bug : needed) text = sim::JoinSentences(text, sim::SpecOf(bug).description);
-    } else if (run != nullptr && needed.size() > 1) {
-        text = _("This run fails only with these changes together.");
+    const auto add = [&](const LocalizedText& more) { text = sim::JoinSentences(text, more); };
+    if (needed != bugs) {
+        add(_("The run obeys all chosen rules, but its failure needs only the following."));
+    } else if (run != nullptr) {
+        add(_("This run fails only with these changes together."));
     }
-    // The reason of a stall describes a run with that change alone.
-    if (verdict == RuleVerdict::kCanStall && needed.size() > 1)
-        return sim::JoinSentences(text, DescribeOverlap(bugs));
-    // The reason of a change also says what it does with extensions.
-    const bool is_extended =
-        run != nullptr && needed.size() == 1 &&
-        !run->features.ExtensionsBeyond(FeaturesOfRules(run->needed_bugs)).empty();
-    for (const Bug bug : needed) {
-        if (VerdictOfReason(bug) == verdict || (is_extended && verdict < VerdictOfReason(bug)))
-            text = sim::JoinSentences(text, sim::NotesOf(bug).reason);
+    for (const Bug bug : needed.List()) add(DescribeAlone(bug, MatchingReason(bug, run)));
+    if (needed != bugs) add(_("This run also fails without the following."));
+    for (const Bug bug : bugs.List()) {
+        if (!needed.Has(bug)) add(DescribeAlone(bug, {}));
     }
-    return verdict == RuleVerdict::kUnsafe ? text : sim::JoinSentences(text, DescribeOverlap(bugs));
+    if (VerdictOf(run) != RuleVerdict::kUnsafe) add(DescribeOverlap(bugs));
+    return text;
 }
 
 LocalizedText DescribeOtherRules(const Features& features) {

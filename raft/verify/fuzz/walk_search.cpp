@@ -9,8 +9,11 @@
 #include "raft/sim/cluster/print.h"
 #include "raft/sim/cluster/property_verdict.h"
 #include "raft/sim/events/rules.h"
+#include "raft/sim/events/translator.h"
 #include "raft/sim/script/bug_table.h"
+#include "raft/sim/script/fault_commands.h"
 #include "raft/sim/script/lesson_commands.h"
+#include "raft/sim/script/setup_commands.h"
 
 namespace raft::verify {
 
@@ -45,15 +48,50 @@ std::optional<FuzzFailure> Recover(const PreparedCluster& start, const Features&
                          features.Has(Feature::kReads) || features.Has(Feature::kLeases));
 }
 
+// Returns the preface of the recovery `script`, which starts from the cluster `before`.
+LocalizedText DescribeLastFaults(const sim::Cluster& before, bool follows_steps,
+                                 const FuzzScript& script) {
+    const bool loses_messages = !before.network().InFlight().empty();
+    std::vector<NodeId> crashed;
+    for (const TimedCommand& each : script.commands) {
+        if (const auto* const crash = each.command.As<sim::Crash>())
+            crashed.push_back(crash->server);
+    }
+    if (!crashed.empty()) {
+        LocalizedText loss;
+        if (loses_messages) loss = _("The messages in flight were lost.");
+        return sim::JoinSentences(
+            loss, FormatText(_("The only later fault was the deliberate crash of {servers}, which "
+                               "had been removed but still campaigned."),
+                             {{"servers", sim::NamesOfServers(crashed)}}));
+    }
+    if (loses_messages) return _("The messages in flight were lost, which was the last fault.");
+    return follows_steps ? _("There were no further faults.") : _("There were no faults.");
+}
+
+// Each retry of a write that cannot commit adds a copy to the logs. Removes the retries from
+// `commands`, which lead from `cluster` to `result`, if the same stall remains. Updates `result`.
+void OmitRetries(sim::Cluster cluster, Commands& commands, sim::Cluster& result) {
+    if (result.stalls().empty() || result.stalls().front().obstacles.empty()) return;
+    Commands plain = commands;
+    const std::size_t removed_count = std::erase_if(plain, [](const sim::Command& command) {
+        const auto* const option = command.As<sim::SetOption>();
+        return option != nullptr && option->name == sim::OptionName::kClientRetry;
+    });
+    if (removed_count == 0 || !Execute(cluster, plain).ok() || !cluster.violations().empty() ||
+        cluster.stalls().empty() ||
+        cluster.stalls().front().obstacles != result.stalls().front().obstacles)
+        return;
+    commands = std::move(plain);
+    result = std::move(cluster);
+}
+
 // Like `Recover`, but updates `failure`, and returns the recovery as a step that ends with its
 // `expect`.
 StagedStep StageRecovery(const PreparedCluster& start, const Features& features, bool follows_steps,
                          sim::Cluster& cluster, FuzzFailure& failure) {
     const Micros walk_duration = cluster.now();
-    LocalizedText preface = !follows_steps ? _("There were no faults.")
-                            : cluster.network().InFlight().empty()
-                                ? _("There were no further faults.")
-                                : _("The messages in flight were lost, which was the last fault.");
+    const sim::Cluster before = cluster;
     FuzzScript script;
     failure = Recover(start, features, cluster, script).value_or(failure);
     // The recovery does not notice a leader that steps down at once.
@@ -62,13 +100,11 @@ StagedStep StageRecovery(const PreparedCluster& start, const Features& features,
         failure.stall_text = _("no leader lasts");
     for (TimedCommand& timed_command : script.commands) timed_command.at -= walk_duration;
     script.ends_at -= walk_duration;
-    const auto is_crash = [](const TimedCommand& each) { return each.command.Is<sim::Crash>(); };
-    if (std::ranges::any_of(script.commands, is_crash))
-        preface = sim::JoinSentences(
-            preface, _("A removed server was later crashed on purpose, to end its elections."));
-    StagedStep step{CommandsOfRelease(start), preface, /*is_preface_key=*/true, /*is_long=*/true};
+    StagedStep step{CommandsOfRelease(start), DescribeLastFaults(before, follows_steps, script),
+                    /*is_preface_key=*/true, /*is_long=*/true};
     for (const sim::Command& command : ToScriptCommands(script, failure))
         step.commands.push_back(command);
+    if (!failure.violated_property) OmitRetries(before, step.commands, cluster);
     return step;
 }
 
@@ -351,8 +387,11 @@ void WalkSearch::TryKnownRuns() {
             Walk walk(start.cluster, setup.features, Walk::End::kAtAnomaly);
             std::optional<FuzzFailure> failure = FailureOfSteps(start, walk, steps, false);
             if (failure && failure->violated_property) {
+                Finding finding{setup, walk.steps(), false, *std::move(failure), walk.anomaly()};
+                // Another change may fail much sooner.
+                if (options_.bugs.List().size() > 1) return Consider(std::move(finding));
                 // The run was chosen for what it teaches, so a shorter one is no better.
-                best_ = {setup, walk.steps(), false, *std::move(failure), walk.anomaly()};
+                best_ = std::move(finding);
                 violations_ = {*best_};
                 refine_until_ = last_step_ = step_count_;
                 return;

@@ -19,7 +19,7 @@ namespace raft::verify {
 [[nodiscard]] Features FeaturesOfRules(const BugSet& bugs);
 
 // A run that obeys all changed rules, and shows what goes wrong. Without any one of its steps,
-// faults or features, it would not. Only a known run keeps all its steps.
+// faults or features, it would not. Only the known run of a single change keeps all its steps.
 struct FailingRun {
     FuzzFailure failure{};             // Its first violation, or its stall.
     std::optional<Anomaly> anomaly{};  // Where it ends, if a violation was found to lead to one.

@@ -10,7 +10,6 @@
 #include "raft/sim/cluster/print.h"
 #include "raft/sim/events/describe.h"
 #include "raft/sim/events/outline.h"
-#include "raft/sim/events/stall_obstacle.h"
 #include "raft/sim/script/bug_table.h"
 #include "raft/sim/script/expect_commands.h"
 #include "raft/sim/script/history_commands.h"
@@ -111,6 +110,17 @@ bool IsSameBody(const sim::MessageEvent& a, const sim::MessageEvent& b) {
 // A changed rule alters the inputs of a vote, also where the verdict stays the same.
 bool IsSameBody(const VoteJudged& a, const VoteJudged& b) {
     return a.candidacy.candidate_id == b.candidacy.candidate_id && a.verdict == b.verdict;
+}
+
+// Another quorum makes a difference only to a tally that reaches just one of the two.
+bool IsSameBody(const VoteCounted& a, const VoteCounted& b) {
+    const auto key_of = [](const VoteCounted& tally) {
+        const bool wins = tally.vote_count >= tally.votes_needed &&
+                          tally.outgoing_vote_count >= tally.outgoing_votes_needed;
+        return std::tuple(tally.voter, tally.term, tally.is_pre_vote, tally.verdict,
+                          tally.vote_count, tally.outgoing_vote_count, wins);
+    };
+    return key_of(a) == key_of(b);
 }
 
 // What the request does to the log has its own events.
@@ -227,9 +237,9 @@ class SideBySide {
         sim::Cluster cluster = states_.back().SaveState();
         (void)Execute(cluster, staged.commands);
         Counterexample::Step step{.commands = staged.commands,
+                                  .preface = staged.preface,
                                   .started_at = states_.back().now(),
                                   .last_event = cluster.last_event()};
-        if (!staged.preface.empty()) step.descriptions.push_back(staged.preface);
         int best_rank = 0;
         for (const sim::Event& event : cluster.events()) {
             const int rank = staged.is_long ? 0 : RankInStep(event);
@@ -288,7 +298,6 @@ class SideBySide {
             }
         }
         sim::OutlineOptions options = outline_options_;
-        if (!counterexample_.violates_safety) options.stall_obstacle = ObstacleOfFirstStall();
         if (!has_told_anomaly) {
             options.notes.push_back(
                 {.body = sim::facts::Noted{sim::facts::Noted::Kind::kAnomaly,
@@ -297,24 +306,6 @@ class SideBySide {
                  .at = states_.back().now()});
         }
         return sim::OutlineOf(log, options);
-    }
-
-    // Replays the step of the first stall up to that event. Empty if there is none.
-    [[nodiscard]] LocalizedText ObstacleOfFirstStall() {
-        for (std::size_t i = 0; i + 1 < states_.size(); ++i) {
-            for (const sim::Event& event : states_[i + 1].events()) {
-                if (!std::holds_alternative<sim::StallEvent>(event.body)) continue;
-                sim::Cluster cluster = states_[i].SaveState();
-                for (const sim::Command& command : counterexample_.steps[i].commands) {
-                    const auto* const run = command.As<sim::RunFor>();
-                    if (run != nullptr && cluster.now() + run->duration >= event.at) break;
-                    (void)cluster.Do(command);
-                }
-                if (cluster.now() < event.at) cluster.RunUntil(event.at);
-                return sim::DescribeObstacle(cluster, event);
-            }
-        }
-        return {};
     }
 
     // The note precedes the events of the next step.
@@ -517,7 +508,9 @@ std::string Counterexample::Text(Language language) const {
     };
     for (std::size_t i = 0; i < steps.size(); ++i) {
         const Step& step = steps[i];
-        print(std::to_string(i + 1) + ". ", step.descriptions);
+        std::vector<LocalizedText> sentences = step.descriptions;
+        if (!step.preface.empty()) sentences.insert(sentences.begin(), step.preface);
+        print(std::to_string(i + 1) + ". ", sentences);
         if (!step.diverges()) continue;
         print(">> ", {DescribeBuggyEvent(step)});
         print(">> ", {DescribeCorrectEvent(step)});

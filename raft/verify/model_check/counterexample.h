@@ -26,8 +26,9 @@ enum class Captions : std::uint8_t {
 struct Counterexample {
     struct Step {
         Commands commands{};
+        LocalizedText preface{};                    // As in `StagedStep`.
         std::vector<LocalizedText> descriptions{};  // All relevant events of the step.
-        LocalizedText main_description{};           // The most important of them.
+        LocalizedText main_description{};           // The preface, or the most important event.
         sim::Micros started_at = 0;
         sim::EventId last_event = 0;  // As in `outline`.
         // Where the clusters diverge: what only the buggy cluster did (`buggy_event_text`), and

@@ -35,6 +35,13 @@ std::string OutlineText(const FailingRun& run) {
     return Join(run.counterexample.outline, "\n", [](auto& step) { return step.text.english(); });
 }
 
+sim::Summary SummaryOfReplay(const FailingRun& run) {
+    sim::History history;
+    for (const sim::Command& command : run.counterexample.AllCommands(Captions::kNone))
+        REQUIRE(history.Do(command).ok());
+    return Summarize(history, 0, history.cluster().last_event());
+}
+
 // Replays the printed steps with all of `bugs`. Each must do what it says, with the same result.
 void CheckObeys(const FailingRun& run, const BugSet& bugs) {
     const Counterexample& told = run.counterexample;
@@ -45,10 +52,9 @@ void CheckObeys(const FailingRun& run, const BugSet& bugs) {
         cluster.ClearEvents();
         for (const sim::Command& command : step.commands)
             REQUIRE(ExecuteLines(cluster, {sim::Print(command)}).ok());
-        // The first sentence may be a preface, which has no event.
-        for (std::size_t i = 1; i < step.descriptions.size(); ++i) {
+        for (const LocalizedText& description : step.descriptions) {
             CHECK(std::ranges::any_of(cluster.events(), [&](const sim::Event& event) {
-                return sim::Describe(event).text == step.descriptions[i].english();
+                return sim::Describe(event).text == description.english();
             }));
         }
     }
@@ -239,8 +245,9 @@ TEST_CASE("rule search: a run obeys a change that it does not need, and has its 
     const RuleSearch search = Searched({.bugs = bugs, .steps_max = 10'000});
     CheckObeys(*search.run(), bugs);
     CHECK(search.run()->needed_bugs == SetOf({Bug::kCommitAlone}));
-    CHECK(search.Answers().front().reason.english().ends_with(
-        sim::NotesOf(Bug::kCommitAlone).reason.english()));
+    CHECK(HasSubstring(
+        search.Answers().front().reason.english(),
+        "With that change alone: " + sim::NotesOf(Bug::kCommitAlone).reason.english()));
 }
 
 TEST_CASE("rule search: a stall is explained by what blocks it") {
@@ -249,14 +256,65 @@ TEST_CASE("rule search: a stall is explained by what blocks it") {
         {Bug::kAskAMajority, "counted only 1 of 2 required votes; S2 did not ask S3"},
         {Bug::kCommitUnanimously, "was down; entry 1 had only 2 of 3 required replicas"},
         {Bug::kStopAtOldTerm, "commitIndex stopped before entry 1"},
-        {Bug::kStopAtOldTerm, "retried b=2"},
         {Bug::kNeverBackOff, "lacked the leader's entry 1, and nextIndex["},
         {Bug::kIgnoreLeaderCommit, "its commitIndex was still 0"}};
     for (const auto& [bug, obstacle] : kObstacles) {
+        const RuleSearch search = Searched({.bugs = SetOf({bug}), .stops_at_stall = true});
+        const std::string text = OutlineText(*search.run());
+        CHECK_MESSAGE(HasSubstring(text, obstacle), text);
+        const std::string replayed = Join(SummaryOfReplay(*search.run()).steps, "\n",
+                                          [](auto& step) { return step.text.english(); });
+        CHECK_MESSAGE(HasSubstring(replayed, obstacle), replayed);
+    }
+}
+
+TEST_CASE("rule search: the outline of a stall tells its faults and its decisive step") {
+    const std::pair<Bug, const char*> kPassages[] = {
+        {Bug::kElectionQuorum4, "3 of 4 required votes. Here the changed rule"},
+        {Bug::kElectUnanimously, "2 of 3 required votes. Here the changed rule"},
+        {Bug::kCandidateWaits, "for term 1. The messages in flight were lost"},
+        {Bug::kEqualTimeouts, "for term 1. The messages in flight were lost"},
+        {Bug::kLeaveAtOnce, "were lost. The only later fault"}};
+    for (const auto& [bug, passage] : kPassages) {
         const std::string text =
             OutlineText(*Searched({.bugs = SetOf({bug}), .stops_at_stall = true}).run());
-        CHECK_MESSAGE(HasSubstring(text, obstacle), text);
+        CHECK_MESSAGE(HasSubstring(text, passage), text);
     }
+}
+
+TEST_CASE("rule search: the logs of a stall have no needless retries") {
+    const RuleSearch search =
+        Searched({.bugs = SetOf({Bug::kCommitUnanimously}), .stops_at_stall = true});
+    for (const sim::Server& server : search.run()->outline_clusters.back().servers())
+        CHECK(server.node().log().last_index() <= 1);
+}
+
+TEST_CASE("rule search: the known run of one change does not hide a shorter run of a pair") {
+    for (const Bug other : {Bug::kElectAlone, Bug::kCommitAlone}) {
+        const RuleSearch search = Searched({.bugs = SetOf({Bug::kCountOldAnswers, other})});
+        CHECK(search.run()->final_cluster.servers().size() == 3);
+        CHECK(search.run()->step_count <= 10);
+    }
+}
+
+TEST_CASE("rule search: with several changes, a reason says which change it is about") {
+    using enum Bug;
+    const auto reason_of = [](std::initializer_list<Bug> bugs) {
+        return Searched({.bugs = SetOf(bugs), .stops_at_stall = true})
+            .Answers()
+            .front()
+            .reason.english();
+    };
+    const auto about = [](Bug bug, const std::string& text) {
+        return sim::SpecOf(bug).description.english() + " " + text;
+    };
+    const std::string stall = reason_of({kFirstServerCampaigns, kVoteForAll});
+    CHECK(HasSubstring(stall, about(kFirstServerCampaigns, "With that change alone: ")));
+    CHECK(HasSubstring(stall, about(kVoteForAll, "That change alone is unsafe.")));
+    CHECK(HasSubstring(reason_of({kNoSelfVote, kAskAMajority}),
+                       about(kAskAMajority, "That change alone can stall.")));
+    CHECK(HasSubstring(reason_of({kElectUnanimously, kCommitAlone}),
+                       "of 3 overlaps every commit quorum of 1"));
 }
 
 TEST_CASE("rule search: count-old-answers counts an old acknowledgement") {
@@ -272,18 +330,17 @@ TEST_CASE("rule search: unanimous commits do not make it safe to discard the log
     CHECK(
         answers[1].headline.english().starts_with("Unsafe with fast backoff: different commands"));
     CheckObeys(*answers[1].run, bugs);
-    CHECK(answers[0].reason.english().ends_with(
-        sim::NotesOf(Bug::kCommitUnanimously).reason.english()));
-    CHECK(answers[1].reason.english().ends_with(
-        sim::NotesOf(Bug::kSnapshotDiscardsLog).reason.english()));
+    CHECK(HasSubstring(
+        answers[0].reason.english(),
+        "With that change alone: " + sim::NotesOf(Bug::kCommitUnanimously).reason.english()));
+    CHECK(HasSubstring(
+        answers[1].reason.english(),
+        "With that change alone: " + sim::NotesOf(Bug::kSnapshotDiscardsLog).reason.english()));
 }
 
 TEST_CASE("rule search: the summary of a saved run has at most two sentences per panel") {
     const RuleSearch search = Searched({.bugs = SetOf({Bug::kCountOldAnswers})});
-    sim::History history;
-    for (const sim::Command& command : search.run()->counterexample.AllCommands(Captions::kNone))
-        REQUIRE(history.Do(command).ok());
-    const sim::Summary summary = Summarize(history, 0, history.cluster().last_event());
+    const sim::Summary summary = SummaryOfReplay(*search.run());
     for (const sim::SummaryStep& step : summary.steps)
         CHECK_MESSAGE(std::ranges::count(step.text.english(), '.') <= 2, step.text.english());
     CHECK(HasSubstring(summary.steps.back().text.english(), "State Machine Safety was violated"));
