@@ -256,7 +256,8 @@ document.addEventListener('keydown', event => {
   if (!form || event.isComposing) return;
   if (key === 'Enter' && (target === dialog || target.matches(kFormField))) {
     event.preventDefault();
-    operate(`${form.dataset.id} entered`);
+    operate(`${form.dataset.id} entered`, target.dataset.key);
+    draw();  // The focus may move, and must do so before the next key.
   }
   // Only a modal dialog has the event "cancel".
   if (key === 'Escape' && form.matches('.panel')) operate('close');

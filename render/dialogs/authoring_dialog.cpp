@@ -13,6 +13,7 @@
 #include "render/actions/cluster_actions.h"
 #include "render/dialogs/dialogs.h"
 #include "render/state/form.h"
+#include "render/state/html_state.h"
 #include "render/state/step_drafts.h"
 #include "render/state/view_kinds.h"
 
@@ -36,6 +37,7 @@ struct AuthoringState {
     bool in_one_language = false;
     // The tab that shows the last of `StepDrafts::rewordings`. The others show the new step.
     std::optional<Tab> rewording_tab{};
+    std::optional<Tab> discarding_tab{};  // The tab that asks whether to discard typed text.
 };
 
 StepDrafts& DraftsOf(const View& view) {
@@ -116,7 +118,10 @@ class AuthoringDialog {
         if (state_.tab == Tab::kSave) AddSaveTab(form);
         if (is_rewording()) drafts_.rewordings.back().new_commands = Commands();
         form.Footer();
-        if (state_.tab == Tab::kSave) {
+        if (state_.discarding_tab != state_.tab) state_.discarding_tab.reset();
+        if (state_.discarding_tab) {
+            AddDiscardQuestion(form);
+        } else if (state_.tab == Tab::kSave) {
             AddShareButtons(form);
         } else {
             AddStepButtons(form);
@@ -205,21 +210,37 @@ class AuthoringDialog {
                       {.is_draft = text.typed != text.original.In(view_.ui.language)});
     }
 
+    // Adds the field of one item of a list, and returns whether Enter was pressed in it.
+    bool AddListField(Form& form, const FormText& label, const std::string& id, AuthoredText& text,
+                      bool takes_focus) {
+        const FieldState field =
+            form.Field(label, text.typed,
+                       {.width = -1, .takes_focus = takes_focus, .is_draft = true, .id = id});
+        form.NewLine();
+        is_in_list_ |= field.has_focus;
+        // A web page sends the key of the focused field along with Enter.
+        return (field.has_focus || view_.ViewState<HtmlPage>().input.value.ends_with(id)) &&
+               form.Entered();
+    }
+
     // Adds one field for each of `texts`, and an empty one for the next.
-    void AddFieldList(Form& form, const MsgId& label, std::vector<AuthoredText>& texts) {
-        if (texts.empty() || !texts.back().trimmed().empty()) texts.emplace_back();
+    void AddFieldList(Form& form, const MsgId& label, const std::string& id,
+                      std::vector<AuthoredText>& texts) {
+        if (texts.empty()) texts.emplace_back();
         form.Group(label);
-        for (AuthoredText& text : texts) {
-            is_in_list_ |= form.Field(label, text.typed, {.width = -1}).has_focus;
-            form.NewLine();
+        bool is_entered = false;
+        for (std::size_t i = 0; i < texts.size(); ++i) {
+            is_entered = AddListField(form, label, id + std::to_string(i), texts[i], is_entered);
+            if (!texts.back().trimmed().empty()) texts.emplace_back();
         }
     }
 
     void AddSlideFields(Form& form) {
         form.Field(_("Slide title (optional; it also applies to the following steps)"),
                    draft().slide_title.typed);
-        AddFieldList(form, _("Points (optional; they replace the picture)"), draft().points);
-        AddFieldList(form, _("Speaker notes (optional)"), draft().speaker_notes);
+        AddFieldList(form, _("Points (optional; they replace the picture)"), "point-",
+                     draft().points);
+        AddFieldList(form, _("Speaker notes (optional)"), "speaker-note-", draft().speaker_notes);
     }
 
     void AddCaptionTab(Form& form) {
@@ -278,13 +299,18 @@ class AuthoringDialog {
     void AddQuestionTab(Form& form) {
         AddFirstField(form, _("The question"), draft().question);
         form.Note(_("The choices. Click Right beside each right one."));
+        bool is_entered = false;
         for (std::size_t i = 0; i < draft().choices.size(); ++i) {
             AuthoredChoice& choice = draft().choices[i];
             if (form.Choice(ChoiceKind::kManyOf, _("Right", "a choice"), choice.is_correct))
                 choice.is_correct = !choice.is_correct;
-            form.Field(raft::FormatText(_("Choice {n}"), {{"n", i + 1}}), choice.text.typed,
-                       {.width = -1});
-            form.NewLine();
+            const raft::LocalizedText label = raft::FormatText(_("Choice {n}"), {{"n", i + 1}});
+            is_entered =
+                AddListField(form, label, std::string(label.english()), choice.text, is_entered);
+            const bool needs_row =
+                i + 1 == draft().choices.size() && !choice.text.trimmed().empty();
+            if (is_entered && needs_row && i + 1 < kAuthoredChoicesMax)
+                draft().choices.emplace_back();
         }
         if (form.Button(_("Add a choice"),
                         {.is_enabled = draft().choices.size() < kAuthoredChoicesMax}))
@@ -534,6 +560,21 @@ class AuthoringDialog {
         FillFromStep(state_.step_tab);
     }
 
+    void AskBeforeDiscarding() { state_.discarding_tab = state_.tab; }
+
+    // Takes the place of the buttons. Neither answer is where the click that led here was.
+    void AddDiscardQuestion(Form& form) {
+        form.Paragraph(_("Discard what you have typed? This cannot be undone."),
+                       {.is_strong = true, .is_small = true, .is_announced = true});
+        const auto close = [&] { state_.discarding_tab.reset(); };
+        const auto discard = [&] {
+            close();
+            if (state_.tab != Tab::kSave) return DiscardDraft();
+            drafts_ = {};
+        };
+        form.Actions({{"###discard", _("Discard"), discard}, {"###keep", _("Keep it"), close}});
+    }
+
     // Adds what the draft lacks, and the buttons.
     void AddStepButtons(Form& form) {
         using Kind = EditStep::Kind;
@@ -546,16 +587,14 @@ class AuthoringDialog {
         const std::optional<Tab> tab = EditingTab();
         const bool has_draft =
             is_rewording() ? drafts_.rewordings.back().is_changed() : draft().has_text();
-        std::vector<DialogButton> buttons{
-            {"###discard-draft", _("Discard draft"), [&] { DiscardDraft(); }, has_draft}};
-        if (!state_.step_commands.empty()) {
-            buttons.push_back({"###delete-step", _("Delete this step"), delete_step});
-            buttons.push_back({"###edit-step", _("Edit this step"), [&] { FillFromStep(*tab); },
-                               tab && !is_rewording()});
-        }
-        buttons.push_back({"###add-step", is_rewording() ? _("Replace") : _("Add here"), submit,
-                           incomplete_reason.empty()});
-        form.Actions(buttons);
+        // All are always shown, so that none takes the place of another.
+        form.Actions(
+            {{"###discard-draft", _("Discard draft"), [&] { AskBeforeDiscarding(); }, has_draft},
+             {"###delete-step", _("Delete this step"), delete_step, !state_.step_commands.empty()},
+             {"###edit-step", _("Edit this step"), [&] { FillFromStep(*tab); },
+              tab && !is_rewording()},
+             {"###add-step", is_rewording() ? _("Replace") : _("Add here"), submit,
+              incomplete_reason.empty()}});
         // Whoever types a list or choices may well press Enter after each item.
         const bool accepts_enter = !is_in_list_ && state_.tab != Tab::kQuestion;
         if (form.Entered() && accepts_enter && incomplete_reason.empty()) submit();
@@ -585,7 +624,7 @@ class AuthoringDialog {
         std::vector<DialogButton> buttons;
         if (left_out.has_text())
             buttons.push_back(
-                {"###discard-drafts", _("Discard all drafts"), [&] { drafts_ = {}; }});
+                {"###discard-drafts", _("Discard all drafts"), [&] { AskBeforeDiscarding(); }});
         buttons.push_back({"###copy-link", _("Copy link"), [&] { share(""); }});
         buttons.push_back({"###save", _("Save"), [&] { share(path); }, !path.empty()});
         form.Actions(buttons);
@@ -595,7 +634,7 @@ class AuthoringDialog {
     const View& view_;
     AuthoringState& state_ = view_.ViewState<AuthoringState>();
     StepDrafts& drafts_ = DraftsOf(view_);
-    bool is_in_list_ = false;  // A point or a speaker note has the focus.
+    bool is_in_list_ = false;  // A point, a speaker note or a choice has the focus.
 };
 
 }  // namespace
@@ -606,6 +645,7 @@ void OpenAuthoringDialog(const View& view) {
     // From the overview of a lecture, the dialog is opened to reword the slide.
     const bool is_rewording = view.ui.IsOpen(Dialog::kEditSlides);
     state.rewording_tab.reset();
+    state.discarding_tab.reset();
     state.step_commands = view.app_state.step_commands();
     state.can_add_step = !state.step_commands.empty() || view.app_state.can_add_step();
     state.tab = state.step_tab;

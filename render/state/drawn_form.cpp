@@ -229,9 +229,15 @@ class DrawnForm final : public Form {
             ImGui::InputTextWithHint(("###" + KeyOf(label, look.id)).c_str(), hint.c_str(), &text,
                                      look.is_search ? ImGuiInputTextFlags_EscapeClearsAll : 0);
         ImGui::GetIO().ConfigInputTextEnterKeepActive = false;
-        if (look.is_draft && ImGui::IsItemActivated() && !ImGui::IsAnyMouseDown()) {
-            if (ImGuiInputTextState* const input = ImGui::GetInputTextState(ImGui::GetItemID()))
+        if (ImGuiInputTextState* const input = ImGui::GetInputTextState(ImGui::GetItemID())) {
+            if (look.is_draft && ImGui::IsItemActivated() && !ImGui::IsAnyMouseDown())
                 input->ReloadUserBufAndMoveToEnd();
+            // Enter selects the whole text, which the next key would then replace.
+            if (!ImGui::IsItemActivated() &&
+                (ImGui::IsKeyPressed(ImGuiKey_Enter) || ImGui::IsKeyPressed(ImGuiKey_KeypadEnter)))
+                input->ClearSelection();
+            // ImGui does not select a proposed text in a field that already has the focus.
+            if (look.takes_focus && !look.is_draft) input->SelectAll();
         }
         ImGui::PopStyleColor();
         ImGui::PopStyleVar();
