@@ -987,17 +987,28 @@ class ExportSheet {
         }
     }
 
-    // Only the user can tell whether another branch, a later page or Undo still needs these edits.
-    void OfferToDiscardUnusedEdits() {
-        const auto is_unused = [&](const EditedPanel& edited) {
-            return edited.is_in_summary == is_summary() &&
-                   std::ranges::none_of(range_.moments, [&](const OfferedMoment& moment) {
-                       return moment.edit == edited;
-                   });
-        };
-        if (std::ranges::none_of(range_.edits, is_unused)) return;
-        if (form_.Button(_("Discard edits of unlisted moments"), {.is_link = true}))
-            std::erase_if(EditedPanelsOf(view_), is_unused);
+    // Shows the edits whose moments are gone. Only the user can tell whether another branch, a
+    // later page or Undo still needs them.
+    void AddUnusedEdits() {
+        const bool uses_summary = is_summary() || is_slides();
+        std::vector<EditedPanel> unused = EditedPanelsOf(view_, uses_summary);
+        if (is_clip() || unused.empty()) return;
+        const ExportRange& range = is_slides() ? CurrentSummaryExport(view_).range : range_;
+        for (const OfferedMoment& moment : range.moments) {
+            if (moment.edit) std::erase(unused, *moment.edit);
+        }
+        if (unused.empty()) return;
+        form_.Paragraph(_("Some of your edits are kept but not used, because the run so far lacks "
+                          "their moments."),
+                        {.ink = Ink::kBad, .is_small = true});
+        for (const EditedPanel& edited : unused) {
+            if (edited.has_typed_title) form_.Copyable(_("Title"), edited.panel.title);
+            if (edited.has_typed_caption)
+                form_.Copyable(_("Caption", "of a panel"), edited.panel.caption);
+        }
+        if (form_.Button(_("Discard edits of unlisted moments"), {.is_link = true})) {
+            for (const EditedPanel& edited : unused) std::erase(EditedPanelsOf(view_), edited);
+        }
         form_.NewLine();
     }
 
@@ -1028,7 +1039,6 @@ class ExportSheet {
         form_.Note(is_clip()
                        ? _("Click a moment to start or end the clip there.")
                        : _("What happened in this run, in order. Each checked moment is a panel."));
-        if (!is_clip()) OfferToDiscardUnusedEdits();
     }
 
     void AddMoments() {
@@ -1115,6 +1125,7 @@ class ExportSheet {
 
     // Leaves `free_height` pixels below the picture.
     void AddPreview(float free_height) {
+        AddUnusedEdits();
         if (content_ == ExportContent::kFigure && !HasPanelTexts()) {
             form_.Paragraph(_("This figure shows one moment."), {.is_small = true, .width = -210});
             if (form_.Button(_("Summarize the whole run")))
