@@ -3,6 +3,7 @@
 #include <string>
 #include <string_view>
 
+#include "imgui_internal.h"
 #include "render/panels/panels.h"
 #include "render/state/html_state.h"
 
@@ -36,6 +37,13 @@ bool IsOfferPressed(const Rect& button) {
     const bool is_pressed = InvisibleButtonAt("###toast-button", button);
     ImGui::End();
     return is_pressed;
+}
+
+// Returns whether `box` overlaps the top dialog, whose window has the focus.
+bool CoversDialog(const View& view, const Rect& box) {
+    const ImGuiWindow* const window = ImGui::GetCurrentContext()->NavWindow;
+    return !view.ui.dialogs.empty() && window != nullptr &&
+           window->RootWindow->Rect().Overlaps({ToImgui(box.min), ToImgui(box.max)});
 }
 
 }  // namespace
@@ -88,6 +96,7 @@ void DrawToast(const View& view, const Rect& area, bool at_top) {
     }
     const float inset = theme.spacing.small + half_size.y;
     Vec2 at{area.center().x, at_top ? area.min.y + inset : area.max.y - inset};
+    if (CoversDialog(view, {at - half_size, at + half_size})) at = {WindowSize().x / 2, inset};
     canvas.FillRect({at - half_size, at + half_size}, theme.corner_radius, theme.tooltip_fill);
     at.y -= half_size.y - style.size;
     for (const std::string_view line : lines) {
