@@ -299,7 +299,7 @@ class Model {
         // What Save has written must stay, since the file may now be an older copy.
         if (is_newest && saved_texts_[item.file] == item.file_text)
             required_copies_.insert(item.words);
-        replaced_words_.insert(item.words);
+        replaced_words_[folder_.At(item.file)].insert(item.words);
         window.undo.clear();
         item.file_text = files_.at(item.file);
         item.words = item.file_text.words;
@@ -322,7 +322,7 @@ class Model {
             if (record.effort == session::Effort::kNone) continue;
             if (!items_.contains(record.id)) {
                 const Words words = WordsOf(WindowWith(record.id).run());
-                REQUIRE((record.file.path.empty() && replaced_words_.contains(words)));
+                REQUIRE(replaced_words_[record.file.path].contains(words));
                 // A version that was only read makes no copy.
                 REQUIRE(ever_saved_words_.contains(words));
                 missing_copies.erase(words);
@@ -348,7 +348,7 @@ class Model {
     std::vector<WorkId> ids_{};  // In the order of creation, since their values are random.
     std::map<std::string, FileText> files_{};
     std::map<std::string, FileText> saved_texts_{};  // What Save has last written to each file.
-    std::set<Words> replaced_words_{};               // The versions that a reload has replaced.
+    std::map<std::string, std::set<Words>> replaced_words_{};  // By a reload, for each path.
     std::set<Words> ever_saved_words_{};
     std::set<Words> required_copies_{};
     int counter_ = 0;
