@@ -381,7 +381,7 @@ TEST_CASE("figure: a lone last panel is centered, with its caption below it") {
 
 TEST_CASE("figure: no line to a commitIndex crosses the row of a crashed server") {
     exports::FigureOptions options = LabeledInPlace("logs");
-    options.added_parts.push_back(raft::sim::ScreenPart::kCommit);
+    std::erase(options.hidden_parts, raft::sim::ScreenPart::kCommit);
     const std::string svg = DrawnAs(
         "cluster 3\ntimeout S1\nrun 50ms\ncrash S3\nput x 1\nrun 200ms\nbookmark \"a\"\n", options);
     CHECK(BoxOfText(svg, "commitIndex").center().x < BoxOfText(svg, "x=1").min.x);
