@@ -55,7 +55,7 @@ expect 1 --break apply-when-appended --set noop=on
 grep -q ' events, ' "$folder/err" || fail "--set did not select the timed runs: $(cat "$folder/err")"
 cp "$folder/out" "$folder/printed.raft"
 "$program" run "$folder/printed.raft" | grep '^Violated: State Machine Safety' >/dev/null ||
-    fail "the printed script does not show the harm of the changed rule"
+    fail "the printed script does not show the violation of the changed rule"
 expect 0 --break vote-for-all --servers 1 --seeds 1..20
 
 # A stall shows again in its replay, but not once its cause is gone.
@@ -65,6 +65,9 @@ grep -q '^1 run, ' "$folder/err" || fail "not one run: $(cat "$folder/err")"
     fail "the replay does not end in the stall"
 sed '/^expect /d; /^like /a set ignore-empty-votes off' "$folder/out" | "$program" run - 2>/dev/null |
     tail -n 1 | grep '^All safety' >/dev/null || fail "the replay stalls without the deviation"
+expect 1 --break commit-unanimously
+"$program" run - <"$folder/out" | sed -n '/^The run ends in a stall/,$p' | grep 'required replicas' >/dev/null ||
+    fail "the verdict does not say what blocks the commit"
 # The simulator does not watch for this kind of stall, so the script asks about it.
 expect 1 --set apply=manual --servers 1 --seeds 8
 "$program" run - <"$folder/out" | grep '^S1 has committed .* but has not applied' >/dev/null ||
