@@ -295,7 +295,7 @@ const isTab = ({key, code}) => key === 'Tab' || code === 'Tab';
 // Whether a key that was pressed on HTML is left to the browser, and not passed to the program.
 function isForHtml(event) {
   const {target, key, ctrlKey, metaKey} = event;
-  if (isTab(event) || dialog.open) return true;
+  if (isTab(event) || dialog.open || (target === dialog && key === 'Enter')) return true;
   // Escape first clears a search, and then closes the page.
   if (hasLayout('page') && key === 'Escape') return target.type === 'search' && target.value !== '';
   if (target.matches('input:not([type=range], [type=radio], [type=checkbox])')) return true;

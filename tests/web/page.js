@@ -633,7 +633,7 @@ if (name === 'chromium') {
       window.otherTab = await FileStore.read(() => {});
       await otherTab.write([...otherTab.files.keys()], () => null);
     });
-    await waitInPage('the work', () => [...otherTab.files.keys()].some(path => path.includes('/work/')));
+    await waitInPage('the work', () => [...otherTab.files.keys()].some(path => path.split('/').includes('work')));
   });
 
   testAll("a reload shows the run of its tab, and each tab has the other's work", async () => {

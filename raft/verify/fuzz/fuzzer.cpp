@@ -317,7 +317,7 @@ class FuzzRun {
                                    sim::MakeCluster{shape, StartsExtended(seed)}.options(),
                                    sim::ClusterShape{}.server_count(), false);
         simulation.may_be_shown = false;
-        // A changed rule is judged by the harm that it does, and not by being a change.
+        // A changed rule is judged by what it violates, and not by being a change.
         if (options_.bugs.empty()) sim::StartDecisionChecks(simulation);
         return sim::Cluster(std::move(simulation));
     }

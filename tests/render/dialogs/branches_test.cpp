@@ -100,7 +100,7 @@ TEST_CASE("branches: a name that is too long is refused, and not shortened") {
     screen.Type(std::string(61, 'a').c_str());
     CHECK(screen.Press(ImGuiKey_Enter).empty());
     CHECK(screen.ShowsText("at most 60 characters"));
-    screen.Type(std::string(60, 'a').c_str());  // Enter has selected the text.
+    screen.Press(ImGuiKey_Backspace);  // The name is still there, and not selected.
     CHECK(screen.Press(ImGuiKey_Enter) == Does(raft::sim::SetBookmark{std::string(60, 'a')}));
 }
 
