@@ -249,7 +249,7 @@ TEST_CASE("HTML: the text form shows what lesson 1 has introduced, and no more")
     CHECK(Has(reader.TextView(), "In focus: RequestVote: S3 to S2"));
     reader.SkipTo("How many of the five");
     CHECK_FALSE(Has(reader.TextView(), "Votes"));
-    CHECK(Has(reader.TextView(), "S2 S3: votes counted"));
+    CHECK(Has(reader.TextView(), "S2 and S3: votes counted"));
     reader.Press("3</button>");
     CHECK(Has(reader.TextView(), "Votes for S3: 2 of 5"));
     CHECK_FALSE(Has(reader.TextView(), "term"));
