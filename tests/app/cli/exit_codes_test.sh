@@ -86,7 +86,7 @@ printf '%s\n' 'cluster 3' 'timeout S1' 'run 1s' 'crash S3' 'remove S2' 'pause S1
 expect 0 run "$folder/removal.raft" --like etcd
 [ "$(grep -c 'etcd 3.5.30 does not cover' "$folder/err")" = 1 ] || { echo "not one notice"; failures=1; }
 "$program" run "$folder/removal.raft" --like etcd --rounds >"$folder/both" 2>&1
-tail -1 "$folder/both" | grep -q '^The profile of' || { echo "the notice does not follow the rounds"; failures=1; }
+tail -1 "$folder/both" | grep '^The profile of' >/dev/null || { echo "the notice does not follow the rounds"; failures=1; }
 printf '%s\n' 'cluster 3' 'like etcd' 'timeout S1' 'run 50ms' 'pause S2' 'say "Paused"' >"$folder/paused.raft"
 for output in render.png render.svg slides.pdf; do
     expect 0 "${output%.*}" "$folder/paused.raft" -o "$folder/$output"

@@ -91,7 +91,7 @@ RAFT_BUG=votes-twice ends 0 "^$warning" --replay test-elections-4.raft "$lab"
 
 # -o ends up with one run. Both seeds warn in the first stage, and 14 fails in a later one.
 RAFT_BUG=votes-twice ends 1 '^Warning: ' --seed 14 -o last.raft "$lab"
-head -1 last.raft | grep -qv Warning || fail "a failure does not replace a warning"
+head -1 last.raft | grep -v Warning >/dev/null || fail "a failure does not replace a warning"
 if is_full; then
     for seed in 7 14; do
         RAFT_BUG=votes-twice run_test --seed $seed -o $seed.raft "$lab"
