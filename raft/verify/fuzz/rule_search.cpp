@@ -72,8 +72,9 @@ LocalizedText DescribeAlone(Bug bug, const LocalizedText& reason) {
         _("That change alone, without further extensions, has no known problem.")};
     return sim::JoinSentences(
         sim::SpecOf(bug).description,
-        reason.empty() ? LocalizedText(kOwnVerdicts[static_cast<std::size_t>(VerdictOfReason(bug))])
-                       : FormatText(_("With that change alone: {reason}"), {{"reason", reason}}));
+        reason.empty()
+            ? LocalizedText(kOwnVerdicts[static_cast<std::size_t>(VerdictOfReason(bug))])
+            : FormatText(_("The argument about that rule alone: {reason}"), {{"reason", reason}}));
 }
 
 // `run` may be null.

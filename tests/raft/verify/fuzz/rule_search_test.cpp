@@ -247,7 +247,7 @@ TEST_CASE("rule search: a run obeys a change that it does not need, and has its 
     CHECK(search.run()->needed_bugs == SetOf({Bug::kCommitAlone}));
     CHECK(HasSubstring(
         search.Answers().front().reason.english(),
-        "With that change alone: " + sim::NotesOf(Bug::kCommitAlone).reason.english()));
+        "The argument about that rule alone: " + sim::NotesOf(Bug::kCommitAlone).reason.english()));
 }
 
 TEST_CASE("rule search: a stall is explained by what blocks it") {
@@ -309,7 +309,8 @@ TEST_CASE("rule search: with several changes, a reason says which change it is a
         return sim::SpecOf(bug).description.english() + " " + text;
     };
     const std::string stall = reason_of({kFirstServerCampaigns, kVoteForAll});
-    CHECK(HasSubstring(stall, about(kFirstServerCampaigns, "With that change alone: ")));
+    CHECK(
+        HasSubstring(stall, about(kFirstServerCampaigns, "The argument about that rule alone: ")));
     CHECK(HasSubstring(stall, about(kVoteForAll, "That change alone is unsafe.")));
     CHECK(HasSubstring(reason_of({kNoSelfVote, kAskAMajority}),
                        about(kAskAMajority, "That change alone can stall.")));
@@ -330,12 +331,12 @@ TEST_CASE("rule search: unanimous commits do not make it safe to discard the log
     CHECK(
         answers[1].headline.english().starts_with("Unsafe with fast backoff: different commands"));
     CheckObeys(*answers[1].run, bugs);
-    CHECK(HasSubstring(
-        answers[0].reason.english(),
-        "With that change alone: " + sim::NotesOf(Bug::kCommitUnanimously).reason.english()));
-    CHECK(HasSubstring(
-        answers[1].reason.english(),
-        "With that change alone: " + sim::NotesOf(Bug::kSnapshotDiscardsLog).reason.english()));
+    CHECK(HasSubstring(answers[0].reason.english(),
+                       "The argument about that rule alone: " +
+                           sim::NotesOf(Bug::kCommitUnanimously).reason.english()));
+    CHECK(HasSubstring(answers[1].reason.english(),
+                       "The argument about that rule alone: " +
+                           sim::NotesOf(Bug::kSnapshotDiscardsLog).reason.english()));
 }
 
 TEST_CASE("rule search: the summary of a saved run has at most two sentences per panel") {
