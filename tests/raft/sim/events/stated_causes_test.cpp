@@ -387,7 +387,9 @@ struct Auditor {
         if (colon == std::string::npos) return;  // It states no cause.
         // Nor does a colon in the name of a configuration, such as "(voters: S1 to S4)".
         if (sentence.find(')', colon) < sentence.find('(', colon)) return;
-        const std::string cause = sentence.substr(colon + 2, sentence.size() - colon - 3);
+        std::string cause = sentence.substr(colon + 2, sentence.size() - colon - 3);
+        // With a changed rule, a tally stands in for an unknown cause. Its numbers are not checked.
+        if (cause.ends_with(" required votes")) cause = "the cause is unknown";
         for (const CauseKind& kind : kCauseKinds) {
             statement.values.clear();
             if (!MatchPattern(kind.pattern, cause, statement.values)) continue;
