@@ -938,8 +938,7 @@ bool HasAuthoredSteps(const Run& run) {
     if (RecordsAnswers(script.kind))
         return !run.lesson().has_origin() &&
                (script.is_edited_in_app || !script.user_file.path.empty());
-    return !script.source_text.empty() &&
-           (script.is_edited_in_app || HasQuestionsOrSlides(script.script));
+    return !script.source_text.empty() && (script.is_edited_in_app || HasUnrecordedLines(script));
 }
 
 std::vector<sim::Command> StepCommands(const Run& run) {

@@ -67,8 +67,8 @@ bool HasLaterCluster(const LoadedScript& script) {
     return first != lines.end() && std::any_of(first + 1, lines.end(), is_cluster);
 }
 
-// A history lacks a script's choices and notes, and its file may have changed or be gone when the
-// run is resumed. The autosave therefore includes that file's text.
+// A history lacks a script's choices, notes and comments, and its file may have changed or be gone
+// when the run is resumed. The autosave therefore includes that file's text.
 std::string AutosaveText(const Run& run) {
     const LoadedScript& script = run.script();
     const bool is_from_file = !RecordsAnswers(script.kind) && !script.source_text.empty() &&
@@ -78,8 +78,10 @@ std::string AutosaveText(const Run& run) {
     if (is_from_file && (IsOwnLecture(script) || run.lesson().homework().page > 0))
         return SessionText(run, {.source = link()});
     std::string text = SessionText(run);
-    if (is_from_file && (run.lesson().narrator().active() || HasQuestionsOrSlides(script.script)))
-        AddOriginalLink(text, link());
+    // The script of a trace is generated, and can be megabytes long.
+    const bool is_trace = run.cluster().is_read_only() && !run.lesson().narrator().active() &&
+                          !HasUnrecordedLines(script);
+    if (is_from_file && !is_trace) AddOriginalLink(text, link());
     if (script.saved_session && !script.saved_session->original_link.empty())
         AddOriginalLink(text, script.saved_session->original_link);
     return text;

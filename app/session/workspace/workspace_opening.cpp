@@ -367,8 +367,11 @@ static bool HasFileOfScript(const Work& work, const LoadedScript& script) {
     if (script.user_file.path == file.path && script.user_file.script_hash == file.script_hash)
         return true;
     // Save may have respelled the script, or added its title and seed.
-    return !work.run().script().source_text.empty() && !FindScenario(script.path_or_id) &&
-           !work.run().has_actions() && !work.has_unsaved_run();
+    const LoadedScript& open = work.run().script();
+    const bool has_text = !open.source_text.empty() ||
+                          (open.saved_session && !open.saved_session->original_link.empty());
+    return has_text && !FindScenario(script.path_or_id) && !work.run().has_actions() &&
+           !work.has_unsaved_run();
 }
 
 void Workspace::Restart() {
