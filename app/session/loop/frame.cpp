@@ -125,12 +125,17 @@ void ShowOpeningToast(const Workspace& workspace, views::UiState& ui) {
 
 struct ShownWork {
     const Work* work = nullptr;  // Only compared. Its id changes after a conflict.
+    bool is_unseen = false;  // Another page has covered it since it was opened, as at the start.
 };
 
 // Says that reopened work differs from its file. Offers work that has just been replaced.
 void ShowWorkToast(Workspace& workspace, views::UiState& ui, bool has_returned) {
     const Work& work = workspace.script_work();
-    const bool is_new = std::exchange(ui.view_state.Of<ShownWork>().work, &work) != &work;
+    ShownWork& shown = ui.view_state.Of<ShownWork>();
+    const bool is_new = std::exchange(shown.work, &work) != &work;
+    if (is_new) shown.is_unseen = !has_returned;
+    const bool is_first_seen =
+        ui.page == views::Page::kSession && std::exchange(shown.is_unseen, false);
     // Options stays open when it replaces the run, so the offer waits until it closes.
     const WorkId previous_id =
         ui.IsOpen(views::Dialog::kOptions) ? 0 : workspace.TakePreviousWork();
@@ -139,8 +144,7 @@ void ShowWorkToast(Workspace& workspace, views::UiState& ui, bool has_returned) 
         if (std::exchange(ui.toast_button, {}).toast_text == ui.toast_text) ui.toast_text.clear();
     }
     if (ui.slide || ui.page != views::Page::kSession || !ui.dialogs.empty()) return;
-    if (std::error_code error; is_new && !has_returned && ui.toast_text.empty() &&
-                               work.has_unsaved_edit() &&
+    if (std::error_code error; is_first_seen && ui.toast_text.empty() && work.has_unsaved_edit() &&
                                std::filesystem::exists(work.file().path, error)) {
         ui.toast_text = raft::FormatText(_("This has edits that are not yet saved in {file}."),
                                          {{"file", views::WithoutFolder(work.file().path)}})
