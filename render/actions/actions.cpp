@@ -807,9 +807,10 @@ bool WorksWhileCovered(const View& view, const ActionSpec& spec) {
     const UiState& ui = view.ui;
     if (spec.toggles_dialog && IsOn(ui, spec)) return true;
     if (IsJobActive(view)) return false;
-    if (spec.id == Action::kSave) return ui.page == Page::kWhatIf && ui.dialogs.empty();
-    // It reloads a file that has changed.
-    return spec.id == Action::kRestart && CanStartOver(ui) &&
+    // The slide editor saves by itself, without a dialog.
+    if (spec.id == Action::kSave && ui.top_dialog() == Dialog::kEditSlides) return false;
+    // Start over also reloads a file that has changed.
+    return (spec.id == Action::kSave || spec.id == Action::kRestart) && CanStartOver(ui) &&
            (ui.page == Page::kWhatIf || !ui.dialogs.empty());
 }
 
