@@ -74,6 +74,7 @@ struct ExportDialog {
     PixelSize clip_size{960, 540};
     bool has_captions = true;
     std::string slides_extension = ".pdf";
+    std::vector<EditedPanel> panels_to_discard{};  // Those for which the user is being asked.
 
     std::string stem{};  // The path, without the extension.
     std::string proposed_stem{};
@@ -1006,9 +1007,17 @@ class ExportSheet {
             if (edited.has_typed_caption)
                 form_.Copyable(_("Caption", "of a panel"), edited.panel.caption);
         }
-        if (form_.Button(_("Discard edits of unlisted moments"), {.is_link = true})) {
+        std::vector<EditedPanel>& asked_about = view_.ViewState<ExportDialog>().panels_to_discard;
+        if (form_.Button(_("Discard edits of unlisted moments"), {.is_link = true}))
+            asked_about = unused;
+        form_.NewLine();
+        if (asked_about != unused) return;
+        form_.Paragraph(_("Discard what you have typed? This cannot be undone."),
+                        {.is_strong = true, .is_small = true, .is_announced = true});
+        if (form_.Button(_("Discard"))) {
             for (const EditedPanel& edited : unused) std::erase(EditedPanelsOf(view_), edited);
         }
+        if (form_.Button(_("Keep it"))) asked_about.clear();
         form_.NewLine();
     }
 

@@ -1961,7 +1961,61 @@ TEST_CASE("saving: Export shows a rewording whose moment an inserted action has 
         CHECK(FindFrameText("RewordedCopy"));
     }
     window.Click("Discardedits");
+    CHECK_FALSE(window.workspace.work().panels().empty());
+    window.Click("DiscardKeepit");
     CHECK(window.workspace.work().panels().empty());
+}
+
+TEST_CASE("saving: a run keeps the text of its file beyond its last page") {
+    for (const std::string line :
+         {"speaker-note \"Mine\"", "note S1 \"Mine\"", "name S1 \"Mine\"", "# Mine"}) {
+        for (const bool acts : {false, true}) {
+            CAPTURE(line);
+            CAPTURE(acts);
+            Window window;
+            window.Open("cluster 3\nrun 1ms\n" + line + "\nsay \"One\"\n");
+            window.NextPage();
+            REQUIRE_FALSE(window.workspace.run().lesson().narrator().active());
+            if (acts) window.Do("crash S2");
+            std::filesystem::remove("a.raft");
+            window.Relaunch();
+            // Only the script as it was has a place for a comment.
+            if (line.starts_with('#')) {
+                CHECK(raft::HasSubstring(OriginalOf(window.workspace.run().script()).source_text,
+                                         line));
+                continue;
+            }
+            window.Save("b");
+            CHECK(window.FileHas("b.raft", line));
+            CHECK(window.FileHas("b.raft", "crash S2") == acts);
+        }
+    }
+}
+
+TEST_CASE("saving: Ctrl+S works in the overview of the slides") {
+    Window window;
+    window.Open(kTwoSlides);
+    window.OpenDialog(Dialog::kAllSlides);
+    window.Save("b");
+    CHECK(window.FileHas("b.raft", "Two"));
+}
+
+TEST_CASE("saving: a lecture that reopens with unsaved edits says so") {
+    Window window;
+    window.Open(kTwoSlides);
+    REQUIRE(
+        EditLecture(window.workspace, {.kind = views::EditLecture::Kind::kRename, .title = "Mine"})
+            .ok());
+    window.workspace.Apply(views::NewSandbox{});
+    window.Settle();
+    window.Open(kTwoSlides);
+    CHECK(FindFrameText("notyetsaved"));
+    window.ui = {.reduced_motion = true};
+    window.ui.page = Page::kStart;
+    window.Relaunch();
+    window.ui.page = Page::kSession;
+    window.Settle();
+    CHECK(FindFrameText("notyetsaved"));
 }
 
 }  // namespace app::saving_test

@@ -239,6 +239,8 @@ TEST_CASE("figures: the dialog follows the work's panels, and trusts no stored p
     panels.push_back({.moment_hash = 1});
     play("");
     click("###Discard edits of unlisted moments");
+    CHECK(panels.size() == 2);
+    click("###Discard");
     CHECK(panels.size() == 1);
 }
 
