@@ -132,9 +132,12 @@ inline void Disturb(Run& run, Rng& random, std::int64_t count) {
 }
 
 inline void MakeRandomRun(Run& run, Rng& random) {
-    run.Type("seed " + std::to_string(random.In(1, 1'000'000)) + "; cluster " +
-             std::to_string(random.In(1, 5)) + " spare " + std::to_string(random.In(0, 2)) +
-             (random.OneIn(3) ? "" : " extended"));
+    // One draw per statement, because compilers evaluate operands in different orders.
+    const char* const options = random.OneIn(3) ? "" : " extended";
+    const std::string spare_count = std::to_string(random.In(0, 2));
+    const std::string voter_count = std::to_string(random.In(1, 5));
+    const std::string seed = std::to_string(random.In(1, 1'000'000));
+    run.Type("seed " + seed + "; cluster " + voter_count + " spare " + spare_count + options);
     if (random.OneIn(2)) run.Type("like " + Profiles()[random.Below(Profiles().size())].name);
     for (auto count = random.In(0, 3); count > 0; --count) run.Type(random.Pick(kSettings));
     if (!random.OneIn(5)) run.Type("timeout S1; run 100ms; put x 0; run 100ms");

@@ -7,6 +7,7 @@
 
 #include <cstdlib>
 
+#include "raft/base/text.h"
 #include "raft/sim/events/fact_log.h"
 #include "raft/sim/events/situation_sentence.h"
 #include "raft/sim/events/translator.h"
@@ -72,6 +73,7 @@ struct Statement {
     std::optional<Stall> stall;   // nullopt for a milestone.
     NodeId server;                // Of its event.
     bool concerns_entry = true;   // And not a request that waits, or an election.
+    Micros since = 0;             // When the stall began.
     std::map<std::string, std::string> values{};
 
     [[nodiscard]] const Node& NodeOf(NodeId id) const { return cluster.server(id).node(); }
@@ -378,28 +380,209 @@ constexpr CauseKind kCauseKinds[] = {
     {"the cause is unknown", HasNoPlainCause},
 };
 
+// ---- What blocks a cluster with changed rules ----
+
+NodeId Named(const Statement& s, const char* name) {
+    return static_cast<NodeId>(std::stoul(s.values.at(name).substr(1)));
+}
+
+std::uint64_t Stated(const Statement& s, const char* name) {
+    return std::stoull(s.values.at(name));
+}
+
+bool Lists(const Statement& s, const std::function<bool(NodeId)>& test) {
+    return s.values.at("servers") == ListOfServers(Where(s.cluster, test)).english();
+}
+
+bool ListsDownServers(const Statement& s) {
+    return Lists(s, [&](NodeId id) { return !s.cluster.server(id).up(); });
+}
+
+// Whether a copy of the server does nothing, however long it hears from nobody.
+bool NeverTimesOut(const Statement& s, NodeId id) {
+    Node copy = s.NodeOf(id);
+    Ready ready;
+    copy.TakeReady(ready);
+    for (int i = 0; i < 3; ++i) copy.Tick(1000 * kSecond);
+    ready = {};
+    copy.TakeReady(ready);
+    return ready.events.empty();
+}
+
+// Whether `{value}` of `ids` are in a half of the configuration of `server`, which needs more:
+// `{needed}`. `unanimity` is the only change of that quorum in these runs.
+bool FallsShort(const Statement& s, NodeId server, const std::set<NodeId>& ids, Bug unanimity) {
+    const Node& node = s.NodeOf(server);
+    const auto is_stated = [&](const Ids& voters) {
+        std::size_t count = 0;
+        for (const NodeId id : voters) count += ids.count(id);
+        const std::size_t needed =
+            node.options().bugs.Has(unanimity) ? voters.size() : voters.size() / 2 + 1;
+        return count == Stated(s, "value") && needed == Stated(s, "needed") && count < needed;
+    };
+    return is_stated(node.configuration().voters) ||
+           is_stated(node.configuration().outgoing_voters);
+}
+
+struct Tally {
+    NodeId candidate;
+    bool is_pre_vote;
+    std::set<NodeId> voters;
+};
+
+// Recounts the votes of the running servers. Returns each tally that one had during the stall.
+std::vector<Tally> TalliesOf(const Statement& s) {
+    std::vector<Tally> tallies;
+    std::map<NodeId, std::set<NodeId>> voters;
+    for (const Event& event : s.past) {
+        if (NodeEventAs<RoleChanged>(event) != nullptr) voters.erase(*event.server);
+        const auto* const vote = NodeEventAs<VoteCounted>(event);
+        if (vote == nullptr || vote->verdict != CountVerdict::kCounted) continue;
+        if (vote->granted) voters[*event.server].insert(vote->voter);
+        if (event.at >= s.since && Runs(s.cluster, *event.server))
+            tallies.push_back({*event.server, vote->is_pre_vote, voters[*event.server]});
+    }
+    return tallies;
+}
+
+bool IsBestTally(const Statement& s) {
+    const std::vector<Tally> tallies = TalliesOf(s);
+    // In a joint configuration, a vote counts in each half that has the voter.
+    const auto rank = [&](const Tally& tally) {
+        const Configuration& members = s.NodeOf(tally.candidate).configuration();
+        std::size_t count = 0;
+        for (const NodeId id : members.voters) count += tally.voters.count(id);
+        for (const NodeId id : members.outgoing_voters) count += tally.voters.count(id);
+        return std::pair(!tally.is_pre_vote, count);
+    };
+    return std::ranges::any_of(tallies, [&](const Tally& tally) {
+        return tally.candidate == Named(s, "a") &&
+               FallsShort(s, tally.candidate, tally.voters, Bug::kElectUnanimously) &&
+               rank(tally) == rank(*std::ranges::max_element(tallies, {}, rank));
+    });
+}
+
+bool ListsUnaskedVoters(const Statement& s) {
+    const NodeId candidate = Named(s, "a");
+    std::set<NodeId> asked{candidate};
+    for (const Event& event : s.past) {
+        const auto* const one = std::get_if<MessageEvent>(&event.body);
+        if (one != nullptr && one->message.from == candidate &&
+            std::holds_alternative<RequestVote>(one->message.body))
+            asked.insert(one->message.to);
+    }
+    return Lists(s, [&](NodeId id) {
+        return Runs(s.cluster, id) && s.NodeOf(candidate).configuration().IsVoter(id) &&
+               !asked.contains(id);
+    });
+}
+
+const Node& StalledLeader(const Statement& s) {
+    return s.NodeOf(
+        std::ranges::max(s.Subjects(), {}, [&](NodeId id) { return s.NodeOf(id).current_term(); }));
+}
+
+// Whether `{a}` has the leader's entry at `index`, in its log or its snapshot.
+bool HasLeadersEntry(const Statement& s, Index index) {
+    const Node& node = s.NodeOf(Named(s, "a"));
+    const auto term = StalledLeader(s).log().TermAt(index);
+    return index <= node.commit_index() || (term && term == node.log().TermAt(index));
+}
+
+// The servers that have told the leader, in its term, that they store the entry `{index}`.
+std::set<NodeId> ReplicasOf(const Statement& s) {
+    const Node& leader = StalledLeader(s);
+    std::set<NodeId> ids;
+    if (s.cluster.server(leader.id()).disk().durable().log.last_index() >= Stated(s, "index"))
+        ids.insert(leader.id());
+    for (const Event& event : s.past) {
+        const auto* const one = std::get_if<MessageEvent>(&event.body);
+        if (one == nullptr || one->fate != MessageFate::kDelivered ||
+            one->message.term != leader.current_term())
+            continue;
+        const auto* const reply = std::get_if<AppendEntriesReply>(&one->message.body);
+        if (reply != nullptr && reply->success && reply->match_index >= Stated(s, "index"))
+            ids.insert(one->message.from);
+    }
+    return ids;
+}
+
+constexpr CauseKind kObstacleKinds[] = {
+    {"{servers} was down", ListsDownServers},
+    {"{servers} were down", ListsDownServers},
+    {"no election timer was running on {servers}",
+     [](const Statement& s) {
+         return Lists(s, [&](NodeId id) { return Runs(s.cluster, id) && NeverTimesOut(s, id); });
+     }},
+    {"no running server counted a vote", [](const Statement& s) { return TalliesOf(s).empty(); }},
+    {"the best candidate, {a}, counted only {value} of {needed} required votes", IsBestTally},
+    {"{a} did not ask {servers}", ListsUnaskedVoters},
+    {"{a} lacked the leader's entry {index}, and nextIndex[{a}] was still {value}",
+     [](const Statement& s) {
+         const Index index = Stated(s, "index");
+         return index <= StalledLeader(s).log().last_index() && !HasLeadersEntry(s, index) &&
+                StalledLeader(s).leading()->ProgressOf(Named(s, "a"))->next_index ==
+                    Stated(s, "value");
+     }},
+    {"{a} had the leader's entry {index}, but matchIndex[{a}] was still {value}",
+     [](const Statement& s) {
+         return HasLeadersEntry(s, Stated(s, "index")) && !ReplicasOf(s).contains(Named(s, "a")) &&
+                StalledLeader(s).leading()->ProgressOf(Named(s, "a"))->match_index ==
+                    Stated(s, "value");
+     }},
+    {"{a} had all committed entries, but its commitIndex was still {value}",
+     [](const Statement& s) {
+         const Index committed = StalledLeader(s).commit_index();
+         return HasLeadersEntry(s, committed) && Stated(s, "value") < committed &&
+                s.NodeOf(Named(s, "a")).commit_index() == Stated(s, "value");
+     }},
+    {"entry {index} had only {value} of {needed} required replicas",
+     [](const Statement& s) {
+         return FallsShort(s, s.server, ReplicasOf(s), Bug::kCommitUnanimously);
+     }},
+    {"entry {index} had enough replicas, but commitIndex stopped before entry {value}, which was "
+     "from an earlier term",
+     [](const Statement& s) {
+         const Node& leader = StalledLeader(s);
+         const std::set<NodeId> ids = ReplicasOf(s);
+         return IsQuorum(leader.configuration(), Ids(ids.begin(), ids.end())) &&
+                leader.commit_index() + 1 == Stated(s, "value") &&
+                leader.log().At(Stated(s, "value")).term < leader.current_term();
+     }},
+};
+
 // Checks the causes of a run, and counts them by pattern.
 struct Auditor {
     std::map<std::string, int> counts{};
 
-    void Check(Statement statement, const std::string& sentence) {
+    void Check(const Statement& statement, const std::string& sentence) {
         const std::size_t colon = sentence.rfind(": ");
         if (colon == std::string::npos) return;  // It states no cause.
         // Nor does a colon in the name of a configuration, such as "(voters: S1 to S4)".
         if (sentence.find(')', colon) < sentence.find('(', colon)) return;
-        std::string cause = sentence.substr(colon + 2, sentence.size() - colon - 3);
-        // With a changed rule, a tally stands in for an unknown cause. Its numbers are not checked.
-        if (cause.ends_with(" required votes")) cause = "the cause is unknown";
-        for (const CauseKind& kind : kCauseKinds) {
+        const std::string cause = sentence.substr(colon + 2, sentence.size() - colon - 3);
+        if (CheckClause(statement, kCauseKinds, cause, sentence)) return;
+        // Obstacles stand in for an unknown cause.
+        CHECK_MESSAGE(HasNoPlainCause(statement), "A PLAIN CAUSE IS OMITTED: " << sentence);
+        for (const std::string_view clause : SplitAt(cause, ';')) {
+            CHECK_MESSAGE(CheckClause(statement, kObstacleKinds, Trim(clause), sentence),
+                          "NO CHECK FOR: " << sentence);
+        }
+    }
+
+    // Returns whether `cause` is of one of `kinds`.
+    bool CheckClause(Statement statement, std::span<const CauseKind> kinds, std::string_view cause,
+                     const std::string& sentence) {
+        for (const CauseKind& kind : kinds) {
             statement.values.clear();
             if (!MatchPattern(kind.pattern, cause, statement.values)) continue;
             counts[kind.pattern] += 1;
             CHECK_MESSAGE(kind.holds(statement), "FALSE after "
                                                      << PrintDuration(statement.cluster.now())
                                                      << ": " << sentence);
-            return;
+            return true;
         }
-        FAIL_CHECK("NO CHECK FOR: " << sentence);
+        return false;
     }
 
     void CheckRun(Run& run) {
@@ -420,7 +603,8 @@ struct Auditor {
             fact_log.Add(event);
             if (const auto* const stall = std::get_if<StallEvent>(&event.body)) {
                 if (last_change == 0) continue;
-                Check({cluster_after(last_change), past, stall->kind, server},
+                Check({cluster_after(last_change), past, stall->kind, server,
+                       /*concerns_entry=*/true, event.at - stall->duration},
                       DescribeInAllLanguages(event).english());
                 continue;
             }
@@ -474,10 +658,6 @@ Ids Leaders(const Statement& s) {
     return Where(s.cluster, [&](NodeId id) {
         return s.cluster.server(id).up() && s.NodeOf(id).leading() != nullptr;
     });
-}
-
-NodeId Named(const Statement& s, const char* name) {
-    return static_cast<NodeId>(std::stoul(s.values.at(name).substr(1)));
 }
 
 bool HasTerm(const Statement& s, NodeId id, const char* name) {
@@ -794,6 +974,24 @@ TEST_CASE("stated causes: every cause of a stall or a milestone in a random run 
     if (SeedsFromEnvironment()) MESSAGE(count << " runs:" << summary);
     // May not run: these counts need more seeds than the quick tests have.
     if (count >= 300) CHECK_MESSAGE(2 * auditor.counts.size() > std::size(kCauseKinds), summary);
+}
+
+TEST_CASE("stated causes: every kind of obstacle under a changed rule is true") {
+    Auditor auditor;
+    for (const char* const script :
+         {"break first-server-campaigns; crash S1", "break elect-unanimously; crash S1; crash S2",
+          "break ask-a-majority; crash S1; hold timers S3; hold timers S4; hold timers S5",
+          "break ignore-leader-commit; put x 1",
+          "break commit-unanimously; set prevote on; cut S1 -> S2; cut S3 -> S1; put x 1",
+          "break stop-at-old-term; hold AppendEntriesReply; put x 1; run 50ms; crash S1; "
+          "release"}) {
+        Run run;
+        REQUIRE(run.Type("cluster 5 extended; timeout S1; run 100ms"));
+        REQUIRE(run.Type(script + std::string("; run 6s")));
+        auditor.CheckRun(run);
+    }
+    for (const CauseKind& kind : kObstacleKinds)
+        CHECK_MESSAGE(auditor.counts.contains(kind.pattern), std::string(kind.pattern));
 }
 
 TEST_CASE("situation: every sentence is true of the state, in random runs") {
