@@ -2,6 +2,8 @@
 // one is not reported.
 #include <doctest/doctest.h>
 
+#include <set>
+
 #include "raft/sim/cluster/diagnosis.h"
 #include "raft/sim/script/profiles.h"
 #include "raft/sim/script/script.h"
@@ -35,6 +37,19 @@ std::string StallsOf(const std::string& like, std::string_view script) {
         stalls += std::string(NameOf(stall.kind)) + " " + NameOf(stall.cause);
     }
     return stalls;
+}
+
+// Without pre-vote or CheckQuorum, a removed server really deposes one leader after another, until
+// the operator stops it (dissertation §4.2.3).
+void ShutDownRemovedServers(Cluster& cluster) {
+    const NodeOptions& options = cluster.options().node;
+    const std::optional<NodeId> leader = cluster.leader();
+    if (options.prevote != PreVote::kOff || options.check_quorum || !leader) return;
+    for (const Server& server : cluster.servers()) {
+        if (server.up() && server.node().election_timer_runs() &&
+            !cluster.server(*leader).node().configuration().IsMember(server.id()))
+            DoAll(cluster, "crash " + PrintServer(server.id()));
+    }
 }
 
 }  // namespace
@@ -314,7 +329,9 @@ TEST_CASE("stall: every profile reports hung disks within a minute, and no ordin
 }
 
 TEST_CASE("stall: none is reported after a random run has recovered, even under load") {
-    for (std::uint64_t seed = 1; seed <= Scaled(300); ++seed) {
+    std::set<std::uint64_t> seeds{248};  // It leaves a removed server running.
+    for (std::uint64_t seed = 1; seed <= Scaled(300); ++seed) seeds.insert(seed);
+    for (const std::uint64_t seed : seeds) {
         CAPTURE(seed);
         const auto like =
             static_cast<std::uint8_t>(seed % 2 == 0 ? 0 : seed / 2 % Profiles().size());
@@ -334,6 +351,7 @@ TEST_CASE("stall: none is reported after a random run has recovered, even under 
             if (!server.up() && server.cannot_start()) damaged.push_back(server.id());
         }
         if (!verify::HasMajorityWithout(cluster, damaged)) continue;
+        ShutDownRemovedServers(cluster);
         const std::size_t before = cluster.stalls().size();
         Do(cluster, {"load 5/s"});
         cluster.RunUntil(cluster.now() + 30 * cluster.options().node.election_timeout_max);
