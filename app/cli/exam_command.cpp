@@ -164,6 +164,7 @@ std::optional<Error> AddOwnQuestions(const raft::sim::Script& script,
         options.plan.own_questions.push_back(questions.value()[i]);
         options.plan.own_questions.back().points = (*points)[i % points->size()];
     }
+    ReportProfileNotices(script, language);
     return exports::CheckQuestionGlyphs(questions.value(), options.output.format, language);
 }
 

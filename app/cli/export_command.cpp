@@ -55,6 +55,11 @@ Examples:
     .missing_operand_error =
         _("export needs lessons or a session: raftarium export 1 2 3 -o OUT.html")};
 
+// A lesson has its own account of a real system.
+void WarnOfProfile(const session::LoadedScript& source, Language language) {
+    if (!RecordsAnswers(source.kind)) ReportProfileNotices(source.script, language);
+}
+
 // Resolves a file name, a lesson number or the id of a built-in script.
 Result<render::views::PackagedScript> ScriptToPackage(const std::string& operand) {
     const std::string path = InputPath(operand);
@@ -87,6 +92,10 @@ Result<int> WritePackage(const CommandLine& args, render::views::Package package
         inputs.push_back(InputPath(operand));
         auto script = ScriptToPackage(operand);
         if (!script.ok()) return Error{script.error()};
+        const auto& [id, text] = script.value();
+        const auto source =
+            text.empty() ? session::LoadScript(id) : session::LoadScriptText(id, text);
+        if (source.ok()) WarnOfProfile(source.value(), args.language());
         package.scripts.push_back(std::move(script.value()));
     }
     const auto encoded = exports::EncodePackage(package, exports::WebAppPathFor(ExecutablePath()));
@@ -138,6 +147,7 @@ Result<int> ExportMain(CommandLine& args) {
     auto loaded = script_flags.Load(file, args.language());
     if (!loaded.ok()) return Error{loaded.error()};
     const session::LoadedScript& source = loaded.value();
+    WarnOfProfile(source, args.language());
     if (session::HasSlideTitles(source.script) && !source.saved_session && !as_session) {
         const auto text = UnchangedLecture(source, file);
         if (!text.ok()) return Error{text.error()};

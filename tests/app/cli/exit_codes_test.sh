@@ -88,10 +88,14 @@ expect 0 run "$folder/removal.raft" --like etcd
 "$program" run "$folder/removal.raft" --like etcd --rounds >"$folder/both" 2>&1
 tail -1 "$folder/both" | grep '^The profile of' >/dev/null || { echo "the notice does not follow the rounds"; failures=1; }
 printf '%s\n' 'cluster 3' 'like etcd' 'timeout S1' 'run 50ms' 'pause S2' 'say "Paused"' >"$folder/paused.raft"
-for output in render.png render.svg slides.pdf; do
+for output in render.png render.svg slides.pdf export.raft; do
     expect 0 "${output%.*}" "$folder/paused.raft" -o "$folder/$output"
     [ "$(grep -c 'does not cover' "$folder/err")" = 1 ] || { echo "$output: not one notice"; failures=1; }
 done
+# The notice is also given for a cluster that a later one replaces.
+printf '%s\n' 'ask "Who leads?"' 'choice "S1" right' 'choice "S2" wrong' 'cluster 3' >>"$folder/paused.raft"
+expect 0 exam "$folder/paused.raft" --count 0 -o "$folder/paused.json"
+[ "$(grep -c 'does not cover' "$folder/err")" = 1 ] || { echo "exam: not one notice"; failures=1; }
 
 # An export overwrites only a file of the same kind, and never its input.
 cp "$folder/good.raft" "$folder/read.raft"
