@@ -6,7 +6,6 @@
 #include "raft/sim/cluster/print.h"
 #include "raft/sim/events/key_moments.h"
 #include "raft/sim/events/translator.h"
-#include "raft/sim/script/bug_table.h"
 #include "raft/sim/script/client_commands.h"
 #include "raft/sim/script/fault_commands.h"
 #include "raft/sim/script/manual_commands.h"
@@ -360,10 +359,6 @@ class GroupTeller {
                                  {"second", NamesOfServers(split->sides[is_first ? 1 : 0])}});
         } else if (const auto* const isolation = command.As<Isolate>()) {
             moment_.title = About(isolation->server, _("{server} is cut off"));
-        } else if (const auto* const bug = command.As<SetBug>()) {
-            moment_.brief = Say(bug->enabled ? _("A rule was changed ({name}).")
-                                             : _("A rule was restored ({name})."),
-                                {{"name", SpecOf(bug->bug).name}});
         } else if (const auto* const link = command.As<SetLinkLatency>();
                    link != nullptr && link->latency.low == link->latency.high) {
             moment_.brief = Say(_("The link between {from} and {to} had a latency of {time}."),

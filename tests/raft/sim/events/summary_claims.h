@@ -3,6 +3,7 @@
 
 #include "raft/sim/events/fact.h"
 #include "raft/sim/events/translator.h"
+#include "raft/sim/script/bug_table.h"
 #include "raft/sim/script/protocol_commands.h"
 #include "tests/raft/sim/events/summary_reading.h"
 
@@ -90,10 +91,20 @@ inline constexpr Claim kActionClaims[] = {
          }
          return !ends.empty();
      }},
-    {"A rule was changed ({name})",
-     [](const Scene& s) { return WasCommanded(s, "break " + s.values.at("name")); }},
-    {"A rule was restored ({name})",
-     [](const Scene& s) { return WasCommanded(s, "fix " + s.values.at("name")); }},
+    {"A rule of Raft was changed{rest}",
+     [](const Scene& s) {
+         return std::ranges::any_of(BugSpecs(), [&](const BugSpec& bug) {
+             return (s.values.at("rest") + ".").ends_with(": " + bug.description.english()) &&
+                    WasCommanded(s, "break " + bug.name);
+         });
+     }},
+    {"A rule of Raft was restored: {rule}",
+     [](const Scene& s) {
+         return std::ranges::any_of(BugSpecs(), [&](const BugSpec& bug) {
+             return s.values.at("rule") + "." == bug.correct_rule_text.english() &&
+                    WasCommanded(s, "fix " + bug.name);
+         });
+     }},
     {"The leader was asked {change}",
      [](const Scene& s) {
          return std::ranges::any_of(
@@ -881,7 +892,7 @@ inline constexpr std::pair<const char*, const char*> kEchoes[] = {
     {"{servers}: heartbeat reply", "{servers} had replied"},
     {"A majority confirms", "a majority had confirmed"},
     {"A network fault", "delayed|duplicated"},
-    {"A rule changes", "rule was"},
+    {"A rule changes", "rule of Raft was"},
     {"Conditions change", ""},
     {"A transfer begins", "transfer"},
     {"The transfer fails", "gave up|refused|rejected"},

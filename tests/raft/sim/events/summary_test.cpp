@@ -138,7 +138,7 @@ TEST_CASE("summary: a request that waits is told with its cause") {
            "voters was running, and a majority is 2.\n"));
     const std::string read = TextOf("break noop-as-heartbeat; set noop off; " + kWritten +
                                     "timeout S2; run 100ms; get x from S2; run 1s");
-    CHECK(HasSubstring(read, "rule was changed (noop-as-heartbeat)"));
+    CHECK(HasSubstring(read, "was changed: A new leader sends a heartbeat instead"));
     CHECK(HasSubstring(
         read, "S2 could not answer C1's read of x: it had no entry from its current term."));
     // The read is told, and not only the no-op that was appended for it.
