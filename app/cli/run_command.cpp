@@ -19,6 +19,7 @@
 #include "raft/sim/events/translator.h"
 #include "raft/sim/events/why_not.h"
 #include "raft/sim/history/script_runner.h"
+#include "raft/sim/script/lesson_commands.h"
 #include "raft/sim/script/profiles.h"
 #include "raft/sim/script/script.h"
 #include "raft/sim/script/server_names.h"
@@ -144,31 +145,32 @@ void AddVerdicts(const raft::sim::Cluster& cluster, const RunOptions& options,
         PrintError(sentence.In(options.language) + "\n");
 }
 
-// Describes the last stall among the new events if it names obstacles. Without one, returns `line`.
-std::string LastObstacles(const raft::sim::History& history, Language language, std::string line) {
-    for (const raft::sim::Event& event : history.cluster().events()) {
-        const auto* const stall = std::get_if<raft::sim::StallEvent>(&event.body);
-        if (stall == nullptr) continue;
-        line = stall->obstacles.empty()
-                   ? ""
-                   : raft::sim::TimeText(event.at) + "  " + Describe(event, language).text;
-    }
-    return line;
-}
-
 // Returns the stall that the window would show for `cluster`, with a line for each obstacle, or "".
-// `why not` knows only Raft's own rules, so `reported_obstacles` says how a changed rule blocks.
-std::string StallLines(const raft::sim::Cluster& cluster, const std::string& reported_obstacles,
-                       Language language) {
+std::string StallLines(const raft::sim::Cluster& cluster, Language language) {
     const auto goal = OverdueGoal(cluster);
     if (!goal) return {};
     raft::sim::WhyNotResult analysis = ExplainWhyNot(cluster, *goal);
     analysis.question =
         raft::FormatText(_("The run ends in a stall. {why}"), {{"why", analysis.question}});
-    if (!reported_obstacles.empty()) analysis.answer = raft::LocalizedText(reported_obstacles);
     std::erase_if(analysis.preconditions, [](const auto& one) { return one.obstacles.empty(); });
     const std::string text = FormatWhyNotResult(analysis, language);
     return WithOwnNames(text, cluster, language);
+}
+
+// If `script` ends with a `why not` whose goal is unmet, says so; otherwise returns "". That is how
+// the fuzzer shows a stall for which the simulator does not watch.
+std::string UnmetGoalLine(const raft::sim::Script& script, const raft::sim::Cluster& cluster,
+                          Language language) {
+    const raft::sim::AskWhyNot* question = nullptr;
+    for (const raft::sim::Script::Line& line : script.lines) {
+        if (!line.command.Is<raft::sim::Say>()) question = line.command.As<raft::sim::AskWhyNot>();
+    }
+    if (question == nullptr || question->goal == OverdueGoal(cluster)) return {};
+    const raft::sim::WhyNotResult analysis = ExplainWhyNot(cluster, question->goal);
+    if (!analysis.status.ok() || analysis.goal_reached) return {};
+    const raft::LocalizedText text = raft::FormatText(_("The run ends with an unmet goal. {why}"),
+                                                      {{"why", SummarizeWhyNot(analysis)}});
+    return WithOwnNames(text.In(language), cluster, language) + "\n";
 }
 
 // Runs `script` and passes its output to `emit`. Returns why the script failed, or an empty text.
@@ -180,7 +182,6 @@ raft::LocalizedText RunScript(const raft::sim::Script& script, const RunOptions&
     raft::sim::ScriptVerdicts verdicts;
     auto stop_reason = Stop::kReachedLimit;
     bool has_jumped = false;
-    std::string reported_obstacles;
     const bool prints_story = !options.json && !script.lines.empty() &&
                               script.lines.back().command.Is<raft::sim::AskReconstruct>();
     while (stop_reason != Stop::kFinished && stop_reason != Stop::kProblem && FlushStdout()) {
@@ -188,8 +189,6 @@ raft::LocalizedText RunScript(const raft::sim::Script& script, const RunOptions&
         stop_reason = runner.RunSlice(history, /*stop_at_narration=*/true);
         // The output for a table is then a script, without the events of its `given` commands.
         if (prints_story && history.now() == 0) history.ClearEvents();
-        if (stop_reason == Stop::kJumped) reported_obstacles.clear();
-        reported_obstacles = LastObstacles(history, options.language, reported_obstacles);
         emit(TakeEventsAsText(history, options));
         const std::size_t next_line = runner.next_line_index(history);
         if (stop_reason == Stop::kAboutToJump && !history.cluster().is_draw_only() &&
@@ -217,8 +216,10 @@ raft::LocalizedText RunScript(const raft::sim::Script& script, const RunOptions&
         for (const auto& sentence :
              verdicts.Summary(options.language, stop_reason != Stop::kFinished))
             emit(sentence.In(options.language) + "\n");
-        if (stop_reason == Stop::kFinished)
-            emit(StallLines(history.cluster(), reported_obstacles, options.language));
+        if (stop_reason == Stop::kFinished) {
+            emit(StallLines(history.cluster(), options.language));
+            emit(UnmetGoalLine(script, history.cluster(), options.language));
+        }
     }
     auto problem = runner.TakeProblem();
     if (stop_reason == Stop::kFinished) problem = raft::sim::CheckScenes(script);

@@ -300,10 +300,24 @@ struct AddDecision {
 
 void AddStall(Json& json, const raft::sim::StallEvent& stall) {
     json["stall"] = NameOf(stall.kind);
-    json["because"] = NameOf(stall.cause);
+    json["because"] = stall.obstacles.empty() ? NameOf(stall.cause) : "obstacles";
     json["duration_us"] = stall.duration;
     json["count"] = stall.count;
     json["needed"] = stall.majority_size;
+    // In the order of `StallObstacle::Kind`.
+    constexpr const char* kKinds[] = {
+        "down",       "no-timer",    "no-vote",      "too-few-votes",    "unasked",
+        "next-index", "match-index", "commit-index", "too-few-replicas", "earlier-term"};
+    for (const raft::sim::StallObstacle& obstacle : stall.obstacles) {
+        Json& item = json["obstacles"].emplace_back(Json::object());
+        item["kind"] = kKinds[static_cast<std::size_t>(obstacle.kind)];
+        for (const raft::NodeId id : obstacle.servers) item["servers"].push_back(NameJson(id));
+        if (obstacle.server == raft::NodeId{}) continue;
+        item["server"] = NameJson(obstacle.server);
+        item["index"] = obstacle.index;
+        item["value"] = obstacle.value;
+        item["needed"] = obstacle.needed;
+    }
 }
 
 // A visitor that adds the fields of a cluster event.

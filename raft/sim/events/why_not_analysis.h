@@ -4,6 +4,8 @@
 // latest precondition if it finds one, and a `Report` function adds one that its caller has found.
 #pragma once
 
+#include <functional>
+#include <initializer_list>
 #include <optional>
 #include <set>
 #include <vector>
@@ -69,13 +71,21 @@ inline FormatArg B(NodeId id) {
     return {"b", PrintServer(id)};
 }
 FormatArg Time(std::string_view name, Micros duration);  // Rounded down to whole milliseconds.
-FormatArg Majority(const Configuration& configuration);
+// {majority}: how many of which voters `server` needs; see `HasQuorum`.
+FormatArg Quorum(const Analysis& why, NodeId server, Need need);
 
 // ---- Servers, links and disks: why_not_faults.cpp ----
 
-// Whether `voters`, which is sorted, is a majority in the configuration of `server`.
-[[nodiscard]] bool IsMajority(const Analysis& why, NodeId server,
-                              const std::vector<NodeId>& voters);
+// Whether a changed rule gives `server` another quorum for `need` than a majority of its voters.
+[[nodiscard]] bool HasChangedQuorum(const Analysis& why, NodeId server, Need need);
+// Whether the existing voters that pass `test` are enough for `server`, by the rules that it has.
+[[nodiscard]] bool HasQuorum(const Analysis& why, NodeId server, Need need,
+                             const std::function<bool(NodeId)>& test);
+// The same for `voters`, which is sorted.
+[[nodiscard]] bool IsQuorum(const Analysis& why, NodeId server, Need need,
+                            const std::vector<NodeId>& voters);
+// Names those of `bugs` that this server has.
+void CheckChangedRules(Analysis& why, NodeId id, std::initializer_list<Bug> bugs);
 // The existing voters in the configuration of `server`.
 [[nodiscard]] std::vector<NodeId> VotersFor(const Analysis& why, NodeId server);
 // Names what will stop this server at its next write.

@@ -29,10 +29,11 @@ constexpr RuleCitation kNeedsChange{
 constexpr RuleCitation kNeedsCatchUp{
     _("A new server catches up on the log before it becomes a voter."), "§6", "§4.2.1"};
 
-// Reports what blocks the voters that have not `has_answered`, unless a majority remains
+// Reports what blocks the voters that have not `has_answered`, unless a quorum remains
 // without them.
 template <class Test>
-void CheckUnreached(Analysis& why, NodeId leader, bool needs_disk_write, const Test& has_answered) {
+void CheckUnreached(Analysis& why, NodeId leader, Need need, const Test& has_answered) {
+    const bool needs_disk_write = need == Need::kAcknowledgement;
     std::vector<NodeId> unblocked_voters;
     for (const NodeId id : VotersFor(why, leader)) {
         const std::size_t old_obstacle_count = why.obstacles().size();
@@ -45,13 +46,15 @@ void CheckUnreached(Analysis& why, NodeId leader, bool needs_disk_write, const T
         if (!has_answered(id) && AreConnected(why.sim, leader, id)) CheckNewerTerm(why, id, leader);
         if (why.obstacles().size() == old_obstacle_count) unblocked_voters.push_back(id);
     }
-    if (IsMajority(why, leader, unblocked_voters)) why.obstacles().clear();
+    if (IsQuorum(why, leader, need, unblocked_voters)) why.obstacles().clear();
+    // The citation states Raft's own rule.
+    if (HasChangedQuorum(why, leader, need)) why.preconditions.back().citation = {};
 }
 
-// Whether a majority has `has_answered`, or could without first catching up.
+// Whether a quorum has `has_answered`, or could without first catching up.
 template <class Test>
-bool HasCurrentMajority(const Analysis& why, NodeId leader, const Test& has_answered) {
-    return MajoritySatisfies(why.sim, leader, [&](NodeId id) {
+bool HasCurrentQuorum(const Analysis& why, NodeId leader, const Test& has_answered) {
+    return HasQuorum(why, leader, Need::kAcknowledgement, [&](NodeId id) {
         return has_answered(id) ||
                (AreConnected(why.sim, leader, id) && !MustCatchUp(why.sim, id, leader));
     });
@@ -115,6 +118,7 @@ void ReportCatchUp(Analysis& why, NodeId id, NodeId leader) {
           "Each attempt "
           "takes a round trip."),
         {A(id), B(leader), {"n", progress.next_index}, {"index", last_agreed_index + 1}});
+    CheckChangedRules(why, leader, {Bug::kNeverBackOff});
 }
 
 // `is_needed`: the goal cannot be reached without this server.
@@ -166,19 +170,25 @@ void ExplainReplicaCount(Analysis& why, NodeId leader, Index index) {
         RequireOwnDisk(why, leader, kNeedsDiskFirst);
     std::vector<NodeId> holders = VotersFor(why, leader);
     std::erase_if(holders, [&](NodeId id) { return !has_entry(id); });
-    why.AddPrecondition(
-        _("{majority} must acknowledge index {index}; so far: {holders}."),
-        {Majority(node.configuration()), {"index", index}, {"holders", PrintSet(holders)}},
-        is_older_term && has_own_term_entry ? kNeedsOwnTerm : kNeedsCopies);
-    CheckUnreached(why, leader, true, has_entry);
-    if (why.Met() && !MajoritySatisfies(why.sim, leader, has_entry)) {
-        const bool has_current_majority = HasCurrentMajority(why, leader, has_entry);
+    why.AddPrecondition(_("{majority} must acknowledge index {index}; so far: {holders}."),
+                        {Quorum(why, leader, Need::kAcknowledgement),
+                         {"index", index},
+                         {"holders", PrintSet(holders)}},
+                        is_older_term && has_own_term_entry ? kNeedsOwnTerm : kNeedsCopies);
+    CheckUnreached(why, leader, Need::kAcknowledgement, has_entry);
+    if (why.Met() && !HasQuorum(why, leader, Need::kAcknowledgement, has_entry)) {
+        const bool has_current_quorum = HasCurrentQuorum(why, leader, has_entry);
         for (const NodeId id : VotersFor(why, leader))
             CheckBehind(why, id, leader, index,
-                        !has_current_majority && AreConnected(why.sim, leader, id));
+                        !has_current_quorum && AreConnected(why.sim, leader, id));
+    }
+    if (is_older_term && bugs.Has(Bug::kStopAtOldTerm)) {
+        why.AddPrecondition(_("{a} must then advance its commitIndex."), {A(leader)});
+        CheckChangedRules(why, leader, {Bug::kStopAtOldTerm});
     }
     if (is_older_term) RequireOwnEntry(why, leader);
-    if (node.leading()->lease_barrier.retry_at() != 0 && IsMajority(why, leader, holders)) {
+    if (node.leading()->lease_barrier.retry_at() != 0 &&
+        IsQuorum(why, leader, Need::kAcknowledgement, holders)) {
         why.AddPrecondition(_("Every follower that holds a lease must have the entry."), {});
         why.AddObstacle({kTime, leader}, _("{a} is waiting for follower leases to expire."),
                         {A(leader)});
@@ -265,6 +275,7 @@ void ExplainCommit(Analysis& why, NodeId id, Index index) {
         leader && AreConnected(why.sim, sender, id) && MustCatchUp(why.sim, id, sender);
     if (leader && (why.Met() || must_catch_up) && !CheckNewerTerm(why, id, sender))
         CheckBehind(why, id, sender, index);
+    CheckChangedRules(why, id, {Bug::kIgnoreLeaderCommit});
     why.AddObstacle({kTime, id}, _("{a}'s commitIndex is {n}; {b}'s is {theirs}."),
                     {A(id),
                      B(sender),
@@ -278,11 +289,12 @@ void RequireQuorumContact(Analysis& why, NodeId leader, const RuleCitation& sour
                           bool needs_disk_write) {
     if (needs_disk_write && why.options.node.leader_disk_mode == LeaderDisk::kFirst)
         RequireOwnDisk(why, leader, kNeedsDiskFirst);
+    const Need need = needs_disk_write ? Need::kAcknowledgement : Need::kHeartbeatReply;
     why.AddPrecondition(_("{a} must be able to reach {majority}."),
-                        {A(leader), Majority(why.NodeOf(leader).configuration())}, source);
+                        {A(leader), Quorum(why, leader, need)}, source);
     const auto nobody = [](NodeId) { return false; };
-    CheckUnreached(why, leader, needs_disk_write, nobody);
-    if (!needs_disk_write || !why.Met() || HasCurrentMajority(why, leader, nobody)) return;
+    CheckUnreached(why, leader, need, nobody);
+    if (!needs_disk_write || !why.Met() || HasCurrentQuorum(why, leader, nobody)) return;
     for (const NodeId id : VotersFor(why, leader)) {
         if (AreConnected(why.sim, leader, id) && MustCatchUp(why.sim, id, leader))
             ReportCatchUp(why, id, leader);

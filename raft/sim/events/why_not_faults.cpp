@@ -5,6 +5,7 @@
 #include "raft/sim/cluster/enum_names.h"
 #include "raft/sim/events/why_not_analysis.h"
 #include "raft/sim/history/history.h"
+#include "raft/sim/script/bug_table.h"
 
 namespace raft::sim::why_not {
 
@@ -73,15 +74,32 @@ FormatArg Time(std::string_view name, Micros duration) {
             PrintDuration(duration < kMillisecond ? duration : duration - duration % kMillisecond)};
 }
 
-FormatArg Majority(const Configuration& configuration) {
-    const auto describe_majority = [](const std::vector<NodeId>& voters) {
-        return FormatText(_("{n} of {voters}"),
-                          {{"n", MajorityOf(voters.size())}, {"voters", PrintSet(voters)}});
+// Returns how many of `voters`, a half of its configuration, `node` needs, and which of them count.
+static std::pair<std::size_t, std::vector<NodeId>> QuorumAmong(std::vector<NodeId> voters,
+                                                               const Node& node, Need need) {
+    const BugSet& bugs = node.options().bugs;
+    const std::size_t count = voters.size();
+    if (count > 0 && need == Need::kAcknowledgement) return {bugs.CommitQuorum(count), voters};
+    if (count == 0 || need != Need::kVote) return {MajorityOf(count), voters};
+    if (bugs.Has(Bug::kAskAMajority) && !node.configuration().joint() &&
+        Contains(voters, node.id())) {
+        while (voters.size() > MajorityOf(count))
+            voters.erase(voters.end() - (voters.back() == node.id() ? 2 : 1));
+    }
+    if (bugs.Has(Bug::kNoSelfVote)) std::erase(voters, node.id());
+    return {bugs.ElectionQuorum(count), voters};
+}
+
+FormatArg Quorum(const Analysis& why, NodeId server, Need need) {
+    const Configuration& configuration = why.NodeOf(server).configuration();
+    const auto describe = [&](const std::vector<NodeId>& voters) {
+        const auto [size, counted] = QuorumAmong(voters, why.NodeOf(server), need);
+        return FormatText(_("{n} of {voters}"), {{"n", size}, {"voters", PrintSet(counted)}});
     };
-    if (!configuration.joint()) return {"majority", describe_majority(configuration.voters)};
-    return {"majority", FormatText(_("{old} and {new}"),
-                                   {{"old", describe_majority(configuration.outgoing_voters)},
-                                    {"new", describe_majority(configuration.voters)}})};
+    if (!configuration.joint()) return {"majority", describe(configuration.voters)};
+    return {"majority",
+            FormatText(_("{old} and {new}"), {{"old", describe(configuration.outgoing_voters)},
+                                              {"new", describe(configuration.voters)}})};
 }
 
 FormatArg Analysis::Since(EventId event) const {
@@ -100,8 +118,36 @@ bool Analysis::HasObstacle(bool (*test)(Obstacle::Kind)) const {
     });
 }
 
-bool IsMajority(const Analysis& why, NodeId server, const std::vector<NodeId>& voters) {
-    return MajoritySatisfies(why.sim, server, [&](NodeId id) { return Contains(voters, id); });
+bool HasChangedQuorum(const Analysis& why, NodeId server, Need need) {
+    const BugSet& bugs = why.NodeOf(server).options().bugs;
+    if (need == Need::kVote) return bugs.ChangesElectionQuorum() || bugs.Has(Bug::kAskAMajority);
+    return need == Need::kAcknowledgement && bugs.ChangesCommitQuorum();
+}
+
+bool HasQuorum(const Analysis& why, NodeId server, Need need,
+               const std::function<bool(NodeId)>& test) {
+    if (!HasChangedQuorum(why, server, need)) return MajoritySatisfies(why.sim, server, test);
+    const auto suffice = [&](const std::vector<NodeId>& voters) {
+        auto [size, counted] = QuorumAmong(voters, why.NodeOf(server), need);
+        std::erase_if(counted, [&](NodeId id) { return !why.cluster.Has(id) || !test(id); });
+        return counted.size() >= size;
+    };
+    const Configuration& configuration = why.NodeOf(server).configuration();
+    return suffice(configuration.voters) &&
+           (!configuration.joint() || suffice(configuration.outgoing_voters));
+}
+
+bool IsQuorum(const Analysis& why, NodeId server, Need need, const std::vector<NodeId>& voters) {
+    return HasQuorum(why, server, need, [&](NodeId id) { return Contains(voters, id); });
+}
+
+void CheckChangedRules(Analysis& why, NodeId id, std::initializer_list<Bug> bugs) {
+    for (const Bug bug : bugs) {
+        if (!why.NodeOf(id).options().bugs.Has(bug)) continue;
+        why.AddObstacle({kSetting, id}, _("The changed rule: {what}"),
+                        {{"what", SpecOf(bug).description}});
+        why.preconditions.back().citation = {};  // It states Raft's own rule.
+    }
 }
 
 std::vector<NodeId> VotersFor(const Analysis& why, NodeId server) {

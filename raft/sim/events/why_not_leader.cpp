@@ -102,9 +102,17 @@ bool MayCampaign(const Analysis& why, NodeId id) {
            !MustApplyConfiguration(why, id);
 }
 
+// Whether a changed rule keeps this voter from starting an election.
+bool IsPassiveVoter(const Analysis& why, NodeId id) {
+    const Node& node = why.NodeOf(id);
+    return node.options().bugs.Has(Bug::kFirstServerCampaigns, Bug::kCandidateWaits) &&
+           node.configuration().IsVoter(id) && !node.election_timer_runs() &&
+           node.leading() == nullptr;
+}
+
 bool CanWinNow(const Analysis& why, NodeId id) {
     return MayCampaign(why, id) &&
-           IsMajority(why, id, VotesByLog(why, id, /*connected_only=*/true));
+           IsQuorum(why, id, Need::kVote, VotesByLog(why, id, /*connected_only=*/true));
 }
 
 // Whether `id` and enough of those that would vote for it can save and send a vote.
@@ -112,7 +120,7 @@ bool CanSaveVotes(const Analysis& why, NodeId id) {
     std::vector<NodeId> votes = VotesByLog(why, id, /*connected_only=*/true);
     if (std::erase_if(votes, [&](NodeId voter) { return LosesVote(why, voter); }) > 0)
         std::erase_if(votes, [&](NodeId voter) { return IsEmptyVote(why, voter, id); });
-    return !LosesVote(why, id) && IsMajority(why, id, votes);
+    return !LosesVote(why, id) && IsQuorum(why, id, Need::kVote, votes);
 }
 
 // Returns the leader whose heartbeats can reach `id` and reset its election timer, if any.
@@ -195,7 +203,7 @@ void CheckRivals(Analysis& why, NodeId id, const std::vector<NodeId>& willing_vo
         return other != id && CampaignsInVain(why, other) &&
                NewerConfiguration(why, other) != nullptr;
     };
-    const bool has_spare_votes = MajoritySatisfies(why.sim, id, [&](NodeId voter) {
+    const bool has_spare_votes = HasQuorum(why, id, Need::kVote, [&](NodeId voter) {
         return Contains(willing_voters, voter) && !competes(voter);
     });
     const bool elections_failing = why.sim.stall_detector.failed_election_count() >= 2;
@@ -217,6 +225,11 @@ void ExplainCandidacy(Analysis& why, NodeId id, bool must_be_this_server) {
     if (node.leading() == nullptr && MustApplyConfiguration(why, id)) {
         return why.AddObstacle({kSetting, id}, kMustApplyText, {A(id)});
     }
+    if (IsPassiveVoter(why, id))
+        return CheckChangedRules(why, id, {Bug::kFirstServerCampaigns, Bug::kCandidateWaits});
+    // No other server can stand in for this one.
+    if (!must_be_this_server && !why.Met())
+        CheckChangedRules(why, id, {Bug::kFirstServerCampaigns});
     if (node.role() == Role::kPreCandidate)
         why.AddObstacle({kTime, id}, _("{a} is still collecting pre-votes."), {A(id)});
     if (node.role() != Role::kFollower) return;
@@ -265,7 +278,7 @@ bool Deposes(const Analysis& why, NodeId id, NodeId leader) {
     if (!MayCampaign(why, id)) return false;
     if (why.options.node.prevote != PreVote::kOff) {
         return VotersFor(why, id) != std::vector{id} &&
-               MajoritySatisfies(why.sim, id, [&](NodeId voter) {
+               HasQuorum(why, id, Need::kVote, [&](NodeId voter) {
                    return AreConnected(why.sim, id, voter) &&
                           SimulateFutureVote(why, voter, id).verdict == VoteVerdict::kGranted;
                });
@@ -307,6 +320,7 @@ void ReportVoteRejection(Analysis& why, NodeId voter, const VoteJudged& judgemen
 
 LocalizedText WhetherItCanWin(const Analysis& why, NodeId id) {
     if (MustApplyConfiguration(why, id)) return FormatText(kMustApplyText, {A(id)});
+    if (IsPassiveVoter(why, id)) return {};
     if (!MayCampaign(why, id))
         return FormatText(_("{a} cannot start an election: by its own log, it is not a voter."),
                           {A(id)});
@@ -322,22 +336,24 @@ LocalizedText WhetherItCanWin(const Analysis& why, NodeId id) {
         text =
             _("{a} can win an election with its log: it can get votes from {voters}, and "
               "needs {majority}.");
-    } else if (IsMajority(why, id, votes) && !IsRunning(why.sim, id)) {
+    } else if (IsQuorum(why, id, Need::kVote, votes) && !IsRunning(why.sim, id)) {
         text = why.cluster.server(id).up()
                    ? _("{a} is paused, but its log would let it win an election.")
                    : _("{a} is down, but its log would let it win an election.");
-    } else if (IsMajority(why, id, votes)) {
+    } else if (IsQuorum(why, id, Need::kVote, votes)) {
         text =
             _("{a} could win an election with its log, with votes from {voters}. But it "
               "needs {majority}, and stopped servers or cut links leave too few.");
     }
-    return FormatText(
-        text, {A(id), {"voters", PrintSet(votes)}, Majority(why.NodeOf(id).configuration())});
+    return FormatText(text, {A(id), {"voters", PrintSet(votes)}, Quorum(why, id, Need::kVote)});
 }
 
 LocalizedText WhoCanWin(const Analysis& why) {
     std::vector<NodeId> winners;
     for (const Server& server : why.cluster.servers()) {
+        // The sentences below assume that any voter can win with a majority.
+        if (HasChangedQuorum(why, server.id(), Need::kVote) || IsPassiveVoter(why, server.id()))
+            return {};
         if (CanWinNow(why, server.id())) winners.push_back(server.id());
     }
     if (std::erase_if(winners, [&](NodeId id) { return !CanSaveVotes(why, id); }) > 0 &&
@@ -367,8 +383,8 @@ NodeId ExampleCandidate(const Analysis& why) {
         const bool can_campaign = server.node().election_timer_runs() ||
                                   (server.paused() && server.node().leading() != nullptr);
         const std::tuple rank{can_campaign,
-                              MajoritySatisfies(why.sim, id, can_vote),
-                              MajoritySatisfies(why.sim, id, log_suffices),
+                              HasQuorum(why, id, Need::kVote, can_vote),
+                              HasQuorum(why, id, Need::kVote, log_suffices),
                               !HeardLeader(why, id),
                               server.node().role() == Role::kCandidate,
                               std::ranges::count_if(VotersFor(why, id), can_vote),
@@ -432,8 +448,9 @@ void ExplainElection(Analysis& why, NodeId id, bool must_be_this_server) {
     }
     ExplainCandidacy(why, id, must_be_this_server);
     if (!MayCampaign(why, id)) return;
+    const RuleCitation rule = HasChangedQuorum(why, id, Need::kVote) ? RuleCitation{} : kNeedsVotes;
     why.AddPrecondition(_("{a} needs votes from {majority}."),
-                        {A(id), Majority(node.configuration())}, kNeedsVotes);
+                        {A(id), Quorum(why, id, Need::kVote)}, rule);
     std::vector<NodeId> willing_voters;
     for (const NodeId voter : VotersFor(why, id)) {
         const std::size_t old_obstacle_count = why.obstacles().size();
@@ -445,10 +462,13 @@ void ExplainElection(Analysis& why, NodeId id, bool must_be_this_server) {
     }
     if (willing_voters.size() < VotersFor(why, id).size())
         SetEmptyVotesAside(why, id, willing_voters);
-    if (!IsMajority(why, id, willing_voters)) return CheckConfiguration(why, id);
+    if (!IsQuorum(why, id, Need::kVote, willing_voters)) {
+        CheckChangedRules(why, id, {Bug::kNoSelfVote, Bug::kAskAMajority});
+        return CheckConfiguration(why, id);
+    }
     // Faults are not obstacles if a majority is available despite them.
     why.obstacles().clear();
-    why.preconditions.back().citation = kNeedsVotes;
+    why.preconditions.back().citation = rule;
     if (!IsRunning(why.sim, id) || HasSlowDisk(why.sim, id) || LosesVote(why, id))
         return why.DropIfMet();
     const auto* const votes = node.candidate_votes();

@@ -37,8 +37,7 @@ void RecordedElection(Analysis& why, NodeId wanted) {
                (why.NodeOf(voter).current_term() == term && why.NodeOf(voter).voted_for() == id);
     };
     why.AddPrecondition(_("{majority} must vote for {a} in term {term}."),
-                        {Majority(why.NodeOf(id).configuration()), A(id), {"term", term}},
-                        kNeedsBallot);
+                        {Quorum(why, id, Need::kVote), A(id), {"term", term}}, kNeedsBallot);
     if (MajoritySatisfies(why.sim, id, has_voted)) return;
     for (const NodeId voter : VotersFor(why, id)) {
         if (has_voted(voter)) continue;

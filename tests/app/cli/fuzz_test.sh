@@ -66,12 +66,16 @@ grep -q '^1 run, ' "$folder/err" || fail "not one run: $(cat "$folder/err")"
 sed '/^expect /d; /^like /a set ignore-empty-votes off' "$folder/out" | "$program" run - 2>/dev/null |
     tail -n 1 | grep '^All safety' >/dev/null || fail "the replay stalls without the deviation"
 expect 1 --break commit-unanimously
-"$program" run - <"$folder/out" | sed -n '/^The run ends in a stall/,$p' | grep 'required replicas' >/dev/null ||
+"$program" run - <"$folder/out" | sed -n '/^The run ends in a stall/,$p' | grep -F '[ ] 3 of {S1 S2 S3} must acknowledge' >/dev/null ||
     fail "the verdict does not say what blocks the commit"
+"$program" run - --json <"$folder/out" | grep '"because":"obstacles".*"kind":"too-few-replicas"' >/dev/null ||
+    fail "the JSON does not say what blocks the commit"
 # The simulator does not watch for this kind of stall, so the script asks about it.
 expect 1 --set apply=manual --servers 1 --seeds 8
 "$program" run - <"$folder/out" | grep '^S1 has committed .* but has not applied' >/dev/null ||
     fail "the replay does not show what the fuzzer waited for"
+"$program" run - <"$folder/out" | tail -n 1 | grep '^The run ends with an unmet goal. Why has S1 not applied' >/dev/null ||
+    fail "the replay does not end with what the fuzzer waited for"
 
 # The failures and their order do not depend on the number of threads.
 for jobs in 1 4; do

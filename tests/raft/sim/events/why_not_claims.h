@@ -299,6 +299,13 @@ inline constexpr ClaimKind kServerClaims[] = {
              return c.NodeOf(id).options().bugs.Has(*BugNamed(c["name"]));
          });
      }},
+    {"{a} must then advance its commitIndex.", IsRule},
+    {"The changed rule: {what}",
+     [](const Claim& c) {
+         return std::ranges::any_of(
+             c.NodeOf(c.obstacle->server).options().bugs.List(),
+             [&](Bug bug) { return SpecOf(bug).description.english() == c["what"]; });
+     }},
     {"Only time must pass.", IsRule},
     {"It will happen in {time}.",
      [](const Claim& c) {

@@ -235,6 +235,33 @@ TEST_CASE("why not: a new leader defers a read until it has committed an entry o
     CHECK_FALSE(gives_rule({"isolate S1", "get x from S1", "run 40ms"}));
 }
 
+TEST_CASE("why not: a precondition follows a changed rule") {
+    const std::array<std::string, 3> cases[] = {
+        {"commit-unanimously; crash S5; put x 1", "S1 commit 2",
+         "[ ] 5 of {S1 S2 S3 S4 S5} must acknowledge index 2; so far: {S1 S2 S3 S4}.\n      - S5 "
+         "is down"},
+        {"commit-unanimously; crash S5", "S1 commit 2", "[ ] S1 must be able to reach 5 of"},
+        {"commit-alone; isolate S1", "S1 commit 2", "[x] S1 must be able to reach 1 of"},
+        {"elect-unanimously; crash S1", "leader",
+         "from 5 of {S1 S2 S3 S4 S5}.\n      - S1 is down"},
+        {"no-self-vote; crash S1; crash S2", "S3 leader",
+         "from 3 of {S1 S2 S4 S5}.\n      - S1 is down"},
+        {"ask-a-majority; crash S1", "S5 leader", "from 3 of {S1 S2 S5}.\n      - S1 is down"},
+        {"first-server-campaigns; crash S1", "S2 leader", "?\nThe changed rule: Only the voter"},
+        {"first-server-campaigns; crash S1", "leader", "The changed rule: Only the voter"},
+        {"stop-at-old-term; run 100ms; crash S1; restart S1; timeout S1", "S1 commit 2",
+         "[ ] S1 must then advance"},
+        {"ignore-leader-commit; put x 1", "S2 commit 2", "Followers ignore leaderCommit."}};
+    for (const auto& [script, goal, expected] : cases) {
+        Cluster cluster = WithLeader({});
+        DoAll(cluster, "break " + script + "; run 100ms");
+        const std::string answer = AnswerText(cluster, GoalOf(goal));
+        const bool is_told = answer.find(expected) != std::string::npos;
+        CHECK_MESSAGE(is_told, answer);
+        CHECK_MESSAGE(answer.find(" majority") == std::string::npos, answer);
+    }
+}
+
 TEST_CASE("why not: every statement about a random state is true") {
     const char* const first_seed = std::getenv("RAFTARIUM_FIRST_SEED");
     const std::uint64_t count = SeedsFromEnvironment().value_or(200);
