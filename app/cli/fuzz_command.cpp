@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <atomic>
 #include <cstdint>
 #include <cstdio>
 #include <map>
@@ -21,6 +22,7 @@
 #include "raft/sim/events/translator.h"
 #include "raft/sim/script/bug_table.h"
 #include "raft/sim/script/profiles.h"
+#include "raft/sim/script/setup_commands.h"
 #include "raft/verify/fuzz/fuzzer.h"
 #include "raft/verify/fuzz/rule_search.h"
 
@@ -166,7 +168,7 @@ class FuzzCampaign {
     // Returns the exit status.
     int Run() {
         runner_.Run([this] { options_.searches_rules() ? SearchRules() : Work(); },
-                    ReproCommand(options_, std::nullopt).c_str());
+                    [this](std::uint64_t seed) { ReportCrash(seed); });
         progress_.Clear();
         PrintSummary();
         if (unchecked_count_ > 0) ReportIncompleteCheck();
@@ -197,9 +199,14 @@ class FuzzCampaign {
 
     // Runs on each worker thread.
     void Work() {
-        const raft::verify::FuzzOptions fuzz_options = OptionsOfRuns(/*record_script=*/false);
+        // Recording takes time, so only a single seed is prepared for a crash.
+        const bool records = options_.first_seed == options_.last_seed;
+        const raft::verify::FuzzOptions fuzz_options = OptionsOfRuns(records);
         while (const auto seed = StartRun()) {
-            const auto result = raft::verify::RunFuzzer(*seed, fuzz_options);
+            raft::verify::FuzzResult result;
+            if (records) running_script_ = &result.script;
+            raft::verify::RunFuzzer(*seed, fuzz_options, result);
+            running_script_ = nullptr;
             // Shrinking is slow, and only the failures that are reported need it.
             const bool should_report = result.failure && MarkFailed(*seed);
             FinishRun(*seed,
@@ -329,6 +336,44 @@ class FuzzCampaign {
         Report(prefix + text + "\n");
     }
 
+    // Saves or prints the script that has led to a crash of the program, or says how to get it.
+    void ReportCrash(std::uint64_t seed) const {
+        const raft::verify::FuzzScript* const recorded = running_script_;
+        if (recorded == nullptr || recorded->commands.empty()) {
+            // This allocates nothing, since the heap may be damaged.
+            const bool gets_script =
+                options_.first_seed != options_.last_seed && !options_.searches_rules();
+            std::fprintf(stderr, "To %s: %s --seeds %llu\n",
+                         gets_script ? "get its script" : "see it again", command_.c_str(),
+                         static_cast<unsigned long long>(seed));
+            return;
+        }
+        raft::verify::FuzzScript run = *recorded;
+        // The time of the crash is unknown, but it ends the replay too.
+        run.ends_at = run.commands.back().at + 600 * raft::kSecond;
+        auto cluster = *run.commands.front().command.As<raft::sim::MakeCluster>();
+        cluster.checks_decisions = options_.bugs.empty();  // The crash may be in a check.
+        run.commands.front().command = cluster;
+        const std::string script = UnshrunkScript("The program crashed in this run.", seed, run);
+        const std::string name = "crash-" + FileNameOf(options_, seed);
+        const bool has_file = !options_.output_path.empty() || !options_.output_dir.empty();
+        if (!has_file || !options_.Save(name, script).ok()) {
+            (options_.json_output ? PrintError : Print)(script);
+        } else if (options_.output_path != kStandardOutput) {
+            PrintError(options_.PathFor(name) + "\n");
+        }
+        (void)FlushStdout();
+    }
+
+    [[nodiscard]] std::string UnshrunkScript(const std::string& comment, std::uint64_t seed,
+                                             const raft::verify::FuzzScript& run) const {
+        std::string script =
+            "# " + comment + "\n# Found by: " + ReproCommand(options_, seed) + "\n";
+        for (const raft::sim::Command& line : ToScriptCommands(run, std::nullopt))
+            script += raft::sim::Print(line) + "\n";
+        return script;
+    }
+
     // Names the first run with an incomplete check, and saves its script if there is a place for
     // it.
     void ReportIncompleteCheck() {
@@ -339,10 +384,8 @@ class FuzzCampaign {
         if (saves) {
             const auto run = raft::verify::RunFuzzer(first_unchecked_seed_,
                                                      OptionsOfRuns(/*record_script=*/true));
-            std::string script =
-                "# " + first_unchecked_reason_.english() + "\n# Found by: " + command + "\n";
-            for (const raft::sim::Command& line : ToScriptCommands(run.script, std::nullopt))
-                script += raft::sim::Print(line) + "\n";
+            const std::string script = UnshrunkScript(first_unchecked_reason_.english(),
+                                                      first_unchecked_seed_, run.script);
             if (const auto written = options_.Save(name, script); !written.ok())
                 error_ = written.error();
         }
@@ -386,6 +429,9 @@ class FuzzCampaign {
     raft::sim::Translator translator_{options_.language};
     TerminationSignals signals_{};
     SeedRunner runner_{options_, signals_};
+    const std::string command_ = ReproCommand(options_, std::nullopt);
+    // The commands so far of the run in progress, if they are recorded.
+    std::atomic<const raft::verify::FuzzScript*> running_script_ = nullptr;
 
     std::mutex mutex_{};  // Guards the members below, and the terminal.
     ProgressLine progress_{!options_.json_output};

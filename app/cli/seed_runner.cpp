@@ -16,19 +16,18 @@ namespace app::cli {
 namespace {
 
 thread_local std::optional<std::uint64_t> current_seed;
-const char* command_of_seeds = nullptr;
+std::function<void(std::uint64_t)> crash_reporter;
 std::map<int, void (*)(int)> previous_crash_handlers;
 
 // Runs on the crashing thread, and then passes the signal to the previous handler.
 void PrintSeedOfCrash(int signal) {
+    std::signal(signal, previous_crash_handlers.at(signal));
     // Not async-signal-safe, but the process is ending anyway.
     if (current_seed) {
         const auto seed = static_cast<unsigned long long>(*current_seed);
         std::fprintf(stderr, "raftarium: crashed while running seed %llu\n", seed);
-        if (command_of_seeds != nullptr)
-            std::fprintf(stderr, "To see it again: %s --seeds %llu\n", command_of_seeds, seed);
+        if (crash_reporter) crash_reporter(seed);
     }
-    std::signal(signal, previous_crash_handlers.at(signal));
     std::raise(signal);
 }
 
@@ -65,8 +64,9 @@ bool NthSeed(const SeedOptions& options, std::uint64_t n, std::uint64_t& seed) {
     return true;
 }
 
-void SeedRunner::Run(const std::function<void()>& worker, const char* command) {
-    command_of_seeds = command;
+void SeedRunner::Run(const std::function<void()>& worker,
+                     const std::function<void(std::uint64_t)>& report_crash) {
+    crash_reporter = report_crash;
     for (const int signal : {SIGABRT, SIGSEGV, SIGFPE})
         previous_crash_handlers[signal] = std::signal(signal, PrintSeedOfCrash);
     const std::size_t jobs = ThreadCount(options_.thread_count);

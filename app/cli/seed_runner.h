@@ -44,9 +44,10 @@ class SeedRunner {
         : options_(options), signals_(signals) {}
 
     // Calls `worker` once per job, in parallel, and waits for all calls. A worker takes its seeds
-    // from `Next`. If a worker crashes, the whole program ends. It prints the seed, and
-    // `command`, if given: the command line that runs a seed again, except for `--seeds`.
-    void Run(const std::function<void()>& worker, const char* command = nullptr);
+    // from `Next`. If a worker crashes, the whole program ends. It first prints the seed, and calls
+    // any `report_crash` with it on the worker's thread.
+    void Run(const std::function<void()>& worker,
+             const std::function<void(std::uint64_t)>& report_crash = {});
     // Returns the next seed, or nullopt at the end. The time limit does not apply to the first
     // seed, so that a verdict never rests on zero runs.
     [[nodiscard]] std::optional<std::uint64_t> Next();

@@ -797,6 +797,16 @@ const char* JudgeState(DecisionRecord& record, const Simulation& sim, const Serv
     return audits ? JudgePendingWrites(server) : nullptr;
 }
 
+const char* JudgeWholeState(const Simulation& sim, const Server& server) {
+    if (!ChecksDecisions(sim) || Number(server.id()) > sim.decision_records.size() ||
+        sim.stepping_by_stages)
+        return nullptr;
+    DecisionRecord record = sim.decision_records[Number(server.id()) - 1];
+    if (const char* const problem = AuditContents(record, sim, server)) return problem;
+    return server.disk().has_pending_writes() ? JudgePendingWrites(server)
+                                              : JudgeIdleDisk(record, server);
+}
+
 const char* JudgeRestart(DecisionRecord& record, const Node& node, const DiskState& durable) {
     const Log& log = durable.log;
     record = {.term = durable.hard_state.term,

@@ -94,6 +94,9 @@ void EndDecisionChecks(Simulation& sim, const MsgId& reason);
 // after a number of inputs that depends only on the run, so that a replay fails at the same point.
 [[nodiscard]] const char* JudgeState(DecisionRecord& record, const Simulation& sim,
                                      const Server& server, const Ready& ready);
+// Audits a running server between two inputs, and changes no record. `pause` does so too, which
+// lets a script ask for an audit. Returns null unless decisions are checked.
+[[nodiscard]] const char* JudgeWholeState(const Simulation& sim, const Server& server);
 // Judges the state in which `node` has restarted from `durable`, and resets `record` to it.
 [[nodiscard]] const char* JudgeRestart(DecisionRecord& record, const Node& node,
                                        const DiskState& durable);

@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "raft/base/text.h"
+#include "raft/sim/cluster/decision_checks.h"
 #include "raft/sim/cluster/message_delivery.h"
 #include "raft/sim/cluster/print.h"
 #include "raft/sim/cluster/simulation.h"
@@ -177,6 +178,7 @@ Status Pause::Do(Simulation& sim) const {
     if (target.paused()) {
         return Refused(About(server, _("{server} is already paused")));
     }
+    ReportDecision(sim, server, JudgeWholeState(sim, target));
     sim.servers.PauseNow(sim, target);
     return Status::Ok();
 }

@@ -167,11 +167,12 @@ bool StartsExtended(std::uint64_t seed) {
 
 class FuzzRun {
   public:
-    FuzzRun(std::uint64_t seed, const FuzzOptions& options)
+    FuzzRun(std::uint64_t seed, const FuzzOptions& options, FuzzResult& result)
         : rng_(seed * 2 + 1),
           options_(options),
           features_(seed, rng_),
-          cluster_(ChooseCluster(seed)) {
+          cluster_(ChooseCluster(seed)),
+          result_(result) {
         Record(sim::MakeCluster{cluster_.initial_membership(), StartsExtended(seed)});
         Record(sim::SetSeed{seed});
         const sim::ClusterOptions initial_options = cluster_.options();
@@ -200,7 +201,7 @@ class FuzzRun {
         if (features_.has_sequences()) ChooseNotableActions();
     }
 
-    FuzzResult Run() {
+    void Run() {
         const Micros end_time = options_.fault_phase_duration * TimeScale();
         const int step_count = features_.has_sequences() ? kSequencesMax : kStepsMax;
         Action step = features_.compares_sides ? &FuzzRun::CutOffAndCompare : &FuzzRun::Step;
@@ -241,7 +242,6 @@ class FuzzRun {
             result_.highest_commit_index =
                 std::max(result_.highest_commit_index, server.node().commit_index());
         }
-        return std::move(result_);
     }
 
   private:
@@ -255,7 +255,8 @@ class FuzzRun {
     void Do(const CommandStruct& command) {
         const sim::Command borrowed = sim::Command::Borrowed(command);
         if (features_.uses_leases && BreaksLeaseAssumptions(cluster_, borrowed)) return;
-        if (cluster_.Do(borrowed).ok()) Record(command);
+        if (options_.record_script) return DoAndRecord(cluster_, borrowed, result_.script);
+        (void)cluster_.Do(borrowed);
     }
     template <class CommandStruct>
     void Record(const CommandStruct& command) {
@@ -950,8 +951,11 @@ class FuzzRun {
         const Node& node = cluster_.server(*request.via_server).node();
         if (node.JudgeChange(request.change) != ChangeVerdict::kNoOwnCommit) return Do(request);
         sim::Cluster trial = cluster_;
-        if (!trial.Do(request).ok() || !trial.Do(sim::RunFor{UpTo(16 * HopDuration())}).ok())
-            return;
+        Record(request);  // In case the program crashes in the trial.
+        const bool succeeds =
+            trial.Do(request).ok() && trial.Do(sim::RunFor{UpTo(16 * HopDuration())}).ok();
+        if (options_.record_script) result_.script.commands.pop_back();
+        if (!succeeds) return;
         Do(request);
         cluster_.RunUntil(trial.now());
         if (!cluster_.waiting_changes().empty())
@@ -1503,17 +1507,24 @@ class FuzzRun {
     std::int64_t key_number_ = 1;                  // The number of the key that clients write.
     sim::RequestId last_request_before_key_ = 0;   // The last request before that key was chosen.
     std::uint64_t last_put_value_ = 0;  // The value of the last put, so that each is unique.
-    FuzzResult result_{};
+    FuzzResult& result_;
 };
 
 }  // namespace
 
-FuzzResult RunFuzzer(std::uint64_t seed, const FuzzOptions& options) {
-    FuzzResult result = FuzzRun(seed, options).Run();
-    if (options.record_script || !result.failure.has_value()) return result;
+void RunFuzzer(std::uint64_t seed, const FuzzOptions& options, FuzzResult& result) {
+    FuzzRun(seed, options, result).Run();
+    if (options.record_script || !result.failure.has_value()) return;
     FuzzOptions recording_options = options;
     recording_options.record_script = true;
-    return FuzzRun(seed, recording_options).Run();
+    result = {};
+    FuzzRun(seed, recording_options, result).Run();
+}
+
+FuzzResult RunFuzzer(std::uint64_t seed, const FuzzOptions& options) {
+    FuzzResult result;
+    RunFuzzer(seed, options, result);
+    return result;
 }
 
 }  // namespace raft::verify

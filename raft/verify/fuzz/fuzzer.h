@@ -89,6 +89,12 @@ struct FuzzResult {
 
 // Generates, executes and checks the run for `seed`.
 [[nodiscard]] FuzzResult RunFuzzer(std::uint64_t seed, const FuzzOptions& options = {});
+// The same, but fills in `result`, which must be new, as it goes. With `record_script`, a handler
+// for a crash of the program finds the commands that lead to the crash there.
+void RunFuzzer(std::uint64_t seed, const FuzzOptions& options, FuzzResult& result);
+
+// Executes `command`, and adds it to `script` unless it is rejected. It is there while it executes.
+void DoAndRecord(sim::Cluster& cluster, const sim::Command& command, FuzzScript& script);
 
 // Returns the cluster's first safety violation, if any.
 [[nodiscard]] std::optional<FuzzFailure> SafetyFailureOf(const sim::Cluster& cluster);
@@ -115,7 +121,8 @@ constexpr sim::Range kShortTimeouts{50 * kMillisecond, 100 * kMillisecond};
 // safety violation that it finds. Adds the phase's times and client requests to `script`. Checks
 // nothing if a fault is still active, other than servers that are down. It restarts those at the
 // end, or as soon as a majority needs them, and ends the check if they all refuse to start.
-// `checks_reads` also requires ReadIndex reads to be served.
+// `checks_reads` also requires ReadIndex reads to be served. If decisions are checked, it ends
+// with an audit of every running server.
 [[nodiscard]] std::optional<FuzzFailure> CheckRecovery(sim::Cluster& cluster, FuzzScript& script,
                                                        bool checks_reads = true);
 

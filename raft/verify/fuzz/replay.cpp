@@ -6,6 +6,7 @@
 #include <utility>
 #include <vector>
 
+#include "raft/sim/cluster/decision_checks.h"
 #include "raft/sim/script/client_commands.h"
 #include "raft/sim/script/expect_commands.h"
 #include "raft/sim/script/fault_commands.h"
@@ -172,9 +173,7 @@ class Recovery {
 
     [[nodiscard]] const Node& leader() const { return cluster_.server(leader_).node(); }
 
-    void Do(const sim::Command& command) {
-        if (cluster_.Do(command).ok()) script_.commands.push_back({cluster_.now(), command});
-    }
+    void Do(const sim::Command& command) { DoAndRecord(cluster_, command, script_); }
 
     // An uncommitted promotion can make candidates need the vote of a learner whose log is more
     // up-to-date than theirs, and which cannot campaign. Only the servers that are down can help.
@@ -454,6 +453,11 @@ class Recovery {
 
 }  // namespace
 
+void DoAndRecord(sim::Cluster& cluster, const sim::Command& command, FuzzScript& script) {
+    script.commands.push_back({cluster.now(), command.Owned()});
+    if (!cluster.Do(command).ok()) script.commands.pop_back();
+}
+
 bool HasFaultyTimeouts(const sim::Cluster& cluster) {
     const NodeOptions& options = cluster.options().node;
     const sim::Range timeouts{options.election_timeout_min, options.election_timeout_max};
@@ -525,6 +529,13 @@ std::optional<FuzzFailure> CheckRecovery(sim::Cluster& cluster, FuzzScript& scri
         failure = Recovery(cluster, script, checks_reads).Run();
     }
     script.ends_at = cluster.now();
+    // The periodic audits have not seen the last inputs. A pause shows the problem in a replay too.
+    for (const sim::Server& server : cluster.servers()) {
+        if (!server.up() || JudgeWholeState(cluster.simulation(), server) == nullptr) continue;
+        if (server.paused()) DoAndRecord(cluster, sim::Resume{server.id()}, script);
+        DoAndRecord(cluster, sim::Pause{server.id()}, script);
+        return SafetyFailureOf(cluster);
+    }
     return failure;
 }
 

@@ -94,7 +94,7 @@ grep -q '^[1-9]' "$folder/out" || fail "no run was made: $(cat "$folder/out")"
 # A crash of the program names its seed, and the command that repeats it.
 (ulimit -c 0 && timeout --foreground -s ABRT 1 "$program" fuzz --time 20s --jobs 1 --servers 3) 2>"$folder/err"
 grep -q 'crashed while running seed [1-9]' "$folder/err" || fail "a crash: $(cat "$folder/err")"
-grep -q 'raftarium fuzz --servers 3 --seeds [1-9]' "$folder/err" || fail "a crash gives no command"
+grep -q 'To get its script: raftarium fuzz --servers 3 --seeds [1-9]' "$folder/err" || fail "a crash gives no command"
 
 expect 2 --seeds 9..1
 expect 2 --seeds many

@@ -2,6 +2,7 @@
 #include "raft/sim/cluster/decision_checks.h"
 
 #include "raft/sim/cluster/property_verdict.h"
+#include "raft/verify/fuzz/fuzzer.h"
 #include "tests/raft/sim/helpers.h"
 
 namespace raft::sim::decision_checks_test {
@@ -280,6 +281,27 @@ TEST_CASE("decisions: a server's memory, disk and state machine must agree") {
         const std::string expected = problem;
         const std::string found = VerdictOf(cluster, Property::kRuleConformance).detail.english();
         CHECK_MESSAGE(found.find(expected) != std::string::npos, expected, ": ", found);
+    }
+}
+
+TEST_CASE("decisions: the fuzzer's run ends with an audit, which its script repeats") {
+    using Corruption = void (*)(const Server&);
+    for (const Corruption corrupt : std::initializer_list<Corruption>{
+             [](const Server& s) { ForgeEntry(s.node().log(), 1); },
+             [](const Server& s) { ForgeEntry(s.disk().durable().log, 1); },
+             [](const Server& s) { Writable(s.state_machine().values()).clear(); }}) {
+        Cluster cluster;
+        // With a fault, there is no recovery phase in which a periodic audit could happen.
+        DoAll(cluster,
+              "cluster 3 checked; timeout S1; run 100ms; put x 1; put y 2; run 500ms; isolate S2");
+        corrupt(cluster.server(kS2));
+        Cluster replay = cluster;
+        verify::FuzzScript script;
+        const auto failure = verify::CheckRecovery(cluster, script);
+        REQUIRE(failure.has_value());
+        CHECK(failure->violated_property == Property::kRuleConformance);
+        for (const verify::TimedCommand& one : script.commands) CHECK(replay.Do(one.command).ok());
+        CHECK(replay.violations().size() == 1);
     }
 }
 
