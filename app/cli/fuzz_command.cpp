@@ -129,14 +129,15 @@ Json FailureJson(const FuzzCommandOptions& options, std::uint64_t seed,
 // what was searched in vain.
 std::vector<std::string> VerdictLines(const raft::verify::RuleSearch& search, Language language) {
     std::vector<std::string> lines;
-    raft::LocalizedText reason;
-    for (const raft::verify::RuleAnswer& answer : search.Answers()) {
+    const std::vector<raft::verify::RuleAnswer> answers = search.Answers();
+    if (answers.empty()) return lines;
+    for (const raft::verify::RuleAnswer& answer : answers)
         lines.push_back(answer.Text().In(language));
-        reason = answer.reason;
-    }
-    for (const raft::LocalizedText& text : {reason, search.Coverage()}) {
-        if (!text.empty()) lines.push_back(text.In(language));
-    }
+    const char* const bullet = answers.back().changes.empty() ? "" : "- ";
+    for (const raft::LocalizedText& reason : answers.back().Reasons())
+        lines.push_back(bullet + reason.In(language));
+    if (const auto coverage = search.Coverage(); !coverage.empty())
+        lines.push_back(coverage.In(language));
     return lines;
 }
 

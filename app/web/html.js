@@ -222,7 +222,7 @@ document.addEventListener('click', event => {
   const {key} = control.dataset;
   operate(key);
   // A group that opens near the end of the screen would show none of its rows.
-  if (control.matches('.row:not(.compact) [aria-expanded=false]') && control.getBoundingClientRect().top > innerHeight / 2) {
+  if (control.matches('.row [aria-expanded=false]') && control.getBoundingClientRect().top > innerHeight / 2) {
     draw();
     control.scrollIntoView({block: 'center'});
   }

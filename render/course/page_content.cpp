@@ -486,10 +486,11 @@ std::vector<StatusNote> StatusNotes(const View& view, bool narrow) {
     const raft::sim::ClusterOptions& options = view.cluster.options();
     std::vector<StatusNote> notes;
     if (!options.node.bugs.empty() || narration.departs_from_raft) {
-        // A lesson of the course says in its own words which rule is broken.
-        const bool is_in_course = narration.kind == RunKind::kCourseLesson;
+        // A lesson of the course and a counterexample say in words which rule is broken.
+        const bool is_told =
+            narration.kind == RunKind::kCourseLesson || narration.kind == RunKind::kCounterexample;
         const MsgId text = narrow ? _("Not Raft")
-                           : is_in_course || options.node.bugs.empty()
+                           : is_told || options.node.bugs.empty()
                                ? _("This is not correct Raft.")
                                : _("Bug injected: {bugs}. This is not correct Raft.");
         notes.push_back({view.translator.Say(text, {{"bugs", raft::sim::BugNames(options, ", ")}}),

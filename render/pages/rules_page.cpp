@@ -6,6 +6,7 @@
 #include <optional>
 #include <set>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "raft/course/practice.h"
@@ -15,6 +16,7 @@
 #include "raft/verify/fuzz/rule_search.h"
 #include "render/course/large_text.h"
 #include "render/pages/pages.h"
+#include "render/picture/cluster_display.h"
 #include "render/picture/picture.h"
 #include "render/state/form.h"
 
@@ -30,11 +32,12 @@ using raft::verify::RuleVerdict;
 struct RulesPageState {
     std::optional<raft::sim::Rule> open_rule{};  // The rule whose alternatives are listed.
     bool is_large = false;                       // The answer fills the page.
-    bool combines = false;       // A change is added to the others, and does not replace them.
-    raft::Bug last_chosen{};     // It stays when `combines` is turned off.
-    bool votes_first = false;    // It is hidden until the reader has chosen a verdict.
-    raft::BugSet voted_rules{};  // The changes for which that has happened,
-    std::size_t vote = 0;        // and the choice.
+    bool combines = false;          // A change is added to the others, and does not replace them.
+    raft::Bug last_chosen{};        // It stays when `combines` is turned off.
+    raft::BugSet replaced_rules{};  // The change to another rule that `last_chosen` has replaced.
+    bool votes_first = false;       // It is hidden until the reader has chosen a verdict.
+    raft::BugSet voted_rules{};     // The changes for which that has happened,
+    std::size_t vote = 0;           // and the choice.
 };
 
 // ---- The rules ----
@@ -59,7 +62,7 @@ void DescribeAlternatives(Form& form, const std::vector<const RuleEdit*>& edits)
         for (const RuleEdit* const other : edits) bugs.Set(other->bug, false);
         if (edit == nullptr) return;
         auto& state = form.view.ViewState<RulesPageState>();
-        if (!state.combines) bugs = {};
+        state.replaced_rules = state.combines ? raft::BugSet{} : std::exchange(bugs, {});
         state.last_chosen = edit->bug;
         raft::sim::ChooseBug(bugs, edit->bug);
     };
@@ -183,19 +186,87 @@ bool IsVerdictHidden(const View& view) {
     return state.votes_first && state.voted_rules != view.ui.changed_rules;
 }
 
+// Returns two lines: the role and term of `server`, and its vote.
+std::array<std::string, 2> DescribeBallot(const View& view, const raft::sim::Server& server) {
+    const raft::Node& node = server.node();
+    MsgId role = _("Follower");
+    if (node.role() == raft::Role::kPreCandidate) role = _("Pre-candidate");
+    if (node.role() == raft::Role::kCandidate) role = _("Candidate");
+    if (node.role() == raft::Role::kLeader) role = _("Leader");
+    if (!server.up()) role = _("Crashed");
+    std::string vote;
+    if (const auto candidate = node.voted_for()) {
+        vote = view.translator.Say(
+            candidate == node.id() ? _("voted for itself") : _("voted for {server}"),
+            {{"server", raft::PrintServer(*candidate)}});
+    }
+    return {view.translator.Say(
+                _("{role}, term {term}"),
+                {{"role", view.Say(role)}, {"term", std::to_string(node.current_term())}}),
+            vote};
+}
+
+// Draws `server` in a row of `height` at `corner`. A candidate has a dot for each voter, which is
+// filled if it has counted that vote.
+void DrawBallot(const View& view, Canvas& canvas, const raft::sim::Server& server, Vec2 corner,
+                float height) {
+    const Theme& theme = view.theme;
+    const raft::Node& node = server.node();
+    const TermHue& hue = theme.Term(server.up() ? HueOf(node.current_term()) : kNoTermHue);
+    const Vec2 center = corner + Vec2{height / 2, height / 2};
+    const float size = height / 3.2F;
+    canvas.Disc(center, height * 0.44F, hue.fill);
+    canvas.Text(center, raft::PrintServer(node.id()),
+                {theme.text_on_term, size, FontKind::kSemiBold, Align::kCenter});
+    const auto [role, vote] = DescribeBallot(view, server);
+    const TextStyle style{theme.text, size};
+    Vec2 at = center + Vec2{height * 0.6F, size * 0.6F};
+    canvas.Text(at - Vec2{0, size * 1.2F}, role, {theme.text, size, FontKind::kSemiBold});
+    canvas.Text(at, vote, style);
+    if (node.role() != raft::Role::kCandidate) return;
+    at.x += canvas.MeasureText(vote, style).x;
+    for (const raft::NodeId voter : node.configuration().voters) {
+        at.x += size * 0.9F;
+        canvas.Disc(at, size * 0.36F, hue.outline);
+        if (std::ranges::count(node.candidate_votes()->granted_by, voter) == 0)
+            canvas.Disc(at, size * 0.26F, theme.panel_fill);
+    }
+}
+
+// Adds the picture of one step of `run`: its logs or, if the run has no entries, its votes.
+void AddStepPicture(Form& form, const raft::verify::FailingRun& run, std::size_t step,
+                    LogColumns& columns) {
+    for (const raft::sim::Cluster& cluster : run.outline_clusters) {
+        for (const raft::sim::Server& server : cluster.servers()) {
+            if (server.node().log().last_index() > 0)
+                return AddLogsPanel(form, form.view, run.outline_clusters, step, columns);
+        }
+    }
+    const float height = std::min(3.2F * form.view.theme.font_size.small, form.room().x / 4.5F);
+    for (const raft::sim::Server& server : run.outline_clusters[step].servers()) {
+        const auto [role, vote] = DescribeBallot(form.view, server);
+        form.NewLine();
+        form.Picture(
+            {.size = {form.room().x, height},
+             .description =
+                 raft::PrintServer(server.id()).append(": ").append(role).append(" ").append(vote),
+             .draw = [&](Canvas& canvas, const Rect& area) {
+                 DrawBallot(form.view, canvas, server, area.min, height);
+             }});
+    }
+}
+
 // With `has_panels`, each step has its picture, and they are side by side.
-void DescribeFailingRun(Form& form, const raft::verify::FailingRun& run, bool has_panels) {
+void DescribeSteps(Form& form, const raft::verify::FailingRun& run, bool has_panels) {
     constexpr std::size_t kPanelsPerRowMax = 5;
     const std::vector<raft::sim::SummaryStep>& outline = run.counterexample.outline;
     const std::size_t row_count = (outline.size() + kPanelsPerRowMax - 1) / kPanelsPerRowMax;
     const std::size_t per_row = row_count == 0 ? 1 : (outline.size() + row_count - 1) / row_count;
     LogColumns columns;
-    if (!has_panels && !outline.empty())
-        AddLogsPanel(form, form.view, run.outline_clusters, outline.size() - 1, columns);
     for (std::size_t i = 0; i < outline.size(); ++i) {
         if (has_panels) {
             i % per_row == 0 ? form.Split(std::vector<float>(per_row)) : form.NextPart();
-            AddLogsPanel(form, form.view, run.outline_clusters, i, columns);
+            AddStepPicture(form, run, i, columns);
         }
         const bool diverges = !outline[i].correct_text.empty();
         form.Paragraph(std::to_string(i + 1) + ". " + form.view.translator.Say(outline[i].text),
@@ -205,6 +276,45 @@ void DescribeFailingRun(Form& form, const raft::verify::FailingRun& run, bool ha
         form.Paragraph(outline[i].correct_text,
                        {.ink = Ink::kGood, .is_strong = true, .is_small = has_panels});
         if (has_panels && ((i + 1) % per_row == 0 || i + 1 == outline.size())) form.EndSplit();
+    }
+}
+
+// Adds the part of each change in `answer`, and its run.
+void DescribeChangesAndRun(Form& form, const raft::verify::RuleAnswer& answer, bool is_large) {
+    for (const auto& change : answer.changes) {
+        form.Paragraph("• " + form.view.translator.Say(raft::sim::SpecOf(change.bug).description),
+                       {.is_strong = true, .is_small = true});
+        form.Note(change.role);
+    }
+    if (const raft::verify::FailingRun* const run = answer.run) {
+        // A list and a picture together would push the steps off a small screen.
+        const bool has_list = !answer.changes.empty();
+        if (has_list) DescribeSteps(form, *run, is_large);
+        LogColumns columns;
+        if (!is_large && !run->outline_clusters.empty())
+            AddStepPicture(form, *run, run->outline_clusters.size() - 1, columns);
+        if (!has_list) DescribeSteps(form, *run, is_large);
+    }
+    for (const auto& change : answer.changes) {
+        if (change.argument.empty()) continue;
+        form.Paragraph(raft::sim::SpecOf(change.bug).description,
+                       {.is_strong = true, .is_small = true});
+        form.Paragraph(change.argument, {.is_small = true});
+    }
+}
+
+// Says which change the last click has replaced, and offers it back.
+void DescribeReplacement(Form& form) {
+    auto& state = form.view.ViewState<RulesPageState>();
+    raft::BugSet& bugs = form.view.ui.changed_rules;
+    if (bugs.List() != std::vector{state.last_chosen}) state.replaced_rules = {};
+    for (const raft::Bug bug : state.replaced_rules.List()) {
+        form.Paragraph(raft::FormatText(_("This replaced your previous change: {what}"),
+                                        {{"what", raft::sim::SpecOf(bug).description}}),
+                       {.ink = Ink::kAccent, .is_small = true, .is_announced = true});
+        raft::BugSet both = bugs;
+        if (raft::sim::AddBug(both, bug).empty() && form.Button(_("Keep both"), {.is_link = true}))
+            bugs = both;
     }
 }
 
@@ -242,15 +352,19 @@ void DescribeFindings(Form& form, const raft::verify::RuleSearch* search) {
     if (!state.is_large) form.Heading(_("What goes wrong?"), HeadingLevel::kMajor);
     if (bugs.empty())
         return form.Paragraph(kNothingChanged, {.ink = Ink::kMuted, .is_announced = true});
-    if (bugs.size() > 1)
-        form.Paragraph(_("Raft is changed in all of the following ways."), {.is_strong = true});
-    for (const raft::Bug bug : bugs) form.Paragraph(raft::sim::SpecOf(bug).description);
+    std::vector<raft::verify::RuleAnswer> answers;
+    if (search != nullptr && !IsVerdictHidden(view)) answers = search->Answers();
+    const bool lists_changes = !answers.empty() && !answers.front().changes.empty();
+    if (!lists_changes) {
+        if (bugs.size() > 1)
+            form.Paragraph(_("Raft is changed in all of the following ways."), {.is_strong = true});
+        for (const raft::Bug bug : bugs) form.Paragraph(raft::sim::SpecOf(bug).description);
+    }
+    if (!state.is_large) DescribeReplacement(form);
     if (IsVerdictHidden(view)) return DescribeVote(form);
     if (state.votes_first)
         form.Note(raft::FormatText(_("Your answer: {answer}"),
                                    {{"answer", raft::verify::kVerdictChoices[state.vote]}}));
-    if (search == nullptr) return;
-    const std::vector<raft::verify::RuleAnswer> answers = search->Answers();
     if (answers.empty()) return;
     for (const raft::verify::RuleAnswer& answer : answers) {
         const Ink ink = answer.verdict == RuleVerdict::kUnsafe     ? Ink::kBad
@@ -263,13 +377,14 @@ void DescribeFindings(Form& form, const raft::verify::RuleSearch* search) {
     // The reason of a single change covers both of its verdicts.
     const bool has_one_reason = answers.front().reason == answers.back().reason;
     if (has_one_reason) form.Paragraph(answers.front().reason, {.is_announced = search->done()});
-    DescribeLessonLinks(form);
+    if (!lists_changes) DescribeLessonLinks(form);
     for (const raft::verify::RuleAnswer& answer : answers) {
-        if (answer.run == nullptr) continue;
+        if (answer.run == nullptr && answers.size() > 1) continue;
         if (answers.size() > 1) form.Heading(answer.headline);
         if (!has_one_reason) form.Paragraph(answer.reason);
-        DescribeFailingRun(form, *answer.run, state.is_large);
+        DescribeChangesAndRun(form, answer, state.is_large);
     }
+    if (lists_changes) DescribeLessonLinks(form);
     if (search->done()) form.Note(search->Coverage());
     for (const raft::Bug bug : bugs) form.Note(raft::sim::DescribeSightings(bug));
 }
@@ -325,9 +440,12 @@ void DescribeVerdictButtons(Form& form, const raft::verify::RuleSearch* search) 
         if (form.Button(_("Restore Raft"))) {
             view.ui.changed_rules = {};
             state.combines = false;
+            state.replaced_rules = {};
         }
     }
     if (form.Button(_("Print"))) PrintRules(view);
+    // On the last line, the switches stay in place while buttons come and go.
+    if (!state.is_large) form.NewLine();
     form.Switch(_("Vote before the verdict is shown"), state.votes_first);
     if (state.is_large) return;
     // A link or a lesson can bring several changes, and the next click then adds to them.

@@ -270,8 +270,10 @@ class DrawnForm final : public Form {
         const Rect box = Block(title.height + text.height + link.height + 2 * padding, 0);
         const bool pressed = row.is_button && Press(KeyOf(row.title, row.id), box);
         // A fold that opens near the bottom would show nothing of its content.
-        if (pressed && row.is_expanded == false && box.max.y > (body_.center().y + flow_.end) / 2)
-            Scroll(box.min.y, 0.4F);
+        // A compact one opens a list of choices, all of which must be seen.
+        const float lowest_y =
+            row.is_compact ? body_.center().y : (body_.center().y + flow_.end) / 2;
+        if (pressed && row.is_expanded == false && box.max.y > lowest_y) Scroll(box.min.y, 0.4F);
         ImguiCanvas canvas = WindowCanvas(view);
         if (!row.is_compact)
             canvas.Line(box.min, {box.max.x, box.min.y}, {theme_.border, theme_.thin_stroke});

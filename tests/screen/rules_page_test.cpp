@@ -68,6 +68,7 @@ TEST_CASE("rules page: a changed rule gets a verdict, whose run plays and leads 
     fixture.Click("Playthisrun");
     session::Run& scene = fixture.workspace.run();
     REQUIRE(fixture.workspace.origin() != nullptr);
+    CHECK_FALSE(FindFrameText("longer-log-wins"));
     for (int i = 0; i < 2000 && scene.cluster().violations().empty(); ++i) {
         if (scene.narration().state == State::kWaiting)
             fixture.workspace.Apply(views::NarratorRequest{});
@@ -97,6 +98,35 @@ TEST_CASE("rules page: a second change replaces the first, unless changes are co
         fixture.Click("Combinechanges");
         CHECK(fixture.ui.changed_rules.List() == std::vector{Bug::kLongerLogWins});
     }
+}
+
+TEST_CASE("rules page: a replaced change can be kept, and the pair's steps are on the screen") {
+    RulesFixture fixture;
+    const render::Vec2 switch_position = FindFrameText("Combinechanges").value();
+    fixture.ui.changed_rules.Set(Bug::kVoteForAll, true);
+    fixture.LetLongerLogWin();
+    CHECK(FindFrameText("replacedyourpreviouschange:Serversvote"));
+    CHECK(FindFrameText("Combinechanges").value().x == switch_position.x);
+    CHECK(FindFrameText("Combinechanges").value().y == switch_position.y);
+    fixture.Click("Keepboth");
+    CHECK(fixture.ui.changed_rules.List().size() == 2);
+    CHECK_FALSE(FindFrameText("replacedyour"));
+    CHECK(FindFrameText("Neededforthisfailure"));
+    CHECK(FindFrameText("2.S").value().y < FindFrameText("Playthisrun").value().y);
+}
+
+TEST_CASE("rules page: a rule in the lower half moves up to show its alternatives") {
+    RulesFixture fixture;
+    REQUIRE(FindFrameText("Requirealogatleastas").value().y > 400);
+    fixture.Click("Requirealogatleastas");
+    CHECK(FindFrameText("Requirealogatleastas").value().y < 360);
+}
+
+TEST_CASE("rules page: the picture of a run without entries shows the votes") {
+    RulesFixture fixture;
+    fixture.ui.changed_rules.Set(Bug::kEqualTimeouts, true);
+    for (int i = 0; i < 5000 && !FindFrameText("Canstall"); ++i) fixture.driver.DrawFrame(0);
+    CHECK(FindFrameText("votedforitselfS3Candidate"));
 }
 
 TEST_CASE("rules page: a class votes first, and then gets the reason and a picture of each step") {
@@ -165,7 +195,7 @@ TEST_CASE("rules page: the lesson your-raft ends on it, with the rules of the st
     fixture.Click("TestyourRaft");
     CHECK(fixture.ui.changed_rules == workspace.saved_run().narration().chosen_bugs);
     CHECK(FindFrameText("Unsafe:"));
-    CHECK(FindFrameText("Therunobeysall"));
+    CHECK(FindFrameText("forthisfailure"));
 }
 
 TEST_CASE("rules page: the figure of a key shows the logs only if they have entries") {

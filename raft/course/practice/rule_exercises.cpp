@@ -137,9 +137,11 @@ namespace raft::course {
 
 std::string QuestionScriptOf(const verify::RuleSearch& search) {
     const verify::RuleAnswer answer = search.Answers().front();
+    LocalizedText reason;
+    for (const LocalizedText& paragraph : answer.Reasons())
+        reason = sim::JoinSentences(reason, paragraph);
     // Without a run, the key says how far the search can be trusted.
-    const LocalizedText reason = sim::JoinSentences(
-        answer.reason, answer.run == nullptr ? search.Coverage() : LocalizedText());
+    if (answer.run == nullptr) reason = sim::JoinSentences(reason, search.Coverage());
     return HeaderComments("title", RowOf(Exercise::kWhatGoesWrong).title) +
            practice::WriteRuleQuestion(search.options().bugs, answer, reason, true).script;
 }

@@ -63,39 +63,36 @@ LocalizedText MatchingReason(Bug bug, const FailingRun* run) {
     return {};
 }
 
-// Describes one of several changes, with its `reason` or, if that is empty, its own verdict.
-// Neither need hold for the combination.
-LocalizedText DescribeAlone(Bug bug, const LocalizedText& reason) {
+// `run` may be null.
+std::vector<RuleAnswer::Change> ChangesOf(const FailingRun* run, const BugSet& bugs) {
     // In the order of `RuleVerdict`.
     constexpr MsgId kOwnVerdicts[] = {
         _("That change alone is unsafe."), _("That change alone can stall."),
         _("That change alone, without further extensions, has no known problem.")};
-    return sim::JoinSentences(
-        sim::SpecOf(bug).description,
-        reason.empty()
-            ? LocalizedText(kOwnVerdicts[static_cast<std::size_t>(VerdictOfReason(bug))])
-            : FormatText(_("The argument about that rule alone: {reason}"), {{"reason", reason}}));
+    std::vector<RuleAnswer::Change> changes;
+    if (bugs.List().size() == 1) return changes;
+    for (const Bug bug : bugs.List()) {
+        RuleAnswer::Change change{bug,
+                                  kOwnVerdicts[static_cast<std::size_t>(VerdictOfReason(bug))]};
+        const bool matters = run == nullptr || run->needed_bugs.Has(bug);
+        if (run != nullptr) {
+            change.role = sim::JoinSentences(
+                matters ? _("Needed for this failure.") : _("Not needed for this failure."),
+                change.role);
+        }
+        if (const LocalizedText reason = MatchingReason(bug, run); matters && !reason.empty()) {
+            change.argument =
+                FormatText(_("The argument about that rule alone: {reason}"), {{"reason", reason}});
+        }
+        changes.push_back(change);
+    }
+    return changes;
 }
 
 // `run` may be null.
 LocalizedText ReasonOf(const FailingRun* run, const BugSet& bugs) {
-    if (bugs.empty()) return {};
     if (bugs.List().size() == 1) return MatchingReason(bugs.List().front(), run);
-    const BugSet& needed = run != nullptr ? run->needed_bugs : bugs;
-    LocalizedText text;
-    const auto add = [&](const LocalizedText& more) { text = sim::JoinSentences(text, more); };
-    if (needed != bugs) {
-        add(_("The run obeys all chosen rules, but its failure needs only the following."));
-    } else if (run != nullptr) {
-        add(_("This run fails only with these changes together."));
-    }
-    for (const Bug bug : needed.List()) add(DescribeAlone(bug, MatchingReason(bug, run)));
-    if (needed != bugs) add(_("This run also fails without the following."));
-    for (const Bug bug : bugs.List()) {
-        if (!needed.Has(bug)) add(DescribeAlone(bug, {}));
-    }
-    if (VerdictOf(run) != RuleVerdict::kUnsafe) add(DescribeOverlap(bugs));
-    return text;
+    return VerdictOf(run) == RuleVerdict::kUnsafe ? LocalizedText() : DescribeOverlap(bugs);
 }
 
 LocalizedText DescribeOtherRules(const Features& features) {
@@ -109,7 +106,8 @@ RuleAnswer AnswerOf(const FailingRun* run, const BugSet& bugs) {
     if (run == nullptr) {
         return {.headline = _("No problem found"),
                 .scope = DescribeOtherRules(own),
-                .reason = ReasonOf(run, bugs)};
+                .reason = ReasonOf(run, bugs),
+                .changes = ChangesOf(run, bugs)};
     }
     Features all = own;
     for (const FeatureSpec& spec : FeatureSpecs()) {
@@ -121,7 +119,10 @@ RuleAnswer AnswerOf(const FailingRun* run, const BugSet& bugs) {
         all.Has(Feature::kMembershipChanges))
         implied.Set(Feature::kNoop, true);
     const std::vector<LocalizedText> needs = all.ExtensionsBeyond(implied);
-    RuleAnswer answer{.verdict = VerdictOf(run), .reason = ReasonOf(run, bugs), .run = run};
+    RuleAnswer answer{.verdict = VerdictOf(run),
+                      .reason = ReasonOf(run, bugs),
+                      .changes = ChangesOf(run, bugs),
+                      .run = run};
     const LocalizedText verdict =
         answer.verdict == RuleVerdict::kUnsafe ? _("Unsafe") : _("Can stall");
     answer.headline = FormatText(
@@ -136,10 +137,9 @@ RuleAnswer AnswerOf(const FailingRun* run, const BugSet& bugs) {
     }
     const FormatArg size{"n", run->final_cluster.servers().size()};
     answer.scope = sim::JoinSentences(
-        properties.empty()
-            ? FormatText(_("The changed protocol stalls on {n} servers."), {size})
-            : FormatText(_("On {n} servers, the changed protocol violates {properties}."),
-                         {size, {"properties", sim::JoinWithAnd(properties)}}),
+        properties.empty() ? FormatText(_("This run of {n} servers stalls."), {size})
+                           : FormatText(_("This run of {n} servers violates {properties}."),
+                                        {size, {"properties", sim::JoinWithAnd(properties)}}),
         DescribeOtherRules(all));
     return answer;
 }
@@ -148,6 +148,16 @@ RuleAnswer AnswerOf(const FailingRun* run, const BugSet& bugs) {
 
 LocalizedText RuleAnswer::Text() const {
     return sim::JoinSentences(FormatText(_("{what}."), {{"what", headline}}), scope);
+}
+
+std::vector<LocalizedText> RuleAnswer::Reasons() const {
+    std::vector<LocalizedText> paragraphs;
+    for (const Change& change : changes) {
+        paragraphs.push_back(sim::JoinSentences(sim::SpecOf(change.bug).description,
+                                                sim::JoinSentences(change.role, change.argument)));
+    }
+    if (!reason.empty()) paragraphs.push_back(reason);
+    return paragraphs;
 }
 
 RuleVerdict VerdictOfReason(Bug bug) {

@@ -35,12 +35,22 @@ struct RuleAnswer {
     // Sentences on which Raft it is about, how many servers its run has, and what that violates.
     LocalizedText scope{};
     // Why `run` fails, or why nothing does. A hand-written reason is included only if it argues for
-    // what the search has found, so this can be empty.
+    // what the search has found, so this can be empty. With several changes, it is only about
+    // their combination.
     LocalizedText reason{};
+    // One of several changes.
+    struct Change {
+        Bug bug{};
+        LocalizedText role{};      // Whether `run` needs it, and its verdict alone.
+        LocalizedText argument{};  // Its hand-written reason, if that agrees with `verdict`.
+    };
+    std::vector<Change> changes{};    // Empty for a single change.
     const FailingRun* run = nullptr;  // Null for `kNoProblemFound`. It belongs to the search.
 
     // Returns the headline and the scope, as sentences.
     [[nodiscard]] LocalizedText Text() const;
+    // Returns a paragraph for each of `changes`, and one for any `reason`.
+    [[nodiscard]] std::vector<LocalizedText> Reasons() const;
 };
 
 // Returns the verdict for which the reason of `bug` argues, as the first of a search.

@@ -123,6 +123,10 @@ const std::map<Bug, std::string> kSecondVerdicts{
     {Bug::kSilentRejection, "Can stall with membership changes"},
     {Bug::kCandidateStays, "Unsafe with membership changes"}};
 
+std::string ReasonsText(const RuleAnswer& answer) {
+    return Join(answer.Reasons(), "\n", [](const LocalizedText& text) { return text.english(); });
+}
+
 }  // namespace
 
 TEST_CASE("rule search: an outline tells what the failure depends on, in a few steps") {
@@ -246,7 +250,7 @@ TEST_CASE("rule search: a run obeys a change that it does not need, and has its 
     CheckObeys(*search.run(), bugs);
     CHECK(search.run()->needed_bugs == SetOf({Bug::kCommitAlone}));
     CHECK(HasSubstring(
-        search.Answers().front().reason.english(),
+        ReasonsText(search.Answers().front()),
         "The argument about that rule alone: " + sim::NotesOf(Bug::kCommitAlone).reason.english()));
 }
 
@@ -300,20 +304,21 @@ TEST_CASE("rule search: the known run of one change does not hide a shorter run 
 TEST_CASE("rule search: with several changes, a reason says which change it is about") {
     using enum Bug;
     const auto reason_of = [](std::initializer_list<Bug> bugs) {
-        return Searched({.bugs = SetOf(bugs), .stops_at_stall = true})
-            .Answers()
-            .front()
-            .reason.english();
+        return ReasonsText(
+            Searched({.bugs = SetOf(bugs), .stops_at_stall = true}).Answers().front());
     };
     const auto about = [](Bug bug, const std::string& text) {
         return sim::SpecOf(bug).description.english() + " " + text;
     };
     const std::string stall = reason_of({kFirstServerCampaigns, kVoteForAll});
-    CHECK(
-        HasSubstring(stall, about(kFirstServerCampaigns, "The argument about that rule alone: ")));
-    CHECK(HasSubstring(stall, about(kVoteForAll, "That change alone is unsafe.")));
-    CHECK(HasSubstring(reason_of({kNoSelfVote, kAskAMajority}),
-                       about(kAskAMajority, "That change alone can stall.")));
+    CHECK(HasSubstring(stall, about(kFirstServerCampaigns,
+                                    "Needed for this failure. That change alone can stall. The "
+                                    "argument about that rule alone: ")));
+    CHECK(HasSubstring(
+        stall, about(kVoteForAll, "Not needed for this failure. That change alone is unsafe.\n")));
+    CHECK(HasSubstring(
+        reason_of({kNoSelfVote, kAskAMajority}),
+        about(kAskAMajority, "Needed for this failure. That change alone can stall.")));
     CHECK(HasSubstring(reason_of({kElectUnanimously, kCommitAlone}),
                        "of 3 overlaps every commit quorum of 1"));
 }
@@ -331,10 +336,10 @@ TEST_CASE("rule search: unanimous commits do not make it safe to discard the log
     CHECK(
         answers[1].headline.english().starts_with("Unsafe with fast backoff: different commands"));
     CheckObeys(*answers[1].run, bugs);
-    CHECK(HasSubstring(answers[0].reason.english(),
+    CHECK(HasSubstring(ReasonsText(answers[0]),
                        "The argument about that rule alone: " +
                            sim::NotesOf(Bug::kCommitUnanimously).reason.english()));
-    CHECK(HasSubstring(answers[1].reason.english(),
+    CHECK(HasSubstring(ReasonsText(answers[1]),
                        "The argument about that rule alone: " +
                            sim::NotesOf(Bug::kSnapshotDiscardsLog).reason.english()));
 }
