@@ -1290,9 +1290,32 @@ void Narrator::AfterAct(Run run) {
     if (!active() || pages_.empty()) return;
     has_returned_ = false;
     if (Is<Animation>()) Wait(run.history);
-    pages_.resize(page_index_ + 1);
+    // Undo may lead back past pages, whose texts are not true of this moment.
+    while (run.history.IsFutureUndone() && page_index_ > 0 &&
+           current_page().kind != Page::Kind::kTask &&
+           pages_[page_index_ - 1].cluster_index == cluster_index_ && !ended() &&
+           run.history.position() < current_page().cursor.position) {
+        page_index_ -= 1;
+        Arrive(run);
+    }
     const auto branch = run.history.branch();
     const sim::Branch& current_branch = run.history.branches()[branch];
+    // The runner does not repeat lines that the branch still has, so their pages must stay.
+    const auto has_next_page = [&] {
+        if (page_index_ + 1 == pages_.size() || current_page().kind == Page::Kind::kTask)
+            return false;
+        const Page& next = pages_[page_index_ + 1];
+        return current_branch.overwrite_count == truncation_count_ &&
+               next.cluster_index == cluster_index_ && next.cursor.branch == branch &&
+               next.cursor.position > current_page().cursor.position &&
+               next.kind != Page::Kind::kEnd;
+    };
+    // Redo passes them again.
+    while (has_next_page() && pages_[page_index_ + 1].cursor.position <= run.history.position()) {
+        page_index_ += 1;
+        Arrive(run);
+    }
+    if (!has_next_page()) pages_.resize(page_index_ + 1);
     // If the branch was truncated, move the pages beyond its end to the truncation point.
     for (Page& page : pages_) {
         const bool on_branch = page.cluster_index == cluster_index_ && page.cursor.branch == branch;

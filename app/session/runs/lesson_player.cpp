@@ -68,6 +68,7 @@ void LessonPlayer::NextPage() {
 
 void LessonPlayer::TurnPage(const views::NarratorRequest& request) {
     using Navigation = views::NarratorRequest::Kind;
+    if (request.kind == Navigation::kNext && !ProtectsPages()) DiscardUndoneFuture();
     WithNarrator([&] {
         switch (request.kind) {
             case Navigation::kNext:
