@@ -13,8 +13,9 @@ std::vector<FaqSection> ReadFaq() {
     for (const DataValue& section : file.Items()) {
         sections.push_back({.title = section.At("title").Text()});
         for (const DataValue& entry : section.At("questions").Items()) {
-            entry.CheckKeys({"question", "answer", "keywords", "scenario", "source"});
+            entry.CheckKeys({"question", "answer", "keywords", "scenario", "caption", "source"});
             const DataValue* const scenario = entry.Find("scenario");
+            const DataValue* const caption = entry.Find("caption");
             const DataValue* const source = entry.Find("source");
             sections.back().entries.push_back(
                 {.id = entry.key(),
@@ -22,6 +23,7 @@ std::vector<FaqSection> ReadFaq() {
                  .answer = entry.At("answer").Text(),
                  .keywords = entry.At("keywords").String(),
                  .scenario_id = scenario != nullptr ? scenario->String() : "",
+                 .caption_start = caption != nullptr ? caption->String() : "",
                  .source_url = source != nullptr ? source->String() : ""});
         }
     }

@@ -17,6 +17,8 @@ struct FaqEntry {
     std::string keywords{};  // Other wordings, separated by commas. Only the search uses them.
     // The id of the built-in lesson or scenario that shows the answer; empty if none does.
     std::string scenario_id{};
+    // How the English caption of its page with the answer begins; empty if the whole run is that.
+    std::string caption_start{};
     std::string source_url{};  // Where the question was asked in public, in other words, or empty.
 };
 

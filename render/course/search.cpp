@@ -52,7 +52,8 @@ bool EqualsInSomeLanguage(const raft::LocalizedText& text, std::string_view quer
 
 // Returns whether `query` is the whole title or id of something other than a command.
 bool IsNamedBy(const SearchResult& result, std::string_view query) {
-    if (result.script_line > 0 || result.kind == ResultKind::kCommand) return false;
+    if ((result.is_script() && result.script_line > 0) || result.kind == ResultKind::kCommand)
+        return false;
     return (result.is_script() && result.scenario->id == query) ||
            EqualsInSomeLanguage(result.title, query);
 }
@@ -226,8 +227,14 @@ MsgId LabelOf(SearchResult::Kind kind) {
 
 SearchResult ResultFor(const raft::course::FaqEntry& entry, std::span<const Scenario> scenarios) {
     const auto scenario = std::ranges::find(scenarios, entry.scenario_id, &Scenario::id);
-    return {ResultKind::kQuestion, entry.question, entry.answer,
-            scenario != scenarios.end() ? &*scenario : nullptr};
+    SearchResult result{ResultKind::kQuestion, entry.question, entry.answer};
+    if (scenario == scenarios.end()) return result;
+    result.scenario = &*scenario;
+    if (entry.caption_start.empty()) return result;
+    const std::string_view text = scenario->script_text;
+    if (const std::size_t at = text.find("say \"" + entry.caption_start); at != text.npos)
+        result.script_line = 1 + static_cast<int>(std::ranges::count(text.substr(0, at), '\n'));
+    return result;
 }
 
 CourseSearch::CourseSearch(std::span<const Scenario> scenarios) {

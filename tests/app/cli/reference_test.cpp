@@ -15,6 +15,7 @@
 #include "app/cli/subcommands.h"
 #include "app/session/scripts/json.h"
 #include "app/session/scripts/link.h"
+#include "app/session/workspace/learning.h"
 #include "raft/base/text.h"
 #include "raft/course/faq.h"
 #include "raft/course/systems_guide.h"
@@ -24,6 +25,7 @@
 #include "raft/sim/script/profiles.h"
 #include "raft/sim/script/setup_commands.h"
 #include "render/actions/actions.h"
+#include "render/course/search.h"
 #include "render/state/view_kinds.h"
 #include "tests/app/helpers.h"
 #include "tests/harness.h"
@@ -251,8 +253,11 @@ TEST_CASE("reference: the frequently asked questions") {
                 text += "\n### " + entry.question.In(language) + "\n\n" +
                         entry.answer.In(language) + "\n";
                 std::vector<std::string> links;
-                if (!entry.scenario_id.empty())
-                    links.push_back(OpenCommand(entry.scenario_id, run));
+                const std::string& id = entry.scenario_id;
+                const int line = render::views::ResultFor(entry, session::Scenarios()).script_line;
+                const std::string argument =
+                    line > 0 ? "'" + session::LinkToLine(id, line) + "'" : id;
+                if (!id.empty()) links.push_back(OpenCommand(argument, run));
                 if (!entry.source_url.empty())
                     links.push_back(std::string("[") + source + "](" + entry.source_url + ")");
                 if (!links.empty()) text += "\n" + raft::Join(links, " · ") + "\n";

@@ -133,7 +133,7 @@ def check_site():
             errors.append(f"{page}: no page links to it, and docs/mkdocs.yml does not list it")
             continue
         fragments = {link.partition("../#")[2] for link in parsed[site / name / "index.html"].links}
-        for scenario in set(re.findall(r"`raftarium (\S+)`<!-- site link", page.read_text())) - fragments:
+        for scenario in set(re.findall(r"`raftarium (?:'#)?([^'\s]+)'?`<!-- site link", page.read_text())) - fragments:
             errors.append(f"{page}: on the site, {scenario} is not a link to the web app")
 
 

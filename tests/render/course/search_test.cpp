@@ -262,6 +262,26 @@ TEST_CASE("search: a page is found by its text and opened, also after a role pla
     }
 }
 
+TEST_CASE("faq: a lesson opens at the page that answers the question") {
+    std::set<std::string> answered_by_whole_lesson;
+    for (const raft::course::FaqSection& section : raft::course::Faq()) {
+        for (const raft::course::FaqEntry& entry : section.entries) {
+            INFO(entry.id);
+            if (entry.caption_start.empty()) {
+                if (entry.scenario_id.starts_with("lesson-"))
+                    answered_by_whole_lesson.insert(entry.id);
+                continue;
+            }
+            const int line = render::views::ResultFor(entry, session::Scenarios()).script_line;
+            const std::string link = session::LinkToLine(entry.scenario_id, line);
+            session::Run opened(session::LoadBuiltin(entry.scenario_id).value());
+            opened.GoToPage(std::stoul(link.substr(link.find('=') + 1)));
+            CHECK(opened.narration().text.english().starts_with(entry.caption_start));
+        }
+    }
+    CHECK(answered_by_whole_lesson == std::set<std::string>{"roles", "what-is-raft"});
+}
+
 TEST_CASE("faq: each question names only an existing run, and is found in both languages") {
     std::set<std::string> ids;
     for (const raft::course::FaqSection& section : raft::course::Faq()) {
