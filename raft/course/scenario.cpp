@@ -117,7 +117,8 @@ Scenario ReadScenario(std::string id, std::string_view text) {
     while (!text.empty() && text.front() == '#') {
         const std::string_view comment = Trim(TakeUpTo(text, '\n').substr(1));
         if (parse_translated_field(comment) || TakeField(comment, scenario)) continue;
-        if (!comment.empty() && summary != nullptr) AppendContinuation(*summary, comment);
+        if (comment.empty()) summary = nullptr;  // What follows is for the reader of the script.
+        if (summary != nullptr) AppendContinuation(*summary, comment);
     }
     if (scenario.title.LiteralIn(Language::kEnglish) == nullptr) {
         scenario.title.Write(Language::kEnglish, scenario.id);

@@ -243,6 +243,8 @@ TEST_CASE("scenarios: a script's header comments give its title, topics and summ
                                                                        "# about-zh: 先说一句，\n"
                                                                        "#   再说一句\n"
                                                                        "# S1。\n"
+                                                                       "#\n"
+                                                                       "# A comment.\n"
                                                                        "seed 1\n"
                                                                        "# title: Not this one\n");
     CHECK(scenario.title.english() == "A title");
