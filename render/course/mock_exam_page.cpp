@@ -145,7 +145,8 @@ void DescribeChoices(Form& form, const MockExam& exam) {
             look.ink = choice.is_correct ? Ink::kGood : Ink::kBad;
         } else if (!exam.is_submitted && digits[i] != kNoDigit && ui.uses_single_key_shortcuts &&
                    !ui.is_touch_input) {
-            look.tag = std::to_string(digits[i]);
+            // The brackets keep it apart from an answer that ends in a number.
+            look.tag = "[" + std::to_string(digits[i]) + "]";
         }
         if (form.Choice(
                 question.allows_multiple_selection ? ChoiceKind::kManyOf : ChoiceKind::kOneOf,
