@@ -80,14 +80,24 @@ function setDialog(html) {
   (first?.type === 'text' ? first : dialog).focus();
 }
 
-// Does what the forms have asked for in this frame, and takes back a choice that was refused.
-function followForms() {
+// Shows the program's choices, which takes back one that it has refused.
+function resetChoices() {
   for (const choice of document.querySelectorAll(kFormChoice)) choice.checked = choice.defaultChecked;
-  // What has no control of its own is scrolled with the keyboard.
+}
+
+// What has no control of its own is scrolled with the keyboard.
+function markScrollingBoxes() {
   for (const box of document.querySelectorAll('.form :is(.table, .lines):not(:has(button, input))')) {
     const scrolls = box.scrollWidth > box.clientWidth || box.scrollHeight > box.clientHeight + 1;
     scrolls ? box.tabIndex = 0 : box.removeAttribute('tabindex');
   }
+}
+addEventListener('resize', markScrollingBoxes);
+
+// Does what the forms have asked for in this frame.
+function followForms() {
+  resetChoices();
+  markScrollingBoxes();
   document.querySelector('.form .here')?.scrollIntoView({block: 'center'});
   const field = (dialog.open ? dialog : content).querySelector('[autofocus]');
   if (!field || (embedded && !document.hasFocus())) return;
@@ -152,20 +162,21 @@ addEventListener('resize', fitNarration);
 const pageText = () => content.querySelector('.texts p')?.source;
 
 function updateHtml(module) {
-  updateParts(module);
+  // Most frames change only the canvas, and need not touch the document.
+  const addresses = kPartSetters.map((set, part) => module._take_html(part));
+  if (!addresses.some(Boolean)) return;
+  updateParts(addresses.map(address => address ? module.UTF8ToString(address) : null));
   followForms();
 }
 
-function updateParts(module) {
+// `texts` has the text of each part, or null if it is unchanged.
+function updateParts(texts) {
   const focused = document.activeElement;
   const places = placesOf(focused);
   const [layout, title, text] = [root.classList[0], document.title, pageText()];
   const wording = () => content.querySelector('.narration')?.textContent;
   const oldWording = wording();
-  kPartSetters.forEach((set, part) => {
-    const address = module._take_html(part);
-    if (address) set(module.UTF8ToString(address));
-  });
+  kPartSetters.forEach((set, part) => texts[part] === null || set(texts[part]));
   if (wording() !== oldWording) fitNarration();
   // A visible table may have to be scrolled with the keyboard.
   for (const table of textView.querySelectorAll('.table')) table.tabIndex = hasLayout('shows-text') ? 0 : -1;
@@ -240,8 +251,10 @@ document.addEventListener('submit', event => {
 document.addEventListener('input', ({target}) => {
   if (!target.dataset.key) return;
   operate(target.dataset.key, target.value + (target === heldSlider && target.closest('.form') ? ' held' : ''));
+  if (!target.matches(kFormChoice)) return;
   // The frame that takes the input still shows the old choice.
-  if (target.matches(kFormChoice)) for (const keepsHtml of [true, false]) draw({keepsHtml});
+  for (const keepsHtml of [true, false]) draw({keepsHtml});
+  resetChoices();
 });
 document.addEventListener('pointerdown', ({target}) => { heldSlider = target.type === 'range' ? target : null; });
 for (const type of ['pointerup', 'pointercancel']) {

@@ -248,7 +248,11 @@ void DescribeFeaturedScenarios(Form& form) {
             canvas.FillRect(box, theme.corner_radius, theme.stage_fill);
             picture->DrawOn(canvas, box.min, scale);
         };
-        if (form.Picture({kFeaturedPictureSize * scale, scenario->title, draw, true}))
+        if (form.Picture({.size = kFeaturedPictureSize * scale,
+                          .description = scenario->title,
+                          .draw = draw,
+                          .is_button = true,
+                          .is_constant = true}))
             OpenAndClose(view, {.path = featured.id, .is_on_top = true});
     }
 }

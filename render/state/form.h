@@ -58,6 +58,8 @@ struct FormPicture {
     // It must draw only on the canvas that it gets, and is not called while it is out of sight.
     std::function<void(Canvas&, const Rect&)> draw{};
     bool is_button = false;  // The description is then its visible label.
+    // It changes only with its description, its size and the theme, so its SVG is written once.
+    bool is_constant = false;
 };
 
 struct FormButtonStyle {
@@ -171,7 +173,7 @@ class Form {
     // A labeled slider for the steps from 0 to `last_step`, which shows `value` as its text.
     virtual std::optional<SliderMove> Slider(const FormText& label, std::size_t step,
                                              std::size_t last_step, const FormText& value) = 0;
-    // Edits one line of text, of at most `kFieldBytesMax`.
+    // Edits one line of text. It refuses an edit that lengthens the text beyond `kFieldBytesMax`.
     virtual FieldState Field(const FormText& label, std::string& text,
                              const FieldStyle& style = {}) = 0;
     // Shows `text` as code, with a button that copies it.
@@ -218,6 +220,8 @@ class Form {
     static constexpr const char* kCancelId = "###cancel";
 
   protected:
+    // Returns whether a field may change from `before` to `after`. If not, a toast says why.
+    [[nodiscard]] bool AcceptsEdit(std::string_view before, std::string_view after) const;
     Form(const View& parent_view, bool is_new) : view(parent_view), is_new_(is_new) {}
     ~Form() = default;
 

@@ -2,6 +2,7 @@
 #include <cmath>
 #include <cstdio>
 #include <cstdlib>
+#include <map>
 
 #include "raft/base/text.h"
 #include "render/state/form_output.h"
@@ -200,7 +201,7 @@ class HtmlForm final : public Form {
                                {"spellcheck", "false"},
                                {"value", text}});
         html_.Close();
-        if (is_edited) text = raft::TruncateUtf8(html_.input_value(), kFieldBytesMax);
+        if (is_edited && AcceptsEdit(text, html_.input_value())) text = html_.input_value();
         if (style.width == 0) EndGroup();
         return {is_edited};
     }
@@ -335,7 +336,7 @@ class HtmlForm final : public Form {
         html_.Close();
     }
 
-    void WriteSvg(const FormPicture& picture) {
+    [[nodiscard]] std::string SvgOf(const FormPicture& picture) const {
         constexpr double kMillimetersPerPixel = 25.4 / 96;
         const Rect area{{}, picture.size};
         // Only a display list clips.
@@ -344,9 +345,25 @@ class HtmlForm final : public Form {
         picture.draw(shapes, area);
         SvgCanvas svg(metrics);
         shapes.DrawOn(svg);
+        return svg.File(area, static_cast<double>(area.width()) * kMillimetersPerPixel, "", "");
+    }
+
+    void WriteSvg(const FormPicture& picture) {
+        struct WrittenSvg {
+            Vec2 size{};
+            ThemeKind theme{};
+            std::string text{};
+        };
         html_.Open("div", {{"aria-hidden", "true"}});
-        html_.Markup(
-            svg.File(area, static_cast<double>(area.width()) * kMillimetersPerPixel, "", ""));
+        if (picture.is_constant) {
+            auto& svg =
+                view.ViewState<std::map<std::string, WrittenSvg>>()[Say(picture.description)];
+            if (svg.size != picture.size || svg.theme != view.ui.theme)
+                svg = {picture.size, view.ui.theme, SvgOf(picture)};
+            html_.Markup(svg.text);
+        } else {
+            html_.Markup(SvgOf(picture));
+        }
         html_.Close();
     }
 
