@@ -69,6 +69,12 @@ function setDialog(html) {
   setHtml(dialog.firstElementChild, html);
   const form = dialog.querySelector('.form');
   dialog.style.cssText = form?.dataset.style ?? '';
+  if (dialog.classList.toggle('top-menu', /-menu$/.test(form?.dataset.id))) {
+    // The main menu lists the tabs only if the bar does not, and Tools opens below its tab.
+    const tab = header.querySelector('[data-key=tools]')?.getBoundingClientRect();
+    dialog.classList.toggle('has-tabs', tab?.width > 0);
+    if (tab && form.dataset.id === 'tools-menu') dialog.style.setProperty('--left', `${tab.left}px`);
+  }
   if (form?.dataset.id === oldId && dialog.open === Boolean(form)) return;
   if (dialog.open) dialog.close();
   // The page behind a modal dialog is not announced.
@@ -272,6 +278,11 @@ document.addEventListener('keydown', event => {
     operate(`${form.dataset.id} entered`, target.dataset.key);
     draw();  // The focus may move, and must do so before the next key.
   }
+  if (target.matches('[data-id=palette] input') && /^(ArrowUp|ArrowDown|Tab)$/.test(key) && !event.shiftKey) {
+    event.preventDefault();
+    operate('palette key', key);
+    draw();
+  }
   // Only a modal dialog has the event "cancel".
   if (key === 'Escape' && form.matches('.panel')) operate('close');
 });
@@ -308,7 +319,8 @@ const isTab = ({key, code}) => key === 'Tab' || code === 'Tab';
 // Whether a key that was pressed on HTML is left to the browser, and not passed to the program.
 function isForHtml(event) {
   const {target, key, ctrlKey, metaKey} = event;
-  if (isTab(event) || dialog.open || (target === dialog && key === 'Enter')) return true;
+  if (event.defaultPrevented) return true;  // A form has used it, and may have closed since.
+  if (isTab(event) || dialog.open) return true;
   // Escape first clears a search, and then closes the page.
   if (hasLayout('page') && key === 'Escape') return target.type === 'search' && target.value !== '';
   if (target.matches('input:not([type=range], [type=radio], [type=checkbox])')) return true;

@@ -210,7 +210,6 @@ ImGuiKeyChord ModifiersOf(int modifier_mask) {
 
 EM_JS(void, TellCursor, (const char* name), { Module.page.cursor(UTF8ToString(name)); });
 EM_JS(void, FillScreen, (int fullscreen), { Module.page.fillScreen(fullscreen); });
-EM_JS(void, TellEnd, (), { Module.page.end(); });
 EM_JS(void, TellCopied, (const char* text), { Module.page.copied(UTF8ToString(text)); });
 EM_JS(void, FetchStandalonePage, (), { Module.page.fetchStandalonePage(); });
 EM_JS(bool, HasGpu, (), { return Module.page.hasGpu; });
@@ -457,11 +456,6 @@ EMSCRIPTEN_KEEPALIVE double draw_frame() {
     FollowPresenterView();
     FillScreen(web_app->ui.fullscreen ? 1 : 0);
     web_app->loop->Save();
-    if (web_app->workspace.quit_requested()) {
-        web_app->loop->Flush();
-        TellEnd();
-        return -1;
-    }
     if (web_app->loop->is_animating()) return 0;
     return web_app->loop->seconds_until_frame().value_or(-1);
 }

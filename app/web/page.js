@@ -866,11 +866,6 @@ const page = {
     call('save_package', path);
     wake();
   },
-  end() {
-    if (storageFails) return fatal('You can close this page.', '你可以关闭此页面。');
-    fatal('Your work is saved. You can close this page, or reload it to continue.',
-          '进度已保存。你可以关闭此页面，或刷新页面以继续。');
-  },
   cursor(name) { canvas.style.cursor = name; },
   copied: copy,
   beginRecording() {

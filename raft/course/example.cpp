@@ -24,7 +24,7 @@ Example Example::Next(std::uint64_t next_cluster_id, const sim::History& history
 LocalizedText Example::Label() const {
     LocalizedText change_text = change == Change::kNewCluster
                                     ? _("New cluster", "replaces the one shown before")
-                                : change == Change::kBackInTime ? _("Back in time")
+                                : change == Change::kBackInTime ? _("Same cluster, rewound")
                                                                 : MsgId();
     if (!is_numbered || number == 0) return change_text;
     return FormatText(change_text.empty() ? _("Example {n}") : _("{change} · Example {n}"),

@@ -92,7 +92,7 @@ SuggestedStep OverwriteStep(const sim::Cluster& cluster, const Node& old_leader)
     const NodeId id = old_leader.id();
     const EntryId last = old_leader.log().last();
     if (cluster.IsCommitted(old_leader.log(), last.index)) {
-        return {SuggestionFor(_("Propose a command to the old leader, {server}"), id,
+        return {SuggestionFor(_("Write a value to the old leader, {server}"), id,
                               sim::NextPut(cluster, id)),
                 [=](const sim::Cluster& later) {
                     return later.server(id).node().log().last_index() > last.index;
@@ -116,7 +116,7 @@ SuggestedStep SnapshotStep(const sim::Cluster& cluster, const Node& leader,
                 }};
     }
     if (leader.commit_index() <= last_index)
-        return ProposalStep(cluster, leader, _("Propose a command while a server is down"));
+        return ProposalStep(cluster, leader, _("Write a value while a server is down"));
     return {SuggestionFor(_("Take a snapshot on the leader, {server}"), leader.id(),
                           sim::TakeSnapshot{leader.id()}),
             [=, id = leader.id()](const sim::Cluster& later) {
@@ -144,8 +144,7 @@ SuggestedStep PartitionStep(const Node& leader) {
 // REQUIRES: `HasWorkingLeader(cluster)`.
 SuggestedSteps PartitionedSteps(const sim::Cluster& cluster, bool has_seen_stuck_entry) {
     const Node& leader = cluster.server(*cluster.leader()).node();
-    const SuggestedStep proposal =
-        ProposalStep(cluster, leader, _("Propose a command to {server}"));
+    const SuggestedStep proposal = ProposalStep(cluster, leader, _("Write a value to {server}"));
     // A leader that cannot commit is about to be replaced.
     if (!cluster.network().has_cuts() || !Works(proposal, cluster)) return {};
     SuggestedSteps steps;
@@ -176,7 +175,7 @@ SuggestedSteps TourSteps(const sim::Cluster& cluster, std::span<const sim::RunFa
     });
     SuggestedSteps steps = PartitionedSteps(cluster, count(Stuck{}) > 0);
     if (cluster.requests().empty())
-        steps.push_back(ProposalStep(cluster, leader, _("Propose a command")));
+        steps.push_back(ProposalStep(cluster, leader, _("Write a value")));
     if (!steps.empty() || cluster.network().has_cuts()) return steps;
     if (crashed != cluster.servers().end()) {
         if (count(SnapshotInstalled{}) == 0)

@@ -215,7 +215,7 @@ std::vector<ActionSpec> HistoryActions() {
                    });
     ActionSpec hand_in =
         DialogAction(_("Hand in this lesson"), _("Save your answers as a file for your teacher."),
-                     {}, Dialog::kHandIn);
+                     {}, Dialog::kHandIn, Action::kHandIn);
     hand_in.disabled_reason = [](const View& view) {
         if (view.ReportsScore()) return _("Your score is sent to the learning platform.");
         return RecordsAnswers(view.app_state.narration.kind) ? MsgId()
@@ -240,10 +240,12 @@ std::vector<ActionSpec> HistoryActions() {
             ActionScope::kSandbox,
             DialogAction(_("Add a bookmark"), _("Name the current moment to return to it later."),
                          {}, Dialog::kBookmark)),
-        WithScope(ActionScope::kSandbox,
-                  DialogAction(_("Branches and bookmarks"),
-                               _("Switch to, compare, rename or delete a branch."), {},
-                               Dialog::kBranches, Action::kBranches)),
+        WithScope(
+            ActionScope::kSandbox,
+            DialogAction(
+                _("History"),
+                _("Return to a bookmark, or to a run that you left by acting at an earlier time."),
+                {}, Dialog::kBranches, Action::kBranches)),
         WithScope(ActionScope::kSandbox,
                   DialogAction(_("Save as a script"),
                                _("Save the run with all its branches as a script file."),
@@ -304,7 +306,7 @@ std::vector<ActionSpec> PackageActions() {
                                                  : _("Not available in an exported package.");
     };
     ActionSpec handout =
-        DialogAction(_("Save a handout…"), _("Save exam questions and their answer key."), {},
+        DialogAction(_("Export an exam…"), _("Save exam questions and their answer key."), {},
                      Dialog::kHandout, Action::kHandout);
     handout.disabled_reason = spec.disabled_reason;
     return {spec, handout};
@@ -573,8 +575,8 @@ std::vector<ActionSpec> AppearanceActions() {
         // Presentation remotes send one of these two keys.
         Switch(_("Blank the screen"), _("Show a black screen until the next key or click."),
                &UiState::is_screen_blank, {ImGuiKey_B, ImGuiKey_Period}),
-        Switch(_("Full screen"), _("Fill the whole screen."), &UiState::fullscreen,
-               {Global(ImGuiKey_F11)}),
+        WithId(Action::kFullScreen, Switch(_("Full screen"), _("Fill the whole screen."),
+                                           &UiState::fullscreen, {Global(ImGuiKey_F11)})),
         SwapScreensAction(),
     };
 }
@@ -597,6 +599,12 @@ void GoToCourse(const View& view) {
 }
 
 std::vector<ActionSpec> ProgramActions() {
+    ActionSpec legend = DialogAction(_("Legend"), _("Explain the symbols of the cluster picture."),
+                                     {}, Dialog::kLegend, Action::kLegend);
+    legend.disabled_reason = [](const View& view) {
+        return Unless(view.ui.page == Page::kSession || view.ui.page == Page::kWhatIf,
+                      _("Not available on this page."));
+    };
     return {
         WithId(Action::kSandbox,
                MakeAction(_("Sandbox"), _("Experiment freely with a cluster."), {}, GoToSandbox)),
@@ -614,18 +622,19 @@ std::vector<ActionSpec> ProgramActions() {
                      {Global(kCtrl | ImGuiKey_O)}, Dialog::kOpen, Action::kOpen),
         DialogAction(_("Recent work"), _("Reopen a run, a lecture or a lesson that was closed."),
                      {}, Dialog::kRecentWork, Action::kRecentWork),
-        DialogAction(_("Share"), _("Links, figures, videos and lessons for students."), {},
+        DialogAction(_("Share"), _("Links, screenshots, figures and videos."), {},
                      Dialog::kShareMenu, Action::kShare),
-        DialogAction(_("Menu"), _("Files, settings and help."), {}, Dialog::kMainMenu,
-                     Action::kMenu),
+        DialogAction(_("Menu"), _("Help, files, settings and the tools for teachers."), {},
+                     Dialog::kMainMenu, Action::kMenu),
         DialogAction(_("Settings"), _("Language, theme, size and the address for links."), {},
                      Dialog::kSettings, Action::kSettings),
         DialogAction(_("Keyboard and mouse"), _("List the shortcuts and gestures."),
                      {'?', ImGuiKey_F1}, Dialog::kHelp, Action::kHelp),
-        DialogAction(_("Legend"), _("Explain the symbols of the cluster picture."), {},
-                     Dialog::kLegend, Action::kLegend),
+        legend,
+#ifndef __EMSCRIPTEN__
         WithId(Action::kQuit, MakeAction(_("Quit"), _("The session is saved automatically."),
                                          {Global(kCtrl | ImGuiKey_Q)}, PostsIntent(Quit{}))),
+#endif
     };
 }
 
@@ -996,8 +1005,10 @@ void HandleKeys(const View& view) {
     }
     if (view.app_state.damaged_file_error != nullptr) {
         // The damaged-file dialog is modal.
+#ifndef __EMSCRIPTEN__
         const ActionSpec& quit = SpecOf(Action::kQuit);
         if (IsPressed(quit.chords.front())) Perform(view, quit);
+#endif
         if (EscapePressed()) view.PostIntent(ResolveDamagedFile{false});
         return;
     }

@@ -62,6 +62,7 @@ enum class Action : std::uint8_t {
     kBranches,
     kAuthor,
     kAddToLecture,
+    kHandIn,
     kOpen,
     kRecentWork,
     kSave,
@@ -84,6 +85,7 @@ enum class Action : std::uint8_t {
     kAllSlides,
     kPresenterView,
     kSwapScreens,
+    kFullScreen,
     kLanguage,
     kSandbox,
     kCourse,
@@ -95,7 +97,7 @@ enum class Action : std::uint8_t {
     kSettings,
     kHelp,
     kLegend,
-    kQuit
+    kQuit  // The web app does not have it.
 };
 
 // Where an action is available. `kTasks`: outside lessons, and in a lesson while the reader
@@ -160,9 +162,9 @@ struct TypedInput {
     std::string canonical_text{};  // The line in canonical form.
     MsgId description{};
 };
-// Parses a command, or a query such as `why` whose intent opens the view that answers it. A blank
-// line gives neither an intent nor an error.
-[[nodiscard]] TypedInput ParseTypedInput(const View& view, std::string_view text);
+// Parses a command, or a query such as `why` whose intent opens the view that answers it. A write
+// may be spelled as on screen: `x = 3`. A blank line gives neither an intent nor an error.
+[[nodiscard]] TypedInput ParseTypedInput(const View& view, std::string_view typed_text);
 // Runs a line as if it were typed in the palette, or shows its error.
 void RunTypedLine(const View& view, std::string_view line);
 

@@ -210,7 +210,7 @@ ActionSpec ChangeAction(MsgId title, MsgId description,
 
 std::vector<ActionSpec> ActionBarRows() {
     return {
-        {.title = _("Propose a command"),
+        {.title = _("Write a value"),
          .description =
              _("A client sends a write, which the leader appends to its log and replicates."),
          .chords = {ImGuiKey_P},
@@ -477,7 +477,7 @@ MsgId WhyNoSnapshot(const sim::Server& server) {
                                  node.log().last().term != node.current_term() &&
                                  !node.options().append_noop;
     if (server.up() && waits_for_write)
-        return _("Propose a command first: entries of earlier terms are applied along with it.");
+        return _("Write a value first: entries of earlier terms are applied along with it.");
     if (server.up() && node.log().last_index() > applied_index)
         return _("Wait until an entry is committed and applied: only those can be compacted.");
     return _("There are no applied entries to compact.");

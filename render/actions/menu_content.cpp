@@ -219,7 +219,7 @@ void AddRequestRows(const View& view, const sim::Server& server, MenuBuilder& me
             return view.cluster.network().BandwidthOf(server.id(), other.id(),
                                                       view.cluster.options()) != 0;
         }))
-        menu.Add(_("Propose a value of 1 MB"), put);
+        menu.Add(_("Write a value of 1 MB"), put);
     sim::GetValue get = NextGet(view.cluster, server.id());
     menu.Add(_("Read x"), get);
     get.mode = raft::ReadMode::kLocal;
@@ -831,9 +831,7 @@ std::vector<NodeId> InitialPicks(const sim::Cluster& cluster, MenuPage page) {
 }
 
 std::string ProposeLabel(const View& view, const sim::ClientCommand& put) {
-    // Lessons speak of writes, and never of proposals.
-    return view.translator.Say(view.InLesson() && !view.OnSlide() ? _("Write {key} = {value}")
-                                                                  : _("Propose {key} = {value}"),
+    return view.translator.Say(_("Write {key} = {value}"),
                                {{"key", put.operation.key}, {"value", put.operation.value}});
 }
 

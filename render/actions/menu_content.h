@@ -77,7 +77,7 @@ void PerformMenuRow(const View& view, const MenuRow& row);
 // Returns the servers that are toggled on when `page` opens.
 [[nodiscard]] std::vector<raft::NodeId> InitialPicks(const raft::sim::Cluster& cluster,
                                                      MenuPage page);
-// Returns a label such as "Propose x = 1".
+// Returns a label such as "Write x = 1".
 [[nodiscard]] std::string ProposeLabel(const View& view, const raft::sim::ClientCommand& put);
 
 }  // namespace render::views

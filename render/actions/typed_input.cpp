@@ -3,6 +3,7 @@
 #include <string_view>
 #include <utility>
 
+#include "raft/base/text.h"
 #include "raft/sim/history/history_queries.h"
 #include "raft/sim/script/command_table.h"
 #include "raft/sim/script/server_names.h"
@@ -74,9 +75,26 @@ Intent ReadQuestion(const View& view, sim::TokenReader& reader, std::string_view
     return Explain{"help " + topic};
 }
 
+// Returns the command for a write as the screen spells it, such as "x = 3" or "Write x = 3".
+// Returns any other line as it is.
+std::string WithWriteAsCommand(const View& view, std::string_view line) {
+    const std::size_t sign = line.find('=');
+    if (sign == line.npos) return std::string(line);
+    const auto left = raft::SplitWords(line.substr(0, sign));
+    const auto right = raft::SplitWords(line.substr(sign + 1));
+    const bool has_verb =
+        left.size() == 2 &&
+        (left.front() == "put" || raft::EqualsIgnoreCase(left.front(), "write") ||
+         raft::EqualsIgnoreCase(left.front(), view.Say(_("Write", "action bar"))));
+    if ((left.size() != 1 && !has_verb) || right.size() != 1 || left.front().starts_with('#'))
+        return std::string(line);
+    return "put " + std::string(left.back()) + " " + std::string(right.front());
+}
+
 }  // namespace
 
-TypedInput ParseTypedInput(const View& view, std::string_view text) {
+TypedInput ParseTypedInput(const View& view, std::string_view typed_text) {
+    const std::string text = WithWriteAsCommand(view, typed_text);
     const NamesInScope scope(view);
     sim::TokenReader reader(text, scope.parse_context());
     const std::size_t command_offset = reader.Offset();
@@ -89,20 +107,17 @@ TypedInput ParseTypedInput(const View& view, std::string_view text) {
     if (spec != nullptr && spec->is_query()) {
         Intent intent = ReadQuestion(view, reader, spec->keyword);
         if (reader.failed()) return {.error = sim::ToSyntaxError(reader)};
-        return {.intent = std::move(intent),
-                .canonical_text = std::string(text),
-                .description = spec->summary};
+        return {.intent = std::move(intent), .canonical_text = text, .description = spec->summary};
     }
     const auto parsed = sim::ParseLine(text, scope.parse_context());
     if (!parsed) return {};
-    TypedInput typed{.intent = RunCommandText{std::string(text)}};
+    TypedInput typed{.intent = RunCommandText{text}};
     if (const auto* error = std::get_if<sim::SyntaxError>(&*parsed)) {
         typed.error = *error;
     } else {
         // The canonical form has ids, which the window does not show for named servers.
-        typed.canonical_text = scope.server_names.empty()
-                                   ? sim::Print(std::get<sim::Command>(*parsed))
-                                   : std::string(text);
+        typed.canonical_text =
+            scope.server_names.empty() ? sim::Print(std::get<sim::Command>(*parsed)) : text;
         typed.description = spec->summary;
     }
     return typed;

@@ -402,96 +402,13 @@ class NarrationStrip {
     Canvas* canvas_ = nullptr;  // Set only during `Draw`.
 };
 
-// ---- The title bar ----
-
-// Draws the progress and the links at the right end of the bar. Returns the x left of them.
-float DrawLessonBarControls(const View& view, const Rect& bar) {
-    const Theme& theme = view.theme;
-    ImguiCanvas canvas = WindowCanvas(view);
-    const TextStyle style{theme.text_muted, theme.font_size.small, FontKind::kSemiBold};
-    Vec2 at{bar.max.x - theme.spacing.large, bar.center().y};
-    const auto link = [&](const char* id, const char* text) {
-        at.x -= canvas.MeasureText(text, style).x;
-        const bool clicked = TextLink(view, id, text, at, style).clicked;
-        at.x -= theme.spacing.large;
-        return clicked;
-    };
-    const Language next_language = raft::sim::NextLanguage(view.ui.language);
-    if (link("###lesson-language", raft::sim::kLanguageName.In(next_language)))
-        view.ui.language = next_language;
-    const PageProgress progress = PageProgressOf(view.app_state.narration);
-    if (progress.page_count == 0) return at.x;
-    const bool narrow = IsPhoneWidth(bar.width(), theme.scale);
-    for (const PageLink& title_link : TitleBarLinks(view, narrow)) {
-        if (link(title_link.id, view.Say(title_link.label))) Follow(view, title_link);
-    }
-    if (narrow) {
-        const std::string text =
-            std::to_string(progress.page) + "/" + std::to_string(progress.page_count);
-        at.x -= canvas.MeasureText(text, style).x;
-        canvas.Text(at, text, style);
-        return at.x - theme.spacing.small;
-    }
-    const auto pages = static_cast<float>(std::max<std::size_t>(progress.page_count, 1));
-    const float pitch = std::min(16 * theme.scale, bar.width() * 0.25F / pages);
-    for (std::size_t page = progress.page_count; page > 0; --page, at.x -= pitch) {
-        const bool is_reached = page <= progress.page;
-        canvas.Disc(at - Vec2{pitch / 2, 0}, pitch * (is_reached ? 0.3F : 0.2F),
-                    is_reached ? theme.accent : theme.control_border);
-    }
-    return at.x - theme.spacing.small;
-}
-
-void DrawLessonBar(const View& view, const Rect& bar) {
-    const Theme& theme = view.theme;
-    BeginPanel("###lesson-bar", bar, theme.panel_fill);
-    ImguiCanvas canvas = WindowCanvas(view);
-    const float y = bar.center().y;
-    const float logo_size = 24 * theme.scale;
-    const Vec2 at{bar.min.x + theme.spacing.large, y};
-    // A phone has no room for the word, and a picture without controls has no exit.
-    const bool names_exit = view.shows_controls && bar.width() >= 760 * theme.scale;
-    const char* const exit_label = view.Say(SpecOf(Action::kCourse).title);
-    const TextStyle exit_style{theme.accent, theme.font_size.body, FontKind::kSemiBold};
-    float left = at.x + logo_size + theme.spacing.medium;
-    if (names_exit) {
-        canvas.Text({left, y}, exit_label, exit_style);
-        left += canvas.MeasureText(exit_label, exit_style).x + theme.spacing.medium;
-        DrawIcon(canvas, Icon::kCaretRight, {left, y}, 10 * theme.scale, theme.text_muted);
-        left += theme.spacing.medium;
-    }
-    if (InvisibleButtonAt("###home",
-                          {{at.x - 4, bar.min.y}, {left - theme.spacing.small, bar.max.y}}))
-        view.ui.Open(Page::kStart);
-    TooltipForLastItem(view, view.Say(_("Back to the course")));
-    DrawIcon(canvas, Icon::kLogo, at + Vec2{logo_size / 2, 0}, logo_size, theme.accent);
-    const std::string title = LessonTitle(view);
-    const float right = view.shows_controls ? DrawLessonBarControls(view, bar) : bar.max.x;
-    TextStyle style{
-        theme.text,
-        IsPhoneWidth(bar.width(), theme.scale) ? theme.font_size.body : theme.font_size.large,
-        FontKind::kSemiBold};
-    if (canvas.MeasureText(title, style).x > right - left) style.size = theme.font_size.small;
-    const auto lines = WrapLines(FontOf(view.fonts, style.font), style.size, title, right - left);
-    if (lines.size() == 2 && 2.4F * style.size < bar.height()) {
-        canvas.Text({left, y - 0.55F * style.size}, lines[0], style);
-        canvas.Text({left, y + 0.55F * style.size}, lines[1], style);
-    } else {
-        DrawEllipsized(canvas, {left, y}, title, style, right - left);
-    }
-    if (!view.shows_controls) return EndPanel();
-    canvas.Line({bar.min.x, bar.max.y - 1}, {bar.max.x, bar.max.y - 1},
-                {theme.border, theme.thin_stroke});
-    EndPanel();
-}
-
 void DrawLargeTextLesson(const View& view, const LargeTextLayout& layout) {
     DrawIllustration(WithTheme(view, PictureTheme(view)), layout.picture, layout.picture.max.y);
     DrawToast(view, layout.picture, /*at_top=*/true);
     NarrationStrip(view, layout.text, layout.text.height()).Draw();
     DrawScrubber(view, {{layout.picture.min.x, layout.picture.max.y - ScrubberHalfHeight(view)},
                         layout.picture.max});
-    DrawLessonBar(view, layout.title_bar);
+    DrawTopBar(view, layout.title_bar);
     if (view.app_state.narration.solution_step) DrawShownStep(view);
 }
 
@@ -543,7 +460,8 @@ void DrawLesson(const View& view, Vec2 screen) {
     }
     if (const auto layout = LayOutLargeText(view)) return DrawLargeTextLesson(view, *layout);
     // The page around a bare view has its own title.
-    const float bar_height = IsInteractiveSlide(view.ui) ? 0 : 48 * view.theme.scale;
+    const float bar_height =
+        IsInteractiveSlide(view.ui) ? 0 : TopBarHeight(screen, view.theme.scale);
     const bool narrow = IsPhoneWidth(screen.x, view.theme.scale);
     // Most pages fit this height, so the illustration rarely moves. A video has no row of buttons.
     const float preferred_height = (!view.shows_controls ? 164.0F
@@ -580,8 +498,8 @@ void DrawLesson(const View& view, Vec2 screen) {
     DrawToast(view, view.ViewState<LessonLayout>().illustration_area, /*at_top=*/true);
     strip.Draw();
     DrawScrubber(view, strip.bounds());
-    // Last, so that Tab reaches the page before the title bar.
-    if (bar_height > 0) DrawLessonBar(view, {{0, 0}, {screen.x, bar_height}});
+    // Last, so that Tab reaches the page before the top bar.
+    if (bar_height > 0) DrawTopBar(view, {{0, 0}, {screen.x, bar_height}});
     if (view.app_state.narration.solution_step) DrawShownStep(view);
 }
 

@@ -506,32 +506,6 @@ std::vector<StatusNote> StatusNotes(const View& view, bool narrow) {
     return notes;
 }
 
-std::string LessonTitle(const View& view) {
-    const Narration& narration = view.app_state.narration;
-    std::string title = view.translator.Say(view.app_state.title);
-    if (narration.kind == RunKind::kExercise) title = view.Say(_("Practice")) + (" · " + title);
-    title = NumberedTitle(narration.lesson_number, std::move(title));
-    if (!narration.slide.title.empty()) title = view.translator.Say(narration.slide.title);
-    if (view.ui.slide && !view.ui.slide->title.empty()) title = view.ui.slide->title;
-    return title;
-}
-
-std::vector<PageLink> TitleBarLinks(const View& view, bool narrow) {
-    const Narration& narration = view.app_state.narration;
-    std::vector<PageLink> links;
-    if (narration.is_scene) return links;
-    // A learning platform's frame can be small.
-    if (view.ReportsScore() && !narrow && !view.ui.fullscreen) {
-        links.push_back(
-            {"###lesson-full-screen", _("Full screen"), {}, [](const View& clicked_view) {
-                 clicked_view.ui.fullscreen = true;
-             }});
-    }
-    if (narration.is_homework && !narrow)
-        links.push_back({"###lesson-hand-in", _("Hand in"), {}, OpenHandIn});
-    return links;
-}
-
 bool IsCurrentSetting(const View& view, const Narration::Choice& choice) {
     if (!choice.option_command) return false;
     const auto& option = *choice.option_command->As<raft::sim::SetOption>();
@@ -554,17 +528,6 @@ std::string ForPointingDevice(const View& view, std::string text) {
             text.replace(at, mouse_verb.size(), touch_verb);
     }
     return text;
-}
-
-std::string NumberedTitle(std::string_view lesson_id, std::string title) {
-    const bool numbered =
-        !lesson_id.empty() && lesson_id.front() >= '1' && lesson_id.front() <= '9';
-    return numbered ? std::string(lesson_id) + ". " + title : std::move(title);
-}
-
-PageProgress PageProgressOf(const Narration& narration) {
-    if (narration.is_scene) return {narration.lesson_page, narration.lesson_page_count};
-    return {narration.page, narration.page_count};
 }
 
 raft::LocalizedText VerdictText(const Narration::JudgedAnswer& judged_answer) {

@@ -73,25 +73,13 @@ struct StatusNote {
 // Says that the run is not Raft's, what the warning signs on servers mean, and the lesson's result.
 [[nodiscard]] std::vector<StatusNote> StatusNotes(const View& view, bool narrow);
 
-// Return the title of the lesson's screen, and the links beside it.
-[[nodiscard]] std::string LessonTitle(const View& view);
-[[nodiscard]] std::vector<PageLink> TitleBarLinks(const View& view, bool narrow);
 // Returns whether `text` contains a log such as "[1:x=1 2:y=2]", unlike "matchIndex[S2]".
 [[nodiscard]] bool IsLogChoice(std::string_view text);
 
 // Returns `text`, with "tap" for "click" if the user has a touch screen.
 [[nodiscard]] std::string ForPointingDevice(const View& view, std::string text);
-// Returns "4. Log replication" for a numbered lesson, and otherwise just `title`.
-[[nodiscard]] std::string NumberedTitle(std::string_view lesson_id, std::string title);
 // Returns feedback such as "Correct." or "Answer: S1, S2"; empty if there is no verdict, or if
 // the marked choices say it all.
 [[nodiscard]] raft::LocalizedText VerdictText(const Narration::JudgedAnswer& judged_answer);
-
-// A lesson's page number, which a scene does not change.
-struct PageProgress {
-    std::size_t page = 0;
-    std::size_t page_count = 0;  // 0 in a counterexample.
-};
-[[nodiscard]] PageProgress PageProgressOf(const Narration& narration);
 
 }  // namespace render::views

@@ -499,7 +499,7 @@ void DescribeHelpAndTools(Form& form) {
     if (form.Row(
             {.title = _("State editor"), .tag = _("type your own logs"), .icon = Icon::kPencil}))
         Perform(view, Action::kStateEditor);
-    if (form.Row({.title = _("Save a handout…"), .icon = Icon::kDisk}))
+    if (form.Row({.title = _("Export an exam…"), .icon = Icon::kDisk}))
         Perform(view, Action::kHandout);
     if (form.Row({.title = _("Open file…"), .icon = Icon::kLog})) Perform(view, Action::kOpen);
     if (view.app_state.open_documentation &&

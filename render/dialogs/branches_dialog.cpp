@@ -266,7 +266,7 @@ void DrawBranchList(const View& view, Vec2 screen) {
     const float height = static_cast<float>(row_count) * kRowHeight * theme.scale + 1;
     // It is above its button.
     const Rect body = BeginTitledDialog(
-        view, "###branch-sheet", view.Say(_("Branches")),
+        view, "###branch-sheet", view.Say(_("History")),
         {484 * theme.scale, std::min(height, screen.y * 0.6F)},
         {.alignment = {1, 1},
          .area = Rect{{}, screen - Vec2{0, view.ui.layout.playback_bar.height()}}});

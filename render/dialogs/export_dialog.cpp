@@ -1205,6 +1205,7 @@ class ExportSheet {
                        : extension() == ".mp4" ? "HTML"
                                                : "Markdown",
                        IncludingText(WithoutFolder(request.options.output_path), request.options));
+        if (view_.app_state.choose_file) return;  // The web app has no shell.
         form_.Copyable(_("Command", "of a shell"),
                        RenderCommandOf(request.options, stem() + ".raft"));
         if (form_.Button(_("Save script"),

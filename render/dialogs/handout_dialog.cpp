@@ -106,6 +106,7 @@ void DescribeOutput(Form& form, const Handout& handout) {
     form.Note(raft::FormatText(key.empty() ? _("{exam} has the questions and their answers.")
                                            : _("{exam} has the questions, and {key} the answers."),
                                {{"exam", exam}, {"key", key}}));
+    if (form.view.app_state.choose_file) return;  // The web app has no shell.
     form.Copyable(_("Command", "of a shell"), ExamCommandOf(handout));
     if (handout.script_text.empty()) return;
     form.Note(raft::FormatText(_("The command reads {script}, which is saved too."),
@@ -157,7 +158,7 @@ void DrawHandoutDialog(const View& view, Vec2 /*screen*/) {
         dialog.choices.seed = view.ui.is_screenshot ? 1 : handout_dialog::SecretSeed();
         dialog.saved.reset();
     }
-    ShowDialog(view, {.id = "###handout", .title = _("Save a handout"), .width = 680},
+    ShowDialog(view, {.id = "###handout", .title = _("Export an exam"), .width = 680},
                [&](Form& form) { handout_dialog::DescribeHandout(form, dialog); });
 }
 

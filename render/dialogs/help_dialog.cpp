@@ -11,6 +11,7 @@
 #include "render/picture/symbols.h"
 #include "render/picture/tally.h"
 #include "render/state/form.h"
+#include "render/state/html_state.h"
 
 namespace render::views {
 
@@ -85,7 +86,7 @@ struct LegendRow {
 };
 
 constexpr float kExampleSize = 22;
-constexpr float kExampleColumnWidth = 100;
+constexpr Vec2 kExampleBox{92, 34};
 
 std::vector<LegendRow> MessageRows(const View& view) {
     using enum LegendMark;
@@ -214,18 +215,15 @@ std::vector<LegendRow> LegendRows(const View& view) {
     return rows;
 }
 
-float IndentOf(const View& view, const LegendRow& row) {
-    return row.example ? kExampleColumnWidth * view.theme.scale : 0;
-}
-
-float TextHeightOf(const View& view, const LegendRow& row, float width) {
-    return WrappedHeight(view, view.Say(row.text), FontKind::kRegular, view.theme.font_size.body,
-                         width - IndentOf(view, row));
-}
-
-float HeightOf(const View& view, const LegendRow& row, float width) {
-    return std::max(TextHeightOf(view, row, width), row.example ? 28 * view.theme.scale : 0) +
-           view.theme.spacing.small;
+void DescribeLegend(Form& form) {
+    for (const LegendRow& row : LegendRows(form.view)) {
+        const auto draw = [&](Canvas& canvas, const Rect& box) {
+            row.example(canvas, box.center());
+        };
+        if (row.example) form.Picture({.size = kExampleBox * form.view.theme.scale, .draw = draw});
+        form.Paragraph(row.text, {.width = row.example ? -1.0F : 0.0F});
+        form.NewLine();
+    }
 }
 
 }  // namespace
@@ -236,38 +234,24 @@ void DrawHelpDialog(const View& view, Vec2 /*screen*/) {
 }
 
 void DrawLegendDialog(const View& view, Vec2 /*screen*/) {
-    const std::vector<LegendRow> rows = LegendRows(view);
-    const Theme& theme = view.theme;
     // Where it can, it covers the tabs, and leaves visible all that it explains.
     const ScreenLayout& layout = view.ui.layout;
     const bool covers_tabs =
         !view.InLesson() && layout.logs.height() > 0 && layout.tabbed_panel.height() > 0;
-    const Rect area =
-        covers_tabs ? Rect{layout.tabbed_panel.min, {layout.tabbed_panel.max.x, WindowSize().y}}
+    Rect area = covers_tabs
+                    ? Rect{layout.tabbed_panel.min, {layout.tabbed_panel.max.x, WindowSize().y}}
                     : AreaBesideCluster(view);
-    const float wanted_width = (covers_tabs ? 520.0F : 440.0F) * theme.scale;
-    float height = 1;
-    for (const LegendRow& row : rows) height += HeightOf(view, row, wanted_width * 0.9F);
-    const Rect content =
-        BeginTitledDialog(view, "###legend-sheet", view.Say(_("Legend")), {wanted_width, height},
-                          {.kind = DialogStyle::Kind::kPanel, .alignment = {1, 0}, .area = area});
-    BeginPanel("###legend-rows", content, theme.button_fill, true);
-    ImguiCanvas canvas = WindowCanvas(view);
-    const Vec2 corner = FromImgui(ImGui::GetCursorScreenPos());
-    const float width = content.width() - theme.spacing.medium;  // Without the scrollbar.
-    float y = 0;
-    for (const LegendRow& row : rows) {
-        const float indent = IndentOf(view, row);
-        const Vec2 at = corner + Vec2{0, y + HeightOf(view, row, width) / 2};
-        if (row.example) row.example(canvas, at + Vec2{indent * 0.42F, 0});
-        DrawWrappedText(view, at + Vec2{indent, -TextHeightOf(view, row, width) / 2},
-                        view.Say(row.text), FontKind::kRegular, theme.font_size.body, theme.text,
-                        width - indent);
-        y += HeightOf(view, row, width);
-    }
-    ImGui::Dummy({1, y});
-    EndPanel();
-    EndDialog();
+    // The canvas of an HTML lesson has only the picture. The legend covers the text below it.
+    const bool is_below = HtmlLayoutOf(view) == HtmlLayout::kLesson;
+    if (is_below) area = {{0, WindowSize().y}, WindowSize()};
+    ShowDialog(view,
+               {.id = "###legend-sheet",
+                .title = _("Legend"),
+                .width = covers_tabs ? 520.0F : 440.0F,
+                .style = {.kind = DialogStyle::Kind::kPanel,
+                          .alignment = {1, is_below ? 1.0F : 0.0F},
+                          .area = area}},
+               DescribeLegend);
 }
 
 }  // namespace render::views

@@ -16,16 +16,18 @@
 #include "raft/sim/script/history_commands.h"
 #include "raft/sim/script/script.h"
 #include "render/actions/actions.h"
-#include "render/course/page_content.h"
 #include "render/course/search.h"
 #include "render/dialogs/dialogs.h"
 #include "render/picture/cluster_display.h"
+#include "render/state/form.h"
+#include "render/state/html_state.h"
 
 namespace render::views {
 
 namespace {
 
 constexpr float kPaletteRowHeight = 30;
+constexpr MsgId kPaletteHint = _("Ask a question, or type a command: crash S3");
 
 struct PaletteRow {
     MsgId kind_label{};  // What kind of row it is, such as "bookmark".
@@ -56,6 +58,7 @@ struct Palette {
     std::array<char, 512> text{};  // NUL-terminated.
     std::size_t selected_row = 0;
     std::string pending_completion{};  // Replacement text to apply in the field's next callback.
+    int completion_count = 0;          // Each completion replaces the HTML field.
     // The rows for the query, language and places below, kept so that an idle frame does not
     // search.
     std::vector<PaletteRow> cached_rows{};
@@ -155,15 +158,17 @@ class PaletteRows {
     }
 
     // Adds no row if the text continues like the title of an action, such as "Add a bookmark", or
-    // if it is a question with "why" that the FAQ answers.
+    // if it is a question that the search answers.
     void AddError(const raft::sim::SyntaxError& error, const std::vector<SearchResult>& results) {
         const std::string line(raft::Trim(text_));
         const bool names_action = line != FirstWord(line) && !results.empty() &&
                                   results.front().action != nullptr &&
                                   raft::ToLower(results.front().title.In(view_.ui.language))
                                       .starts_with(raft::ToLower(line));
-        const bool is_question = FirstWord(line) == "why" && line != "why" && !results.empty() &&
-                                 results.front().kind == SearchResult::Kind::kQuestion;
+        const bool is_question =
+            line != FirstWord(line) && !results.empty() &&
+            (line.ends_with('?') || (raft::EqualsIgnoreCase(FirstWord(line), "why") &&
+                                     results.front().kind == SearchResult::Kind::kQuestion));
         if (names_action || is_question) return;
         rows_.push_back({.kind_label = LabelOf(SearchResult::Kind::kCommand),
                          .title = line,
@@ -260,6 +265,24 @@ std::string PaletteHelp(const PaletteRow& row, Language language) {
     return raft::sim::Help(word, language).value_or("");
 }
 
+// Returns the rows for the palette's text, after moving the selection down by `row_delta`.
+const std::vector<PaletteRow>& UpdatePaletteRows(const View& view, Palette& palette,
+                                                 int row_delta) {
+    PlaceNames places = PlaceNamesOf(view);
+    if (palette.cached_query != palette.text.data() ||
+        palette.cached_language != view.ui.language || palette.cached_places != places) {
+        palette.cached_places = std::move(places);
+        palette.cached_query = palette.text.data();
+        palette.cached_language = view.ui.language;
+        palette.cached_rows = PaletteRows(view, palette.text.data()).Rows();
+    }
+    if (const auto count = static_cast<int>(palette.cached_rows.size()); count > 0) {
+        const int row = static_cast<int>(palette.selected_row) + row_delta % count + count;
+        palette.selected_row = static_cast<std::size_t>(row % count);
+    }
+    return palette.cached_rows;
+}
+
 void DoPaletteRow(const View& view, Palette& palette, const PaletteRow& row) {
     constexpr std::size_t kRememberedMax = 100;
     if (row.action == nullptr && !row.intent) {
@@ -325,8 +348,8 @@ bool DrawPaletteField(const View& view, PaletteTyping& typing, const Rect& rect)
     if (!ImGui::IsAnyItemActive()) ImGui::SetKeyboardFocusHere();
     const bool entered =
         ImGui::InputTextWithHint(
-            "###palette-text", view.Say(_("Ask a question, or type a command: crash S3")),
-            typing.palette.text.data(), typing.palette.text.size(),
+            "###palette-text", view.Say(kPaletteHint), typing.palette.text.data(),
+            typing.palette.text.size(),
             ImGuiInputTextFlags_EnterReturnsTrue | ImGuiInputTextFlags_CallbackHistory |
                 ImGuiInputTextFlags_CallbackCompletion | ImGuiInputTextFlags_CallbackEdit |
                 ImGuiInputTextFlags_CallbackAlways,
@@ -455,9 +478,71 @@ float DrawPaletteHelp(const View& view, const PaletteRow* row, const Rect& rect)
     return top;
 }
 
+// ---- The palette in the web app ----
+
+// Returns whether the text has changed.
+bool DescribePaletteField(Form& form, Palette& palette) {
+    const bool completes = !palette.pending_completion.empty();
+    std::string text =
+        completes ? std::exchange(palette.pending_completion, {}) : palette.text.data();
+    if (completes) palette.completion_count += 1;
+    const FieldState field = form.Field({}, text,
+                                        {.width = -1,
+                                         .hint = kPaletteHint,
+                                         .is_code = true,
+                                         .takes_focus = completes,
+                                         .is_draft = true,
+                                         .id = "text " + std::to_string(palette.completion_count)});
+    if (!field.is_edited && !completes) return false;
+    palette.text = {};
+    std::ranges::copy(raft::TruncateUtf8(text, palette.text.size() - 1), palette.text.begin());
+    palette.selected_row = 0;
+    return true;
+}
+
+void DescribePalette(Form& form) {
+    const View& view = form.view;
+    auto& palette = view.ViewState<Palette>();
+    if (form.is_new()) palette = {};
+    if (!view.ui.palette_initial_text.empty())
+        palette.pending_completion = std::exchange(view.ui.palette_initial_text, {});
+    // app/web/html.js reports the keys that are pressed in the field.
+    const HtmlInput& input = view.ViewState<HtmlPage>().input;
+    const std::string key = input.key == "palette key" ? input.value : "";
+    if (key == "Tab" && !palette.cached_rows.empty())
+        palette.pending_completion = palette.cached_rows[palette.selected_row].completion;
+    const int row_delta = key == "ArrowDown" ? 1 : key == "ArrowUp" ? -1 : 0;
+    const bool selection_moved = DescribePaletteField(form, palette) || row_delta != 0;
+    const std::vector<PaletteRow>& rows = UpdatePaletteRows(view, palette, row_delta);
+    if (rows.empty())
+        return form.Paragraph(_("No results."), {.ink = Ink::kMuted, .is_announced = true});
+    const PaletteRow& selected = rows[palette.selected_row];
+    const PaletteRow* chosen = form.Entered() ? &selected : nullptr;
+    for (const PaletteRow& row : rows) {
+        const MsgId reason = row.action != nullptr ? DisabledReason(view, *row.action) : MsgId();
+        const std::string shortcut =
+            row.action != nullptr ? ShortcutLabel(*row.action, view.ui) : "";
+        if (selection_moved && &row == &selected) form.ScrollHere();
+        if (form.Row({.title = row.title,
+                      .text = reason.empty() ? row.description : view.Say(reason),
+                      .tag = shortcut.empty() ? view.Say(row.kind_label) : shortcut,
+                      .icon = row.error_column > 0 ? std::optional(Icon::kCross) : std::nullopt,
+                      .ink = Ink::kMuted,
+                      .is_current = &row == &selected,
+                      .is_button = reason.empty()}))
+            chosen = &row;
+    }
+    AnnounceIfNew(view, selected.error_column > 0 ? selected.description : selected.title);
+    form.Footer();
+    if (selected.is_command) form.Note(PaletteHelp(selected, view.ui.language));
+    if (chosen != nullptr) DoPaletteRow(view, palette, *chosen);
+}
+
 }  // namespace
 
 void DrawPalette(const View& view, Vec2 screen) {
+    if (view.ViewState<HtmlPage>().has_dialog)
+        return ShowDialog(view, {"###palette", _("Command palette"), 648, 480}, DescribePalette);
     UiState& ui = view.ui;
     auto& palette = view.ViewState<Palette>();
     const Theme& theme = view.theme;
@@ -473,20 +558,8 @@ void DrawPalette(const View& view, Vec2 screen) {
     const Rect field{inner.min, {inner.max.x, inner.min.y + 38 * theme.scale}};
     PaletteTyping typing{view, palette};
     bool activated = DrawPaletteField(view, typing, field);
-    PlaceNames places = PlaceNamesOf(view);
-    if (palette.cached_query != palette.text.data() || palette.cached_language != ui.language ||
-        palette.cached_places != places) {
-        palette.cached_places = std::move(places);
-        palette.cached_query = palette.text.data();
-        palette.cached_language = ui.language;
-        palette.cached_rows = PaletteRows(view, palette.text.data()).Rows();
-    }
-    const std::vector<PaletteRow>& rows = palette.cached_rows;
-    const auto count = static_cast<int>(rows.size());
-    if (count > 0) {
-        const int row = static_cast<int>(palette.selected_row) + typing.row_delta % count + count;
-        palette.selected_row = static_cast<std::size_t>(row % count);
-    }
+    const std::vector<PaletteRow>& rows = UpdatePaletteRows(view, palette, typing.row_delta);
+    const std::size_t count = rows.size();
     const Rect results_area{{inner.min.x, field.max.y + theme.spacing.small}, inner.max};
     const float footer_top =
         DrawPaletteHelp(view, count > 0 ? &rows[palette.selected_row] : nullptr, results_area);

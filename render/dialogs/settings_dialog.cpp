@@ -39,7 +39,7 @@ void DescribeSettings(Form& form) {
     }
     form.Group(_("Server names"));
     form.OneOf(_("S1, S2, …"), ui.uses_classroom_names, false);
-    form.OneOf(_("Classroom"), ui.uses_classroom_names, true);
+    form.OneOf(_("Classroom names: Alice, Bob, …"), ui.uses_classroom_names, true);
     form.Group(_("Theme"));
     form.OneOf(_("Light"), ui.theme, ThemeKind::kLight);
     form.OneOf(_("Dark"), ui.theme, ThemeKind::kDark);

@@ -31,18 +31,12 @@ struct HtmlPageState {
 // Returns whether the dialog is a form, which the web app shows as HTML.
 bool IsHtmlDialog(Dialog dialog, HtmlLayout layout) {
     switch (dialog) {
-        case Dialog::kMainMenu:
-        case Dialog::kToolsMenu:
-        case Dialog::kShareMenu:
-            return layout == HtmlLayout::kStart || layout == HtmlLayout::kPage;
         case Dialog::kDefinition:
+        case Dialog::kQrCode:
             return layout == HtmlLayout::kLesson;
-        case Dialog::kPalette:
         case Dialog::kSpeedMenu:
-        case Dialog::kLegend:
         case Dialog::kBranches:
         case Dialog::kRenameBranch:
-        case Dialog::kQrCode:
         case Dialog::kAllSlides:
         case Dialog::kEditSlides:
             return false;
@@ -115,50 +109,6 @@ void AnnounceEvents(const View& view) {
     for (std::size_t i = first; i < sentences.size(); ++i) AnnounceIfNew(view, *sentences[i]);
 }
 
-// ---- The header ----
-
-void WriteLanguageButton(const View& view, HtmlWriter& html) {
-    const Language next = raft::sim::NextLanguage(view.ui.language);
-    if (html.Button("language", raft::sim::kLanguageName.In(next),
-                    {{"lang", raft::Languages()[static_cast<std::size_t>(next)]}}))
-        view.ui.language = next;
-}
-
-// For a screen without the menu.
-void WritePreferenceButtons(const View& view, HtmlWriter& html) {
-    WriteLanguageButton(view, html);
-    if (html.Button("settings", view.Say(_("Settings")))) view.ui.Open(Dialog::kSettings);
-}
-
-void WriteReturnButton(const View& view, HtmlWriter& html) {
-    if (NeedsReturnButton(view) &&
-        html.Button("return", view.Say(ReturnLabel(view)), {{"class", "primary"}}))
-        PressReturnButton(view);
-}
-
-// Writes what `DrawTopBar` draws.
-void WriteTopBar(const View& view, HtmlWriter& html, const std::string& title) {
-    html.Add("span", "Raftarium", {{"class", "home"}});
-    const auto button = [&](Action action, std::string_view css_class) {
-        const MsgId& label = SpecOf(action).title;
-        if (html.Button(label.english(), view.Say(label),
-                        {{"class", css_class},
-                         {"aria-current", action == CurrentSection(view) ? "page" : ""}}))
-            Perform(view, action);
-    };
-    // On a narrow screen, the menu has these.
-    for (const Action tab : {Action::kSandbox, Action::kCourse, Action::kScenarios, Action::kTools})
-        button(tab, "wide");
-    WriteReturnButton(view, html);
-    // The start page has its heading below.
-    if (view.ui.page != Page::kStart) {
-        html.Add("h1", title,
-                 {{"tabindex", "-1"}, {"class", ToolTitle(view.ui.page).empty() ? "spoken" : ""}});
-    }
-    WriteLanguageButton(view, html);
-    button(Action::kMenu, "");
-}
-
 // ---- Screens that are drawn ----
 
 std::string PageTitle(const View& view) {
@@ -167,19 +117,13 @@ std::string PageTitle(const View& view) {
         return app_state.package != nullptr ? view.translator.Say(app_state.package->Title())
                                             : view.Say(_("See how Raft works"));
     if (view.ui.page == Page::kScenarios) return view.Say(_("Scenarios"));
-    if (view.ui.page != Page::kSession) return view.Say(ToolTitle(view.ui.page));
-    if (view.InLesson()) return LessonTitle(view);
-    const std::string title = RunTitle(view);
+    const std::string title = TopBarTitle(view);
     return title.empty() ? view.Say(_("Sandbox")) : title;
 }
 
 // Writes the text of a screen that the canvas shows completely.
 void WriteDrawnScreen(const View& view, HtmlWriter& html) {
-    UiState& ui = view.ui;
-    html.Add("h1", PageTitle(view), {{"tabindex", "-1"}});
-    if (!ui.slide && html.Button("home", view.Say(_("Back to the course")))) ui.Open(Page::kStart);
-    WriteReturnButton(view, html);
-    WritePreferenceButtons(view, html);
+    const UiState& ui = view.ui;
     if (!ui.dialogs.empty() && !view.ViewState<HtmlPage>().has_dialog) {
         AddAnnounced(view, html, "p",
                      view.Say(_("This part of Raftarium has no text form. Escape closes it.")));
@@ -270,7 +214,7 @@ void BeginHtmlPage(const View& view) {
     auto& page = view.ViewState<HtmlPage>();
     UiState& ui = view.ui;
     page.layout = HtmlLayout::kDrawn;
-    page.has_dialog = page.hides_page = false;
+    page.has_dialog = false;
     if (!page.is_enabled || !view.shows_controls) return;
     bool& has_input = view.ViewState<HtmlPageState>().has_input;
     has_input = !page.input.key.empty() && page.input.key != kScrubberKey;
@@ -283,11 +227,7 @@ void BeginHtmlPage(const View& view) {
     // A recording has only the canvas.
     if (!page.keeps_drawn_layout && !ui.slide && ui.recording_state == Recording::kOff)
         page.layout = LayoutOfPage(view);
-    if (ui.dialogs.empty()) return;
-    page.has_dialog = IsHtmlDialog(ui.dialogs.back(), page.layout);
-    // A drawn dialog needs the whole window.
-    if (page.has_dialog) return;
-    page.hides_page = std::exchange(page.layout, HtmlLayout::kDrawn) != HtmlLayout::kDrawn;
+    page.has_dialog = !ui.dialogs.empty() && IsHtmlDialog(ui.dialogs.back(), page.layout);
 }
 
 void WriteHtmlPage(const View& view) {
@@ -306,16 +246,10 @@ void WriteHtmlPage(const View& view) {
     if (has_input) state.seconds_since_events = kEventIntervalSeconds;
 
     HtmlWriter html(page.input);
-    if (page.layout == HtmlLayout::kStart || page.layout == HtmlLayout::kPage) {
-        WriteTopBar(view, html, PageTitle(view));
-    } else {
-        if (page.layout == HtmlLayout::kLesson) WriteLessonTitle(view, html);
-        html.Open("div");
-        if (page.layout == HtmlLayout::kLesson) WriteLessonControls(view, html);
-        WriteTextViewSwitch(view, html);
-        if (page.layout == HtmlLayout::kLesson) WritePreferenceButtons(view, html);
-        html.Close();
-    }
+    WriteTopBar(view, html, PageTitle(view), [&] {
+        if (page.layout == HtmlLayout::kLesson || page.layout == HtmlLayout::kDrawn)
+            WriteTextViewSwitch(view, html);
+    });
     if (const raft::LocalizedText& error = view.app_state.save_error; !error.empty()) {
         AddAnnounced(
             view, html, "p",

@@ -22,9 +22,6 @@ void EndHtmlPage(const View& view);
 
 // A page of a lesson or scenario: its texts, choices and navigation.
 void WriteNarration(const View& view, HtmlWriter& html);
-// The two parts of a lesson's header: the way home with the title, and the page number with links.
-void WriteLessonTitle(const View& view, HtmlWriter& html);
-void WriteLessonControls(const View& view, HtmlWriter& html);
 // The servers, logs, links, messages and clients, as far as the page shows them.
 void WritePicture(const View& view, HtmlWriter& html);
 // Returns a name such as "S3", "entry 2 of S1" or "RequestVote: S1 to S2".

@@ -177,7 +177,7 @@ void WritePageNavigation(const View& view, HtmlWriter& html, const PageContent& 
 
 void WriteStatusRow(const View& view, HtmlWriter& html) {
     html.Open("div", {{"class", "status"}});
-    if (NeedsReturnButton(view) && HtmlLayoutOf(view) == HtmlLayout::kLesson &&
+    if (NeedsReturnButton(view) && !view.OnSlide() &&
         html.Button("return", view.Say(ReturnLabel(view)), {{"class", "quiet back"}}))
         ReturnToOrigin(view);
     const raft::course::Example& example = view.app_state.narration.example;
@@ -228,29 +228,6 @@ void WriteNarration(const View& view, HtmlWriter& html) {
     }
     WritePageNavigation(view, html, content);
     html.Close();
-}
-
-void WriteLessonTitle(const View& view, HtmlWriter& html) {
-    const char* const home_label = view.Say(_("Back to the course"));
-    if (html.OpenControl("button", "home", {{"class", "home"}, {"aria-label", home_label}}))
-        view.ui.Open(Page::kStart);
-    html.Add("span", view.Say(SpecOf(Action::kCourse).title), {{"class", "wide"}});
-    html.Close();
-    html.Add("h1", LessonTitle(view), {{"tabindex", "-1"}});
-}
-
-void WriteLessonControls(const View& view, HtmlWriter& html) {
-    const PageProgress progress = PageProgressOf(view.app_state.narration);
-    if (progress.page_count == 0) return;
-    // The page's heading says the same to a screen reader.
-    html.Add("span", std::to_string(progress.page) + "/" + std::to_string(progress.page_count),
-             {{"class", "progress"},
-              {"aria-hidden", "true"},
-              {"style", "--page:" + std::to_string(progress.page) +
-                            ";--pages:" + std::to_string(progress.page_count)}});
-    for (const PageLink& link : TitleBarLinks(view, false)) {
-        if (html.Button(link.id, view.Say(link.label))) Follow(view, link);
-    }
 }
 
 }  // namespace render::views

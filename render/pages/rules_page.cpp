@@ -435,7 +435,7 @@ void DescribeVerdictButtons(Form& form, const raft::verify::RuleSearch* search) 
         if (form.Button(state.is_large ? _("Back to the rules") : _("Show large"), {.id = "large"}))
             state.is_large = !state.is_large;
         if (form.Button(_("Use in sandbox"))) UseRulesInSandbox(view);
-        if (form.Button(_("Save a handout…"), {.is_enabled = is_done}))
+        if (form.Button(_("Export an exam…"), {.is_enabled = is_done}))
             view.PostIntent(ShowHandout{raft::course::QuestionScriptOf(*search)});
         if (form.Button(_("Restore Raft"))) {
             view.ui.changed_rules = {};
@@ -446,7 +446,7 @@ void DescribeVerdictButtons(Form& form, const raft::verify::RuleSearch* search) 
     if (form.Button(_("Print"))) PrintRules(view);
     // On the last line, the switches stay in place while buttons come and go.
     if (!state.is_large) form.NewLine();
-    form.Switch(_("Vote before the verdict is shown"), state.votes_first);
+    form.Switch(_("Let me guess the result first"), state.votes_first);
     if (state.is_large) return;
     // A link or a lesson can bring several changes, and the next click then adds to them.
     raft::BugSet& bugs = view.ui.changed_rules;

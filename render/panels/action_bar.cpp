@@ -33,7 +33,7 @@ struct ActionButton {
 
 // All buttons are always there, so that no action moves another one under the pointer.
 constexpr std::array<ActionButton, 8> kActionButtons{{
-    {Action::kPropose, "###propose", _("Propose", "action bar")},
+    {Action::kPropose, "###propose", _("Write", "action bar")},
     {Action::kCrash, "###crash", _("Crash", "action bar")},
     {Action::kRestartServer, "###restart-server", _("Restart", "action bar")},
     {Action::kSnapshot, "###snapshot", _("Snapshot", "action bar")},

@@ -5,6 +5,7 @@
 #include <string_view>
 #include <vector>
 
+#include "raft/base/text.h"
 #include "raft/sim/cluster/property_verdict.h"
 #include "raft/sim/script/bug_table.h"
 #include "raft/sim/script/profiles.h"
@@ -34,6 +35,10 @@ void ActionTooltip(const View& view, Action action) {
 namespace {
 
 // ---- The top bar ----
+
+bool ShowsLesson(const View& view) {
+    return view.ui.page == Page::kSession && view.InLesson();
+}
 
 // A colored label in the top bar.
 struct StatusPill {
@@ -168,7 +173,8 @@ const ProtocolLabel& CurrentProtocolLabel(const View& view) {
 // failure to save, and which Raft runs.
 std::vector<StatusPill> StatusPills(const View& view) {
     std::vector<StatusPill> pills;
-    const bool shows_run = view.ui.page == Page::kSession;
+    // In a lesson, they would give answers away.
+    const bool shows_run = view.ui.page == Page::kSession && !view.InLesson();
     if (shows_run) pills.push_back(SafetyPill(view));
     if (!view.app_state.script_error.empty() && shows_run) {
         pills.push_back({"###stopped", view.Say(_("Script stopped early")),
@@ -201,29 +207,111 @@ std::vector<StatusPill> StatusPills(const View& view) {
     return pills;
 }
 
-// The actions of a menu. A line separates the groups.
-using ActionGroups = std::vector<std::vector<Action>>;
-
-ActionGroups ShareMenuGroups(const View& view) {
-    using enum Action;
-    const bool shows_run = view.ui.page == Page::kSession;
-    ActionGroups groups;
-    if (shows_run) groups = {{kCopyLink}, {kScreenshot, kExport}};
-    if (shows_run && view.app_state.can_copy_images) groups.front().push_back(kCopyImage);
-    if (view.ui.recording_state == Recording::kOn) {
-        groups.push_back({kStopRecording});
-    } else if (shows_run) {
-        groups.back().push_back(kRecord);
+// Returns the title of a tool or of the exam; empty for the other pages.
+MsgId ToolTitle(Page page) {
+    switch (page) {
+        case Page::kMockExam:
+            return _("Mock exam");
+        case Page::kRules:
+            return _("Rules of Raft");
+        case Page::kModelChecker:
+            return _("Model checker");
+        case Page::kWhatIf:
+            return _("What if…?");
+        case Page::kExperiments:
+            return _("Experiments");
+        case Page::kStateEditor:
+            return _("State editor");
+        case Page::kDiskEditor:
+            return _("Edit persistent state");
+        case Page::kSession:
+        case Page::kStart:
+        case Page::kScenarios:
+            break;
     }
-    if (view.app_state.package == nullptr) groups.push_back({kExportPackage, kHandout});
-    return groups;
+    return {};
+}
+
+// Returns the tab to which the screen belongs.
+Action CurrentSection(const View& view) {
+    const Page page = view.ui.page;
+    const RunKind kind = view.app_state.narration.kind;
+    if (page == Page::kScenarios) return Action::kScenarios;
+    if (page != Page::kSession) return IsCoursePage(page) ? Action::kCourse : Action::kTools;
+    if (kind == RunKind::kCounterexample) return Action::kTools;
+    if (RecordsAnswers(kind)) return Action::kCourse;
+    return kind == RunKind::kSandbox ? Action::kSandbox : Action::kScenarios;
+}
+
+// A bar narrower than these, in unscaled pixels, leaves some buttons to the main menu.
+// app/web/page.css has the same widths.
+enum class BarWidth : std::uint16_t { kAny = 0, kMedium = 760, kWide = 1100 };
+
+struct TopBarButton {
+    const char* id = "";
+    Action action = Action::kOther;
+    BarWidth needed_width = BarWidth::kAny;
+    const char* label = nullptr;  // Translated. If it is null, the action's title is the label.
+};
+
+const char* LabelOf(const View& view, const TopBarButton& button) {
+    return button.label != nullptr ? button.label : view.Say(SpecOf(button.action).title);
+}
+
+// What the top bar has after the logo, from left to right, whether it is drawn or HTML.
+struct TopBarContent {
+    std::vector<TopBarButton> tabs{};
+    bool has_return_button = false;
+    std::string title{};
+    std::size_t page = 0;
+    std::size_t page_count = 0;  // 0 outside a lesson, and in a counterexample.
+    std::vector<TopBarButton> buttons{};
+
+    [[nodiscard]] std::string progress() const {
+        return std::to_string(page) + "/" + std::to_string(page_count);
+    }
+};
+
+TopBarContent TopBarContentOf(const View& view) {
+    using enum Action;
+    using enum BarWidth;
+    const UiState& ui = view.ui;
+    const Narration& narration = view.app_state.narration;
+    // A lesson has its return button above the picture, where a phone has room for it.
+    const bool has_own_return = ShowsLesson(view) && !view.OnSlide();
+    TopBarContent bar{.has_return_button = NeedsReturnButton(view) && !has_own_return,
+                      .title = TopBarTitle(view)};
+    if (!view.shows_controls) return bar;
+    const char* const language = raft::sim::kLanguageShort.In(raft::sim::NextLanguage(ui.language));
+    if (ui.slide) {  // An embedded view does not lead elsewhere.
+        bar.buttons = {{"###language", kLanguage, kAny, language}, {"###settings", kSettings}};
+        return bar;
+    }
+    bar.tabs = {{"###course", kCourse, kMedium},
+                {"###sandbox", kSandbox, kMedium},
+                {"###scenarios", kScenarios, kMedium},
+                {"###tools", kTools, kMedium}};
+    if (ShowsLesson(view)) {
+        bar.page = narration.is_scene ? narration.lesson_page : narration.page;
+        bar.page_count = narration.is_scene ? narration.lesson_page_count : narration.page_count;
+        // A learning platform's frame can be small.
+        if (view.ReportsScore() && !ui.fullscreen)
+            bar.buttons.push_back({"###full-screen", kFullScreen, kMedium});
+        if (narration.is_homework && DisabledReason(view, SpecOf(kHandIn)).empty())
+            bar.buttons.push_back({"###hand-in", kHandIn, kMedium, view.Say(_("Hand in"))});
+    } else if (ui.page == Page::kSession) {
+        bar.buttons = {{"###present", kPresent, kMedium}, {"###share", kShare, kWide}};
+    }
+    bar.buttons.push_back(
+        {"###language", kLanguage, ui.page == Page::kStart ? kAny : kMedium, language});
+    bar.buttons.push_back({"###menu", kMenu});
+    return bar;
 }
 
 // Where the top bar last drew its items, for the menus that open below them.
 struct TopBarState {
     float tools_x = 0;
     bool shows_navigation = true;  // If false, the main menu lists the navigation instead.
-    bool shows_share = true;       // The same for Share.
     int frame_number = -1;         // ImGui's, when the bar was last drawn.
 };
 
@@ -239,42 +327,37 @@ class TopBar {
           right_(rect.max.x - view.theme.spacing.small) {}
 
     void Draw() {
-        constexpr float kNavigationMinWidth = 760;
-        constexpr float kShareMinWidth = 1000;
-        constexpr float kAppNameMinWidth = 1100;
-        const float width = rect_.width() / theme_.scale;
-        const bool shows_navigation = width >= kNavigationMinWidth;
-        const bool shows_share = width >= kShareMinWidth;
+        const TopBarContent bar = TopBarContentOf(view_);
+        const bool shows_navigation = Has(BarWidth::kMedium);
         view_.ViewState<TopBarState>().shows_navigation = shows_navigation;
-        view_.ViewState<TopBarState>().shows_share = shows_share;
-        const bool shows_run = view_.ui.page == Page::kSession;
-        const std::string title = shows_run ? RunTitle(view_) : view_.Say(ToolTitle(view_.ui.page));
         canvas_.Line({rect_.min.x, rect_.max.y - 1}, {rect_.max.x, rect_.max.y - 1},
                      {theme_.border, theme_.thin_stroke});
         if (view_.ui.in_present_mode) {
-            if (shows_run) DrawPresenterControls(shows_navigation);
+            if (view_.ui.page == Page::kSession) DrawPresenterControls(shows_navigation);
         } else {
-            DrawHome(width >= kAppNameMinWidth ||
-                     (!shows_navigation && view_.ui.page == Page::kStart));
-            if (shows_navigation) DrawNavigation();
-            Item("###menu", Action::kMenu, _("Menu"), Right(Width(_("Menu"))));
-            if (shows_share && !ShareMenuGroups(view_).empty())
-                Item("###share", Action::kShare, _("Share"), Right(Width(_("Share"))));
-            if (shows_navigation) {
-                Item("###present", Action::kPresent, _("Present"), Right(Width(_("Present"))));
+            DrawHome(view_.shows_controls &&
+                     (Has(BarWidth::kWide) || view_.ui.page == Page::kStart));
+            for (const TopBarButton& tab : bar.tabs) DrawTab(tab);
+            for (auto button = bar.buttons.rbegin(); button != bar.buttons.rend(); ++button) {
+                if (Has(button->needed_width)) DrawAtRight(*button);
             }
-            if (shows_navigation || view_.ui.page == Page::kStart) DrawLanguages();
         }
-        if (NeedsReturnButton(view_)) DrawReturnButton(shows_navigation);
-        DrawPills(std::min(Measure(title) + 32 * theme_.scale, (right_ - left_) * 0.45F));
-        DrawTitle(title);
+        if (bar.page_count > 0) DrawPageNumber(bar);
+        if (bar.has_return_button) DrawReturnButton(shows_navigation);
+        DrawPills(std::min(Measure(bar.title) + 32 * theme_.scale, (right_ - left_) * 0.45F));
+        DrawTitle(bar.title);
     }
 
   private:
+    [[nodiscard]] bool Has(BarWidth width) const {
+        return rect_.width() >= static_cast<float>(width) * theme_.scale;
+    }
     [[nodiscard]] float Measure(std::string_view text) {
         return canvas_.MeasureText(text, style_).x;
     }
-    [[nodiscard]] float Width(const MsgId& text) { return Measure(view_.Say(text)) + 2 * padding_; }
+    [[nodiscard]] float Width(const TopBarButton& button) {
+        return Measure(LabelOf(view_, button)) + 2 * padding_;
+    }
     Rect Left(float width) {
         left_ += width;
         return {{left_ - width, rect_.min.y}, {left_, rect_.max.y}};
@@ -284,10 +367,10 @@ class TopBar {
         return {{right_, rect_.min.y}, {right_ + width, rect_.max.y}};
     }
 
-    // Draws a text button for `action`, underlined if it is the `current` section.
-    void Item(const char* id, Action action, const MsgId& text, const Rect& box,
-              bool current = false) {
-        if (InvisibleButtonAt(id, box)) Perform(view_, action);
+    // The button is underlined if it is the `current` section.
+    void DrawButton(const TopBarButton& button, const Rect& box, bool current = false) {
+        const Action action = button.action;
+        if (InvisibleButtonAt(button.id, box)) Perform(view_, action);
         TextStyle style = style_;
         if (ImGui::IsItemHovered() || IsOn(view_.ui, action)) style.color = theme_.text;
         ActionTooltip(view_, action);
@@ -297,8 +380,10 @@ class TopBar {
                               box.max - Vec2{padding_, 0}},
                              1, theme_.accent);
         }
-        canvas_.Text({box.min.x + padding_, box.center().y}, view_.Say(text), style);
+        canvas_.Text({box.min.x + padding_, box.center().y}, LabelOf(view_, button), style);
     }
+
+    void DrawAtRight(const TopBarButton& button) { DrawButton(button, Right(Width(button))); }
 
     void DrawHome(bool shows_name) {
         const TextStyle style{theme_.text, theme_.font_size.title, FontKind::kSemiBold};
@@ -307,26 +392,32 @@ class TopBar {
             logo_width +
             (shows_name ? canvas_.MeasureText("Raftarium", style).x + theme_.spacing.large : 0));
         if (InvisibleButtonAt("###home", box)) Perform(view_, Action::kCourse);
+        ActionTooltip(view_, Action::kCourse);
         DrawIcon(canvas_, Icon::kLogo, {box.min.x + logo_width / 2, box.center().y},
                  24 * theme_.scale, theme_.accent);
         if (shows_name) canvas_.Text({box.min.x + logo_width, box.center().y}, "Raftarium", style);
     }
 
-    void DrawNavigation() {
-        const Action current = CurrentSection(view_);
-        const auto section = [&](const char* id, Action action) {
-            const MsgId& name = SpecOf(action).title;
-            Item(id, action, name, Left(Width(name)), action == current);
-        };
-        section("###sandbox", Action::kSandbox);
-        section("###course", Action::kCourse);
-        section("###scenarios", Action::kScenarios);
-        const float caret_size = 10 * theme_.scale;
-        const Rect tools_rect = Left(Width(_("Tools")) + caret_size);
-        view_.ViewState<TopBarState>().tools_x = tools_rect.min.x;
-        Item("###tools", Action::kTools, _("Tools"), tools_rect, current == Action::kTools);
-        DrawIcon(canvas_, Icon::kCaretDown, {tools_rect.max.x - caret_size, tools_rect.center().y},
-                 caret_size, theme_.text_muted);
+    void DrawTab(const TopBarButton& tab) {
+        if (!Has(tab.needed_width)) return;
+        const bool opens_menu = tab.action == Action::kTools;
+        const float caret_size = opens_menu ? 10 * theme_.scale : 0;
+        const Rect box = Left(Width(tab) + caret_size);
+        DrawButton(tab, box, tab.action == CurrentSection(view_));
+        if (!opens_menu) return;
+        view_.ViewState<TopBarState>().tools_x = box.min.x;
+        DrawIcon(canvas_, Icon::kCaretDown, {box.max.x - caret_size, box.center().y}, caret_size,
+                 theme_.text_muted);
+    }
+
+    void DrawPageNumber(const TopBarContent& bar) {
+        const TextStyle style{theme_.text_muted, theme_.font_size.small, FontKind::kSemiBold,
+                              Align::kCenter};
+        const Rect box = Right((Has(BarWidth::kWide) ? 128.0F : 44.0F) * theme_.scale);
+        canvas_.Text(box.center(), bar.progress(), style);
+        const float y = box.center().y + 0.7F * style.size;
+        DrawProgress(view_, {{box.min.x, y}, {box.max.x, y + theme_.spacing.tight}},
+                     static_cast<float>(bar.page) / static_cast<float>(bar.page_count));
     }
 
     void DrawReturnButton(bool is_named) {
@@ -339,33 +430,14 @@ class TopBar {
         TooltipForLastItem(view_, (label + " (Esc)").c_str());
     }
 
-    // Lists all languages and highlights the current one.
-    void DrawLanguages() {
-        std::vector<const char*> labels;
-        float width = 2 * padding_;
-        for (std::size_t i = 0; i < raft::Languages().size(); ++i) {
-            if (i > 0) labels.push_back(" | ");
-            labels.push_back(raft::sim::kLanguageShort.In(static_cast<Language>(i)));
-        }
-        for (const char* label : labels) width += Measure(label);
-        const Rect box = Right(width);
-        if (InvisibleButtonAt("###language", box)) Perform(view_, Action::kLanguage);
-        ActionTooltip(view_, Action::kLanguage);
-        Vec2 at{box.min.x + padding_, box.center().y};
-        for (std::size_t i = 0; i < labels.size(); ++i) {
-            TextStyle style = style_;
-            if (i == 2 * static_cast<std::size_t>(view_.ui.language)) style.color = theme_.text;
-            canvas_.Text(at, labels[i], style);
-            at.x += Measure(labels[i]);
-        }
-    }
-
     // Present mode has no playback bar, so a presenter without a keyboard needs these.
     void DrawPresenterControls(bool with_time) {
         if (view_.shows_controls)
-            Item("###present", Action::kPresent, _("Exit"), Right(Width(_("Exit"))));
+            DrawAtRight(
+                {.id = "###present", .action = Action::kPresent, .label = view_.Say(_("Exit"))});
         if (view_.shows_controls && with_time && view_.app_state.has_web_address)
-            Item("###qr-code", Action::kQrCode, _("QR code"), Right(Width(_("QR code"))));
+            DrawAtRight(
+                {.id = "###qr-code", .action = Action::kQrCode, .label = view_.Say(_("QR code"))});
         const auto button = [&](const char* id, Icon icon, Action action) {
             const Rect box =
                 Right(rect_.height() - theme_.spacing.small).Inset(theme_.spacing.hairline);
@@ -375,8 +447,7 @@ class TopBar {
         // Unlike the other icons, those of the small steps are not known from media players.
         const auto small_button = [&](const char* id, Icon icon, Action action) {
             if (rect_.width() < 900 * theme_.scale) return button(id, icon, action);
-            const MsgId& label = SpecOf(action).title;
-            Item(id, action, label, Right(Width(label)));
+            DrawAtRight({id, action});
         };
         small_button("###small-step", Icon::kCaretRight, Action::kSmallStep);
         button("###step", Icon::kStep, Action::kStep);
@@ -464,18 +535,27 @@ class TopBar {
         const Rect box = Left(right_ - left_);
         const float available = box.width() - 2 * theme_.spacing.small;
         if (title.empty() || available < theme_.spacing.huge) return;
-        const TextStyle style{theme_.text, theme_.font_size.body,
-                              view_.ui.in_present_mode ? FontKind::kSemiBold : FontKind::kRegular};
+        TextStyle style{theme_.text,
+                        view_.shows_controls ? theme_.font_size.body : theme_.font_size.large,
+                        FontKind::kSemiBold};
         if (!view_.ui.in_present_mode) {
             canvas_.Line({divider_x, box.min.y + theme_.spacing.medium},
                          {divider_x, box.max.y - theme_.spacing.medium},
                          {theme_.border, theme_.thin_stroke});
         }
-        const std::string ellipsized_title = Ellipsize(canvas_, title, style, available);
-        canvas_.Text({box.min.x + theme_.spacing.small, box.center().y}, ellipsized_title, style);
-        if (InvisibleButtonAt("###title", box) && ellipsized_title != title)
-            view_.ui.toast_text = title;
-        if (ellipsized_title != title) TooltipForLastItem(view_, title.c_str());
+        if (canvas_.MeasureText(title, style).x > available) style.size = theme_.font_size.small;
+        const Vec2 at{box.min.x + theme_.spacing.small, box.center().y};
+        const auto lines = WrapLines(FontOf(view_.fonts, style.font), style.size, title, available);
+        const bool is_clicked = InvisibleButtonAt("###title", box);
+        if (lines.size() == 2 && 2.4F * style.size < box.height()) {
+            canvas_.Text(at - Vec2{0, 0.55F * style.size}, lines[0], style);
+            canvas_.Text(at + Vec2{0, 0.55F * style.size}, lines[1], style);
+            return;
+        }
+        DrawEllipsized(canvas_, at, title, style, available);
+        if (lines.size() == 1) return;
+        if (is_clicked) view_.ui.toast_text = title;
+        TooltipForLastItem(view_, title.c_str());
     }
 
     const View& view_;
@@ -483,10 +563,23 @@ class TopBar {
     ImguiCanvas canvas_;
     const Rect rect_;
     const TextStyle style_{theme_.text_muted, theme_.font_size.body, FontKind::kSemiBold};
-    const float padding_ = (rect_.width() < 1000 * theme_.scale ? 7.0F : 12.0F) * theme_.scale;
+    const float padding_ = (Has(BarWidth::kWide) ? 12.0F : 7.0F) * theme_.scale;
     float left_;  // The free part of the bar.
     float right_;
 };
+
+void WriteTopBarButton(const View& view, HtmlWriter& html, const TopBarButton& button) {
+    const auto language = static_cast<std::size_t>(raft::sim::NextLanguage(view.ui.language));
+    if (html.Button(raft::Trim(button.id, "#"), LabelOf(view, button),
+                    {{"class", button.needed_width == BarWidth::kWide     ? "wide"
+                               : button.needed_width == BarWidth::kMedium ? "medium"
+                                                                          : ""},
+                     {"aria-current", button.action == CurrentSection(view) ? "page" : ""},
+                     {"lang", button.action == Action::kLanguage
+                                  ? std::string_view(raft::Languages()[language])
+                                  : ""}}))
+        Perform(view, button.action);
+}
 
 // ---- The main menu, Tools and Share ----
 
@@ -494,29 +587,52 @@ struct TopMenuState {
     std::size_t selected_row = kNoRow;  // The row selected with the arrow keys.
 };
 
-ActionGroups TopMenuGroups(const View& view) {
+// Rows of a menu. A line separates the groups.
+struct TopMenuGroup {
+    std::vector<Action> actions{};
+    MsgId heading{};
+    bool replaces_bar = false;  // It is needed only while the bar is too narrow for its actions.
+};
+
+// What a student uses comes first. Any other action is in the palette.
+std::vector<TopMenuGroup> MainMenuGroups(const View& view) {
     using enum Action;
-    if (view.ui.top_dialog() == Dialog::kShareMenu) return ShareMenuGroups(view);
-    if (view.ui.top_dialog() == Dialog::kToolsMenu)
-        return {{kRules, kStateEditor, kWhatIf, kModelChecker, kExperiments}};
-    const auto& bar = view.ViewState<TopBarState>();
-    const bool shows_run = view.ui.page == Page::kSession;
-    ActionGroups groups;
-    // An HTML header has no Share, and loses its tabs in a narrow window.
-    const bool is_html = view.ViewState<HtmlPage>().has_dialog;
-    if (is_html || !bar.shows_navigation)
-        groups.push_back({kSandbox, kCourse, kScenarios, kTools, kPresent, kLanguage});
-    groups.push_back({kOpen, kRecentWork});
-    if (shows_run) groups.back().push_back(kSave);
-    if ((is_html || !bar.shows_share) && !ShareMenuGroups(view).empty())
-        groups.back().push_back(kShare);
-    if (shows_run) groups.push_back({kRestart, kAuthor, kAddToLecture});
-    if (shows_run && !view.app_state.redo_text.empty()) groups.back().push_back(kRedo);
-    groups.push_back({kPalette, kSettings, kLegend, kHelp});
+    TopMenuGroup navigation{.replaces_bar = true};
+    const TopBarContent bar = TopBarContentOf(view);
+    for (const auto& buttons : {bar.tabs, bar.buttons}) {
+        for (const TopBarButton& button : buttons) {
+            if (button.needed_width == BarWidth::kMedium && button.action != kPresent)
+                navigation.actions.push_back(button.action);
+        }
+    }
+    std::vector<TopMenuGroup> groups{
+        navigation,
+        {{kRestart, kRedo, kLegend, kPalette, kHelp, kSettings}},
+        {{kRecentWork, kOpen, kSave, kShare}},
+        {{kPresent, kAuthor, kAddToLecture, kExportPackage, kHandout}, _("For teachers")}};
 #ifndef __EMSCRIPTEN__
-    groups.push_back({kQuit});
+    groups.push_back({{kQuit}});
 #endif
+    const auto is_useless = [&](Action action) {
+        const ActionSpec& spec = SpecOf(action);
+        const bool needs_run = spec.group < ActionGroup::kAppearance ||
+                               (action == kShare && view.ui.recording_state != Recording::kOn);
+        return (needs_run && view.ui.page != Page::kSession) || !DisabledReason(view, spec).empty();
+    };
+    for (TopMenuGroup& group : groups) std::erase_if(group.actions, is_useless);
+    std::erase_if(groups, [](const TopMenuGroup& group) { return group.actions.empty(); });
     return groups;
+}
+
+std::vector<TopMenuGroup> TopMenuGroups(const View& view) {
+    using enum Action;
+    if (view.ui.top_dialog() == Dialog::kMainMenu) return MainMenuGroups(view);
+    if (view.ui.top_dialog() == Dialog::kToolsMenu)
+        return {TopMenuGroup{{kRules, kStateEditor, kWhatIf, kModelChecker, kExperiments}}};
+    TopMenuGroup copies{{kCopyLink}};
+    if (view.app_state.can_copy_images) copies.actions.push_back(kCopyImage);
+    const bool is_recording = view.ui.recording_state == Recording::kOn;
+    return {copies, {{kScreenshot, kExport, is_recording ? kStopRecording : kRecord}}};
 }
 
 MenuRow TopMenuRow(const View& view, Action action) {
@@ -531,12 +647,14 @@ MenuRow TopMenuRow(const View& view, Action action) {
             .shortcut = ShortcutLabel(spec, view.ui)};
 }
 
-// Shows the menu above an HTML page.
+// Shows the menu in the web app, where app/web/late.css gives it the look of the drawn one.
 void ShowTopMenuAsForm(const View& view) {
     const Dialog menu = view.ui.dialogs.back();
     const bool is_tools = menu == Dialog::kToolsMenu;
     const FormDialog dialog{
-        .id = "###menu",
+        .id = is_tools                     ? "###tools-menu"
+              : menu == Dialog::kShareMenu ? "###share-menu"
+                                           : "###main-menu",
         .title = is_tools                     ? _("Tools")
                  : menu == Dialog::kShareMenu ? _("Share")
                                               : _("Menu"),
@@ -545,12 +663,20 @@ void ShowTopMenuAsForm(const View& view) {
                   .area = Rect{{0, TopBarHeight(WindowSize(), view.theme.scale)}, WindowSize()}}};
     std::optional<Action> chosen_action;
     ShowDialog(view, dialog, [&](Form& form) {
-        for (const auto& group : TopMenuGroups(view)) {
-            for (const Action action : group) {
+        for (const TopMenuGroup& group : TopMenuGroups(view)) {
+            if (!group.heading.empty()) form.Heading(group.heading);
+            for (const Action action : group.actions) {
                 const MenuRow row = TopMenuRow(view, action);
-                if (row.disabled_reason.empty() && form.Row({.title = row.label, .text = row.note}))
+                // Only the browser knows how wide an HTML bar is, so it hides the rows by their id.
+                if (form.Row({.title = row.label,
+                              .text = row.note,
+                              .tag = row.shortcut,
+                              .ink = Ink::kMuted,
+                              .is_button = row.disabled_reason.empty(),
+                              .id = group.replaces_bar ? "bar " + row.label : ""}))
                     chosen_action = action;
             }
+            form.NewLine();
         }
     });
     if (!chosen_action) return;
@@ -581,11 +707,11 @@ class PlaybackRow {
         DrawClock();
     }
 
-    // Draws Undo and Branches at the right end, and the timeline in the space that remains.
+    // Draws Undo and History at the right end, and the timeline in the space that remains.
     void DrawHistory() {
         const bool shows_labels = free_area_.width() >= 400 * theme_.scale;
         Link("###branches", Action::kBranches, Icon::kBranch,
-             shows_labels ? _("Branches") : MsgId());
+             shows_labels ? _("History") : MsgId());
         Link("###undo", Action::kUndo, Icon::kUndo, shows_labels ? _("Undo") : MsgId());
         DrawTimelineStrip(view_, {free_area_.min, free_area_.max - Vec2{theme_.spacing.medium, 0}});
     }
@@ -686,46 +812,20 @@ class PlaybackRow {
 
 }  // namespace
 
-std::string RunTitle(const View& view) {
+std::string TopBarTitle(const View& view) {
     const Narration& narration = view.app_state.narration;
+    if (view.ui.page != Page::kSession) return view.Say(ToolTitle(view.ui.page));
+    if (view.ui.slide && !view.ui.slide->title.empty()) return view.ui.slide->title;
     if (!narration.slide.title.empty()) return view.translator.Say(narration.slide.title);
+    if (view.InLesson()) {
+        std::string title = view.translator.Say(view.app_state.title);
+        if (narration.kind == RunKind::kExercise) title = view.Say(_("Practice")) + (" · " + title);
+        return NumberedTitle(narration.lesson_number, std::move(title));
+    }
     // A title such as "Replicated is not committed" would answer the question.
     if (narration.is_open_question) return view.Say(_("Question"));
     return view.app_state.script_path_or_id.empty() ? ""
                                                     : view.app_state.title.In(view.ui.language);
-}
-
-Action CurrentSection(const View& view) {
-    const Page page = view.ui.page;
-    const RunKind kind = view.app_state.narration.kind;
-    if (page == Page::kScenarios) return Action::kScenarios;
-    if (page != Page::kSession) return IsCoursePage(page) ? Action::kCourse : Action::kTools;
-    if (RecordsAnswers(kind)) return Action::kCourse;
-    return kind == RunKind::kSandbox ? Action::kSandbox : Action::kScenarios;
-}
-
-MsgId ToolTitle(Page page) {
-    switch (page) {
-        case Page::kMockExam:
-            return _("Mock exam");
-        case Page::kRules:
-            return _("Rules of Raft");
-        case Page::kModelChecker:
-            return _("Model checker");
-        case Page::kWhatIf:
-            return _("What if…?");
-        case Page::kExperiments:
-            return _("Experiments");
-        case Page::kStateEditor:
-            return _("State editor");
-        case Page::kDiskEditor:
-            return _("Edit persistent state");
-        case Page::kSession:
-        case Page::kStart:
-        case Page::kScenarios:
-            break;
-    }
-    return {};
 }
 
 std::vector<std::string> StatusTexts(const View& view) {
@@ -739,6 +839,34 @@ void DrawTopBar(const View& view, const Rect& rect) {
     TopBar(view, rect).Draw();
     EndPanel();
     view.ViewState<TopBarState>().frame_number = ImGui::GetFrameCount();
+}
+
+void WriteTopBar(const View& view, HtmlWriter& html, const std::string& heading,
+                 const std::function<void()>& write_extra) {
+    const TopBarContent bar = TopBarContentOf(view);
+    if (!bar.tabs.empty() &&
+        html.Button("home", "",
+                    {{"class", "home"}, {"aria-label", view.Say(_("Back to the course"))}}))
+        Perform(view, Action::kCourse);
+    for (const TopBarButton& tab : bar.tabs) WriteTopBarButton(view, html, tab);
+    if (bar.has_return_button &&
+        html.Button("return", view.Say(ReturnLabel(view)), {{"class", "primary"}}))
+        PressReturnButton(view);
+    // The start page has its heading below.
+    if (view.ui.page != Page::kStart)
+        html.Add("h1", heading, {{"tabindex", "-1"}, {"class", bar.title.empty() ? "spoken" : ""}});
+    html.Open("div");
+    if (bar.page_count > 0) {
+        // The page's heading says the same to a screen reader.
+        html.Add("span", bar.progress(),
+                 {{"class", "progress"},
+                  {"aria-hidden", "true"},
+                  {"style", "--page:" + std::to_string(bar.page) +
+                                ";--pages:" + std::to_string(bar.page_count)}});
+    }
+    write_extra();
+    for (const TopBarButton& button : bar.buttons) WriteTopBarButton(view, html, button);
+    html.Close();
 }
 
 void DrawSaveFailure(const View& view, Vec2 screen) {
@@ -767,17 +895,21 @@ void DrawTopMenu(const View& view, Vec2 screen) {
     const Dialog menu = ui.dialogs.back();
     const Theme& theme = view.theme;
     const float margin = theme.spacing.small;
-    const ActionGroups groups = TopMenuGroups(view);
+    const auto& bar_state = view.ViewState<TopBarState>();
+    std::vector<TopMenuGroup> groups = TopMenuGroups(view);
+    if (groups.front().replaces_bar && bar_state.shows_navigation) groups.erase(groups.begin());
     std::vector<Action> actions;
-    for (const auto& group : groups) actions.insert(actions.end(), group.begin(), group.end());
+    for (const auto& group : groups)
+        actions.insert(actions.end(), group.actions.begin(), group.actions.end());
     Vec2 size{std::min((menu == Dialog::kToolsMenu ? 420.0F : 290.0F) * theme.scale,
                        screen.x - 2 * margin),
               static_cast<float>(groups.size() + 1) * margin + 1};
     for (const Action action : actions) {
         size.y += MenuRowHeight(view, TopMenuRow(view, action), size.x - 2 * margin);
     }
+    const float heading_height = 22 * theme.scale;
+    for (const auto& group : groups) size.y += group.heading.empty() ? 0 : heading_height;
     Vec2 corner{screen.x - margin - size.x, ui.layout.top_bar.max.y + theme.spacing.tight};
-    const auto& bar_state = view.ViewState<TopBarState>();
     if (menu == Dialog::kToolsMenu && bar_state.shows_navigation)
         corner.x = std::min(corner.x, bar_state.tools_x);
     size.y = std::min(size.y, screen.y - corner.y - margin);
@@ -795,8 +927,16 @@ void DrawTopMenu(const View& view, Vec2 screen) {
     ImGui::PushStyleVar(ImGuiStyleVar_ItemSpacing, {0, 0});
     const float width = ImGui::GetContentRegionAvail().x;
     for (std::size_t i = 0; i < actions.size(); ++i) {
-        const auto begins_here = [&](const auto& group) { return group.front() == actions[i]; };
-        if (i > 0 && std::ranges::any_of(groups, begins_here)) DrawMenuSeparator(view, width);
+        for (const auto& group : groups) {
+            if (i == 0 || group.actions.front() != actions[i]) continue;
+            DrawMenuSeparator(view, width);
+            if (group.heading.empty()) continue;
+            WindowCanvas(view).Text(
+                FromImgui(ImGui::GetCursorScreenPos()) + Vec2{margin, heading_height / 2},
+                view.Say(group.heading),
+                {theme.text_muted, theme.font_size.tiny, FontKind::kSemiBold});
+            ImGui::Dummy({width, heading_height});
+        }
         if (DrawDialogRow(view, TopMenuRow(view, actions[i]), i == selected_row))
             chosen_action = actions[i];
         if (selection_moved && i == selected_row) ImGui::SetScrollHereY();

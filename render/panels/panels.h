@@ -1,6 +1,7 @@
 // The bars and the tabs around the picture of the cluster.
 #pragma once
 
+#include <functional>
 #include <string>
 #include <vector>
 
@@ -16,21 +17,22 @@ namespace render::views {
 // Shows the action's description and shortcut, or why it is disabled, while the last item is
 // hovered.
 void ActionTooltip(const View& view, Action action);
-// Draws the navigation, the title, the safety badge and the menus' buttons into the current window.
-// Every drawn page has it; its height is `TopBarHeight`.
+// Draws the navigation, the title, the badges and the menus' buttons into the current window. Every
+// drawn page and lesson has it; its usual height is `TopBarHeight`.
 void DrawTopBar(const View& view, const Rect& rect);
-// Returns the tab of the top bar to which the screen belongs.
-[[nodiscard]] Action CurrentSection(const View& view);
-// Returns the title of a tool or of the exam; empty for the other pages.
-[[nodiscard]] MsgId ToolTitle(Page page);
+// Writes the same bar without the badges. `heading` names the page, also if the bar shows no title.
+// `write_extra` adds the controls that only HTML has.
+void WriteTopBar(const View& view, HtmlWriter& html, const std::string& heading,
+                 const std::function<void()>& write_extra);
 // Shows `AppState::save_error` above any screen that has no top bar. Call it after the screen.
 void DrawSaveFailure(const View& view, Vec2 screen);
-// Return the top bar's title, which is empty in the plain sandbox, and the texts of its badges.
-[[nodiscard]] std::string RunTitle(const View& view);
+// Return the top bar's title, which is empty where a tab names the page, and the texts of its
+// badges.
+[[nodiscard]] std::string TopBarTitle(const View& view);
 [[nodiscard]] std::vector<std::string> StatusTexts(const View& view);
-// Draws Play, both sizes of Back and Step, the time, the speed, Undo, the timeline and Branches.
+// Draws Play, both sizes of Back and Step, the time, the speed, Undo, the timeline and History.
 void DrawTransportBar(const View& view, const Rect& rect);
-void DrawTopMenu(const View& view, Vec2 screen);  // The main menu or the Tools menu.
+void DrawTopMenu(const View& view, Vec2 screen);  // The main menu, Tools or Share.
 void DrawSpeedMenu(const View& view, Vec2 screen);
 // Draws the "Speed: Auto" drop-down, left-aligned in `rect`. It needs a width of about 100.
 void DrawSpeedControl(const View& view, const Rect& rect);

@@ -227,7 +227,7 @@ class TimelineStrip {
         if (forks_.empty()) return view_.Say(_("Click or drag to move through time"));
         return view_.translator.Say(
             _("Click or drag to move through time. You are on the branch {name}; the lower line is "
-              "{old}. Click Branches to switch."),
+              "{old}. Click History to switch."),
             {{"name", forks_.back().name}, {"old", forks_.back().old_name}});
     }
 
@@ -245,9 +245,8 @@ class TimelineStrip {
         if (&fork != &forks_.back()) return;
         const TextStyle style{theme_.text_muted, theme_.font_size.tiny, FontKind::kRegular,
                               Align::kRight};
-        const Placeholders values{{"old", fork.old_name}};
         for (const std::string& text :
-             {view_.translator.Say(_("The old future is kept as {old}"), values), fork.old_name}) {
+             {view_.translator.Say(_("The earlier run is kept in History")), fork.old_name}) {
             if (end - canvas_.MeasureText(text, style).x < XAt(run_end_) + theme_.spacing.small)
                 continue;
             return canvas_.Text({end, track_.center().y + scale}, text, style);

@@ -574,7 +574,7 @@ void DrawClients(const View& view, const Rect& area) {
         DrawWrappedText(
             view, area.min + Vec2{theme.spacing.large, theme.spacing.large},
             view.Say(view.cluster.requests().empty() && view.style.shows_controls
-                         ? _("No client has sent a request yet. Use Propose to send a command.")
+                         ? _("No client has sent a request yet. Click Write to send one.")
                          : _("There are no client requests in this time range.")),
             FontKind::kRegular, theme.font_size.small, theme.text_muted,
             area.width() - 2 * theme.spacing.large);

@@ -425,7 +425,6 @@ DrawView PageFunctionOf(Page page) {
 // Draws any page but the run, below the top bar.
 void DrawPage(const View& view, Vec2 size) {
     UiState& ui = view.ui;
-    if (view.ViewState<HtmlPage>().hides_page) return;
     // A text field would take Escape as a request to revert its text.
     if (ui.page != Page::kStart && ui.dialogs.empty() && ImGui::GetIO().WantTextInput &&
         EscapePressed()) {

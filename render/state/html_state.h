@@ -46,10 +46,7 @@ struct HtmlPage {
 
     HtmlLayout layout = HtmlLayout::kDrawn;
     bool has_dialog = false;  // The top dialog is HTML, and is not drawn.
-    // A drawn dialog has taken the window from an HTML page. Drawing that page behind the dialog
-    // would give it a second look.
-    bool hides_page = false;
-    std::string forms{};  // Those of the page, which become a part of `kContent`.
+    std::string forms{};      // Those of the page, which become a part of `kContent`.
     std::array<std::string, kPartCount> parts{};
     // Sentences for a screen reader, in order, each ending with a newline. The app removes them.
     std::string announcements{};

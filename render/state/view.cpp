@@ -232,6 +232,12 @@ void PressReturnButton(const View& view) {
     view.ui.CloseTop();
 }
 
+std::string NumberedTitle(std::string_view lesson_id, std::string title) {
+    const bool numbered =
+        !lesson_id.empty() && lesson_id.front() >= '1' && lesson_id.front() <= '9';
+    return numbered ? std::string(lesson_id) + ". " + title : std::move(title);
+}
+
 std::string DescriptionOf(const View& view, const RecentItem& item) {
     std::string text = view.translator.Say(item.summary);
     if (item.has_file_changed) {

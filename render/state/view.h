@@ -209,6 +209,8 @@ void DrawProgress(const View& view, const Rect& bar, std::optional<float> fracti
 [[nodiscard]] bool NeedsReturnButton(const View& view);
 void PressReturnButton(const View& view);
 
+// Returns "4. Log replication" for a numbered lesson, and otherwise just `title`.
+[[nodiscard]] std::string NumberedTitle(std::string_view lesson_id, std::string title);
 // Returns the summary of `item`, and how it differs from its file.
 [[nodiscard]] std::string DescriptionOf(const View& view, const RecentItem& item);
 

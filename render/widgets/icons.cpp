@@ -211,14 +211,31 @@ void DrawWindowSign(Pen& pen, Icon icon) {
     }
 }
 
+// Draws app/packaging/raftarium.svg, which has its own colors.
+void DrawLogo(Canvas& canvas, Vec2 center, float size) {
+    constexpr Color kDark{0x20, 0x73, 0xB8, 0xFF};
+    constexpr Color kLight{0xA0, 0xD1, 0xF2, 0xFF};
+    constexpr Vec2 kServers[] = {
+        {0, -19}, {21.5F, -2.5F}, {13.6F, 21.5F}, {-13.6F, 21.5F}, {-21.5F, -2.5F}};
+    const float unit = size / 64;
+    const auto at = [&](std::size_t i) { return center + kServers[i % 5] * unit; };
+    for (std::size_t i = 0; i < 5; ++i) canvas.Line(at(i), at(i + 1), {kDark, 2.5F * unit});
+    for (std::size_t i = 1; i < 5; ++i) {
+        canvas.Disc(at(i), 10.5F * unit, kDark);
+        canvas.Disc(at(i), 7.5F * unit, kLight);
+    }
+    canvas.Disc(at(0), 13 * unit, kDark);
+    Pen crown_pen(canvas, at(0), 18 * unit, {0xFF, 0xFF, 0xFF, 0xFF});
+    DrawCrown(crown_pen);
+}
+
 }  // namespace
 
 void DrawIcon(Canvas& canvas, Icon icon, Vec2 center, float size, Color color) {
     Pen pen(canvas, center, size, color);
     switch (icon) {
         case Icon::kLogo:
-            canvas.Arc(center, size * 0.42F, {0, 1}, {color, size * 0.16F});
-            return pen.Dot({0, 0}, 0.36F);
+            return DrawLogo(canvas, center, size);
         case Icon::kCrown:
             return DrawCrown(pen);
         case Icon::kCross:

@@ -127,8 +127,8 @@ TEST_CASE_FIXTURE(ExportFixture, "export: the command reproduces each choice for
     ui.selected_target = {raft::course::TargetKind::kServer, 1, 0};
     ui.uses_classroom_names = true;
     Settle();
-    for (const char* const choice :
-         {"Timers", "Votes", "nextIndex", "Latestevent", "Commands", "Diagram", "Internals", "PDF"})
+    for (const char* const choice : {"Timers", "Votes", "nextIndex", "Latestevent", "Commands",
+                                     "Diagram", "Insideaserver", "PDF"})
         Click(choice);
     driver.Scroll(-100);
     Settle();
@@ -258,7 +258,7 @@ TEST_CASE_FIXTURE(ExportFixture, "export: the command reproduces titles and serv
 TEST_CASE_FIXTURE(ExportFixture, "export: only the marks and views that apply are offered") {
     CHECK(FindFrameText("Timers"));
     Click("Cluster");
-    for (const char* const text : {"Timers", "Internals", "Membership"})
+    for (const char* const text : {"Timers", "Insideaserver", "Membership"})
         CHECK_FALSE_MESSAGE(FindFrameText(text), std::string(text));
     CHECK(FindFrameText("Commitmarks"));
 }

@@ -262,9 +262,9 @@ TEST_CASE("gestures: Undo after Back keeps the clock, and the undone action does
     }
 }
 
-TEST_CASE("gestures: a double click acts once, except on Propose") {
+TEST_CASE("gestures: a double click acts once, except on Write") {
     Sandbox box;
-    box.Button("Propose", 2);
+    box.Button("Write", 2);
     CHECK(box.workspace.saved_run().cluster().requests().size() == 2);
     box.Member("Add", 2);
     CHECK(box.workspace.saved_run().cluster().servers().size() == 6);
@@ -373,7 +373,7 @@ TEST_CASE("gestures: the menus cause every fault of disks and bandwidth, and a s
     box.Button("Options");
     box.Row("Limitedbandwidth");
     box.Press(ImGuiKey_Escape);
-    choose(0, "Proposeavalueof1MB", "put");
+    choose(0, "Writeavalueof1MB", "put");
     box.Type("set prevote on");
     box.Type("run 600ms");
     CHECK((!box.IsUp(1) && !box.IsUp(2) && !box.IsUp(3)));

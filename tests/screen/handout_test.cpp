@@ -97,8 +97,8 @@ struct HandoutFixture {
 }  // namespace
 
 TEST_CASE_FIXTURE(HandoutFixture, "handout: the command reproduces the chosen topics") {
-    Click("Share");
-    Click("Saveahandout");
+    Click("Menu");
+    Click("Exportanexam");
     Click("Selectnone");
     Click("Save");
     CHECK(ReadFiles().empty());

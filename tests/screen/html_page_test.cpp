@@ -103,6 +103,41 @@ TEST_CASE("HTML: texts and attributes are escaped, and consecutive items share a
           "<p title=\"&quot;x&quot;\">&lt;b&gt; &amp; more</p><ul><li>a</li><li>b</li></ul>");
 }
 
+TEST_CASE("HTML: every page has the top bar, and no dialog changes the page behind it") {
+    using enum views::Dialog;
+    using views::Page;
+    for (const Page page : {Page::kSession, Page::kStart, Page::kMockExam}) {
+        Reader reader("lesson-01-leader-election");
+        reader.ui.Open(page);
+        reader.Settle();
+        const auto before = reader.page().parts;
+        for (const char* const label : {">Course<", ">Sandbox<", ">Tools<", ">Menu<"})
+            CHECK(Has(before[HtmlPage::kHeader], label));
+        for (const views::Dialog dialog : {kMainMenu, kToolsMenu, kShareMenu, kPalette, kLegend}) {
+            reader.ui.dialogs = {dialog};
+            reader.Settle();
+            CHECK(Has(reader.page().parts[HtmlPage::kDialog], "dialog-title"));
+            for (const auto part : {HtmlPage::kClasses, HtmlPage::kHeader, HtmlPage::kContent})
+                CHECK(reader.page().parts[part] == before[part]);
+        }
+    }
+}
+
+TEST_CASE("HTML: the palette completes a command, and takes a write as the screen spells it") {
+    Reader reader = Sandbox("cluster 3\nrun 1s\n");
+    for (const std::string line : {"x = 3", "x=4", "Write x = 5"}) {
+        reader.ui.Open(views::Dialog::kPalette);
+        reader.Settle();
+        reader.Press("Ask a question", "cras");
+        reader.Operate("palette key", "Tab");
+        CHECK(Has(reader.page().parts[HtmlPage::kDialog], "value=\"crash "));
+        reader.Press("Ask a question", line);
+        reader.Operate("palette entered");
+        REQUIRE_FALSE(reader.ui.command_history.empty());
+        CHECK(reader.ui.command_history.back() == std::string("put x ") + line.back());
+    }
+}
+
 TEST_CASE("HTML: the start page keeps its look under a menu, and its search leads to the rules") {
     Reader reader("first-election");
     reader.ui.Open(views::Page::kStart);
@@ -356,6 +391,7 @@ TEST_CASE("HTML: a task announces the events that complete it, but not those bef
 
 TEST_CASE("HTML: the settings can switch off single-key shortcuts") {
     Reader reader("lesson-01-leader-election");
+    reader.Press("Menu");
     reader.Press("Settings");
     for (const char* const part : {"type=\"radio\"", "role=\"switch\""})
         CHECK(Has(reader.page().parts[HtmlPage::kDialog], part));

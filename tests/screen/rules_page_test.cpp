@@ -131,7 +131,7 @@ TEST_CASE("rules page: the picture of a run without entries shows the votes") {
 
 TEST_CASE("rules page: a class votes first, and then gets the reason and a picture of each step") {
     RulesFixture fixture;
-    fixture.Click("Votebefore");
+    fixture.Click("Letmeguess");
     fixture.ui.changed_rules.Set(Bug::kCountOldTerms, true);
     fixture.Settle();
     fixture.Click("Showlarge");

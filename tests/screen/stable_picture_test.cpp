@@ -178,7 +178,7 @@ class Reader {
         std::erase(mark, ' ');
         CAPTURE(mark);
         const bool says_new = mark.find("Newcluster") != std::string::npos;
-        const bool says_back = mark.find("Backintime") != std::string::npos;
+        const bool says_back = mark.find("Samecluster,rewound") != std::string::npos;
         if (now.cluster_id != before->cluster_id) {
             // A slide needs no mark if both its title and its kind of picture are new.
             if (ui_.in_present_mode && narration.example.is_evidently_new) {
@@ -227,7 +227,7 @@ std::vector<std::string> OmissionsOf(const raft::sim::Cluster& cluster, bool sho
     };
     if (count("###stage", "omitted") + count("###stage", "省略") > 0)
         faults.emplace_back("a label is omitted");
-    if (count("###lesson-bar", "…") > 0) faults.emplace_back("the title is cut off");
+    if (count("###top", "…") > 0) faults.emplace_back("the title is cut off");
     if (!shows_logs) return faults;
     if (count("###log-rows", "S1") == 0) faults.emplace_back("the logs are missing");
     std::map<std::string, int> copies;
@@ -368,7 +368,7 @@ TEST_CASE("stable picture: the return from a wrong answer's scene is a jump back
     CHECK(workspace.run().narration().example.Label().empty());
     workspace.Apply(views::NarratorRequest{});
     REQUIRE(workspace.origin() == nullptr);
-    CHECK(workspace.saved_run().narration().example.Label().english() == "Back in time");
+    CHECK(workspace.saved_run().narration().example.Label().english() == "Same cluster, rewound");
 }
 
 }  // namespace app::stable_picture_test

@@ -249,7 +249,7 @@ TEST_CASE("state editor: a handout asks about the table as it was typed") {
     EditorFixture fixture;
     fixture.Open();
     fixture.Paste("P1 1 2\nP2 1\nP3 1\n");
-    fixture.driver.Click(FindFrameText("Saveahandout").value());
+    fixture.driver.Click(FindFrameText("Exportanexam").value());
     // The dialog takes the script in its first frame.
     for (int i = 0; i < 4 && !fixture.ui.IsOpen(views::Dialog::kHandout); ++i)
         fixture.driver.DrawFrame(0);

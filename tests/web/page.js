@@ -118,7 +118,7 @@ async function press(...chords) {
 // Runs the action that the command palette lists first for `words`.
 async function palette(words) {
   await press('Control+k');
-  await waitInPage('the palette', () => program._wants_text());
+  await waitInPage('the palette', () => dialog.querySelector('input:focus'));
   for (const letter of words) await browser.press(letter);
   await waitForIdle();
   await press('Enter');
@@ -282,7 +282,7 @@ testAll('menus and dialogs show their contents on every page of forms', async ()
     await waitInPage(title, () => hasLayout('page'));
     for (const opened of ['Tools', 'Menu', 'Settings']) {
       // The button Tools is hidden in a narrow window.
-      await run(key => operate(key), opened === 'Tools' ? 'Tools' : 'Menu');
+      await run(key => operate(key), opened === 'Tools' ? 'tools' : 'menu');
       if (opened === 'Settings') await click('mouse', 'Settings');
       await waitInPage(opened, () => dialog.open);
       const height = await run(() => dialog.offsetHeight);
@@ -346,7 +346,7 @@ testAll("the sandbox's text view appears with the focus, acts, and announces err
 
 testAll('forms: Tab reaches every control, and each has a name', async () => {
   await visit(kMoment, {size: null, still: true});
-  for (const words of ['settings', 'export a figure', 'save a handout', 'model checker']) {
+  for (const words of ['settings', 'export a figure', 'export an exam', 'model checker']) {
     await palette(words);
     await waitInPage(words, () => dialog.open || hasLayout('page'));
     const faults = await run(() => [...(dialog.open ? dialog : content).querySelectorAll('button, input')]
@@ -708,9 +708,9 @@ testAll('Back closes a dialog, then goes back page by page to the start page, th
   await press('PageDown');
   await waitInPage('the second page', hash => location.hash === hash, `${kLesson}&page=2`);
   await press('Control+k');
-  await waitInPage('the palette', () => program._wants_text());
+  await waitInPage('the palette', () => dialog.querySelector('input:focus'));
   await run(() => history.back());
-  await waitInPage('the lesson', () => !program._wants_text() && hasLayout('lesson') &&
+  await waitInPage('the lesson', () => !dialog.open && hasLayout('lesson') &&
                                        location.hash.endsWith('page=2'));
   await run(() => { heard.length = 0; history.back(); });
   await waitForAnnouncement('Three servers keep copies');
@@ -1585,9 +1585,18 @@ testAll('the QR code in present mode decodes to the link, up to the longest', as
   const decode = require(`${process.cwd()}/build/third_party/web_tests/node_modules/jsqr`);
   const [wide, tall] = [760, 640];
   const kQrCodeButton = [660, 20];
-  const scan = async () => decode(
-      Uint8ClampedArray.from((await pixels(0, 0, wide, tall)).flatMap(red => [red, red, red, 255])),
-      wide, tall, {inversionAttempts: 'dontInvert'})?.data;
+  // It reads a screenshot, because a lesson's code is not on the canvas.
+  const scan = async () => {
+    const [width, reds] = await run(async png => {
+      const image = Object.assign(new Image(), {src: `data:image/png;base64,${png}`});
+      await image.decode();
+      const copy = new OffscreenCanvas(image.width, image.height).getContext('2d');
+      copy.drawImage(image, 0, 0);
+      return [image.width, copy.getImageData(0, 0, image.width, image.height).data.filter((_, i) => i % 4 === 0).join()];
+    }, await browser.send('/screenshot'));
+    const data = Uint8ClampedArray.from(reds.split(',').flatMap(red => [red, red, red, 255]));
+    return decode(data, width, data.length / 4 / width, {inversionAttempts: 'dontInvert'})?.data;
+  };
   const {url} = await visit(`${kMoment}&theme=dark`, {size: [wide, tall]});
   await press('f');
   await click('mouse', kQrCodeButton);
@@ -2022,7 +2031,7 @@ testExtended('browser shortcuts are not intercepted, and have alternatives', asy
   });
   await press(
       'Control+r', 'Control+l', 'Control+f', 'Alt+ArrowLeft', 'Control+k', 'Control+r', 'Escape');
-  assert.deepEqual(await run(() => taken), ['k', 'Escape']);
+  assert.deepEqual(await run(() => taken), ['k']);
   assert.equal(await ask('state'), before);
   await press('Shift+R');
   await until('the scenario to restart',
@@ -2082,10 +2091,9 @@ testExtended('a link that cannot be copied is shown', async () => {
 
 testExtended('pinyin is seen while it is typed', async () => {
   await visit(kMoment);
-  // The palette's field is drawn, so the browser cannot show the composition in it.
-  await press('Control+k');
+  // The editor's fields are drawn, so the browser cannot show the composition in them.
+  await palette('state editor');
   await waitInPage('a field', () => document.activeElement === textInput);
-  await press(...'bookmark "');
   // Only Chromium's driver can emulate an input method.
   const real = name === 'chromium';
   const pretend = (type, text) => run((kind, value) => {
@@ -2110,8 +2118,7 @@ testExtended('pinyin is seen while it is typed', async () => {
       () => ['keydown', 'keyup'].forEach(
           type => textInput.dispatchEvent(
               new KeyboardEvent(type, {key: 'v', bubbles: true, ctrlKey: type === 'keydown'}))));
-  await press('"', 'Enter');
-  assert.match(await ask('branches'), /瞌睡时刻/);
+  await waitInPage('the text', () => content.querySelector('input[value*=瞌睡时刻]'));
   assert.equal(await run(() => getComputedStyle(textInput).opacity), '0');
 });
 

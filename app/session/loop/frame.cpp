@@ -919,7 +919,7 @@ struct Dispatcher {
         const auto path = platform.save_handout(handout, [&](const std::string& file) {
             return MayWrite(file, save,
                             _("{path} already exists. Saving replaces it, and any other "
-                              "files of a handout with the same name."));
+                              "files of an exam with the same name."));
         });
         if (!path.ok()) return ReportExport(workspace, ui, "", Error{path.error()});
         if (!path.value().empty()) ReportExport(workspace, ui, path.value(), Done{});

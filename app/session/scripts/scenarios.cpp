@@ -266,7 +266,11 @@ Result<LoadedScript> LoadBuiltin(const std::string& name) {
         }
     }
     return Error{raft::FormatText(
+#ifdef __EMSCRIPTEN__  // The web app has no shell.
+        _("there is no scenario \"{id}\"{hint}"),
+#else
         _("there is no scenario \"{id}\"{hint}; run \"raftarium list\" to see all scenarios"),
+#endif
         {{"id", id}, {"hint", NearestScenarioTo(id)}})};
 }
 

@@ -162,10 +162,10 @@ TEST_CASE(
         for (std::size_t i = 0; i < labels.size(); ++i)
             CHECK_MESSAGE(Has(exports::SvgOf(deck.slides[i].figure), ">" + labels[i] + "<"), i);
     };
-    check({}, {"Example 1", "Example 1", "Back in time · Example 1", "New cluster · Example 2",
-               "Example 2"});
+    check({}, {"Example 1", "Example 1", "Same cluster, rewound · Example 1",
+               "New cluster · Example 2", "Example 2"});
     check({{2, 2}, {1, 1}, {5, 5}},
-          {"Example 1", "Back in time · Example 1", "New cluster · Example 2"});
+          {"Example 1", "Same cluster, rewound · Example 1", "New cluster · Example 2"});
     CHECK_FALSE(
         Has(exports::SvgOf(DeckOf(Builtin("replication", {{1, 1}})).slides[0].figure), ">Example"));
 }

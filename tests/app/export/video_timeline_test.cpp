@@ -289,7 +289,7 @@ TEST_CASE("video: a new cluster and a jump back in time are marked, with or with
             const std::string label = workspace.run().narration().example.Label().english();
             if (labels.empty() || labels.back() != label) labels.push_back(label);
         }
-        CHECK(labels == Lines{"Example 1", "Back in time · Example 1", "Example 1",
+        CHECK(labels == Lines{"Example 1", "Same cluster, rewound · Example 1", "Example 1",
                               "New cluster · Example 2", "Example 2"});
     }
 }

@@ -222,8 +222,8 @@ TEST_CASE("actions: the selected server is crashed or restarted") {
 }
 
 TEST_CASE("actions: only global shortcuts work while a dialog is open") {
-    for (const char* const title : {"Keyboard and mouse", "Settings", "Course", "Scenarios", "Menu",
-                                    "Branches and bookmarks"}) {
+    for (const char* const title :
+         {"Keyboard and mouse", "Settings", "Course", "Scenarios", "Menu", "History"}) {
         ActionFixture fixture;
         const auto is_open = [&ui = fixture.ui] {
             return ui.page != Page::kSession || !ui.dialogs.empty();

@@ -168,7 +168,7 @@ TEST_CASE("action bar: Crash remains available while the selected server is down
     CHECK(box.ui.toast_text == "All servers have crashed.");
 }
 
-TEST_CASE("action bar: Propose works before the first election, and waits for the leader") {
+TEST_CASE("action bar: Write works before the first election, and waits for the leader") {
     Sandbox box;
     box.Play("cluster 5\n");
     CHECK(box.Button("###propose") == "put x 1");
@@ -597,7 +597,7 @@ TEST_CASE("sandbox: with retries on, requests still go to a selected leader") {
     CHECK(box.Key(ImGuiKey_R) == "get x");
 }
 
-TEST_CASE("action bar: with a follower selected, Propose and Read both go to the leader") {
+TEST_CASE("action bar: with a follower selected, Write and Read both go to the leader") {
     Sandbox box;
     box.ui.selected_target = Server(4);
     CHECK(box.Key(ImGuiKey_P) == "put x 1 to S1 at-once");

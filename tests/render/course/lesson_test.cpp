@@ -137,7 +137,7 @@ TEST_CASE("lesson: a note on the run does not resize the picture, and the course
         lesson.app_state.narration.example.change = raft::course::Example::Change::kBackInTime;
         lesson.Show();
         CHECK(lesson.ShowsText(warning));
-        CHECK(lesson.ShowsText("Back in time"));
+        CHECK(lesson.ShowsText("Same cluster, rewound"));
         CHECK_FALSE(lesson.ShowsText("forget-vote"));
         CHECK(lesson.ui.view_state.Of<LessonLayout>().illustration_area == picture);
     }

@@ -86,7 +86,7 @@ TEST_CASE("bars: the timeline shows that an action in the past has started a bra
     screen.Play("crash S2\n");
     screen.Frame();
     CHECK(screen.ShowsText("branch-2: crash S2"));
-    CHECK(screen.ShowsText("The old future is kept as main"));
+    CHECK(screen.ShowsText("The earlier run is kept in History"));
     CHECK(seek() == before);  // The scale has not changed.
 }
 
