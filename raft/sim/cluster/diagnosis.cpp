@@ -252,6 +252,7 @@ bool IsSendingSnapshot(const Simulation& sim, NodeId leader, NodeId id) {
 }
 
 bool LogSuffices(const Simulation& sim, NodeId voter, NodeId candidate) {
+    if (voter == candidate) return true;  // It votes for itself without comparing logs.
     return JudgePreVote({.last_log_id = sim.servers[voter].node().log().last()},
                         {candidate, 1, sim.servers[candidate].node().log().last()},
                         EffectiveNodeOptions(sim.options, voter)) == VoteVerdict::kGranted;

@@ -86,23 +86,38 @@ LocalizedText MainReason(const std::vector<Precondition>& preconditions) {
     return {};
 }
 
-// Returns the time after which a copy of the cluster reaches `goal`, if that is soon and needs
-// neither a scheduled command nor another leader first.
-std::optional<Micros> TimeToImminentGoal(Cluster copy, const Goal& goal) {
+// Returns the time after which a copy of the cluster reaches `goal`, if that is within `limit` and
+// needs no scheduled command first, and at most `new_leaders_max` new leaders.
+std::optional<Micros> TimeToGoal(Cluster copy, const Goal& goal, Micros limit,
+                                 int new_leaders_max) {
     constexpr int kStepsMax = 2000;
     const GoalWatch watch(copy, goal);
     const StallDetector& stalls = copy.simulation().stall_detector;
-    const Term won_term = stalls.last_won_term();
+    Term won_term = stalls.last_won_term();
     const Micros start = copy.now();
-    const Micros end = start + 2 * copy.options().node.election_timeout_max;
+    const Micros end = start + limit;
+    int new_leader_count = 0;
     copy.SetRecording(false);
     for (int step = 0; !watch.Reached(copy); ++step) {
         if (step == kStepsMax || copy.NextDue().value_or(end) >= end ||
-            copy.next_scheduled_command_id() || stalls.last_won_term() != won_term)
+            copy.next_scheduled_command_id() || new_leader_count > new_leaders_max)
             return std::nullopt;
         copy.StepEvent();
+        if (stalls.last_won_term() != won_term) ++new_leader_count;
+        won_term = stalls.last_won_term();
     }
     return copy.now() - start;
+}
+
+// The same, if that is soon and needs no other leader first.
+std::optional<Micros> TimeToImminentGoal(const Cluster& cluster, const Goal& goal) {
+    return TimeToGoal(cluster, goal, 2 * cluster.options().node.election_timeout_max, 0);
+}
+
+// Whether the cluster is not stalled, and reaches `goal` under its present or first leader.
+bool NeedsOnlyTime(const Cluster& cluster, const Goal& goal) {
+    return !OverdueGoal(cluster) && TimeToGoal(cluster, goal, 2 * StableLeaderDuration(cluster),
+                                               RunningLeader(cluster) ? 0 : 1);
 }
 
 // Whether the goal cannot be reached before this server has written to its disk.
@@ -151,6 +166,7 @@ void CheckSettings(Analysis& why, const Goal& goal) {
     for (const Bug bug : why.options.node.bugs.List()) {
         const auto server = why.options.OnlyServerWith(bug);
         if (!SpecOf(bug).violates_liveness || (server && !IsRunning(why.sim, *server))) continue;
+        if (NeedsOnlyTime(why.cluster, goal)) break;
         why.AddObstacle({kSetting},
                         server ? _("Bug {name} is injected into {a}.")
                                : _("Bug {name} is injected into all servers."),

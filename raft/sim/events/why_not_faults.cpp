@@ -94,7 +94,10 @@ FormatArg Quorum(const Analysis& why, NodeId server, Need need) {
     const Configuration& configuration = why.NodeOf(server).configuration();
     const auto describe = [&](const std::vector<NodeId>& voters) {
         const auto [size, counted] = QuorumAmong(voters, why.NodeOf(server), need);
-        return FormatText(_("{n} of {voters}"), {{"n", size}, {"voters", PrintSet(counted)}});
+        // If too few count, an obstacle names the rules that exclude the others.
+        return FormatText(
+            _("{n} of {voters}"),
+            {{"n", size}, {"voters", PrintSet(counted.size() < size ? voters : counted)}});
     };
     if (!configuration.joint()) return {"majority", describe(configuration.voters)};
     return {"majority",
@@ -146,6 +149,12 @@ void CheckChangedRules(Analysis& why, NodeId id, std::initializer_list<Bug> bugs
         if (!why.NodeOf(id).options().bugs.Has(bug)) continue;
         why.AddObstacle({kSetting, id}, _("The changed rule: {what}"),
                         {{"what", SpecOf(bug).description}});
+        // A rule that several servers have is named once, after the last of them.
+        const Obstacle rule = why.obstacles().back();
+        std::erase_if(why.obstacles(), [&](const Obstacle& one) {
+            return one.text.english() == rule.text.english();
+        });
+        why.obstacles().push_back(rule);
         why.preconditions.back().citation = {};  // It states Raft's own rule.
     }
 }

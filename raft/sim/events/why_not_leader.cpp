@@ -78,9 +78,28 @@ bool IsEmptyVote(const Analysis& why, NodeId voter, NodeId id) {
            why.NodeOf(voter).log().last_index() == 0;
 }
 
+// Whether ask-a-majority keeps `id` from sending its RequestVote to this voter.
+bool IsUnasked(const Analysis& why, NodeId voter, NodeId id) {
+    const Configuration& configuration = why.NodeOf(id).configuration();
+    if (!why.NodeOf(id).options().bugs.Has(Bug::kAskAMajority) || voter == id ||
+        configuration.joint() || !configuration.IsVoter(id))
+        return false;
+    const auto preferred_count = std::ranges::count_if(
+        configuration.voters, [&](NodeId other) { return other == id || other < voter; });
+    return static_cast<std::size_t>(preferred_count) >= MajorityOf(configuration.voters.size());
+}
+
+// Returns the voters that `id` asks and whose votes it counts.
+std::vector<NodeId> CountedVoters(const Analysis& why, NodeId id) {
+    std::vector<NodeId> voters = VotersFor(why, id);
+    std::erase_if(voters, [&](NodeId voter) { return IsUnasked(why, voter, id); });
+    if (why.NodeOf(id).options().bugs.Has(Bug::kNoSelfVote)) std::erase(voters, id);
+    return voters;
+}
+
 // Returns the votes that the log of `id` can get it in a new term.
 std::vector<NodeId> VotesByLog(const Analysis& why, NodeId id, bool connected_only) {
-    std::vector<NodeId> voters = VotersFor(why, id);
+    std::vector<NodeId> voters = CountedVoters(why, id);
     const auto missing_count = std::erase_if(voters, [&](NodeId voter) {
         return !LogSuffices(why.sim, voter, id) ||
                (connected_only && !AreConnected(why.sim, id, voter));
@@ -97,17 +116,70 @@ bool MustApplyConfiguration(const Analysis& why, NodeId id) {
            &node.committed_configuration() != &node.configuration();
 }
 
+// Whether the voter's current vote is for this server, in this server's current term.
+bool Granted(const Analysis& why, NodeId voter, NodeId id) {
+    return why.NodeOf(voter).voted_for() == id &&
+           why.NodeOf(voter).current_term() == why.NodeOf(id).current_term();
+}
+
+// Whether a changed rule leaves this candidate no election after its current one.
+bool IsInLastElection(const Analysis& why, NodeId id) {
+    const Node& node = why.NodeOf(id);
+    return node.role() == Role::kCandidate && !node.election_timer_runs() &&
+           node.options().bugs.Has(Bug::kFirstServerCampaigns, Bug::kCandidateWaits);
+}
+
+// Whether the candidate `id` has this vote, or the reply that grants it is on its way.
+bool IsVoteSent(const Analysis& why, NodeId voter, NodeId id) {
+    const Node& node = why.NodeOf(id);
+    if (node.candidate_votes()->ResponseOf(voter) == VoteResponse::kYes) return true;
+    return std::ranges::any_of(why.sim.network.InFlight(), [&](const InFlightMessage* one) {
+        const Message& message = one->message;
+        const auto* const reply = std::get_if<RequestVoteReply>(&message.body);
+        return reply != nullptr && reply->vote_granted && !reply->is_pre_vote &&
+               message.from == voter && message.to == id && message.term == node.current_term();
+    });
+}
+
+// Whether the candidate `id` has this vote, or may get it without asking again.
+bool IsVotePossible(const Analysis& why, NodeId voter, NodeId id) {
+    if (IsVoteSent(why, voter, id)) return true;
+    const Term term = why.NodeOf(id).current_term();
+    if (!Granted(why, voter, id) && ByBallot(why, voter, id, term).verdict != VoteVerdict::kGranted)
+        return false;
+    const auto may_hold_message = [&](NodeId holder) {
+        const Server& server = why.cluster.server(holder);
+        return server.up() && (server.disk().has_pending_writes() || server.next_stage());
+    };
+    if (may_hold_message(id) || may_hold_message(voter)) return true;
+    return std::ranges::any_of(why.sim.network.InFlight(), [&](const InFlightMessage* one) {
+        const Message& message = one->message;
+        return std::holds_alternative<RequestVote>(message.body) && message.from == id &&
+               message.to == voter && message.term == term;
+    });
+}
+
+bool MayWinLastElection(const Analysis& why, NodeId id) {
+    return IsInLastElection(why, id) && HasQuorum(why, id, Need::kVote, [&](NodeId voter) {
+               return IsVotePossible(why, voter, id);
+           });
+}
+
 bool MayCampaign(const Analysis& why, NodeId id) {
-    return (why.NodeOf(id).election_timer_runs() || why.NodeOf(id).leading() != nullptr) &&
+    return (why.NodeOf(id).election_timer_runs() || why.NodeOf(id).leading() != nullptr ||
+            MayWinLastElection(why, id)) &&
            !MustApplyConfiguration(why, id);
 }
 
-// Whether a changed rule keeps this voter from starting an election.
+// Whether a changed rule keeps this server from starting the election that it needs to win.
 bool IsPassiveVoter(const Analysis& why, NodeId id) {
     const Node& node = why.NodeOf(id);
-    return node.options().bugs.Has(Bug::kFirstServerCampaigns, Bug::kCandidateWaits) &&
-           node.configuration().IsVoter(id) && !node.election_timer_runs() &&
-           node.leading() == nullptr;
+    if (node.election_timer_runs() || node.leading() != nullptr || MayWinLastElection(why, id))
+        return false;
+    const BugSet& bugs = node.options().bugs;
+    if (!node.configuration().IsVoter(id))
+        return bugs.Has(Bug::kRemovedNeverCampaigns) && node.committed_configuration().IsVoter(id);
+    return bugs.Has(Bug::kFirstServerCampaigns, Bug::kCandidateWaits);
 }
 
 bool CanWinNow(const Analysis& why, NodeId id) {
@@ -225,8 +297,10 @@ void ExplainCandidacy(Analysis& why, NodeId id, bool must_be_this_server) {
     if (node.leading() == nullptr && MustApplyConfiguration(why, id)) {
         return why.AddObstacle({kSetting, id}, kMustApplyText, {A(id)});
     }
+    if (IsInLastElection(why, id)) return;
     if (IsPassiveVoter(why, id))
-        return CheckChangedRules(why, id, {Bug::kFirstServerCampaigns, Bug::kCandidateWaits});
+        return CheckChangedRules(why, id,
+                                 {Bug::kFirstServerCampaigns, Bug::kRemovedNeverCampaigns});
     // No other server can stand in for this one.
     if (!must_be_this_server && !why.Met())
         CheckChangedRules(why, id, {Bug::kFirstServerCampaigns});
@@ -248,6 +322,49 @@ void ExplainCandidacy(Analysis& why, NodeId id, bool must_be_this_server) {
                     {A(id), Time("time", due_at - now)});
 }
 
+// Lists the votes of a candidate that will start no other election, and what blocks the rest.
+void ExplainLastElection(Analysis& why, NodeId id) {
+    const Term term = why.NodeOf(id).current_term();
+    why.AddPrecondition(_("{a} needs votes from {majority}."),
+                        {A(id), Quorum(why, id, Need::kVote)});
+    std::vector<NodeId> unblocked_voters;
+    for (const NodeId voter : CountedVoters(why, id)) {
+        const std::size_t old_obstacle_count = why.obstacles().size();
+        if (voter != id &&
+            why.NodeOf(id).candidate_votes()->ResponseOf(voter) != VoteResponse::kYes) {
+            CheckLink(why, id, voter, Need::kVote);
+            CheckDisk(why, voter);
+            ReportVoteRejection(why, voter,
+                                SimulateVote(why, voter, id, term, /*is_pre_vote=*/false));
+        }
+        if (why.obstacles().size() == old_obstacle_count && IsVotePossible(why, voter, id))
+            unblocked_voters.push_back(voter);
+    }
+    const bool needs_only_time = IsQuorum(why, id, Need::kVote, unblocked_voters);
+    if (needs_only_time) why.obstacles().clear();
+    why.preconditions.back().citation = {};
+    std::vector<NodeId> votes;
+    for (const NodeId voter : CountedVoters(why, id)) {
+        if (why.NodeOf(id).candidate_votes()->ResponseOf(voter) == VoteResponse::kYes ||
+            (Granted(why, voter, id) && IsVotePossible(why, voter, id))) {
+            votes.push_back(voter);
+        } else if (!Granted(why, voter, id) &&
+                   ByBallot(why, voter, id, term).verdict == VoteVerdict::kGranted) {
+            why.AddObstacle({kTime, voter, id}, _("{a} is allowed to vote for it, but has not."),
+                            {A(voter)});
+        }
+    }
+    if (!votes.empty()) {
+        why.AddObstacle(
+            {kTime, id}, _("{servers} voted for {candidate} in term {term}."),
+            {{"servers", PrintSet(votes)}, {"candidate", PrintServer(id)}, {"term", term}});
+    }
+    if (!needs_only_time)
+        CheckChangedRules(why, id,
+                          {Bug::kFirstServerCampaigns, Bug::kCandidateWaits, Bug::kNoSelfVote,
+                           Bug::kAskAMajority});
+}
+
 // Removes from `willing_voters` the voters that ignore-empty-votes keeps `id` from counting.
 void SetEmptyVotesAside(Analysis& why, NodeId id, std::vector<NodeId>& willing_voters) {
     std::erase_if(willing_voters, [&](NodeId voter) {
@@ -258,12 +375,6 @@ void SetEmptyVotesAside(Analysis& why, NodeId id, std::vector<NodeId>& willing_v
             {A(voter), B(id)});
         return true;
     });
-}
-
-// Whether the voter's current vote is for this server, in this server's current term.
-bool Granted(const Analysis& why, NodeId voter, NodeId id) {
-    return why.NodeOf(voter).voted_for() == id &&
-           why.NodeOf(voter).current_term() == why.NodeOf(id).current_term();
 }
 
 // Whether a term can travel from `from` to `to`, directly or through one other server.
@@ -301,6 +412,12 @@ VoteJudged ByBallot(const Analysis& why, NodeId voter, NodeId candidate, Term te
 }
 
 void ReportVoteRejection(Analysis& why, NodeId voter, const VoteJudged& judgement) {
+    using enum Bug;
+    const bool has_changed_ballot =
+        why.NodeOf(voter).options().bugs.Has(kStrictlyLongerLog, kLongerLogWins, kLastTermOnly,
+                                             kVoteWithoutLogCheck, kVoteForAll, kUnrecordedVote);
+    RuleCitation& citation = why.preconditions.back().citation;
+    if (has_changed_ballot) citation = {};
     if (judgement.verdict == VoteVerdict::kGranted) return;
     const Candidacy& candidacy = judgement.candidacy;
     why.AddObstacle({kRefuses, voter, candidacy.candidate_id},
@@ -314,8 +431,18 @@ void ReportVoteRejection(Analysis& why, NodeId voter, const VoteJudged& judgemen
                      LogEnd("theirs", candidacy.last_log_id),
                      Time("ago", judgement.time_since_leader_contact),
                      Time("least", why.options.node.election_timeout_min)});
-    why.preconditions.back().citation =
-        IsLeaderStickiness(judgement.verdict) ? kNeedsSilence : kNeedsBallot;
+    if (IsLeaderStickiness(judgement.verdict)) {
+        citation = kNeedsSilence;
+    } else if (!has_changed_ballot) {
+        citation = kNeedsBallot;
+    }
+    // Raft's own rules would not reject these two.
+    const Ballot& ballot = judgement.voter_state;
+    if (judgement.verdict == VoteVerdict::kLogBehind && candidacy.last_log_id >= ballot.last_log_id)
+        CheckChangedRules(why, voter, {kStrictlyLongerLog, kLongerLogWins});
+    if (judgement.verdict == VoteVerdict::kAlreadyVoted &&
+        ballot.voted_for == candidacy.candidate_id)
+        CheckChangedRules(why, voter, {kVoteOnce});
 }
 
 LocalizedText WhetherItCanWin(const Analysis& why, NodeId id) {
@@ -324,6 +451,10 @@ LocalizedText WhetherItCanWin(const Analysis& why, NodeId id) {
     if (!MayCampaign(why, id))
         return FormatText(_("{a} cannot start an election: by its own log, it is not a voter."),
                           {A(id)});
+    // Then no log would help.
+    if (HasChangedQuorum(why, id, Need::kVote) &&
+        !IsQuorum(why, id, Need::kVote, VotersFor(why, id)))
+        return {};
     const std::vector<NodeId> votes = VotesByLog(why, id, /*connected_only=*/false);
     MsgId text =
         _("{a} cannot win an election with its log: it can get votes only from "
@@ -381,6 +512,7 @@ NodeId ExampleCandidate(const Analysis& why) {
                    !LosesVote(why, id) && !LosesVote(why, voter);
         };
         const bool can_campaign = server.node().election_timer_runs() ||
+                                  MayWinLastElection(why, id) ||
                                   (server.paused() && server.node().leading() != nullptr);
         const std::tuple rank{can_campaign,
                               HasQuorum(why, id, Need::kVote, can_vote),
@@ -447,12 +579,13 @@ void ExplainElection(Analysis& why, NodeId id, bool must_be_this_server) {
         return why.DropIfMet();
     }
     ExplainCandidacy(why, id, must_be_this_server);
+    if (IsInLastElection(why, id)) return ExplainLastElection(why, id);
     if (!MayCampaign(why, id)) return;
     const RuleCitation rule = HasChangedQuorum(why, id, Need::kVote) ? RuleCitation{} : kNeedsVotes;
     why.AddPrecondition(_("{a} needs votes from {majority}."),
                         {A(id), Quorum(why, id, Need::kVote)}, rule);
     std::vector<NodeId> willing_voters;
-    for (const NodeId voter : VotersFor(why, id)) {
+    for (const NodeId voter : CountedVoters(why, id)) {
         const std::size_t old_obstacle_count = why.obstacles().size();
         CheckLink(why, id, voter, Need::kVote);
         if (voter != id) CheckDisk(why, voter);
@@ -482,6 +615,8 @@ void ExplainElection(Analysis& why, NodeId id, bool must_be_this_server) {
     if (failed_elections < 2 || RunningLeader(why.cluster)) return;
     CheckClock(why, id, /*check_too_slow=*/false);  // Its timer may expire before the votes arrive.
     CheckOwnTimeout(why, id);
+    if (node.options().bugs.Has(Bug::kEqualTimeouts))  // The range below does not apply.
+        return CheckChangedRules(why, id, {Bug::kEqualTimeouts});
     const Range timeout = why.ElectionTimeouts();
     const bool timeout_too_narrow = timeout.high - timeout.low < why.options.latency.high;
     why.AddObstacle(
@@ -507,6 +642,10 @@ void ExplainVote(Analysis& why, NodeId voter, NodeId id) {
     if (!node.configuration().IsVoter(voter)) {
         CheckConfiguration(why, id);
         ReportNonVoter(why, voter, id);
+    } else if (IsUnasked(why, voter, id) && !Granted(why, voter, id)) {
+        return CheckChangedRules(why, id, {Bug::kAskAMajority});
+    } else if (IsInLastElection(why, id) && !IsVotePossible(why, voter, id)) {
+        CheckChangedRules(why, id, {Bug::kFirstServerCampaigns, Bug::kCandidateWaits});
     }
     const bool is_campaigning = node.role() >= Role::kCandidate;
     const bool vote_is_unsaved = is_campaigning && Granted(why, voter, id);
@@ -534,6 +673,9 @@ void ExplainVote(Analysis& why, NodeId voter, NodeId id) {
             {A(voter), B(id)});
     }
     why.answer = why.obstacles().front().text;
+    for (const Obstacle& obstacle : why.obstacles()) {
+        if (obstacle.kind == kSetting) why.answer = JoinSentences(why.answer, obstacle.text);
+    }
     if (voter != id && CampaignsInVain(why, voter)) CheckConfiguration(why, voter);
     if (!is_campaigning && Granted(why, voter, id)) {
         why.AddObstacle({kTime, voter, id},
@@ -655,12 +797,16 @@ void ExplainDisruption(Analysis& why) {
         }
     }
     why.DropIfMet();  // The causes above are not all that can depose a leader.
-    if (why.options.node.check_quorum && current_leader)
-        RequireQuorumContact(
-            why, leader,
-            {_("With CheckQuorum, a leader that does not hear from a majority steps down."), "",
-             "§6.2"},
-            false);
+    if (!why.options.node.check_quorum || !current_leader) return;
+    RequireQuorumContact(
+        why, leader,
+        {_("With CheckQuorum, a leader that does not hear from a majority steps down."), "",
+         "§6.2"},
+        false);
+    const bool followers_suffice = MajoritySatisfies(why.sim, leader, [&](NodeId id) {
+        return id != leader && AreConnected(why.sim, leader, id);
+    });
+    if (!followers_suffice) CheckChangedRules(why, leader, {Bug::kCheckQuorumWithoutSelf});
 }
 
 }  // namespace raft::sim::why_not

@@ -38,7 +38,7 @@ void RecordedElection(Analysis& why, NodeId wanted) {
     };
     why.AddPrecondition(_("{majority} must vote for {a} in term {term}."),
                         {Quorum(why, id, Need::kVote), A(id), {"term", term}}, kNeedsBallot);
-    if (MajoritySatisfies(why.sim, id, has_voted)) return;
+    if (HasQuorum(why, id, Need::kVote, has_voted)) return;
     for (const NodeId voter : VotersFor(why, id)) {
         if (has_voted(voter)) continue;
         const std::size_t old_obstacle_count = why.obstacles().size();
@@ -47,6 +47,7 @@ void RecordedElection(Analysis& why, NodeId wanted) {
             why.AddObstacle({kTime, voter, id}, _("{a} is allowed to vote for it, but has not."),
                             {A(voter)});
     }
+    CheckChangedRules(why, id, {Bug::kNoSelfVote, Bug::kAskAMajority});
 }
 
 void RecordedCommit(Analysis& why, NodeId id, Index index) {

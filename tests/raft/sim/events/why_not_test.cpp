@@ -262,6 +262,52 @@ TEST_CASE("why not: a precondition follows a changed rule") {
     }
 }
 
+TEST_CASE("why not: a changed rule of elections is blamed only where it blocks") {
+    const std::array<std::string, 4> cases[] = {
+        {"cluster 3; break candidate-waits; timeout S1", "S1 leader", "[x] S1 must start",
+         "changed rule"},
+        {"cluster 3; break candidate-waits; timeout S1", "leader", "can win an election: {S1",
+         "Bug"},
+        {"cluster 3; break candidate-waits; timeout S1; timeout S2; timeout S3; run 1s",
+         "S1 leader", "already voted for S2", "[ ] S1 must start"},
+        {"cluster 3; break candidate-waits; isolate S1; timeout S1; run 50ms; heal", "S1 leader",
+         " voted for S1", "can win"},
+        {"cluster 3; break strictly-longer-log", "S1 leader", "require a strictly longer log",
+         "up-to-date"},
+        {"cluster 3; break strictly-longer-log", "S1 leader", "only from {S1}", "S1 would deny"},
+        {"cluster 3; break longer-log-wins; given S1 term 2 log [2]; given S2 term 2 log [1 1]",
+         "S2 vote S1", "index 1). The changed rule", "up-to-date"},
+        {"cluster 3; break last-term-only; given S2 term 1 log [1 1]; given S1 term 1 log [1]",
+         "S2 vote S1", "S2 would vote", "up-to-date"},
+        {"cluster 5; break ask-a-majority; timeout S1", "S5 vote S1", "[ ] Its RequestVote",
+         "would vote"},
+        {"cluster 5; break ask-a-majority; timeout S1", "S3 vote S1", "[x] Its RequestVote", "Bug"},
+        {"cluster 3; break elect-unanimously; timeout S1; run 100ms; crash S3", "stable",
+         "must remain leader", "Bug"},
+        {"cluster 3; break no-self-vote; break ask-a-majority", "S1 leader", "2 of {S1 S2 S3}",
+         "with its log"},
+        {"cluster 1; break no-self-vote", "S1 leader", "not count its own vote", "{}"},
+        {"cluster 3; break elect-unanimously; recorded logs; seen S1 candidate term 1 vote S1; "
+         "seen S2 follower term 1 vote S1",
+         "S1 leader", "[ ] 3 of", "No Raft rule"},
+        {"cluster 3; break equal-timeouts; timeout S1; timeout S2; timeout S3; run 2s", "leader",
+         "the same election timeout", "150ms..300ms"},
+        {"cluster 3 extended; set checkquorum on; break check-quorum-without-self; timeout S1; run "
+         "100ms; crash S3",
+         "stable", "its followers alone", "[x] S1 must be able"},
+        {"cluster 2; set noop on; set membership single; break removed-never-campaigns; timeout "
+         "S1; run 200ms; isolate S2; remove S1; run 20ms; crash S1; restart S1; heal",
+         "leader", "removed-never-campaigns", "none can reach"}};
+    for (const auto& [script, goal, said, omitted] : cases) {
+        Cluster cluster;
+        DoAll(cluster, script);
+        const std::string answer = AnswerText(cluster, GoalOf(goal));
+        const bool is_right =
+            answer.find(said) != std::string::npos && answer.find(omitted) == std::string::npos;
+        CHECK_MESSAGE(is_right, answer);
+    }
+}
+
 TEST_CASE("why not: every statement about a random state is true") {
     const char* const first_seed = std::getenv("RAFTARIUM_FIRST_SEED");
     const std::uint64_t count = SeedsFromEnvironment().value_or(200);
