@@ -199,6 +199,7 @@ Status Resume::Do(Simulation& sim) const {
     if (!target.paused()) {
         return Refused(About(server, _("{server} is not paused")));
     }
+    ReportDecision(sim, server, JudgeWholeState(sim, target));
     sim.servers.ResumeNow(sim, target);
     return Status::Ok();
 }

@@ -529,12 +529,16 @@ std::optional<FuzzFailure> CheckRecovery(sim::Cluster& cluster, FuzzScript& scri
         failure = Recovery(cluster, script, checks_reads).Run();
     }
     script.ends_at = cluster.now();
-    // The periodic audits have not seen the last inputs. A pause shows the problem in a replay too.
+    // The periodic audits have not seen the last inputs. `pause` and `resume` audit a server
+    // before they change it, and so show the problem in a replay too.
     for (const sim::Server& server : cluster.servers()) {
         if (!server.up() || JudgeWholeState(cluster.simulation(), server) == nullptr) continue;
-        if (server.paused()) DoAndRecord(cluster, sim::Resume{server.id()}, script);
-        DoAndRecord(cluster, sim::Pause{server.id()}, script);
-        return SafetyFailureOf(cluster);
+        if (server.paused()) {
+            DoAndRecord(cluster, sim::Resume{server.id()}, script);
+        } else {
+            DoAndRecord(cluster, sim::Pause{server.id()}, script);
+        }
+        if (auto finding = SafetyFailureOf(cluster)) return finding;
     }
     return failure;
 }

@@ -305,6 +305,17 @@ TEST_CASE("decisions: the fuzzer's run ends with an audit, which its script repe
     }
 }
 
+TEST_CASE("decisions: the last audit keeps a finding that resuming the server would hide") {
+    Cluster cluster;
+    DoAll(cluster,
+          "cluster 3 checked; set fsync 5ms; timeout S1; run 100ms; put x 1; put y 2; run 500ms; "
+          "pause S2; put z 3; run 50ms");
+    ForgeEntry(cluster.server(kS2).disk().durable().log, 1);
+    verify::FuzzScript script;
+    CHECK(verify::CheckRecovery(cluster, script).has_value());
+    CHECK(cluster.violations().size() == 1);
+}
+
 TEST_CASE("decisions: writing and applying by hand is no violation") {
     Cluster cluster;
     DoAll(cluster,
