@@ -168,8 +168,14 @@ std::string UnmetGoalLine(const raft::sim::Script& script, const raft::sim::Clus
     if (question == nullptr || question->goal == OverdueGoal(cluster)) return {};
     const raft::sim::WhyNotResult analysis = ExplainWhyNot(cluster, question->goal);
     if (!analysis.status.ok() || analysis.goal_reached) return {};
-    const raft::LocalizedText text = raft::FormatText(_("The run ends with an unmet goal. {why}"),
-                                                      {{"why", SummarizeWhyNot(analysis)}});
+    raft::LocalizedText summary = SummarizeWhyNot(analysis);
+    // Without a fault or a setting to blame, the answer is the first step that is missing.
+    const auto unmet = std::ranges::find_if(analysis.preconditions,
+                                            [](const auto& one) { return !one.obstacles.empty(); });
+    if (summary.english() == analysis.question.english() && unmet != analysis.preconditions.end())
+        summary = raft::sim::JoinSentences(summary, unmet->obstacles.front().text);
+    const raft::LocalizedText text =
+        raft::FormatText(_("The run ends with an unmet goal. {why}"), {{"why", summary}});
     return WithOwnNames(text.In(language), cluster, language) + "\n";
 }
 
