@@ -11,6 +11,10 @@
 #include <thread>
 #include <vector>
 
+#ifndef _WIN32
+#include <unistd.h>
+#endif
+
 namespace app::cli {
 
 namespace {
@@ -21,8 +25,14 @@ std::map<int, void (*)(int)> previous_crash_handlers;
 
 // Runs on the crashing thread, and then passes the signal to the previous handler.
 void PrintSeedOfCrash(int signal) {
+#ifndef _WIN32
+    // The report allocates and prints, so it hangs if the crash has left a lock held. The alarm
+    // then ends the process.
+    constexpr unsigned kReportSecondsMax = 10;
+    std::signal(SIGALRM, SIG_DFL);
+    alarm(kReportSecondsMax);
+#endif
     std::signal(signal, previous_crash_handlers.at(signal));
-    // Not async-signal-safe, but the process is ending anyway.
     if (current_seed) {
         const auto seed = static_cast<unsigned long long>(*current_seed);
         std::fprintf(stderr, "raftarium: crashed while running seed %llu\n", seed);

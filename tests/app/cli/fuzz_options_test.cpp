@@ -1,12 +1,23 @@
 // Tests option parsing for `raftarium fuzz` and `test`, and that shards partition the seed range.
+// Also tests how a crash and a replay end.
 #include <doctest/doctest.h>
+#ifndef _WIN32
+#include <sys/wait.h>
+#include <unistd.h>
+#endif
 
+#include <csignal>
 #include <cstdint>
+#include <cstdio>
+#include <functional>
 #include <limits>
 #include <string>
 #include <vector>
 
 #include "app/cli/common_flags.h"
+#include "app/cli/subcommands.h"
+#include "app/export/output_files.h"
+#include "app/os/files.h"
 
 namespace app::check_options_test {
 
@@ -29,6 +40,43 @@ std::vector<std::uint64_t> SeedsOf(const cli::CampaignOptions& options) {
 }
 
 }  // namespace
+
+#ifndef _WIN32  // Needs fork.
+// Whether a child process that runs `body` exits with status 0.
+static bool SucceedsInChild(const std::function<int()>& body) {
+    std::fflush(nullptr);
+    const pid_t child = fork();
+    if (child == 0) _exit(body());
+    int status = 0;
+    return child > 0 && waitpid(child, &status, 0) == child && status == 0;
+}
+
+TEST_CASE("fuzz: an alarm is set before a crash is reported") {
+    const cli::CampaignOptions options = ParseResult({"--jobs", "1"});
+    const bool has_alarm = SucceedsInChild([&] {
+        const TerminationSignals signals;
+        cli::SeedRunner runner(options, signals);
+        runner.Run(
+            [&] {
+                if (runner.Next()) std::raise(SIGABRT);
+            },
+            [](std::uint64_t) { _exit(alarm(0) > 0 ? 0 : 1); });
+        return 1;
+    });
+    CHECK(has_alarm);
+}
+
+TEST_CASE("fuzz: a replay answers its last question even if no fault is to blame") {
+    const exports::TemporaryFolder folder;
+    REQUIRE(WriteFileAtomically(folder.PathOf("run.raft"), "cluster 3\nwhy not leader\n").ok());
+    const bool has_run = SucceedsInChild([&] {
+        if (std::freopen(folder.PathOf("out").c_str(), "w", stdout) == nullptr) return 1;
+        return cli::RunProgram({"run", folder.PathOf("run.raft")}, {});
+    });
+    REQUIRE(has_run);
+    CHECK(folder.Read("out").value().ends_with("unless it is reset.\n"));
+}
+#endif
 
 TEST_CASE("check options: every flag reaches its option") {
     const cli::CampaignOptions options =
