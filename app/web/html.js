@@ -75,6 +75,13 @@ function setDialog(html) {
     dialog.classList.toggle('has-tabs', tab?.width > 0);
     if (tab && form.dataset.id === 'tools-menu') dialog.style.setProperty('--left', `${tab.left}px`);
   }
+  if (form?.dataset.id === 'qr-sheet') {
+    // A dense code can be scanned only if all modules have the same number of pixels.
+    const modules = form.querySelector('svg').viewBox.baseVal.width;
+    const rem = parseFloat(getComputedStyle(root).fontSize);
+    const room = Math.min(root.clientWidth - 3.25 * rem, innerHeight - 5 * rem) * devicePixelRatio;
+    dialog.style.setProperty('--side', `${Math.max(Math.floor(room / modules), 1) * modules / devicePixelRatio}px`);
+  }
   if (form?.dataset.id === oldId && dialog.open === Boolean(form)) return;
   if (dialog.open) dialog.close();
   // The page behind a modal dialog is not announced.

@@ -166,8 +166,10 @@ void DrawQrCodeDialog(const View& view, Vec2 screen) {
     const float room = std::min(screen.x, screen.y - title_height) -
                        2 * (theme.spacing.large + theme.spacing.small);
     const auto module_count = static_cast<float>(code.width + 2 * kQuietZoneModules);
+    // The canvas of an HTML lesson is too small for a long link. app/web/html.js enlarges the form.
+    const bool is_form = view.ViewState<HtmlPage>().has_dialog;
     // Modules of whole pixels have sharp edges.
-    const float module_size = std::max(std::floor(room / module_count), 1.0F);
+    const float module_size = is_form ? 1 : std::max(std::floor(room / module_count), 1.0F);
     const float side = module_size * module_count;
     const auto draw = [&](Canvas& canvas, const Rect& box) {
         const auto position = [&](std::size_t x, std::size_t y) {
@@ -192,8 +194,7 @@ void DrawQrCodeDialog(const View& view, Vec2 screen) {
         }
     };
     const MsgId title = _("Scan to open this moment");
-    // The canvas of an HTML lesson is too small for a long link. The style sheet enlarges the form.
-    if (view.ViewState<HtmlPage>().has_dialog) {
+    if (is_form) {
         return ShowDialog(view, {"###qr-sheet", title}, [&](Form& form) {
             form.Picture({{side, side}, _("QR code"), draw});
         });
