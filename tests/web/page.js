@@ -11,6 +11,7 @@ const {pathToFileURL} = require('url');
 const {Browser, serve, until} = require('./browser.js');
 const {platformFiles} = require('./platform.js');
 const {finishLesson, solutionsOf} = require('./student.js');
+const {Walk} = require('./walk.js');
 
 const [native, name] = process.argv.slice(2);
 const folder = process.env.RAFTARIUM_PAGE ?? 'build/page';
@@ -291,6 +292,36 @@ testAll('menus and dialogs show their contents on every page of forms', async ()
       await waitInPage(`${opened} to close`, () => !dialog.open);
     }
   }
+});
+
+const kDevices = [['laptop', 1280, 720, 'mouse'], ['phone', 390, 664, 'touch']];
+for (const [device, width, height, pointer] of name === 'chromium' ? kDevices : []) {
+  testAll(`a walk on a ${device} can use every control, and always finds a way back`, async () => {
+    const mobile = pointer === 'touch';
+    const walk = new Walk(browser, () => visit('', {size: null, still: true, also: speedUpClock}), pointer);
+    try {
+      await browser.devtools('Emulation.setDeviceMetricsOverride',
+                             {width, height, screenWidth: width, screenHeight: height, deviceScaleFactor: 1, mobile});
+      await browser.devtools('Emulation.setTouchEmulationEnabled', {enabled: mobile});
+      await walk.run();
+    } finally {
+      await browser.devtools('Emulation.setTouchEmulationEnabled', {enabled: false});
+      await browser.devtools('Emulation.clearDeviceMetricsOverride');
+    }
+    assert.deepEqual(walk.faults, []);
+    assert.ok(walk.places.size >= 30, `it found only ${[...walk.places].join(', ')}`);
+  });
+}
+
+testAll('a frame of the start page that changes only the canvas does not search the document', async () => {
+  await visit('');
+  assert.equal(await run(() => {
+    let count = 0;
+    document.querySelectorAll = () => (count += 1, []);
+    draw();
+    delete document.querySelectorAll;
+    return count;
+  }), 0);
 });
 
 // ---- Accessibility ----
@@ -2002,7 +2033,7 @@ testExtended('F5 does not reload a lecture, whose slides follow the keys', async
   const isTaken = async key => {
     await run(() => addEventListener('keydown', event => {
       window.wasTaken = event.defaultPrevented;
-      event.preventDefault();  // Keep the browser on this page.
+      if (event.key !== 'Escape') event.preventDefault();  // Keep the browser on this page.
     }, {once: true}));
     await press(key);
     return run(() => wasTaken);
@@ -2026,7 +2057,7 @@ testExtended('browser shortcuts are not intercepted, and have alternatives', asy
     window.taken = [];
     addEventListener('keydown', event => {
       if (event.defaultPrevented && !/Control|Alt/.test(event.key)) taken.push(event.key);
-      event.preventDefault();  // Keep the browser on this page.
+      if (event.key !== 'Escape') event.preventDefault();  // Keep the browser on this page.
     });
   });
   await press(
@@ -2093,6 +2124,7 @@ testExtended('pinyin is seen while it is typed', async () => {
   await visit(kMoment);
   // The editor's fields are drawn, so the browser cannot show the composition in them.
   await palette('state editor');
+  await click('mouse', [150, 201]);  // The log of S1.
   await waitInPage('a field', () => document.activeElement === textInput);
   // Only Chromium's driver can emulate an input method.
   const real = name === 'chromium';
