@@ -224,13 +224,17 @@ class DrawnForm final : public Form {
         ImGui::PushStyleColor(ImGuiCol_FrameBg,
                               ToImguiVec4(look.has_error ? theme_.alarm_soft : theme_.card_fill));
         if (look.takes_focus) ImGui::SetKeyboardFocusHere();
+        const std::string old_text = text;
         ImGui::GetIO().ConfigInputTextEnterKeepActive = true;
         const bool is_edited =
             ImGui::InputTextWithHint(("###" + KeyOf(label, look.id)).c_str(), hint.c_str(), &text,
                                      look.is_search ? ImGuiInputTextFlags_EscapeClearsAll : 0);
         ImGui::GetIO().ConfigInputTextEnterKeepActive = false;
+        const bool is_refused = Noted(is_edited) && !AcceptsEdit(old_text, text);
+        if (is_refused) text = old_text;
         if (ImGuiInputTextState* const input = ImGui::GetInputTextState(ImGui::GetItemID())) {
-            if (look.is_draft && ImGui::IsItemActivated() && !ImGui::IsAnyMouseDown())
+            if (is_refused ||
+                (look.is_draft && ImGui::IsItemActivated() && !ImGui::IsAnyMouseDown()))
                 input->ReloadUserBufAndMoveToEnd();
             // Enter selects the whole text, which the next key would then replace.
             if (!ImGui::IsItemActivated() &&
@@ -241,7 +245,6 @@ class DrawnForm final : public Form {
         }
         ImGui::PopStyleColor();
         ImGui::PopStyleVar();
-        if (Noted(is_edited)) text.resize(raft::TruncateUtf8(text, kFieldBytesMax).size());
         if (look.has_error)
             canvas.StrokeRect(box, theme_.corner_radius, {theme_.alarm, 2 * theme_.scale});
         if (look.width == 0) EndGroup();

@@ -86,4 +86,12 @@ void ShowForm(const View& view, const PageForm& page, const DescribeForm& descri
         WritePageForm(view, page, is_new && !is_drawn, describe);
 }
 
+bool Form::AcceptsEdit(std::string_view before, std::string_view after) const {
+    // A text from a file may be longer, and must not lose its end.
+    if (after.size() <= kFieldBytesMax || after.size() <= before.size()) return true;
+    view.ui.toast_text = view.Say(
+        _("The text is too long, so your change was not accepted. Shorten the text first."));
+    return false;
+}
+
 }  // namespace render::views
