@@ -749,7 +749,7 @@ TEST_CASE("saving: a changed script with branches and questions is saved as a pl
     CHECK_FALSE(PlayedToEnd(window.folder.Read("a.raft")).run().cluster().servers()[1].up());
 }
 
-TEST_CASE("saving: after a restart, a copy has all steps of the file, or says that it has not") {
+TEST_CASE("saving: after a restart, a copy has all steps of the file") {
     for (const bool has_question : {true, false}) {
         CAPTURE(has_question);
         Window window;
@@ -770,8 +770,8 @@ TEST_CASE("saving: after a restart, a copy has all steps of the file, or says th
         window.Save("b");
         CHECK(window.FileHas("b.raft", "crash S2"));
         CHECK(window.FileHas("b.raft", kQuestion) == has_question);
-        CHECK(window.FileHas("b.raft", "Later") == has_question);
-        CHECK(window.reports_missing_steps() != has_question);
+        CHECK(window.FileHas("b.raft", "Later"));
+        CHECK_FALSE(window.reports_missing_steps());
     }
 }
 
@@ -1989,6 +1989,42 @@ TEST_CASE("saving: a run keeps the text of its file beyond its last page") {
             CHECK(window.FileHas("b.raft", line));
             CHECK(window.FileHas("b.raft", "crash S2") == acts);
         }
+    }
+}
+
+TEST_CASE("saving: a field refuses too much text, and never cuts it") {
+    Window window;
+    std::string text;
+    for (int i = 0; i < 1000; ++i) text += "word ";
+    window.Open("cluster 3\nsay \"" + text + "End\"\n");
+    window.OpenDialog(Dialog::kAuthoring);
+    window.Click("Editthisstep");
+    for (const ImGuiKey key : {ImGuiKey_Home, ImGuiKey_Delete}) window.Press(key);
+    window.driver.Type("Z");
+    window.Settle();
+    CHECK(FindFrameText("toolong"));
+    window.Press(ImGuiKey_Enter);
+    window.Save();
+    CHECK(window.FileHas("a.raft", "\"" + text.substr(1) + "End\""));
+}
+
+TEST_CASE("saving: Undo returns to the caption of its action, and the next one follows again") {
+    for (const bool redoes : {false, true}) {
+        CAPTURE(redoes);
+        Window window;
+        window.Open("cluster 3\nsay \"One\"\nrun 9ms\nsay \"Two\"\nrun 9ms\nsay \"Three\"\n");
+        const auto caption = [&] {
+            return std::string(window.workspace.run().narration().text.english());
+        };
+        window.Do("crash S1");
+        window.NextPage();
+        window.Do("undo");
+        CHECK(caption() == "One");
+        redoes ? window.Do("redo") : window.NextPage();
+        CHECK(caption() == "Two");
+        window.NextPage();
+        CHECK(caption() == "Three");
+        CHECK(window.workspace.run().cluster().servers()[0].up() != redoes);
     }
 }
 

@@ -48,7 +48,7 @@ struct SavedSession {
     raft::LocalizedText script_error{};  // Why the script stopped early; empty if it did not.
     std::vector<PendingScript> pending_scripts{};
     Homework homework{};  // Progress in a lesson. For other scenarios, only the current page.
-    // Whether its scenario `HasUnrecordedLines`. `ResumeWork` sets it.
+    // Whether its scenario `HasAuthoredLines`. `ResumeWork` sets it.
     bool has_authored_steps = false;
     std::string original_link{};  // The text that its file had, as a link; may be empty.
     // Its scenario, if that was left at a page and can go on from there. Each pending script is

@@ -885,7 +885,8 @@ raft::MsgId WhyAskBeforeSaving(const Work& work, const std::string& path, std::s
             "comments, and later captions may no longer be true.");
     if (file.may_have_more || work.LacksPanelsOf(old_text.value()))
         return _(
-            "{path} may have steps, branches or comments that this version lacks. Replacing it "
+            "{path} may have steps, branches, panels or comments that this version lacks. "
+            "Replacing it "
             "discards them.");
     // What the user has deleted from the script, or given up at an earlier save, is not lost now.
     if (LosesLines(run, OriginalOf(run.script()).source_text, text) &&
@@ -938,7 +939,7 @@ bool HasAuthoredSteps(const Run& run) {
     if (RecordsAnswers(script.kind))
         return !run.lesson().has_origin() &&
                (script.is_edited_in_app || !script.user_file.path.empty());
-    return !script.source_text.empty() && (script.is_edited_in_app || HasUnrecordedLines(script));
+    return !script.source_text.empty() && (script.is_edited_in_app || HasAuthoredLines(script));
 }
 
 std::vector<sim::Command> StepCommands(const Run& run) {

@@ -103,14 +103,14 @@ std::size_t LastPageWithin(raft::sim::Script script, std::size_t line_count) {
     return raft::course::Narrator(std::move(script)).CurrentNarration().page_count;
 }
 
-bool HasUnrecordedLines(const LoadedScript& script) {
+bool HasAuthoredLines(const LoadedScript& script) {
     namespace sim = raft::sim;
     const bool is_built_in = FindScenario(script.path_or_id).has_value();
     return std::ranges::any_of(script.script.lines, [&](const sim::Script::Line& line) {
         const sim::Command& command = line.command;
         if (command.Is<sim::Question, sim::SlideTitle>()) return true;
-        return !is_built_in && KindOf(command) == sim::CommandKind::kLesson &&
-               !command.Is<sim::RenderCommand>();
+        if (is_built_in || command.Is<sim::RenderCommand>()) return false;
+        return command.Is<sim::Say>() || KindOf(command) == sim::CommandKind::kLesson;
     });
 }
 
@@ -191,7 +191,7 @@ void ResumeWork(LoadedScript& script, const WorkRecord& record) {
         if (record.kind != kRun || script.path_or_id.empty()) return;
         const LoadedScript original = OriginalOf(script);
         script.saved_session->has_authored_steps =
-            !RecordsAnswers(original.kind) && HasUnrecordedLines(original);
+            !RecordsAnswers(original.kind) && HasAuthoredLines(original);
         if (record.is_on_page && !original.saved_session &&
             CanResumePages(original.script, *script.saved_session))
             script.saved_session->narrated_script = original.script;

@@ -21,9 +21,9 @@ namespace app::session {
 [[nodiscard]] LoadedScript OriginalOf(const LoadedScript& script);
 // Returns the number of the last page that begins within the first `line_count` lines of the text.
 [[nodiscard]] std::size_t LastPageWithin(raft::sim::Script script, std::size_t line_count);
-// Returns whether `script` has lines that a history does not record, and that Save must restore:
-// questions and slides and, unless it is built in, notes and whatever else its pages show.
-[[nodiscard]] bool HasUnrecordedLines(const LoadedScript& script);
+// Returns whether `script` has lines that a history may lack, and that Save must restore: questions
+// and slides and, unless it is built in, captions, notes and whatever else its pages show.
+[[nodiscard]] bool HasAuthoredLines(const LoadedScript& script);
 
 // Turns a saved session that was left on a page back into its script, with that page and the
 // answers. Unless `is_trusted`, it leads to no file, because it could name any. REQUIRES: `script`

@@ -80,7 +80,7 @@ std::string AutosaveText(const Run& run) {
     std::string text = SessionText(run);
     // The script of a trace is generated, and can be megabytes long.
     const bool is_trace = run.cluster().is_read_only() && !run.lesson().narrator().active() &&
-                          !HasUnrecordedLines(script);
+                          script.user_file.path.empty();
     if (is_from_file && !is_trace) AddOriginalLink(text, link());
     if (script.saved_session && !script.saved_session->original_link.empty())
         AddOriginalLink(text, script.saved_session->original_link);
