@@ -375,14 +375,18 @@ struct LeaderSides {
 };
 
 // During a membership change, a majority is one of both the old and the new voters (§6).
-LeaderSides SidesOf(const raft::Node& leader, std::size_t server_count) {
+// Only running servers count toward it.
+LeaderSides SidesOf(const raft::Node& leader, const sim::Cluster& cluster) {
+    const std::size_t server_count = cluster.servers().size();
     raft::Configuration quorums{leader.configuration().voters,
                                 leader.configuration().outgoing_voters};
     if (const auto& change = leader.leading()->pending_change)
         quorums.outgoing_voters = change->target_configuration().voters;
     const auto has_majority = [&](const std::vector<NodeId>& side, bool is_inside) {
         return QuorumValue(quorums, [&](NodeId id) {
-                   return int{(std::ranges::count(side, id) > 0) == is_inside};
+                   const bool is_running =
+                       raft::Number(id) <= server_count && cluster.server(id).up();
+                   return int{is_running && (std::ranges::count(side, id) > 0) == is_inside};
                }) > 0;
     };
     const auto voters_in = [&](const std::vector<NodeId>& side) {
@@ -436,7 +440,7 @@ void AddPartitionRows(const View& view, const std::vector<NodeId>& picked_server
         menu.Add(_("Isolate the selected server"), sim::Isolate{}, _("Select a server first."));
     }
     const LeaderSides sides =
-        leader ? SidesOf(cluster.server(*leader).node(), cluster.servers().size()) : LeaderSides();
+        leader ? SidesOf(cluster.server(*leader).node(), cluster) : LeaderSides();
     if (sides.voter_count > 2) {
         add_split(_("Leader in the minority: {group} | {rest}"), sides.minority);
     } else {
@@ -446,8 +450,11 @@ void AddPartitionRows(const View& view, const std::vector<NodeId>& picked_server
     if (!sides.majority.empty()) {
         add_split(_("Leader in the majority: {group} | {rest}"), sides.majority);
     } else {
-        menu.Add(_("Leader in the majority"), sim::Partition{},
-                 leader ? _("A majority needs every voter.") : kNoLeader);
+        const MsgId reason =
+            sides.voter_count > 2 && !std::ranges::all_of(cluster.servers(), &sim::Server::up)
+                ? _("Too few voters are running.")
+                : _("A majority needs every voter.");
+        menu.Add(_("Leader in the majority"), sim::Partition{}, leader ? reason : kNoLeader);
     }
     menu.AddPicker(_("Or click the servers on one side:"), cluster.servers().size());
     const bool has_two_sides =

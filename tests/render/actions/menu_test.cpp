@@ -202,6 +202,21 @@ TEST_CASE("partition menu: fits the window, and no row moves while it is open") 
     }
 }
 
+TEST_CASE("partition menu: a crashed server is in no majority") {
+    for (const auto& [crashes, label] :
+         {std::pair{"crash S2\n", "Leader in the majority: S1 S3 | S2"},
+          std::pair{"crash S2\ncrash S3\n", "Leader in the majority"}}) {
+        HeadlessScreen screen;
+        screen.Play("cluster 3\ntimeout S1\nrun until leader S1\n" + std::string(crashes));
+        std::vector<MenuRow> rows;
+        screen.Draw([&](const View& view) {
+            rows = MenuOf(view, kCluster, {.page = MenuPage::kPartition}).rows;
+        });
+        const auto count = std::ranges::count(rows, label, &MenuRow::label);
+        CHECK(count == 1);
+    }
+}
+
 TEST_CASE("partition menu: Enter isolates the selected server, and a drag cuts at once") {
     Sandbox box;
     box.ui.selected_target = Server(2);
