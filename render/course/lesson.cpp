@@ -15,6 +15,7 @@
 #include "render/course/large_text.h"
 #include "render/course/page_content.h"
 #include "render/course/scrubber.h"
+#include "render/course/slide.h"
 #include "render/panels/definitions.h"
 #include "render/panels/panels.h"
 #include "render/picture/shapes.h"
@@ -28,6 +29,12 @@ using State = Narration::State;
 using Navigation = NarratorRequest::Kind;
 
 // ---- The narration strip ----
+
+// Returns whether a class reads the page: it is presented, or was opened from one that is.
+bool IsShownToClass(const View& view) {
+    return view.shows_controls && (view.ui.in_present_mode ||
+                                   std::ranges::any_of(view.ui.origins, &Origin::in_present_mode));
+}
 
 // Lays out and draws a page's texts, its choices and the row of buttons below them.
 class NarrationStrip {
@@ -54,8 +61,10 @@ class NarrationStrip {
                                                        : 1.15F * LessonMagnification(view);
         const float slack = theme_.spacing.small;  // The gap below the last line.
         float needed_height = 0;
-        for (const float shrink : {1.0F, 0.92F, 0.85F, 0.78F, 0.7F, 0.6F}) {
-            font_scale_ = usual_scale * shrink;
+        const float first_scale =
+            std::max(usual_scale, IsShownToClass(view) ? SlideFontScale() : 0);
+        for (const float shrink : {1.0F, 0.92F, 0.85F, 0.78F, 0.7F, 0.6F, 0.5F, 0.0F}) {
+            font_scale_ = std::max(first_scale * shrink, 0.6F * usual_scale);
             choices_height_ = ChoicesHeight(view, content_.choices, StyleOfChoices());
             needed_height = FitTexts(height_limit);
             // A slightly smaller font disturbs less than a picture that moves. A video's strip
@@ -137,7 +146,14 @@ class NarrationStrip {
         return theme_.font_size.title * font_scale_ * text.size_factor;
     }
 
+    // Returns the `font_scale_` of a slide's caption in this window.
+    [[nodiscard]] float SlideFontScale() const {
+        const float zoom = std::min(WindowSize().x / kSlideSize.x, WindowSize().y / kSlideSize.y);
+        return kSlideCaptionSize * zoom / theme_.font_size.title;
+    }
+
     [[nodiscard]] float ColumnWidth() const {
+        if (IsShownToClass(view_)) return area_.width();
         return std::min(area_.width(), 960 * theme_.scale * LessonMagnification(view_));
     }
 

@@ -224,6 +224,7 @@ void DrawSlideControls(const View& view, Vec2 screen) {
         if (link("###caption-switch", CaptionSwitchLabel(view.ui))) Perform(view, Action::kCaption);
     }
     if (!is_shown) return EndPanel();
+    if (link("###slides-search", _("Search"))) Perform(view, Action::kPalette);
     if (link("###slides-all", _("All slides"))) Perform(view, Action::kAllSlides);
     if (!view.ui.is_touch_input && link("###presenter-view", _("Presenter view")))
         Perform(view, Action::kPresenterView);

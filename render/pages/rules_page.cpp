@@ -323,8 +323,11 @@ void DescribeVote(Form& form) {
     form.Paragraph(raft::verify::DescribeAssumptions(form.view.ui.changed_rules));
     form.Paragraph(_("What is the worst that can happen?"), {.is_strong = true});
     for (std::size_t i = 0; i < raft::verify::kVerdictChoices.size(); ++i) {
-        if (!form.Choice(ChoiceKind::kOneOf, raft::verify::kVerdictChoices[i], false,
-                         {.is_answer = true}))
+        // A class calls out the letter, as it does on a slide.
+        const std::string label = static_cast<char>('A' + i) + std::string(". ") +
+                                  form.view.Say(raft::verify::kVerdictChoices[i]);
+        if (!form.Choice(ChoiceKind::kOneOf, label, false,
+                         {.has_own_line = true, .is_answer = true}))
             continue;
         state.voted_rules = form.view.ui.changed_rules;
         state.vote = i;
@@ -509,12 +512,18 @@ void DrawRulesPage(const View& view, const Rect& area) {
     bool& is_large = view.ViewState<RulesPageState>().is_large;
     is_large = is_large && !view.ui.changed_rules.empty();
     if (!is_large) ShowForm(view, {"rules", rules_area}, DescribeRules);
-    Theme verdict_theme = view.theme;
+    // The vote is short, and so can have the type of a slide.
+    constexpr Vec2 kVoteSize{760, 410};
+    const float vote_scale = std::min(area.width() / kVoteSize.x, area.height() / kVoteSize.y);
+    const bool is_class_vote = is_large && IsVerdictHidden(view) && vote_scale > view.theme.scale;
+    Theme verdict_theme =
+        is_class_vote ? MakeTheme(view.ui.theme, vote_scale / MakeTheme(view.ui.theme).scale)
+                      : view.theme;
     verdict_theme.panel_fill = verdict_theme.stage_fill;
     if (is_large) {
-        verdict_theme.font_size.tiny = view.theme.font_size.body;
-        verdict_theme.font_size.small = view.theme.font_size.body;
-        verdict_theme.font_size.body = view.theme.font_size.large;
+        verdict_theme.font_size.tiny = verdict_theme.font_size.body;
+        verdict_theme.font_size.small = verdict_theme.font_size.body;
+        verdict_theme.font_size.body = verdict_theme.font_size.large;
     }
     ShowForm(WithTheme(view, verdict_theme),
              {is_large ? "answer" : "verdict", is_large ? area : verdict_area}, [](Form& form) {

@@ -636,4 +636,16 @@ TEST_CASE("own lecture: one that is larger than a link is edited, resumed and sa
     CHECK((program.folder.Read("long.raft") == text));
 }
 
+TEST_CASE("places: a question opens the page that answers it, in large type from a slide") {
+    const auto width_of_answer = [](const std::string& origin) {
+        Program program;
+        program.Do(views::OpenScenario{origin});
+        program.Search("Why does a new leader append an empty no-op entry?");
+        return FindFrameText("belongstoitsown").value().x -
+               FindFrameText("Thenewleader'sno-opbelongs").value().x;
+    };
+    const float usual_width = width_of_answer("leader-crash");
+    CHECK(width_of_answer("lecture-1") > 1.2F * usual_width);
+}
+
 }  // namespace app::places_test
