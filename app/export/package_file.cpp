@@ -90,7 +90,8 @@ Result<std::string> ReadWebApp(const std::string& web_app_path) {
     if (!page.ok() || !raft::HasSubstring(page.value(), kPackageStartTag)) {
         return Error{raft::FormatText(
             _("this export needs the web app, but {path} is missing or damaged; in a checkout, "
-              "build it with: app/web/build"),
+              "build it with app/web/build, which takes about 2 GB of disk space and several "
+              "minutes"),
             {{"path", web_app_path}})};
     }
     // Built-in lessons are packaged by id, and `grade` rejects the submissions of other versions.
