@@ -1828,7 +1828,7 @@ TEST_CASE("saving: the message about a reload names Recent work once") {
     window.Save("a");
     window.folder.Write("a.raft", "cluster 3\nsay \"Other\"\n");
     REQUIRE(window.Reload() == session::FileChange::kReplaced);
-    const std::string message = "The version that you saved is in Recent work.";
+    const std::string message = "The previous version is in Recent work.";
     window.ui.toast_text = message;
     window.Settle();
     CHECK(window.ui.toast_text == message);
@@ -2026,6 +2026,19 @@ TEST_CASE("saving: Undo returns to the caption of its action, and the next one f
         CHECK(caption() == "Three");
         CHECK(window.workspace.run().cluster().servers()[0].up() != redoes);
     }
+}
+
+TEST_CASE("saving: a caption keeps the name of the only branch") {
+    Window window;
+    window.Do("run 9ms");
+    for (const std::string name : {"first", "second"}) {
+        window.Do("rename " + name);
+        window.AddCaption("Mine");
+        CHECK(window.workspace.run().history().branches().front().name == name);
+    }
+    window.Do("rename third");
+    window.Save("a");
+    CHECK(window.FileHas("a.raft", "rename third"));
 }
 
 TEST_CASE("saving: Ctrl+S works in the overview of the slides") {

@@ -349,9 +349,16 @@ Result<ScriptInLines> RunInLines(const Run& shown, KeptBranches kept) {
     if (has_other_branches) result.kept_branches = kept;
     const bool writes_tree = has_other_branches && kept == KeptBranches::kAll;
     PageRestorer restorer(script, history);
-    const ScriptLines past =
+    ScriptLines past =
         WithExplicitSetup(history, writes_tree ? ScriptToPlayTree(history, end.position, {})
                                                : ScriptTo(history, history.cursor()));
+    // Only a script of the whole tree states the names of its branches.
+    if (const std::string& name = history.branches().front().name;
+        !has_other_branches && name != "main") {
+        const auto is_setup = &sim::Command::Is<sim::SetSeed, sim::MakeCluster>;
+        past.insert(std::ranges::find_if_not(past, is_setup, CommandIn),
+                    sim::Print(sim::RenameBranch{name}));
+    }
     restorer.Append(past, true, result.lines);
     restorer.AppendSettings(result.lines);
     result.insert_index = result.lines.size();
@@ -886,8 +893,7 @@ raft::MsgId WhyAskBeforeSaving(const Work& work, const std::string& path, std::s
     if (file.may_have_more || work.LacksPanelsOf(old_text.value()))
         return _(
             "{path} may have steps, branches, panels or comments that this version lacks. "
-            "Replacing it "
-            "discards them.");
+            "Replacing it discards them.");
     // What the user has deleted from the script, or given up at an earlier save, is not lost now.
     if (LosesLines(run, OriginalOf(run.script()).source_text, text) &&
         LosesLines(run, old_text.value(), text))
