@@ -11,10 +11,6 @@
 #include <thread>
 #include <vector>
 
-#ifndef _WIN32
-#include <unistd.h>
-#endif
-
 namespace app::cli {
 
 namespace {
@@ -25,13 +21,9 @@ std::map<int, void (*)(int)> previous_crash_handlers;
 
 // Runs on the crashing thread, and then passes the signal to the previous handler.
 void PrintSeedOfCrash(int signal) {
-#ifndef _WIN32
-    // The report allocates and prints, so it hangs if the crash has left a lock held. The alarm
-    // then ends the process.
+    // The report allocates and prints, so it hangs if the crash has left a lock held.
     constexpr unsigned kReportSecondsMax = 10;
-    std::signal(SIGALRM, SIG_DFL);
-    alarm(kReportSecondsMax);
-#endif
+    EndProcessAfter(kReportSecondsMax);
     std::signal(signal, previous_crash_handlers.at(signal));
     if (current_seed) {
         const auto seed = static_cast<unsigned long long>(*current_seed);

@@ -109,4 +109,9 @@ void AlertIfUnseen(const std::string& message) {
 }
 #endif
 
+void EndProcessAfter(unsigned seconds) {
+    std::signal(SIGALRM, SIG_DFL);
+    alarm(seconds);
+}
+
 }  // namespace app

@@ -125,4 +125,6 @@ void AlertIfUnseen(const std::string& message) {
     MessageBoxW(nullptr, native::Wide(message).c_str(), L"Raftarium", MB_OK | MB_ICONERROR);
 }
 
+void EndProcessAfter(unsigned /*seconds*/) {}
+
 }  // namespace app

@@ -97,4 +97,7 @@ class TerminationSignals {
     std::thread wake_thread_{};
 };
 
+// Ends this process after that time, except on Windows. A signal handler may call it.
+void EndProcessAfter(unsigned seconds);
+
 }  // namespace app
