@@ -41,6 +41,8 @@ function patchChildren(parent, model) {
   const old = [...parent.children];
   for (const wanted of [...model.children]) {
     const key = keyOf(wanted);
+    // The field in use must show the text that the program has kept.
+    if (key === 'refused-edit') document.activeElement.value = document.activeElement.defaultValue;
     const at = (key === undefined ? old.slice(0, 1) : old)
         .findIndex(one => one.tagName === wanted.tagName && keyOf(one) === key);
     for (const skipped of old.splice(0, at)) skipped.remove();

@@ -201,7 +201,12 @@ class HtmlForm final : public Form {
                                {"spellcheck", "false"},
                                {"value", text}});
         html_.Close();
-        if (is_edited && AcceptsEdit(text, html_.input_value())) text = html_.input_value();
+        if (is_edited && AcceptsEdit(text, html_.input_value())) {
+            text = html_.input_value();
+        } else if (is_edited) {
+            html_.Open("span", {{"data-id", "refused-edit"}, {"hidden", "hidden"}});
+            html_.Close();
+        }
         if (style.width == 0) EndGroup();
         return {is_edited};
     }

@@ -1954,7 +1954,7 @@ withEachRenderer(testExtended, 'loading Chinese leaves glyphs intact, and drawin
   await run(() => allow());
   await click('mouse', '中文');
   await waitForText('开始课程');
-  await click('mouse', 'English');
+  await click('mouse', 'EN');
   await waitForIdle();
   assert.equal(
       (await pixels(0, 0, 360, 560)).filter((red, i) => Math.abs(red - before[i]) > 4).length, 0);
@@ -2118,6 +2118,16 @@ testExtended('a link that cannot be copied is shown', async () => {
   }});
   await palette('copy link');
   await waitForText(`${url}#first-election`);
+});
+
+testExtended('a field does not show an edit that was refused', async () => {
+  await visit(kMoment);
+  await palette('add a caption');
+  await waitInPage('the field', () => dialog.querySelector('input:focus'));
+  await press('a');
+  await waitForIdle();
+  await run(() => document.execCommand('insertText', false, 'b'.repeat(5000)));
+  await waitInPage('the old text', () => document.activeElement.value === 'a');
 });
 
 testExtended('pinyin is seen while it is typed', async () => {
