@@ -688,7 +688,6 @@ EMSCRIPTEN_KEEPALIVE void set_storage_fails(bool fails) {
 
 // Whether the browser should ask before it closes the page.
 EMSCRIPTEN_KEEPALIVE bool asks_before_quit() {
-    if (web_app->workspace.quit_requested()) return false;
     // Unlike a window, a closing page cannot wait for its last autosave.
     const auto has_unstored_text = [](const app::session::Work& work) {
         return (work.has_draft() || work.has_unsaved_panels()) && work.needs_autosave();

@@ -598,7 +598,7 @@ void AddNetworkRows(const sim::ClusterOptions& options, MenuBuilder& menu) {
     const bool is_limited = options.bandwidth != 0;
     menu.AddOption(_("Limited bandwidth"),
                    _("Turning this on limits links to 2 MB/s. A server's menu can then "
-                     "propose a large value."),
+                     "write a large value."),
                    is_limited,
                    sim::SetOption{.name = kBandwidth, .count = is_limited ? 0 : kLowBandwidth});
 }

@@ -145,7 +145,8 @@ TEST_CASE("lesson: a note on the run does not resize the picture, and the course
     counterexample.app_state.narration.kind = RunKind::kCounterexample;
     counterexample.Play("break forget-vote");
     counterexample.Show();
-    CHECK(counterexample.ShowsText("Bug injected: forget-vote"));
+    CHECK(counterexample.ShowsText("This is not correct Raft."));
+    CHECK_FALSE(counterexample.ShowsText("forget-vote"));
 }
 
 TEST_CASE("lesson: the last page has the cluster, the source of the rule and the result") {

@@ -78,7 +78,7 @@ TEST_CASE("bars: the timeline shows that an action in the past has started a bra
     HeadlessScreen screen;
     screen.Play("timeout S1\nrun 1s\ngoto 400ms\n");
     screen.Frame();
-    CHECK_FALSE(screen.ShowsText("old future"));
+    CHECK_FALSE(screen.ShowsText("The earlier run is kept"));
     const Rect bar = screen.Layout().playback_bar;
     const auto seek = [&] { return screen.Click({750, bar.center().y}); };
     const auto before = seek();
