@@ -548,7 +548,7 @@ class ScriptReloader {
         if (change != session::FileChange::kReplaced) return problem;
         return raft::sim::JoinSentences(
             raft::FormatText(_("{file} has changed, and was reloaded. The "
-                               "version that you saved is in Recent work."),
+                               "previous version is in Recent work."),
                              {{"file", path}}),
             problem);
     }
