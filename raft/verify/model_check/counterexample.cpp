@@ -12,6 +12,7 @@
 #include "raft/sim/events/outline.h"
 #include "raft/sim/script/bug_table.h"
 #include "raft/sim/script/expect_commands.h"
+#include "raft/sim/script/fault_commands.h"
 #include "raft/sim/script/history_commands.h"
 #include "raft/sim/script/lesson_commands.h"
 #include "raft/sim/script/protocol_commands.h"
@@ -242,6 +243,9 @@ class SideBySide {
                                   .last_event = cluster.last_event()};
         int best_rank = 0;
         for (const sim::Event& event : cluster.events()) {
+            if (const auto* const done = std::get_if<sim::CommandEvent>(&event.body);
+                done != nullptr && done->command.Is<sim::Crash>() && step.crash_event == 0)
+                step.crash_event = event.id;
             const int rank = staged.is_long ? 0 : RankInStep(event);
             if (rank >= min_rank) step.descriptions.push_back(sim::DescribeInAllLanguages(event));
             if (rank > std::exchange(best_rank, std::max(best_rank, rank)))
@@ -461,6 +465,9 @@ Commands Counterexample::AllCommands(Captions captions, std::string_view precedi
         };
         sim::Micros now = step.started_at;
         for (const sim::Command& command : step.commands) {
+            // A crash erases what the text before it describes.
+            while (command.Is<sim::Crash>() && is_due() && told->last_event < step.crash_event)
+                tell_next();
             const auto* const run =
                 captions != Captions::kNone ? command.As<sim::RunFor>() : nullptr;
             if (run == nullptr) {

@@ -30,7 +30,8 @@ struct Counterexample {
         std::vector<LocalizedText> descriptions{};  // All relevant events of the step.
         LocalizedText main_description{};           // The preface, or the most important event.
         sim::Micros started_at = 0;
-        sim::EventId last_event = 0;  // As in `outline`.
+        sim::EventId last_event = 0;   // As in `outline`.
+        sim::EventId crash_event = 0;  // Of its first `crash` command; 0 if it has none.
         // Where the clusters diverge: what only the buggy cluster did (`buggy_event_text`), and
         // what only the bug-free one did (`correct_event_text`). Both are empty in other steps.
         LocalizedText buggy_event_text{};

@@ -286,6 +286,14 @@ TEST_CASE("rule search: the outline of a stall tells its faults and its decisive
     }
 }
 
+TEST_CASE("rule search: a step's picture does not show a crash that the next step tells") {
+    const RuleSearch search = Searched({.bugs = SetOf({Bug::kForgetVote, Bug::kEqualTimeouts})});
+    const FailingRun& run = *search.run();
+    REQUIRE(HasSubstring(run.counterexample.outline.at(1).text.english(), "was elected"));
+    REQUIRE(HasSubstring(run.counterexample.outline.at(2).text.english(), "crashed"));
+    CHECK(run.outline_clusters[1].leader());
+}
+
 TEST_CASE("rule search: the logs of a stall have no needless retries") {
     const RuleSearch search =
         Searched({.bugs = SetOf({Bug::kCommitUnanimously}), .stops_at_stall = true});
