@@ -983,8 +983,8 @@ TEST_CASE("stated causes: every kind of obstacle under a changed rule is true") 
           "break ask-a-majority; crash S1; hold timers S3; hold timers S4; hold timers S5",
           "break ignore-leader-commit; put x 1",
           "break commit-unanimously; set prevote on; cut S1 -> S2; cut S3 -> S1; put x 1",
-          "break stop-at-old-term; hold AppendEntriesReply; put x 1; run 50ms; crash S1; "
-          "release"}) {
+          ("break stop-at-old-term; hold AppendEntriesReply; put x 1; run 50ms; crash S1; "
+           "release")}) {
         Run run;
         REQUIRE(run.Type("cluster 5 extended; timeout S1; run 100ms"));
         REQUIRE(run.Type(script + std::string("; run 6s")));
