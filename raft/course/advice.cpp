@@ -111,7 +111,7 @@ MsgId UnmetFactText(const sim::Fact& fact, const sim::Cluster& cluster) {
             return !fact.property_name.empty() ? _("“{command}” has not been acknowledged yet.")
                    : !fact.replying_servers.empty()
                        ? _("No client's write has been acknowledged by {servers} yet.")
-                       : _("No client request has been acknowledged yet.");
+                       : _("No client request has been acknowledged in this task yet.");
         case kWaiting:
             return _("No client request has been waiting long enough yet.");
         case kCommit:
