@@ -2041,6 +2041,14 @@ TEST_CASE("saving: a caption keeps the name of the only branch") {
     CHECK(window.FileHas("a.raft", "rename third"));
 }
 
+TEST_CASE("saving: deleting a question says that its answer goes too") {
+    Window window;
+    window.Open("cluster 3\n" + kQuestion + "say \"Because\"\nsay \"Next\"\n");
+    window.OpenDialog(Dialog::kAuthoring);
+    window.Click("Deletethisstep");
+    CHECK(FindFrameText("togetherwiththenextstep"));
+}
+
 TEST_CASE("saving: Ctrl+S works in the overview of the slides") {
     Window window;
     window.Open(kTwoSlides);

@@ -987,6 +987,8 @@ struct Dispatcher {
         // The edit may make new work, to which the other drafts and the panels then belong.
         const std::vector<views::EditedPanel> panels = workspace.saved_work().panels();
         views::StepDrafts drafts = std::exchange(workspace.script_work().drafts(), {});
+        const bool deletes_answer =
+            edit.kind == views::EditStep::Kind::kDelete && HasAnswerPage(workspace.saved_run());
         const auto kept = EditStep(workspace, edit);
         workspace.FinishWork();  // Canceling the load would discard the typed step.
         if (kept.ok()) drafts.OnEdit(edit);
@@ -996,12 +998,15 @@ struct Dispatcher {
             !kept.ok() ? kept.error()
             : kept.value() == KeptBranches::kCurrent
                 ? _("The edited script has only this branch. The previous run keeps all branches.")
+            : deletes_answer ? _("The question was deleted together with the next step, its "
+                                 "answer. Undo restores both.")
             : edit.kind == views::EditStep::Kind::kDelete
                 ? _("The step was deleted.")
                 : _("To keep or share your steps, choose Menu > Save as a script.");
         // The overview of the slides shows the result, and has a button for saving.
-        ui.toast_text =
-            kept.ok() && ui.IsOpen(views::Dialog::kEditSlides) ? "" : message.In(ui.language);
+        ui.toast_text = kept.ok() && !deletes_answer && ui.IsOpen(views::Dialog::kEditSlides)
+                            ? ""
+                            : message.In(ui.language);
         if (kept.ok()) ui.Close(views::Dialog::kAuthoring);
         return kept.ok();
     }

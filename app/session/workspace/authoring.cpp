@@ -957,6 +957,10 @@ std::vector<sim::Command> StepCommands(const Run& run) {
     return commands;
 }
 
+bool HasAnswerPage(const Run& run) {
+    return ShowsUnchangedPage(run) && EndWithAnswer(run) != run.lesson().narrator().page_end_line();
+}
+
 bool CanAddStep(const Run& run) {
     return EditableLines(run).ok();
 }

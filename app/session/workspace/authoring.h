@@ -26,6 +26,10 @@ namespace app::session {
 // no page is shown, or the user has acted or moved in time since.
 [[nodiscard]] std::vector<raft::sim::Command> StepCommands(const Run& run);
 
+// Returns whether the page on screen is a question that the next page answers. Deleting the
+// question deletes that page too.
+[[nodiscard]] bool HasAnswerPage(const Run& run);
+
 // Returns whether `EditStep` can add a step at the current position. It replays the script.
 [[nodiscard]] bool CanAddStep(const Run& run);
 
