@@ -1290,32 +1290,31 @@ void Narrator::AfterAct(Run run) {
     if (!active() || pages_.empty()) return;
     has_returned_ = false;
     if (Is<Animation>()) Wait(run.history);
-    // Undo may lead back past pages, whose texts are not true of this moment.
-    while (run.history.IsFutureUndone() && page_index_ > 0 &&
-           current_page().kind != Page::Kind::kTask &&
-           pages_[page_index_ - 1].cluster_index == cluster_index_ && !ended() &&
-           run.history.position() < current_page().cursor.position) {
-        page_index_ -= 1;
-        Arrive(run);
-    }
     const auto branch = run.history.branch();
     const sim::Branch& current_branch = run.history.branches()[branch];
-    // The runner does not repeat lines that the branch still has, so their pages must stay.
-    const auto has_next_page = [&] {
-        if (page_index_ + 1 == pages_.size() || current_page().kind == Page::Kind::kTask)
-            return false;
-        const Page& next = pages_[page_index_ + 1];
+    // Returns whether the branch leads from the page at `index` to the next one.
+    const auto leads_on = [&](std::size_t index) {
+        if (index + 1 == pages_.size()) return false;
+        const Page& from = pages_[index];
+        const Page& to = pages_[index + 1];
+        const sim::HistoryCursor on_branch{branch, to.cursor.position};
         return current_branch.overwrite_count == truncation_count_ &&
-               next.cluster_index == cluster_index_ && next.cursor.branch == branch &&
-               next.cursor.position > current_page().cursor.position &&
-               next.kind != Page::Kind::kEnd;
+               from.cluster_index == to.cluster_index && from.kind != Page::Kind::kTask &&
+               to.kind != Page::Kind::kEnd && from.cursor.position < to.cursor.position &&
+               GoesThrough(run.history, on_branch, to.cursor);
     };
-    // Redo passes them again.
-    while (has_next_page() && pages_[page_index_ + 1].cursor.position <= run.history.position()) {
-        page_index_ += 1;
-        Arrive(run);
-    }
-    if (!has_next_page()) pages_.resize(page_index_ + 1);
+    // Undo, Redo and seeks pass pages. The one to show is the last that the cursor has reached.
+    const auto is_reached = [&](std::size_t index) {
+        return pages_[index].cursor.position <= run.history.position();
+    };
+    std::size_t reached = page_index_;
+    while (reached > 0 && pages_[reached].kind != Page::Kind::kTask && !is_reached(reached) &&
+           leads_on(reached - 1))
+        reached -= 1;
+    while (leads_on(reached) && is_reached(reached + 1)) reached += 1;
+    if (std::exchange(page_index_, reached) != reached) Arrive(run);
+    // The runner does not repeat lines that the branch still has, so their pages must stay.
+    if (!leads_on(page_index_)) pages_.resize(page_index_ + 1);
     // If the branch was truncated, move the pages beyond its end to the truncation point.
     for (Page& page : pages_) {
         const bool on_branch = page.cluster_index == cluster_index_ && page.cursor.branch == branch;

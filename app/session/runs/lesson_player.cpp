@@ -2,7 +2,10 @@
 
 #include "app/session/runs/lesson_player.h"
 
+#include <algorithm>
 #include <utility>
+
+#include "raft/course/example.h"
 
 #include "raft/course/what_if_title.h"
 #include "raft/sim/history/history_script.h"
@@ -408,6 +411,22 @@ void LessonPlayer::DiscardUndoneFuture() {
     document_.Sync();
 }
 
+// Gives `narrator` the pages of the branch to which the user has switched. It stays as it is if
+// that branch has none, or if the history alone does not determine the pages of `script`.
+static void FindPagesOfBranch(const LoadedScript& script, raft::course::Narrator::Run run,
+                              raft::course::Narrator& narrator) {
+    namespace sim = raft::sim;
+    if (!narrator.active() || script.saved_session ||
+        raft::course::HasSeveralExamples(script.script) ||
+        std::ranges::any_of(script.script.lines,
+                            &Command::Is<sim::ActionPrompt, sim::PlayAsServer, sim::Task>,
+                            &sim::Script::Line::command))
+        return;
+    raft::course::Narrator on_branch(script.script, narrator.answers());
+    on_branch.Resume(run);
+    if (on_branch.active()) narrator = std::move(on_branch);
+}
+
 raft::sim::Status LessonPlayer::AfterCommand(const Command& command,
                                              std::optional<raft::sim::BranchId> branch,
                                              raft::sim::Status status) {
@@ -419,6 +438,8 @@ raft::sim::Status LessonPlayer::AfterCommand(const Command& command,
         document_.ReportError(status.error());
         return status;
     }
+    if (command.Is<raft::sim::SwitchBranch>())
+        FindPagesOfBranch(document_.script(), narrator_context(), narrator_);
     document_.OnCommand(command);
     return raft::sim::Status::Ok();
 }
