@@ -545,6 +545,12 @@ class ScriptReloader {
         }
         if (change == session::FileChange::kNone) return {};
         raft::LocalizedText problem = DescribeProblem(path, script);
+        const session::Work& work = workspace_.script_work();
+        if (work.has_unsaved_panels() && work.LacksPanelsOf(script.panel_lines)) {
+            problem = raft::sim::JoinSentences(
+                _("The file's panels have changed, but Export still shows your unsaved ones."),
+                problem);
+        }
         if (change != session::FileChange::kReplaced) return problem;
         return raft::sim::JoinSentences(
             raft::FormatText(_("{file} has changed, and was reloaded. The "
