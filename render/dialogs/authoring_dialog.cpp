@@ -107,8 +107,9 @@ class AuthoringDialog {
             state_.is_focus_pending = true;
         }
         AddTabs(form);
-        if (state_.tab != Tab::kSave) AddOrphans(form);
         if (state_.tab != Tab::kSave) {
+            AddStepNotes(form);
+            AddOrphans(form);
             state_.step_tab = state_.tab;
             state_.has_shown_draft = true;
         }
@@ -147,6 +148,34 @@ class AuthoringDialog {
             state_.tab = tab;
             state_.is_focus_pending = true;
         }
+    }
+
+    // Says why the page on screen cannot be edited, and offers its unfinished rewordings.
+    void AddStepNotes(Form& form) {
+        if (state_.step_commands.empty() && state_.can_add_step &&
+            view_.app_state.narration.page > 0) {
+            form.Note(
+                _("The run has left the step on screen. To edit that step, first add a step here, "
+                  "or choose Start over."));
+        }
+        if (state_.rewording_tab) return;
+        const auto unfinished = std::ranges::find_if(drafts_.rewordings, [&](const Rewording& one) {
+            return CanEdit(TabOf(one)) && IsUnfinished(one, TabOf(one));
+        });
+        if (unfinished == drafts_.rewordings.end()) return;
+        if (form.Button(_("Continue your draft of this step"))) FillFromStep(TabOf(*unfinished));
+        form.NewLine();
+    }
+
+    // Returns whether `rewording` was begun on `tab` of the page on screen, and has changes.
+    // REQUIRES: `CanEdit(tab)`.
+    [[nodiscard]] bool IsUnfinished(const Rewording& rewording, Tab tab) const {
+        const std::vector<raft::sim::Command> commands = CommandsEditedBy(tab);
+        const auto is_in_step = [&](const raft::sim::Command& command) {
+            return std::ranges::count(commands, command) > 0;
+        };
+        return rewording.is_changed() && rewording.language == view_.ui.language &&
+               std::ranges::all_of(rewording.script_commands, is_in_step);
     }
 
     // Offers the drafts whose steps are gone. None takes the place of other typed text.
@@ -506,13 +535,8 @@ class AuthoringDialog {
         CopyTextsOfStep();
         opened.old_commands = opened.new_commands = Commands();
         opened.script_commands = CommandsEditedBy(tab);
-        const auto is_in_step = [&](const raft::sim::Command& command) {
-            return std::ranges::count(opened.script_commands, command) > 0;
-        };
-        const auto unfinished = std::ranges::find_if(all, [&](const Rewording& one) {
-            return one.is_changed() && one.language == opened.language &&
-                   std::ranges::all_of(one.script_commands, is_in_step);
-        });
+        const auto unfinished =
+            std::ranges::find_if(all, [&](const Rewording& one) { return IsUnfinished(one, tab); });
         if (unfinished == all.end()) return;
         if (unfinished->script_commands != opened.script_commands)
             AddGainedTexts(opened.draft, unfinished->draft);
@@ -583,14 +607,19 @@ class AuthoringDialog {
         form.Note(warns ? _("A text that you have changed loses its translations.")
                         : incomplete_reason);
         const auto submit = [&] { view_.PostIntent(DraftAsEdit()); };
-        const auto delete_step = [&] { view_.PostIntent(EditStep{Kind::kDelete}); };
+        EditStep deletion{Kind::kDelete};
+        if (state_.tab == Tab::kNote && CanEdit(Tab::kNote))
+            deletion.commands = CommandsEditedBy(Tab::kNote);
+        const auto delete_step = [&] { view_.PostIntent(deletion); };
         const std::optional<Tab> tab = EditingTab();
         const bool has_draft =
             is_rewording() ? drafts_.rewordings.back().is_changed() : draft().has_text();
         // All are always shown, so that none takes the place of another.
         form.Actions(
             {{"###discard-draft", _("Discard draft"), [&] { AskBeforeDiscarding(); }, has_draft},
-             {"###delete-step", _("Delete this step"), delete_step, !state_.step_commands.empty()},
+             {"###delete-step",
+              deletion.commands.empty() ? _("Delete this step") : _("Delete the note"), delete_step,
+              !state_.step_commands.empty()},
              {"###edit-step", _("Edit this step"), [&] { FillFromStep(*tab); },
               tab && !is_rewording()},
              {"###add-step", is_rewording() ? _("Replace") : _("Add here"), submit,

@@ -27,6 +27,22 @@ bool StepDrafts::has_text() const {
     return new_step.has_text() || std::ranges::any_of(rewordings, &Rewording::is_changed);
 }
 
+std::string StepDrafts::Excerpt() const {
+    constexpr std::size_t kBytesMax = 30;
+    std::string typed;
+    const auto take_from = [&](const StepDraft& draft, raft::Language language) {
+        AnyTextOf(draft, [&](const AuthoredText& text) {
+            if (typed.empty() && text.Result(language) != text.original) typed = text.trimmed();
+            return !typed.empty();
+        });
+    };
+    take_from(new_step, {});
+    for (const Rewording& one : rewordings) take_from(one.draft, one.language);
+    if (typed.empty()) return "…";  // Only a verdict was changed, or a text was erased.
+    if (typed.size() <= kBytesMax) return typed;
+    return "…" + typed.substr(raft::TruncateUtf8(typed, typed.size() - kBytesMax).size());
+}
+
 static bool HasStepOf(const Rewording& rewording, const raft::sim::Script& script) {
     return std::ranges::all_of(rewording.script_commands, [&](const raft::sim::Command& command) {
         return std::ranges::count(script.lines, command, &raft::sim::Script::Line::command) > 0;

@@ -82,6 +82,8 @@ struct StepDrafts {
     std::vector<Rewording> rewordings{};  // The one that was opened last is last.
 
     [[nodiscard]] bool has_text() const;
+    // Returns the end of a typed text, where two versions of a draft usually differ.
+    [[nodiscard]] std::string Excerpt() const;
     // Returns whether all pending rewordings could be continued in `script`.
     [[nodiscard]] bool CanContinueIn(const raft::sim::Script& script) const;
     // Call when `script` becomes that of the work.

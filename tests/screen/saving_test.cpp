@@ -449,7 +449,7 @@ TEST_CASE("saving: rewording keeps the comment at the end of a line") {
                 .ok());
     window.Settle();
     window.Save();
-    CHECK(window.FileHas("a.raft", "\n# Say \"one\".\nsay \"Two.\""));
+    CHECK(window.FileHas("a.raft", "\nsay \"Two.\"  # Say \"one\".\n"));
 }
 
 TEST_CASE("saving: it asks if later lines fail after the user's actions, and keeps them") {
@@ -2026,6 +2026,51 @@ TEST_CASE("saving: Undo returns to the caption of its action, and the next one f
         CHECK(caption() == "Three");
         CHECK(window.workspace.run().cluster().servers()[0].up() != redoes);
     }
+}
+
+TEST_CASE("saving: the caption follows a seek and a switch of branches") {
+    Window window;
+    window.Open("cluster 3\nsay \"One\"\nrun 9ms\nsay \"Two\"\nrun 9ms\nsay \"Three\"\n");
+    const auto caption_after = [&](const std::string& line) {
+        line.empty() ? window.NextPage() : window.Do(line);
+        return std::string(window.workspace.run().narration().text.english());
+    };
+    window.NextPage();
+    window.NextPage();
+    CHECK(caption_after("goto 4ms") == "One");
+    CHECK(caption_after("goto 12ms") == "Two");
+    CHECK(caption_after("goto 4ms") == "One");
+    window.Do("branch other");
+    window.Do("crash S1");
+    window.Do("switch main");
+    CHECK(caption_after("goto end") == "Three");
+    CHECK(caption_after("switch other") == "One");
+    CHECK(caption_after("") == "Two");
+    CHECK(caption_after("") == "Three");
+}
+
+TEST_CASE("saving: a reworded question keeps each comment in its place") {
+    Window window;
+    const std::string rest =
+        "  # Hard\n# First\nchoice \"A\" right\n# Second\nchoice \"B\" wrong\n";
+    window.Open("cluster 3\n# Above\nask \"Old\"" + rest);
+    window.BeginRewording("New");
+    CHECK(window.workspace.work().drafts().Excerpt() == "New");
+    window.OpenDialog(Dialog::kAuthoring);
+    window.Click("Continueyourdraft");
+    window.Click("Replace");
+    window.Save();
+    CHECK(window.FileHas("a.raft", "# Above\nask \"New\"" + rest));
+}
+
+TEST_CASE("saving: a note can be deleted without its step") {
+    Window window;
+    window.Open("cluster 3\nnote S1 \"First\"\nnote S2 \"Second\"\nsay \"One\"\n");
+    window.OpenDialog(Dialog::kAuthoring);
+    window.Click("NoteQuestion");
+    window.Click("Deletethenote");
+    window.Save();
+    CHECK(window.FileHas("a.raft", "cluster 3\nnote S2 \"Second\"\nsay \"One\"\n"));
 }
 
 TEST_CASE("saving: a caption keeps the name of the only branch") {

@@ -36,6 +36,7 @@
 #include "app/session/scripts/link.h"
 #include "app/session/scripts/scenarios.h"
 #include "app/session/storage/export_paths.h"
+#include "app/session/storage/work_format.h"
 #include "app/session/workspace/address.h"
 #include "app/session/workspace/authoring.h"
 #include "app/session/workspace/demo_cluster.h"
@@ -420,8 +421,9 @@ std::vector<views::RecentItem> RecentItemsOf(const Workspace& workspace, views::
         if (!platform.choose_file) NoteMissingFile(record.file, cache.items.back());
         if (!record.drafts.empty()) {
             views::RecentItem& item = cache.items.back();
-            item.summary =
-                raft::FormatText(_("Has a draft · {summary}"), {{"summary", item.summary}});
+            item.summary = raft::FormatText(
+                _("Has a draft, “{text}” · {summary}"),
+                {{"text", ParseDrafts(record.drafts).Excerpt()}, {"summary", item.summary}});
         }
     }
     return cache.items;
@@ -987,28 +989,31 @@ struct Dispatcher {
         // The edit may make new work, to which the other drafts and the panels then belong.
         const std::vector<views::EditedPanel> panels = workspace.saved_work().panels();
         views::StepDrafts drafts = std::exchange(workspace.script_work().drafts(), {});
-        const bool deletes_answer =
-            edit.kind == views::EditStep::Kind::kDelete && HasAnswerPage(workspace.saved_run());
-        const auto kept = EditStep(workspace, edit);
+        const auto effects = EditStep(workspace, edit);
         workspace.FinishWork();  // Canceling the load would discard the typed step.
-        if (kept.ok()) drafts.OnEdit(edit);
+        if (effects.ok()) drafts.OnEdit(edit);
         workspace.script_work().SetDrafts(std::move(drafts));
-        if (kept.ok()) workspace.script_work().panels() = panels;
-        const raft::LocalizedText message =
-            !kept.ok() ? kept.error()
-            : kept.value() == KeptBranches::kCurrent
-                ? _("The edited script has only this branch. The previous run keeps all branches.")
-            : deletes_answer ? _("The question was deleted together with the next step, its "
-                                 "answer. Undo restores both.")
-            : edit.kind == views::EditStep::Kind::kDelete
-                ? _("The step was deleted.")
-                : _("To keep or share your steps, choose Menu > Save as a script.");
+        ui.toast_text =
+            (effects.ok() ? DescribeEdit(edit, effects.value()) : effects.error()).In(ui.language);
+        if (!effects.ok()) return false;
+        workspace.script_work().panels() = panels;
+        ui.Close(views::Dialog::kAuthoring);
+        return true;
+    }
+    [[nodiscard]] raft::LocalizedText DescribeEdit(const views::EditStep& edit,
+                                                   const EditEffects& effects) const {
+        if (effects.drops_branches)
+            return _(
+                "The edited script has only this branch. The previous run keeps all branches.");
+        if (effects.deletes_answer)
+            return _(
+                "The question was deleted together with the next step, its answer. Undo restores "
+                "both.");
         // The overview of the slides shows the result, and has a button for saving.
-        ui.toast_text = kept.ok() && !deletes_answer && ui.IsOpen(views::Dialog::kEditSlides)
-                            ? ""
-                            : message.In(ui.language);
-        if (kept.ok()) ui.Close(views::Dialog::kAuthoring);
-        return kept.ok();
+        if (ui.IsOpen(views::Dialog::kEditSlides)) return {};
+        if (edit.kind != views::EditStep::Kind::kDelete)
+            return _("To keep or share your steps, choose Menu > Save as a script.");
+        return edit.commands.empty() ? _("The step was deleted.") : _("The note was deleted.");
     }
     void Handle(views::ShareScript share) const {
         // A confirmation repeats `share`, which must not add the step again.

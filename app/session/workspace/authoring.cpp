@@ -20,6 +20,7 @@
 #include "raft/sim/events/describe.h"
 #include "raft/sim/events/situation_sentence.h"
 #include "raft/sim/history/history_script.h"
+#include "raft/sim/script/command_table.h"
 #include "raft/sim/script/figure_commands.h"
 #include "raft/sim/script/history_commands.h"
 #include "raft/sim/script/lesson_commands.h"
@@ -458,18 +459,58 @@ Result<ScriptInLines> EditableLines(const Run& run) {
 
 // ---- Editing ----
 
-// Gives `page` the comments that ended `old_lines`. That of a changed line gets a line of its own.
-void KeepTrailingComments(std::span<const std::string> old_lines, ScriptLines& page) {
-    for (const std::string& old_line : old_lines) {
-        const std::string_view comment = TrailingComment(old_line);
-        if (comment.empty() || std::ranges::count(page, old_line) > 0) continue;
-        const auto unchanged = std::ranges::find(page, sim::Print(CommandIn(old_line)));
-        if (unchanged != page.end()) {
-            *unchanged = old_line;
+bool DeletesPage(const views::EditStep& edit) {
+    return edit.kind == views::EditStep::Kind::kDelete && edit.commands.empty();
+}
+
+// Returns the commands of `edited` with the comments and blank lines of `old_lines`. Each stays
+// above or behind its command, or the reworded one. Those of a removed command precede the last.
+ScriptLines WithComments(std::span<const std::string> old_lines, ScriptLines edited) {
+    struct Block {
+        std::string line{};
+        ScriptLines above{};
+    };
+    const auto is_comment = [](const std::string& line) {
+        return raft::Trim(line).empty() || raft::Trim(line).starts_with('#');
+    };
+    std::vector<Block> unmatched;
+    ScriptLines above;
+    for (const std::string& line : old_lines) {
+        if (is_comment(line)) {
+            above.push_back(line);
         } else {
-            page.emplace(page.end() - 1, comment);
+            unmatched.push_back({line, std::exchange(above, {})});
         }
     }
+    std::erase_if(edited, is_comment);
+    // What precedes the first command may be the script's header, which must stay first.
+    ScriptLines lines = std::exchange(unmatched.front().above, {});
+    for (const std::string& line : edited) {
+        const sim::Command command = CommandIn(line);
+        const auto command_of = [](const Block& block) { return CommandIn(block.line); };
+        const auto is_reworded = [&](const sim::Command& old) {
+            return &CommandSpecOf(old) == &CommandSpecOf(command) &&
+                   std::ranges::count(edited, old, CommandIn) == 0;
+        };
+        auto old = std::ranges::find(unmatched, command, command_of);
+        const bool is_unchanged = old != unmatched.end();
+        if (!is_unchanged) old = std::ranges::find_if(unmatched, is_reworded, command_of);
+        if (old == unmatched.end()) {
+            lines.push_back(line);
+            continue;
+        }
+        std::ranges::move(old->above, std::back_inserter(lines));
+        const std::string comment(TrailingComment(old->line));
+        lines.push_back(is_unchanged ? old->line : line);
+        if (!is_unchanged && !comment.empty()) lines.back() += "  " + comment;
+        unmatched.erase(old);
+    }
+    for (const Block& removed : unmatched) {
+        lines.insert(lines.end() - 1, removed.above.begin(), removed.above.end());
+        const std::string_view comment = TrailingComment(removed.line);
+        if (!comment.empty()) lines.emplace(lines.end() - 1, comment);
+    }
+    return lines;
 }
 
 // Applies `edit` to the page on screen. Afterwards, `insert_index` is the end of that page.
@@ -492,7 +533,7 @@ void EditPage(ScriptInLines& script, const views::EditStep& edit) {
         std::erase_if(page_lines,
                       [&](const std::string& line) { return matches(CommandIn(line)); });
     };
-    if (edit.kind == Kind::kDelete) {
+    if (DeletesPage(edit)) {
         // A next page without a title of its own shows this one's title and points.
         const auto next = std::ranges::find_if(
             end, script.lines.end(),
@@ -509,9 +550,10 @@ void EditPage(ScriptInLines& script, const views::EditStep& edit) {
         });
     } else if (has_annotation) {
         const auto old_annotation = find(std::mem_fn(&sim::Command::Is<sim::Annotation>));
-        if (edit.kind == Kind::kReplace && old_annotation != page_lines.end())
+        if (edit.kind != Kind::kAdd && old_annotation != page_lines.end())
             page_lines.erase(old_annotation);
-        page_lines.insert(find(is_text), sim::Print(edit.commands.front()));
+        if (edit.kind != Kind::kDelete)
+            page_lines.insert(find(is_text), sim::Print(edit.commands.front()));
     } else {
         const auto old_title = find(std::mem_fn(&sim::Command::Is<sim::SlideTitle>));
         const bool has_slide_title = edit.commands.front().Is<sim::SlideTitle>();
@@ -533,7 +575,7 @@ void EditPage(ScriptInLines& script, const views::EditStep& edit) {
             page_lines.insert(is_last ? page_lines.end() : find(is_text), sim::Print(command));
         }
     }
-    if (edit.kind != Kind::kDelete) KeepTrailingComments({begin, end}, page_lines);
+    if (!DeletesPage(edit)) page_lines = WithComments({begin, end}, page_lines);
     script.lines.insert(script.lines.erase(begin, end), page_lines.begin(), page_lines.end());
     script.insert_index = *script.page_start_index + page_lines.size();
 }
@@ -619,14 +661,16 @@ std::size_t EndWithAnswer(const Run& run) {
 }
 
 // Deletes the page after the question that ends at `script.insert_index`, if that is its answer.
-void DeleteAnswer(ScriptInLines& script, const Run& run) {
+// Returns whether it is.
+bool DeleteAnswer(ScriptInLines& script, const Run& run) {
     const std::size_t end = EndWithAnswer(run);
-    if (end == run.lesson().narrator().page_end_line()) return;
+    if (end == run.lesson().narrator().page_end_line()) return false;
     const sim::Script::Line& answer = run.script().script.lines[end - 1];
     ScriptInLines answer_page{std::move(script.lines), static_cast<std::size_t>(answer.line_number),
                               script.insert_index};
     EditPage(answer_page, {views::EditStep::Kind::kDelete});
     script.lines = std::move(answer_page.lines);
+    return true;
 }
 
 // Returns whether the page on screen follows a question, and another slide would become the answer
@@ -957,15 +1001,11 @@ std::vector<sim::Command> StepCommands(const Run& run) {
     return commands;
 }
 
-bool HasAnswerPage(const Run& run) {
-    return ShowsUnchangedPage(run) && EndWithAnswer(run) != run.lesson().narrator().page_end_line();
-}
-
 bool CanAddStep(const Run& run) {
     return EditableLines(run).ok();
 }
 
-Result<KeptBranches> EditStep(Workspace& workspace, const views::EditStep& edit) {
+Result<EditEffects> EditStep(Workspace& workspace, const views::EditStep& edit) {
     using Kind = views::EditStep::Kind;
     Run& run = workspace.saved_run();
     const std::unique_ptr<Run> rewritten = WithBookmarksInText(run);
@@ -973,7 +1013,8 @@ Result<KeptBranches> EditStep(Workspace& workspace, const views::EditStep& edit)
     auto script_in_lines = EditableLines(source);
     if (!script_in_lines.ok()) return Error{script_in_lines.error()};
     ScriptInLines& script = script_in_lines.value();
-    if (edit.kind == Kind::kDelete && script.page_start_index) {
+    bool deletes_answer = false;
+    if (DeletesPage(edit) && script.page_start_index) {
         if (SeparatesQuestionFromNextSlide(source)) {
             return Error{!source.narration().prompt.empty()
                              ? _("Without this slide, the next one would answer the previous "
@@ -982,7 +1023,7 @@ Result<KeptBranches> EditStep(Workspace& workspace, const views::EditStep& edit)
                                  "answer. Reword this "
                                  "slide, or drop the question, which drops both.")};
         }
-        DeleteAnswer(script, source);
+        deletes_answer = DeleteAnswer(script, source);
     }
     EnsureTitle(script, run);
     if (script.page_start_index &&
@@ -1021,11 +1062,11 @@ Result<KeptBranches> EditStep(Workspace& workspace, const views::EditStep& edit)
             KeepScriptIfLinesAreLost(workspace, work, JoinLines(script.lines));
         if (may_lack_lines) work.NoteThatFileMayHaveMore();
         workspace.Edit(std::move(edited.value()), page,
-                       edit.kind == Kind::kAdd      ? _("A step was added.")
-                       : edit.kind == Kind::kDelete ? _("A step was deleted.")
-                                                    : _("A step was edited."));
+                       edit.kind == Kind::kAdd ? _("A step was added.")
+                       : DeletesPage(edit)     ? _("A step was deleted.")
+                                               : _("A step was edited."));
     }
-    return script.kept_branches;
+    return EditEffects{drops_branches, deletes_answer};
 }
 
 std::vector<std::size_t> ExampleStarts(const LoadedScript& lecture) {

@@ -26,21 +26,23 @@ namespace app::session {
 // no page is shown, or the user has acted or moved in time since.
 [[nodiscard]] std::vector<raft::sim::Command> StepCommands(const Run& run);
 
-// Returns whether the page on screen is a question that the next page answers. Deleting the
-// question deletes that page too.
-[[nodiscard]] bool HasAnswerPage(const Run& run);
-
 // Returns whether `EditStep` can add a step at the current position. It replays the script.
 [[nodiscard]] bool CanAddStep(const Run& run);
 
 // Which branches of a run a script has.
 enum class KeptBranches : std::uint8_t { kCurrent, kAll };
 
-// Carries out `edit`, and opens the result at the page that it concerns. Returns which branches of
-// the run that has. If it lacks a branch or an answer, it is new work, and the run stays as it is.
+// What an edit has done beyond the request.
+struct EditEffects {
+    bool drops_branches = false;  // The edited script has only the current branch.
+    bool deletes_answer = false;  // The page that answered a deleted question went with it.
+};
+
+// Carries out `edit`, and opens the result at the page that it concerns. If that lacks a branch or
+// an answer of the user, it is new work, and the run stays as it is.
 // Returns an error, and changes nothing, if it would not be a valid script, or if deleting a
 // step would make another slide an answer.
-[[nodiscard]] Result<KeptBranches> EditStep(Workspace& workspace, const views::EditStep& edit);
+[[nodiscard]] Result<EditEffects> EditStep(Workspace& workspace, const views::EditStep& edit);
 
 // Returns the number of the first slide of each example of `lecture`, in order. It is empty if the
 // script's text is not available, or has scenes.
