@@ -441,6 +441,10 @@ void FactLog::AddRoleChange(const Event& event, const RoleChanged& body) {
     if (body.reason == RoleReason::kStarted && event.circumstances) {
         std::vector<NamedEntry> lost = RemoveHolder(event, event.circumstances->first_index);
         if (lost.empty() || milestones_.empty() || milestones_.back().event != event.cause) return;
+        const auto crash =
+            std::ranges::find(milestones_, servers_[server].crash_event, &RunFact::event);
+        milestones_.back().is_unsaved = crash != milestones_.end() && crash->last_index != 0 &&
+                                        crash->first_index <= lost.front().id.index;
         milestones_.back().entries = std::move(lost);
         revision_ += 1;
     }

@@ -177,8 +177,13 @@ class FactWording {
                                  {{"candidate", Whom(restart.forgotten_vote)},
                                   {"term", restart.forgotten_vote_term}}));
         }
-        if (!fact_.entries.empty())
-            explanation = JoinSentences(explanation, Say(_("It no longer had {entries}.")));
+        if (!fact_.entries.empty()) {
+            explanation = JoinSentences(
+                explanation,
+                Say(fact_.is_unsaved
+                        ? _("It no longer had {entries}, which had not reached its disk.")
+                        : _("It no longer had {entries}.")));
+        }
         return {Say(restart.includes_crash ? _("{server} crashed and restarted.")
                                            : _("{servers} restarted.")),
                 explanation,
@@ -426,17 +431,19 @@ class FactWording {
     FactText operator()(const facts::Committed& committed) const {
         const CommitAdvanced& commit = committed.commit;
         const ServerMask stored = commit.stored_by_mask & ~committed.miscounted_mask;
-        const std::vector<NodeId> holders = ServersIn(stored);
+        const std::vector<NodeId> holders = ServersIn(commit.stored_by_mask);
+        MsgId text =
+            committed.miscounted_mask == 0
+                ? _("{server} committed {entries}, known to be stored on {holders}.")
+                : _("{server} committed {entries}, which it believed to be stored on {holders}.");
+        if (holders.empty() || holders.size() > kNamedServersMax)
+            text = _("{server} committed {entries}.");
         const auto share = [&](ServerMask voters) {
             return Share{static_cast<std::uint32_t>(std::popcount(stored & voters)),
                          static_cast<std::uint32_t>(std::popcount(voters))};
         };
-        return {committed.configuration
-                    ? DescribeCommittedConfiguration(committed.configuration)
-                    : Say(holders.empty() || holders.size() > kNamedServersMax
-                              ? _("{server} committed {entries}.")
-                              : _("{server} committed {entries}, known to be stored on {holders}."),
-                          {{"holders", ListOfServers(holders)}}),
+        return {committed.configuration ? DescribeCommittedConfiguration(committed.configuration)
+                                        : Say(text, {{"holders", ListOfServers(holders)}}),
                 DescribeMiscount(committed),
                 DescribeMajority(_("Copies on {count} of {all} voters are a majority."),
                                  share(commit.voters_mask), share(commit.outgoing_voters_mask))};

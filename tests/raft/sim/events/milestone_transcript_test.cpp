@@ -110,11 +110,19 @@ TEST_CASE("transcript: a stale read, and requests that fail") {
           "S2 rejected C1's write x=1, and named S1 as the leader.\n");
 }
 
-TEST_CASE("transcript: a commit names only the servers that have stored the entry") {
+TEST_CASE("transcript: a commit says which of the counted servers lack the entry") {
     CHECK(Transcript("break match-when-sent; " + kElected + "isolate S1",
                      "put x 1 to S1 no-session; run 30ms")
-              .ends_with("S1 committed x=1, known to be stored on S1. It counted S2 to S5, which "
-                         "did not have x=1 on disk.\n"));
+              .ends_with("S1 committed x=1, which it believed to be stored on S1 to S5. It counted "
+                         "S2 to S5, which did not have x=1 on disk.\n"));
+}
+
+TEST_CASE("transcript: a restart tells an unsaved entry from one that the disk has lost") {
+    const std::string write = "put x 1 to S1 no-session; run 30ms; crash S2; ";
+    CHECK(Tells(kElected + "fsync S2 1s; " + write + "restart S2",
+                "It no longer had x=1, which had not reached its disk."));
+    const std::string wiped = kElected + write + "wipe S2; restart S2";
+    CHECK_FALSE(Tells(wiped, "had not reached its disk"));
 }
 
 TEST_CASE("transcript: a write or a read is stuck, however slow a link once was") {

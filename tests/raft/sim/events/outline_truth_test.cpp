@@ -293,6 +293,16 @@ constexpr SentenceKind kSentenceKinds[] = {
              return r.CountIn(r.now().server(id).disk().durable().log) == r.Names().size();
          });
      }},
+    {"{a} committed {entries}, which it believed to be stored on {servers}.",
+     [](const Reading& r) {
+         // A leader that commits its own removal has no matchIndex afterwards.
+         const Leader* const leader = r.A().leading();
+         return Commits(r) && r.Each("servers", [&](NodeId id) {
+             const Progress* const progress = leader ? leader->ProgressOf(id) : nullptr;
+             return progress == nullptr ||
+                    progress->match_index > r.before().server(r.a()).node().commit_index();
+         });
+     }},
     {"It counted {servers}, which did not have all of {entries} on disk.",
      [](const Reading& r) {
          return r.Each("servers", [&](NodeId id) {
@@ -325,10 +335,11 @@ constexpr SentenceKind kSentenceKinds[] = {
          return r.WasCommitted(r.past) ||
                 r.Lacks(r.now().simulation().safety_monitor.committed_log());
      }},
-    {"It no longer had {entries}.",
+    // No disk of these runs loses what it has saved.
+    {"It no longer had {entries}, which had not reached its disk.",
      [](const Reading& r) {
          return r.Lacks(r.A().log()) && std::ranges::any_of(r.past, [&](const Cluster& state) {
-                    return r.Has(state, r.a());
+                    return r.Has(state, r.a()) && r.Lacks(state.server(r.a()).disk().durable().log);
                 });
      }},
     {"Its term had gone back from {old} to {term}.",
