@@ -69,17 +69,18 @@ std::vector<RuleAnswer::Change> ChangesOf(const FailingRun* run, const BugSet& b
     constexpr MsgId kOwnVerdicts[] = {
         _("That change alone is unsafe."), _("That change alone can stall."),
         _("That change alone, without further extensions, has no known problem.")};
+    constexpr MsgId kUnneededRoles[] = {
+        _("That change violates safety in other runs, but is not needed for this failure."),
+        _("That change causes a stall in other runs, but is not needed for this failure."),
+        _("That change is not needed for this failure.")};
     std::vector<RuleAnswer::Change> changes;
     if (bugs.List().size() == 1) return changes;
     for (const Bug bug : bugs.List()) {
-        RuleAnswer::Change change{bug,
-                                  kOwnVerdicts[static_cast<std::size_t>(VerdictOfReason(bug))]};
+        const auto verdict = static_cast<std::size_t>(VerdictOfReason(bug));
         const bool matters = run == nullptr || run->needed_bugs.Has(bug);
-        if (run != nullptr) {
-            change.role = sim::JoinSentences(
-                matters ? _("Needed for this failure.") : _("Not needed for this failure."),
-                change.role);
-        }
+        RuleAnswer::Change change{bug, matters ? kOwnVerdicts[verdict] : kUnneededRoles[verdict]};
+        if (run != nullptr && matters)
+            change.role = sim::JoinSentences(_("Needed for this failure."), change.role);
         if (const LocalizedText reason = MatchingReason(bug, run); matters && !reason.empty()) {
             change.argument =
                 FormatText(_("The argument about that rule alone: {reason}"), {{"reason", reason}});

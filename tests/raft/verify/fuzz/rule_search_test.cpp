@@ -323,7 +323,9 @@ TEST_CASE("rule search: with several changes, a reason says which change it is a
                                     "Needed for this failure. That change alone can stall. The "
                                     "argument about that rule alone: ")));
     CHECK(HasSubstring(
-        stall, about(kVoteForAll, "Not needed for this failure. That change alone is unsafe.\n")));
+        stall,
+        about(kVoteForAll,
+              "That change violates safety in other runs, but is not needed for this failure.\n")));
     CHECK(HasSubstring(
         reason_of({kNoSelfVote, kAskAMajority}),
         about(kAskAMajority, "Needed for this failure. That change alone can stall.")));
