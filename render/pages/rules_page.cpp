@@ -9,6 +9,7 @@
 #include <utility>
 #include <vector>
 
+#include "raft/base/text.h"
 #include "raft/course/practice.h"
 #include "raft/sim/events/rules.h"
 #include "raft/sim/script/bug_table.h"
@@ -186,7 +187,7 @@ bool IsVerdictHidden(const View& view) {
     return state.votes_first && state.voted_rules != view.ui.changed_rules;
 }
 
-// Returns two lines: the role and term of `server`, and its vote.
+// Returns two lines: the role and term of `server`, and its vote or, for a leader, its voters.
 std::array<std::string, 2> DescribeBallot(const View& view, const raft::sim::Server& server) {
     const raft::Node& node = server.node();
     MsgId role = _("Follower");
@@ -195,7 +196,12 @@ std::array<std::string, 2> DescribeBallot(const View& view, const raft::sim::Ser
     if (node.role() == raft::Role::kLeader) role = _("Leader");
     if (!server.up()) role = _("Crashed");
     std::string vote;
-    if (const auto candidate = node.voted_for()) {
+    if (const raft::Leader* const leader = node.leading()) {
+        std::vector<std::string> voters;
+        for (const raft::NodeId id : leader->elected_by) voters.push_back(raft::PrintServer(id));
+        std::ranges::sort(voters);
+        vote = view.translator.Say(_("votes: {servers}"), {{"servers", raft::Join(voters, " ")}});
+    } else if (const auto candidate = node.voted_for()) {
         vote = view.translator.Say(
             candidate == node.id() ? _("voted for itself") : _("voted for {server}"),
             {{"server", raft::PrintServer(*candidate)}});
@@ -233,17 +239,31 @@ void DrawBallot(const View& view, Canvas& canvas, const raft::sim::Server& serve
     }
 }
 
-// Adds the picture of one step of `run`: its logs or, if the run has no entries, its votes.
+bool HasAnyEntry(const raft::sim::Cluster& cluster) {
+    return std::ranges::any_of(cluster.servers(), [](const raft::sim::Server& server) {
+        return server.node().log().last_index() > 0;
+    });
+}
+
+// Whether `node` has become a candidate or a leader in this step of `run`.
+bool CampaignsInStep(const raft::Node& node, const raft::verify::FailingRun& run,
+                     std::size_t step) {
+    if (node.role() != raft::Role::kCandidate && node.role() != raft::Role::kLeader) return false;
+    if (step == 0 || !run.outline_clusters[step - 1].Has(node.id())) return true;
+    const raft::Node& before = run.outline_clusters[step - 1].server(node.id()).node();
+    return before.role() != node.role() || before.current_term() != node.current_term();
+}
+
+// Adds the picture of one step of `run`. Until the first entry, it has the vote of each server.
+// From then on it has the logs, and the votes of each new candidate or leader.
 void AddStepPicture(Form& form, const raft::verify::FailingRun& run, std::size_t step,
                     LogColumns& columns) {
-    for (const raft::sim::Cluster& cluster : run.outline_clusters) {
-        for (const raft::sim::Server& server : cluster.servers()) {
-            if (server.node().log().last_index() > 0)
-                return AddLogsPanel(form, form.view, run.outline_clusters, step, columns);
-        }
-    }
+    const bool shows_logs =
+        std::ranges::any_of(std::span(run.outline_clusters).first(step + 1), HasAnyEntry);
+    if (shows_logs) AddLogsPanel(form, form.view, run.outline_clusters, step, columns);
     const float height = std::min(3.2F * form.view.theme.font_size.small, form.room().x / 4.5F);
     for (const raft::sim::Server& server : run.outline_clusters[step].servers()) {
+        if (shows_logs && !CampaignsInStep(server.node(), run, step)) continue;
         const auto [role, vote] = DescribeBallot(form.view, server);
         form.NewLine();
         form.Picture(

@@ -129,6 +129,14 @@ TEST_CASE("rules page: the picture of a run without entries shows the votes") {
     CHECK(FindFrameText("votedforitselfS3Candidate"));
 }
 
+TEST_CASE("rules page: the elections of a run with entries show their votes too") {
+    RulesFixture fixture;
+    fixture.LetLongerLogWin();
+    fixture.Click("Showlarge");
+    CHECK(FindFrameText("Leader,term1votes:S"));
+    CHECK(FindFrameText("Leader,term2votes:S"));
+}
+
 TEST_CASE("rules page: a class votes first, and then gets the reason and a picture of each step") {
     RulesFixture fixture;
     fixture.Click("Letmeguess");
