@@ -6,6 +6,7 @@
 
 #include "raft/sim/events/why_not_analysis.h"
 #include "raft/sim/script/bug_table.h"
+#include "raft/sim/script/fault_commands.h"
 #include "raft/sim/script/setup_commands.h"
 
 namespace raft::sim {
@@ -114,10 +115,18 @@ std::optional<Micros> TimeToImminentGoal(const Cluster& cluster, const Goal& goa
     return TimeToGoal(cluster, goal, 2 * cluster.options().node.election_timeout_max, 0);
 }
 
-// Whether the cluster is not stalled, and reaches `goal` under its present or first leader.
-bool NeedsOnlyTime(const Cluster& cluster, const Goal& goal) {
-    return !OverdueGoal(cluster) && TimeToGoal(cluster, goal, 2 * StableLeaderDuration(cluster),
-                                               RunningLeader(cluster) ? 0 : 1);
+// Whether the cluster reaches `goal` under its present or first leader once no server is paused.
+// False if it is stalled without a paused server.
+bool NeedsOnlyTimeOrResume(const Cluster& cluster, const Goal& goal) {
+    if (OverdueGoal(cluster) && std::ranges::none_of(cluster.servers(), &Server::paused))
+        return false;
+    Cluster copy = cluster;
+    for (const Server& server : cluster.servers()) {
+        if (server.paused() && !copy.Do(Resume{server.id()}).ok()) return false;
+    }
+    const int new_leaders_max = RunningLeader(copy) ? 0 : 1;
+    return TimeToGoal(std::move(copy), goal, 2 * StableLeaderDuration(cluster), new_leaders_max)
+        .has_value();
 }
 
 // Whether the goal cannot be reached before this server has written to its disk.
@@ -166,7 +175,7 @@ void CheckSettings(Analysis& why, const Goal& goal) {
     for (const Bug bug : why.options.node.bugs.List()) {
         const auto server = why.options.OnlyServerWith(bug);
         if (!SpecOf(bug).violates_liveness || (server && !IsRunning(why.sim, *server))) continue;
-        if (NeedsOnlyTime(why.cluster, goal)) break;
+        if (NeedsOnlyTimeOrResume(why.cluster, goal)) break;
         why.AddObstacle({kSetting},
                         server ? _("Bug {name} is injected into {a}.")
                                : _("Bug {name} is injected into all servers."),

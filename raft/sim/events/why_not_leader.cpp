@@ -1,5 +1,6 @@
 // Answers why a server has no vote, why there is no leader, and why no leader lasts.
 
+#include <span>
 #include <tuple>
 
 #include "raft/sim/events/translator.h"
@@ -328,6 +329,7 @@ void ExplainLastElection(Analysis& why, NodeId id) {
     why.AddPrecondition(_("{a} needs votes from {majority}."),
                         {A(id), Quorum(why, id, Need::kVote)});
     std::vector<NodeId> unblocked_voters;
+    std::vector<NodeId> voters_after_resume;  // A pause loses no message.
     for (const NodeId voter : CountedVoters(why, id)) {
         const std::size_t old_obstacle_count = why.obstacles().size();
         if (voter != id &&
@@ -337,8 +339,11 @@ void ExplainLastElection(Analysis& why, NodeId id) {
             ReportVoteRejection(why, voter,
                                 SimulateVote(why, voter, id, term, /*is_pre_vote=*/false));
         }
-        if (why.obstacles().size() == old_obstacle_count && IsVotePossible(why, voter, id))
-            unblocked_voters.push_back(voter);
+        if (!IsVotePossible(why, voter, id)) continue;
+        const auto added = std::span(why.obstacles()).subspan(old_obstacle_count);
+        if (added.empty()) unblocked_voters.push_back(voter);
+        if (std::ranges::all_of(added, [](const Obstacle& one) { return one.kind == kPaused; }))
+            voters_after_resume.push_back(voter);
     }
     const bool needs_only_time = IsQuorum(why, id, Need::kVote, unblocked_voters);
     if (needs_only_time) why.obstacles().clear();
@@ -359,7 +364,7 @@ void ExplainLastElection(Analysis& why, NodeId id) {
             {kTime, id}, _("{servers} voted for {candidate} in term {term}."),
             {{"servers", PrintSet(votes)}, {"candidate", PrintServer(id)}, {"term", term}});
     }
-    if (!needs_only_time)
+    if (!IsQuorum(why, id, Need::kVote, voters_after_resume))
         CheckChangedRules(why, id,
                           {Bug::kFirstServerCampaigns, Bug::kCandidateWaits, Bug::kNoSelfVote,
                            Bug::kAskAMajority});
