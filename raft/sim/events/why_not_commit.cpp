@@ -335,12 +335,20 @@ bool CheckSuperseded(Analysis& why, NodeId id, Index index) {
 }
 
 void RequireLogEntry(Analysis& why, NodeId id, Index index) {
-    const Index last_index = why.NodeOf(id).log().last_index();
+    const Node& node = why.NodeOf(id);
+    const Index last_index = node.log().last_index();
     if (last_index >= index) return;
     why.AddPrecondition(_("The leader must have an entry at index {index}."), {{"index", index}},
                         kNeedsLeader);
-    why.AddObstacle({kNoEntry, id, {}, index}, _("{a}'s log ends at index {n}."),
-                    {A(id), {"n", last_index}});
+    const Configuration& members = node.ConfigurationAsOf(last_index);
+    why.AddObstacle({kNoEntry, id, {}, index},
+                    members.joint() ? _("{a}'s log ends at index {n}, without the entry that "
+                                        "completes the membership change from {old} to {new}.")
+                                    : _("{a}'s log ends at index {n}."),
+                    {A(id),
+                     {"n", last_index},
+                     {"old", PrintSet(members.outgoing_voters)},
+                     {"new", PrintSet(members.voters)}});
     const auto& violations = why.cluster.violations();
     if (why.sim.safety_monitor.committed_log().last_index() < index || violations.empty()) return;
     why.preconditions.back().citation = kNeedsDisks;

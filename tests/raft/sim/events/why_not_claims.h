@@ -717,6 +717,14 @@ inline constexpr ClaimKind kEntryClaims[] = {
                     c.Number("n");
      }},
     {"The leader must have an entry at index {index}.", IsRule},
+    {"{a}'s log ends at index {n}, without the entry that completes the membership change from "
+     "{old} to {new}.",
+     [](const Claim& c) {
+         const Index last = c.A().log().last_index();
+         const Configuration& members = c.A().ConfigurationAsOf(last);
+         return last == c.Number("n") && PrintSet(members.outgoing_voters) == c.values.at("old") &&
+                PrintSet(members.voters) == c.values.at("new");
+     }},
     {"{a}'s log ends at index {n}.",
      [](const Claim& c) { return c.A().log().last_index() == c.Number("n"); }},
     {"That index has been committed before, and safety has been violated: {detail}.",

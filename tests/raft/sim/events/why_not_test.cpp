@@ -562,6 +562,12 @@ TEST_CASE("why not: an entry is said to be lost only if it conflicts with a comm
     });
 }
 
+TEST_CASE("why not: a log that ends in a joint configuration names the change") {
+    CheckExamples({{"run 100ms; isolate S1; change {S1 S2}; run 10ms",
+                    "S1 commit 3",
+                    {"completes the membership change from {S1 S2 S3} to {S1 S2}"}}});
+}
+
 TEST_CASE("why not: if waiting works, what delays it is named") {
     std::string diverged = "run 100ms; set backoff naive; isolate S1; ";
     for (int i = 0; i < 8; ++i) diverged += "put x 1 to S1 no-session; ";
