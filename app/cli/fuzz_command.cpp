@@ -111,13 +111,18 @@ Json FailureJson(const FuzzCommandOptions& options, std::uint64_t seed,
             {"script", script}};
 }
 
+// The failed run that this thread is shrinking, or null. The handler of a crash reads it.
+thread_local const raft::verify::FuzzResult* run_being_shrunk = nullptr;
+
 // Shrinks a failing seed and returns the failure with its script.
 Json FailureJson(const FuzzCommandOptions& options, std::uint64_t seed,
                  const raft::verify::FuzzResult& result) {
+    run_being_shrunk = &result;
     auto shrunk = raft::verify::Shrink(result.script, *result.failure);
     std::string& detail = shrunk.failure.detail;
     std::replace(detail.begin(), detail.end(), '\n', ' ');
     const std::string deviation = raft::verify::KnownDeviationBehind(shrunk.script);
+    run_being_shrunk = nullptr;
     if (!deviation.empty()) detail += " (" + deviation + ")";
     std::vector<std::string> lines;
     for (const raft::sim::Command& command : shrunk.commands)
@@ -339,6 +344,13 @@ class FuzzCampaign {
 
     // Saves or prints the script that has led to a crash of the program, or says how to get it.
     void ReportCrash(std::uint64_t seed) const {
+        if (run_being_shrunk != nullptr) {
+            const raft::verify::FuzzFailure& failure = *run_being_shrunk->failure;
+            return SaveCrashScript(
+                seed,
+                UnshrunkScript("The program crashed while shrinking this failure: " + failure.name,
+                               seed, run_being_shrunk->script, failure));
+        }
         const raft::verify::FuzzScript* const recorded = running_script_;
         if (recorded == nullptr || recorded->commands.empty()) {
             // This allocates nothing, since the heap may be damaged.
@@ -355,7 +367,11 @@ class FuzzCampaign {
         auto cluster = *run.commands.front().command.As<raft::sim::MakeCluster>();
         cluster.checks_decisions = options_.bugs.empty();  // The crash may be in a check.
         run.commands.front().command = cluster;
-        const std::string script = UnshrunkScript("The program crashed in this run.", seed, run);
+        SaveCrashScript(seed, UnshrunkScript("The program crashed in this run.", seed, run));
+    }
+
+    // Prints `script` if it has no file to go to.
+    void SaveCrashScript(std::uint64_t seed, const std::string& script) const {
         const std::string name = "crash-" + FileNameOf(options_, seed);
         const bool has_file = !options_.output_path.empty() || !options_.output_dir.empty();
         if (!has_file || !options_.Save(name, script).ok()) {
@@ -366,11 +382,12 @@ class FuzzCampaign {
         (void)FlushStdout();
     }
 
-    [[nodiscard]] std::string UnshrunkScript(const std::string& comment, std::uint64_t seed,
-                                             const raft::verify::FuzzScript& run) const {
+    [[nodiscard]] std::string UnshrunkScript(
+        const std::string& comment, std::uint64_t seed, const raft::verify::FuzzScript& run,
+        const std::optional<raft::verify::FuzzFailure>& failure = {}) const {
         std::string script =
             "# " + comment + "\n# Found by: " + ReproCommand(options_, seed) + "\n";
-        for (const raft::sim::Command& line : ToScriptCommands(run, std::nullopt))
+        for (const raft::sim::Command& line : ToScriptCommands(run, failure))
             script += raft::sim::Print(line) + "\n";
         return script;
     }
