@@ -74,6 +74,7 @@ struct Statement {
     NodeId server;                // Of its event.
     bool concerns_entry = true;   // And not a request that waits, or an election.
     Micros since = 0;             // When the stall began.
+    Index last_index = 0;         // The last entry of a milestone, or 0.
     std::map<std::string, std::string> values{};
 
     [[nodiscard]] const Node& NodeOf(NodeId id) const { return cluster.server(id).node(); }
@@ -346,8 +347,11 @@ constexpr CauseKind kCauseKinds[] = {
     {"a majority had it, but it was from an earlier term",
      [](const Statement& s) {
          const Node& leader = s.NodeOf(s.server);
-         const Index index = leader.commit_index() + 1;
-         const auto term = leader.log().TermAt(index);
+         // A sole voter can go on to commit and compact the entry within the same step.
+         const Index index = s.last_index != 0 ? s.last_index : leader.commit_index() + 1;
+         const Log& committed = s.cluster.simulation().safety_monitor.committed_log();
+         const auto term =
+             (index < leader.log().base().index ? committed : leader.log()).TermAt(index);
          return term && term < leader.current_term() &&
                 IsQuorum(leader.configuration(), Where(s.cluster, [&](NodeId id) {
                              const Log& log = s.NodeOf(id).log();
@@ -620,7 +624,8 @@ struct Auditor {
                            .past = past,
                            .stall = std::nullopt,
                            .server = server,
-                           .concerns_entry = milestones.back().Is<facts::Stuck, facts::HeldBack>()},
+                           .concerns_entry = milestones.back().Is<facts::Stuck, facts::HeldBack>(),
+                           .last_index = milestones.back().last_index},
                           DescribeFact(milestones.back()).sentence.english());
             }
             last_change = event.id;
@@ -974,6 +979,14 @@ TEST_CASE("stated causes: every cause of a stall or a milestone in a random run 
     if (SeedsFromEnvironment()) MESSAGE(count << " runs:" << summary);
     // May not run: these counts need more seeds than the quick tests have.
     if (count >= 300) CHECK_MESSAGE(2 * auditor.counts.size() > std::size(kCauseKinds), summary);
+}
+
+TEST_CASE("stated causes: a sole voter holds an entry back, and commits it in the same step") {
+    Run run;
+    REQUIRE(run.Type("cluster 2; timeout S1; run 100ms; put x 0; run 100ms; remove S1; run 2s"));
+    Auditor auditor;
+    auditor.CheckRun(run);
+    CHECK(auditor.counts.contains("a majority had it, but it was from an earlier term"));
 }
 
 TEST_CASE("stated causes: every kind of obstacle under a changed rule is true") {
