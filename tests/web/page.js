@@ -767,6 +767,8 @@ testAll('Back returns to the slide, and a changed rule and its run survive a rel
   await waitInPage('the lecture alone', () => !program._has_origin() && !hasLayout('lesson'));
 
   await run(() => { location.hash = '#open=rules&change=always-truncate'; });
+  await waitForText('Play this run');
+  await waitInPage('room for the steps', () => document.querySelector('.verdict .footer').offsetHeight < 170);
   await operate('Play this run');
   await waitForAddress('^#story=.*&change=always-truncate&page=1$');
   await reload();
