@@ -34,9 +34,10 @@ constexpr Vec2 kMenuChipSize{60, 40};
 struct MenuState {
     MenuPage initial_page = MenuPage::kMain;
     MenuPlace place{};
-    std::size_t selected_row = kNoRow;  // Selected with the arrow keys.
-    std::vector<MenuRow> first_rows{};  // Those that the page had when it opened.
-    bool was_closed_by_row = false;     // Until the next single click.
+    std::size_t selected_row = kNoRow;   // Selected with the arrow keys.
+    std::optional<Slot> focused_chip{};  // The server that Tab has reached, instead of a row.
+    std::vector<MenuRow> first_rows{};   // Those that the page had when it opened.
+    bool was_closed_by_row = false;      // Until the next single click.
 };
 
 // ---- Layout ----
@@ -139,6 +140,12 @@ void DrawMenuHeading(const View& view, const std::string& text, const Rect& box)
                    box.width() - theme.spacing.small);
 }
 
+// Marks the button that Enter would press.
+void OutlineFocus(const View& view, const Rect& button) {
+    const Theme& theme = view.theme;
+    WindowCanvas(view).StrokeRect(button, theme.corner_radius, {theme.text, theme.normal_stroke});
+}
+
 // Marks the picked servers in the picture, and returns the one that has just been clicked there.
 std::optional<Slot> PickInPicture(const View& view, const std::vector<NodeId>& picked_servers) {
     // The what-if page has two pictures.
@@ -167,7 +174,7 @@ std::optional<Slot> PickInPicture(const View& view, const std::vector<NodeId>& p
     return clicked_slot;
 }
 
-// Draws one toggle for each server, which its digit also operates.
+// Draws one toggle for each server, which its digit also operates, or Enter and Space after Tab.
 void DrawServerPicker(const View& view, const Menu& menu, MenuState& state, float width) {
     const Theme& theme = view.theme;
     const Rect picker_area = TakeMenuSpace(width, PickerHeight(theme, menu, width));
@@ -194,11 +201,16 @@ void DrawServerPicker(const View& view, const Menu& menu, MenuState& state, floa
                      theme.accent);
         }
         const auto digit = static_cast<ImGuiKey>(ImGuiKey_1 + static_cast<int>(slot));
-        if (!clicked && clicked_slot != slot && !(slot < 9 && ImGui::IsKeyPressed(digit, false)))
+        const bool is_focused = state.focused_chip == slot;
+        if (is_focused) OutlineFocus(view, chip);
+        const bool is_toggled =
+            is_focused && (EnterPressed() || ImGui::IsKeyPressed(ImGuiKey_Space, false));
+        if (!is_toggled && !clicked && clicked_slot != slot &&
+            !(slot < 9 && ImGui::IsKeyPressed(digit, false)))
             continue;
         if (std::erase(picked_servers, id) == 0)
             picked_servers.insert(std::ranges::lower_bound(picked_servers, id), id);
-        state.selected_row = menu.picker_row_index;
+        if (!is_toggled) state.selected_row = menu.picker_row_index;
     }
     ImGui::SetCursorScreenPos({picker_area.min.x, picker_area.max.y});
 }
@@ -206,6 +218,7 @@ void DrawServerPicker(const View& view, const Menu& menu, MenuState& state, floa
 void GoToMenuPage(const View& view, MenuState& state, MenuPage page) {
     state.place = {page, InitialPicks(view.cluster, page)};
     state.first_rows.clear();
+    state.focused_chip.reset();
     // The shortcut followed by Enter isolates the selected server, or else the leader.
     const std::size_t preset_row =
         ServerAt(view.cluster, view.ui.selected_target) != nullptr ? 1 : 0;
@@ -254,11 +267,12 @@ void AbsorbRepeatedClick(MenuState& state) {
 
 // Returns whether the user has turned to something outside the menu. The click or key then still
 // takes effect, so that selecting a server does not cost the next action an extra step.
-bool LeavesMenu(const Menu& menu, const Rect& box) {
+bool LeavesMenu(const Menu& menu, const MenuState& state, const Rect& box) {
     if (ImGui::IsMouseClicked(ImGuiMouseButton_Left)) {
         return !box.Contains(FromImgui(ImGui::GetMousePos())) &&
                ImGui::GetHoveredID() != ImGui::GetID("###pick-in-picture");
     }
+    if (state.focused_chip && ImGui::IsKeyPressed(ImGuiKey_Space, false)) return false;
     const auto pressed = [](int first, int last) {
         while (first <= last && !ImGui::IsKeyPressed(static_cast<ImGuiKey>(first), false)) ++first;
         return first <= last;
@@ -270,18 +284,30 @@ bool LeavesMenu(const Menu& menu, const Rect& box) {
            (menu.picker_server_count == 0 && pressed(ImGuiKey_0, ImGuiKey_9));
 }
 
+// Moves to the next or the previous of the rows and the picker's servers, in the order drawn.
+void TabThroughMenu(const Menu& menu, MenuState& state, bool backward) {
+    using Stop = std::pair<std::size_t, std::optional<Slot>>;
+    std::vector<Stop> stops;
+    for (std::size_t row = 0; row < menu.rows.size(); ++row) {
+        for (Slot slot = 0; row == menu.picker_row_index && slot < menu.picker_server_count; ++slot)
+            stops.emplace_back(kNoRow, slot);
+        stops.emplace_back(row, std::nullopt);
+    }
+    if (backward) std::ranges::reverse(stops);
+    auto stop = std::ranges::find(stops, Stop{state.selected_row, state.focused_chip});
+    if (stop == stops.end() || ++stop == stops.end()) stop = stops.begin();
+    state.selected_row = stop->first;
+    state.focused_chip = stop->second;
+}
+
 void DrawMenuContent(const View& view, const Menu& menu, MenuState& state, float width) {
     DrawMenuHeading(view, menu.title, TakeMenuSpace(width, MenuTitleHeight(view.theme)));
     // The Enter that opened the menu from the palette must not also activate a row.
     const bool enter_pressed =
         !ImGui::IsWindowAppearing() && ImGui::IsKeyPressed(ImGuiKey_Enter, false);
-    const std::size_t row_count = menu.rows.size();
-    NavigateRows(state.selected_row, row_count);
-    if (ImGui::IsKeyPressed(ImGuiKey_Tab)) {
-        const std::size_t step = ImGui::GetIO().KeyShift ? row_count - 1 : 1;
-        state.selected_row =
-            state.selected_row < row_count ? (state.selected_row + step) % row_count : 0;
-    }
+    NavigateRows(state.selected_row, menu.rows.size());
+    if (state.selected_row != kNoRow) state.focused_chip.reset();
+    if (ImGui::IsKeyPressed(ImGuiKey_Tab)) TabThroughMenu(menu, state, ImGui::GetIO().KeyShift);
     const MenuRow* activated_row = nullptr;
     for (std::size_t i = 0; i < menu.rows.size(); ++i) {
         if (menu.picker_server_count > 0 && i == menu.picker_row_index)
@@ -467,8 +493,11 @@ bool DrawMenuRow(const View& view, const MenuRow& row, bool is_selected, float w
         const std::string text =
             Ellipsize(canvas, enabled ? row.label : view.Say(row.disabled_reason),
                       {{}, theme.font_size.small, FontKind::kSemiBold}, width);
-        return TextButton(view, row.label.c_str(), text,
-                          {corner + Vec2{0, theme.spacing.small}, box.max}, {.primary = enabled});
+        const Rect button{corner + Vec2{0, theme.spacing.small}, box.max};
+        const bool is_pressed =
+            TextButton(view, row.label.c_str(), text, button, {.primary = enabled});
+        if (is_selected) OutlineFocus(view, button);
+        return is_pressed;
     }
     const bool clicked = ImGui::InvisibleButton(row.label.c_str(), {width, box.height()});
     if (is_selected && !ImGui::IsItemVisible()) ImGui::SetScrollHereY();
@@ -562,7 +591,7 @@ void DrawMenu(const View& view) {
     if (ImGui::BeginPopup(kMenuId, ImGuiWindowFlags_NoMove | ImGuiWindowFlags_NoNav)) {
         if (!menu.rows.empty()) DrawMenuContent(view, menu, state, size.x);
         const bool user_left_menu =
-            !view.InLesson() && !ImGui::IsWindowAppearing() && LeavesMenu(menu, box);
+            !view.InLesson() && !ImGui::IsWindowAppearing() && LeavesMenu(menu, state, box);
         if (user_left_menu && ui.menu_target.kind == TargetKind::kRing)
             request.page_closed_by_current_click = state.initial_page;
         // The target can vanish, and a lesson's task can end, while the menu is open.
