@@ -188,6 +188,15 @@ bool CanWinNow(const Analysis& why, NodeId id) {
            IsQuorum(why, id, Need::kVote, VotesByLog(why, id, /*connected_only=*/true));
 }
 
+// Whether `id` is asking for votes or pre-votes with a log that too few voters accept.
+bool IsCandidateBehind(const Analysis& why, NodeId id) {
+    const Role role = why.NodeOf(id).role();
+    return IsRunning(why.sim, id) && (role == Role::kCandidate || role == Role::kPreCandidate) &&
+           MayCampaign(why, id) && !HasQuorum(why, id, Need::kVote, [&](NodeId voter) {
+               return LogSuffices(why.sim, voter, id);
+           });
+}
+
 // Whether `id` and enough of those that would vote for it can save and send a vote.
 bool CanSaveVotes(const Analysis& why, NodeId id) {
     std::vector<NodeId> votes = VotesByLog(why, id, /*connected_only=*/true);
@@ -497,12 +506,18 @@ LocalizedText WhoCanWin(const Analysis& why) {
         return _(
             "No server can win a new election now: disk faults or scheduled crashes block "
             "the votes.");
-    return FormatText(winners.empty()
-                          ? _("No server can win a new election now: none can reach a "
-                              "majority that accepts its log.")
-                          : _("These servers can reach a majority that accepts their logs, "
-                              "and so can win an election: {servers}."),
-                      {{"servers", PrintSet(winners)}});
+    LocalizedText text = FormatText(
+        winners.empty() ? _("No server can win a new election now: none can reach a "
+                            "majority that accepts its log.")
+                        : _("These servers can reach a majority that accepts their logs, "
+                            "and so can win an election: {servers}."),
+        {{"servers", PrintSet(winners)}});
+    // The user is watching these campaigns, but the rest of the answer is about a possible winner.
+    for (const Server& server : why.cluster.servers()) {
+        if (IsCandidateBehind(why, server.id()))
+            text = JoinSentences(text, WhetherItCanWin(why, server.id()));
+    }
+    return text;
 }
 
 NodeId ExampleCandidate(const Analysis& why) {

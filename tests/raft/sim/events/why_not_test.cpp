@@ -73,6 +73,15 @@ struct Examiner {
         return "NO CHECK FOR: " + sentence + "\n";
     }
 
+    // The same for an answer, which may end with a sentence for each candidate that is behind.
+    std::string CheckAnswer(const Claim& claim, const std::string& answer) {
+        const std::size_t verb = answer.rfind(" cannot win an election with its log");
+        const std::size_t end = verb == answer.npos ? verb : answer.rfind(". ", verb);
+        if (end == answer.npos) return Check(claim, LocalizedText(answer));
+        return CheckAnswer(claim, answer.substr(0, end + 1)) +
+               Check(claim, LocalizedText(answer.substr(end + 2)));
+    }
+
     // Returns the answer as it is printed.
     std::string Ask(Run& run, const Goal& goal) {
         const WhyNotResult result = ExplainWhyNot(run.cluster(), goal, &run.history);
@@ -91,7 +100,7 @@ struct Examiner {
                 answer_is_checked |= result.answer.english().starts_with(obstacle.text.english());
             }
         }
-        if (!answer_is_checked) errors += Check(claim, result.answer);
+        if (!answer_is_checked) errors += CheckAnswer(claim, result.answer.english());
         if (result.goal_reached != claim.Reached(run.Copy())) errors += "FALSE: whether it holds\n";
         if (result.goal_reached == has_obstacle) errors += "NO OBSTACLE\n";
         std::string text = FormatWhyNotResult(result, Language::kEnglish);
@@ -347,6 +356,9 @@ TEST_CASE("why not: the answer says first whether a server can win, and with who
          "S2 leader",
          {"?\nS2 can win an election with its log: it can get votes from {S2 S3 S6 S7},"}},
         {figure_7, "leader", {"can win an election: {S1 S2 S4 S5}."}, {"likely"}},
+        {"crash S3; put x 1; run 100ms; restart S3; crash S1; timeout S3",
+         "leader",
+         {". S3 cannot win an election with its log"}},
         {figure_7, "S4 vote S1", {"?\nS4 would deny its vote: its log ends at (term 6, index 11)"}},
         {figure_7, "S4 commit 10", {"from term 6, is in the logs of {S1 S4 S5}."}},
         {"crash S1; crash S2", "S3 leader", {"?\nS3 could win an election with its log"}},
