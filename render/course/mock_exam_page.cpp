@@ -156,6 +156,26 @@ void DescribeChoices(Form& form, const MockExam& exam) {
     form.EndGroup();
 }
 
+// Says how the given answer differs from the right one, so that the student knows which part of the
+// explanation to read.
+void DescribeMistakes(Form& form, const Question& question, const std::vector<bool>& selection) {
+    const auto list = [&](const MsgId& sentence, bool is_selected) {
+        std::string part;
+        for (std::size_t i = 0; i < selection.size(); ++i) {
+            const Question::Choice& choice = question.choices[i];
+            if (selection[i] == is_selected && choice.is_correct != is_selected)
+                part += (part.empty() ? "" : ", ") + choice.text.In(form.view.ui.language);
+        }
+        if (part.empty()) return;
+        form.Paragraph(raft::FormatText(sentence, {{"answer", part}, {"part", part}}),
+                       {.is_strong = true});
+    };
+    const bool has_several = question.allows_multiple_selection;
+    list(has_several ? _("You should not have selected: {part}.") : _("Your answer: {answer}"),
+         /*is_selected=*/true);
+    list(has_several ? _("You missed: {part}.") : _("Answer: {answer}"), /*is_selected=*/false);
+}
+
 // Adds links to the lesson and to the exercises on the question's topic.
 void DescribeTopicLinks(Form& form, const Question& question) {
     const auto open = [&](const std::string& id) {
@@ -195,6 +215,7 @@ void DescribeQuestion(Form& form, const MockExam& exam) {
     DescribeChoices(form, exam);
     if (!exam.is_submitted)
         return form.Note(raft::course::ExamInstructions(!question.figure.rows.empty()));
+    if (exam.IsAnswered(index)) DescribeMistakes(form, question, exam.selected_choices[index]);
     form.Paragraph(question.explanation, {.is_announced = true});
     DescribeTopicLinks(form, question);
 }

@@ -61,7 +61,13 @@ TEST_CASE("mock exam: it is scored after the last question, and leads to the wea
     CHECK(ui.progress.NeedsReview(exam.questions[kMistaken].lesson_number));
     CHECK(ui.progress.attempts.size() == 9);
 
-    driver.DrawFrame();
+    for (const std::size_t page : {kMistaken, kMistaken + 1}) {
+        ui.mock_exam.page_index = page;
+        for (int i = 0; i < 2; ++i) driver.DrawFrame();
+        CHECK((FindFrameText("Youranswer:") || FindFrameText("Youmissed:")) == (page == kMistaken));
+    }
+    ui.mock_exam.page_index = exam.questions.size();
+    for (int i = 0; i < 2; ++i) driver.DrawFrame();
     driver.Click(FindFrameText("Openlesson").value());
     for (int i = 0; i < 2; ++i) driver.DrawFrame();
     CHECK(workspace.run().script().lesson_number == exam.questions[kMistaken].lesson_number);
