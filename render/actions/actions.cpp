@@ -403,7 +403,7 @@ std::vector<ActionSpec> ToolActions() {
 // ---- Panels and views ----
 
 void IntoDock(UiState& ui, ViewKind kind) {
-    ui.in_present_mode = false;
+    if (kind != ViewById("logs") && kind != ViewById("rules")) ui.in_present_mode = false;
     ui.why_not_goal.reset();
     if (ui.stage_view == kind || kind == ViewById("ring")) PutOnStage(ui, ViewById("ring"));
     if (kind != ViewById("ring")) ui.dock_view = kind;
@@ -629,7 +629,7 @@ std::vector<ActionSpec> ProgramActions() {
         DialogAction(_("Settings"), _("Language, theme, size and the address for links."), {},
                      Dialog::kSettings, Action::kSettings),
         DialogAction(_("Keyboard and mouse"), _("List the shortcuts and gestures."),
-                     {'?', ImGuiKey_F1}, Dialog::kHelp, Action::kHelp),
+                     {'?', Global(ImGuiKey_F1)}, Dialog::kHelp, Action::kHelp),
         legend,
 #ifndef __EMSCRIPTEN__
         WithId(Action::kQuit, MakeAction(_("Quit"), _("The session is saved automatically."),
@@ -697,6 +697,10 @@ MsgId NameOf(ActionGroup group) {
 }
 
 MsgId DisabledReason(const View& view, const ActionSpec& spec) {
+    // The class would see whichever run was open last.
+    const bool presents = spec.id == Action::kPresent || spec.id == Action::kStartPresenting ||
+                          spec.id == Action::kPresenterView;
+    if (presents && IsCoursePage(view.ui.page)) return _("Open a lecture or the sandbox first.");
     if (view.InLesson() && spec.scope == ActionScope::kSandbox) {
         if (!view.OnSlide()) return _("Not available during a lesson.");
         if (spec.id != Action::kPresent && spec.id != Action::kSave &&

@@ -23,7 +23,15 @@
 namespace render::views {
 
 void ActionTooltip(const View& view, Action action) {
-    if (!ImGui::IsItemHovered()) return;
+    if (!view.shows_tooltips || !ImGui::IsItemHovered()) return;
+    // Beside the pointer, it would cover the next button. The pivot keeps it inside the window.
+    const Rect button =
+        Rect{FromImgui(ImGui::GetItemRectMin()), FromImgui(ImGui::GetItemRectMax())}.Inset(
+            -view.theme.spacing.tight);
+    const bool is_above = button.center().y > WindowSize().y / 2;
+    ImGui::SetNextWindowPos({button.center().x, is_above ? button.min.y : button.max.y},
+                            ImGuiCond_Always,
+                            {button.center().x / WindowSize().x, is_above ? 1.0F : 0.0F});
     const ActionSpec& spec = SpecOf(action);
     const MsgId reason = DisabledReason(view, spec);
     const std::string shortcut = ShortcutLabel(spec, view.ui);
@@ -430,6 +438,18 @@ class TopBar {
         TooltipForLastItem(view_, (label + " (Esc)").c_str());
     }
 
+    // Chooses between the logs and the rules, for the place beside the cluster in Present mode.
+    void DrawRulesSwitch() {
+        UiState& ui = view_.ui;
+        if (!view_.shows_controls || ui.stage_view != ViewById("ring")) return;
+        const ViewKind rules = ViewById("rules");
+        const bool is_on = UpperSideView(ui) == rules;
+        const char* const label = view_.Say(RowOf(rules).name);
+        const Rect box = Right(Measure(label) + 3 * padding_).Inset(theme_.spacing.tight);
+        if (TextButton(view_, "###rules-switch", label, box, {.is_on = is_on}))
+            ui.dock_view = is_on ? ViewById("logs") : rules;
+    }
+
     // Present mode has no playback bar, so a presenter without a keyboard needs these.
     void DrawPresenterControls(bool with_time) {
         if (view_.shows_controls)
@@ -438,6 +458,7 @@ class TopBar {
         if (view_.shows_controls && with_time && view_.app_state.has_web_address)
             DrawAtRight(
                 {.id = "###qr-code", .action = Action::kQrCode, .label = view_.Say(_("QR code"))});
+        if (with_time) DrawRulesSwitch();
         const auto button = [&](const char* id, Icon icon, Action action) {
             const Rect box =
                 Right(rect_.height() - theme_.spacing.small).Inset(theme_.spacing.hairline);
@@ -454,7 +475,8 @@ class TopBar {
         button("###play", view_.app_state.playing ? Icon::kPause : Icon::kPlay, Action::kPlay);
         button("###back", Icon::kBack, Action::kBack);
         small_button("###small-back", Icon::kCaretLeft, Action::kSmallBack);
-        if (!with_time) return;
+        // A warning beside the two usual pills needs the room of the clock.
+        if (!with_time || StatusPills(view_).size() > 2) return;
         const Rect box = Right(104 * theme_.scale);
         canvas_.Text({box.max.x - theme_.spacing.small, box.center().y},
                      TimeText(view_.cluster.now()),

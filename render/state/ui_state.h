@@ -357,6 +357,7 @@ struct UiState {
     return ui.in_present_mode && ui.uses_presenter_view;
 }
 // Returns the view in `ScreenLayout::logs`: the logs, or the cluster while the logs are enlarged.
+// In Present mode, it is the rules if their tab is selected.
 [[nodiscard]] ViewKind UpperSideView(const UiState& ui);
 // Returns the view in the tabbed panel: `dock_view`, or the first tab if that is shown elsewhere.
 [[nodiscard]] ViewKind DockView(const UiState& ui);
