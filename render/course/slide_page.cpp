@@ -191,15 +191,24 @@ void DrawSlideControls(const View& view, Vec2 screen) {
     const TextStyle style{theme.accent, theme.font_size.small, FontKind::kSemiBold};
     const Rect bar{{}, {screen.x, std::round(2.2F * style.size)}};
     const Vec2 pointer = FromImgui(ImGui::GetIO().MousePos);
-    // A finger does not hover, so the bar stays after a tap there.
+    // A finger does not hover, and a pointer rests on Next, so the bar stays after a tap or a
+    // click.
     bool& was_tapped = view.ViewState<SlideControlsState>().was_tapped;
     const Rect reach{bar.min, {bar.max.x, 2 * bar.max.y}};
-    const bool is_shown = view.ui.is_touch_input
-                              ? was_tapped
-                              : reach.Contains(pointer) && view.ui.tooltip_seconds_left > 0;
+    const bool is_shown =
+        view.ui.is_touch_input
+            ? was_tapped
+            : reach.Contains(pointer) && (was_tapped || view.ui.tooltip_seconds_left > 0);
     if (ImGui::IsMouseReleased(ImGuiMouseButton_Left)) was_tapped = reach.Contains(pointer);
-    // A side run has no other control for its steps.
-    if (!view.shows_controls || !(is_shown || view.app_state.narration.has_left_page())) return;
+    if (ImGui::IsKeyPressed(ImGuiKey_PageDown) || ImGui::IsKeyPressed(ImGuiKey_RightArrow))
+        was_tapped = false;
+    // A side run has no other control for its steps. The title slide shows the way on to whoever
+    // looks for it with a finger or the pointer.
+    const bool is_looking =
+        view.ui.is_touch_input || (ImGui::IsMousePosValid() && view.ui.tooltip_seconds_left > 0);
+    const bool is_needed =
+        view.app_state.narration.has_left_page() || (view.ui.shows_title_slide && is_looking);
+    if (!view.shows_controls || !(is_shown || is_needed)) return;
     BeginPanel("###slide-controls", bar, Color{0, 0, 0, 0});
     ImguiCanvas canvas = WindowCanvas(view);
     Vec2 at{bar.max.x, bar.center().y};
@@ -222,6 +231,11 @@ void DrawSlideControls(const View& view, Vec2 screen) {
         if (!IsPhoneWidth(screen.x, theme.scale) && link("###small-back", _("Small step back")))
             Perform(view, Action::kSmallBack);
         if (link("###caption-switch", CaptionSwitchLabel(view.ui))) Perform(view, Action::kCaption);
+    } else {
+        if (link("###slide-next", _("Next", "slide"))) AdvanceNarration(view);
+        if (!view.ui.shows_title_slide && !IsPhoneWidth(screen.x, theme.scale) &&
+            link("###slide-previous", _("Previous", "slide")))
+            view.PostIntent(NarratorRequest{NarratorRequest::Kind::kBack});
     }
     if (!is_shown) return EndPanel();
     if (link("###slides-search", _("Search"))) Perform(view, Action::kPalette);
