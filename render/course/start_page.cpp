@@ -445,7 +445,9 @@ void DescribeIntroduction(Form& form) {
     form.DrawnArea(view.theme.spacing.medium);
     const bool has_work = app_state.is_restored_session || app_state.is_modified ||
                           app_state.is_own_lecture || app_state.narration.page > 1;
-    if (has_work && app_state.script_path_or_id != step.request.path &&
+    // A counterexample is a tool's result, and not the user's work.
+    if (has_work && app_state.narration.kind != RunKind::kCounterexample &&
+        app_state.script_path_or_id != step.request.path &&
         form.Row({.title = raft::FormatText(_("Resume: {title}"), {{"title", app_state.title}}),
                   .icon = Icon::kPlay,
                   .id = "resume"})) {
