@@ -22,7 +22,10 @@ void ExpireToast(const View& view) {
     std::string& toast = view.ui.toast_text;
     ToastTimer& timer = view.ViewState<ToastTimer>();
     timer = {toast, toast == timer.text ? timer.seconds + ImGui::GetIO().DeltaTime : 0};
-    if (!view.ui.in_present_mode || toast.empty()) return;
+    // The session times a notice, and needs frames for that too.
+    const Notice& notice = view.app_state.notice;
+    const bool has_notice = notice.may_contain_path && !notice.is_outdated;
+    if (!view.ui.in_present_mode || (toast.empty() && !has_notice)) return;
     if (timer.seconds > kShownSeconds) toast.clear();
     view.ui.needs_another_frame = true;
 }

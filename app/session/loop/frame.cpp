@@ -186,6 +186,28 @@ void ShowProfileNotice(const Run& run, views::UiState& ui) {
     ui.toast_text = notice.In(ui.language);
 }
 
+struct ShownNotice {
+    raft::LocalizedText text{};
+    views::Page page{};
+    raft::sim::Micros age = 0;
+};
+
+// Ends the toast about a file when the user leaves its page. In Present mode, where it covers the
+// slide, it also ends once it has been read.
+void ExpireNotice(Document& document, views::UiState& ui, raft::sim::Micros elapsed) {
+    constexpr raft::sim::Micros kShownTime = 8 * raft::sim::kSecond;
+    const raft::sim::Notice& notice = document.notice();
+    auto& shown = ui.view_state.Of<ShownNotice>();
+    if (!notice.may_contain_path || notice.is_outdated) {
+        shown = {};
+    } else if (shown.text != notice.text) {
+        shown = {notice.text, ui.page};
+    } else {
+        if (ui.in_present_mode) shown.age += elapsed;
+        if (shown.page != ui.page || shown.age > kShownTime) document.MarkNoticeOutdated();
+    }
+}
+
 // A story with one title for all its steps, such as a reconstructed history, is read with buttons.
 bool OpensInPresentMode(const LoadedScript& script) {
     const auto is_title = [](const raft::sim::Script::Line& line) {
@@ -1185,6 +1207,7 @@ void RunFrame(Workspace& workspace, views::UiState& ui, const render::UiFonts& f
     if (platform.package_player != nullptr) platform.package_player->Update(workspace.saved_run());
     FollowWorkspace(workspace, ui);
     ShowProfileNotice(workspace.run(), ui);
+    ExpireNotice(workspace.run().document(), ui, elapsed);
     CheckTitleSlide(workspace, ui);
     if (opens_table &&
         workspace.saved_run().document().runner().finished(workspace.saved_run().history()))
