@@ -238,9 +238,7 @@ void DrawLegendDialog(const View& view, Vec2 /*screen*/) {
     const ScreenLayout& layout = view.ui.layout;
     const bool covers_tabs =
         !view.InLesson() && layout.logs.height() > 0 && layout.tabbed_panel.height() > 0;
-    Rect area = covers_tabs
-                    ? Rect{layout.tabbed_panel.min, {layout.tabbed_panel.max.x, WindowSize().y}}
-                    : AreaBesideCluster(view);
+    Rect area = covers_tabs ? layout.tabbed_panel : AreaBesideCluster(view);
     // The canvas of an HTML lesson has only the picture. The legend covers the text below it.
     const bool is_below = HtmlLayoutOf(view) == HtmlLayout::kLesson;
     if (is_below) area = {{0, WindowSize().y}, WindowSize()};
