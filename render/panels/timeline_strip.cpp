@@ -6,8 +6,10 @@
 #include <cstdint>
 #include <limits>
 #include <string>
+#include <string_view>
 #include <vector>
 
+#include "raft/base/text.h"
 #include "raft/json_trace/trace_replay.h"
 #include "raft/sim/events/describe.h"
 #include "raft/sim/events/fact_log.h"
@@ -96,6 +98,13 @@ const StripSpans& CachedStripSpans(const View& view) {
     return spans;
 }
 
+// The script lines of the common actions, for translation.
+constexpr MsgId kActionLabels[] = {_("crash {what}"),     _("restart {what}"), _("timeout {what}"),
+                                   _("pause {what}"),     _("resume {what}"),  _("isolate {what}"),
+                                   _("partition {what}"), _("cut {what}"),     _("heal {what}"),
+                                   _("snapshot {what}"),  _("add {what}"),     _("remove {what}"),
+                                   _("drop {what}"),      _("transfer {what}")};
+
 // Returns the name of a client's request, or else the script line of `command`.
 std::string BriefText(const View& view, const raft::sim::Command& command) {
     namespace sim = raft::sim;
@@ -105,7 +114,15 @@ std::string BriefText(const View& view, const raft::sim::Command& command) {
     if (const auto* read = command.As<sim::GetValue>())
         return view.translator.Say(
             sim::NameOfRequest(/*is_read=*/true, sim::QuoteKeyOrValue(read->key)));
-    return view.translator.Relabel(sim::Print(command));
+    std::string line = view.translator.Relabel(sim::Print(command));
+    std::string_view rest = line;
+    const std::string pattern = std::string(raft::TakeUpTo(rest, ' ')) + " {what}";
+    for (const MsgId& label : kActionLabels) {
+        if (pattern == label.english())
+            return std::string(
+                raft::Trim(view.translator.Say(label, {{"what", std::string(rest)}})));
+    }
+    return line;
 }
 
 // A point at which the path to the current branch leaves an older branch.
