@@ -189,11 +189,15 @@ SuggestedSteps TourSteps(const sim::Cluster& cluster, std::span<const sim::RunFa
              has_caught_up});
         return steps;
     }
-    // What has not led to its goal in a few attempts is given up.
-    if (count(Elected{}) < (count(SnapshotInstalled{}) == 0 ? 4 : 2)) {
+    if (count(Elected{}) < 2 || count(Crashed{}) == 0) {
         steps.push_back(
             {SuggestionFor(_("Crash the leader, {server}"), leader.id(), sim::Crash{leader.id()}),
              HasLeaderAfter(leader.current_term())});
+    } else if (count(SnapshotInstalled{}) == 0 && count(Crashed{}) == 1 && voters.size() >= 3) {
+        // The user has seen a failover, but a snapshot still needs a server that falls behind.
+        const NodeId id = voters[voters.front() == leader.id() ? 1 : 0];
+        steps.push_back(
+            {SuggestionFor(_("Crash a follower, {server}"), id, sim::Crash{id}), HasWorkingLeader});
     }
     // With CheckQuorum, the old leader steps down at about the time that the new one is elected.
     if (count(Overwritten{}) == 0 && count(SteppedDown{}) < 3 &&

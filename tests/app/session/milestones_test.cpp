@@ -229,4 +229,12 @@ TEST_CASE("suggestions: nothing is offered that would not work") {
           "Restart S2");
 }
 
+TEST_CASE("suggestions: a failover that the user has seen is not suggested again") {
+    Workspace workspace = PlayedToEnd(std::string(kElected) +
+                                      "put x 1\nrun 100ms\ncrash S1\nrun 1s\nrestart S1\nrun 1s\n");
+    const auto next =
+        raft::course::Suggest(workspace.run().cluster(), MilestonesOf(workspace).past());
+    CHECK(next.value().label.english() == "Crash a follower, S1");
+}
+
 }  // namespace app::milestones_test
