@@ -142,7 +142,7 @@ std::optional<raft::LocalizedText> PackageWarning(const EncodedPackage& package,
     }
     if (warning.empty()) return std::nullopt;
     return raft::FormatText(_("Saved as {path}. {warning}"),
-                            {{"path", session::ShownPath(path)}, {"warning", warning}});
+                            {{"path", ShownPath(path)}, {"warning", warning}});
 }
 
 void SavePackage(session::Workspace& workspace, const render::views::Package& package,
@@ -156,7 +156,7 @@ void SavePackage(session::Workspace& workspace, const render::views::Package& pa
     if (!written.ok()) return workspace.Notify({written.error(), raft::sim::Tone::kBad});
     if (const auto warning = PackageWarning(encoded.value(), path))
         return workspace.Notify({*warning, raft::sim::Tone::kNotable});
-    workspace.Notify({raft::FormatText(_("Saved as {path}"), {{"path", session::ShownPath(path)}}),
+    workspace.Notify({raft::FormatText(_("Saved as {path}"), {{"path", ShownPath(path)}}),
                       raft::sim::Tone::kGood});
 }
 

@@ -19,7 +19,7 @@ namespace files = std::filesystem;
 
 Error CannotWrite(const std::string& path) {
     return Error{raft::FormatText(_("cannot write {path}: {why}"),
-                                  {{"path", path}, {"why", std::strerror(errno)}})};
+                                  {{"path", ShownPath(path)}, {"why", std::strerror(errno)}})};
 }
 
 }  // namespace
@@ -28,7 +28,8 @@ Error CannotWrite(const std::string& path) {
 
 Result<Done> ReadInChunks(const std::string& path, const ChunkConsumer& consume) {
     const auto error = [&](const raft::MsgId& wording) {
-        return Error{raft::FormatText(wording, {{"path", path}, {"why", std::strerror(errno)}})};
+        return Error{
+            raft::FormatText(wording, {{"path", ShownPath(path)}, {"why", std::strerror(errno)}})};
     };
     bool has_data = false;
     const bool was_read = native::ReadAll(path, [&](std::string_view bytes) {
@@ -51,7 +52,7 @@ Result<Done> ReadInChunks(const std::string& path, const ChunkConsumer& consume)
 
 Error TooLargeError(const std::string& path) {
     return Error{raft::FormatText(_("{path} is too large for a script; the limit is {most} MB"),
-                                  {{"path", path}, {"most", kInputBytesMax >> 20U}})};
+                                  {{"path", ShownPath(path)}, {"most", kInputBytesMax >> 20U}})};
 }
 
 Result<std::string> ReadWholeFile(const std::string& path) {
@@ -116,6 +117,14 @@ InstanceLock::InstanceLock(const std::string& path) {
     files::create_directories(files::path(path).parent_path(), error);
     lock_ = native::TryLock(path);
     is_first_instance_ = lock_.ok() || errno != EWOULDBLOCK;
+}
+
+raft::LocalizedText ShownPath(const std::string& path) {
+#ifdef __EMSCRIPTEN__
+    return raft::LocalizedText(files::path(path).filename().string());
+#else
+    return raft::LocalizedText(path);
+#endif
 }
 
 }  // namespace app

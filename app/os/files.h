@@ -144,4 +144,8 @@ class InstanceLock {
     UniqueFd lock_{-1};
 };
 
+// Returns what a message calls the file at `path`. In the web app that is only its name, since the
+// folders there are not the user's.
+[[nodiscard]] raft::LocalizedText ShownPath(const std::string& path);
+
 }  // namespace app

@@ -6,7 +6,7 @@
 #include <chrono>
 #include <cmath>
 
-#include "app/session/storage/export_paths.h"
+#include "app/os/files.h"
 #include "app/session/workspace/learning.h"
 #include "imgui.h"
 #include "imgui_internal.h"

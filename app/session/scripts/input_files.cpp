@@ -63,12 +63,13 @@ Result<std::optional<std::string>> ReadOrStream(const std::string& path,
 
 Result<Input> ScriptInput(const std::string& path, std::string text) {
     if (text.empty()) {
-        return Error{raft::FormatText(
-            _("{path} is empty; expected a script with one command per line"), {{"path", path}})};
+        return Error{
+            raft::FormatText(_("{path} is empty; expected a script with one command per line"),
+                             {{"path", ShownPath(path)}})};
     }
     if (const std::size_t line = FirstNonTextLine(text)) {
         return Error{raft::FormatText(_("{path} is not a script: line {line} contains binary data"),
-                                      {{"path", path}, {"line", line}})};
+                                      {{"path", ShownPath(path)}, {"line", line}})};
     }
     return Input(std::move(text));
 }

@@ -178,7 +178,7 @@ Result<LoadedScript> LoadScriptText(const std::string& source, std::string_view 
     const bool report_session_error = !saved.ok() && (error == nullptr || IsCutOff(text, *error));
     const auto in_source = [&](const raft::LocalizedText& sentence) {
         return Error{raft::FormatText(_("{source}: {sentence}"),
-                                      {{"source", source}, {"sentence", sentence}})};
+                                      {{"source", ShownPath(source)}, {"sentence", sentence}})};
     };
     if (error != nullptr && !report_session_error) return in_source(error->error);
     if (!saved.ok()) return in_source(saved.error());

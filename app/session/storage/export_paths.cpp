@@ -31,14 +31,6 @@ std::string FullPath(const std::string& typed_path, const std::string& extension
     return full.ends_with(extension) ? full : full + extension;
 }
 
-raft::LocalizedText ShownPath(const std::string& path) {
-#ifdef __EMSCRIPTEN__
-    return raft::LocalizedText(files::path(path).filename().string());
-#else
-    return raft::LocalizedText(path);
-#endif
-}
-
 namespace {
 
 // Makes a portable file name: "A leader: crash!" becomes "a-leader-crash".

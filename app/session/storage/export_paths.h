@@ -25,10 +25,6 @@ namespace app::session {
 // missing.
 [[nodiscard]] std::string FullPath(const std::string& typed_path, const std::string& extension);
 
-// Returns what a message calls the file that was written to `path`. In the web app that is only its
-// name, since the browser chooses the folder.
-[[nodiscard]] raft::LocalizedText ShownPath(const std::string& path);
-
 // Returns `folder`/raftarium-TITLE-N with the extension `extension`. N is the first number for
 // which neither that file nor its .raft companion exists.
 [[nodiscard]] std::string UnusedPath(const std::string& title, const std::string& folder,
