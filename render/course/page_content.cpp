@@ -234,8 +234,8 @@ class PageWriter {
                 theme_.text, kMinorFontScale, FontKind::kRegular);
         if (IsLastCoreLesson(view_)) {
             Add(texts,
-                _("Now write your own Raft. “raftarium test” tests a solution of the MIT 6.5840 "
-                  "lab, and Raftarium checks a JSON trace from any language."),
+                _("Now write your own Raft. On the desktop, “raftarium test” tests a solution of "
+                  "the MIT 6.5840 lab, and Raftarium checks a JSON trace from any language."),
                 theme_.text, kMinorFontScale, FontKind::kRegular);
             if (view_.app_state.open_documentation)
                 AddLink(

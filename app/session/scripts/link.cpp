@@ -187,7 +187,7 @@ std::optional<Error> TakePart(std::string_view part, Link& link) {
         if (escaped.starts_with("1.")) {
             return Error{
                 _("this link uses an older encoding that is no longer supported; create it again "
-                  "from its script with raftarium link")};
+                  "from its script")};
         }
         if (!AssignIfPresent(UnpackText(escaped), link.embedded_script) ||
             FirstNonTextLine(link.embedded_script) > 0)
