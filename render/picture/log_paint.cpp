@@ -642,8 +642,13 @@ void DrawLogsKey(const View& view, Canvas& canvas, Vec2 start, float right, floa
     write(used_marks.has_skipped_entries && view.Shows(Part::kTerms),
           view.translator.Say(_("struck out: skipped, not executed")), 0);
     write(used_marks.has_shaded_rows, view.translator.Say(_("shaded row: no majority")), 0);
+    // A figure without a commitIndex may have no solid entry.
+    const LogColumns* const figure = view.style.shared_log_columns;
     write(used_marks.has_outlines && used_marks.has_dashed_entries,
-          view.translator.Say(_("solid: this server knows it is committed")), 0);
+          view.Say(figure != nullptr && !figure->has_commit_mark
+                       ? _("dashed: not known to be committed")
+                       : _("solid: this server knows it is committed")),
+          0);
     write(used_marks.has_entries && view.Shows(Part::kTerms),
           view.translator.Say(_("number in entry: term")), 0);
     write(used_marks.has_truncated_commands,

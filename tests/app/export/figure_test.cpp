@@ -163,6 +163,13 @@ TEST_CASE("golden: the figure of each view") {
     check("ring", kChinese, "-zh.svg");
 }
 
+TEST_CASE("figure: the legend explains dashed entries if none is solid") {
+    const std::string logs =
+        DrawnAs("cluster 3\ngiven S1 log [1]\n", {.views = {views::ViewById("logs")}});
+    CHECK(Has(logs, "dashed: "));
+    CHECK_FALSE(Has(logs, "solid: "));
+}
+
 TEST_CASE("figure: has the view's text and no controls") {
     const std::string inside = DrawnAs(kRun, {.views = {views::ViewById("internals")}});
     CHECK(Has(inside, ">persist<"));
