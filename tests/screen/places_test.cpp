@@ -11,10 +11,12 @@
 #include "app/session/workspace/address.h"
 #include "app/session/workspace/authoring.h"
 #include "app/session/workspace/start.h"
+#include "imgui_internal.h"
 #include "raft/base/random.h"
 #include "raft/base/text.h"
 #include "raft/course/faq.h"
 #include "raft/sim/script/lesson_commands.h"
+#include "render/state/view_kinds.h"
 #include "tests/app/session_fixtures.h"
 #include "tests/screen/frame_text.h"
 #include "tests/screen/input_driver.h"
@@ -646,6 +648,95 @@ TEST_CASE("places: a question opens the page that answers it, in large type from
     };
     const float usual_width = width_of_answer("leader-crash");
     CHECK(width_of_answer("lecture-1") > 1.2F * usual_width);
+}
+
+TEST_CASE("partition menu: Tab reaches the servers, and Enter or Space picks one") {
+    Program program;
+    program.Click("Partition");
+    for (int i = 0; i < 4; ++i) program.Press(ImGuiKey_Tab);
+    for (const ImGuiKey key : {ImGuiKey_Enter, ImGuiKey_Tab, ImGuiKey_Space}) program.Press(key);
+    for (int i = 0; i < 4; ++i) program.Press(ImGuiKey_Tab);
+    program.Press(ImGuiKey_Enter);
+    CHECK(program.run().cluster().network().IsCut(raft::NodeId{2}, raft::NodeId{3}));
+    CHECK_FALSE(program.run().cluster().network().IsCut(raft::NodeId{1}, raft::NodeId{2}));
+}
+
+TEST_CASE("Present mode: the rules can take the place of the logs") {
+    Program program;
+    program.Press(ImGuiKey_F5);
+    program.Click("Rules");
+    CHECK(program.ui.in_present_mode);
+    CHECK(Shows(program.ui, views::ViewById("rules")));
+    CHECK(Shows(program.ui, views::ViewById("ring")));
+}
+
+TEST_CASE("Present mode: the title slide shows the way on") {
+    Program program;
+    program.Do(views::OpenScenario{"lecture-1"});
+    REQUIRE(program.ui.shows_title_slide);
+    for (const float x : {300.0F, 400.0F}) {
+        program.driver->MoveTo({x, 400});
+        program.Settle();
+    }
+    program.Click("Next");
+    CHECK_FALSE(program.ui.shows_title_slide);
+    program.ui.tooltip_seconds_left = 0;  // The pointer has rested.
+    program.Settle();
+    CHECK(FindFrameText("PreviousSearch"));
+}
+
+TEST_CASE("start page: F1 works, and the run behind it is neither presented nor always offered") {
+    Program program;
+    program.Search("Change a rule");
+    program.PlayCounterexample();
+    program.Do(views::NarratorRequest{});
+    program.ui.Open(Page::kStart);
+    program.Settle();
+    CHECK_FALSE(FindFrameText("Resume:"));
+    program.Press(ImGuiKey_F1);
+    CHECK(program.ui.IsOpen(views::Dialog::kHelp));
+    program.Do(views::NewSandbox{});
+    program.ui.Open(Page::kStart);
+    program.Search("Start or resume presenting");
+    CHECK(program.ui.page == Page::kStart);
+}
+
+TEST_CASE("toast: one about a file ends with its page, or in Present mode after a while") {
+    Program program;
+    program.Do(views::OpenScenario{"absent.raft"});
+    CHECK(FindFrameText("absent.raft"));
+    SUBCASE("another page") {
+        program.ui.Open(Page::kStart);
+    }
+    SUBCASE("Present mode") {
+        program.ui.in_present_mode = true;
+        for (int i = 0; i < 10; ++i) program.driver->DrawFrame(raft::sim::kSecond);
+    }
+    program.Settle();
+    CHECK_FALSE(FindFrameText("absent.raft"));
+}
+
+TEST_CASE("playback bar: neither a tooltip nor the legend covers it") {
+    Program program;
+    const float top = program.ui.layout.playback_bar.min.y;
+    program.driver->MoveTo(FindFrameText("Step").value());
+    program.Settle();
+    CHECK(FindFrameText("Showthenextround").value().y < top);
+    for (const char* const line : {"run 1s", "put x 1", "run 1s", "crash S3"})
+        program.Do(views::RunCommandText{line});
+    program.Click("Legend");
+    const ImGuiWindow* const legend = ImGui::FindWindowByName("###legend-sheet");
+    REQUIRE(legend != nullptr);
+    CHECK(legend->Rect().Max.y <= top);
+}
+
+TEST_CASE("timeline: it names actions in the user's language") {
+    Program program;
+    program.Do(views::RunCommandText{"crash S3"});
+    CHECK(FindFrameText("crashS3"));
+    program.ui.language = raft::sim::NextLanguage(program.ui.language);
+    program.Settle();
+    CHECK_FALSE(FindFrameText("crashS3"));
 }
 
 }  // namespace app::places_test
