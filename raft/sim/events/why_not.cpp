@@ -115,14 +115,14 @@ std::optional<Micros> TimeToImminentGoal(const Cluster& cluster, const Goal& goa
     return TimeToGoal(cluster, goal, 2 * cluster.options().node.election_timeout_max, 0);
 }
 
-// Whether the cluster reaches `goal` under its present or first leader once no server is paused.
-// False if it is stalled without a paused server.
+// Whether the cluster reaches `goal` under its present or first leader, without being stalled.
+// Paused servers are resumed first if unchanged Raft would have to wait for them too.
 bool NeedsOnlyTimeOrResume(const Cluster& cluster, const Goal& goal) {
-    if (OverdueGoal(cluster) && std::ranges::none_of(cluster.servers(), &Server::paused))
-        return false;
+    const bool resumes = WaitsForPausedServer(cluster, goal.server);
+    if (OverdueGoal(cluster) && !resumes) return false;
     Cluster copy = cluster;
     for (const Server& server : cluster.servers()) {
-        if (server.paused() && !copy.Do(Resume{server.id()}).ok()) return false;
+        if (resumes && server.paused() && !copy.Do(Resume{server.id()}).ok()) return false;
     }
     const int new_leaders_max = RunningLeader(copy) ? 0 : 1;
     return TimeToGoal(std::move(copy), goal, 2 * StableLeaderDuration(cluster), new_leaders_max)

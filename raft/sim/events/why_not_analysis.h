@@ -166,4 +166,8 @@ void ExplainClientReply(Analysis& why, ClientId client);
 // Analyzes an imported trace by terms, votes and logs only: it has no timers or leader state.
 void AnalyzeImportedTrace(Analysis& why, const Goal& goal);
 
+// Whether a pause would hold up unchanged Raft: `subject` is paused, or another server is and no
+// majority runs. `subject` may be no server.
+[[nodiscard]] bool WaitsForPausedServer(const Cluster& cluster, NodeId subject);
+
 }  // namespace raft::sim::why_not

@@ -342,9 +342,10 @@ void RequireLogEntry(Analysis& why, NodeId id, Index index) {
                         kNeedsLeader);
     const Configuration& members = node.ConfigurationAsOf(last_index);
     why.AddObstacle({kNoEntry, id, {}, index},
-                    members.joint() ? _("{a}'s log ends at index {n}, without the entry that "
-                                        "completes the membership change from {old} to {new}.")
-                                    : _("{a}'s log ends at index {n}."),
+                    members.joint() && index == last_index + 1
+                        ? _("{a}'s log ends at index {n}, without the entry that "
+                            "completes the membership change from {old} to {new}.")
+                        : _("{a}'s log ends at index {n}."),
                     {A(id),
                      {"n", last_index},
                      {"old", PrintSet(members.outgoing_voters)},

@@ -373,7 +373,9 @@ void ExplainLastElection(Analysis& why, NodeId id) {
             {kTime, id}, _("{servers} voted for {candidate} in term {term}."),
             {{"servers", PrintSet(votes)}, {"candidate", PrintServer(id)}, {"term", term}});
     }
-    if (!IsQuorum(why, id, Need::kVote, voters_after_resume))
+    const bool needs_only_resume = WaitsForPausedServer(why.cluster, id) &&
+                                   IsQuorum(why, id, Need::kVote, voters_after_resume);
+    if (!needs_only_time && !needs_only_resume)
         CheckChangedRules(why, id,
                           {Bug::kFirstServerCampaigns, Bug::kCandidateWaits, Bug::kNoSelfVote,
                            Bug::kAskAMajority});
@@ -493,6 +495,19 @@ LocalizedText WhetherItCanWin(const Analysis& why, NodeId id) {
     return FormatText(text, {A(id), {"voters", PrintSet(votes)}, Quorum(why, id, Need::kVote)});
 }
 
+bool WaitsForPausedServer(const Cluster& cluster, NodeId subject) {
+    const auto is_running = [&](NodeId id) { return IsRunning(cluster.simulation(), id); };
+    const auto lacks_majority = [&](const std::vector<NodeId>& voters) {
+        return !voters.empty() &&
+               2 * std::ranges::count_if(voters, is_running) <= std::ssize(voters);
+    };
+    return std::ranges::any_of(cluster.servers(), [&](const Server& server) {
+        const Configuration& members = server.node().configuration();
+        return server.paused() && (server.id() == subject || lacks_majority(members.voters) ||
+                                   lacks_majority(members.outgoing_voters));
+    });
+}
+
 LocalizedText WhoCanWin(const Analysis& why) {
     std::vector<NodeId> winners;
     for (const Server& server : why.cluster.servers()) {
@@ -514,7 +529,7 @@ LocalizedText WhoCanWin(const Analysis& why) {
         {{"servers", PrintSet(winners)}});
     // The user is watching these campaigns, but the rest of the answer is about a possible winner.
     for (const Server& server : why.cluster.servers()) {
-        if (IsCandidateBehind(why, server.id()))
+        if (!winners.empty() && IsCandidateBehind(why, server.id()))
             text = JoinSentences(text, WhetherItCanWin(why, server.id()));
     }
     return text;

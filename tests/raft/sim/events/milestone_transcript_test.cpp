@@ -122,6 +122,7 @@ TEST_CASE("transcript: a restart tells an unsaved entry from one that the disk h
     CHECK(Tells(kElected + "fsync S2 1s; " + write + "restart S2",
                 "It no longer had x=1, which had not reached its disk."));
     const std::string wiped = kElected + write + "wipe S2; restart S2";
+    CHECK(Tells(wiped, "S2 restarted"));
     CHECK_FALSE(Tells(wiped, "had not reached its disk"));
 }
 

@@ -299,8 +299,7 @@ constexpr SentenceKind kSentenceKinds[] = {
          const Leader* const leader = r.A().leading();
          return Commits(r) && r.Each("servers", [&](NodeId id) {
              const Progress* const progress = leader ? leader->ProgressOf(id) : nullptr;
-             return progress == nullptr ||
-                    progress->match_index > r.before().server(r.a()).node().commit_index();
+             return progress == nullptr || progress->match_index >= r.A().commit_index();
          });
      }},
     {"It counted {servers}, which did not have all of {entries} on disk.",
@@ -338,9 +337,10 @@ constexpr SentenceKind kSentenceKinds[] = {
     // No disk of these runs loses what it has saved.
     {"It no longer had {entries}, which had not reached its disk.",
      [](const Reading& r) {
-         return r.Lacks(r.A().log()) && std::ranges::any_of(r.past, [&](const Cluster& state) {
-                    return r.Has(state, r.a()) && r.Lacks(state.server(r.a()).disk().durable().log);
-                });
+         const auto last = std::find_if(r.past.rbegin(), r.past.rend(),
+                                        [&](const Cluster& state) { return r.Has(state, r.a()); });
+         return r.Lacks(r.A().log()) && last != r.past.rend() &&
+                r.Lacks(last->server(r.a()).disk().durable().log);
      }},
     {"Its term had gone back from {old} to {term}.",
      [](const Reading& r) {
