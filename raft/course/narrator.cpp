@@ -491,7 +491,7 @@ void Narrator::Continue(Run run) {
         } else if (!selected_targets_.empty()) {
             return AnswerClicked(run);
         } else if (page.kind == Page::Kind::kQuestion && !page.is_finished) {
-            if (page.is_step) return Answer(run, *RightChoice());
+            if (page.is_step) return ShowAnswer(run);
             if (IsOnSlide(script_, page.end_line) && RightChoice() && !AnsweredByClick(page) &&
                 !ChoosesRules(page))
                 return MarkAnswer(true);
@@ -522,7 +522,10 @@ void Narrator::MarkAnswer(bool is_marked) {
 }
 
 void Narrator::ShowAnswer(Run run) {
-    if (current_page().is_step) return Answer(run, *RightChoice());
+    if (current_page().is_step) {
+        current_page().verdict = Narration::Verdict::kNone;  // This is not a second try.
+        return Answer(run, *RightChoice());
+    }
     RecordAttempt(std::nullopt, false);
     state_ = Waiting{};
     selected_targets_.clear();
@@ -708,11 +711,13 @@ void Narrator::Answer(Run run, std::size_t which) {
         page.is_step ? choice.verdict == sim::Choice::Verdict::kRight : !allows_retry;
     page.chosen_index.assign(page.choices.size(), false);
     page.chosen_index[which] = true;
+    const bool follows_wrong_step = page.verdict == Narration::Verdict::kShown;
     page.verdict = choice.verdict == sim::Choice::Verdict::kRight ? Narration::Verdict::kRight
                    : choice.verdict == sim::Choice::Verdict::kHalf
                        ? Narration::Verdict::kPartlyRight
                        : Narration::Verdict::kWrong;
-    if (page.is_step)
+    // A step has no grade. Only a student who has tried a wrong one is told that this one is right.
+    if (page.is_step && !(page.is_finished && follows_wrong_step))
         page.verdict = page.is_finished ? Narration::Verdict::kNone : Narration::Verdict::kShown;
     FollowVerdict(run, std::string(choice.scene_name),
                   page.played_server ? page.explanation : choice.feedback);

@@ -107,6 +107,20 @@ TEST_CASE("narrator: a missed choice is graded as wrong") {
     CHECK(graded.Count(false, Mark::kWrong) == 1);
 }
 
+TEST_CASE("narrator: the right step is confirmed after a wrong one, unless it was only shown") {
+    for (const bool skips : {false, true}) {
+        Student student(
+            "ask \"Which?\" step\nchoice \"A\" wrong says \"No.\"\nchoice \"B\" right\nsay "
+            "\"So.\"\n");
+        student.narrator.Answer(student.run(), 0);
+        student.Next();
+        skips ? student.narrator.Continue(student.run())
+              : student.narrator.Answer(student.run(), 1);
+        CHECK(student.narrator.CurrentNarration().judged_answer.verdict ==
+              (skips ? Narration::Verdict::kNone : Narration::Verdict::kRight));
+    }
+}
+
 TEST_CASE("narrator: after a stray click, the question is asked again") {
     Student student("ask \"Who leads?\"\nchoice S1 right\nchoice other wrong says \"Not that.\"\n");
     student.narrator.AnswerByClick(student.run(), {TargetKind::kServer, 3, 0});
