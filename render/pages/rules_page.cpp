@@ -221,9 +221,11 @@ void DrawBallot(const View& view, Canvas& canvas, const raft::sim::Server& serve
     const TermHue& hue = theme.Term(server.up() ? HueOf(node.current_term()) : kNoTermHue);
     const Vec2 center = corner + Vec2{height / 2, height / 2};
     const float size = height / 3.2F;
-    canvas.Disc(center, height * 0.44F, hue.fill);
-    canvas.Text(center, raft::PrintServer(node.id()),
-                {theme.text_on_term, size, FontKind::kSemiBold, Align::kCenter});
+    const bool leads = server.up() && node.role() == raft::Role::kLeader;
+    canvas.Disc(center, height * 0.44F, leads ? hue.outline : hue.fill);
+    canvas.Text(
+        center, raft::PrintServer(node.id()),
+        {leads ? theme.panel_fill : theme.text_on_term, size, FontKind::kSemiBold, Align::kCenter});
     const auto [role, vote] = DescribeBallot(view, server);
     const TextStyle style{theme.text, size};
     Vec2 at = center + Vec2{height * 0.6F, size * 0.6F};
@@ -354,6 +356,22 @@ void DescribeVote(Form& form) {
     }
 }
 
+// The guess is compared with the result once that is final, and the same in all `answers`.
+void DescribeGuess(Form& form, std::span<const raft::verify::RuleAnswer> answers, bool is_final) {
+    const std::size_t vote = form.view.ViewState<RulesPageState>().vote;
+    const auto match_count = std::ranges::count(answers, static_cast<RuleVerdict>(vote),
+                                                &raft::verify::RuleAnswer::verdict);
+    const auto add = [&](const MsgId& text, Ink ink) {
+        form.Paragraph(raft::FormatText(text, {{"answer", raft::verify::kVerdictChoices[vote]}}),
+                       {.ink = ink, .is_small = true});
+    };
+    if (is_final && match_count == 0)
+        return add(_("Your answer differs from the result: {answer}"), Ink::kBad);
+    if (is_final && match_count == std::ssize(answers))
+        return add(_("Your answer matches the result: {answer}"), Ink::kGood);
+    add(_("Your answer: {answer}"), Ink::kMuted);
+}
+
 void DescribeLessonLinks(Form& form) {
     const std::span<const Scenario> scenarios = form.view.app_state.scenarios;
     std::set<std::string> numbers;
@@ -385,9 +403,7 @@ void DescribeFindings(Form& form, const raft::verify::RuleSearch* search) {
     }
     if (!state.is_large) DescribeReplacement(form);
     if (IsVerdictHidden(view)) return DescribeVote(form);
-    if (state.votes_first)
-        form.Note(raft::FormatText(_("Your answer: {answer}"),
-                                   {{"answer", raft::verify::kVerdictChoices[state.vote]}}));
+    if (state.votes_first) DescribeGuess(form, answers, search != nullptr && search->done());
     if (answers.empty()) return;
     for (const raft::verify::RuleAnswer& answer : answers) {
         const Ink ink = answer.verdict == RuleVerdict::kUnsafe     ? Ink::kBad

@@ -145,8 +145,8 @@ TEST_CASE("rules page: a class votes first, and then gets the reason and a pictu
     fixture.Click("Showlarge");
     CHECK_FALSE(FindFrameText("Unsafe"));
     fixture.Click("Itstayssafe");
-    for (const char* text :
-         {"Youranswer:Itstayssafe", "Unsafe:", "Voterscomparelastterms", "Lesson10", "1.S"})
+    for (const char* text : {"differsfromtheresult:Itstayssafe",
+                             "Unsafe:", "Voterscomparelastterms", "Lesson10", "1.S"})
         CHECK_MESSAGE(FindFrameText(text), std::string(text));
     CHECK_FALSE(FindFrameText("Followerrules"));
     fixture.Click("Backtotherules");
