@@ -711,6 +711,14 @@ TEST_CASE("toast: one about a file ends with its page, or in Present mode after 
     SUBCASE("Present mode") {
         program.ui.in_present_mode = true;
         for (int i = 0; i < 10; ++i) program.driver->DrawFrame(raft::sim::kSecond);
+        CHECK(FindFrameText("absent.raft"));
+        program.workspace->run().document().SetNotice(
+            {.text = raft::LocalizedText("Saved absent.raft."),
+             .is_user_response = true,
+             .may_contain_path = true});
+        program.Settle();
+        CHECK(FindFrameText("Savedabsent.raft"));
+        for (int i = 0; i < 10; ++i) program.driver->DrawFrame(raft::sim::kSecond);
     }
     program.Settle();
     CHECK_FALSE(FindFrameText("absent.raft"));

@@ -193,7 +193,7 @@ struct ShownNotice {
 };
 
 // Ends the toast about a file when the user leaves its page. In Present mode, where it covers the
-// slide, it also ends once it has been read.
+// slide, it also ends once it has been read, unless it reports a failure.
 void ExpireNotice(Document& document, views::UiState& ui, raft::sim::Micros elapsed) {
     constexpr raft::sim::Micros kShownTime = 8 * raft::sim::kSecond;
     const raft::sim::Notice& notice = document.notice();
@@ -203,7 +203,9 @@ void ExpireNotice(Document& document, views::UiState& ui, raft::sim::Micros elap
     } else if (shown.text != notice.text) {
         shown = {notice.text, ui.page};
     } else {
-        if (ui.in_present_mode) shown.age += elapsed;
+        if (ui.in_present_mode && ui.toast_text.empty() && ui.dialogs.empty() &&
+            notice.tone != raft::sim::Tone::kBad)
+            shown.age += elapsed;
         if (shown.page != ui.page || shown.age > kShownTime) document.MarkNoticeOutdated();
     }
 }
@@ -1027,6 +1029,10 @@ struct Dispatcher {
         if (effects.drops_branches)
             return _(
                 "The edited script has only this branch. The previous run keeps all branches.");
+        if (effects.deletes_answer && workspace.script_work().edit_text(/*redo=*/false).empty())
+            return _(
+                "The question was deleted together with the next step, its answer. Recent work has "
+                "the previous version.");
         if (effects.deletes_answer)
             return _(
                 "The question was deleted together with the next step, its answer. Undo restores "
