@@ -79,7 +79,8 @@ std::optional<Dialog> UiState::top_dialog() const {
 
 ViewKind UpperSideView(const UiState& ui) {
     // Present mode has no tabs, so the rules take the place of the logs.
-    if (ui.in_present_mode && ui.dock_view == ViewById("rules") && ui.stage_view != ui.dock_view)
+    if (ui.in_present_mode && ui.dock_view == ViewById("rules") &&
+        ui.stage_view == ViewById("ring") && !ui.layout.is_compact)
         return ui.dock_view;
     return ui.stage_view == ViewById("logs") ? ViewById("ring") : ViewById("logs");
 }
