@@ -42,10 +42,14 @@ OpenedScript OpenScript(const std::string& source) {
     }
     auto builtin = LoadBuiltin(source);
     if (builtin.ok()) return std::move(builtin.value());
+#ifdef __EMSCRIPTEN__  // The web app has no shell, and no files to open by name.
+    return Error{builtin.error()};
+#else
     if (source.starts_with(raft::course::kProfileScenarioPrefix)) return Error{builtin.error()};
     return Error{raft::FormatText(_("there is no file or scenario \"{source}\"{hint}; run "
                                     "\"raftarium list\" to see all scenarios"),
                                   {{"source", source}, {"hint", NearestScenarioTo(source)}})};
+#endif
 }
 
 OpenedScript OpenChosenScript(const std::string& source) {

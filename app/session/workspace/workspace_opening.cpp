@@ -6,6 +6,7 @@
 #include <system_error>
 #include <variant>
 
+#include "app/os/files.h"
 #include "app/session/scripts/input_files.h"
 #include "app/session/scripts/link.h"
 #include "app/session/storage/work_format.h"
@@ -53,8 +54,9 @@ Result<Done> Workspace::StepOpening(const std::function<void(JobQueue&)>& step) 
         const auto& stored = loaded.destination.work;
         const std::string source =
             stored ? recent_->store()->PathOf(stored->id) : document.script().path_or_id;
-        const raft::LocalizedText sentence = raft::FormatText(
-            _("{source}: {sentence}"), {{"source", source}, {"sentence", problem->message}});
+        const raft::LocalizedText sentence =
+            raft::FormatText(_("{source}: {sentence}"),
+                             {{"source", ShownPath(source)}, {"sentence", problem->message}});
         // The valid part becomes new work, so it never takes the place of the whole.
         Open(TruncateBeforeLine(document.script(), problem->line_number, sentence));
         return Done{};
