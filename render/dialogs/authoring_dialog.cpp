@@ -608,7 +608,7 @@ class AuthoringDialog {
                         : incomplete_reason);
         const auto submit = [&] { view_.PostIntent(DraftAsEdit()); };
         EditStep deletion{Kind::kDelete};
-        if (state_.tab == Tab::kNote && CanEdit(Tab::kNote))
+        if (state_.tab == Tab::kNote && is_rewording())
             deletion.commands = CommandsEditedBy(Tab::kNote);
         const auto delete_step = [&] { view_.PostIntent(deletion); };
         const std::optional<Tab> tab = EditingTab();

@@ -2042,6 +2042,10 @@ TEST_CASE("saving: the caption follows a seek and a switch of branches") {
     CHECK(caption_after("goto 4ms") == "One");
     window.Do("branch other");
     window.Do("crash S1");
+    SUBCASE("in the same window") {}
+    SUBCASE("after a restart") {
+        window.Relaunch();
+    }
     window.Do("switch main");
     CHECK(caption_after("goto end") == "Three");
     CHECK(caption_after("switch other") == "One");
@@ -2068,6 +2072,7 @@ TEST_CASE("saving: a note can be deleted without its step") {
     window.Open("cluster 3\nnote S1 \"First\"\nnote S2 \"Second\"\nsay \"One\"\n");
     window.OpenDialog(Dialog::kAuthoring);
     window.Click("NoteQuestion");
+    window.Click("Editthisstep");
     window.Click("Deletethenote");
     window.Save();
     CHECK(window.FileHas("a.raft", "cluster 3\nnote S2 \"Second\"\nsay \"One\"\n"));

@@ -6,7 +6,6 @@
 #include <utility>
 
 #include "raft/course/example.h"
-
 #include "raft/course/what_if_title.h"
 #include "raft/sim/history/history_script.h"
 #include "raft/sim/script/display_settings.h"
@@ -413,16 +412,15 @@ void LessonPlayer::DiscardUndoneFuture() {
 
 // Gives `narrator` the pages of the branch to which the user has switched. It stays as it is if
 // that branch has none, or if the history alone does not determine the pages of `script`.
-static void FindPagesOfBranch(const LoadedScript& script, raft::course::Narrator::Run run,
+static void FindPagesOfBranch(const raft::sim::Script& script, raft::course::Narrator::Run run,
                               raft::course::Narrator& narrator) {
     namespace sim = raft::sim;
-    if (!narrator.active() || script.saved_session ||
-        raft::course::HasSeveralExamples(script.script) ||
-        std::ranges::any_of(script.script.lines,
+    if (!narrator.active() || raft::course::HasSeveralExamples(script) ||
+        std::ranges::any_of(script.lines,
                             &Command::Is<sim::ActionPrompt, sim::PlayAsServer, sim::Task>,
                             &sim::Script::Line::command))
         return;
-    raft::course::Narrator on_branch(script.script, narrator.answers());
+    raft::course::Narrator on_branch(script, narrator.answers());
     on_branch.Resume(run);
     if (on_branch.active()) narrator = std::move(on_branch);
 }
@@ -439,7 +437,7 @@ raft::sim::Status LessonPlayer::AfterCommand(const Command& command,
         return status;
     }
     if (command.Is<raft::sim::SwitchBranch>())
-        FindPagesOfBranch(document_.script(), narrator_context(), narrator_);
+        FindPagesOfBranch(paged_script(), narrator_context(), narrator_);
     document_.OnCommand(command);
     return raft::sim::Status::Ok();
 }

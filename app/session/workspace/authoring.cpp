@@ -465,6 +465,7 @@ bool DeletesPage(const views::EditStep& edit) {
 
 // Returns the commands of `edited` with the comments and blank lines of `old_lines`. Each stays
 // above or behind its command, or the reworded one. Those of a removed command precede the last.
+// REQUIRES: both end with a command, as a page does.
 ScriptLines WithComments(std::span<const std::string> old_lines, ScriptLines edited) {
     struct Block {
         std::string line{};
@@ -488,8 +489,14 @@ ScriptLines WithComments(std::span<const std::string> old_lines, ScriptLines edi
     for (const std::string& line : edited) {
         const sim::Command command = CommandIn(line);
         const auto command_of = [](const Block& block) { return CommandIn(block.line); };
+        const auto is_alike = [&](const sim::Command& other) {
+            return &CommandSpecOf(other) == &CommandSpecOf(command);
+        };
+        // If a choice or a point was added or removed, the order does not tell which is which.
         const auto is_reworded = [&](const sim::Command& old) {
-            return &CommandSpecOf(old) == &CommandSpecOf(command) &&
+            return is_alike(old) &&
+                   std::ranges::count_if(old_lines, is_alike, CommandIn) ==
+                       std::ranges::count_if(edited, is_alike, CommandIn) &&
                    std::ranges::count(edited, old, CommandIn) == 0;
         };
         auto old = std::ranges::find(unmatched, command, command_of);
