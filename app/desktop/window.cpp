@@ -713,6 +713,8 @@ static int RunWindow(const cli::WindowOptions& options) {
     if (!gui.ok() || !ImGui_ImplGlfw_InitForOpenGL(glfw_window, true)) {
         return fail(NoOpenGl().message);
     }
+    // A start time concerns only the first script.
+    workspace.value().NarrateLaterScripts();
     if (!options.start.start_time && !options.start.link) workspace.value().Narrate();
     const auto begin_frame = [glfw_window] {
         ImGui_ImplGlfw_NewFrame();
