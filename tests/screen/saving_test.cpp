@@ -2067,6 +2067,24 @@ TEST_CASE("saving: a reworded question keeps each comment in its place") {
     CHECK(window.FileHas("a.raft", "# Above\nask \"New\"" + rest));
 }
 
+TEST_CASE("saving: closed work neither repeats that it was saved nor passes for the open one") {
+    Window window;
+    window.Do("crash S1");
+    window.Save("a");
+    CHECK(FindFrameText("Savedas"));
+    const session::WorkId id = window.workspace.work().id();
+    window.workspace.Apply(views::NewSandbox{});
+    window.Settle();
+    window.AddCaption("Mine");
+    window.workspace.Apply(views::ReopenWork{id});
+    window.Settle();
+    window.ui.toast_text.clear();
+    window.Settle();
+    CHECK_FALSE(FindFrameText("Savedas"));
+    CHECK_FALSE(window.Quit());
+    CHECK(FindFrameText("notonscreen"));
+}
+
 TEST_CASE("saving: a note can be deleted without its step") {
     Window window;
     window.Open("cluster 3\nnote S1 \"First\"\nnote S2 \"Second\"\nsay \"One\"\n");

@@ -1095,14 +1095,22 @@ std::optional<views::Confirmation> QuestionBeforeQuit(const Workspace& workspace
     std::vector<raft::LocalizedText>& reasons = question.paragraphs;
     if (ui.clip_progress)
         reasons.emplace_back(_("A clip is still being exported. Quitting cancels the export."));
-    if (const Work* const work =
-            workspace.recent().FindIf([](const Work& one) { return one.has_unsaved_edit(); })) {
-        reasons.push_back(raft::FormatText(
-            _("Your changes to the steps of \"{title}\" are not saved as a script."),
-            {{"title", work->run().script().title}}));
-        question.offers_save = work == &workspace.work();
-    }
     const bool autosaves = workspace.recent().store() && workspace.save_error().empty();
+    const Work* const edited =
+        workspace.work().has_unsaved_edit()
+            ? &workspace.work()
+            : workspace.recent().FindIf([](const Work& one) { return one.has_unsaved_edit(); });
+    if (edited != nullptr) {
+        question.offers_save = edited == &workspace.work();
+        reasons.push_back(raft::FormatText(
+            question.offers_save
+                ? _("Your changes to the steps of \"{title}\" are not saved as a script.")
+                : _("A version of \"{title}\" that is not on screen has changes that are not saved "
+                    "as a script."),
+            {{"title", edited->run().script().title}}));
+        if (autosaves && edited->is_storable())
+            reasons.emplace_back(_("They stay in Recent work."));
+    }
     const auto has_draft = [](const Work& one) { return one.has_draft(); };
     const auto has_unstorable_draft = [](const Work& one) {
         return one.has_draft() && !one.is_storable();

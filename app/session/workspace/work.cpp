@@ -178,6 +178,8 @@ void Work::Close() {
     is_open_ = false;
     SetOrigin(0);
     run_->document().Pause();
+    // The file may have changed by the time that the work is reopened.
+    if (run_->document().notice().may_contain_path) run_->document().MarkNoticeOutdated();
     if (!run_->lesson().has_origin()) return;
     // A side run or a scene without actions has nothing to return to.
     if (effort() == Effort::kNone) return;
