@@ -377,8 +377,10 @@ void DrawDamagedFileDialog(const View& view, Vec2 /*screen*/) {
         {Form::kCancelId, _("Cancel"), [&] { view.PostIntent(ResolveDamagedFile{false}); }}};
     if (!view.app_state.readable_part_description->empty()) {
         paragraphs.push_back(*view.app_state.readable_part_description);
-        buttons.push_back({"###open-good", _("Open the readable part"),
-                           [&] { view.PostIntent(ResolveDamagedFile{true}); }});
+        buttons.push_back({"###open-good", _("Open the readable part"), [&] {
+                               view.PostIntent(ResolveDamagedFile{true});
+                               view.ui.Open(Page::kSession);
+                           }});
     }
     DrawModalQuestion(view, _("This file is damaged"), paragraphs, buttons);
 }
