@@ -445,10 +445,9 @@ void DescribeIntroduction(Form& form) {
     form.DrawnArea(view.theme.spacing.medium);
     const bool has_work = app_state.is_restored_session || app_state.is_modified ||
                           app_state.is_own_lecture || app_state.narration.page > 1;
-    // A counterexample is a tool's result, and not the user's work, but may be the way to it.
-    const bool is_only_result =
-        app_state.narration.kind == RunKind::kCounterexample &&
-        app_state.origin_kind.value_or(RunKind::kSandbox) == RunKind::kSandbox;
+    // A counterexample is a tool's result, and not the user's work, but may lead back to a lecture.
+    const bool is_only_result = app_state.narration.kind == RunKind::kCounterexample &&
+                                app_state.origin_kind != RunKind::kLecture;
     if (has_work && !is_only_result && app_state.script_path_or_id != step.request.path &&
         form.Row({.title = raft::FormatText(_("Resume: {title}"), {{"title", app_state.title}}),
                   .icon = Icon::kPlay,
