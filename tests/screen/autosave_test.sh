@@ -72,12 +72,12 @@ wait_for "the good part to go on" kept '^crash S3$'
 kept '^load 200/s$' || fail "what goes on is not the good part"
 is_kept damaged || fail "the damaged autosave is lost"
 kill_window
-exit 0
 
 # A start time concerns only the first script: one that is opened later stops at its first page.
-kill_window 2>/dev/null
 rm -f "$state"/work/*.raft "$saved"
 printf 'cluster 3\nrun 9ms\n' >"$folder/short.raft"
 open_window "$folder/short.raft" --at 5ms
 play_lesson
 has_new_work '"on_page": *true' || fail "after --at, a scenario has no pages"
+kill_window
+exit 0
