@@ -78,6 +78,6 @@ rm -f "$state"/work/*.raft "$saved"
 printf 'cluster 3\nrun 9ms\n' >"$folder/short.raft"
 open_window "$folder/short.raft" --at 5ms
 play_lesson
-has_new_work '"on_page": *true' || fail "after --at, a scenario has no pages"
+has_new_work '"on_page":1' || fail "after --at, a scenario has no pages"
 kill_window
 exit 0
