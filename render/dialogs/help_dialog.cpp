@@ -199,15 +199,14 @@ std::vector<LegendRow> LegendRows(const View& view) {
     };
     const auto tally = [&](Canvas& canvas, Vec2 at) {
         const QuorumTally example{
-            .voters = {{NodeAt(0), kYes}, {NodeAt(1), kNone}, {NodeAt(2), kNo}}};
+            .voters = {{NodeAt(0), kYes}, {NodeAt(1), kNone}, {NodeAt(2), kNo}}, .quorum_size = 2};
         const float size = view.theme.font_size.small;
         DrawTally(view, canvas, example, at - Vec2{TallyWidth(example, size) / 2, 0}, size);
     };
     std::vector<LegendRow> rows{
         {LegendMark::kChange, _("Changed in this step"), change},
         {LegendMark::kTally,
-         _("Votes or copies: counted, not counted yet, denied. The line marks a majority."),
-         tally}};
+         _("Votes or copies: counted, not counted yet, denied. The line marks a quorum."), tally}};
     for (const auto& more : {MessageRows(view), LogRows(view.theme), ServerRows(view.theme)})
         rows.insert(rows.end(), more.begin(), more.end());
     std::erase_if(rows, [&](const LegendRow& row) { return !IsShown(view, row.mark); });

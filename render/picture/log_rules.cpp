@@ -284,6 +284,26 @@ const raft::Entry* ContradictedEntry(const raft::sim::Cluster& cluster,
     return lacks_it && must_have_it ? committed : nullptr;
 }
 
+// Returns the servers that have applied different entries at `index`, if both sides still show.
+std::optional<LogConflict> AppliedConflictAt(const raft::sim::Cluster& cluster, Index index) {
+    LogConflict conflict{index};
+    for (const raft::Violation& violation : cluster.violations()) {
+        if (violation.property != raft::Property::kStateMachineSafety ||
+            !cluster.Has(violation.server))
+            continue;
+        const raft::Entry* const committed = ContradictedEntry(cluster, violation, index);
+        if (committed == nullptr) continue;
+        conflict.violators.insert(violation.server);
+        for (const Server& server : cluster.servers()) {
+            const raft::Entry* const own = EntryAt(server.node().log(), index);
+            if (own != nullptr && !AreDifferent(*own, *committed) &&
+                server.state_machine().last_applied() >= index)
+                conflict.witnesses.insert(server.id());
+        }
+    }
+    return conflict.witnesses.empty() ? std::nullopt : std::optional(conflict);
+}
+
 }  // namespace
 
 bool IsAnnotatedFigure(const View& view) {
@@ -439,6 +459,8 @@ std::optional<LogConflict> ConflictIn(const View& view, Index first, Index last)
     if (cluster.violations().empty() || view.IsQuestionOpen() || IsAnnotatedFigure(view))
         return std::nullopt;
     for (Index index = first; index <= last; ++index) {
+        // The text names those servers, and not the others that merely store the entries.
+        if (auto applied = AppliedConflictAt(cluster, index)) return applied;
         LogConflict conflict{index};
         const raft::Entry* entry = nullptr;
         for (const raft::Violation& violation : cluster.violations()) {

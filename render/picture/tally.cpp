@@ -93,8 +93,18 @@ class TallyReader {
     // The answer of a voter, as this server knows it now or knew it before the step.
     using AnswerIn = std::function<VoteResponse(const raft::Node& state, NodeId voter)>;
 
+    // What enough answers decide. A changed rule can give each its own quorum.
+    enum class Outcome : std::uint8_t { kNothing, kPreVote, kElection, kCommit };
+
+    [[nodiscard]] std::size_t QuorumFor(Outcome outcome, std::size_t voter_count) const {
+        const raft::BugSet& bugs = node_.options().bugs;
+        if (outcome == Outcome::kElection) return bugs.ElectionQuorum(voter_count);
+        if (outcome == Outcome::kCommit) return bugs.CommitQuorum(voter_count);
+        return outcome == Outcome::kPreVote ? raft::MajorityOf(voter_count) : 0;
+    }
+
     void Add(const MsgId& title, Index index, const raft::Configuration& configuration,
-             const AnswerIn& answer_in, bool has_majority_line = true) {
+             Outcome outcome, const AnswerIn& answer_in) {
         for (const auto* voters : {&configuration.outgoing_voters, &configuration.voters}) {
             if (voters->empty()) continue;
             QuorumTally& tally = tallies_.emplace_back(QuorumTally{
@@ -102,7 +112,7 @@ class TallyReader {
                 .title =
                     view_.translator.Say(title, {{"server", view_.translator.Server(node_.id())},
                                                  {"index", std::to_string(index)}}),
-                .has_majority_line = has_majority_line});
+                .quorum_size = QuorumFor(outcome, voters->size())});
             if (configuration.joint())
                 tally.set_name = voters == &configuration.voters ? "C_new" : "C_old";
             for (const NodeId id : *voters) {
@@ -161,23 +171,23 @@ class TallyReader {
         }
         // A majority does not commit an entry from an earlier term (§5.4.2).
         const bool is_of_own_term = last.term == node_.current_term();
-        Add(
-            is_of_own_term ? kCopiesTitle : _("{server} knows old-term entry {index} is on"),
+        Add(is_of_own_term ? kCopiesTitle : _("{server} knows old-term entry {index} is on"),
             last.index, node_.configuration(),
+            is_of_own_term ? Outcome::kCommit : Outcome::kNothing,
             [&](const raft::Node& state, NodeId id) {
                 return YesIf(KnowsOfCopy(state, id, last.index));
-            },
-            is_of_own_term);
+            });
     }
 
     void AddCommit(const raft::CommitAdvanced& commit) {
         const std::vector<NodeId> holders = ServersIn(commit.stored_by_mask);
         raft::Configuration configuration{.voters = ServersIn(commit.voters_mask)};
         configuration.outgoing_voters = ServersIn(commit.outgoing_voters_mask);
-        Add(kCopiesTitle, commit.to, configuration, [&](const raft::Node& state, NodeId id) {
-            return YesIf(KnowsOfCopy(state, id, commit.to) ||
-                         (state.commit_index() >= commit.to && raft::Contains(holders, id)));
-        });
+        Add(kCopiesTitle, commit.to, configuration, Outcome::kCommit,
+            [&](const raft::Node& state, NodeId id) {
+                return YesIf(KnowsOfCopy(state, id, commit.to) ||
+                             (state.commit_index() >= commit.to && raft::Contains(holders, id)));
+            });
     }
 
     // Where nobody steps, the votes stay until the leader's first entry or second heartbeat. Logs
@@ -195,11 +205,12 @@ class TallyReader {
     }
 
     void AddVotes() {
-        Add(_("Votes for {server}"), 0, node_.configuration(),
+        Add(_("Votes for {server}"), 0, node_.configuration(), Outcome::kElection,
             [&](const raft::Node& state, NodeId id) {
                 if (state.current_term() != node_.current_term()) return VoteResponse::kNone;
                 // A candidate votes for itself at once, although that counts only when durable.
-                if (id == state.id()) return VoteResponse::kYes;
+                if (id == state.id())
+                    return YesIf(!state.options().bugs.Has(raft::Bug::kNoSelfVote));
                 if (const auto* const votes = state.candidate_votes()) return votes->ResponseOf(id);
                 return YesIf(state.leading() != nullptr &&
                              std::ranges::count(state.leading()->elected_by, id) > 0);
@@ -207,7 +218,7 @@ class TallyReader {
     }
 
     void AddPreVotes(const raft::VoteCounted* winning_vote) {
-        Add(_("Pre-votes for {server}"), 0, node_.configuration(),
+        Add(_("Pre-votes for {server}"), 0, node_.configuration(), Outcome::kPreVote,
             [&](const raft::Node& state, NodeId id) {
                 if (const auto* const votes = state.pre_candidate_votes())
                     return votes->ResponseOf(id);
@@ -318,9 +329,9 @@ void DrawTally(const View& view, Canvas& canvas, const QuorumTally& tally, Vec2 
     const float squeeze =
         std::min(static_cast<float>(tally.box_count_max) / static_cast<float>(count), 1.0F);
     const float pitch = kVoterPitch * font_size * squeeze;
-    const std::size_t majority = tally.has_majority_line ? raft::MajorityOf(count) : count;
+    const std::size_t quorum = tally.quorum_size > 0 ? tally.quorum_size : count;
     const auto box_of = [&](std::size_t i) {
-        const float gap = i >= majority ? kMajorityGap * font_size : 0;
+        const float gap = i >= quorum ? kMajorityGap * font_size : 0;
         const Vec2 center = start + Vec2{(static_cast<float>(i) + 0.5F) * pitch + gap, 0};
         const Vec2 half = Vec2{kVoterBoxSize.x * squeeze, kVoterBoxSize.y} * (font_size / 2);
         return Rect{center - half, center + half};
@@ -332,8 +343,8 @@ void DrawTally(const View& view, Canvas& canvas, const QuorumTally& tally, Vec2 
     for (std::size_t i = 0; i < count; ++i)
         DrawVoter(view, canvas, tally.voters[i], box_of(i), font_size,
                   count <= tally.box_count_max);
-    if (!tally.has_majority_line) return;
-    const float x = start.x + static_cast<float>(majority) * pitch + kMajorityGap / 2 * font_size;
+    if (tally.quorum_size == 0) return;
+    const float x = start.x + static_cast<float>(quorum) * pitch + kMajorityGap / 2 * font_size;
     canvas.Line({x, start.y - font_size * 0.8F}, {x, start.y + font_size * 0.8F},
                 {theme.text, std::max(font_size * 0.13F, theme.thin_stroke)});
 }

@@ -1,5 +1,5 @@
 // The tally: the voters that a candidate or a leader has counted, by name, with a line at the
-// majority. It is the same for votes and for copies of an entry, below the logs and in the ring.
+// quorum. It is the same for votes and for copies of an entry, below the logs and in the ring.
 #pragma once
 
 #include <cstddef>
@@ -23,7 +23,7 @@ struct QuorumTally {
     std::string set_name{};  // "C_old" or "C_new" in a joint configuration; otherwise empty.
     // First those that said yes, the latest last, and at the end those that said no.
     std::vector<Voter> voters{};
-    bool has_majority_line = true;  // False if a majority would decide nothing.
+    std::size_t quorum_size = 0;    // The voters before the line; 0 if no number would decide.
     std::size_t box_count_max = 9;  // More voters are a bar of this length, without names.
 };
 

@@ -370,6 +370,19 @@ TEST_CASE("logs: an overwritten entry leaves its slot at once, and so never look
     CHECK(std::ranges::count(logs.canvas.shapes(), "y=3", &Shape::text) == 2);
 }
 
+TEST_CASE("logs: once different entries are applied, only the servers that did so are marked") {
+    HeadlessScreen screen;
+    screen.Play(
+        "cluster 5\nbreak election-quorum-2\nbreak commit-quorum-2\n"
+        "partition {S1 S2} {S3 S4 S5}\ntimeout S1\ntimeout S4\nrun 30ms\n"
+        "put x 1 to S1\nput x 2 to S4 as C2\nrun until violation \"State Machine Safety\"\n");
+    screen.Draw([](const View& view) {
+        LogConflict conflict = ConflictIn(view, 1, 1).value();
+        conflict.violators.merge(conflict.witnesses);
+        CHECK(conflict.violators == std::set{raft::NodeId{1}, raft::NodeId{4}});
+    });
+}
+
 TEST_CASE("logs: a violation marks the entries that conflict, and the servers of both sides") {
     HeadlessScreen screen;
     const auto conflict = [&] {

@@ -457,6 +457,17 @@ TEST_CASE("ring: a leader's votes go away, and a no-op on demand does not bring 
     }
 }
 
+TEST_CASE("ring: a tally counts as the changed rules do") {
+    for (const auto& [bug, tally] : {std::pair{"election-quorum-2", "y.|..."},
+                                     {"election-quorum-4", "y...|."},
+                                     {"no-self-vote", "...|.."}}) {
+        HeadlessScreen screen;
+        screen.Play("cluster 5\nbreak " + std::string(bug) + "\ntimeout S1\n");
+        const std::string expected = tally;
+        CHECK(TallyBeside(screen, 0) == expected);
+    }
+}
+
 TEST_CASE("ring: a joint configuration has two rows of votes") {
     HeadlessScreen screen;
     screen.Play("cluster 3\n" + std::string(kLed) +
