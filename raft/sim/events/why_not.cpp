@@ -78,10 +78,10 @@ LocalizedText MainReason(const std::vector<Precondition>& preconditions) {
     for (const Precondition& precondition : preconditions) {
         for (const Obstacle& obstacle : precondition.obstacles) {
             if (!IsCause(obstacle)) continue;
-            const auto other_count = std::ranges::count_if(precondition.obstacles, IsCause) - 1;
-            if (other_count == 0) return obstacle.text;
-            return FormatText(_("{reason} +{n} more"),
-                              {{"reason", obstacle.text}, {"n", other_count}});
+            const auto count = std::ranges::count_if(precondition.obstacles, IsCause);
+            if (count == 1) return obstacle.text;
+            return FormatText(_("{reason} (1 of {n} reasons)"),
+                              {{"reason", obstacle.text}, {"n", count}});
         }
     }
     return {};
@@ -159,8 +159,17 @@ void CheckNeededServers(Analysis& why, const Goal& goal) {
     }
 }
 
+// Whether an obstacle already states the rule that `bug` changes.
+bool IsRuleNamed(const Analysis& why, Bug bug) {
+    const LocalizedText text =
+        FormatText(_("The changed rule: {what}"), {{"what", SpecOf(bug).description}});
+    return std::ranges::any_of(why.preconditions, [&](const Precondition& precondition) {
+        return std::ranges::count(precondition.obstacles, text, &Obstacle::text) > 0;
+    });
+}
+
 void CheckSettings(Analysis& why, const Goal& goal) {
-    why.AddPrecondition(_("No setting or injected bug may block progress."), {});
+    why.AddPrecondition(_("The cluster must run by itself, and follow Raft's rules."), {});
     const bool needs_client = goal.kind == Goal::Kind::kAnswered;
     const bool needs_apply = needs_client || goal.kind == Goal::Kind::kApplied;
     const bool holds_requests = !why.sim.clients.held_requests().empty();
@@ -175,6 +184,7 @@ void CheckSettings(Analysis& why, const Goal& goal) {
     for (const Bug bug : why.options.node.bugs.List()) {
         const auto server = why.options.OnlyServerWith(bug);
         if (!SpecOf(bug).violates_liveness || (server && !IsRunning(why.sim, *server))) continue;
+        if (!server && IsRuleNamed(why, bug)) continue;
         if (NeedsOnlyTimeOrResume(why.cluster, goal)) break;
         why.AddObstacle({kSetting},
                         server ? _("Bug {name} is injected into {a}.")

@@ -282,7 +282,7 @@ inline constexpr ClaimKind kServerClaims[] = {
                 c.IsTime("interval", c.options().node.heartbeat_interval) &&
                 c["way"] == PrintRange(c.options().latency);
      }},
-    {"No setting or injected bug may block progress.", IsRule},
+    {"The cluster must run by itself, and follow Raft's rules.", IsRule},
     {"The option {name} is set to manual.",
      [](const Claim& c) {
          Cluster copy = c.cluster();

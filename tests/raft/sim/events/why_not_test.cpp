@@ -291,6 +291,8 @@ TEST_CASE("why not: a changed rule of elections is blamed only where it blocks")
          "S1 commit 1", "Bug commit-unanimously", "S2 is paused"},
         {"cluster 3; break candidate-waits; isolate S1; timeout S1; run 50ms; heal; pause S1",
          "S1 leader", "waits for its votes forever", "can win"},
+        {"cluster 3; break no-self-vote; crash S1; run 3s", "leader",
+         "S1 is down. (1 of 2 reasons)", "Bug"},
         {"cluster 3; break strictly-longer-log", "S1 leader", "require a strictly longer log",
          "up-to-date"},
         {"cluster 3; break strictly-longer-log", "S1 leader", "only from {S1}", "S1 would deny"},
