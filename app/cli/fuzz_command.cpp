@@ -136,8 +136,15 @@ std::vector<std::string> VerdictLines(const raft::verify::RuleSearch& search, La
     std::vector<std::string> lines;
     const std::vector<raft::verify::RuleAnswer> answers = search.Answers();
     if (answers.empty()) return lines;
-    for (const raft::verify::RuleAnswer& answer : answers)
-        lines.push_back(answer.Text().In(language));
+    for (const raft::verify::RuleAnswer& answer : answers) {
+        raft::LocalizedText text = answer.Text();
+        if (answer.run != nullptr && answer.run != search.run()) {
+            text = raft::FormatText(_("{verdict}. That needs no further extensions. The run below "
+                                      "shows only the next verdict."),
+                                    {{"verdict", answer.headline}});
+        }
+        lines.push_back(text.In(language));
+    }
     const char* const bullet = answers.back().changes.empty() ? "" : "- ";
     for (const raft::LocalizedText& reason : answers.back().Reasons())
         lines.push_back(bullet + reason.In(language));

@@ -131,11 +131,14 @@ StatusPill SafetyPill(const View& view) {
     }
     const bool elections_only = !view.cluster.Knows(Knowledge::kLogs);
     if (const auto stall = elections_only ? std::nullopt : StallSummaryOf(view)) {
-        return {.id = "###badge",
-                .text = view.Say(_("No progress: why?")),
-                .short_text = view.Say(_("Stalled")),
-                .tooltip = stall->text,
-                .overdue_goal = stall->goal};
+        // Entries may still be committed while leaders keep changing.
+        const bool is_unstable = stall->goal.kind == raft::sim::Goal::Kind::kStable;
+        return {
+            .id = "###badge",
+            .text = view.Say(is_unstable ? _("No stable leader: why?") : _("No progress: why?")),
+            .short_text = view.Say(is_unstable ? _("Unstable") : _("Stalled")),
+            .tooltip = stall->text,
+            .overdue_goal = stall->goal};
     }
     if (view.cluster.simulation().clients.last_stale_read_event() != 0) {
         return {.id = "###badge",

@@ -55,10 +55,6 @@ Question WriteRuleQuestion(const BugSet& bugs, const verify::RuleAnswer& answer,
                    bugs.FixedServerCount()
                        ? _("What is the worst that can happen with five servers?")
                        : _("What is the worst that can happen, in a cluster of any size?"));
-    AppendSentence(
-        question.text,
-        _("A cluster stalls if a connected majority fails to keep a leader, or to commit a "
-          "command and apply it on each of its servers."));
     if (run != nullptr)
         question.explanation = FormatText(_("{what}."), {{"what", answer.headline}});
     AppendSentence(question.explanation, reason);

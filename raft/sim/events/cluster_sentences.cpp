@@ -634,7 +634,8 @@ static LocalizedText DescribeObstacle(const StallObstacle& obstacle) {
         obstacle.servers.size() == 1 ? _("{servers} was down") : _("{servers} were down"),
         _("no election timer was running on {servers}"),
         _("no running server counted a vote"),
-        _("the best candidate, {server}, counted only {value} of {needed} required votes"),
+        _("no candidate did better than {server}, which counted only {value} of {needed} required "
+          "votes"),
         _("{server} did not ask {servers}"),
         _("{server} lacked the leader's entry {index}, and nextIndex[{server}] was still {value}"),
         _("{server} had the leader's entry {index}, but matchIndex[{server}] was still {value}"),

@@ -109,7 +109,9 @@ MsgId TitleAboutEntries(const RunFact& fact) {
     if (fact.Is<Waiting>()) return _("The client waits");
     if (fact.Is<Answered>())
         return fact.is_stale_read() ? _("A stale read") : _("{server} answers");
-    return fact.Is<Stalled>() ? _("No progress") : MsgId();
+    if (!fact.Is<Stalled>()) return {};
+    return fact.As<Stalled>()->stall.kind == Stall::kLeaderChurn ? _("No stable leader")
+                                                                 : _("No progress");
 }
 
 LocalizedText TitleOfChange(const std::vector<NodeId>& old_voters,

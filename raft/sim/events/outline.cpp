@@ -243,7 +243,8 @@ class Selection {
         using namespace facts;
         if (item.is_action()) return ActionMatters(item);
         if (item.is_stale_read() || item.commits_configuration()) return true;
-        if (item.Is<Campaigned>()) return Deposes(item) || (!HasFocus() && !HasResult(item));
+        if (item.Is<Campaigned>())
+            return Deposes(item) || SpansMark(item) || (!HasFocus() && !HasResult(item));
         // A voter that restarts can still decide a split vote.
         if (item.Is<VoteSplit>()) return WinnerOf(item.term) == NodeId{};
         if (item.Is<CannotWin>()) return !HasFocus();
@@ -314,6 +315,17 @@ class Selection {
         });
         return !is_violation_ && next != items_.data() + end_ && next->Is<facts::SteppedDown>() &&
                next->term == candidacy.term && !IsDisruption(*next);
+    }
+
+    // Whether a changed rule acts on the candidate between `candidacy` and its victory.
+    [[nodiscard]] bool SpansMark(const Item& candidacy) const {
+        bool is_marked = false;
+        for (const Item& item : std::span(&candidacy, items_.data() + end_)) {
+            if (item.servers != candidacy.servers) continue;
+            if (item.Is<facts::Elected>()) return is_marked && item.term == candidacy.term;
+            is_marked = is_marked || !item.bugs.empty();
+        }
+        return false;
     }
 
     // Whether another step says what came of `candidacy`. It must precede the next note, which may
@@ -549,6 +561,16 @@ LocalizedText DescribeInput(const Message& message, const Item& item) {
         {from, to, {"index", request->prev_log.index}, {"commit", request->leader_commit}});
 }
 
+// Whether `item` starts an election, and is marked because of how the candidate stores its vote.
+bool IsMarkOfOwnVote(const Item& item) {
+    const auto* const campaign = item.As<facts::Campaigned>();
+    return campaign != nullptr && !campaign->is_pre_vote &&
+           std::ranges::any_of(item.bugs, [](Bug bug) {
+               return bug == Bug::kForgetVote || bug == Bug::kVoteBeforeTerm ||
+                      bug == Bug::kVoteBeforeDisk;
+           });
+}
+
 // Whether `item` prepares what follows it, and so begins a step.
 bool LeadsIn(const Item& item) {
     using namespace facts;
@@ -609,6 +631,7 @@ SummaryStep StepOf(std::span<const Item> items, EventId first_event,
         const FactText text = DescribeFact(item);
         if (item.input) step.text = JoinSentences(step.text, DescribeInput(*item.input, item));
         step.text = JoinSentences(step.text, text.WithExplanation());
+        if (IsMarkOfOwnVote(item)) step.text = JoinSentences(step.text, _("It voted for itself."));
         if (Importance(item) >= importance && !text.sentence.empty()) {
             importance = Importance(item);
             step.title = TitleOfFact(item);

@@ -17,6 +17,24 @@ RuleVerdict VerdictOf(const FailingRun* run) {
     return run->failure.violated_property ? RuleVerdict::kUnsafe : RuleVerdict::kCanStall;
 }
 
+// Returns a clause on what stops in `run`. Leaders that do not last may still commit writes.
+LocalizedText DescribeStall(const FailingRun& run) {
+    const sim::Cluster& cluster = run.final_cluster;
+    const Micros last_fault_at = run.counterexample.steps.back().started_at;
+    std::size_t write_count = 0;
+    std::size_t done_count = 0;
+    for (const sim::Request& request : cluster.requests()) {
+        if (request.read_mode || request.created_at <= last_fault_at) continue;
+        write_count += 1;
+        if (request.status == sim::RequestStatus::kDone) done_count += 1;
+    }
+    if (done_count == 0 ||
+        std::ranges::count(cluster.stalls(), sim::Stall::kLeaderChurn, &sim::StallEvent::kind) == 0)
+        return run.failure.stall_text;
+    return FormatText(_("{stall}, although {n} of {all} writes still commit"),
+                      {{"stall", run.failure.stall_text}, {"n", done_count}, {"all", write_count}});
+}
+
 // Returns a clause on how `run` ends.
 LocalizedText OutcomeOf(const FailingRun& run) {
     // In the order of `Anomaly`.
@@ -24,7 +42,7 @@ LocalizedText OutcomeOf(const FailingRun& run) {
                                     _("an acknowledged write is lost"),
                                     _("a command is executed twice"), _("a read is stale")};
     if (run.anomaly) return kAnomalies[static_cast<std::size_t>(*run.anomaly)];
-    if (!run.failure.violated_property) return run.failure.stall_text;
+    if (!run.failure.violated_property) return DescribeStall(run);
     return FormatText(_("{property} is violated"),
                       {{"property", NamesOf(*run.failure.violated_property)}});
 }
@@ -70,8 +88,8 @@ std::vector<RuleAnswer::Change> ChangesOf(const FailingRun* run, const BugSet& b
         _("That change alone is unsafe."), _("That change alone can stall."),
         _("That change alone, without further extensions, has no known problem.")};
     constexpr MsgId kUnneededRoles[] = {
-        _("That change violates safety in other runs, but is not needed for this failure."),
-        _("That change causes a stall in other runs, but is not needed for this failure."),
+        _("That change alone is unsafe, but it is not needed for this failure."),
+        _("That change alone can stall, but it is not needed for this failure."),
         _("That change is not needed for this failure.")};
     std::vector<RuleAnswer::Change> changes;
     if (bugs.List().size() == 1) return changes;
@@ -188,9 +206,12 @@ LocalizedText DescribeAssumptions(const BugSet& bugs) {
     // Otherwise nextIndex could fall into the snapshot, although the follower has those entries.
     if (own.Has(Feature::kSnapshots))
         text = sim::JoinSentences(text, _("A repeated rejection does not lower nextIndex again."));
-    return sim::JoinSentences(text,
+    text = sim::JoinSentences(text,
                               _("Servers may crash, messages may be late, lost or duplicated, and "
                                 "a request may carry only some of the entries."));
+    return sim::JoinSentences(
+        text, _("A cluster stalls if a connected majority fails to keep a leader (even if commands "
+                "still commit), or to commit a command and apply it on each of its servers."));
 }
 
 // ---- Searching ----
@@ -267,7 +288,9 @@ LocalizedText RuleSearch::Coverage() const {
                                  {"runs", sim::GroupDigits(search.walk_count())},
                                  {"n", sim::GroupDigits(search.recovery_count())}});
     };
-    LocalizedText text = describe(first_, _("These rules"));
+    LocalizedText text =
+        describe(first_, answers.size() > 1 ? _("Without further extensions, these rules")
+                                            : _("These rules"));
     if (!second_) {
         text = sim::JoinSentences(text, _("They have not been tried with further extensions."));
     } else if (verdict() != RuleVerdict::kUnsafe) {

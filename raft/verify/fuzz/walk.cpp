@@ -417,9 +417,13 @@ std::optional<Anomaly> Walk::FindAnomalyAt(NodeId server, const sim::NamedEntry&
             request.entry_id.index != index ||
             (command != nullptr && command->client == write->client))
             continue;
-        describe(_("{server} applied {entry} at index {index}, in place of the acknowledged write "
-                   "{other}"),
+        describe(_("{server} applied {entry} at index {index}, in place of {other}"),
                  write->operation);
+        anomaly_text_ =
+            FormatText(_("{loss}, yet {server} told {client} that this write had succeeded"),
+                       {{"loss", anomaly_text_},
+                        {"server", PrintServer(request.last_contacted_server)},
+                        {"client", PrintClient(request.client)}});
         return Anomaly::kLostWrite;
     }
     return std::nullopt;

@@ -69,6 +69,33 @@ LocalizedText DescribeLastFaults(const sim::Cluster& before, bool follows_steps,
     return follows_steps ? _("There were no further faults.") : _("There were no faults.");
 }
 
+// Returns a sentence for each running voter that counts other voters than the most up-to-date log
+// has. An outline tells only what the leader did with a configuration.
+LocalizedText DescribeMissedConfigurations(const sim::Cluster& cluster) {
+    const auto last_entry_of = [](const sim::Server& each) { return each.node().log().last(); };
+    const Configuration& latest =
+        std::ranges::max_element(cluster.servers(), {}, last_entry_of)->node().configuration();
+    LocalizedText text;
+    for (const sim::Server& server : cluster.servers()) {
+        const Configuration& own = server.node().configuration();
+        if (!server.up() || !latest.IsVoter(server.id()) || own.joint() ||
+            own.voters == latest.voters)
+            continue;
+        text = sim::JoinSentences(text, FormatText(_("{server} lacked the latest configuration, "
+                                                     "and still used another (voters: {voters})."),
+                                                   {{"server", PrintServer(server.id())},
+                                                    {"voters", sim::ListOfServers(own.voters)}}));
+    }
+    return text;
+}
+
+// Whether `cluster` has a leader much later. Its failed elections were then only bad luck.
+bool ElectsLeaderLater(sim::Cluster cluster) {
+    cluster.SetRecording(false);
+    cluster.RunUntil(cluster.now() + 300 * kSecond);
+    return cluster.leader().has_value();
+}
+
 // Each retry of a write that cannot commit adds a copy to the logs. Removes the retries from
 // `commands`, which lead from `cluster` to `result`, if the same stall remains. Updates `result`.
 void OmitRetries(sim::Cluster cluster, Commands& commands, sim::Cluster& result) {
@@ -95,12 +122,17 @@ StagedStep StageRecovery(const PreparedCluster& start, const Features& features,
     FuzzScript script;
     failure = Recover(start, features, cluster, script).value_or(failure);
     // The recovery does not notice a leader that steps down at once.
-    if (failure.lacks_leader &&
-        std::ranges::count(cluster.stalls(), sim::Stall::kLeaderChurn, &sim::StallEvent::kind) > 0)
+    if (failure.lacks_leader && std::ranges::count(cluster.stalls(), sim::Stall::kLeaderChurn,
+                                                   &sim::StallEvent::kind) > 0) {
         failure.stall_text = _("no leader lasts");
+    } else if (failure.lacks_leader && ElectsLeaderLater(cluster)) {
+        failure.stall_text = _("unlucky timing delays the election of a leader, but not forever");
+    }
     for (TimedCommand& timed_command : script.commands) timed_command.at -= walk_duration;
     script.ends_at -= walk_duration;
-    StagedStep step{CommandsOfRelease(start), DescribeLastFaults(before, follows_steps, script),
+    StagedStep step{CommandsOfRelease(start),
+                    sim::JoinSentences(DescribeMissedConfigurations(before),
+                                       DescribeLastFaults(before, follows_steps, script)),
                     /*is_preface_key=*/true, /*is_long=*/true};
     for (const sim::Command& command : ToScriptCommands(script, failure))
         step.commands.push_back(command);

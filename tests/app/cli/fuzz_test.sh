@@ -48,6 +48,8 @@ tail -n 1 "$folder/out" | grep '"kind":"summary"' >/dev/null || fail "no summary
 # Each verdict of the search, and the timed runs that --set selects.
 expect 1 --break commit-unanimously --time 2s
 grep -q '^# Can stall' "$folder/out" || fail "no stall: $(cat "$folder/out")"
+expect 1 --break ignore-heartbeats
+[ "$(grep -c 'This run of' "$folder/out")" = 1 ] || fail "not one run: $(cat "$folder/out")"
 expect 0 --break send-one-entry --time 300ms
 tr '\n' ' ' <"$folder/out" | grep '^No problem found.*not a proof' >/dev/null ||
     fail "no verdict: $(cat "$folder/out")"

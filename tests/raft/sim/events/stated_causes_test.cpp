@@ -519,7 +519,8 @@ constexpr CauseKind kObstacleKinds[] = {
          return Lists(s, [&](NodeId id) { return Runs(s.cluster, id) && NeverTimesOut(s, id); });
      }},
     {"no running server counted a vote", [](const Statement& s) { return TalliesOf(s).empty(); }},
-    {"the best candidate, {a}, counted only {value} of {needed} required votes", IsBestTally},
+    {"no candidate did better than {a}, which counted only {value} of {needed} required votes",
+     IsBestTally},
     {"{a} did not ask {servers}", ListsUnaskedVoters},
     {"{a} lacked the leader's entry {index}, and nextIndex[{a}] was still {value}",
      [](const Statement& s) {

@@ -954,6 +954,7 @@ inline constexpr std::pair<const char*, const char*> kEchoes[] = {
     {"The duplicate is skipped", "skip the duplicate"},
     {"Executed twice", "a second time"},
     {"No progress", " for "},
+    {"No stable leader", "kept changing"},
     {"{property} fails", "{property} was violated"},
 };
 

@@ -134,6 +134,8 @@ TEST_CASE("rule search: an outline tells what the failure depends on, in a few s
         {Bug::kCountOldTerms, "but ended in a later term"},
         {Bug::kAlwaysTruncate, "late, after a newer message"},
         {Bug::kTermFromLog, "despite an earlier vote for"},
+        {Bug::kForgetVote, "S2 voted for S3 in term 1, despite an earlier vote for S1"},
+        {Bug::kVoteBeforeTerm, "It voted for itself. Here the changed rule"},
         {Bug::kVoteBeforeDisk, "It had forgotten its vote"},
         {Bug::kCommitQuorum2, "was elected leader of term 2 by S"},
         {Bug::kAppendAll, "although its leader had put it at index"},
@@ -222,8 +224,27 @@ TEST_CASE("rule search: a second verdict names the extensions that its run needs
         CHECK(answers[1].reason == sim::NotesOf(bug).reason);
         CHECK(answers[1].headline.english().starts_with(headline + ":"));
         CHECK(search.run() == answers[1].run);
+        CHECK(search.Coverage().english().starts_with("Without further extensions"));
         CheckRun(*search.run());
     }
+}
+
+TEST_CASE("rule search: an answer claims no more than its run shows, and omits no premise") {
+    const std::pair<Bug, const char*> kPassages[] = {
+        {Bug::kNoHeartbeats, "no leader lasts, although 20 of 21 writes still commit"},
+        {Bug::kNoSelfVote, "Can stall: no leader is elected."},
+        {Bug::kSilentRejection, "but not forever"},
+        {Bug::kSilentRejection, "S2 lacked the latest configuration"},
+        {Bug::kCandidateStays, "S2 started an election for term 1"},
+        {Bug::kCandidateStays, "S1 told C2 that this write had succeeded"}};
+    for (const auto& [bug, passage] : kPassages) {
+        const RuleSearch search =
+            Searched({.bugs = SetOf({bug}), .steps_max = 20'000, .stops_at_stall = true}, 1);
+        const std::string text =
+            search.Answers().back().Text().english() + OutlineText(*search.run());
+        CHECK_MESSAGE(HasSubstring(text, passage), text);
+    }
+    CHECK(HasSubstring(DescribeAssumptions({}).english(), "even if commands still commit"));
 }
 
 TEST_CASE("rule search: a known run counts only if it fails, and is tried on combinations") {
@@ -287,7 +308,8 @@ TEST_CASE("rule search: the outline of a stall tells its faults and its decisive
 }
 
 TEST_CASE("rule search: a step's picture does not show a crash that the next step tells") {
-    const RuleSearch search = Searched({.bugs = SetOf({Bug::kForgetVote, Bug::kEqualTimeouts})});
+    const RuleSearch search = Searched(
+        {.bugs = SetOf({Bug::kForgetVote, Bug::kEqualTimeouts}), .tries_known_runs = false});
     const FailingRun& run = *search.run();
     REQUIRE(HasSubstring(run.counterexample.outline.at(1).text.english(), "was elected"));
     REQUIRE(HasSubstring(run.counterexample.outline.at(2).text.english(), "crashed"));
@@ -323,9 +345,8 @@ TEST_CASE("rule search: with several changes, a reason says which change it is a
                                     "Needed for this failure. That change alone can stall. The "
                                     "argument about that rule alone: ")));
     CHECK(HasSubstring(
-        stall,
-        about(kVoteForAll,
-              "That change violates safety in other runs, but is not needed for this failure.\n")));
+        stall, about(kVoteForAll,
+                     "That change alone is unsafe, but it is not needed for this failure.\n")));
     CHECK(HasSubstring(
         reason_of({kNoSelfVote, kAskAMajority}),
         about(kAskAMajority, "Needed for this failure. That change alone can stall.")));
