@@ -113,6 +113,9 @@ void ReportVoteRejection(Analysis& why, NodeId voter, const VoteJudged& judgemen
 // The short answers to "why not S1 leader" and "why not leader".
 [[nodiscard]] LocalizedText WhetherItCanWin(const Analysis& why, NodeId id);
 [[nodiscard]] LocalizedText WhoCanWin(const Analysis& why);
+// Whether a pause would hold up unchanged Raft: `subject` is paused, or another server is and
+// `subject` reaches no running majority. Without a subject, that must hold for every server.
+[[nodiscard]] bool WaitsForPausedServer(const Cluster& cluster, NodeId subject);
 // Returns a server with few obstacles, on which to explain an election. It is no prediction.
 [[nodiscard]] NodeId ExampleCandidate(const Analysis& why);
 void ReportNonVoter(Analysis& why, NodeId id, NodeId observer);
@@ -165,9 +168,5 @@ void ExplainClientReply(Analysis& why, ClientId client);
 
 // Analyzes an imported trace by terms, votes and logs only: it has no timers or leader state.
 void AnalyzeImportedTrace(Analysis& why, const Goal& goal);
-
-// Whether a pause would hold up unchanged Raft: `subject` is paused, or another server is and no
-// majority runs. `subject` may be no server.
-[[nodiscard]] bool WaitsForPausedServer(const Cluster& cluster, NodeId subject);
 
 }  // namespace raft::sim::why_not

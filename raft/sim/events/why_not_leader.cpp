@@ -496,16 +496,22 @@ LocalizedText WhetherItCanWin(const Analysis& why, NodeId id) {
 }
 
 bool WaitsForPausedServer(const Cluster& cluster, NodeId subject) {
-    const auto is_running = [&](NodeId id) { return IsRunning(cluster.simulation(), id); };
-    const auto lacks_majority = [&](const std::vector<NodeId>& voters) {
-        return !voters.empty() &&
-               2 * std::ranges::count_if(voters, is_running) <= std::ssize(voters);
-    };
-    return std::ranges::any_of(cluster.servers(), [&](const Server& server) {
+    const auto waits = [&](const Server& server) {
+        const auto answers = [&](NodeId id) {
+            return IsRunning(cluster.simulation(), id) &&
+                   AreConnected(cluster.simulation(), server.id(), id);
+        };
+        const auto lacks_majority = [&](const std::vector<NodeId>& voters) {
+            return 2 * std::ranges::count_if(voters, answers) <= std::ssize(voters);
+        };
         const Configuration& members = server.node().configuration();
-        return server.paused() && (server.id() == subject || lacks_majority(members.voters) ||
-                                   lacks_majority(members.outgoing_voters));
-    });
+        return server.paused() || lacks_majority(members.voters) ||
+               (members.joint() && lacks_majority(members.outgoing_voters));
+    };
+    if (std::ranges::none_of(cluster.servers(), &Server::paused)) return false;
+    return subject != NodeId{} && cluster.Has(subject)
+               ? waits(cluster.server(subject))
+               : std::ranges::all_of(cluster.servers(), waits);
 }
 
 LocalizedText WhoCanWin(const Analysis& why) {

@@ -285,6 +285,8 @@ TEST_CASE("why not: a changed rule of elections is blamed only where it blocks")
          "S1 is paused", "Bug"},
         {"cluster 3; break candidate-waits; timeout S1; pause S2; pause S3; run 50ms", "S1 leader",
          "S2 is paused", "waits"},
+        {"cluster 3; break candidate-waits; timeout S1; isolate S2; pause S3; run 50ms",
+         "S1 leader", "S3 is paused", "waits"},
         {"cluster 3; break candidate-waits; break no-self-vote; timeout S1; pause S3; run 50ms",
          "S1 leader", "changed rule", "S2 is paused"},
         {"cluster 3; break commit-unanimously; timeout S1; run 100ms; pause S3; put x 1; run 50ms",
