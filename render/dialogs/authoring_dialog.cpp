@@ -608,8 +608,10 @@ class AuthoringDialog {
                         : incomplete_reason);
         const auto submit = [&] { view_.PostIntent(DraftAsEdit()); };
         EditStep deletion{Kind::kDelete};
-        if (state_.tab == Tab::kNote && is_rewording())
-            deletion.commands = CommandsEditedBy(Tab::kNote);
+        const bool deletes_note = state_.tab == Tab::kNote;
+        // A step can have several notes, so the one to delete must be on screen.
+        const bool can_delete = deletes_note ? is_rewording() : !state_.step_commands.empty();
+        if (deletes_note && can_delete) deletion.commands = CommandsEditedBy(Tab::kNote);
         const auto delete_step = [&] { view_.PostIntent(deletion); };
         const std::optional<Tab> tab = EditingTab();
         const bool has_draft =
@@ -617,9 +619,8 @@ class AuthoringDialog {
         // All are always shown, so that none takes the place of another.
         form.Actions(
             {{"###discard-draft", _("Discard draft"), [&] { AskBeforeDiscarding(); }, has_draft},
-             {"###delete-step",
-              deletion.commands.empty() ? _("Delete this step") : _("Delete the note"), delete_step,
-              !state_.step_commands.empty()},
+             {"###delete-step", deletes_note ? _("Delete the note") : _("Delete this step"),
+              delete_step, can_delete},
              {"###edit-step", _("Edit this step"), [&] { FillFromStep(*tab); },
               tab && !is_rewording()},
              {"###add-step", is_rewording() ? _("Replace") : _("Add here"), submit,
