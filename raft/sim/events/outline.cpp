@@ -119,6 +119,18 @@ bool IsIncrement(const Item& request) {
            request.entries.front().content.command()->operation.kind == Operation::Kind::kIncrement;
 }
 
+// Whether `item` is a duplicate RequestVote of an election that is won among `later`. It acts only
+// through its reply, which is no duplicate.
+bool RepeatsRequestOfWinner(const Item& item, const Items& later) {
+    const auto* const message = item.As<facts::CameLate>();
+    return message != nullptr && message->how == facts::CameLate::How::kTwice &&
+           message->type == MessageType::kRequestVote &&
+           std::ranges::any_of(later, [&](const Item& other) {
+               return other.Is<facts::Elected>() && other.server() == item.peer &&
+                      other.term == message->message_term;
+           });
+}
+
 class Selection {
   public:
     // REQUIRES: `items` outlives this object.
@@ -133,7 +145,8 @@ class Selection {
         for (std::size_t i = end_; i-- > 0;) {
             const Item& item = items_[i];
             const bool is_cause = item.Is<facts::CameLate>() && outcome_ != nullptr &&
-                                  std::ranges::count(selected, item.event, &Item::cause) > 0;
+                                  (std::ranges::count(selected, item.event, &Item::cause) > 0 ||
+                                   RepeatsRequestOfWinner(item, selected));
             const bool is_required = item.is_required || !item.bugs.empty() || is_cause;
             const bool is_needed =
                 item.is_action() && std::ranges::count(selected, item.event, &Item::needs) > 0;
@@ -566,8 +579,7 @@ bool IsMarkOfOwnVote(const Item& item) {
     const auto* const campaign = item.As<facts::Campaigned>();
     return campaign != nullptr && !campaign->is_pre_vote &&
            std::ranges::any_of(item.bugs, [](Bug bug) {
-               return bug == Bug::kForgetVote || bug == Bug::kVoteBeforeTerm ||
-                      bug == Bug::kVoteBeforeDisk;
+               return bug == Bug::kForgetVote || bug == Bug::kVoteBeforeDisk;
            });
 }
 

@@ -21,18 +21,15 @@ RuleVerdict VerdictOf(const FailingRun* run) {
 LocalizedText DescribeStall(const FailingRun& run) {
     const sim::Cluster& cluster = run.final_cluster;
     const Micros last_fault_at = run.counterexample.steps.back().started_at;
-    std::size_t write_count = 0;
-    std::size_t done_count = 0;
-    for (const sim::Request& request : cluster.requests()) {
-        if (request.read_mode || request.created_at <= last_fault_at) continue;
-        write_count += 1;
-        if (request.status == sim::RequestStatus::kDone) done_count += 1;
-    }
-    if (done_count == 0 ||
+    const auto is_later_write = [&](const sim::Request& request) {
+        return !request.read_mode && request.created_at > last_fault_at &&
+               request.status == sim::RequestStatus::kDone;
+    };
+    if (std::ranges::none_of(cluster.requests(), is_later_write) ||
         std::ranges::count(cluster.stalls(), sim::Stall::kLeaderChurn, &sim::StallEvent::kind) == 0)
         return run.failure.stall_text;
-    return FormatText(_("{stall}, although {n} of {all} writes still commit"),
-                      {{"stall", run.failure.stall_text}, {"n", done_count}, {"all", write_count}});
+    return FormatText(_("{stall}, although writes still commit"),
+                      {{"stall", run.failure.stall_text}});
 }
 
 // Returns a clause on how `run` ends.

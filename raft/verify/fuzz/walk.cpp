@@ -419,11 +419,11 @@ std::optional<Anomaly> Walk::FindAnomalyAt(NodeId server, const sim::NamedEntry&
             continue;
         describe(_("{server} applied {entry} at index {index}, in place of {other}"),
                  write->operation);
-        anomaly_text_ =
-            FormatText(_("{loss}, yet {server} told {client} that this write had succeeded"),
-                       {{"loss", anomaly_text_},
-                        {"server", PrintServer(request.last_contacted_server)},
-                        {"client", PrintClient(request.client)}});
+        anomaly_text_ = FormatText(
+            _("{loss}, yet {server} told {client} that the replaced write had succeeded"),
+            {{"loss", anomaly_text_},
+             {"server", PrintServer(request.last_contacted_server)},
+             {"client", PrintClient(request.client)}});
         return Anomaly::kLostWrite;
     }
     return std::nullopt;

@@ -89,10 +89,13 @@ LocalizedText DescribeMissedConfigurations(const sim::Cluster& cluster) {
     return text;
 }
 
-// Whether `cluster` has a leader much later. Its failed elections were then only bad luck.
+// Whether `cluster` elects a leader much later. Its failed elections were then only bad luck.
 bool ElectsLeaderLater(sim::Cluster cluster) {
     cluster.SetRecording(false);
-    cluster.RunUntil(cluster.now() + 300 * kSecond);
+    const Micros limit = cluster.now() + 300 * kSecond;
+    while (!cluster.leader() && cluster.NextDue().value_or(limit) < limit) {
+        if (!cluster.StepEvent()) break;
+    }
     return cluster.leader().has_value();
 }
 
@@ -126,7 +129,8 @@ StagedStep StageRecovery(const PreparedCluster& start, const Features& features,
                                                    &sim::StallEvent::kind) > 0) {
         failure.stall_text = _("no leader lasts");
     } else if (failure.lacks_leader && ElectsLeaderLater(cluster)) {
-        failure.stall_text = _("unlucky timing delays the election of a leader, but not forever");
+        failure.stall_text =
+            _("no leader is elected during this run, although one is if it continues");
     }
     for (TimedCommand& timed_command : script.commands) timed_command.at -= walk_duration;
     script.ends_at -= walk_duration;

@@ -135,8 +135,9 @@ TEST_CASE("rule search: an outline tells what the failure depends on, in a few s
         {Bug::kAlwaysTruncate, "late, after a newer message"},
         {Bug::kTermFromLog, "despite an earlier vote for"},
         {Bug::kForgetVote, "S2 voted for S3 in term 1, despite an earlier vote for S1"},
-        {Bug::kVoteBeforeTerm, "It voted for itself. Here the changed rule"},
+        {Bug::kVoteBeforeTerm, "election for term 2. Here the changed rule"},
         {Bug::kVoteBeforeDisk, "It had forgotten its vote"},
+        {Bug::kCountDuplicateVotes, "RequestVote reached"},
         {Bug::kCommitQuorum2, "was elected leader of term 2 by S"},
         {Bug::kAppendAll, "although its leader had put it at index"},
         {Bug::kFilterBeforeLog, "proposed x+=1"},
@@ -231,12 +232,12 @@ TEST_CASE("rule search: a second verdict names the extensions that its run needs
 
 TEST_CASE("rule search: an answer claims no more than its run shows, and omits no premise") {
     const std::pair<Bug, const char*> kPassages[] = {
-        {Bug::kNoHeartbeats, "no leader lasts, although 20 of 21 writes still commit"},
+        {Bug::kNoHeartbeats, "no leader lasts, although writes still commit"},
         {Bug::kNoSelfVote, "Can stall: no leader is elected."},
-        {Bug::kSilentRejection, "but not forever"},
+        {Bug::kSilentRejection, "although one is if it continues"},
         {Bug::kSilentRejection, "S2 lacked the latest configuration"},
         {Bug::kCandidateStays, "S2 started an election for term 1"},
-        {Bug::kCandidateStays, "S1 told C2 that this write had succeeded"}};
+        {Bug::kCandidateStays, "S1 told C2 that the replaced write had succeeded"}};
     for (const auto& [bug, passage] : kPassages) {
         const RuleSearch search =
             Searched({.bugs = SetOf({bug}), .steps_max = 20'000, .stops_at_stall = true}, 1);
