@@ -67,8 +67,13 @@ std::string NameOfLesson(const LoadedScript& script) {
     return stem.empty() ? "lesson" : stem;
 }
 
+// Whether `path` is a submission of that homework, and has not been edited.
 bool HoldsHomework(const std::string& path, std::uint64_t homework_id) {
-    if (homework_id == 0) return false;
+    const auto text = ReadScriptFile(path);
+    // The checksum ignores what follows the end, as mail programs add text there.
+    if (!text.ok() || !raft::course::HasValidChecksum(text.value()) ||
+        !text.value().ends_with("\n# end\n"))
+        return false;
     const auto saved = SavedSessionIn(path);
     return saved && saved->homework.session_id == homework_id;
 }

@@ -273,6 +273,11 @@ TEST_CASE("homework: resubmitting overwrites the student's own file and no other
     CHECK(hand_in(workspace, "../张/伟") == "hw--张-伟.raft");
     CHECK_FALSE(session::WriteSubmission(SessionWithHistory().run(), {"A"}).ok());
     CHECK(Grade({"."}).size() == 3);
+    const std::string text = folder.Read(hand_in(workspace, "Ann"));
+    for (const std::size_t at : {text.find('\n') + 1, text.size()}) {
+        folder.Write("hw-Ann.raft", std::string(text).insert(at, "# To the teacher\n"));
+        CHECK(hand_in(workspace, "Ann") == "hw-Ann-2.raft");
+    }
     std::filesystem::current_path(before);
 }
 
