@@ -323,6 +323,7 @@ void JobQueue::ResumeLesson() {
     Homework saved = std::exchange(homework, {.lesson_text = homework.lesson_text});
     homework.restart_count = saved.restart_count;
     homework.session_id = saved.session_id == 0 ? RandomId() : saved.session_id;
+    document_.SetResumed(!saved.answers.empty());  // They count even on the first page.
     if (saved.page < 2 && saved.pending_commands.empty()) return;
     AppendAction([this, saved_answers = std::move(saved.answers)] {
         lesson_.narrator().SetAnswers(saved_answers);
