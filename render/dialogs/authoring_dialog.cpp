@@ -599,28 +599,38 @@ class AuthoringDialog {
         form.Actions({{"###discard", _("Discard"), discard}, {"###keep", _("Keep it"), close}});
     }
 
+    // Where a page has several texts, it deletes only that of the open tab.
+    [[nodiscard]] DialogButton DeleteButton() const {
+        namespace sim = raft::sim;
+        const auto button = [&](const MsgId& label, std::vector<sim::Command> part,
+                                bool is_enabled) {
+            const EditStep edit{EditStep::Kind::kDelete, std::move(part)};
+            return DialogButton{"###delete-step", label, [this, edit] { view_.PostIntent(edit); },
+                                is_enabled};
+        };
+        // A step can have several notes, so the one to delete must be on screen.
+        if (state_.tab == Tab::kNote)
+            return button(_("Delete the note"), {sim::Annotation{}}, is_rewording());
+        if (InStep<sim::Say>() == nullptr || InStep<sim::Question>() == nullptr)
+            return button(_("Delete this step"), {}, !state_.step_commands.empty());
+        if (state_.tab == Tab::kCaption) return button(_("Delete the caption"), {sim::Say{}}, true);
+        return button(_("Delete the question"), {sim::Question{}}, true);
+    }
+
     // Adds what the draft lacks, and the buttons.
     void AddStepButtons(Form& form) {
-        using Kind = EditStep::Kind;
         const MsgId incomplete_reason = WhyIncomplete();
         const bool warns = incomplete_reason.empty() && draft().LosesTranslation(view_.ui.language);
         form.Note(warns ? _("A text that you have changed loses its translations.")
                         : incomplete_reason);
         const auto submit = [&] { view_.PostIntent(DraftAsEdit()); };
-        EditStep deletion{Kind::kDelete};
-        const bool deletes_note = state_.tab == Tab::kNote;
-        // A step can have several notes, so the one to delete must be on screen.
-        const bool can_delete = deletes_note ? is_rewording() : !state_.step_commands.empty();
-        if (deletes_note && can_delete) deletion.commands = CommandsEditedBy(Tab::kNote);
-        const auto delete_step = [&] { view_.PostIntent(deletion); };
         const std::optional<Tab> tab = EditingTab();
         const bool has_draft =
             is_rewording() ? drafts_.rewordings.back().is_changed() : draft().has_text();
         // All are always shown, so that none takes the place of another.
         form.Actions(
             {{"###discard-draft", _("Discard draft"), [&] { AskBeforeDiscarding(); }, has_draft},
-             {"###delete-step", deletes_note ? _("Delete the note") : _("Delete this step"),
-              delete_step, can_delete},
+             DeleteButton(),
              {"###edit-step", _("Edit this step"), [&] { FillFromStep(*tab); },
               tab && !is_rewording()},
              {"###add-step", is_rewording() ? _("Replace") : _("Add here"), submit,

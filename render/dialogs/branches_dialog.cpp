@@ -135,10 +135,10 @@ const char* WhyNotPruned(const View& view, const BranchPlace& place) {
     const auto is_child = [&](const Branch& branch) {
         return !branch.is_pruned && branch.parent == place.id;
     };
+    if (place.depth == 0) return view.Say(_("The first branch cannot be deleted."));
     if (place.id == history.branch()) {
         return view.Say(_("Switch to another branch before deleting this one."));
     }
-    if (place.depth == 0) return view.Say(_("The first branch cannot be deleted."));
     const auto& branches = history.branches();
     if (std::none_of(branches.begin(), branches.end(), is_child)) return nullptr;
     return view.Say(_("Delete its child branches first."));

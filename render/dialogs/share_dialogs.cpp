@@ -81,7 +81,7 @@ void DescribeAddToLectureDialog(Form& form) {
     auto& dialog = form.view.ViewState<AddToLectureDialog>();
     form.Note(
         _("This run becomes the last example of the lecture, with one slide for each of "
-          "its actions or captions."));
+          "its captions, or else of its main events."));
     AddToLecture& request = dialog.request;
     for (const RecentItem& lecture : dialog.own_lectures) {
         if (form.Choice(ChoiceKind::kOneOf, lecture.title, lecture.work_id == request.work_id,

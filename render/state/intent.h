@@ -479,7 +479,7 @@ struct EditStep {
     enum class Kind : std::uint8_t {
         kAdd,      // Adds a page. A note joins the page on screen, if there is one.
         kReplace,  // Replaces the caption, the first note or the question of the page on screen.
-        kDelete,   // Removes that page, or only the note in `commands`.
+        kDelete,   // Removes that page, or only its part of the type that `commands` has.
     };
     Kind kind = Kind::kAdd;
     // A note, a `say`, or an `ask` with its choices. A `slide`, points and speaker notes may

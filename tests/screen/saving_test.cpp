@@ -2085,6 +2085,20 @@ TEST_CASE("saving: closed work neither repeats that it was saved nor passes for 
     CHECK(FindFrameText("notonscreen"));
 }
 
+TEST_CASE("saving: a caption and a question that share a page are deleted singly") {
+    for (const bool deletes_question : {false, true}) {
+        Window window;
+        window.Open("cluster 3\nsay \"One\"\n" + kQuestion + "say \"Two\"\n");
+        window.OpenDialog(Dialog::kAuthoring);
+        if (deletes_question) window.Click("QuestionSave");
+        window.Click("Deletethe");
+        window.Save();
+        CHECK(window.FileHas(
+            "a.raft",
+            "cluster 3\n" + (deletes_question ? "say \"One\"\n" : kQuestion) + "say \"Two\"\n"));
+    }
+}
+
 TEST_CASE("saving: a note can be deleted without its step") {
     Window window;
     window.Open("cluster 3\nnote S1 \"First\"\nnote S2 \"Second\"\nsay \"One\"\n");

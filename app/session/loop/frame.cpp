@@ -1040,8 +1040,9 @@ struct Dispatcher {
         // The overview of the slides shows the result, and has a button for saving.
         if (ui.IsOpen(views::Dialog::kEditSlides)) return {};
         if (edit.kind != views::EditStep::Kind::kDelete)
-            return _("To keep or share your steps, choose Menu > Save as a script.");
-        return edit.commands.empty() ? _("The step was deleted.") : _("The note was deleted.");
+            return _("To put your steps in a file or a link, choose Menu > Save as a script.");
+        return edit.commands.empty() ? _("The step was deleted.")
+                                     : _("It was deleted. The rest of the step stays.");
     }
     void Handle(views::ShareScript share) const {
         // A confirmation repeats `share`, which must not add the step again.

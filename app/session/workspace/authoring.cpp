@@ -540,6 +540,8 @@ void EditPage(ScriptInLines& script, const views::EditStep& edit) {
         std::erase_if(page_lines,
                       [&](const std::string& line) { return matches(CommandIn(line)); });
     };
+    const auto is_edited_text = std::mem_fn(
+        has_question ? &sim::Command::Is<sim::Question, sim::Choice> : &sim::Command::Is<sim::Say>);
     if (DeletesPage(edit)) {
         // A next page without a title of its own shows this one's title and points.
         const auto next = std::ranges::find_if(
@@ -561,6 +563,8 @@ void EditPage(ScriptInLines& script, const views::EditStep& edit) {
             page_lines.erase(old_annotation);
         if (edit.kind != Kind::kDelete)
             page_lines.insert(find(is_text), sim::Print(edit.commands.front()));
+    } else if (edit.kind == Kind::kDelete) {
+        erase(is_edited_text);
     } else {
         const auto old_title = find(std::mem_fn(&sim::Command::Is<sim::SlideTitle>));
         const bool has_slide_title = edit.commands.front().Is<sim::SlideTitle>();
@@ -571,11 +575,8 @@ void EditPage(ScriptInLines& script, const views::EditStep& edit) {
         } else if (old_title != page_lines.end()) {
             page_lines.erase(old_title);
         }
-        erase([&](const sim::Command& line_command) {
-            return line_command.Is<sim::SlidePoint, sim::SpeakerNote>() ||
-                   (has_question ? line_command.Is<sim::Question, sim::Choice>()
-                                 : line_command.Is<sim::Say>());
-        });
+        erase(std::mem_fn(&sim::Command::Is<sim::SlidePoint, sim::SpeakerNote>));
+        erase(is_edited_text);
         for (const sim::Command& command :
              std::span(edit.commands).subspan(has_slide_title ? 1 : 0)) {
             const bool is_last = command.Is<sim::Question, sim::Choice>();

@@ -89,7 +89,7 @@ LocalizedText DescribeMissedConfigurations(const sim::Cluster& cluster) {
     return text;
 }
 
-// Whether `cluster` elects a leader much later. Its failed elections were then only bad luck.
+// Whether `cluster` elects a leader much later. Its failed elections then came from timing alone.
 bool ElectsLeaderLater(sim::Cluster cluster) {
     cluster.SetRecording(false);
     const Micros limit = cluster.now() + 300 * kSecond;
