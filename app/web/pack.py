@@ -41,21 +41,24 @@ def style_sheet(name):
     return re.sub(rb"\s*([{};,])\s*|(:) ", rb"\1\2", style).strip()
 
 
+def minify(source):
+    """Uses Emscripten's copy of Terser. Top-level names stay, because the scripts share them."""
+    return run("node", emscripten / "node_modules/terser/bin/terser", "--mangle", given=source)
+
+
 def script():
-    """Returns the program's JavaScript, minified by Emscripten's copy of Terser."""
+    """Returns the program's JavaScript."""
     source = b"\n".join((b"'use strict';", (build / "raftarium.js").read_bytes(),
                          b"document.head.appendChild(document.createElement('style')).textContent = %s;"
                          % json.dumps(style_sheet("late.css").decode()).encode(),
                          our_script("storage", "package", "projector", "html", "page")))
-    # Top-level names stay, because load.js and the program call them.
-    terser = emscripten / "node_modules/terser/bin/terser"
-    return run("node", terser, "--mangle", given=source)
+    return minify(source)
 
 
-def compress(data):
+def compress(data, alignment_bits=0):
     """xz needs a decompressor, xz.js, but its output is a fifth smaller than gzip's."""
     how = {"id": lzma.FILTER_LZMA2, "preset": 9 | lzma.PRESET_EXTREME,
-           "dict_size": 1 << 23, "lc": 4, "pb": 0}
+           "dict_size": 1 << 23, "lc": 4, "pb": alignment_bits}
     return lzma.compress(data, check=lzma.CHECK_CRC32, filters=[how])
 
 
@@ -125,11 +128,11 @@ lessons = sorted(root.glob("assets/scenarios/lesson-*.raft"))
 catalog = chinese()
 # The names avoid .xz and .gz, which some servers decompress or reject.
 files = {"program.bin": program(language_name()), "index.html": index_page(),
-         "chinese.bin": compress(catalog)}
+         "chinese.bin": compress(catalog, alignment_bits=2)}  # Its tables have 4-byte entries.
 for name in "offline.js", "embed.js", "example.html":
     files[name] = (sources / name).read_bytes()
 files["xz.js"] = (xz_package / "dist/package/xz-decompress.min.js").read_bytes()
-files["load.js"] = our_script("load")
+files["load.js"] = minify(our_script("load"))
 files["icon.svg"] = (root / "app/packaging/raftarium.svg").read_bytes()
 files["LICENSES.txt"] = licenses.collect(root, emscripten, xz_package, license_files).encode()
 # The catalog repeats the program's English messages, so it is half as large in the same stream.
