@@ -143,8 +143,16 @@ class Walk {
     const place = isMenu ? `${dialog} on ${page}` : dialog || page;
     if (this.places.has(place)) return;
     this.places.add(place);
-    const {data} = await this.browser.devtools('Page.captureScreenshot', {optimizeForSpeed: true});
-    const faults = await this.browser.script('return walker.faults(arguments[0])', data);
+    // A search can add buttons after the screenshot, which then is not of the inspected page.
+    const buttonsNow = async () => JSON.stringify((await this.browser.script('return walker.look()')).buttons);
+    let faults;
+    for (let tries = 0, before = JSON.stringify(buttons); tries < 3; ++tries) {
+      const {data} = await this.browser.devtools('Page.captureScreenshot', {optimizeForSpeed: true});
+      faults = await this.browser.script('return walker.faults(arguments[0])', data);
+      const after = faults.length ? await buttonsNow() : before;
+      if (after === before) break;
+      before = after;
+    }
     this.faults.push(...faults.map(fault => `${place}: ${fault}`));
     if (dialog && !isMenu) return;
     for (const {key, isInBar, isFold, isMain} of buttons) {
