@@ -192,11 +192,16 @@ ActionDescription Wipe::Describe() const {
 // ---- Clients ----
 
 ActionDescription ClientCommand::Describe() const {
-    return {FormatText(
-                to ? _("{client} proposed {entry} to {server}.") : _("{client} proposed {entry}."),
-                {{"client", PrintClient(client.value_or(ClientId{1}))},
-                 {"entry", PrintEntryContent(operation)},
-                 {"server", PrintServer(to.value_or(NodeId{}))}}),
+    MsgId text =
+        to ? _("{client} asked {server} to write {entry}.") : _("{client} asked to write {entry}.");
+    if (operation.kind == Operation::Kind::kDelete) {
+        text = to ? _("{client} asked {server} to delete {key}.")
+                  : _("{client} asked to delete {key}.");
+    }
+    return {FormatText(text, {{"client", PrintClient(client.value_or(ClientId{1}))},
+                              {"key", QuoteKeyOrValue(operation.key)},
+                              {"entry", PrintEntryContent(operation)},
+                              {"server", PrintServer(to.value_or(NodeId{}))}}),
             AsMilestone::kPlain};
 }
 

@@ -141,11 +141,11 @@ TEST_CASE("saved script: it opens complete, and Step plays one round after the o
         text += stop.step.text.english() + "\n";
     // The crash of S5 is only on the other branch.
     CHECK(text ==
-          "C1 proposed x=1. S1 was cut off from all other servers.\n"
+          "C1 asked to write x=1. S1 was cut off from all other servers.\n"
           "Without a majority, S1 could not commit x=1.\n"
           "S3 was elected leader of term 2, while S1 had not stepped down.\n"
           "The network was healed.\n"
-          "C2 proposed x=2.\n"
+          "C2 asked to write x=2.\n"
           "S1 stepped down. S3 overwrote x=1 on S1; that entry was never committed.\n"
           "S3 replicated and committed x=2.\n");
     std::vector<sim::Position> stops;

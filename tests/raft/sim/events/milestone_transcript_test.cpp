@@ -106,7 +106,7 @@ TEST_CASE("transcript: a stale read, and requests that fail") {
     CHECK_FALSE(Tells(kDeposedLeader + "get y from S1 as C3 mode local; run 100ms", "stale"));
     CHECK_FALSE(Tells(kDeposedLeader + "get x from S1 as C3; run 1s", "stale"));
     CHECK(Transcript(kElected, "put x 1 to S2; run 100ms") ==
-          "C1 proposed x=1 to S2.\n"
+          "C1 asked S2 to write x=1.\n"
           "S2 rejected C1's write x=1, and named S1 as the leader.\n");
 }
 

@@ -275,7 +275,7 @@ TEST_CASE("step caption: the receiver of a write is named once") {
         RecordedRun run = RunAfter(kAtRest);
         run.DoAll(write);
         const StepCaption caption = run.Steps(StepSize::kRound).back().caption;
-        CHECK(HasSubstring(caption.sentence.english(), "to S1") !=
+        CHECK(HasSubstring(caption.sentence.english(), "asked S1") !=
               HasSubstring(caption.details.english(), "to S1"));
     }
 }

@@ -140,7 +140,7 @@ TEST_CASE("rule search: an outline tells what the failure depends on, in a few s
         {Bug::kCountDuplicateVotes, "RequestVote reached"},
         {Bug::kCommitQuorum2, "was elected leader of term 2 by S"},
         {Bug::kAppendAll, "although its leader had put it at index"},
-        {Bug::kFilterBeforeLog, "proposed x+=1"},
+        {Bug::kFilterBeforeLog, "to write x+=1"},
         {Bug::kReadOwnState, "S1 committed x=1"},
         {Bug::kCommitOwnLog, "received a heartbeat from"},
         {Bug::kVoteWithoutLogCheck, "overwrote x=1"},
