@@ -162,6 +162,16 @@ SuggestedSteps PartitionedSteps(const sim::Cluster& cluster, bool has_seen_stuck
     return steps;
 }
 
+// Whether the user's latest action was to heal the network.
+bool HasJustHealed(std::span<const sim::RunFact> milestones) {
+    using namespace sim::facts;
+    for (auto fact = milestones.rbegin(); fact != milestones.rend(); ++fact) {
+        if (const auto* const action = fact->As<Acted>()) return action->kind == Acted::Kind::kHeal;
+        if (fact->Is<Requested>() || fact->Is<Crashed>()) break;
+    }
+    return false;
+}
+
 // REQUIRES: `HasWorkingLeader(cluster)`.
 SuggestedSteps TourSteps(const sim::Cluster& cluster, std::span<const sim::RunFact> milestones) {
     using namespace sim::facts;
@@ -200,7 +210,7 @@ SuggestedSteps TourSteps(const sim::Cluster& cluster, std::span<const sim::RunFa
             {SuggestionFor(_("Crash a follower, {server}"), id, sim::Crash{id}), HasWorkingLeader});
     }
     // With CheckQuorum, the old leader steps down at about the time that the new one is elected.
-    if (count(Overwritten{}) == 0 && count(SteppedDown{}) < 3 &&
+    if (count(Overwritten{}) == 0 && count(SteppedDown{}) < 3 && !HasJustHealed(milestones) &&
         !cluster.options().node.check_quorum && voters.size() >= 3 && Contains(voters, leader.id()))
         steps.push_back(PartitionStep(leader));
     if (std::ranges::none_of(milestones, &sim::RunFact::commits_configuration)) {

@@ -237,4 +237,19 @@ TEST_CASE("suggestions: a failover that the user has seen is not suggested again
     CHECK(next.value().label.english() == "Crash a follower, S1");
 }
 
+TEST_CASE("suggestions: a partition is not suggested right after one") {
+    const auto suggests_partition = [](const std::string& ending) {
+        Workspace workspace =
+            PlayedToEnd(std::string(kElected) + "put x 1\nrun 100ms\ncrash S2\nrestart S2\n" +
+                        "crash S1\nrun 1s\nrestart S1\nrun 1s\n" + ending);
+        const auto next =
+            raft::course::Suggest(workspace.run().cluster(), MilestonesOf(workspace).past());
+        return next.value().label.english().starts_with("Cut the leader");
+    };
+    const std::string healed = "isolate leader\nrun 1s\nheal\nrun 1s\n";
+    CHECK(suggests_partition(""));
+    CHECK(!suggests_partition(healed));
+    CHECK(suggests_partition(healed + "put x 2\nrun 1s\n"));
+}
+
 }  // namespace app::milestones_test
