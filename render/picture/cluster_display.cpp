@@ -380,7 +380,8 @@ bool HasStateChanged(const View& view, const raft::sim::Server& server) {
 }
 
 std::string StateMachineText(const View& view, const raft::sim::Server& server) {
-    if (!server.up()) return view.translator.Say(_("lost", "a crashed server's state machine"));
+    // "Lost" would suggest that writes are lost, but the server applies them again after a restart.
+    if (!server.up()) return view.translator.Say(_("down"));
     const std::string values = raft::Join(StateItems(server, 3), " ");
     return values.empty() ? view.translator.Say(_("empty")) : values;
 }

@@ -496,13 +496,13 @@ TEST_CASE_FIXTURE(SteppedScreen,
 // ---- State machines ----
 
 TEST_CASE_FIXTURE(SteppedScreen,
-                  "state: a long key keeps its value, and a crash loses all values") {
+                  "state: a long key keeps its value, and a crashed server shows none") {
     Play(kLed + "put averyveryverylongkey 7 to S1\nrun 200ms\nsnapshot S2\ncrash S2\n");
     Draw([&](const View& view) {
         const Picture picture(view, kLogsArea);
         CHECK(picture.TextIn(picture.StateBox(picture.logs.logs[0])).find("…=7") !=
               std::string::npos);
-        CHECK(picture.TextIn(picture.StateBox(picture.logs.logs[1])) == "lost");
+        CHECK(picture.TextIn(picture.StateBox(picture.logs.logs[1])) == "down");
     });
 }
 
