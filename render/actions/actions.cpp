@@ -972,7 +972,7 @@ static bool HandleNarrationKeys(const View& view) {
         if (narration.asks_for_step && narration.state == State::kQuestion &&
             narration.selected_targets.empty() && !page_down_pressed && !view.ui.in_present_mode &&
             !view.ui.slide) {
-            view.ui.toast_text = view.Say(_("Choose the next step, or skip it."));
+            view.ui.toast_text = view.Say(_("Answer the question, or choose Skip."));
             return true;
         }
         AdvanceNarration(view);

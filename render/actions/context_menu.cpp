@@ -12,6 +12,7 @@
 #include "raft/sim/script/fault_commands.h"
 #include "raft/sim/script/protocol_commands.h"
 #include "raft/sim/script/setup_commands.h"
+#include "render/actions/actions.h"
 #include "render/actions/cluster_actions.h"
 #include "render/picture/cluster_display.h"
 #include "render/picture/picture.h"
@@ -617,7 +618,8 @@ void DrawShownStep(const View& view) {
     const Theme& theme = view.theme;
     const Narration& narration = view.app_state.narration;
     const auto& [command, progress] = *narration.solution_step;
-    if (!IsAction(command)) return;
+    // The pointer and its menu lie above all windows, and would cover a dialog.
+    if (!IsAction(command) || IsModalOpen(view)) return;
     const LessonLayout& lesson_layout = view.ViewState<LessonLayout>();
     // The pointer arrives, clicks, moves to the row and clicks again, at these fractions of the
     // time.

@@ -443,6 +443,26 @@ TEST_CASE("learning: \"Show solution\" finds every action in a menu, and then re
     }
 }
 
+TEST_CASE("learning: the pointer of \"Show solution\" does not cover a dialog") {
+    Student student("lesson-01-leader-election");
+    while (student.now().state != State::kTask) student.workspace.Apply(views::NarratorRequest{});
+    student.workspace.Apply(views::NarratorRequest{Navigation::kShowSolution});
+    student.Wait(1);
+    CHECK(!ImGui::GetForegroundDrawList()->VtxBuffer.empty());
+    student.driver.PressWith(ImGuiKey_LeftCtrl, ImGuiKey_K);
+    student.Wait(2);
+    REQUIRE(student.now().solution_step.has_value());
+    CHECK(ImGui::GetForegroundDrawList()->VtxBuffer.empty());
+}
+
+TEST_CASE("learning: Space on a step that takes a click asks for an answer") {
+    Student student("lesson-00-why-consensus");
+    student.ReadUpTo("A client wants x = 2 executed now");
+    student.driver.Press(ImGuiKey_Space);
+    student.Wait(1);
+    CHECK(student.ui.toast_text == "Answer the question, or choose Skip.");
+}
+
 TEST_CASE("learning: a server's menu is short, and stays above the task") {
     Student student("lesson-01-leader-election");
     student.ReadUpTo("Now crash the leader");
