@@ -55,8 +55,8 @@ constexpr CommandSpec kWhyQuery{
     .details =
         _("EVENT is an event number. GOAL: leader, S1 leader, stable (a lasting leader), S1 "
           "commit 3,\nS3 applied 2, S2 vote S4, answered C1, S6 member. A script may contain "
-          "\"why not\": raftarium run\nprints the answer, and the window shows it beside the "
-          "texts that directly follow it."),
+          "\"why not\": raftarium run\n(desktop only) prints the answer, and the window shows it "
+          "beside the texts that directly follow it."),
     .forms = {Form<WhyNotArguments>()},
     .query_usage = "why EVENT",
 };
@@ -71,9 +71,10 @@ constexpr CommandSpec kReconstructQuery{
     .details =
         _("The state is reachable, unreachable or unknown. Directly after \"given\" commands, the "
           "fields that\nthey omit may be anything. Each entry of a reachable state is safe, open, "
-          "doomed or unknown.\nraftarium run prints this answer key, and then a script with the "
-          "runs that lead to the state and\ndecide its entries. The window shows it in the state "
-          "editor, also for a script that ends with this\ncommand and takes no time."),
+          "doomed or unknown.\nraftarium run (desktop only) prints this answer key, and then a "
+          "script with the runs that lead to\nthe state and decide its entries. The window shows "
+          "it in the state editor, also for a script that\nends with this command and takes no "
+          "time."),
     .forms = {Form<NoArguments<AskReconstruct>>()},
 };
 

@@ -400,8 +400,8 @@ static Arguments RenderArguments(RenderCommand& render) {
 constexpr CommandSpec kRenderCommand{
     .keyword = "render",
     .category = CommandCategory::kTeaching,
-    .summary = _(
-        "Exports an image or a video at this point when the script is passed to raftarium render."),
+    .summary =
+        _("Exports an image or a video here when raftarium render (desktop only) runs the script."),
     .example = "render \"logs.pdf --figure logs --width 88.9mm\"",
     .details = _("See raftarium render --help for the options. Put 'single quotes' around values "
                  "with spaces.\nThe file name may not contain a folder."),
