@@ -34,6 +34,7 @@ let frameRequest = 0;  // The pending animation frame, or 0.
 let frameWindow = window;  // The window that has that request.
 let sleepTimer = 0;
 let drawsFrames = !hosted;
+let awaitsTranslations = false;
 let shownSize = [960, 540];  // In CSS pixels, when the canvas was last part of the layout.
 let hostScale = 1;  // The factor by which the embedding page magnifies this one.
 
@@ -52,7 +53,7 @@ function draw({keepsHtml = false} = {}) {
   frameWindow.cancelAnimationFrame(frameRequest);
   clearTimeout(sleepTimer);
   frameRequest = 0;
-  if (!isRunning || !drawsFrames || canvas.hidden) return;
+  if (!isRunning || !drawsFrames || awaitsTranslations || canvas.hidden) return;
   program._set_storage_fails(storageFails);
   const seconds = program._draw_frame();
   drawProjector();
@@ -801,6 +802,12 @@ async function updateLanguage() {
   root.lang = language = now;
   if (!chinese || await translations) return;
   translations = fetchTranslations();
+  // Views cache their texts by language, so a frame without the catalog would leave them in English.
+  // A stalled download must not freeze the app, though.
+  awaitsTranslations = true;
+  await Promise.race([translations, new Promise(resolve => setTimeout(resolve, 5000))]);
+  awaitsTranslations = false;
+  wake();
   const bytes = await translations;
   if (!bytes) {
     return notify('The Chinese translation (chinese.bin) failed to load. Please reload the page.',

@@ -1962,6 +1962,24 @@ withEachRenderer(testExtended, 'loading Chinese leaves glyphs intact, and drawin
       (await pixels(0, 0, 360, 560)).filter((red, i) => Math.abs(red - before[i]) > 4).length, 0);
 });
 
+testExtended('the Events tab is translated although the catalog arrives after the switch', async () => {
+  const sendLate = response =>
+      setTimeout(() => response.end(readFileSync(`${folder}/chinese.bin`)), 500);
+  await visit('#do=cluster+3;crash+S1;restart+S1;isolate+S2;heal', {
+    size: [1000, 640], files: {'chinese.bin': sendLate}, also: () => { longer[5000] = 1e6; }});
+  const switchLanguage = async () => {
+    await palette('language');
+    await run(async () => { await translations; });
+    await waitForFrames();
+    await waitForIdle();
+    return pixels(620, 400, 200, 120);
+  };
+  const first = await switchLanguage();
+  const differs = other => other.some((red, i) => Math.abs(red - first[i]) > 4);
+  assert.ok(differs(await switchLanguage()), 'the events stayed in English');
+  assert.ok(!differs(await switchLanguage()), 'some events stayed in English');
+});
+
 testAll('any Chinese character in a custom scenario is drawn, in bold', async () => {
   const texts = [...'领啊瞌喆?'];  // Only the first occurs in the built-in texts.
   const lesson =
