@@ -33,6 +33,7 @@ using raft::verify::RuleVerdict;
 struct RulesPageState {
     std::optional<raft::sim::Rule> open_rule{};  // The rule whose alternatives are listed.
     bool is_large = false;                       // The answer fills the page.
+    std::size_t slide = 0;          // Of a large answer: 0 for the verdict, then the steps.
     bool combines = false;          // A change is added to the others, and does not replace them.
     raft::Bug last_chosen{};        // It stays when `combines` is turned off.
     raft::BugSet replaced_rules{};  // The change to another rule that `last_chosen` has replaced.
@@ -258,8 +259,8 @@ bool CampaignsInStep(const raft::Node& node, const raft::verify::FailingRun& run
 
 // Adds the picture of one step of `run`. Until the first entry, it has the vote of each server.
 // From then on it has the logs, and the votes of each new candidate or leader.
-void AddStepPicture(Form& form, const raft::verify::FailingRun& run, std::size_t step,
-                    LogColumns& columns) {
+void AddStepPicture(Form& form, const raft::verify::FailingRun& run, std::size_t step) {
+    LogColumns columns;
     const bool shows_logs =
         std::ranges::any_of(std::span(run.outline_clusters).first(step + 1), HasAnyEntry);
     if (shows_logs) AddLogsPanel(form, form.view, run.outline_clusters, step, columns);
@@ -278,44 +279,35 @@ void AddStepPicture(Form& form, const raft::verify::FailingRun& run, std::size_t
     }
 }
 
-// With `has_panels`, each step has its picture, and they are side by side.
-void DescribeSteps(Form& form, const raft::verify::FailingRun& run, bool has_panels) {
-    constexpr std::size_t kPanelsPerRowMax = 5;
-    const std::vector<raft::sim::SummaryStep>& outline = run.counterexample.outline;
-    const std::size_t row_count = (outline.size() + kPanelsPerRowMax - 1) / kPanelsPerRowMax;
-    const std::size_t per_row = row_count == 0 ? 1 : (outline.size() + row_count - 1) / row_count;
-    LogColumns columns;
-    for (std::size_t i = 0; i < outline.size(); ++i) {
-        if (has_panels) {
-            i % per_row == 0 ? form.Split(std::vector<float>(per_row)) : form.NextPart();
-            AddStepPicture(form, run, i, columns);
-        }
-        const bool diverges = !outline[i].correct_text.empty();
-        form.Paragraph(std::to_string(i + 1) + ". " + form.view.translator.Say(outline[i].text),
-                       {.ink = diverges ? Ink::kBad : Ink::kText,
-                        .is_strong = diverges,
-                        .is_small = has_panels});
-        form.Paragraph(outline[i].correct_text,
-                       {.ink = Ink::kGood, .is_strong = true, .is_small = has_panels});
-        if (has_panels && ((i + 1) % per_row == 0 || i + 1 == outline.size())) form.EndSplit();
-    }
+void DescribeStep(Form& form, const raft::verify::FailingRun& run, std::size_t index) {
+    const raft::sim::SummaryStep& step = run.counterexample.outline[index];
+    const bool diverges = !step.correct_text.empty();
+    const bool is_announced = form.view.ViewState<RulesPageState>().is_large;
+    form.Paragraph(std::to_string(index + 1) + ". " + form.view.translator.Say(step.text),
+                   {.ink = diverges ? Ink::kBad : Ink::kText,
+                    .is_strong = diverges,
+                    .is_announced = is_announced});
+    form.Paragraph(step.correct_text, {.ink = Ink::kGood, .is_strong = true});
 }
 
-// Adds the part of each change in `answer`, and its run.
+void DescribeSteps(Form& form, const raft::verify::FailingRun& run) {
+    for (std::size_t i = 0; i < run.counterexample.outline.size(); ++i) DescribeStep(form, run, i);
+}
+
+// Adds the part of each change in `answer`, and its run unless that has slides of its own.
 void DescribeChangesAndRun(Form& form, const raft::verify::RuleAnswer& answer, bool is_large) {
     for (const auto& change : answer.changes) {
         form.Paragraph("• " + form.view.translator.Say(raft::sim::SpecOf(change.bug).description),
                        {.is_strong = true, .is_small = true});
         form.Note(change.role);
     }
-    if (const raft::verify::FailingRun* const run = answer.run) {
+    if (const raft::verify::FailingRun* const run = answer.run; run != nullptr && !is_large) {
         // A list and a picture together would push the steps off a small screen.
         const bool has_list = !answer.changes.empty();
-        if (has_list) DescribeSteps(form, *run, is_large);
-        LogColumns columns;
-        if (!is_large && !run->outline_clusters.empty())
-            AddStepPicture(form, *run, run->outline_clusters.size() - 1, columns);
-        if (!has_list) DescribeSteps(form, *run, is_large);
+        if (has_list) DescribeSteps(form, *run);
+        if (!run->outline_clusters.empty())
+            AddStepPicture(form, *run, run->outline_clusters.size() - 1);
+        if (!has_list) DescribeSteps(form, *run);
     }
     for (const auto& change : answer.changes) {
         if (change.argument.empty()) continue;
@@ -425,6 +417,7 @@ void DescribeFindings(Form& form, const raft::verify::RuleSearch* search) {
     }
     if (lists_changes) DescribeLessonLinks(form);
     if (search->done()) form.Note(search->Coverage());
+    if (state.is_large) return;
     for (const raft::Bug bug : bugs) form.Note(raft::sim::DescribeSightings(bug));
 }
 
@@ -467,12 +460,13 @@ void DescribeVerdictButtons(Form& form, const raft::verify::RuleSearch* search) 
                                   search->Answers().front().verdict == RuleVerdict::kCanStall &&
                                   search->verdict() == RuleVerdict::kUnsafe;
         if (form.Button(has_two_runs ? _("Play the unsafe run") : _("Play this run"),
-                        {.is_primary = true, .is_enabled = has_run}))
+                        {.is_primary = !state.is_large, .is_enabled = has_run}))
             view.PostIntent(WatchRun{
                 search->run()->counterexample.AllCommands(raft::verify::Captions::kForPlayback),
                 /*from_current_state=*/false});
         if (form.Button(state.is_large ? _("Back to the rules") : _("Show large"), {.id = "large"}))
             state.is_large = !state.is_large;
+        if (state.is_large) return;
         if (form.Button(_("Use in sandbox"))) UseRulesInSandbox(view);
         if (form.Button(_("Export an exam…"), {.is_enabled = is_done}))
             view.PostIntent(ShowHandout{raft::course::QuestionScriptOf(*search)});
@@ -484,9 +478,8 @@ void DescribeVerdictButtons(Form& form, const raft::verify::RuleSearch* search) 
     }
     if (form.Button(_("Print"))) PrintRules(view);
     // On the last line, the switches stay in place while buttons come and go.
-    if (!state.is_large) form.NewLine();
+    form.NewLine();
     form.Switch(_("Let me guess the result first"), state.votes_first);
-    if (state.is_large) return;
     // A link or a lesson can bring several changes, and the next click then adds to them.
     raft::BugSet& bugs = view.ui.changed_rules;
     const std::vector<raft::Bug> changes = bugs.List();
@@ -495,6 +488,61 @@ void DescribeVerdictButtons(Form& form, const raft::verify::RuleSearch* search) 
     if (state.combines || changes.empty()) return;
     const raft::Bug kept = bugs.Has(state.last_chosen) ? state.last_chosen : changes.front();
     for (const raft::Bug bug : changes) bugs.Set(bug, bug == kept);
+}
+
+// ---- The large answer ----
+
+// A whole run does not fit in type that a room can read, so each step is a slide.
+void DescribeLargeAnswer(Form& form) {
+    const raft::verify::RuleSearch* const search = CurrentSearch(form.view);
+    std::vector<raft::verify::RuleAnswer> answers;
+    if (search != nullptr && !IsVerdictHidden(form.view)) answers = search->Answers();
+    std::vector<std::pair<const raft::verify::RuleAnswer*, std::size_t>> steps;
+    for (const raft::verify::RuleAnswer& answer : answers) {
+        if (answer.run == nullptr) continue;
+        for (std::size_t i = 0; i < answer.run->counterexample.outline.size(); ++i)
+            steps.emplace_back(&answer, i);
+    }
+    std::size_t& slide = form.view.ViewState<RulesPageState>().slide;
+    slide = std::min(slide, steps.size());
+    if (slide == 0) {
+        DescribeFindings(form, search);
+    } else {
+        constexpr float kPictureWidth = 290;
+        const auto [answer, step] = steps[slide - 1];
+        form.Split({kPictureWidth, 0});
+        AddStepPicture(form, *answer->run, step);
+        form.NextPart();
+        form.Note(answer->headline);
+        DescribeStep(form, *answer->run, step);
+        form.EndSplit();
+    }
+    form.Footer();
+    DescribeVerdictButtons(form, search);
+    if (steps.empty()) return;
+    if (form.Button(_("Previous", "slide"), {.is_enabled = slide > 0})) slide -= 1;
+    if (form.Button(_("Next", "slide"), {.is_primary = true, .is_enabled = slide < steps.size()}))
+        slide += 1;
+    form.Paragraph(std::to_string(slide) + " / " + std::to_string(steps.size()),
+                   {.ink = Ink::kMuted, .is_small = true, .width = 60});
+}
+
+void ShowLargeAnswer(const View& view, const Rect& area) {
+    std::size_t& slide = view.ViewState<RulesPageState>().slide;
+    const auto is_pressed = [&](ImGuiKey key) {
+        return view.ui.dialogs.empty() && ImGui::IsKeyPressed(key, false);
+    };
+    if (is_pressed(ImGuiKey_PageDown) || is_pressed(ImGuiKey_RightArrow)) slide += 1;
+    if ((is_pressed(ImGuiKey_PageUp) || is_pressed(ImGuiKey_LeftArrow)) && slide > 0) slide -= 1;
+    constexpr Vec2 kDesignSize{760, 410};
+    const float scale = std::min(area.width() / kDesignSize.x, area.height() / kDesignSize.y);
+    Theme theme = scale > view.theme.scale
+                      ? MakeTheme(view.ui.theme, scale / MakeTheme(view.ui.theme).scale)
+                      : view.theme;
+    theme.panel_fill = theme.stage_fill;
+    theme.font_size.tiny = theme.font_size.small;
+    theme.font_size.body = theme.font_size.clock;
+    ShowForm(WithTheme(view, theme), {"answer", area}, DescribeLargeAnswer);
 }
 
 }  // namespace
@@ -535,6 +583,10 @@ void WriteRuleSheet(const View& view, HtmlWriter& html) {
 }
 
 void DrawRulesPage(const View& view, const Rect& area) {
+    auto& state = view.ViewState<RulesPageState>();
+    state.is_large = state.is_large && !view.ui.changed_rules.empty();
+    if (state.is_large) return ShowLargeAnswer(view, area);
+    state.slide = 0;
     Rect rules_area = area;
     Rect verdict_area = area;
     if (area.width() < 760 * view.theme.scale && area.width() < area.height()) {
@@ -545,29 +597,15 @@ void DrawRulesPage(const View& view, const Rect& area) {
             std::max(area.width() * 0.38F, std::min(380 * view.theme.scale, area.width() / 2));
         rules_area.max.x = verdict_area.min.x = area.max.x - width;
     }
-    bool& is_large = view.ViewState<RulesPageState>().is_large;
-    is_large = is_large && !view.ui.changed_rules.empty();
-    if (!is_large) ShowForm(view, {"rules", rules_area}, DescribeRules);
-    // The vote is short, and so can have the type of a slide.
-    constexpr Vec2 kVoteSize{760, 410};
-    const float vote_scale = std::min(area.width() / kVoteSize.x, area.height() / kVoteSize.y);
-    const bool is_class_vote = is_large && IsVerdictHidden(view) && vote_scale > view.theme.scale;
-    Theme verdict_theme =
-        is_class_vote ? MakeTheme(view.ui.theme, vote_scale / MakeTheme(view.ui.theme).scale)
-                      : view.theme;
+    ShowForm(view, {"rules", rules_area}, DescribeRules);
+    Theme verdict_theme = view.theme;
     verdict_theme.panel_fill = verdict_theme.stage_fill;
-    if (is_large) {
-        verdict_theme.font_size.tiny = verdict_theme.font_size.body;
-        verdict_theme.font_size.small = verdict_theme.font_size.body;
-        verdict_theme.font_size.body = verdict_theme.font_size.large;
-    }
-    ShowForm(WithTheme(view, verdict_theme),
-             {is_large ? "answer" : "verdict", is_large ? area : verdict_area}, [](Form& form) {
-                 const raft::verify::RuleSearch* const search = CurrentSearch(form.view);
-                 DescribeFindings(form, search);
-                 form.Footer();
-                 DescribeVerdictButtons(form, search);
-             });
+    ShowForm(WithTheme(view, verdict_theme), {"verdict", verdict_area}, [](Form& form) {
+        const raft::verify::RuleSearch* const search = CurrentSearch(form.view);
+        DescribeFindings(form, search);
+        form.Footer();
+        DescribeVerdictButtons(form, search);
+    });
 }
 
 }  // namespace render::views

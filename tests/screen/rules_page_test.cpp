@@ -48,6 +48,14 @@ struct RulesFixture {
         driver.Click(*position);
         Settle();
     }
+    // Advances the large answer as a clicker does. Returns whether a slide has `text`.
+    bool AdvanceTo(const std::string& text) {
+        for (int i = 0; i < 10 && !FindFrameText(text); ++i) {
+            driver.Press(i % 2 == 0 ? ImGuiKey_PageDown : ImGuiKey_RightArrow);
+            Settle();
+        }
+        return FindFrameText(text).has_value();
+    }
     void LetLongerLogWin() {
         Click("Requirealogatleastas");
         Click("Requireonlyalogthat");
@@ -62,7 +70,7 @@ TEST_CASE("rules page: a changed rule gets a verdict, whose run plays and leads 
     fixture.LetLongerLogWin();
     CHECK(FindFrameText("Unsafe:differentcommands"));
     fixture.Click("Showlarge");
-    CHECK(FindFrameText("IncorrectRaft:"));
+    CHECK(fixture.AdvanceTo("IncorrectRaft:"));
     fixture.Click("Backtotherules");
 
     fixture.Click("Playthisrun");
@@ -133,8 +141,8 @@ TEST_CASE("rules page: the elections of a run with entries show their votes too"
     RulesFixture fixture;
     fixture.LetLongerLogWin();
     fixture.Click("Showlarge");
-    CHECK(FindFrameText("Leader,term1votes:S"));
-    CHECK(FindFrameText("Leader,term2votes:S"));
+    CHECK(fixture.AdvanceTo("Leader,term1votes:S"));
+    CHECK(fixture.AdvanceTo("Leader,term2votes:S"));
 }
 
 TEST_CASE("rules page: a class votes first, and then gets the reason and a picture of each step") {
@@ -145,21 +153,26 @@ TEST_CASE("rules page: a class votes first, and then gets the reason and a pictu
     fixture.Click("Showlarge");
     CHECK_FALSE(FindFrameText("Unsafe"));
     fixture.Click("Itstayssafe");
-    for (const char* text : {"differsfromtheresult:Itstayssafe",
-                             "Unsafe:", "Voterscomparelastterms", "Lesson10", "1.S"})
+    for (const char* text :
+         {"differsfromtheresult:Itstayssafe", "Unsafe:", "Voterscomparelastterms", "Lesson10"})
         CHECK_MESSAGE(FindFrameText(text), std::string(text));
+    fixture.Click("Next");
+    CHECK(FindFrameText("1.S"));
     CHECK_FALSE(FindFrameText("Followerrules"));
     fixture.Click("Backtotherules");
     CHECK(FindFrameText("Followerrules"));
 }
 
-TEST_CASE("rules page: the large answer has no overlapping text, on any screen") {
+TEST_CASE("rules page: the decisive step is large and whole, and no text overlaps on any screen") {
     const char* const folder = std::getenv("RAFTARIUM_PICTURES");
     for (const Bug bug : {Bug::kCountOldTerms, Bug::kCommitQuorum2, Bug::kSwitchAtOnce}) {
         RulesFixture fixture;
         fixture.ui.changed_rules.Set(bug, true);
         fixture.Settle();
         fixture.Click("Showlarge");
+        REQUIRE(fixture.AdvanceTo("IncorrectRaft:"));
+        CHECK(ClippedWords(ReadFrameText()).empty());
+        CHECK(FindFrameText("Raft:").value().x - FindFrameText("IncorrectRaft:").value().x > 110);
         for (const exports::PixelSize size :
              {exports::PixelSize{1280, 720}, {1920, 1080}, {390, 844}}) {
             const std::string name = std::string("answer-") + raft::sim::SpecOf(bug).name + "-" +
