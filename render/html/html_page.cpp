@@ -187,9 +187,11 @@ void WriteTextViewSwitch(const View& view, HtmlWriter& html) {
 std::string RootClasses(const View& view) {
     constexpr std::array kLayouts{"drawn", "lesson", "start", "page"};
     constexpr std::array kThemes{" light", " dark", " projector"};
+    const bool is_presented =
+        view.ui.in_present_mode || std::ranges::any_of(view.ui.origins, &Origin::in_present_mode);
     return std::string(kLayouts.at(static_cast<std::size_t>(HtmlLayoutOf(view)))) +
            kThemes.at(static_cast<std::size_t>(view.ui.theme)) +
-           (IsAdvancing(view) ? " busy" : "") +
+           (is_presented ? " presented" : "") + (IsAdvancing(view) ? " busy" : "") +
            (view.app_state.scrubber.is_rewound ? " rewound" : "") +
            (view.ViewState<HtmlPageState>().shows_text_view ? " shows-text" : "");
 }

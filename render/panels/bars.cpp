@@ -868,7 +868,12 @@ void DrawTopBar(const View& view, const Rect& rect) {
 
 void WriteTopBar(const View& view, HtmlWriter& html, const std::string& heading,
                  const std::function<void()>& write_extra) {
-    const TopBarContent bar = TopBarContentOf(view);
+    TopBarContent bar = TopBarContentOf(view);
+    // As in the drawn bar, a tool in Present mode has only its title and the way back.
+    if (view.ui.in_present_mode && bar.has_return_button && view.ui.page != Page::kSession) {
+        bar.tabs.clear();
+        bar.buttons.clear();
+    }
     if (!bar.tabs.empty() &&
         html.Button("home", "",
                     {{"class", "home"}, {"aria-label", view.Say(_("Back to the course"))}}))

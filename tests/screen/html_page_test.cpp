@@ -123,6 +123,20 @@ TEST_CASE("HTML: every page has the top bar, and no dialog changes the page behi
     }
 }
 
+TEST_CASE("HTML: what is opened from Present mode is enlarged, and a tool has no navigation") {
+    Reader reader = Sandbox("cluster 3\n");
+    reader.ui.in_present_mode = true;
+    reader.ui.Open(views::Page::kRules);
+    reader.Settle();
+    CHECK_FALSE(Has(reader.page().parts[HtmlPage::kHeader], ">Course<"));
+    reader.Operate("return");
+    reader.Press("Menu");
+    reader.Press("Command palette");
+    reader.Operate("palette text 0", "lesson-01-leader-election");
+    reader.Operate("palette entered");
+    CHECK(reader.page().parts[HtmlPage::kClasses] == "lesson light presented");
+}
+
 TEST_CASE("HTML: the palette completes a command, and takes a write as the screen spells it") {
     Reader reader = Sandbox("cluster 3\nrun 1s\n");
     for (const std::string line : {"x = 3", "x=4", "Write x = 5"}) {
