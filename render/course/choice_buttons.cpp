@@ -15,6 +15,8 @@ namespace render::views {
 
 namespace {
 
+constexpr std::size_t kManyChoices = 7;
+
 // Lays out and draws the choices as a grid of equal buttons.
 class ChoiceButtons {
   public:
@@ -84,6 +86,14 @@ class ChoiceButtons {
     // Returns how many choices share a row. On a phone, each further row shrinks the illustration.
     [[nodiscard]] std::size_t ChoiceColumns() const {
         const std::size_t count = std::max<std::size_t>(choices_.size(), 1);
+        // Many choices fit neither in one row nor in one column, so they share a few rows evenly.
+        constexpr float kWidthMin = 160;
+        const auto columns_max =
+            static_cast<std::size_t>(std::max(ChoicesWidth() / (kWidthMin * theme_.scale), 1.0F));
+        if (count >= kManyChoices && columns_max > 2 && !ChoicesFitIn(count)) {
+            const std::size_t rows = (count + columns_max - 1) / columns_max;
+            return (count + rows - 1) / rows;
+        }
         if (!IsPhoneWidth(style_.area.width(), theme_.scale) || ChoicesFitIn(count)) return count;
         return count > 2 && ChoicesFitIn(2) ? 2 : 1;
     }
@@ -134,6 +144,9 @@ class ChoiceButtons {
     [[nodiscard]] float ChoiceHeight() const {
         float height =
             (OffersChoices(narration_) && ChoiceRows() == 1 ? 46.0F : 36.0F) * theme_.scale;
+        // Their text needs the room more than a mouse needs tall buttons.
+        if (choices_.size() >= kManyChoices && ChoiceRows() > 2 && !view_.ui.is_touch_input)
+            height = 26 * theme_.scale;
         for (const Narration::Choice& choice : choices_) {
             if (IsLogChoice(choice.text.english())) continue;  // It shrinks to one line.
             height = std::max(height, HeightOf(ChoiceLines(choice)) + theme_.spacing.medium);
