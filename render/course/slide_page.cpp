@@ -555,7 +555,6 @@ void DrawSlidePage(const View& view, Vec2 screen) {
     const SlideOnScreen on_screen = FitSlideInto(area);
     const SlideLayout layout = DrawSlideOnScreen(view, slide, on_screen);
     const Rect picture_box = on_screen(layout.picture_box);
-    // A toast goes just below the title.
     const Rect overlay_area = on_screen(
         Rect{{layout.picture_box.min.x, layout.picture_box.min.y - kExampleLabelHeight / 2},
              {layout.caption_box.max.x, layout.picture_box.max.y}});
@@ -578,7 +577,7 @@ void DrawSlidePage(const View& view, Vec2 screen) {
         DrawViewsOnSlide(view, picture_box);
     if (narration.has_left_page()) DrawSideRunCaption(view, on_screen(layout.caption_box), screen);
     if (needs_buttons) DrawNarration(view, {{0, area.max.y}, screen});
-    DrawToast(view, overlay_area, /*at_top=*/true);
+    DrawToast(view, area, /*at_top=*/true);
     DrawSlideControls(view, screen);
 }
 

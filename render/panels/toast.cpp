@@ -86,7 +86,10 @@ void DrawToast(const View& view, const Rect& area, bool at_top) {
                           Align::kCenter};
     const auto lines = WrapLines(FontOf(view.fonts, style.font), style.size, text,
                                  area.width() - 4 * theme.spacing.large);
-    Vec2 half_size{0, style.size * static_cast<float>(lines.size() + 1) / 2};
+    // The only free place on a slide is the margin above its title, left of its controls.
+    const bool is_in_margin = view.OnSlide() && area.min.y == 0;
+    const float padding = style.size * (is_in_margin ? 0.12F : 0.5F);
+    Vec2 half_size{0, style.size * static_cast<float>(lines.size()) / 2 + padding};
     for (const std::string_view line : lines)
         half_size.x =
             std::max(half_size.x, canvas.MeasureText(line, style).x / 2 + theme.spacing.medium);
@@ -99,9 +102,10 @@ void DrawToast(const View& view, const Rect& area, bool at_top) {
     }
     const float inset = theme.spacing.small + half_size.y;
     Vec2 at{area.center().x, at_top ? area.min.y + inset : area.max.y - inset};
+    if (is_in_margin) at = area.min + half_size;
     if (CoversDialog(view, {at - half_size, at + half_size})) at = {WindowSize().x / 2, inset};
     canvas.FillRect({at - half_size, at + half_size}, theme.corner_radius, theme.tooltip_fill);
-    at.y -= half_size.y - style.size;
+    at.y -= half_size.y - padding - style.size / 2;
     for (const std::string_view line : lines) {
         canvas.Text(at, line, style);
         at.y += style.size;

@@ -131,6 +131,26 @@ void CheckWindowShowsExport(const std::string& id, Language language) {
 
 }  // namespace
 
+TEST_CASE("lecture: a toast stays above the title of a slide") {
+    Talk talk;
+    talk.Wait();
+    talk.GoTo("2");
+    talk.driver.Type("3");
+    talk.Wait();
+    CHECK(FindFrameText("PressEnter").value().y < FindFrameText("Requests").value().y - 20);
+}
+
+TEST_CASE("lecture: eight choices take at most three rows in a small window") {
+    std::string script = "cluster 3\nask \"Which?\"\nchoice \"First of the answers\" right\n";
+    for (int i = 2; i <= 8; ++i)
+        script += "choice \"Number " + std::to_string(i) + " of the answers\" wrong\n";
+    session::Workspace workspace{ScriptOf(script)};
+    views::UiState ui;
+    InputDriver driver(Talk::Narrated(workspace), ui, {1000, 640});
+    for (int i = 0; i < 3; ++i) driver.DrawFrame();
+    CHECK(FindFrameText("Number8").value().y - FindFrameText("Firstof").value().y < 110);
+}
+
 TEST_CASE("lecture: the window shows each word of the exported slide in its place, and no other") {
     CheckWindowShowsExport("lecture-1", Language::kEnglish);
     CheckWindowShowsExport("lecture-2", kChinese);
