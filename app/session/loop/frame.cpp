@@ -1039,6 +1039,8 @@ struct Dispatcher {
                 "both.");
         // The overview of the slides shows the result, and has a button for saving.
         if (ui.IsOpen(views::Dialog::kEditSlides)) return {};
+        // Present mode has no Menu, and the class needs no advice.
+        if (edit.kind != views::EditStep::Kind::kDelete && ui.in_present_mode) return {};
         if (edit.kind != views::EditStep::Kind::kDelete)
             return _("To put your steps in a file or a link, choose Menu > Save as a script.");
         return edit.commands.empty() ? _("The step was deleted.")
