@@ -57,7 +57,8 @@ void DrawTab(const View& view, Canvas& canvas, ViewKind kind, const Rect& box) {
     ImGui::PushID(RowOf(kind).id);
     if (InvisibleButtonAt("###tab", box)) view.ui.dock_view = kind;
     const bool hovered = ImGui::IsItemHovered();
-    TooltipForLastItem(view, view.Say(RowOf(kind).description));
+    // After a click, the tooltip would cover the view that it has opened.
+    if (!current) TooltipForLastItem(view, view.Say(RowOf(kind).description));
     ImGui::PopID();
     TextStyle style = TabStyle(theme, current);
     if (hovered && !current) style.color = theme.text;
