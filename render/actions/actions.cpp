@@ -613,6 +613,8 @@ std::vector<ActionSpec> ProgramActions() {
         WithId(Action::kScenarios,
                MakeAction(_("Scenarios"), _("Open a prepared scenario."), {},
                           [](const View& view) { view.ui.Open(Page::kScenarios); })),
+        MakeAction(_("Mock exam"), _("Answer one question on each topic, and get a score."), {},
+                   [](const View& view) { view.ui.Open(Page::kMockExam); }),
         DialogAction(_("Tools"), _("Analyze this run or many runs."), {}, Dialog::kToolsMenu,
                      Action::kTools),
         DialogAction(_("Command palette"),

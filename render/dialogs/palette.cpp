@@ -161,10 +161,13 @@ class PaletteRows {
     // if it is a question that the search answers.
     void AddError(const raft::sim::SyntaxError& error, const std::vector<SearchResult>& results) {
         const std::string line(raft::Trim(text_));
-        const bool names_action = line != FirstWord(line) && !results.empty() &&
-                                  results.front().action != nullptr &&
-                                  raft::ToLower(results.front().title.In(view_.ui.language))
-                                      .starts_with(raft::ToLower(line));
+        const auto begins_title = [&](Language language) {
+            return raft::ToLower(results.front().title.In(language))
+                .starts_with(raft::ToLower(line));
+        };
+        const bool names_action =
+            line != FirstWord(line) && !results.empty() && results.front().action != nullptr &&
+            (begins_title(view_.ui.language) || begins_title(Language::kEnglish));
         const bool is_question =
             line != FirstWord(line) && !results.empty() &&
             (line.ends_with('?') || (raft::EqualsIgnoreCase(FirstWord(line), "why") &&

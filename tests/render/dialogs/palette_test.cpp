@@ -58,6 +58,20 @@ TEST_CASE("palette: an action's exact name comes before a command that it also s
     CHECK(palette.ui.IsOpen(Dialog::kOptions));
 }
 
+TEST_CASE("palette: it opens the mock exam") {
+    OpenPalette palette("mock exam");
+    palette.Enter();
+    CHECK(palette.ui.page == Page::kMockExam);
+}
+
+TEST_CASE("palette: in Chinese, the start of an action's English title is no invalid command") {
+    OpenPalette palette("");
+    palette.ui.language = kChinese;
+    palette.Type("Add a caption");
+    palette.Enter();
+    CHECK(palette.ui.IsOpen(Dialog::kAuthoring));
+}
+
 TEST_CASE("palette: the word screenshot finds the action") {
     CHECK(OpenPalette("screenshot").ShowsText("Take a screenshot"));
 }
