@@ -164,7 +164,8 @@ void DescribeMistakes(Form& form, const Question& question, const std::vector<bo
         for (std::size_t i = 0; i < selection.size(); ++i) {
             const Question::Choice& choice = question.choices[i];
             if (selection[i] == is_selected && choice.is_correct != is_selected)
-                part += (part.empty() ? "" : ", ") + choice.text.In(form.view.ui.language);
+                part += (part.empty() ? "" : form.view.Say(_(", ", "between servers"))) +
+                        choice.text.In(form.view.ui.language);
         }
         if (part.empty()) return;
         form.Paragraph(raft::FormatText(sentence, {{"answer", part}, {"part", part}}),
@@ -174,6 +175,18 @@ void DescribeMistakes(Form& form, const Question& question, const std::vector<bo
     list(has_several ? _("You should not have selected: {part}.") : _("Your answer: {answer}"),
          /*is_selected=*/true);
     list(has_several ? _("You missed: {part}.") : _("Answer: {answer}"), /*is_selected=*/false);
+}
+
+// An explanation is one paragraph, as an answer key needs it. Here, each step of a run that
+// `raft::sim::NumberedLines` has numbered gets its own.
+void DescribeExplanation(Form& form, const Question& question) {
+    std::string rest = question.explanation.In(form.view.ui.language);
+    for (int step = 1; !rest.empty(); ++step) {
+        const std::size_t end = rest.find(form.view.translator.Say(
+            _("({n}) {what}", "a step of a run"), {{"n", std::to_string(step)}, {"what", ""}}));
+        form.Paragraph(rest.substr(0, end), {.is_announced = true});
+        rest.erase(0, end);
+    }
 }
 
 // Adds links to the lesson and to the exercises on the question's topic.
@@ -216,7 +229,7 @@ void DescribeQuestion(Form& form, const MockExam& exam) {
     if (!exam.is_submitted)
         return form.Note(raft::course::ExamInstructions(!question.figure.rows.empty()));
     if (exam.IsAnswered(index)) DescribeMistakes(form, question, exam.selected_choices[index]);
-    form.Paragraph(question.explanation, {.is_announced = true});
+    DescribeExplanation(form, question);
     DescribeTopicLinks(form, question);
 }
 

@@ -66,6 +66,11 @@ TEST_CASE("mock exam: it is scored after the last question, and leads to the wea
         for (int i = 0; i < 2; ++i) driver.DrawFrame();
         CHECK((FindFrameText("Youranswer:") || FindFrameText("Youmissed:")) == (page == kMistaken));
     }
+    ui.mock_exam.questions[exam.page_index].figure = {};
+    ui.mock_exam.questions[exam.page_index].explanation =
+        raft::LocalizedText("A run: (1) One. (2) Two.");
+    driver.DrawFrame();
+    CHECK(FindFrameText("(2)Two").value().y > FindFrameText("(1)One").value().y + 10);
     ui.mock_exam.page_index = exam.questions.size();
     for (int i = 0; i < 2; ++i) driver.DrawFrame();
     driver.Click(FindFrameText("Openlesson").value());
