@@ -1322,7 +1322,7 @@ void OpenExportDialogForLogs(const View& view, bool is_page_width) {
 }
 
 void DrawExportDialog(const View& view, Vec2 /*screen*/) {
-    ShowDialog(view, {.id = "###export-sheet", .title = _("Export"), .width = 1168, .height = 680},
+    ShowDialog(view, {.id = "###export-sheet", .title = _("Export"), .width = 1520, .height = 820},
                [](Form& form) { ExportSheet(form).Describe(); });
 }
 
