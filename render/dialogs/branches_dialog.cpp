@@ -356,6 +356,7 @@ void DrawPrompt(const View& view, Vec2 /*screen*/) {
 
 // ---- Questions ----
 
+// Enter presses the last of `buttons`, the main one, which must lose nothing.
 static void DrawModalQuestion(const View& view, const MsgId& title,
                               const std::vector<raft::LocalizedText>& paragraphs,
                               const std::vector<DialogButton>& buttons) {
@@ -368,6 +369,7 @@ static void DrawModalQuestion(const View& view, const MsgId& title,
             form.Paragraph(view.translator.Say(text), {.is_announced = true});
         form.Footer();
         form.Actions(buttons);
+        if (form.Entered()) buttons.back().on_click();
     });
 }
 
@@ -395,7 +397,6 @@ void DrawConfirmation(const View& view, Vec2 /*screen*/) {
         view.ui.Open(Page::kSession);
         OpenAuthoringDialogToSave(view);
     };
-    // The main button is one that loses nothing.
     std::vector<DialogButton> buttons{
         {"###confirm", question.button_label, confirm},
         {Form::kCancelId, _("Cancel"), [&] { view.ui.Close(Dialog::kConfirmation); }}};

@@ -183,12 +183,11 @@ TEST_CASE("saving: a run replaces its own file without a question, and no other"
     const std::string first = window.folder.Read("demo.raft");
     window.Save();
     CHECK(window.folder.Read("demo.raft") == first);
-    // Neither Enter nor a second attempt is an answer.
-    for (int attempt = 0; attempt < 2; ++attempt) {
+    // Both keys cancel, and a second attempt is no answer.
+    for (const ImGuiKey key : {ImGuiKey_Enter, ImGuiKey_Escape}) {
         window.Save("demo");
-        window.Press(ImGuiKey_Enter);
         CHECK(window.asks());
-        window.Press(ImGuiKey_Escape);
+        window.Press(key);
         CHECK(window.ui.top_dialog() == Dialog::kSave);
         window.Press(ImGuiKey_Escape);
         CHECK(window.folder.Read("demo.raft") == first);
