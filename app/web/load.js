@@ -72,13 +72,27 @@ async function streamOf(name, asked) {
 // It decompresses one stream at a time; another waits until that has been read to its end.
 const decompress = stream => new window['xz-decompress'].XzReadableStream(stream);
 
+// Reverses `blank_tables` of pack.py. Each message has two entries of a length and an offset. Their
+// strings follow the tables in the same order, and each ends with a zero byte.
+function fillCatalogTables(buffer) {
+  const bytes = new Uint8Array(buffer), view = new DataView(buffer);
+  const start = view.getUint32(12, true), end = start + 16 * view.getUint32(8, true);
+  for (let entry = start, offset = end; entry < end; entry += 8) {
+    const length = bytes.indexOf(0, offset) - offset;
+    view.setUint32(entry, length, true);
+    view.setUint32(entry + 4, offset, true);
+    offset += length + 1;
+  }
+  return buffer;
+}
+
 // Resolves to the Chinese catalog in .mo format, or to null if the download fails. The promise
 // `decompressorLoaded` is needed only before the program has started.
 async function fetchTranslations(decompressorLoaded) {
   try {
     const packed = await new Response(await streamOf('chinese.bin')).arrayBuffer();
     await decompressorLoaded;
-    return await new Response(decompress(new Response(packed).body)).arrayBuffer();
+    return fillCatalogTables(await new Response(decompress(new Response(packed).body)).arrayBuffer());
   } catch {
     return null;
   }

@@ -55,10 +55,10 @@ def script():
     return minify(source)
 
 
-def compress(data, alignment_bits=0):
+def compress(data):
     """xz needs a decompressor, xz.js, but its output is a fifth smaller than gzip's."""
     how = {"id": lzma.FILTER_LZMA2, "preset": 9 | lzma.PRESET_EXTREME,
-           "dict_size": 1 << 23, "lc": 4, "pb": alignment_bits}
+           "dict_size": 1 << 23, "lc": 4, "pb": 0}
     return lzma.compress(data, check=lzma.CHECK_CRC32, filters=[how])
 
 
@@ -87,6 +87,16 @@ def chinese():
         "--from-code=UTF-8", "-o", "used.pot", *used)
     catalog = run("msgcomm", root / "assets/translations/zh.po", "used.pot")
     return run("msgfmt", "--no-hash", "--endianness=little", "-o", "-", "-", given=catalog)
+
+
+def blank_tables(catalog):
+    """Zeroes the string tables of a .mo file, which compress poorly. load.js fills them in again."""
+    count, start = struct.unpack_from("<2I", catalog, 8)
+    end = start + 16 * count
+    strings = (catalog[offset:offset + length]
+               for length, offset in struct.iter_unpack("<2I", catalog[start:end]))
+    assert catalog[end:].split(b"\0") == [*strings, b""], "the tables do not follow from the strings"
+    return catalog[:start] + bytes(end - start) + catalog[end:]
 
 
 def index_page():
@@ -128,7 +138,7 @@ lessons = sorted(root.glob("assets/scenarios/lesson-*.raft"))
 catalog = chinese()
 # The names avoid .xz and .gz, which some servers decompress or reject.
 files = {"program.bin": program(language_name()), "index.html": index_page(),
-         "chinese.bin": compress(catalog, alignment_bits=2)}  # Its tables have 4-byte entries.
+         "chinese.bin": compress(blank_tables(catalog))}
 for name in "offline.js", "embed.js", "example.html":
     files[name] = (sources / name).read_bytes()
 files["xz.js"] = (xz_package / "dist/package/xz-decompress.min.js").read_bytes()
