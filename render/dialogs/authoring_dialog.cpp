@@ -284,9 +284,12 @@ class AuthoringDialog {
         constexpr raft::Index kEntriesMax = 14;
         AddFirstField(form, _("The note"), draft().note);
         form.Note(_("Click the entries or servers that it points at. Each entry shows its term."));
+        const raft::sim::ScreenTargets& targets = draft().note_targets;
+        std::size_t hidden_count = targets.servers.size() + targets.entries.size();
         const auto toggle = [&](const std::string& id, const std::string& text, auto& list,
                                 auto item) {
             const bool is_selected = std::ranges::count(list, item) > 0;
+            hidden_count -= is_selected ? 1 : 0;
             if (!form.Button(text, {.is_on = is_selected, .id = id})) return;
             if (std::erase(list, item) == 0) list.push_back(item);
         };
@@ -310,6 +313,9 @@ class AuthoringDialog {
             }
             form.NewLine();
         }
+        if (hidden_count == 0) return;  // A draft may be from another moment of the run.
+        form.Note(_("The note points at something that is not shown here."));
+        if (form.Button(_("Clear the selection"))) draft().note_targets = {};
     }
 
     // Returns the typed choices, and one for each server that is not among them.
@@ -690,9 +696,11 @@ void OpenAuthoringDialog(const View& view) {
     state.can_add_step = !state.step_commands.empty() || view.app_state.can_add_step();
     state.tab = state.step_tab;
     const Target& selected = view.ui.selected_target;
-    draft.note_targets = {};
+    const bool is_new_note = draft.note.trimmed().empty();  // A draft keeps what it points at.
+    if (is_new_note) draft.note_targets = {};
     if (selected.kind == TargetKind::kEntry && !is_rewording) {
-        draft.note_targets.entries = {{NodeAt(selected.id), selected.secondary_id}};
+        if (is_new_note)
+            draft.note_targets.entries = {{NodeAt(selected.id), selected.secondary_id}};
         state.tab = AuthoringState::Tab::kNote;
     }
     state.is_focus_pending = true;
@@ -714,9 +722,10 @@ void DrawAuthoringDialog(const View& view, Vec2 /*screen*/) {
     // Opposite the logs, so that they stay in sight.
     const bool logs_are_left = view.ui.stage_view == ViewById("logs") ||
                                (view.InLesson() && !view.Shows(raft::sim::ScreenPart::kRing));
-    const bool is_saving = view.ViewState<AuthoringState>().tab == AuthoringState::Tab::kSave;
+    const AuthoringState& state = view.ViewState<AuthoringState>();
+    const bool is_saving = state.tab == AuthoringState::Tab::kSave;
     const MsgId title = is_saving ? _("Save as a script")
-                        : view.ui.IsOpen(Dialog::kEditSlides)
+                        : view.ui.IsOpen(Dialog::kEditSlides) && state.rewording_tab == state.tab
                             ? _("Reword the slide")
                             : _("Add a caption, note or question");
     ShowDialog(view,
