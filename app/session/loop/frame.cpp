@@ -392,6 +392,7 @@ class FileHashes {
     [[nodiscard]] bool HasChanged(const UserFile& file) {
         std::error_code error;
         if (!std::filesystem::is_regular_file(file.path, error)) return false;
+        if (std::filesystem::is_empty(file.path, error)) return true;
         const auto modified_at = std::filesystem::last_write_time(file.path, error);
         auto& [hashed_at, hash] = by_path_[file.path];
         if (std::exchange(hashed_at, modified_at) != modified_at) {
