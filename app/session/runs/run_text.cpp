@@ -74,7 +74,7 @@ bool HoldsHomework(const std::string& path, std::uint64_t homework_id) {
     if (!text.ok() || !raft::course::HasValidChecksum(text.value()) ||
         !text.value().ends_with("\n# end\n"))
         return false;
-    const auto saved = SavedSessionIn(path);
+    const auto saved = ParsePartialSession(text.value());
     return saved && saved->homework.session_id == homework_id;
 }
 
