@@ -22,6 +22,8 @@ constexpr std::string_view kRestartCountPrefix = "# restarts: ";
 constexpr std::string_view kAnswerPrefix = "# answered: ";
 constexpr std::string_view kTaskCommandPrefix = "# did: ";
 constexpr std::string_view kPendingCommandPrefix = "# here: ";
+constexpr std::string_view kAttemptPrefix = "# attempt: ";
+constexpr std::string_view kAttemptCommandPrefix = "# tried: ";
 constexpr std::string_view kLessonLinePrefix = "# text:";
 constexpr std::string_view kChecksumPrefix = "# sum: ";
 
@@ -123,6 +125,11 @@ void AppendHomework(std::string& text, const Homework& homework) {
         for (const std::string& line : answer.commands) add(kTaskCommandPrefix, line);
     }
     for (const std::string& line : homework.pending_commands) add(kPendingCommandPrefix, line);
+    for (const TaskAttempt& attempt : homework.task_attempts) {
+        add(kAttemptPrefix,
+            std::to_string(attempt.script_line_index) + " " + std::to_string(attempt.action_count));
+        for (const std::string& line : attempt.commands) add(kAttemptCommandPrefix, line);
+    }
     for (std::string_view lesson = homework.lesson_text; !lesson.empty();) {
         const std::size_t end = std::min(lesson.find('\n'), lesson.size() - 1);
         // Avoid trailing spaces, which some programs strip.
@@ -145,6 +152,14 @@ bool ParseHomeworkLine(std::string_view line, Homework& homework) {
         if (!homework.answers.empty()) homework.answers.back().commands.emplace_back(line);
     } else if (consume(kPendingCommandPrefix)) {
         homework.pending_commands.emplace_back(line);
+    } else if (consume(kAttemptPrefix)) {
+        TaskAttempt& attempt = homework.task_attempts.emplace_back();
+        attempt.script_line_index =
+            sim::ParseExactNumber<std::size_t>(TakeUpTo(line, ' ')).value_or(0);
+        attempt.action_count = sim::ParseExactNumber<std::size_t>(line).value_or(0);
+    } else if (consume(kAttemptCommandPrefix)) {
+        if (!homework.task_attempts.empty())
+            homework.task_attempts.back().commands.emplace_back(line);
     } else if (consume(kAnswerPrefix)) {
         ParseAnswerRecord(line, homework);
     } else if (consume(kHomeworkPrefix)) {

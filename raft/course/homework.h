@@ -9,6 +9,9 @@
 //     # answered: 31 right 1 Who leads?   script line, result, choice (from 0), prompt
 //     # answered: 52 right - Crash S1.    a task, followed by its commands:
 //     # did: crash S1
+//     # here: crash S2                    what leads to the state on screen, in a task
+//     # attempt: 70 1                     a task's script line, and the number of actions in:
+//     # tried: crash S2
 //     # text: say "One."                  the lesson itself, line by line
 //     # sum: 0123456789abcdef             checksum of everything above
 #pragma once
@@ -50,6 +53,13 @@ struct AnswerRecord {
     }
 };
 
+// The student's latest attempt at a task. It is not graded, but can be restored after a rewind.
+struct TaskAttempt {
+    std::size_t script_line_index = 0;    // As in `AnswerRecord`.
+    std::size_t action_count = 0;         // Among `commands`. The others let time pass.
+    std::vector<std::string> commands{};  // From the start of the task.
+};
+
 // A student's progress in one lesson.
 struct Homework {
     std::string lesson_text{};     // The full script; empty if the session is not a lesson.
@@ -57,7 +67,8 @@ struct Homework {
     std::size_t page = 0;          // The current page; one past the last when finished.
     bool in_side_run = false;      // The student has left that page for a side run.
     std::vector<AnswerRecord> answers{};
-    std::vector<std::string> pending_commands{};  // Commands given so far in an unfinished task.
+    std::vector<std::string> pending_commands{};  // Commands given so far in the current task.
+    std::vector<TaskAttempt> task_attempts{};     // At most one for each task.
     std::string student_name{};                   // The student's name, if submitted.
     std::string submitted_at{};                   // Submission time; empty if unknown.
     std::size_t restart_count = 0;                // See `CountRestarts`.

@@ -114,6 +114,7 @@ struct Narration {
     bool task_failed = false;
     bool task_has_actions = false;    // The student has acted in the open task, and can undo that.
     bool task_is_untouched = false;   // The open task has had no action, and no time has passed.
+    bool task_is_rewound = false;     // Redo restores the student's latest attempt at it.
     bool solution_was_shown = false;  // The author's solution to this task has been shown.
     // What the task still lacks, after some seconds without an action.
     LocalizedText unmet_goal_text{};

@@ -47,8 +47,11 @@ constexpr std::size_t kArrivalsMax = 10'000;
 
 // ---- Finding pages ----
 
-Narrator::Narrator(sim::Script script, std::vector<AnswerRecord> saved_answers)
-    : script_(std::move(script)), answers_(std::move(saved_answers)) {
+Narrator::Narrator(sim::Script script, std::vector<AnswerRecord> saved_answers,
+                   std::vector<TaskAttempt> saved_attempts)
+    : script_(std::move(script)),
+      answers_(std::move(saved_answers)),
+      task_attempts_(std::move(saved_attempts)) {
     for (std::size_t i = 0; i < script_.lines.size(); ++i) {
         const sim::Script::Line& line = script_.lines[i];
         const bool is_text_page = SayIn(line) != nullptr && !AskedNext(script_, i + 1);
@@ -1407,6 +1410,7 @@ void Narrator::Step(Run run) {
 
 void Narrator::CheckTaskDone(const sim::History& history) {
     if (!As<OpenTask>()->goal_watch.Holds(history.cluster().simulation())) return;
+    KeepTaskAttempt(history);
     current_page().is_finished = true;
     state_ = Waiting{};
     RecordAttempt(std::nullopt, true,
@@ -1478,17 +1482,44 @@ std::vector<std::string> Narrator::SavedSolution() const {
                : std::vector<std::string>(task_start + 1, saved_record->commands.end());
 }
 
+std::size_t Narrator::TaskActionCount(const sim::History& history) const {
+    const auto is_in_task = [this](const sim::HistoryAction* action) {
+        return action->position >= current_page().cursor.position && IsAction(action->command);
+    };
+    return static_cast<std::size_t>(
+        std::ranges::count_if(ActionsTo(history, history.cursor()), is_in_task));
+}
+
 bool Narrator::HasTaskActions(const sim::History& history) const {
-    return waits_for_action() &&
-           std::ranges::any_of(ActionsTo(history, history.cursor()), [&](const auto* action) {
-               return action->position >= current_page().cursor.position &&
-                      IsAction(action->command);
-           });
+    return waits_for_action() && TaskActionCount(history) > 0;
 }
 
 std::vector<std::string> Narrator::TaskCommandsSoFar(const sim::History& history) const {
-    if (!waits_for_action()) return {};
+    if (pages_.empty() || current_page().kind != Page::Kind::kTask || !Is<OpenTask, Waiting>() ||
+        !GoesThrough(history, history.cursor(), current_page().cursor))
+        return {};
     return sim::ScriptTo(history, history.cursor(), {}, current_page().cursor.position);
+}
+
+void Narrator::KeepTaskAttempt(const sim::History& history) {
+    if (!HasTaskActions(history)) return;
+    TaskAttempt attempt{current_page().end_line, TaskActionCount(history),
+                        TaskCommandsSoFar(history)};
+    const auto kept = std::ranges::find(task_attempts_, attempt.script_line_index,
+                                        &TaskAttempt::script_line_index);
+    if (kept == task_attempts_.end()) return task_attempts_.push_back(std::move(attempt));
+    // Undo and resuming replay the beginning of an attempt, which must not cut off the rest.
+    if (std::ranges::mismatch(attempt.commands, kept->commands).in1 != attempt.commands.end())
+        *kept = std::move(attempt);
+}
+
+const TaskAttempt* Narrator::RewoundAttempt(const sim::History& history) const {
+    if (!waits_for_action()) return nullptr;
+    const auto kept =
+        std::ranges::find(task_attempts_, current_page().end_line, &TaskAttempt::script_line_index);
+    if (kept == task_attempts_.end() || kept->action_count <= TaskActionCount(history))
+        return nullptr;
+    return &*kept;
 }
 
 }  // namespace raft::course

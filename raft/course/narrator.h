@@ -38,8 +38,9 @@ class Narrator {
 
     // Creates an inactive narrator.
     Narrator() = default;
-    // `saved_answers` holds the answers from an earlier visit.
-    explicit Narrator(sim::Script script, std::vector<AnswerRecord> saved_answers = {});
+    // `saved_answers` and `saved_attempts` are from an earlier visit.
+    explicit Narrator(sim::Script script, std::vector<AnswerRecord> saved_answers = {},
+                      std::vector<TaskAttempt> saved_attempts = {});
 
     // Returns whether the script has pages and this is no side run. Otherwise the user controls
     // time.
@@ -188,8 +189,15 @@ class Narrator {
     [[nodiscard]] std::optional<BugSet> ChosenBugs() const;
     // Returns the commands with which the student completed the current task earlier, if recorded.
     [[nodiscard]] std::vector<std::string> SavedSolution() const;
-    // Returns the commands given so far in the current unfinished task.
+    // Returns the commands given so far in the current task, which may have solved it.
     [[nodiscard]] std::vector<std::string> TaskCommandsSoFar(const sim::History& history) const;
+    // Call after each action of the user, before `AfterAct`. In an open task, it updates
+    // `task_attempts`, unless the commands so far only repeat the beginning of the kept attempt.
+    void KeepTaskAttempt(const sim::History& history);
+    [[nodiscard]] const std::vector<TaskAttempt>& task_attempts() const { return task_attempts_; }
+    // Returns the latest attempt at the open task if `history` lacks some of its actions, as after
+    // Back, Undo, Reset or the author's solution. Otherwise returns null.
+    [[nodiscard]] const TaskAttempt* RewoundAttempt(const sim::History& history) const;
     // Returns whether the student has continued past the last page.
     [[nodiscard]] bool ended() const {
         return !pages_.empty() && current_page().kind == Page::Kind::kEnd;
@@ -393,6 +401,8 @@ class Narrator {
     // Returns the first attempt at the current page's question or task, or null.
     [[nodiscard]] const AnswerRecord* RecordOfCurrentPage() const;
     [[nodiscard]] bool AwaitsFirstAttempt(const Page& page) const;
+    // Counts the student's actions between the start of the task and the cursor.
+    [[nodiscard]] std::size_t TaskActionCount(const sim::History& history) const;
     // Returns to the start of the task, on a new branch if anything has happened since.
     void RestartTask(Run run);
     [[nodiscard]] std::optional<std::size_t> RightChoice() const;
@@ -422,6 +432,7 @@ class Narrator {
     std::vector<bool> selected_choices_{};
     std::optional<sim::Script> pending_scene_{};
     std::vector<AnswerRecord> answers_{};
+    std::vector<TaskAttempt> task_attempts_{};
 };
 
 }  // namespace raft::course

@@ -205,12 +205,14 @@ std::vector<ActionSpec> HistoryActions() {
     ActionSpec undo =
         MakeAction(_("Undo"), _("Undo the last action."), {Repeating(kCtrl | ImGuiKey_Z)},
                    PostsCommand(sim::Undo{}), [](const View& view) {
+                       if (view.app_state.narration.task_has_actions) return MsgId();
                        return view.app_state.undo_text.empty() ? _("Nothing to undo.") : MsgId();
                    });
     ActionSpec redo =
         MakeAction(_("Redo"), _("Repeat the action that was undone."),
                    {Repeating(kCtrl | ImGuiKey_Y), Repeating(kCtrl | kShift | ImGuiKey_Z)},
                    PostsCommand(sim::Redo{}), [](const View& view) {
+                       if (view.app_state.narration.task_is_rewound) return MsgId();
                        return view.app_state.redo_text.empty() ? _("Nothing to redo.") : MsgId();
                    });
     ActionSpec hand_in =

@@ -397,10 +397,13 @@ class PageWriter {
             // On a phone, the solution takes the place of the hints when they are used up.
             if (!narrow || !narration_.has_more_hints)
                 link("###tell-way", _("Show solution"), NarratorRequest{Navigation::kShowSolution});
-            if (!narrow || !narration_.task_has_actions)
+            if (!narrow || !(narration_.task_has_actions || narration_.task_is_rewound))
                 link("###tell-again", _("Reset"), NarratorRequest{Navigation::kRetry});
             if (narration_.task_has_actions)
                 link("###tell-undo", _("Undo"), raft::sim::Command(raft::sim::Undo{}));
+            if (narration_.task_is_rewound)
+                link("###tell-redo", _("Restore my attempt"),
+                     raft::sim::Command(raft::sim::Redo{}));
             if (narration_.has_more_hints)
                 link("###tell-hint", _("Hint"), NarratorRequest{Navigation::kHint});
             if (!narrow) links.push_back({"###tell-command", _("Type a command"), {}, OpenPalette});

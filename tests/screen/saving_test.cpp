@@ -1109,6 +1109,37 @@ TEST_CASE("saving: a resumed run with actions has its task and its slides") {
     CHECK_FALSE(window.workspace.run().cluster().servers()[1].up());
 }
 
+TEST_CASE("saving: a draft of a note keeps its targets, even those that are not in the logs") {
+    Window window;
+    views::StepDraft& draft = window.workspace.work().drafts().new_step;
+    draft.note.typed = "Look";
+    draft.note_targets.entries = {{window.workspace.run().cluster().servers()[0].id(), 3}};
+    window.OpenDialog(Dialog::kAuthoring);
+    window.Click("Note");
+    CHECK(draft.note_targets.entries.size() == 1);
+    window.Click("Cleartheselection");
+    CHECK(draft.note_targets.entries.empty());
+}
+
+TEST_CASE("saving: Undo and Redo work in a resumed task, and Start over keeps the attempt") {
+    Window window;
+    window.Open(
+        "# lesson: X\ncluster 3\ntask \"Elect\" until leader S1\ntimeout S1\n"
+        "run until leader S1\ndone\n");
+    window.Do("crash S2");
+    window.Relaunch();
+    window.driver.PressWith(ImGuiKey_LeftCtrl, ImGuiKey_Z);
+    window.Settle();
+    window.Click("Restoremyattempt");
+    CHECK(window.workspace.run().narration().task_has_actions);
+    window.Click("Reset");
+    window.driver.PressWith(ImGuiKey_LeftCtrl, ImGuiKey_Y);
+    window.Settle();
+    CHECK(window.workspace.run().narration().task_has_actions);
+    window.workspace.Apply(views::Restart{});
+    CHECK(window.CountWorkWith("crash S2") == 1);
+}
+
 TEST_CASE("saving: drafts are autosaved") {
     Window window;
     window.Open("cluster 3\nsay \"One\" zh \"一\"\n");
@@ -1713,13 +1744,18 @@ TEST_CASE("saving: Undo outlasts what another window does to closed work") {
     CHECK(has("Mine"));
 }
 
-TEST_CASE("saving: Recent work says that a file is missing") {
+TEST_CASE("saving: Recent work says that a file is emptied or missing") {
     Window window;
     window.AddCaption("Saved");
     window.Save("a");
     window.Relaunch();
     window.OpenDialog(Dialog::kRecentWork);
     CHECK_FALSE(FindFrameText("ismissing"));
+    CHECK_FALSE(FindFrameText("anotherversion"));
+    window.folder.Write("a.raft", "");
+    window.driver.DrawFrame(2 * raft::sim::kSecond);
+    window.Settle();
+    CHECK(FindFrameText("anotherversion"));
     std::filesystem::remove("a.raft");
     window.driver.DrawFrame(2 * raft::sim::kSecond);
     window.Settle();

@@ -279,13 +279,17 @@ void JobQueue::SeekPage(std::size_t page, bool stops_at_unanswered) {
     });
 }
 
-// The goal of a task remembers what has happened, so the rest is replayed from its start.
 void JobQueue::UndoInTask() {
     std::vector<std::string> lines = lesson_.narrator().TaskCommandsSoFar(history_);
     for (bool is_action = false; !is_action && !lines.empty(); lines.pop_back()) {
         const auto command = Parse(lines.back());
         is_action = command && IsAction(*command);
     }
+    ReplayTask(lines);
+}
+
+// The goal of a task remembers what has happened, so a seek would not do.
+void JobQueue::ReplayTask(const std::vector<std::string>& lines) {
     lesson_.TurnPage({views::NarratorRequest::Kind::kRetry});
     document_.undo_stack().Clear();
     PrependAction([this] { lesson_.narrator().SetRunning(false); });
@@ -333,7 +337,12 @@ void JobQueue::ResumeLesson() {
         document_.SetResumed(!lesson_.narrator().ended());
     });
     PrependCommands(saved.pending_commands);
-    tasks_.push_front([this, page = saved.page] { return SeekPageSlice(page); });
+    tasks_.push_front([this, page = saved.page, has_commands = !saved.pending_commands.empty()] {
+        // Those commands begin where the task does, and not after its recorded solution.
+        const bool is_at_task =
+            lesson_.narrator().waits_for_action() && lesson_.narration().page >= page;
+        return (has_commands && is_at_task) || SeekPageSlice(page);
+    });
 }
 
 raft::ShouldYield FrameDeadline(int milliseconds) {

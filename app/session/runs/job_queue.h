@@ -75,6 +75,8 @@ class JobQueue : public raft::Job {
     bool SeekPageSlice(std::size_t page);
     // Takes back the student's last action, and pauses. REQUIRES: `Narrator::HasTaskActions`.
     void UndoInTask();
+    // Restarts the open task, executes the commands in `lines`, and pauses.
+    void ReplayTask(const std::vector<std::string>& lines);
     // Resumes a lesson or scenario at the page saved in its homework.
     void ResumeLesson();
 

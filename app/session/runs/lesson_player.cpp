@@ -27,7 +27,8 @@ Activity LessonPlayer::activity() const {
 void LessonPlayer::Reset() {
     const LoadedScript& script = document_.script();
     narrator_ = narrates_ && !script.saved_session
-                    ? raft::course::Narrator(script.script, script.homework.answers)
+                    ? raft::course::Narrator(script.script, script.homework.answers,
+                                             script.homework.task_attempts)
                     : raft::course::Narrator();
 }
 
@@ -180,6 +181,7 @@ raft::course::Narration LessonPlayer::narration() const {
     narration.lesson_page = lesson_page_;
     narration.lesson_page_count = lesson_page_count_;
     narration.task_has_actions = narrator_.HasTaskActions(document_.history());
+    narration.task_is_rewound = narrator_.RewoundAttempt(document_.history()) != nullptr;
     narration.task_is_untouched = narrator_.IsAtTaskStart(document_.history());
     // Elsewhere, the number also keeps the label's row in place between two jumps.
     if (HasLessonLayout(script.kind) &&
@@ -235,6 +237,7 @@ Homework LessonPlayer::homework() const {
     progress.page = narration.page + (narrator_.ended() ? 1 : 0);
     progress.in_side_run = narration.in_side_run;
     progress.answers = narrator_.answers();
+    progress.task_attempts = narrator_.task_attempts();
     progress.pending_commands = narrator_.TaskCommandsSoFar(document_.history());
     return progress;
 }
@@ -430,6 +433,7 @@ raft::sim::Status LessonPlayer::AfterCommand(const Command& command,
                                              raft::sim::Status status) {
     const bool is_question = KindOf(command) == raft::sim::CommandKind::kQuestion;
     document_.runner().Follow(document_.history(), branch);
+    if (status.ok() && IsAction(command)) narrator_.KeepTaskAttempt(document_.history());
     if (status.ok() && !is_question) narrator_.AfterAct(narrator_context());
     if (!status.ok()) {
         document_.Sync();

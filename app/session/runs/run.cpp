@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "app/session/scripts/link.h"
+#include "raft/base/text.h"
 #include "raft/json_trace/trace_replay.h"
 #include "raft/sim/script/history_commands.h"
 
@@ -186,10 +187,16 @@ bool Run::is_attempt() const {
 
 Content Run::content() const {
     if (!is_attempt()) return {document_.text_hash(), document_.change_count()};
-    // The script holds the saved answers until the narration begins.
+    // The script holds the saved answers and attempts until the narration begins.
+    const auto& attempts = lesson_.narrator().task_attempts();
+    std::uint64_t task_hash = 0;
+    for (const auto& attempt : attempts.empty() ? script().homework.task_attempts : attempts) {
+        for (const std::string& line : attempt.commands) task_hash = raft::Fnv1a(line, task_hash);
+    }
     return {.text_hash = document_.text_hash(),
             .answer_count =
-                std::max(lesson_.narrator().answers().size(), script().homework.answers.size())};
+                std::max(lesson_.narrator().answers().size(), script().homework.answers.size()),
+            .task_hash = task_hash};
 }
 
 bool Run::has_actions() const {
@@ -210,7 +217,7 @@ bool Run::has_advanced() const {
 
 Effort Run::effort() const {
     if (lesson_.has_origin()) return has_actions() ? Effort::kFewClicks : Effort::kNone;
-    if (content().answer_count > 0)
+    if (content().has_lesson_work())
         return script().kind == RunKind::kExercise ? Effort::kFewClicks : Effort::kAnswers;
     const bool is_own = has_actions() || script().is_edited_in_app || IsOwnLecture(script());
     return is_own ? Effort::kOwnRun : Effort::kNone;

@@ -33,6 +33,10 @@ struct Content {
     std::uint64_t text_hash = 0;
     std::uint64_t change_count = 0;  // As in `Document`; 0 in a lesson.
     std::uint64_t answer_count = 0;  // 0 outside a lesson.
+    std::uint64_t task_hash = 0;     // Of the attempts at a lesson's tasks; 0 if there are none.
+
+    // Whether a student has answered a question or acted in a task.
+    [[nodiscard]] bool has_lesson_work() const { return answer_count > 0 || task_hash != 0; }
 
     bool operator==(const Content&) const = default;
 };

@@ -245,7 +245,7 @@ std::unique_ptr<Work> Work::StartOver(std::unique_ptr<Run> next) {
     const bool had_unsaved_edit = has_unsaved_edit();
     std::unique_ptr<Run> old = ExchangeRun(std::move(next));
     if (!had_unsaved_edit) MarkSaved(file_);
-    if (!old->has_actions() && old->content().answer_count == 0) return nullptr;
+    if (!old->has_actions() && !old->content().has_lesson_work()) return nullptr;
     if (old->has_actions() && run_->content().text_hash != file_.script_hash)
         NoteThatFileMayHaveMore();
     auto previous = std::make_unique<Work>(std::move(old));
@@ -334,7 +334,7 @@ bool Work::has_unsaved_edit() const {
 }
 
 bool Work::has_unsaved_run() const {
-    return saved_content_ != run_->content() || run_->content().answer_count > 0;
+    return saved_content_ != run_->content() || run_->content().has_lesson_work();
 }
 
 bool Work::LacksPanelsOf(const std::string& file_text) const {

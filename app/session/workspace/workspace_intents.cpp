@@ -54,6 +54,9 @@ struct Workspace::IntentHandler {
         if (command.Is<raft::sim::Undo>() && lesson.narrator().HasTaskActions(run.history()))
             return run.jobs().UndoInTask();
         const bool is_redo = command.Is<raft::sim::Redo>();
+        if (const auto* attempt = lesson.narrator().RewoundAttempt(run.history());
+            is_redo && attempt != nullptr)
+            return run.jobs().ReplayTask(attempt->commands);
         if (command.Is<raft::sim::Undo, raft::sim::Redo>() &&
             workspace.StepsThroughEdits(is_redo)) {
             workspace.LeaveRun();

@@ -139,6 +139,61 @@ TEST_CASE("homework: a resumed lesson keeps its answers and its position") {
           workspace.saved_run().lesson().homework().session_id);
 }
 
+TEST_CASE("homework: Redo restores the attempt at a task after any rewind and a restart") {
+    using Navigation = NarratorRequest::Kind;
+    const std::vector<views::SessionIntent> rewinds{
+        NarratorRequest{Navigation::kBack}, NarratorRequest{Navigation::kRetry},
+        NarratorRequest{Navigation::kShowSolution}, views::RunCommandText{"undo"},
+        views::RunCommandText{"back"}};
+    for (std::size_t i = 0; i < rewinds.size(); ++i) {
+        CAPTURE(i);
+        const TempDir folder;
+        auto first = session::StartWorkspace({.new_session = true}, folder.last());
+        first.value().Narrate();
+        first.value().Open(Told().run().script());
+        ReadOn(first.value(), State::kTask);
+        const session::Content untouched = first.value().run().content();
+        for (const char* command : {"pause S3", "run 3ms", "crash S1"})
+            first.value().Apply(views::RunCommandText{command});
+        const auto attempt = StateOf(first.value().run().cluster());
+        CHECK_FALSE(first.value().run().narration().task_is_rewound);
+        CHECK(first.value().run().content() != untouched);  // No other window may overwrite it.
+        first.value().Apply(rewinds[i]);
+        first.value().Flush();
+
+        auto second = session::StartWorkspace({}, folder.last());
+        second.value().Narrate();
+        ReadOn(second.value(), State::kTask);
+        CHECK(second.value().run().narration().task_is_rewound);
+        second.value().Apply(views::RunCommandText{"redo"});
+        CHECK(StateOf(second.value().run().cluster()) == attempt);
+        CHECK_FALSE(second.value().run().narration().task_is_rewound);
+
+        second.value().Apply(views::Restart{});
+        ReadOn(second.value(), State::kTask);
+        CHECK_FALSE(second.value().run().narration().task_is_rewound);
+    }
+}
+
+TEST_CASE("homework: a solved task resumes as solved") {
+    const TempDir folder;
+    session::Workspace workspace = Told();
+    ReadOn(workspace, State::kTask);
+    SUBCASE("at the first attempt") {}
+    SUBCASE("after the author's solution") {
+        workspace.Apply(NarratorRequest{NarratorRequest::Kind::kShowSolution});
+        workspace.Apply(NarratorRequest{});
+    }
+    workspace.Apply(views::RunCommandText{"timeout S1"});
+    PlayFor(workspace, 5 * kSecond);
+    folder.Write("last.raft", session::SessionText(workspace.run()));
+    auto opened = session::StartWorkspace({}, folder.last());
+    opened.value().Narrate();
+    CHECK(opened.value().run().narration().state == State::kTaskDone);
+    CHECK(StateOf(opened.value().run().cluster()) == StateOf(workspace.run().cluster()));
+    CHECK(opened.value().run().content() == workspace.run().content());
+}
+
 TEST_CASE("homework: leaving a lesson for the sandbox saves both the run and the answers") {
     const TempDir folder;
     session::Workspace workspace = Told();
