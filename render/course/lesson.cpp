@@ -5,6 +5,7 @@
 #include <cmath>
 #include <functional>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "render/actions/actions.h"
@@ -124,6 +125,7 @@ class NarrationStrip {
 
   private:
     static constexpr float kLineSpacing = 1.2F;  // Line spacing as a multiple of the font size.
+    static constexpr float kLinkRowHeight = 26;
 
     using Text = PageText;
 
@@ -225,16 +227,25 @@ class NarrationStrip {
         return scrolls_ && area_.width() < 760 * theme_.scale;
     }
 
+    // Returns whether the strip is a column beside the stage, where each link needs its own row.
+    // It leaves Play and the steps to the playback bar.
+    [[nodiscard]] bool IsColumn() const {
+        return !scrolls_ && !view_.InLesson() && view_.ui.layout.caption.min.x > 0;
+    }
+
     // Returns 0 unless Play and the steps have a row above the other links. That does not depend on
     // the links that come and go during a task, so that the illustration stays where it is.
     [[nodiscard]] float PlaybackRowHeight() const {
         const bool has_row = !scrolls_ && area_.width() < 810 * theme_.scale &&
                              std::ranges::any_of(content_.links, &PageLink::is_playback);
-        return has_row ? 26 * theme_.scale : 0;
+        return has_row ? kLinkRowHeight * theme_.scale : 0;
     }
 
     [[nodiscard]] float FooterHeight() const {
-        return view_.shows_controls ? 38 * theme_.scale + PlaybackRowHeight() : 0;
+        if (!view_.shows_controls) return 0;
+        if (!IsColumn()) return 38 * theme_.scale + PlaybackRowHeight();
+        const auto rows = std::ranges::count(content_.links, false, &PageLink::is_playback);
+        return (38 + static_cast<float>(rows) * kLinkRowHeight) * theme_.scale;
     }
 
     // Draws the prompt of an action without a mark in the picture, such as a client request, as the
@@ -310,7 +321,14 @@ class NarrationStrip {
             view_.InLesson() && !IsOnPhone() ? theme_.font_size.large : theme_.font_size.body,
             FontKind::kSemiBold};
         std::vector<PageLink> links = content_.links;
-        if (const float height = PlaybackRowHeight(); height > 0) {
+        if (IsColumn()) {
+            for (const PageLink& link : std::exchange(links, {})) {
+                if (link.is_playback) continue;
+                DrawRightEnd({link}, {footer.max.x, footer.min.y + link_style.size / 2},
+                             footer.min.x, link_style);
+                footer.min.y += kLinkRowHeight * theme_.scale;
+            }
+        } else if (const float height = PlaybackRowHeight(); height > 0) {
             std::vector<PageLink> playback_links = links;
             std::erase_if(playback_links, [](const PageLink& link) { return !link.is_playback; });
             std::erase_if(links, [](const PageLink& link) { return link.is_playback; });
@@ -456,8 +474,8 @@ void DrawNarration(const View& view, const Rect& area) {
     BeginPanel("###telling", row, theme.panel_fill);
     ImguiCanvas canvas = WindowCanvas(view);
     const char* const text = view.Say(ReturnLabel(view));
-    const Vec2 half{canvas.MeasureText(text, {theme.text, theme.font_size.body}).x / 2 +
-                        2 * theme.spacing.large,
+    const float text_width = canvas.MeasureText(text, {theme.text, theme.font_size.body}).x;
+    const Vec2 half{std::min(text_width / 2 + 2 * theme.spacing.large, row.width() / 2),
                     row.height() / 2 - theme.spacing.hairline};
     if (TextButton(view, "###tell-return", text, {row.center() - half, row.center() + half},
                    {.primary = true}))

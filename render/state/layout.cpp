@@ -115,6 +115,18 @@ ScreenLayout PlacePanels(Vec2 size, const LayoutOptions& options, bool wide_acti
     return out;
 }
 
+// Places the stage, the narration and the dock side by side, without an action bar.
+ScreenLayout PlaceColumns(Vec2 size, LayoutOptions options) {
+    const float narration_width = size.x * 0.29F;
+    if (options.side_panel_width == 0) options.side_panel_width = size.x * 0.35F / options.scale;
+    options.action_bar_height = nullptr;
+    options.narration_height = 0;
+    options.shows_caption = false;
+    ScreenLayout out = PlacePanels(size, options);
+    out.caption = CutRight(out.main_view, narration_width);
+    return out;
+}
+
 }  // namespace
 
 float TopBarHeight(Vec2 window, float scale) {
@@ -138,6 +150,9 @@ Theme ThemeWithin(Vec2 window, ThemeKind kind, float scale) {
 }
 
 ScreenLayout LayOutScreen(Vec2 size, const LayoutOptions& options) {
+    // On a phone that is held sideways, narration below the stage would leave the ring no room.
+    const bool is_sideways = size.x > kPhoneWidth * options.scale && size.y < 480 * options.scale;
+    if (is_sideways && options.narration_height > 0) return PlaceColumns(size, options);
     const auto has_enough_stage = [&](const ScreenLayout& layout) {
         return layout.main_view.height() >= size.y / 3;
     };

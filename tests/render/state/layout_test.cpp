@@ -77,6 +77,14 @@ TEST_CASE("layout: a small phone in landscape keeps the action bar and the capti
     CHECK_FALSE(layout.action_bar.Overlaps(layout.tabbed_panel));
 }
 
+TEST_CASE("layout: a phone in landscape has the narration beside the stage") {
+    const ScreenLayout layout =
+        LayOutScreen({844, 390}, {.narration_height = 150, .action_bar_height = ActionBar});
+    CHECK(layout.main_view.width() > 280);
+    CHECK(layout.main_view.height() > 280);
+    CHECK(layout.caption.min.x == layout.main_view.max.x);
+}
+
 TEST_CASE("layout: the caption keeps its share of a larger window") {
     const auto share_of = [](Vec2 window) {
         return LayOutScreen(window, {.scale = SuggestedScale(window)}).caption.height() / window.y;
