@@ -51,6 +51,8 @@ void DescribeSettings(Form& form) {
                         std::abs(ui.user_ui_scale - size) < 0.04F))
             ui.user_ui_scale = size;
     }
+    if (ui.user_ui_scale > 1)
+        form.Note(_("Text and pictures grow only as far as the window has room."));
     form.Group(_("On startup"));
     form.OneOf(_("Start page"), ui.show_start_page_at_launch, true);
     form.OneOf(_("Last session"), ui.show_start_page_at_launch, false);

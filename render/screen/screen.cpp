@@ -25,13 +25,27 @@
 
 namespace render::views {
 
+namespace {
+
+// Returns `UiState::scale` with only as much of the user's enlargement as leaves room for the
+// smallest layout that has the cluster and all playback controls.
+float ScaleThatFits(const UiState& ui, Vec2 window) {
+    const Vec2 smallest = window.x < window.y ? Vec2{336, 540} : Vec2{426, 240};
+    const float limit =
+        std::min(window.x / smallest.x, window.y / smallest.y) / MakeTheme(ui.theme).scale;
+    return std::min(ui.scale, std::max(limit, ui.scale / ui.user_ui_scale));
+}
+
+}  // namespace
+
 Theme ThemeFor(const UiState& ui, Vec2 window) {
     // Present mode uses the layout of a 960x540 window at any size.
     const float presentation_scale =
         std::min(window.x / 960, window.y / 540) / MakeTheme(ui.theme).scale;
     const bool is_projected = ui.in_present_mode || IsInteractiveSlide(ui);
+    const float scale = ScaleThatFits(ui, window);
     return ThemeWithin(window, ui.theme,
-                       is_projected ? std::max(ui.scale, presentation_scale) : ui.scale);
+                       is_projected ? std::max(scale, presentation_scale) : scale);
 }
 
 // ---- The dock, whose tabs overflow into a menu, and the stage ----

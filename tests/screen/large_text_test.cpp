@@ -29,7 +29,9 @@ struct Reader {
     views::UiState ui{.reduced_motion = true};
 
     Reader(exports::OffscreenRenderer& renderer, const std::string& id, float zoom)
-        : screen(renderer), workspace(session::LoadScript(id).value()) {
+        : Reader(renderer, session::LoadScript(id).value(), zoom) {}
+    Reader(exports::OffscreenRenderer& renderer, session::LoadedScript script, float zoom)
+        : screen(renderer), workspace(std::move(script)) {
         ui.user_ui_scale = zoom;
     }
     void Look() {
@@ -184,6 +186,32 @@ TEST_CASE("large text: the sandbox and a scenario keep room for the cluster") {
             CHECK(views::LastRingLayout(reader.ui).node_radius >= 14);
             for (const std::string& pair : OverlappingWords(ReadFrameText())) FAIL_CHECK(pair);
         }
+    }
+}
+
+TEST_CASE("narration: beside the stage of a low window, a task's controls are apart") {
+    exports::OffscreenRenderer screen({844, 390});
+    session::LoadedScript script = session::LoadScript("lesson-01-leader-election").value();
+    script.kind = raft::course::RunKind::kScenario;
+    Reader reader(screen, std::move(script), 1);
+    for (std::size_t page = 1; reader.workspace.saved_run().narration().state != State::kTask;
+         ++page) {
+        REQUIRE(page < 50);
+        reader.workspace.run().GoToPage(page);
+    }
+    CheckPage(reader, "sideways");
+    CHECK(TextWindow().Pos.x > 0);
+}
+
+TEST_CASE("large text: a phone keeps the cluster and the speed at any size") {
+    exports::OffscreenRenderer screen({390, 844});
+    for (const float zoom : {1.5F, 3.0F}) {
+        Reader reader(screen, "first-election", zoom);
+        reader.Look();
+        reader.SavePicture("phone");
+        CHECK(views::LastRingLayout(reader.ui).node_radius >= 14);
+        CHECK(FindFrameText("Auto").has_value());
+        CHECK(ClippedWords(ReadFrameText()).empty());
     }
 }
 
