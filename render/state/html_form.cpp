@@ -29,6 +29,17 @@ std::string InlineStyle(float width) {
     return width > 0 ? "flex:none;width:" + CssLength(width) : "flex:1 1 6rem";
 }
 
+// Returns `text` with no-break spaces in each log, so that "[1 1 3]" stays on one line.
+std::string WithWholeLogs(std::string_view text) {
+    std::string result;
+    bool is_in_log = false;
+    for (const char c : text) {
+        is_in_log = c == '[' || (is_in_log && (c == ' ' || (c >= '0' && c <= '9')));
+        result += is_in_log && c == ' ' ? "\u00a0" : std::string_view(&c, 1);
+    }
+    return result;
+}
+
 class HtmlForm final : public Form {
   public:
     HtmlForm(const View& parent_view, HtmlWriter& html, const char* id, bool is_new, Vec2 room,
@@ -59,7 +70,7 @@ class HtmlForm final : public Form {
 
     void Paragraph(const FormText& text, const ParagraphStyle& style) override {
         if (style.is_announced) AnnounceIfNew(view, Say(text));
-        html_.Add("p", Say(text),
+        html_.Add("p", style.is_code ? Say(text) : WithWholeLogs(Say(text)),
                   {{"class", ClassOfInk(style.ink) + (style.is_strong ? " strong" : "") +
                                  (style.is_small ? " minor" : "") + (style.is_code ? " code" : "")},
                    {"style", InlineStyle(style.width)}});
@@ -159,7 +170,7 @@ class HtmlForm final : public Form {
                                {"checked", is_chosen ? "checked" : ""},
                                {"disabled", look.is_enabled ? "" : "disabled"}});
         html_.Close();
-        html_.Add("span", Say(label));
+        html_.Add("span", WithWholeLogs(Say(label)));
         html_.Add("kbd", Say(look.tag), {{"aria-hidden", look.ink == Ink::kMuted ? "true" : ""}});
         html_.Add("small", Say(look.note), {{"class", "muted"}});
         html_.Close();

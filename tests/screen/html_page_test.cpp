@@ -418,6 +418,7 @@ TEST_CASE("HTML: an exam has a table, and its score lists the topics to review")
     reader.ui.Open(views::Page::kMockExam);
     reader.Settle();
     CHECK(reader.page().layout == views::HtmlLayout::kPage);
+    CHECK(Has(reader.content(), "[1\u00a01\u00a03] stands for"));
     bool has_moments = false;
     for (std::size_t i = 0; i < reader.ui.mock_exam.questions.size(); ++i) {
         has_moments = has_moments || Has(reader.content(), "at moment 1</th>");
