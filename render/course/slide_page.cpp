@@ -233,8 +233,7 @@ void DrawSlideControls(const View& view, Vec2 screen) {
         if (link("###caption-switch", CaptionSwitchLabel(view.ui))) Perform(view, Action::kCaption);
     } else {
         if (link("###slide-next", _("Next", "slide"))) AdvanceNarration(view);
-        if (!view.ui.shows_title_slide && !IsPhoneWidth(screen.x, theme.scale) &&
-            link("###slide-previous", _("Previous", "slide")))
+        if (!view.ui.shows_title_slide && link("###slide-previous", _("Previous", "slide")))
             view.PostIntent(NarratorRequest{NarratorRequest::Kind::kBack});
     }
     if (!is_shown) return EndPanel();
