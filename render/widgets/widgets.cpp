@@ -6,6 +6,7 @@
 #include <cfloat>
 #include <cmath>
 
+#include "imgui_internal.h"
 #include "raft/base/i18n.h"
 #include "raft/base/text.h"
 #include "render/widgets/display_list.h"
@@ -310,10 +311,16 @@ void DrawSwitch(Canvas& canvas, const Theme& theme, Vec2 center, bool is_on) {
 
 void TooltipForLastItem(const UiContext& ui_context, const char* text) {
     if (!ui_context.shows_tooltips || !ImGui::IsItemHovered()) return;
+    const ImGuiIO& io = ImGui::GetIO();
+    // A finger does not hover. The caller may have set a position, which no other window must get.
+    if (io.MouseSource == ImGuiMouseSource_TouchScreen)
+        return ImGui::GetCurrentContext()->NextWindowData.ClearFlags();
     const FontScope font(ui_context, FontKind::kRegular, ui_context.theme.font_size.small);
     ImGui::PushStyleColor(ImGuiCol_Text, ToImguiVec4(ui_context.theme.tooltip_title_text));
     ImGui::PushStyleColor(ImGuiCol_PopupBg, ToImguiVec4(ui_context.theme.tooltip_fill));
-    ImGui::SetTooltip("%s", text);
+    const auto lines = WrapLines(ImGui::GetFont(), ImGui::GetFontSize(), text,
+                                 io.DisplaySize.x - 3 * ImGui::GetStyle().WindowPadding.x);
+    ImGui::SetTooltip("%s", raft::Join(lines, "\n").c_str());
     ImGui::PopStyleColor(2);
 }
 

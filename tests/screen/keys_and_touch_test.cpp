@@ -378,6 +378,30 @@ TEST_CASE("touch: no text names a key or a click") {
     CHECK_FALSE(Student::Sees("Space"));
 }
 
+TEST_CASE("touch: a tap shows no tooltip, and that of a mouse fits a narrow window") {
+    Student student(Device::kTouch, "figure-8");
+    const render::Vec2 button = student.Find("###small-step").value().bounds.center();
+    student.driver.MoveTo(button);
+    student.Look();
+    const ImGuiWindow* const tooltip = ImGui::FindWindowByName("##Tooltip_00");
+    REQUIRE(tooltip != nullptr);
+    CHECK(tooltip->ContentSize.x < kPhone.x);
+    student.Tap(button);
+    CHECK_FALSE(tooltip->Active);
+}
+
+TEST_CASE("touch: a lecture on a phone has Previous") {
+    Student student(Device::kTouch, "lecture-1");
+    student.ui.in_present_mode = true;
+    student.ui.shows_title_slide = false;
+    student.workspace.run().GoToPage(2);
+    student.Look();
+    student.Tap({5, 40});
+    student.Use("###slide-previous");
+    CHECK(student.now().page == 1);
+    CHECK(Student::Sees("All slides"));
+}
+
 TEST_CASE("lesson page: hints do not move the picture or its servers") {
     for (const Device device : {Device::kKeys, Device::kTouch}) {
         for (const char* id : {"lesson-03-terms", "lesson-08-election-restriction"}) {
