@@ -432,6 +432,34 @@ if (name === 'chromium') {
     }
   });
 
+  testAll("a lesson's main button is in sight sideways and before a class; tables and Size fit a phone", async () => {
+    const resize = (width, height) => browser.devtools(
+        'Emulation.setDeviceMetricsOverride', {width, height, deviceScaleFactor: 1, mobile: true});
+    const open = link => run(one => { call('open_link', one); for (let i = 0; i < 3; ++i) draw(); }, link);
+    try {
+      await resize(844, 340);
+      await visit(kLesson, {size: null, still: true});
+      for (const page of [1, 13]) {
+        await open(`${kElectionLesson}&page=${page}`);
+        assert.ok(await run(() => [canvas, content.querySelector('.primary')].every(one => {
+          const {top, bottom} = one.getBoundingClientRect();
+          return top >= 0 && bottom <= innerHeight + 1;
+        })), `page ${page}`);
+      }
+      await resize(1280, 720);
+      await open('#lesson-14-persistent-state&page=13');
+      await run(() => { root.classList.add('presented'); fitNarration(); });
+      assert.ok(await run(() => root.scrollHeight <= 721), 'a presented page');
+      await resize(390, 664);
+      await open('#open=exam');
+      assert.equal(await waitInPage('a table', () => getComputedStyle(content.querySelector('.table')).overflowX), 'auto');
+      await run(() => root.style.setProperty('--size', 3));
+      assert.equal(await run(() => getComputedStyle(root).fontSize), '26px');
+    } finally {
+      await browser.devtools('Emulation.clearDeviceMetricsOverride');
+    }
+  });
+
   testAll('zooming does not shrink the text, and at 320 pixels nothing overlaps or is cut off', async () => {
     const resize = (width, height, deviceScaleFactor) => browser.devtools(
         'Emulation.setDeviceMetricsOverride', {width, height, deviceScaleFactor, mobile: false});
