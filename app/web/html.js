@@ -11,6 +11,7 @@ const hasLayout = name => root.classList.contains(name);
 
 const kFormField = '.form :is([type=text], [type=search])';
 const kFormChoice = '.form :is([type=radio], [type=checkbox])';
+let isClosingDialog = false;
 let heldSlider = null;
 
 // Identifies an element among its siblings, or is undefined if only its position does.
@@ -85,7 +86,9 @@ function setDialog(html) {
     dialog.style.setProperty('--side', `${Math.max(Math.floor(room / modules), 1) * modules / devicePixelRatio}px`);
   }
   if (form?.dataset.id === oldId && dialog.open === Boolean(form)) return;
-  if (dialog.open) dialog.close();
+  isClosingDialog = true;
+  dialog.close();
+  isClosingDialog = false;
   // The page behind a modal dialog is not announced.
   (form ? dialog : document.body).append(said);
   if (!form) return;
@@ -315,6 +318,8 @@ dialog.addEventListener('click', ({target, clientX: x, clientY: y}) => {
 });
 // A control that gets the focus must be visible.
 document.addEventListener('focusin', ({target}) => {
+  // A dialog returns the focus to its button, which a new screen may hide. `updateParts` moves it on.
+  if (isClosingDialog) return;
   const isClipped = target.closest(hasLayout('drawn') ? 'header, #content, #text' : '#text');
   if (!isClipped || hasLayout('shows-text') || !target.matches('button, input')) return;
   root.classList.add('shows-text');

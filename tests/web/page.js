@@ -511,6 +511,14 @@ testAll('the first page is visible before the program, which follows a link that
   await waitForAnnouncement(/^say "(.*?)"/m.exec(readFileSync('assets/scenarios/your-raft.raft', 'utf8'))[1]);
 });
 
+testAll("a tool from the start page's menu opens without the text view", async () => {
+  await visit('', {still: true});
+  for (const label of ['Menu', 'Tools', 'State editor']) await click('mouse', label);
+  await waitInPage('the tool', () => hasLayout('drawn') && !dialog.open);
+  await waitForFrames();
+  assert.ok(await run(() => !hasLayout('shows-text') && document.activeElement === canvas));
+});
+
 testExtended('a demonstration is read aloud once', async () => {
   await visit('#leader-crash', {also: speedUpClock});
   const texts =
