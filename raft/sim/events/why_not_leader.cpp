@@ -497,16 +497,7 @@ LocalizedText WhetherItCanWin(const Analysis& why, NodeId id) {
 
 bool WaitsForPausedServer(const Cluster& cluster, NodeId subject) {
     const auto waits = [&](const Server& server) {
-        const auto answers = [&](NodeId id) {
-            return IsRunning(cluster.simulation(), id) &&
-                   AreConnected(cluster.simulation(), server.id(), id);
-        };
-        const auto lacks_majority = [&](const std::vector<NodeId>& voters) {
-            return 2 * std::ranges::count_if(voters, answers) <= std::ssize(voters);
-        };
-        const Configuration& members = server.node().configuration();
-        return server.paused() || lacks_majority(members.voters) ||
-               (members.joint() && lacks_majority(members.outgoing_voters));
+        return server.paused() || !ReachesMajority(cluster.simulation(), server.id());
     };
     if (std::ranges::none_of(cluster.servers(), &Server::paused)) return false;
     return subject != NodeId{} && cluster.Has(subject)
