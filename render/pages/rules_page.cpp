@@ -532,8 +532,10 @@ void ShowLargeAnswer(const View& view, const Rect& area) {
     const auto is_pressed = [&](ImGuiKey key) {
         return view.ui.dialogs.empty() && ImGui::IsKeyPressed(key, false);
     };
-    if (is_pressed(ImGuiKey_PageDown) || is_pressed(ImGuiKey_RightArrow)) slide += 1;
-    if ((is_pressed(ImGuiKey_PageUp) || is_pressed(ImGuiKey_LeftArrow)) && slide > 0) slide -= 1;
+    constexpr std::array kNextKeys{ImGuiKey_PageDown, ImGuiKey_RightArrow, ImGuiKey_DownArrow};
+    constexpr std::array kBackKeys{ImGuiKey_PageUp, ImGuiKey_LeftArrow, ImGuiKey_UpArrow};
+    if (std::ranges::any_of(kNextKeys, is_pressed)) slide += 1;
+    if (std::ranges::any_of(kBackKeys, is_pressed) && slide > 0) slide -= 1;
     constexpr Vec2 kDesignSize{760, 410};
     const float scale = std::min(area.width() / kDesignSize.x, area.height() / kDesignSize.y);
     Theme theme = scale > view.theme.scale

@@ -187,6 +187,20 @@ TEST_CASE("rules page: the decisive step is large and whole, and no text overlap
     }
 }
 
+TEST_CASE("rules page: no slide of a large answer has overlapping text") {
+    for (const Bug bug : {Bug::kCountOldTerms, Bug::kCommitQuorum2, Bug::kSwitchAtOnce}) {
+        RulesFixture fixture;
+        fixture.ui.changed_rules.Set(bug, true);
+        fixture.Settle();
+        fixture.Click("Showlarge");
+        for (int slide = 0; slide < 10; ++slide) {
+            CHECK_MESSAGE(OverlappingWords(ReadFrameText()).empty(), slide);
+            fixture.driver.Press(ImGuiKey_DownArrow);
+            fixture.Settle();
+        }
+    }
+}
+
 TEST_CASE("rules page: the rules go to the sandbox, with five servers if a quorum needs them") {
     RulesFixture fixture;
     fixture.LetLongerLogWin();
