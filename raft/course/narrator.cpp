@@ -982,12 +982,15 @@ void Narrator::AddPromptTo(Narration& narration) const {
     narration.answer_log_server = OnlyLogOf(page.choices);
     for (std::size_t i = 0; i < page.choices.size() && !AnsweredByClick(page); ++i) {
         const sim::Choice& choice = page.choices[i];
+        // A chosen rule stays in force, so it is shown as selected and not as tried.
+        const bool is_chosen_rule = page.tried_choices[i] && ChoosesRules(page);
         narration.choices.push_back(
             {.text = choice.text,
              .detail = i < page.choice_details.size() ? page.choice_details[i] : LocalizedText(),
-             .was_chosen = page.tried_choices[i],
+             .was_chosen = page.tried_choices[i] && !is_chosen_rule,
              .is_correct = page.is_finished && choice.verdict == sim::Choice::Verdict::kRight,
-             .is_selected = i < selected_choices_.size() && selected_choices_[i]});
+             .is_selected =
+                 is_chosen_rule || (i < selected_choices_.size() && selected_choices_[i])});
     }
     for (const sim::OptionButton& button : page.option_buttons) {
         if (!page.is_finished)
@@ -1505,12 +1508,16 @@ void Narrator::KeepTaskAttempt(const sim::History& history) {
     if (!HasTaskActions(history)) return;
     TaskAttempt attempt{current_page().end_line, TaskActionCount(history),
                         TaskCommandsSoFar(history)};
+    const auto is_start_of = [&](const std::vector<std::string>& commands) {
+        return std::ranges::mismatch(attempt.commands, commands).in1 == attempt.commands.end();
+    };
+    // A seek to a later page replays the recorded solution, which is no new attempt.
+    if (is_start_of(SavedSolution())) return;
     const auto kept = std::ranges::find(task_attempts_, attempt.script_line_index,
                                         &TaskAttempt::script_line_index);
     if (kept == task_attempts_.end()) return task_attempts_.push_back(std::move(attempt));
     // Undo and resuming replay the beginning of an attempt, which must not cut off the rest.
-    if (std::ranges::mismatch(attempt.commands, kept->commands).in1 != attempt.commands.end())
-        *kept = std::move(attempt);
+    if (!is_start_of(kept->commands)) *kept = std::move(attempt);
 }
 
 const TaskAttempt* Narrator::RewoundAttempt(const sim::History& history) const {

@@ -352,7 +352,8 @@ class PageWriter {
             case State::kTaskDone:
                 return view_.Say(_("Continue", "to the next text"));
             case State::kQuestion:
-                if (std::ranges::any_of(narration_.choices, &Narration::Choice::is_selected))
+                if (narration_.is_multi_select &&
+                    std::ranges::any_of(narration_.choices, &Narration::Choice::is_selected))
                     return view_.Say(_("Check answer"));
                 if (narration_.allows_multiple_selection && !narration_.selected_targets.empty())
                     return view_.Say(_("Check answer"));
@@ -388,7 +389,7 @@ class PageWriter {
             AddPlaybackLinks(links);
         } else if (narration_.asks_for_step) {
             if (narration_.state == State::kQuestion && narration_.selected_targets.empty())
-                link("###tell-skip", _("Skip"), NarratorRequest{Navigation::kNext});
+                link("###tell-skip", _("Skip (not graded)"), NarratorRequest{Navigation::kNext});
         } else if (narration_.offers_answer) {
             if (narration_.state == State::kWaiting || !narration_.voting_closed)
                 link("###tell-way", _("Show answer"), NarratorRequest{Navigation::kShowSolution});

@@ -118,7 +118,8 @@ void WriteOfferedChoices(const View& view, HtmlWriter& html) {
     for (std::size_t i = 0; i < narration.choices.size(); ++i) {
         const Narration::Choice& choice = narration.choices[i];
         const bool is_current_setting = IsCurrentSetting(view, choice);
-        const bool is_toggle = narration.is_multi_select || choice.option_command;
+        const bool is_toggle =
+            narration.is_multi_select || choice.option_command || choice.is_selected;
         const bool has_key = digits[i] != kNoDigit && view.ui.uses_single_key_shortcuts;
         // The page is part of the key, so that a second click cannot answer the next question.
         const bool pressed = html.OpenControl(

@@ -68,7 +68,7 @@ function finishLesson(solutions) {
       continue;
     }
     const choices = document.querySelector('[role=group][aria-label=Choices]');
-    const next = find('Show answer|Check answer|Continue|See the right answer|Try again|Skip') ??
+    const next = find('Show answer|Check answer|Continue|See the right answer|Try again|Skip.*') ??
         (choices && find('', choices));
     next ? press(next) : advance();
   }

@@ -365,6 +365,7 @@ raft::LocalizedText LessonPlayer::RejectionReason(const Command& command) const 
         return narrator_.AllowsSideRun() ? raft::LocalizedText()
                                          : _("The cluster cannot be changed on this page.");
     }
+    if (command.Is<raft::sim::Redo>()) return _("Nothing to redo.");
     const bool allowed_in_task = KindOf(command) != raft::sim::CommandKind::kHistory ||
                                  EffectOf(command) == raft::sim::CommandEffect::kJump;
     if (allowed_in_task && !command.Is<raft::sim::MakeCluster, raft::sim::SwitchBranch>())

@@ -191,6 +191,7 @@ void PackagePlayer::Update(Run& run) {
         std::uint64_t& session_id = run.document().homework().session_id;
         if (recorded.session_id == 0) recorded.session_id = session_id;
         session_id = recorded.session_id;
+        recorded.task_attempts = run.lesson().narrator().task_attempts();
         recorded.page = run.lesson().homework().page;
         if (CompactProgress(*part) != before) Summarize();
     }

@@ -175,6 +175,18 @@ TEST_CASE("homework: Redo restores the attempt at a task after any rewind and a 
     }
 }
 
+TEST_CASE("homework: replaying the recorded solution does not replace a later attempt") {
+    session::LoadedScript script = Told().run().script();
+    script.homework = Read(1, {"pause S3", "timeout S1"}).run().lesson().homework();
+    const std::vector<std::string> later{"crash S3"};
+    script.homework.task_attempts.at(0).commands = later;
+    session::Workspace workspace(std::move(script));
+    workspace.Narrate();
+    workspace.FinishWork();
+    REQUIRE(workspace.run().narration().state == State::kEnded);
+    CHECK(workspace.run().lesson().homework().task_attempts.at(0).commands == later);
+}
+
 TEST_CASE("homework: a solved task resumes as solved") {
     const TempDir folder;
     session::Workspace workspace = Told();

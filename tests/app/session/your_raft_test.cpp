@@ -62,6 +62,13 @@ session::Workspace AnswerRecord(std::optional<raft::Bug> bug) {
 
 }  // namespace
 
+TEST_CASE("your raft: after Back, the chosen rule is selected, and not marked as tried") {
+    session::Workspace workspace = AnswerRecord(std::nullopt);
+    workspace.Apply(views::NarratorRequest{views::NarratorRequest::Kind::kBack});
+    const auto choice = workspace.run().narration().choices.at(0);
+    CHECK((choice.is_selected && !choice.was_chosen));
+}
+
 TEST_CASE("your raft: Raft's own answers change no rule, and every other answer changes its own") {
     CHECK(AnswerRecord(std::nullopt).run().narration().chosen_bugs == raft::BugSet());
     for (const auto& choices : Questions()) {
