@@ -1044,8 +1044,11 @@ struct Dispatcher {
         if (edit.kind != views::EditStep::Kind::kDelete && ui.in_present_mode) return {};
         if (edit.kind != views::EditStep::Kind::kDelete)
             return _("To put your steps in a file or a link, choose Menu > Save as a script.");
-        return edit.commands.empty() ? _("The step was deleted.")
-                                     : _("It was deleted. The rest of the step stays.");
+        if (edit.commands.empty()) return _("The step was deleted.");
+        if (edit.commands.front().Is<raft::sim::Question>())
+            return _("The question was deleted. If the next step answers it, edit that step too.");
+        return edit.commands.front().Is<raft::sim::Say>() ? _("The caption was deleted.")
+                                                          : _("The note was deleted.");
     }
     void Handle(views::ShareScript share) const {
         // A confirmation repeats `share`, which must not add the step again.

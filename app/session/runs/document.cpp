@@ -329,7 +329,7 @@ void Document::RestoreSavedPosition() {
     };
     if (replay_succeeded &&
         std::ranges::none_of(ActionsTo(history_, history_.cursor()), is_shown_caption)) {
-        notice_ = {raft::FormatText(_("Resumed the saved session at {time}."),
+        notice_ = {raft::FormatText(_("Resumed your run at {time}."),
                                     {{"time", raft::sim::TimeText(history_.now())}}),
                    raft::sim::Tone::kPlain};
     }

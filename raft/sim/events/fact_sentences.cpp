@@ -135,14 +135,14 @@ class FactWording {
         if (writes.size() <= 1)
             return {request.command.Describe().text, DescribeSize(writes),
                     writes.empty() ? MsgId() : _("Only a leader can add a command to the log.")};
-        LocalizedText names = FormatText(_("{n} values"), {{"n", writes.size()}});
+        LocalizedText names = FormatText(_("{n} writes"), {{"n", writes.size()}});
         if (writes.size() <= kNamedWritesMax) {
             std::vector<LocalizedText> each(writes.size());
             std::ranges::transform(writes, each.begin(), &NamedEntry::Name);
             names = JoinWithAnd(each);
         }
-        return {Say(fact_.servers.empty() ? _("{client} asked to write {entry}.")
-                                          : _("{client} asked {server} to write {entry}."),
+        return {Say(fact_.servers.empty() ? _("{client} sent {entry}.")
+                                          : _("{client} sent {entry} to {server}."),
                     {{"client", PrintClient(request.client)}, {"entry", names}})};
     }
     FactText operator()(const facts::Crashed& crash) const {

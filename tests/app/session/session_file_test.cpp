@@ -80,8 +80,7 @@ TEST_CASE("session file: it is written once a second, whole, and opens where one
     CHECK(session::SessionText(opened.value().run()) == session::SessionText(workspace.run()));
     CHECK_FALSE(opened.value().run().document().playback().playing());
     CHECK(opened.value().run().document().notice().text.english() ==
-          "Resumed the saved session at " + raft::sim::TimeText(workspace.run().cluster().now()) +
-              ".");
+          "Resumed your run at " + raft::sim::TimeText(workspace.run().cluster().now()) + ".");
     opened.value().Apply(views::RunCommandText{"crash S3"});
     opened.value().Flush();
     CHECK(folder.Read("last.raft").find("crash S3") != std::string::npos);
