@@ -744,7 +744,7 @@ TEST_CASE("saving: a changed script with branches and questions is saved as a pl
     window.Save();
     REQUIRE(window.asks());
     window.Click("Replace");
-    CHECK(window.reports_missing_steps());
+    CHECK(FindFrameText("lackssomelines"));
     CHECK_FALSE(PlayedToEnd(window.folder.Read("a.raft")).run().cluster().servers()[1].up());
 }
 
@@ -2190,6 +2190,27 @@ TEST_CASE("saving: a lecture that reopens with unsaved edits says so") {
     window.ui.page = Page::kSession;
     window.Settle();
     CHECK(FindFrameText("notyetsaved"));
+}
+
+TEST_CASE("saving: a new file that lacks lines of the opened one says so, and they are kept") {
+    Window window;
+    window.Open("cluster 3\nsay \"One\"\nrun 20ms\ncrash S2\ngoto 10ms\ncrash S1\n");
+    window.Do("crash S3");
+    window.Save("b");
+    REQUIRE_FALSE(window.FileHas("b.raft", "crash S2"));
+    CHECK(FindFrameText("lackssomelines"));
+    std::filesystem::remove("a.raft");
+    window.Relaunch();
+    window.workspace.Apply(views::OpenScenario{"b.raft"});
+    bool is_kept = false;
+    for (const session::WorkRecord& record : window.workspace.recent().List()) {
+        window.workspace.Apply(views::ReopenWork{record.id});
+        window.Settle();
+        const session::Run& run = window.workspace.run();
+        if (!run.has_actions() && raft::HasSubstring(run.script().source_text, "crash S2"))
+            is_kept = true;
+    }
+    CHECK(is_kept);
 }
 
 }  // namespace app::saving_test

@@ -960,10 +960,19 @@ raft::MsgId WhyAskBeforeSaving(const Work& work, const std::string& path, std::s
 
 bool KeepScriptIfLinesAreLost(Workspace& workspace, const Work& work, std::string_view text) {
     const Run& run = work.run();
-    if (!run.script().is_edited_in_app || !run.has_actions() || run.lesson().has_origin())
-        return false;
+    if (!run.has_actions() || run.lesson().has_origin()) return false;
     LoadedScript script = OriginalOf(run.script());
+    // A built-in script can be opened again. A file may be gone by the time that it is missed.
+    const bool is_own = run.script().is_edited_in_app ||
+                        (!script.path_or_id.empty() && !FindScenario(script.path_or_id));
+    if (!is_own) return false;
     if (!LosesLines(run, script.source_text, text)) return false;
+    if (!script.is_edited_in_app) {
+        // The copy must not follow the file.
+        Result<LoadedScript> copy = EditedScript(SplitLines(script.source_text));
+        if (!copy.ok()) return false;
+        script = std::move(copy.value());
+    }
     script.homework = {};
     auto earlier = std::make_unique<Run>(std::move(script));
     earlier->GoToPage(1);

@@ -75,7 +75,7 @@ void AdoptSavedTitle(Workspace& workspace, const std::string& text);
 [[nodiscard]] raft::MsgId WhyAskBeforeSaving(const Work& work, const std::string& path,
                                              std::string_view text);
 // Call when `text`, which was written from the run of `work`, takes the place of its script. If the
-// script was edited here, and `text` lacks one of its lines after the user's actions, keeps the
+// script is the user's own, and `text` lacks one of its lines after the user's actions, keeps the
 // script as recent work of its own and returns true.
 bool KeepScriptIfLinesAreLost(Workspace& workspace, const Work& work, std::string_view text);
 
