@@ -6,12 +6,14 @@
 #include <condition_variable>
 #include <cstddef>
 #include <deque>
+#include <filesystem>
 #include <mutex>
 #include <optional>
 #include <thread>
 #include <utility>
 
 #include "app/os/files.h"
+#include "app/session/storage/export_paths.h"
 
 namespace app::exports {
 
@@ -93,7 +95,7 @@ VideoFormat BestRecordingFormat() {
 struct WindowRecorder::ActiveRecording {
     VideoFormat format{};
     PixelSize size{};
-    std::string path{};
+    std::string path{};  // The encoder's thread may change it.
     std::uint32_t fps = 0;
 
     // Used only by the window's thread.
@@ -152,6 +154,11 @@ struct WindowRecorder::ActiveRecording {
         }
         const auto bytes = video_encoder.finish();
         if (!bytes.ok()) return Error{bytes.error()};
+        // Since the start, another window may have taken the name, or the folder may have moved.
+        if (std::error_code error;
+            std::filesystem::exists(path, error) || !CheckWritable(path).ok())
+            path = session::UnusedPath("recording", session::ExportFolder(),
+                                       std::filesystem::path(path).extension().string());
         return WriteFileAtomically(path, bytes.value());
     }
 };

@@ -66,3 +66,11 @@ palette "Record the window"
 sleep 1
 say ctrl+q
 wait_for "the recording of a closed window" test -s raftarium-short-2.mp4
+# A file that appears under the recording's name in the meantime stays.
+open_window --new ../short.raft
+palette "Record the window"
+sleep 3
+echo other >raftarium-short-3.mp4
+say F9
+wait_for "the recording under another name" test -s raftarium-recording-1.mp4
+[ "$(cat raftarium-short-3.mp4)" = other ] || fail "the recording has replaced another file"
