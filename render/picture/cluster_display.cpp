@@ -3,6 +3,7 @@
 #include "render/picture/cluster_display.h"
 
 #include <algorithm>
+#include <cctype>
 #include <tuple>
 #include <variant>
 
@@ -240,8 +241,14 @@ std::string ShortName(const View& view, raft::NodeId id) {
     });
     if (!is_shared) return std::string(initial);
     // Such names differ at their ends, like "follower A" and "node2".
-    const bool ends_in_ascii = static_cast<unsigned char>(name.back()) < 0x80;
-    return ends_in_ascii ? std::string(initial) + name.back() : raft::PrintServer(id);
+    const bool is_end_shared = std::ranges::any_of(view.cluster.servers(), [&](const auto& other) {
+        const std::string other_name = view.translator.Server(other.id());
+        return other.id() != id && other_name.starts_with(initial) &&
+               other_name.ends_with(name.back());
+    });
+    const bool is_alphanumeric = std::isalnum(static_cast<unsigned char>(name.back())) != 0;
+    return is_alphanumeric && !is_end_shared ? std::string(initial) + name.back()
+                                             : raft::PrintServer(id);
 }
 
 std::optional<Micros> LeaseLeft(const raft::sim::Cluster& cluster,

@@ -488,7 +488,9 @@ void DrawDialogs(const View& view, Vec2 screen) {
 }
 
 // Returns the names that replace S1, S2 and so on. Long real names do not.
-std::vector<std::string> ServerNames(const AppState& app_state) {
+std::vector<std::string> ServerNames(const AppState& app_state, Page page) {
+    // These pages draw clusters of their own.
+    if (IsCoursePage(page) || page == Page::kRules || page == Page::kExperiments) return {};
     const raft::sim::Cluster& cluster = app_state.history.cluster();
     if (const auto* const names = cluster.short_names()) return *names;
     if (!cluster.real_names().empty()) return {};
@@ -564,7 +566,7 @@ std::vector<Intent> DrawScreen(const UiContext& ui_context, const AppState& app_
         return intents;
     }
     // A copy, because drawing may replace the history's cluster.
-    const std::vector<std::string> names = ServerNames(app_state);
+    const std::vector<std::string> names = ServerNames(app_state, ui.page);
     View context{ui_context,
                  app_state.history.cluster(),
                  app_state,
