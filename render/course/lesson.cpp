@@ -33,8 +33,7 @@ using Navigation = NarratorRequest::Kind;
 
 // Returns whether a class reads the page: it is presented, or was opened from one that is.
 bool IsShownToClass(const View& view) {
-    return view.shows_controls && (view.ui.in_present_mode ||
-                                   std::ranges::any_of(view.ui.origins, &Origin::in_present_mode));
+    return view.shows_controls && IsBeforeClass(view.ui);
 }
 
 // Lays out and draws a page's texts, its choices and the row of buttons below them.

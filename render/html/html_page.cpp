@@ -48,6 +48,7 @@ bool IsHtmlDialog(Dialog dialog, HtmlLayout layout) {
 HtmlLayout LayoutOfPage(const View& view) {
     const Page page = view.ui.page;
     if (page == Page::kStart) return HtmlLayout::kStart;
+    if (page == Page::kSession && ShowsPresenterView(view.ui)) return HtmlLayout::kDrawn;
     if (page == Page::kSession)
         return view.InLesson() && !view.OnSlide() ? HtmlLayout::kLesson : HtmlLayout::kDrawn;
     // The other tools have pictures or a table that take the pointer and the keys.
@@ -187,11 +188,10 @@ void WriteTextViewSwitch(const View& view, HtmlWriter& html) {
 std::string RootClasses(const View& view) {
     constexpr std::array kLayouts{"drawn", "lesson", "start", "page"};
     constexpr std::array kThemes{" light", " dark", " projector"};
-    const bool is_presented =
-        view.ui.in_present_mode || std::ranges::any_of(view.ui.origins, &Origin::in_present_mode);
+
     return std::string(kLayouts.at(static_cast<std::size_t>(HtmlLayoutOf(view)))) +
            kThemes.at(static_cast<std::size_t>(view.ui.theme)) +
-           (is_presented ? " presented" : "") + (IsAdvancing(view) ? " busy" : "") +
+           (IsBeforeClass(view.ui) ? " presented" : "") + (IsAdvancing(view) ? " busy" : "") +
            (view.app_state.scrubber.is_rewound ? " rewound" : "") +
            (view.ViewState<HtmlPageState>().shows_text_view ? " shows-text" : "");
 }

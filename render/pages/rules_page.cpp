@@ -610,4 +610,12 @@ void DrawRulesPage(const View& view, const Rect& area) {
     });
 }
 
+bool ShowsLargeAnswer(UiState& ui) {
+    return ui.page == Page::kRules && ui.view_state.Of<RulesPageState>().is_large;
+}
+
+void CopyRulesPageState(UiState& from, UiState& to) {
+    to.view_state.Of<RulesPageState>() = from.view_state.Of<RulesPageState>();
+}
+
 }  // namespace render::views

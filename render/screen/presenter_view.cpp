@@ -152,7 +152,8 @@ bool DrawPresenterView(const UiFonts& fonts, UiState& ui, const PresenterLayout&
     };
     const bool has_slides = content.slide_count > 0;
     label(layout.slide,
-          has_slides && content.slide_number > 0
+          !content.is_projected ? raft::LocalizedText(_("Not on the projector"))
+          : has_slides && content.slide_number > 0
               ? raft::FormatText(_("On the projector: {number} of {n}"),
                                  {{"number", content.slide_number}, {"n", content.slide_count}})
               : raft::LocalizedText(_("On the projector")));

@@ -3,6 +3,7 @@
 // theme and "why" change through intents and `ApplyToUiState`.
 #pragma once
 
+#include <algorithm>
 #include <any>
 #include <cstddef>
 #include <cstdint>
@@ -347,6 +348,11 @@ struct UiState {
     bool copies_captured_frame = false;  // It goes to the clipboard, and not to a file.
 };
 
+// Returns whether this is Present mode or a detour from it, such as a lesson.
+[[nodiscard]] inline bool IsBeforeClass(const UiState& ui) {
+    return ui.in_present_mode || std::ranges::any_of(ui.origins, &Origin::in_present_mode);
+}
+
 // Returns whether `ui` shows a link's bare view.
 [[nodiscard]] inline bool IsInteractiveSlide(const UiState& ui) {
     return ui.slide && ui.slide->is_interactive;
@@ -354,7 +360,7 @@ struct UiState {
 // Returns whether the app should show the slide in a second window, and the presenter view in the
 // main one. It clears `uses_presenter_view` if that window cannot be opened or is gone.
 [[nodiscard]] inline bool ShowsPresenterView(const UiState& ui) {
-    return ui.in_present_mode && ui.uses_presenter_view;
+    return ui.uses_presenter_view && IsBeforeClass(ui);
 }
 // Returns the view in `ScreenLayout::logs`: the logs, or the cluster while the logs are enlarged.
 // In Present mode, it is the rules if their tab is selected.

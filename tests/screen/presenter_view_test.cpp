@@ -193,4 +193,42 @@ TEST_CASE("presenter view: the link with which the projector goes on alone opens
     CHECK(opened.value().saved_run().narration().slide.title.english() == "Charlie");
 }
 
+TEST_CASE("presenter view: the class sees a lesson that answers a question") {
+    TwoScreens screens;
+    screens.Press(ImGuiKey_PageDown);
+    screens.workspace.Apply(views::OpenScenario{.path = "your-raft", .is_on_top = true});
+    screens.Draw();
+    CHECK(ShowsPresenterView(screens.ui));
+    CHECK(screens.ClassSees("YouareS1"));
+}
+
+TEST_CASE("presenter view: the class sees a large answer, but not the list of rules") {
+    TwoScreens screens;
+    screens.ui.changed_rules.Set(raft::Bug::kLongerLogWins, true);
+    screens.ui.Open(views::Page::kRules);
+    for (int i = 0; i < 200 && !screens.LecturerSees("Unsafe"); ++i) screens.Draw();
+    CHECK(screens.LecturerSees("Notontheprojector"));
+    CHECK_FALSE(screens.ClassSees("Unsafe"));
+    screens.Click("Showlarge");
+    CHECK_FALSE(screens.LecturerSees("Notontheprojector"));
+    CHECK(screens.ClassSees("Unsafe"));
+    screens.Press(ImGuiKey_PageDown);
+    CHECK(screens.ClassSees("1.S"));
+}
+
+TEST_CASE("presenter view: long names stay distinct in a tally, and stay off the start page") {
+    TwoScreens screens;
+    screens.workspace.Open(session::LoadScriptText("names.raft",
+                                                   "cluster 3\nname S1 \"S1 (old)\"\nname S2 \"S2 "
+                                                   "(new)\"\ntimeout S1\nrun 3ms\nsay \"Votes\"\n")
+                               .value());
+    screens.Draw();
+    CHECK(screens.LecturerSees("(old)"));
+    CHECK_FALSE(screens.LecturerSees("S)"));
+    screens.ui.in_present_mode = false;
+    screens.ui.Open(views::Page::kStart);
+    screens.Draw();
+    CHECK_FALSE(screens.LecturerSees("(old)"));
+}
+
 }  // namespace app::presenter_view_test

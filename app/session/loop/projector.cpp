@@ -14,6 +14,7 @@
 #include "raft/sim/events/translator.h"
 #include "raft/sim/script/lesson_commands.h"
 #include "render/actions/actions.h"
+#include "render/pages/pages.h"
 
 namespace app::session {
 
@@ -34,6 +35,12 @@ views::UiState CopyWithoutViewState(views::UiState& ui) {
     ui.view_state = std::move(view_state);
     ui.session_view_state = std::move(session_view_state);
     return copy;
+}
+
+// While the lecturer uses any other page, the class sees the run behind it.
+bool IsPageProjected(views::UiState& ui) {
+    return ui.page == views::Page::kSession || ui.page == views::Page::kWhatIf ||
+           views::ShowsLargeAnswer(ui);
 }
 
 // Returns the speaker notes of the current page, and the right answers if it is a question. If
@@ -77,7 +84,8 @@ void Projector::RunFrame(Workspace& workspace, views::UiState& lecturer_ui,
     ui_.session_view_state =
         is_same_document ? std::move(own.session_view_state) : views::ViewStateStore();
     ui_.scale = SlideScale(ui_, render::FromImgui(ImGui::GetIO().DisplaySize));
-    if (ui_.page != views::Page::kWhatIf) ui_.page = views::Page::kSession;
+    if (!IsPageProjected(lecturer_ui)) ui_.page = views::Page::kSession;
+    views::CopyRulesPageState(lecturer_ui, ui_);
     std::erase_if(ui_.dialogs, [](views::Dialog open) { return open != views::Dialog::kQrCode; });
     ui_.menu_target = ui_.hovered_target = {};
     ui_.menu_popup_opened = false;
@@ -102,6 +110,7 @@ bool RunPresenterFrame(Workspace& workspace, views::UiState& ui, const render::U
     display_size = window_size;
 
     const raft::course::Narration narration = workspace.saved_run().narration();
+    content.is_projected = IsPageProjected(ui);
     content.slide_count = narration.page_count;
     if (narration.page_count > 0 && !ui.shows_title_slide) {
         content.slide_number = views::SlideContentOf(narration, {}).number;
