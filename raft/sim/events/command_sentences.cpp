@@ -195,8 +195,8 @@ ActionDescription ClientCommand::Describe() const {
     MsgId text =
         to ? _("{client} asked {server} to write {entry}.") : _("{client} asked to write {entry}.");
     if (operation.kind == Operation::Kind::kDelete) {
-        text = to ? _("{client} asked {server} to delete {key}.")
-                  : _("{client} asked to delete {key}.");
+        text = to ? _("{client} asked {server} to delete the key {key}.")
+                  : _("{client} asked to delete the key {key}.");
     }
     return {FormatText(text, {{"client", PrintClient(client.value_or(ClientId{1}))},
                               {"key", QuoteKeyOrValue(operation.key)},
