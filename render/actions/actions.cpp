@@ -423,9 +423,10 @@ void StartPresenting(const View& view) {
 ActionSpec PresenterViewAction() {
     const auto toggle = [](const View& view) {
         view.ui.uses_presenter_view = !ShowsPresenterView(view.ui);
-        StartPresenting(view);
+        if (!HasLessonLayout(view.app_state.narration.kind)) StartPresenting(view);
     };
     const auto disabled_reason = [](const View& view) {
+        if (IsBeforeClass(view.ui)) return MsgId();
         return HasLessonLayout(view.app_state.narration.kind) ? _("Not available during a lesson.")
                                                               : MsgId();
     };

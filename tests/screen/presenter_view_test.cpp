@@ -200,6 +200,8 @@ TEST_CASE("presenter view: the class sees a lesson that answers a question") {
     screens.Draw();
     CHECK(ShowsPresenterView(screens.ui));
     CHECK(screens.ClassSees("YouareS1"));
+    screens.Press(ImGuiKey_V);
+    CHECK_FALSE(ShowsPresenterView(screens.ui));
 }
 
 TEST_CASE("presenter view: the class sees a large answer, but not the list of rules") {

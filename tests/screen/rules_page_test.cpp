@@ -198,6 +198,7 @@ TEST_CASE("rules page: no slide of a large answer has overlapping text") {
             fixture.driver.Press(ImGuiKey_DownArrow);
             fixture.Settle();
         }
+        CHECK_FALSE(FindFrameText("0/"));
     }
 }
 
