@@ -513,7 +513,7 @@ testAll('the first page is visible before the program, which follows a link that
 
 testAll("a tool from the start page's menu opens without the text view", async () => {
   await visit('', {still: true});
-  for (const label of ['Menu', 'Tools', 'State editor']) await click('mouse', label);
+  for (const label of ['Tools', 'State editor']) await click('mouse', label);
   await waitInPage('the tool', () => hasLayout('drawn') && !dialog.open);
   await waitForFrames();
   assert.ok(await run(() => !hasLayout('shows-text') && document.activeElement === canvas));
