@@ -90,7 +90,7 @@ TEST_CASE("names: the sentence of a command renames servers once, and no key or 
             .text;
     };
     CHECK(echo("crash S2") == "S1 was made to crash.");
-    CHECK(echo("delete S2 to S1") == R"(C1 asked S0 to delete "S2".)");
+    CHECK(echo("delete S2 to S1") == R"(C1 asked S0 to delete the key "S2".)");
     CHECK(echo("put S2 S3 to S1") == R"(C1 asked S0 to write "S2"="S3".)");
 }
 
