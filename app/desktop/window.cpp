@@ -621,7 +621,7 @@ session::Platform PlatformOf(GLFWwindow* window, exports::WindowRecorder& record
 }
 
 void RunLoop(GLFWwindow* window, session::MainLoop& loop, session::Workspace& workspace,
-             views::UiState& ui, exports::WindowRecorder& recorder,
+             views::UiState& ui, session::SettingsFile& settings, exports::WindowRecorder& recorder,
              const TerminationSignals& signals, WindowPlacer& placer) {
     bool has_had_size = false;
     ProjectorWindow projector(window, loop, ui);
@@ -653,6 +653,7 @@ void RunLoop(GLFWwindow* window, session::MainLoop& loop, session::Workspace& wo
         projector.Follow(placer);
         if (ui.can_swap_screens != could_swap) loop.Wake();
         if (reloader.PollFile()) loop.Wake();
+        if (settings.FollowOtherWindows(ui)) loop.Wake();
         if (recorder.Follow(ui)) loop.Wake();
         // Not every event needs a frame. A Wayland compositor even answers each frame with one.
         if (time_until_frame().value_or(1) <= 0) {
@@ -724,7 +725,7 @@ static int RunWindow(const cli::WindowOptions& options) {
     session::MainLoop loop(begin_frame, gui, workspace.value(), ui, settings,
                            PlatformOf(glfw_window, recorder));
     WindowPlacer placer(glfw_window, ui, options.size.has_value());
-    RunLoop(glfw_window, loop, workspace.value(), ui, recorder, signals, placer);
+    RunLoop(glfw_window, loop, workspace.value(), ui, settings, recorder, signals, placer);
     ImGui_ImplGlfw_Shutdown();
     return 0;
 }

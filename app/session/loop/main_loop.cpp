@@ -195,14 +195,15 @@ std::optional<double> MainLoop::seconds_until_frame() const {
 void MainLoop::Save() {
     const Micros elapsed = save_stopwatch_.Lap();
     workspace_.recent().SaveIfDue(elapsed);
-    const raft::LocalizedText conflict = workspace_.recent().TakeConflict();
-    if (!conflict.empty()) ui_.toast_text = conflict.In(ui_.language);
+    raft::LocalizedText notice = workspace_.recent().TakeConflict();
+    if (notice.empty()) notice = settings_.TakeNotice();
+    if (!notice.empty()) ui_.toast_text = notice.In(ui_.language);
     settings_.SaveIfDue(ui_, elapsed);
     raft::LocalizedText save_error = workspace_.recent().save_error();
     if (save_error.empty()) save_error = settings_.last_error();
     if (save_error.empty()) save_error = storage_error_;
     // Redraw to show the message.
-    if (!conflict.empty() || save_error != workspace_.save_error()) Wake();
+    if (!notice.empty() || save_error != workspace_.save_error()) Wake();
     workspace_.SetSaveError(save_error);
 }
 

@@ -15,6 +15,7 @@
 #include "app/os/system.h"
 #include "app/os/terminal.h"
 #include "app/session/scripts/json.h"
+#include "app/session/storage/export_paths.h"
 #include "render/state/view_kinds.h"
 
 namespace app::session {
@@ -225,6 +226,28 @@ std::string TextOfSettings(Json preferences, const StudentProgress& progress) {
     return preferences.dump(2, ' ', false, Json::error_handler_t::replace) + "\n";
 }
 
+// Returns the text of the file, if it can be read and is a JSON object.
+std::optional<std::string> ReadSettings(const std::string& path) {
+    const auto text = ReadWholeFile(path);
+    if (!text.ok() || !Json::parse(text.value(), nullptr, false).is_object()) return std::nullopt;
+    return text.value();
+}
+
+// Gives the file at `path` an unused name. Logs and returns a message, if there is such a file.
+raft::LocalizedText SetAsideDamagedSettings(const std::string& path) {
+    std::error_code error;
+    if (!std::filesystem::is_regular_file(path, error)) return {};
+    std::string kept_path =
+        UnusedPath("damaged settings", std::filesystem::path(path).parent_path().string(), ".json");
+    std::filesystem::rename(path, kept_path, error);
+    if (error) kept_path = path;
+    raft::LocalizedText message = raft::FormatText(
+        _("The file with your settings and course progress cannot be read. It is kept as {path}."),
+        {{"path", raft::LocalizedText(kept_path)}});
+    LogWarning(message.english());
+    return message;
+}
+
 }  // namespace
 
 std::string SettingsPath() {
@@ -278,38 +301,39 @@ std::vector<std::string> ApplySettings(const std::string& text, UiState& ui) {
     return warnings;
 }
 
-// The progress is too large to serialize in every frame.
-std::string SettingsFile::StateOf(const UiState& ui) {
-    return ToJsonLine(PreferencesOf(ui)) + std::to_string(ui.progress.clock);
-}
-
 SettingsFile::SettingsFile(std::string path) : path_(std::move(path)) {}
 
+void SettingsFile::MarkSaved(const UiState& ui) {
+    saved_preferences_ = ToJsonLine(PreferencesOf(ui));
+    saved_progress_clock_ = ui.progress.clock;
+}
+
 bool SettingsFile::Load(UiState& ui) {
+    const std::optional<std::string> text = ReadSettings(path_);
+    if (text) {
+        for (const std::string& warning : ApplySettings(*text, ui)) LogWarning(warning);
+    } else {
+        notice_ = SetAsideDamagedSettings(path_);
+    }
+    MarkSaved(ui);
+    return text.has_value();
+}
+
+bool SettingsFile::FollowOtherWindows(UiState& ui) {
     std::error_code error;
-    if (path_.empty() || !std::filesystem::exists(path_, error)) {
-        saved_state_ = StateOf(ui);
-        return false;
-    }
-    const auto contents = ReadWholeFile(path_);
-    const std::string text = contents.ok() ? contents.value() : "";
-    if (Json::accept(text)) {
-        for (const std::string& warning : ApplySettings(text, ui)) LogWarning(warning);
-        saved_state_ = StateOf(ui);
-        return true;
-    }
-    saved_state_ = StateOf(ui);
-    const std::string backup_path =
-        (std::filesystem::path(path_).parent_path() / "settings-damaged.json").string();
-    std::filesystem::rename(path_, backup_path, error);
-    LogWarning(path_ + " is not valid JSON; using the default settings" +
-               (error ? "" : "; the file was renamed to " + backup_path));
-    return false;
+    const auto write_time = std::filesystem::last_write_time(path_, error);
+    if (error || std::exchange(followed_write_time_, write_time) == write_time) return false;
+    UiState saved{.progress = ui.progress};
+    (void)ApplySettings(ReadSettings(path_).value_or(""), saved);
+    if (JsonOfProgress(saved.progress) == JsonOfProgress(ui.progress)) return false;
+    ui.progress = std::move(saved.progress);
+    return true;
 }
 
 bool SettingsFile::has_unsaved_changes(const UiState& ui) const {
     return !path_.empty() &&
-           (!background_save_.last_save_succeeded() || StateOf(ui) != saved_state_);
+           (!background_save_.last_save_succeeded() || ui.progress.clock != saved_progress_clock_ ||
+            ToJsonLine(PreferencesOf(ui)) != saved_preferences_);
 }
 
 void SettingsFile::SaveIfDue(const UiState& ui, raft::sim::Micros elapsed) {
@@ -323,17 +347,26 @@ void SettingsFile::Flush(const UiState& ui) {
 }
 
 void SettingsFile::Begin(const UiState& ui) {
-    saved_state_ = StateOf(ui);
-    background_save_.Begin([path = path_, preferences = PreferencesOf(ui), own = ui.progress] {
+    const Json preferences = PreferencesOf(ui);
+    const Json before = Json::parse(saved_preferences_, nullptr, false);
+    if (background_save_.last_save_succeeded()) changed_keys_.clear();
+    for (const auto& [key, value] : preferences.items()) {
+        if (!before.contains(key) || before[key] != value) changed_keys_.insert(key);
+    }
+    MarkSaved(ui);
+    background_save_.Begin([path = path_, preferences, keys = changed_keys_, own = ui.progress] {
         std::error_code error;
         const std::filesystem::path folder = std::filesystem::path(path).parent_path();
         std::filesystem::create_directories(folder, error);
-        // Another window may have saved its progress meanwhile.
+        // Another window may have saved its settings and its progress meanwhile.
         const UniqueFd lock = LockFolder(folder.string());
+        const std::optional<std::string> text = ReadSettings(path);
+        if (!text) SetAsideDamagedSettings(path);
         UiState saved{.progress = own};
-        if (const auto text = ReadWholeFile(path); text.ok())
-            (void)ApplySettings(text.value(), saved);
-        return WriteFileAtomically(path, TextOfSettings(preferences, saved.progress));
+        (void)ApplySettings(text.value_or(ToJsonLine(preferences)), saved);
+        Json merged = PreferencesOf(saved);
+        for (const std::string& key : keys) merged[key] = preferences[key];
+        return WriteFileAtomically(path, TextOfSettings(std::move(merged), saved.progress));
     });
 }
 

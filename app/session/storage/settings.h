@@ -2,10 +2,14 @@
 //
 // They are a JSON object in raftarium/settings.json in the user's configuration directory
 // (`UserFolder::kSettings`), which is replaced atomically. A missing or invalid value
-// keeps its default. A file that is not JSON is renamed rather than overwritten.
+// keeps its default. A file that is not a JSON object is renamed rather than overwritten.
+// All windows share the file. Each writes only the settings that it has changed.
 #pragma once
 
+#include <filesystem>
+#include <set>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "app/os/files.h"
@@ -38,6 +42,11 @@ class SettingsFile {
     // Loads the settings into `ui`. Returns false if there were none, so system defaults should
     // apply.
     bool Load(views::UiState& ui);
+    // Merges the progress that other windows have saved into `ui`. Call it before handling input,
+    // so that a new answer counts as later than theirs. Returns whether the progress has changed.
+    bool FollowOtherWindows(views::UiState& ui);
+    // Returns, once, where `Load` has put a damaged file. Otherwise empty.
+    [[nodiscard]] raft::LocalizedText TakeNotice() { return std::exchange(notice_, {}); }
     // Call once per frame; saves changes twice a second. `elapsed` is the time since the last call.
     void SaveIfDue(const views::UiState& ui, raft::sim::Micros elapsed);
     // Saves changes now and waits for the write.
@@ -50,12 +59,16 @@ class SettingsFile {
     }
 
   private:
-    // Returns a text that changes whenever there is something to save.
-    static std::string StateOf(const views::UiState& ui);
+    void MarkSaved(const views::UiState& ui);
     void Begin(const views::UiState& ui);  // Starts a save, even if nothing has changed.
 
     std::string path_{};
-    std::string saved_state_{};  // At the last save that was started.
+    // At the last save that was started. The progress is too large to compare in every frame.
+    std::string saved_preferences_{};
+    std::uint64_t saved_progress_clock_ = 0;
+    std::set<std::string> changed_keys_{};  // Of that save, and of failed ones just before it.
+    std::filesystem::file_time_type followed_write_time_{};
+    raft::LocalizedText notice_{};
     BackgroundSave background_save_{};
 };
 

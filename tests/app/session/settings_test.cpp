@@ -191,7 +191,50 @@ TEST_CASE("settings file: it is saved after a change, reloaded, and renamed if c
     UiState fresh;
     CHECK_FALSE(session::SettingsFile(folder.At("broken.json")).Load(fresh));
     CHECK(session::SettingsText(fresh) == session::SettingsText(UiState()));
-    CHECK(std::filesystem::exists(folder.At("settings-damaged.json")));
+    CHECK_FALSE(std::filesystem::exists(folder.At("broken.json")));
+}
+
+TEST_CASE("settings file: every damaged version is kept, also one that appears later") {
+    const TempDir folder;
+    session::SettingsFile file(folder.At("settings.json"));
+    UiState ui;
+    for (const char* const text : {"{first", "[2]"}) {
+        folder.Write("settings.json", text);
+        CHECK_FALSE(file.Load(ui));
+        CHECK(raft::HasSubstring(file.TakeNotice().english(), "raftarium-damaged-settings-"));
+        CHECK(file.TakeNotice().empty());
+    }
+    folder.Write("settings.json", "{third");
+    file.Flush(Unusual());
+    CHECK(ReadWholeFile(folder.At("raftarium-damaged-settings-1.json")).value() == "{first");
+    CHECK(ReadWholeFile(folder.At("raftarium-damaged-settings-2.json")).value() == "[2]");
+    CHECK(ReadWholeFile(folder.At("raftarium-damaged-settings-3.json")).value() == "{third");
+}
+
+TEST_CASE("settings file: of two windows, the later answer and each one's changes stay") {
+    const TempDir folder;
+    const std::string path = folder.At("settings.json");
+    std::array files{session::SettingsFile(path), session::SettingsFile(path)};
+    std::array<UiState, 2> windows;
+    for (std::size_t i = 0; i < 2; ++i) files.at(i).Load(windows.at(i));
+    const auto select = [](UiState& ui, std::uint64_t mask) {
+        ui.progress.exam.selections[7] = {ui.progress.Tick(), mask};
+    };
+    // The first window's clock runs ahead.
+    for (const std::uint64_t mask : {2U, 4U, 8U}) select(windows[0], mask);
+    windows[0].link_base_url = "https://example.org/";
+    files[0].Flush(windows[0]);
+    CHECK_FALSE(files[0].FollowOtherWindows(windows[0]));
+    CHECK(files[1].FollowOtherWindows(windows[1]));
+    select(windows[1], 1);
+    windows[1].reduced_motion = true;
+    files[1].Flush(windows[1]);
+
+    UiState restarted;
+    REQUIRE(session::SettingsFile(path).Load(restarted));
+    CHECK(restarted.progress.exam.selections[7].choice_mask == 1);
+    CHECK(restarted.link_base_url == "https://example.org/");
+    CHECK(restarted.reduced_motion);
 }
 
 }  // namespace app::settings_test
