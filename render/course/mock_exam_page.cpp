@@ -261,6 +261,20 @@ bool IsAtLastOpenQuestion(const MockExam& exam) {
     return !exam.is_submitted && exam.page_index + 1 == exam.questions.size();
 }
 
+// Names the earlier questions that would be submitted without an answer.
+void WarnOfSkippedQuestions(Form& form, const MockExam& exam) {
+    std::vector<std::string> numbers;
+    for (std::size_t i = 0; i < exam.page_index; ++i) {
+        if (!exam.IsAnswered(i)) numbers.push_back(std::to_string(i + 1));
+    }
+    if (numbers.empty()) return;
+    form.Paragraph(
+        raft::FormatText(
+            _("Questions that you have skipped: {numbers}."),
+            {{"numbers", raft::Join(numbers, form.view.Say(_(", ", "between servers")))}}),
+        {.is_strong = true, .is_announced = true});
+}
+
 // Goes to the next question or to the score, and from there to the first question.
 void TurnExamPage(UiState& ui) {
     MockExam& exam = ui.mock_exam;
@@ -280,6 +294,7 @@ void DescribeExam(Form& form) {
         form.ScrollHere();
     shows_score ? DescribeScore(form, exam) : DescribeQuestion(form, exam);
     form.Footer();
+    if (IsAtLastOpenQuestion(exam)) WarnOfSkippedQuestions(form, exam);
     const DialogButton back_button =
         shows_score ? DialogButton{"###again", _("New exam"), [&] { StartNewExam(form.view); }}
         : exam.is_submitted

@@ -80,4 +80,18 @@ TEST_CASE("mock exam: it is scored after the last question, and leads to the wea
     CHECK(exam.is_submitted);  // The student can come back to the other explanations.
 }
 
+TEST_CASE("mock exam: the last question names those that were skipped") {
+    session::Workspace workspace{session::LoadScript("first-election").value()};
+    views::UiState ui;
+    ui.Open(views::Page::kMockExam);
+    InputDriver driver{workspace, ui};
+    driver.DrawFrame();
+    raft::course::MockExam& exam = ui.mock_exam;
+    for (; exam.page_index + 1 < exam.questions.size(); ++exam.page_index) {
+        if (exam.page_index != 1 && exam.page_index != 4) exam.Toggle(0);
+    }
+    for (int i = 0; i < 2; ++i) driver.DrawFrame();
+    CHECK(FindFrameText("skipped:2,5.").has_value());
+}
+
 }  // namespace app::mock_exam_test
