@@ -336,6 +336,20 @@ TEST_CASE("quitting: it asks while a clip is being exported, and not afterwards"
     CHECK(window.Quit());
 }
 
+TEST_CASE("saving: a clip does not replace a file that has appeared during its export") {
+    Window window;
+    window.Do("run 1s");
+    const std::string path = window.workspace.run().document().SuggestedPath(".gif");
+    for (const char* const label : {"Share", "Exportafigure", "Clip", "60s", "Save"})
+        window.Click(label);
+    REQUIRE(window.ui.clip_progress.has_value());
+    REQUIRE(WriteFileAtomically(path, "of another window").ok());
+    while (window.ui.clip_progress) window.driver.DrawFrame(0);
+    window.Settle();
+    CHECK((ReadWholeFile(path).value() == "of another window"));
+    CHECK(FindFrameText("exportwasstopped").has_value());
+}
+
 TEST_CASE("quitting: the question about an edit leads to saving it") {
     Window window;
     window.AddCaption("Start");

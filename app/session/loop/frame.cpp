@@ -685,10 +685,24 @@ std::optional<views::AppState> AdvanceDemo(views::UiState& ui, const Platform& p
     return state;
 }
 
+// The version of a file that may be replaced. That permission holds for no later version.
+struct FileToReplace {
+    std::string path{};
+    std::filesystem::file_time_type written_at{};
+    std::uintmax_t size = 0;
+    bool operator==(const FileToReplace&) const = default;
+};
+
+FileToReplace CurrentVersionOf(const std::string& path) {
+    std::error_code error;
+    return {path, std::filesystem::last_write_time(path, error),
+            std::filesystem::file_size(path, error)};
+}
+
 // The clip that is being exported, while `UiState::clip_progress` is set.
 struct RunningClip {
     ClipExport advance{};
-    std::string path{};
+    FileToReplace file{};  // At the start of the export.
 };
 
 void EndClip(views::UiState& ui) {
@@ -716,30 +730,25 @@ void ReportExport(Workspace& workspace, views::UiState& ui, const std::string& p
 void AdvanceClip(Workspace& workspace, views::UiState& ui) {
     if (!ui.clip_progress) return;
     const RunningClip& clip = ui.view_state.Of<RunningClip>();
-    const Result<float> progress = clip.advance();
+    const std::string& path = clip.file.path;
+    // Another window may have proposed the same name, and finished first.
+    std::error_code error;
+    const bool is_taken =
+        std::filesystem::is_regular_file(path, error) && CurrentVersionOf(path) != clip.file;
+    const Result<float> progress =
+        !is_taken ? clip.advance()
+                  : Error{raft::FormatText(_("The export was stopped, because {path} was written "
+                                             "elsewhere meanwhile. Choose another name."),
+                                           {{"path", ShownPath(path)}})};
     if (progress.ok() && progress.value() < 1) {
         ui.clip_progress = progress.value();
         return;
     }
-    ReportExport(workspace, ui, clip.path,
+    ReportExport(workspace, ui, path,
                  progress.ok() ? Result<Done>(Done{}) : Error{progress.error()});
     EndClip(ui);
     // That question says that the export is still running.
     if (ui.confirmation.intent.Is<views::Quit>()) ui.Close(views::Dialog::kConfirmation);
-}
-
-// The version of a file that "Replace the file?" is about. The answer holds for no later one.
-struct FileToReplace {
-    std::string path{};
-    std::filesystem::file_time_type written_at{};
-    std::uintmax_t size = 0;
-    bool operator==(const FileToReplace&) const = default;
-};
-
-FileToReplace CurrentVersionOf(const std::string& path) {
-    std::error_code error;
-    return {path, std::filesystem::last_write_time(path, error),
-            std::filesystem::file_size(path, error)};
 }
 
 // Passes each group of intents to its owner, and carries out the app's own.
@@ -921,7 +930,7 @@ struct Dispatcher {
         } else if (platform.start_clip) {
             auto clip = platform.start_clip(shown, ui, request);
             if (!clip.ok()) return ReportExport(workspace, ui, path, Error{clip.error()});
-            ui.view_state.Of<RunningClip>() = {std::move(clip.value()), path};
+            ui.view_state.Of<RunningClip>() = {std::move(clip.value()), CurrentVersionOf(path)};
             ui.clip_progress = 0;
         }
     }
