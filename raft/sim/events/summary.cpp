@@ -326,6 +326,30 @@ void OmitToldActions(StepDraft& draft, std::span<const EventId> told_actions, St
     });
 }
 
+// Splits each step that would tell a moment only after a later one of `told_actions`.
+std::vector<StepDraft> SplitAtToldActions(std::vector<StepDraft> drafts,
+                                          std::span<const EventId> told_actions,
+                                          StateFinder& states) {
+    if (told_actions.empty()) return drafts;
+    const auto end_of_input = [&](EventId event) { return states.After(event).last_event(); };
+    std::vector<StepDraft> parts;
+    for (StepDraft& draft : drafts) {
+        std::vector<KeyMoment>& moments = draft.moments;
+        // After an omission, a step tells only its main moment.
+        while (!draft.follows_omission && moments.size() > 1) {
+            const auto action =
+                std::ranges::upper_bound(told_actions, end_of_input(moments.front().event));
+            if (action == told_actions.end() || end_of_input(*action) >= draft.main.event) break;
+            const auto later = std::ranges::lower_bound(moments, *action, {}, &KeyMoment::event);
+            const std::vector<KeyMoment> earlier(moments.begin(), later);
+            parts.push_back({earlier, DraftsOf(earlier, states).back().main});
+            moments.erase(moments.begin(), later);
+        }
+        parts.push_back(std::move(draft));
+    }
+    return parts;
+}
+
 LocalizedText TextOfStep(const StepDraft& draft) {
     const KeyMoment& last = draft.follows_omission ? draft.main : draft.moments.back();
     const LocalizedText result =
@@ -543,6 +567,7 @@ Summary Summarize(History& history, EventId after_event, EventId last_event,
         first_complete->follows_omission = true;
     ReduceSteps(drafts);
     for (StepDraft& draft : drafts) OmitToldActions(draft, told_actions, states);
+    drafts = SplitAtToldActions(std::move(drafts), told_actions, states);
     Summary summary{
         .shows_logs = context.shows_logs,
         .shows_messages = !context.shows_logs && context.tells_rounds,
@@ -556,8 +581,10 @@ Summary Summarize(History& history, EventId after_event, EventId last_event,
         const bool is_last = i + 1 == drafts.size();
         if (summary.shows_values && !summary.shows_commit_indexes &&
             (main.is_commit || (main.mark && !main.mark->targets.entries.empty()))) {
-            state = Settled(states, state,
-                            is_last ? range.last_event + 1 : drafts[i + 1].moments.front().event);
+            EventId limit = is_last ? range.last_event + 1 : drafts[i + 1].moments.front().event;
+            const auto action = std::ranges::upper_bound(told_actions, state.last_event());
+            if (action != told_actions.end()) limit = std::min(limit, *action);
+            state = Settled(states, state, limit);
         }
         summary.steps.push_back(
             {.first_event = (i == 0 ? after_event : summary.steps.back().last_event) + 1,

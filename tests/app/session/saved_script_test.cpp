@@ -145,8 +145,9 @@ TEST_CASE("saved script: it opens complete, and Step plays one round after the o
           "Without a majority, S1 could not commit x=1.\n"
           "S3 was elected leader of term 2, while S1 had not stepped down.\n"
           "The network was healed.\n"
+          "S1 learned of term 2 and stepped down.\n"
           "C2 asked to write x=2.\n"
-          "S1 stepped down. S3 overwrote x=1 on S1; that entry was never committed.\n"
+          "S3 overwrote x=1 on S1; that entry was never committed.\n"
           "S3 replicated and committed x=2.\n");
     std::vector<sim::Position> stops;
     while (workspace.run().history().now() < 5400 * sim::kMillisecond) {
