@@ -512,10 +512,12 @@ Vec2 EdgeTowards(const Rect& box, Vec2 point) {
 
 // Returns the free rectangle of `size` whose leader lines to `targets` are shortest and cross the
 // least. Its top left corner is within `corner_range`, and at the start of that range if every
-// place overlaps `occupied_boxes`. The search tries places that are `step` apart.
+// place overlaps `occupied_boxes`. The search tries places that are `step` apart. If the targets
+// `are_rows`, it avoids the rows between them, which the note would seem to describe.
 Rect PlaceForNote(const Rect& corner_range, std::span<const Rect> occupied_boxes, float step,
-                  Vec2 size, std::span<const Rect> targets) {
+                  Vec2 size, std::span<const Rect> targets, bool are_rows) {
     constexpr float kCrossingCost = 30;  // In pixels of length.
+    constexpr float kOtherRowCost = 200;
     constexpr float kLeaderLineLengthMin = 12;
     Rect best_rect{corner_range.min, corner_range.min + size};
     float min_cost = std::numeric_limits<float>::max();
@@ -524,10 +526,16 @@ Rect PlaceForNote(const Rect& corner_range, std::span<const Rect> occupied_boxes
     const float top =
         aligned_y - std::floor(std::max(aligned_y - corner_range.min.y, 0.0F) / step) * step;
     for (float y = top; y < corner_range.max.y; y += step) {
+        const auto is_level = [&](const Rect& target) {
+            return 2 * std::abs(y + size.y / 2 - target.center().y) <=
+                   std::max(target.height() - size.y, step);
+        };
+        const bool is_at_other_row =
+            are_rows && targets.size() > 1 && std::ranges::none_of(targets, is_level);
         for (float x = corner_range.min.x; x <= std::max(corner_range.max.x, corner_range.min.x);
              x += step) {
             const Rect candidate{{x, y}, Vec2{x, y} + size};
-            float cost = 0;
+            float cost = is_at_other_row ? kOtherRowCost : 0;
             for (const Rect& target : targets) {
                 const Vec2 end = NearestIn(target, candidate.center());
                 const Vec2 offset = candidate.center() - target.center();
@@ -620,7 +628,14 @@ class Annotator {
                 return true;
         }
         if (panel_.labels_in_place && LabelInPlace(annotation, text)) return true;
-        if (!text.empty()) notes_.push_back({text, target_rects, kNoteWidthMax});
+        if (text.empty()) return true;
+        const auto is_disc = [](const Anchor* anchor) { return IsDisc(*anchor); };
+        notes_.push_back(
+            {.text = text,
+             .targets = target_rects,
+             .width_max = kNoteWidthMax,
+             .is_on_rows = !panel_.time_axis_rect &&
+                           std::ranges::none_of(AnchorsOf(annotation.targets, panel_), is_disc)});
         return true;
     }
 
@@ -665,7 +680,8 @@ class Annotator {
                                      {width_ - text.size.x, drawn_bounds.max.y + kSpaceBelow}};
             // The window searches in every frame, so it tries fewer places.
             const float step = panel_.bounds ? std::max(panel_.bounds->width() / 100, 4.0F) : 4;
-            const Rect note_box = PlaceForNote(corner_range, boxes, step, text.size, note.targets);
+            const Rect note_box =
+                PlaceForNote(corner_range, boxes, step, text.size, note.targets, note.is_on_rows);
             note_boxes_.push_back(note_box);
             if (panel_.bounds)
                 display_list_.FillRect(note_box.Inset(-2), theme_.corner_radius_small,
@@ -691,6 +707,7 @@ class Annotator {
         float width_max = 0;
         std::optional<Color> group_color{};  // That of its group, if it names one.
         std::vector<Vec2> group_outline{};   // If not empty, the text goes within it.
+        bool is_on_rows = false;             // The targets are logs or their entries.
     };
 
     // Writes `text` after the logs that `group` spans, as near to it as they allow. Returns false
