@@ -220,28 +220,6 @@ raft::LocalizedText WarningOfOtherBranches(const raft::sim::History& history) {
 
 // ---- The script ----
 
-// Returns the `name`, `hide` and `fields` lines that apply to the cluster on screen.
-std::string StyleLinesHere(Run& run) {
-    std::string text;
-    for (const raft::sim::Script::Line* line : LinesInForceHere(run)) {
-        // See `FigureSettingsHere`.
-        if (line->command.Is<raft::sim::Hide>() && run.lesson().has_left_page()) continue;
-        if (EffectOf(line->command) == raft::sim::CommandEffect::kFigureStyle)
-            text += raft::sim::Print(line->command) + "\n";
-    }
-    return text;
-}
-
-// Returns a `given` line as its author wrote it, since a log of bare terms is drawn differently.
-std::string GivenLineAsWritten(Run& run, const std::string& printed) {
-    for (const raft::sim::Script::Line* line : LinesInForceHere(run)) {
-        if (line->command.Is<raft::sim::SetInitialState>() &&
-            raft::sim::Print(line->command) == printed)
-            return line->text;
-    }
-    return printed;
-}
-
 // Returns the line for as much of `mark` as the figure of `request` shows, which may be nothing.
 std::string MarkLine(Run& run, const views::ExportRequest& request,
                      const raft::sim::Annotation& mark) {
@@ -274,6 +252,25 @@ std::string RenderLineOf(const views::ExportOptions& options) {
 }
 
 }  // namespace
+
+std::string StyleLinesHere(Run& run) {
+    std::string text;
+    for (const raft::sim::Script::Line* line : LinesInForceHere(run)) {
+        // See `FigureSettingsHere`.
+        if (line->command.Is<raft::sim::Hide>() && run.lesson().has_left_page()) continue;
+        if (EffectOf(line->command) == raft::sim::CommandEffect::kFigureStyle)
+            text += raft::sim::Print(line->command) + "\n";
+    }
+    return text;
+}
+
+std::vector<std::string> WithSetupAsWritten(Run& run, std::vector<std::string> replay_lines) {
+    for (const raft::sim::Script::Line* line : LinesInForceHere(run)) {
+        if (line->command.Is<raft::sim::SetInitialState>())
+            std::ranges::replace(replay_lines, raft::sim::Print(line->command), line->text);
+    }
+    return WithExplicitSetup(run.history(), std::move(replay_lines));
+}
 
 FigureMoment PanelAt(Run& run, raft::sim::Position position, const std::string& bookmark,
                      raft::Language language) {
@@ -375,11 +372,9 @@ Result<std::string> ExportScriptText(Run& run, const views::UiState& ui,
     // The pauses mark the places of the new bookmarks.
     const std::string pause = raft::sim::Print(raft::sim::PauseHere{});
     std::size_t moment_count = 0;
-    for (const std::string& line : WithExplicitSetup(history, ScriptTo(history, end, positions))) {
+    for (const std::string& line : WithSetupAsWritten(run, ScriptTo(history, end, positions))) {
         if (line == pause) {
             text += PanelLines(run, request, moment_count++);
-        } else if (line.starts_with("given ")) {
-            text += GivenLineAsWritten(run, line) + "\n";
         } else if (!line.starts_with("bookmark ")) {
             text += line + "\n";
         }

@@ -12,7 +12,9 @@
 #include <utility>
 #include <variant>
 
+#include "app/session/runs/export_script.h"
 #include "app/session/runs/run_text.h"
+#include "app/session/runs/time_spec.h"
 #include "app/session/scripts/link.h"
 #include "app/session/workspace/open_script.h"
 #include "raft/base/text.h"
@@ -351,8 +353,8 @@ Result<ScriptInLines> RunInLines(const Run& shown, KeptBranches kept) {
     const bool writes_tree = has_other_branches && kept == KeptBranches::kAll;
     PageRestorer restorer(script, history);
     ScriptLines past =
-        WithExplicitSetup(history, writes_tree ? ScriptToPlayTree(history, end.position, {})
-                                               : ScriptTo(history, history.cursor()));
+        WithSetupAsWritten(*copy, writes_tree ? ScriptToPlayTree(history, end.position, {})
+                                              : ScriptTo(history, history.cursor()));
     // Only a script of the whole tree states the names of its branches.
     if (const std::string& name = history.branches().front().name;
         !has_other_branches && name != "main") {
@@ -788,7 +790,8 @@ LoadedScript CopyOfLecture(const LoadedScript& lecture) {
 LoadedScript EmptyLecture() {
     const sim::SlideTitle title{_("No examples yet")};
     const sim::Say advice{
-        _("Choose Sandbox, stage a run there, and choose Menu > Add to a lecture.")};
+        _("To leave Present mode, press Esc twice. Then choose Sandbox, stage a run there, and "
+          "choose Menu > Add to a lecture.")};
     return LoadScriptText("new", raft::course::HeaderComments("title", _("My lecture")) +
                                      JoinLines(ScriptLines{"seed 1", "cluster 5", sim::Print(title),
                                                            sim::Print(advice)}))
@@ -796,7 +799,11 @@ LoadedScript EmptyLecture() {
 }
 
 // Returns a script of the current branch, with a page for each of its stops and for its end.
-ScriptLines CaptionedReplay(sim::History& history) {
+ScriptLines CaptionedReplay(Run& run) {
+    // The history does not record how the cluster is drawn.
+    ScriptLines style_lines = SplitLines(StyleLinesHere(run));
+    const auto hidden_servers = FigureSettingsHere(run, raft::Language::kEnglish).hidden_servers;
+    sim::History& history = run.history();
     const sim::HistoryCursor end = EndOfRun(history);
     const sim::Cluster last_state = history.At(end);
     std::vector<SummaryStop> stops = SummaryStopsOf(history, 0, last_state.last_event());
@@ -807,10 +814,17 @@ ScriptLines CaptionedReplay(sim::History& history) {
     std::ranges::transform(stops, positions.begin(), &SummaryStop::position);
     ScriptLines lines;
     auto stop = stops.begin();
-    for (std::string& line : WithExplicitSetup(history, ScriptTo(history, end, positions))) {
+    for (std::string& line : WithSetupAsWritten(run, ScriptTo(history, end, positions))) {
         if (CommandIn(line).Is<sim::PauseHere>()) {
             const sim::SummaryStep& step = (stop++)->step;
-            if (step.mark) lines.push_back(sim::Print(*step.mark));
+            for (std::string& style_line : std::exchange(style_lines, {})) {
+                if (!CommandIn(style_line).Is<sim::NameServer>() ||
+                    std::ranges::count(lines, style_line) == 0)
+                    lines.push_back(std::move(style_line));
+            }
+            if (const auto mark =
+                    step.mark ? WithoutServers(*step.mark, hidden_servers) : step.mark)
+                lines.push_back(sim::Print(*mark));
             line = sim::Print(sim::Say{step.text});
         }
         lines.push_back(std::move(line));
@@ -828,7 +842,7 @@ Result<ScriptLines> RunAsExample(const Run& run, const raft::LocalizedText& titl
         lines = script.value().lines;
         std::erase_if(lines, [](const std::string& line) { return line.starts_with('#'); });
     } else {
-        lines = CaptionedReplay(run.CopyForSaving()->history());
+        lines = CaptionedReplay(*run.CopyForSaving());
     }
     const auto first_page = std::ranges::find_if(lines, [](const std::string& line) {
         const sim::Command command = CommandIn(line);

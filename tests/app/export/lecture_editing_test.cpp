@@ -40,6 +40,13 @@ exports::Deck DeckOf(std::string_view text, std::vector<session::NumberRange> st
     return std::move(deck.value());
 }
 
+// Returns the text of an empty lecture to which the run of `script` has been added.
+std::string AsLecture(const std::string& script) {
+    session::Workspace workspace = PlayedToEnd(script);
+    REQUIRE(session::AddToLecture(workspace, {session::NewLectures().size() - 1}).ok());
+    return workspace.run().script().source_text;
+}
+
 bool Has(const std::string& text, std::string_view part) {
     return text.find(part) != std::string::npos;
 }
@@ -386,6 +393,35 @@ TEST_CASE("lecture: an added run tells every action, and the steps of its summar
          {"S1's election", "S5 crash", "S5 restart", "x=1", "S4 was", "healed", "y=2"})
         CHECK(Has(text, action));
     for (const auto& step : summary.steps) CHECK(Has(text, step.text.english()));
+}
+
+TEST_CASE("lecture: an added table of terms shows no commands") {
+    for (const std::string lines : {"hide commands\ngiven S1 log [1:noop]\n", "given S1 log [1]\n",
+                                    "given S1 log [1]\nsay \"A table.\"\n"}) {
+        CAPTURE(lines);
+        const exports::Deck deck = DeckOf(AsLecture("cluster 1\n" + lines));
+        CHECK_FALSE(Has(exports::SvgOf(deck.slides.back().figure), ">no-op<"));
+    }
+}
+
+TEST_CASE("lecture: an added run tells a commit before a later partition") {
+    const std::string text = AsLecture(
+        "cluster 5\ntimeout S1\nrun 100ms\nput x 1\nrun 100ms\npartition {S1 S2} {S3 S4 S5}\n"
+        "put x 2 to S1\nrun 20ms\ntimeout S3\nrun 50ms\nput x 3 to S3 as C2\nrun 50ms\nheal\n"
+        "run 200ms\n");
+    CAPTURE(text);
+    CHECK(text.find("committed x=1") < text.find("\npartition "));
+}
+
+TEST_CASE("lecture: a label is not beside a row between those that it marks") {
+    const exports::Deck deck = DeckOf(
+        "cluster 5\ntimeout S1\nrun 100ms\nput x 1\nrun 100ms\nslide \"A\"\nshow logs terms\n"
+        "box log S1 1 log S2 1 log S5 1 \"marked\"\nsay \"B.\"\n");
+    const std::string svg = exports::SvgOf(deck.slides.back().figure);
+    const auto y_of = [&](const std::string& text) {
+        return std::stof(svg.substr(svg.rfind(" y=\"", svg.find(">" + text + "<")) + 4));
+    };
+    CHECK((y_of("marked") < y_of("S3") - 1 || y_of("marked") > (y_of("S4") + y_of("S5")) / 2));
 }
 
 }  // namespace app::lecture_editing_test
