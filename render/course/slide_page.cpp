@@ -184,12 +184,38 @@ struct SlideControlsState {
     bool was_tapped = false;
 };
 
+float SlideControlsHeight(const Theme& theme) {
+    return std::round(2.2F * theme.font_size.small);
+}
+
+// Like `FitSlideInto`. A side run always shows its controls, so its title must be below them.
+SlideOnScreen FitSlideBelowControls(const View& view, const Rect& area) {
+    const SlideOnScreen slide = FitSlideInto(area);
+    const float overlap = SlideControlsHeight(view.theme) - slide(kSlideTitleBox).min.y;
+    if (!view.shows_controls || !view.app_state.narration.has_left_page() || overlap <= 0)
+        return slide;
+    return FitSlideInto({{area.min.x, slide.origin.y + overlap}, area.max});
+}
+
+// Tells a student, who reads the lecture alone, how to go on.
+void DrawNextSlideHint(const View& view, const Rect& area) {
+    const TextStyle style{view.theme.text_muted, view.theme.font_size.body, FontKind::kRegular,
+                          Align::kCenter};
+    const char* const hint = view.Say(_("For the next slide, press → or click down here."));
+    Vec2 at{area.center().x, area.max.y - 3 * style.size};
+    for (const std::string_view line :
+         WrapLines(FontOf(view.fonts, style.font), style.size, hint, 0.9F * area.width())) {
+        WindowCanvas(view).Text(at, line, style);
+        at.y += style.size;
+    }
+}
+
 // Draws a bar of links over the top edge, but only while the pointer is there: the class should
 // not see it.
 void DrawSlideControls(const View& view, Vec2 screen) {
     const Theme& theme = view.theme;
     const TextStyle style{theme.accent, theme.font_size.small, FontKind::kSemiBold};
-    const Rect bar{{}, {screen.x, std::round(2.2F * style.size)}};
+    const Rect bar{{}, {screen.x, SlideControlsHeight(theme)}};
     const Vec2 pointer = FromImgui(ImGui::GetIO().MousePos);
     // A finger does not hover, and a pointer rests on Next, so the bar stays after a tap or a
     // click.
@@ -551,8 +577,10 @@ void DrawSlidePage(const View& view, Vec2 screen) {
     const Rect area{{}, {screen.x, needs_buttons ? std::round(0.7F * screen.y) : screen.y}};
     if (needs_buttons) slide.caption.clear();
     BeginPanel("###slide", area, view.theme.panel_fill);
-    const SlideOnScreen on_screen = FitSlideInto(area);
+    const SlideOnScreen on_screen = FitSlideBelowControls(view, area);
     const SlideLayout layout = DrawSlideOnScreen(view, slide, on_screen);
+    if (view.ui.shows_title_slide && view.shows_controls && view.app_state.package != nullptr)
+        DrawNextSlideHint(view, area);
     const Rect picture_box = on_screen(layout.picture_box);
     const Rect overlay_area = on_screen(
         Rect{{layout.picture_box.min.x, layout.picture_box.min.y - kExampleLabelHeight / 2},
