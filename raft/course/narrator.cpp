@@ -12,6 +12,7 @@
 #include "raft/course/quiz.h"
 #include "raft/course/requested_action.h"
 #include "raft/course/script_pages.h"
+#include "raft/course/what_if_title.h"
 #include "raft/sim/history/history_script.h"
 #include "raft/sim/history/recorded_lines.h"
 #include "raft/sim/script/command_table.h"
@@ -1269,7 +1270,7 @@ void Narrator::LeavePage(Run run) {
     auto& [history, runner] = run;
     runner = sim::ScriptRunner();
     // The first branch is what happens without the user's actions, for a fair comparison.
-    BranchOff(history, "unchanged-");
+    BranchOff(history, std::string(kUnchangedBranchPrefix));
     if (history.cluster().has_held_timers()) static_cast<void>(history.Do(sim::ReleaseTimers{}));
     BranchOff(history, "what-if-");
     state_ = LeftPage{history.position(), ShownPageIndex()};

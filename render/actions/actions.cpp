@@ -6,6 +6,7 @@
 #include <initializer_list>
 #include <utility>
 
+#include "raft/course/what_if_title.h"
 #include "raft/sim/events/rules.h"
 #include "raft/sim/script/history_commands.h"
 #include "raft/sim/script/profiles.h"
@@ -370,11 +371,16 @@ std::vector<ActionSpec> ToolActions() {
     what_if.handler = [toggle = what_if.handler](const View& view) {
         const sim::History& history = view.app_state.history;
         const sim::Branch& branch = history.branches()[history.branch()];
-        if (!view.app_state.narration.has_left_page() || !view.InLesson() || !branch.parent ||
+        std::string unchanged;
+        for (const sim::Branch& other : history.branches()) {
+            if (other.name.starts_with(raft::course::kUnchangedBranchPrefix))
+                unchanged = other.name;
+        }
+        if (!view.app_state.narration.has_left_page() || !view.InLesson() || unchanged.empty() ||
             branch.actions.empty() || view.ui.page == Page::kWhatIf)
             return toggle(view);
         view.PostIntent(Pause{});
-        view.PostIntent(CompareBranches{history.branches()[*branch.parent].name, branch.name});
+        view.PostIntent(CompareBranches{unchanged, branch.name});
     };
     ActionSpec rules = PageAction(
         _("Change a rule"),

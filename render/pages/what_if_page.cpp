@@ -17,6 +17,7 @@
 #include "raft/sim/events/what_if_run.h"
 #include "raft/sim/history/history_queries.h"
 #include "raft/sim/script/bug_table.h"
+#include "raft/sim/script/message_commands.h"
 #include "render/actions/actions.h"
 #include "render/actions/context_menu.h"
 #include "render/dialogs/dialogs.h"
@@ -207,14 +208,40 @@ void DrawOneRun(const View& view, const char* id, const std::string& title, Colo
 
 // ---- Both runs and the controls ----
 
-std::string FirstTitle(const View& view, WhatIfRun& runs) {
-    if (runs.other_branch() != nullptr) return CurrentBranchName(runs.original_history());
-    return view.Say(_("Original run"));
+// Returns the user's actions, which only the second run has; nullopt for any two branches other
+// than a side run and its unchanged branch.
+std::optional<std::vector<raft::sim::Command>> AddedActions(WhatIfRun& runs) {
+    if (runs.other_branch() == nullptr) return runs.actions();
+    const raft::sim::History& first = runs.original_history();
+    if (!CurrentBranchName(first).starts_with(raft::course::kUnchangedBranchPrefix))
+        return std::nullopt;
+    const auto fork = raft::sim::DivergenceOf(first, first.branch(), runs.other_branch()->branch());
+    if (!fork.left_actions.empty()) return std::nullopt;
+    std::vector<raft::sim::Command> actions(fork.right_actions.size());
+    std::ranges::transform(fork.right_actions, actions.begin(), &raft::sim::HistoryAction::command);
+    return actions;
 }
 
-std::string SecondTitle(const View& view, const WhatIfRun& runs) {
-    if (runs.other_branch() != nullptr) return CurrentBranchName(*runs.other_branch());
-    return view.translator.Say(raft::course::WhatIfTitle(runs.actions()));
+// After the fork, the first run need not be the original: it lacks the script's later pages, and a
+// timer that the script holds can start an election in it.
+std::string FirstTitle(const View& view, WhatIfRun& runs) {
+    const raft::sim::History& first = runs.original_history();
+    if (!AddedActions(runs)) return CurrentBranchName(first);
+    if (!runs.diverged()) return view.Say(_("Original run"));
+    const bool has_released_timers =
+        !first.cluster().has_held_timers() &&
+        std::ranges::any_of(first.branches()[first.branch()].actions, [&](const auto& action) {
+            return action.command == raft::sim::Command(raft::sim::ReleaseTimers{}) &&
+                   action.position.at >= runs.fork_time();
+        });
+    return view.Say(has_released_timers ? _("Without your action, timers released")
+                                        : _("Without your action"));
+}
+
+std::string SecondTitle(const View& view, WhatIfRun& runs) {
+    const auto actions = AddedActions(runs);
+    return actions ? view.translator.Say(raft::course::WhatIfTitle(*actions))
+                   : CurrentBranchName(*runs.other_branch());
 }
 
 // `view` holds the second run; `narration` is that of the underlying session.
@@ -274,11 +301,12 @@ std::string WhatIfVerdict(const View& view, const raft::sim::Cluster& original) 
     if (what_if_cluster.violations().empty() != original.violations().empty()) {
         return view.Say(original.violations().empty()
                             ? _("Result: only the what-if run violates safety.")
-                            : _("Result: only the original run violates safety."));
+                            : _("Result: only the run without your action violates safety."));
     }
     if (!what_if_cluster.leader()) {
-        return view.Say(original.leader() ? _("Result: only the original run has a leader.")
-                                          : _("Result: neither run has a leader."));
+        return view.Say(original.leader()
+                            ? _("Result: only the run without your action has a leader.")
+                            : _("Result: neither run has a leader."));
     }
     const raft::sim::Server& leader = what_if_cluster.server(*what_if_cluster.leader());
     const raft::Node& node = leader.node();
@@ -315,13 +343,13 @@ std::string WriteDifferences(const View& view, WhatIfRun& runs) {
                 {{"writes", list}, {"n", GroupDigits(writes.size() - kListedWritesMax)}});
         }
         if (writes.empty()) return;
-        lines += "\n" + view.translator.Say(runs.other_branch() != nullptr
-                                                ? _("Committed only in {branch}: {writes}.")
-                                                : sentence,
-                                            {{"branch", branch}, {"writes", list}});
+        lines +=
+            "\n" + view.translator.Say(
+                       AddedActions(runs) ? sentence : _("Committed only in {branch}: {writes}."),
+                       {{"branch", branch}, {"writes", list}});
     };
     const raft::sim::Cluster& first = runs.original_history().cluster();
-    add(_("Committed only in the original run: {writes}."),
+    add(_("Committed only without your action: {writes}."),
         CurrentBranchName(runs.original_history()),
         WritesCommittedOnlyIn(first, runs.alternative_cluster()));
     add(_("Committed only in the what-if run: {writes}."), SecondTitle(view, runs),
@@ -337,7 +365,7 @@ std::string CaptionOfBothRuns(const View& view, const WhatIfRun& runs) {
         return event.empty() ? "" : view.translator.Say(text, {{"event", event}});
     };
     if (original_text == alternative_text) return line(_("Both runs: {event}"), original_text);
-    return line(_("Original run: {event}"), original_text) +
+    return line(_("Without your action: {event}"), original_text) +
            (original_text.empty() || alternative_text.empty() ? "" : "\n") +
            line(_("What-if run: {event}"), alternative_text);
 }
@@ -350,7 +378,8 @@ std::string WhatIfCaption(const View& view, WhatIfRun& runs, WhatIfPage& page) {
     } else if (!page.write_differences) {
         page.write_differences = WriteDifferences(view, runs);
     }
-    if (const raft::sim::History* const other_history = runs.other_branch()) {
+    const raft::sim::History* const other_history = runs.other_branch();
+    if (!AddedActions(runs)) {
         const std::string names = CurrentBranchName(runs.original_history()) + view.Say(_(", ")) +
                                   CurrentBranchName(*other_history);
         if (std::exchange(page.compared_branch_names, names) != names)
@@ -366,6 +395,7 @@ std::string WhatIfCaption(const View& view, WhatIfRun& runs, WhatIfPage& page) {
         }
         if (runs.finished())
             return WhatIfVerdict(view, runs.original_history().cluster()) + *page.write_differences;
+        if (other_history != nullptr) return {};
         if (!runs.playing()) return CaptionOfBothRuns(view, runs);
         // A step is too brief for the note below to be read.
         if (runs.stepping()) return {};
@@ -386,7 +416,7 @@ void AddForkChooser(Form& form, WhatIfRun& runs) {
     const Micros now = runs.alternative_cluster().now();
     const Micros start = runs.original_history().StartOf(runs.source_cursor().branch).at;
     const Micros duration = runs.source_cursor().position.at - start;
-    if (runs.diverged() || duration <= 0)
+    if (runs.diverged() || duration <= 0 || !form.view.shows_controls)
         return form.Paragraph(TimeText(now), {.is_strong = true, .width = 120});
     const double step_duration = static_cast<double>(duration) / kLastStep;
     const auto step =

@@ -166,7 +166,7 @@ TEST_CASE("classroom: what-if works at every step, and does not change the sessi
             CHECK(Reads("crashes?"));
             CHECK(session::SessionText(room.workspace.saved_run()) == before);
             room.Press(ImGuiKey_Escape);
-            CHECK_FALSE(Reads("Original run"));
+            CHECK_FALSE(Reads("Without your action"));
         }
     }
 }
@@ -252,6 +252,34 @@ TEST_CASE("classroom: a what-if run is saved if the window closes on its page") 
     session::Workspace again(ScriptOf(folder.Read("last.raft")));
     again.Apply(views::RunCommandText{"switch what-if"});
     CHECK_FALSE(again.saved_run().cluster().servers()[1].up());
+}
+
+TEST_CASE("classroom: a what-if does not call a run with released timers the original") {
+    for (const auto& keys : {std::pair{ImGuiKey_W, ImGuiKey_C}, {ImGuiKey_C, ImGuiKey_W}}) {
+        Classroom room("lecture-1", 20);
+        room.Press(keys.first);
+        room.Press(keys.second);
+        CHECK(Reads("Without your action, timers released"));
+        CHECK_FALSE(Reads("Original run"));
+        // The slide's slow link must not cost S1 its leadership.
+        raft::sim::WhatIfRun runs = *room.workspace.comparison().runs();
+        runs.RunUntil(2 * raft::sim::kSecond);
+        CHECK(runs.original_history().cluster().highest_term() == 2);
+    }
+}
+
+TEST_CASE("classroom: the title of a what-if on a slide is below its controls") {
+    Classroom room("lecture-1", 20);
+    room.Press(ImGuiKey_C);
+    const std::vector<DrawnWord> words = ReadFrameText().words;
+    const auto box_of = [&](const char* text) {
+        const auto word = std::ranges::find_if(
+            words, [&](const DrawnWord& one) { return one.text.starts_with(text); });
+        REQUIRE(word != words.end());
+        return word->box;
+    };
+    // The labels are in the middle of a bar at the top edge.
+    CHECK(box_of("W").min.y > 2 * box_of("Ex").center().y);
 }
 
 }  // namespace app::classroom_test

@@ -31,7 +31,7 @@ std::vector<std::string> CommittedWrites(const Cluster& cluster) {
         if (write == nullptr) continue;
         if (write->serial == 0 ||
             seen_requests.emplace(write->client, write->session_index, write->serial).second)
-            writes.push_back(PrintOperation(write->operation));
+            writes.push_back(PrintEntryContent(write->operation));
     }
     return writes;
 }

@@ -158,7 +158,7 @@ class WhatIfRun {
     bool out_of_memory_ = false;
 };
 
-// Returns the writes that `run` has committed and `other` has not, such as "put x 1", in log order.
+// Returns the writes that `run` has committed and `other` has not, such as "x=1", in log order.
 // A write that a session has retried counts once.
 [[nodiscard]] std::vector<std::string> WritesCommittedOnlyIn(const Cluster& run,
                                                              const Cluster& other);

@@ -133,11 +133,11 @@ TEST_CASE("what if: reports the writes that only one run has committed") {
     runs.original_history().SeekToTime(190 * raft::sim::kMillisecond);
     screen.Press(ImGuiKey_C);
     Finish(screen);
-    CHECK(screen.ShowsText("Committed only in the original run: put x 7."));
+    CHECK(screen.ShowsText("Committed only without your action: x=7."));
     CHECK_FALSE(screen.ShowsText("Committed only in the what-if run"));
     screen.Press(ImGuiKey_P);
     Finish(screen);
-    CHECK(screen.ShowsText("Committed only in the what-if run: put"));
+    CHECK(screen.ShowsText("Committed only in the what-if run: x="));
 }
 
 TEST_CASE("what if: two branches play from their fork, each with its own later actions") {
