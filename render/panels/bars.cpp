@@ -224,7 +224,7 @@ MsgId ToolTitle(Page page) {
         case Page::kMockExam:
             return _("Mock exam");
         case Page::kRules:
-            return _("Rules of Raft");
+            return _("Change a rule");
         case Page::kModelChecker:
             return _("Model checker");
         case Page::kWhatIf:
