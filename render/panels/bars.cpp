@@ -470,6 +470,7 @@ class TopBar {
         };
         // Unlike the other icons, those of the small steps are not known from media players.
         const auto small_button = [&](const char* id, Icon icon, Action action) {
+            if (!view_.shows_controls) return;
             if (rect_.width() < 900 * theme_.scale) return button(id, icon, action);
             DrawAtRight({id, action});
         };
@@ -874,7 +875,7 @@ void WriteTopBar(const View& view, HtmlWriter& html, const std::string& heading,
         bar.tabs.clear();
         bar.buttons.clear();
     }
-    if (!bar.tabs.empty() &&
+    if (!bar.tabs.empty() && !view.ui.in_present_mode &&
         html.Button("home", "",
                     {{"class", "home"}, {"aria-label", view.Say(_("Back to the course"))}}))
         Perform(view, Action::kCourse);

@@ -444,4 +444,13 @@ TEST_CASE("HTML: every page has a title, a way back or a tab, and controls of it
     }
 }
 
+TEST_CASE("HTML: Present mode has no logo, and so no link in its place") {
+    Reader reader = Sandbox("cluster 3\n");
+    for (const bool is_presented : {false, true}) {
+        reader.ui.in_present_mode = is_presented;
+        reader.Settle();
+        CHECK(Has(reader.page().parts[HtmlPage::kHeader], "\"home\"") != is_presented);
+    }
+}
+
 }  // namespace app::html_page_test

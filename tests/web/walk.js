@@ -64,8 +64,7 @@ function installWalker() {
     },
     centerOf(key) {
       const control = controls().find(one => one.dataset.key === key);
-      // Present mode draws other controls in the place of the logo.
-      if (!control || (key === 'home' && isDrawn() && hasLayout('presented'))) return null;
+      if (!control) return null;
       if (!isDrawn()) reveal(targetOf(control));
       const {x, y, width, height} = control.getBoundingClientRect();
       return [Math.round(x + width / 2), Math.round(y + height / 2)];
