@@ -134,11 +134,11 @@ std::optional<raft::LocalizedText> PackageWarning(const EncodedPackage& package,
     raft::LocalizedText warning;
     if (package.bytes.size() > kUploadBytesMax)
         warning = _("It exceeds Moodle's default upload limit of 2 MiB.");
-    for (const std::string& id : package.unscored_ids) {
+    for (const std::string& name : package.unscored_names) {
         warning = raft::sim::JoinSentences(
             warning, raft::FormatText(_("The questions and tasks in {source} earn no score, "
                                         "because it has no line such as \"# lesson: A\"."),
-                                      {{"source", id}}));
+                                      {{"source", name}}));
     }
     if (warning.empty()) return std::nullopt;
     return raft::FormatText(_("Saved as {path}. {warning}"),

@@ -17,7 +17,7 @@ namespace app::exports {
 
 struct EncodedPackage {
     std::string bytes{};
-    std::vector<std::string> unscored_ids{};  // See `PackagePlayer::UnscoredScripts`.
+    std::vector<std::string> unscored_names{};  // See `PackagePlayer::UnscoredScripts`.
 };
 
 // Returns the HTML file or, if `package.is_scorm`, the ZIP archive. Returns an error if

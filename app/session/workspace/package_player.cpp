@@ -40,6 +40,17 @@ std::string StringField(const Json& object, const std::string& name) {
     return field != object.end() && field->is_string() ? field->get<std::string>() : "";
 }
 
+// Returns the id of a script that has no file.
+std::string GeneratedId(std::string_view text) {
+    return "script-" + std::to_string(raft::Fnv1a(text) % 100'000) + ".raft";
+}
+
+// Returns the name by which its author knows `script`: that of its file, or else its title.
+std::string NameForAuthor(const LoadedScript& script) {
+    return script.path_or_id == GeneratedId(script.source_text) ? '"' + script.title.english() + '"'
+                                                                : script.path_or_id;
+}
+
 }  // namespace
 
 Result<views::PackagedScript> PackagedScriptOf(const Run& run) {
@@ -52,10 +63,10 @@ Result<views::PackagedScript> PackagedScriptOf(const Run& run) {
     if (!is_unchanged || text.value().empty()) text = AuthoredScriptText(run, "", false);
     if (!text.ok()) return Error{text.error()};
     const bool is_file = script.path_or_id.ends_with(".raft") && !IsLink(script.path_or_id);
-    return views::PackagedScript{
-        is_file ? std::filesystem::path(script.path_or_id).filename().string()
-                : "script-" + std::to_string(raft::Fnv1a(text.value()) % 100'000) + ".raft",
-        text.value()};
+    return views::PackagedScript{is_file
+                                     ? std::filesystem::path(script.path_or_id).filename().string()
+                                     : GeneratedId(text.value()),
+                                 text.value()};
 }
 
 std::string PackageAsJson(const views::Package& package) {
@@ -81,9 +92,10 @@ Result<PackagePlayer::Part> PackagePlayer::LoadPart(const views::PackagedScript&
     auto script = packaged.text.empty() ? LoadBuiltin(packaged.id)
                                         : LoadScriptText(packaged.id, packaged.text);
     if (!script.ok()) return Error{script.error()};
+    const std::string name = NameForAuthor(script.value());
     const auto refuse = [&](const raft::LocalizedText& sentence) {
         return Error{raft::FormatText(_("{source}: {sentence}"),
-                                      {{"source", packaged.id}, {"sentence", sentence}})};
+                                      {{"source", name}, {"sentence", sentence}})};
     };
     if (script.value().saved_session) {
         return refuse(
@@ -122,7 +134,7 @@ Result<PackagePlayer> PackagePlayer::Load(const views::Package& package) {
         if (is_repeated) {
             return Error{raft::FormatText(
                 _("{source} is in the package twice; each part needs its own name and contents"),
-                {{"source", packaged.id}})};
+                {{"source", NameForAuthor(script)}})};
         }
         progress_size_max += CompactProgress(part.value()).size() + kPageDigitsMax;
         player.summary_.rows.push_back({packaged.id, script.title, script.lesson_number});
@@ -141,12 +153,12 @@ std::vector<std::string> PackagePlayer::UnscoredScripts() const {
     const auto asks = [](const raft::sim::Script::Line& line) {
         return line.command.Is<raft::sim::Question, raft::sim::Task>();
     };
-    std::vector<std::string> ids;
+    std::vector<std::string> names;
     for (const Part& part : parts_) {
         if (part.fingerprint.empty() && std::ranges::any_of(part.script.script.lines, asks))
-            ids.push_back(part.script.path_or_id);
+            names.push_back(NameForAuthor(part.script));
     }
-    return ids;
+    return names;
 }
 
 // ---- Playing ----

@@ -50,7 +50,7 @@ class PackagePlayer {
     [[nodiscard]] std::size_t revision() const { return revision_; }
 
     [[nodiscard]] const views::PackageSummary& summary() const { return summary_; }
-    // Returns the ids of the scripts whose questions or tasks earn nothing, since they are not
+    // Returns the names of the scripts whose questions or tasks earn nothing, since they are not
     // lessons.
     [[nodiscard]] std::vector<std::string> UnscoredScripts() const;
 

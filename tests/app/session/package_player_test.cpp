@@ -202,4 +202,13 @@ TEST_CASE("package: a selection that cannot work is rejected") {
     CHECK(error_of(large).find("split") != std::string::npos);
 }
 
+TEST_CASE("package: a script without a file is named by its title") {
+    const session::Run run(
+        session::LoadScriptText(
+            "", "# title: Quiz\ncluster 1\nask \"A?\"\nchoice \"B\" right\nchoice \"C\" wrong\n")
+            .value());
+    const auto player = session::PackagePlayer::Load({.scripts = {PackagedScriptOf(run).value()}});
+    CHECK(player.value().UnscoredScripts().at(0) == "\"Quiz\"");
+}
+
 }  // namespace app::package_player_test
