@@ -55,7 +55,7 @@ struct Narration {
         bool is_partly_right = false;  // It was chosen, and is neither right nor wrong.
         // During a task: the option that the button sets.
         std::optional<sim::Command> option_command{};
-        bool is_selected = false;  // In an open `is_multi_select` question.
+        bool is_selected = false;  // In an open `is_multi_select` question, or as a chosen rule.
     };
 
     // `kShown` is neutral, as when the program showed the answer.

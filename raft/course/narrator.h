@@ -192,7 +192,8 @@ class Narrator {
     // Returns the commands given so far in the current task, which may have solved it.
     [[nodiscard]] std::vector<std::string> TaskCommandsSoFar(const sim::History& history) const;
     // Call after each action of the user, before `AfterAct`. In an open task, it updates
-    // `task_attempts`, unless the commands so far only repeat the beginning of the kept attempt.
+    // `task_attempts`, unless the commands so far only repeat the beginning of the kept attempt
+    // or of the `SavedSolution`.
     void KeepTaskAttempt(const sim::History& history);
     [[nodiscard]] const std::vector<TaskAttempt>& task_attempts() const { return task_attempts_; }
     // Returns the latest attempt at the open task if `history` lacks some of its actions, as after

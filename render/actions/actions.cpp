@@ -432,7 +432,7 @@ ActionSpec PresenterViewAction() {
         if (!HasLessonLayout(view.app_state.narration.kind)) StartPresenting(view);
     };
     const auto disabled_reason = [](const View& view) {
-        if (IsBeforeClass(view.ui)) return MsgId();
+        if (IsPresenting(view.ui)) return MsgId();
         return HasLessonLayout(view.app_state.narration.kind) ? _("Not available during a lesson.")
                                                               : MsgId();
     };

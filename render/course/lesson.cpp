@@ -34,7 +34,7 @@ using Navigation = NarratorRequest::Kind;
 // Returns whether a class reads the page: it is presented, or was opened from one that is.
 bool IsShownToClass(const View& view) {
     const bool is_export = !view.shows_controls && (view.ui.slide || !ShowsPresenterView(view.ui));
-    return !is_export && IsBeforeClass(view.ui);
+    return !is_export && IsPresenting(view.ui);
 }
 
 // Lays out and draws a page's texts, its choices and the row of buttons below them.

@@ -191,7 +191,7 @@ std::string RootClasses(const View& view) {
 
     return std::string(kLayouts.at(static_cast<std::size_t>(HtmlLayoutOf(view)))) +
            kThemes.at(static_cast<std::size_t>(view.ui.theme)) +
-           (IsBeforeClass(view.ui) ? " presented" : "") + (IsAdvancing(view) ? " busy" : "") +
+           (IsPresenting(view.ui) ? " presented" : "") + (IsAdvancing(view) ? " busy" : "") +
            (view.app_state.scrubber.is_rewound ? " rewound" : "") +
            (view.ViewState<HtmlPageState>().shows_text_view ? " shows-text" : "");
 }

@@ -20,9 +20,9 @@ void WriteRuleSheet(const View& view, HtmlWriter& html);
 // Opens the export dialog for a table that the state editor has just opened. Call it in each frame.
 void OpenPendingTableExport(const View& view);
 
-// Returns whether this page is open, and the answer fills it.
+// Returns whether the rules page is open, and the answer fills it.
 [[nodiscard]] bool ShowsLargeAnswer(UiState& ui);
-// Makes the page of `to` show the same step and vote as that of `from`.
+// Makes the rules page of `to` show the same step and vote as that of `from`.
 void CopyRulesPageState(UiState& from, UiState& to);
 
 }  // namespace render::views

@@ -34,7 +34,7 @@ std::string WithWholeLogs(std::string_view text) {
     std::string result;
     bool is_in_log = false;
     for (const char c : text) {
-        is_in_log = c == '[' || (is_in_log && (c == ' ' || (c >= '0' && c <= '9')));
+        is_in_log = c == '[' || (is_in_log && (c == ' ' || raft::IsDigit(c)));
         result += is_in_log && c == ' ' ? "\u00a0" : std::string_view(&c, 1);
     }
     return result;

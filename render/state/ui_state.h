@@ -349,7 +349,7 @@ struct UiState {
 };
 
 // Returns whether this is Present mode or a detour from it, such as a lesson.
-[[nodiscard]] inline bool IsBeforeClass(const UiState& ui) {
+[[nodiscard]] inline bool IsPresenting(const UiState& ui) {
     return ui.in_present_mode || std::ranges::any_of(ui.origins, &Origin::in_present_mode);
 }
 
@@ -360,7 +360,7 @@ struct UiState {
 // Returns whether the app should show the slide in a second window, and the presenter view in the
 // main one. It clears `uses_presenter_view` if that window cannot be opened or is gone.
 [[nodiscard]] inline bool ShowsPresenterView(const UiState& ui) {
-    return ui.uses_presenter_view && IsBeforeClass(ui);
+    return ui.uses_presenter_view && IsPresenting(ui);
 }
 // Returns the view in `ScreenLayout::logs`: the logs, or the cluster while the logs are enlarged.
 // In Present mode, it is the rules if their tab is selected.
