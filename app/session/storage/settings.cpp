@@ -226,6 +226,38 @@ std::string TextOfSettings(Json preferences, const StudentProgress& progress) {
     return preferences.dump(2, ' ', false, Json::error_handler_t::replace) + "\n";
 }
 
+// Returns `saved` with the lines that `own` has added to `base`, and without those that it has
+// removed. Each line begins with the word that identifies its lesson.
+Json WithChangedAttempts(const Json& saved, const Json& base, const Json& own) {
+    const auto has = [](const Json& lines, const Json& line) {
+        return std::find(lines.begin(), lines.end(), line) != lines.end();
+    };
+    std::vector<std::string> merged;
+    for (const Json& line : saved) {
+        if (has(own, line) || !has(base, line)) merged.push_back(line.get<std::string>());
+    }
+    for (const Json& line : own) {
+        if (has(base, line)) continue;
+        const auto& text = line.get_ref<const std::string&>();
+        const std::string lesson = text.substr(0, text.find(' ')) + " ";
+        std::erase_if(merged, [&](const std::string& other) {
+            return other == text || other.starts_with(lesson);
+        });
+        merged.push_back(text);
+    }
+    return merged;
+}
+
+// Returns the preferences `saved` with the changes that lead from `base` to `own`.
+Json WithChanges(Json saved, const Json& base, const Json& own) {
+    for (const auto& [key, value] : own.items()) {
+        const Json before = base.contains(key) ? base[key] : Json();
+        if (value == before) continue;
+        saved[key] = key == "attempts" ? WithChangedAttempts(saved[key], before, value) : value;
+    }
+    return saved;
+}
+
 // Returns the text of the file, if it can be read and is a JSON object.
 std::optional<std::string> ReadSettings(const std::string& path) {
     const auto text = ReadWholeFile(path);
@@ -346,28 +378,29 @@ void SettingsFile::Flush(const UiState& ui) {
     background_save_.Finish();
 }
 
+raft::LocalizedText SettingsFile::TakeNotice() {
+    return background_save_.last_save_succeeded() ? std::exchange(notice_, {})
+                                                  : raft::LocalizedText();
+}
+
 void SettingsFile::Begin(const UiState& ui) {
-    const Json preferences = PreferencesOf(ui);
-    const Json before = Json::parse(saved_preferences_, nullptr, false);
-    if (background_save_.last_save_succeeded()) changed_keys_.clear();
-    for (const auto& [key, value] : preferences.items()) {
-        if (!before.contains(key) || before[key] != value) changed_keys_.insert(key);
-    }
+    if (background_save_.last_save_succeeded()) base_preferences_ = saved_preferences_;
     MarkSaved(ui);
-    background_save_.Begin([path = path_, preferences, keys = changed_keys_, own = ui.progress] {
-        std::error_code error;
-        const std::filesystem::path folder = std::filesystem::path(path).parent_path();
-        std::filesystem::create_directories(folder, error);
-        // Another window may have saved its settings and its progress meanwhile.
-        const UniqueFd lock = LockFolder(folder.string());
-        const std::optional<std::string> text = ReadSettings(path);
-        if (!text) SetAsideDamagedSettings(path);
-        UiState saved{.progress = own};
-        (void)ApplySettings(text.value_or(ToJsonLine(preferences)), saved);
-        Json merged = PreferencesOf(saved);
-        for (const std::string& key : keys) merged[key] = preferences[key];
-        return WriteFileAtomically(path, TextOfSettings(std::move(merged), saved.progress));
-    });
+    background_save_.Begin(
+        [this, base = base_preferences_, own = saved_preferences_, progress = ui.progress] {
+            std::error_code error;
+            const std::filesystem::path folder = std::filesystem::path(path_).parent_path();
+            std::filesystem::create_directories(folder, error);
+            // Another window may have saved its settings and its progress meanwhile.
+            const UniqueFd lock = LockFolder(folder.string());
+            const std::optional<std::string> text = ReadSettings(path_);
+            if (!text) notice_ = SetAsideDamagedSettings(path_);
+            UiState saved{.progress = progress};
+            (void)ApplySettings(text.value_or(own), saved);
+            Json merged = WithChanges(PreferencesOf(saved), Json::parse(base, nullptr, false),
+                                      Json::parse(own, nullptr, false));
+            return WriteFileAtomically(path_, TextOfSettings(std::move(merged), saved.progress));
+        });
 }
 
 }  // namespace app::session

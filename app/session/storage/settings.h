@@ -7,9 +7,9 @@
 #pragma once
 
 #include <filesystem>
-#include <set>
+
 #include <string>
-#include <utility>
+
 #include <vector>
 
 #include "app/os/files.h"
@@ -38,6 +38,8 @@ namespace views = render::views;
 class SettingsFile {
   public:
     explicit SettingsFile(std::string path);
+    SettingsFile(const SettingsFile&) = delete;
+    SettingsFile& operator=(const SettingsFile&) = delete;
 
     // Loads the settings into `ui`. Returns false if there were none, so system defaults should
     // apply.
@@ -45,8 +47,8 @@ class SettingsFile {
     // Merges the progress that other windows have saved into `ui`. Call it before handling input,
     // so that a new answer counts as later than theirs. Returns whether the progress has changed.
     bool FollowOtherWindows(views::UiState& ui);
-    // Returns, once, where `Load` has put a damaged file. Otherwise empty.
-    [[nodiscard]] raft::LocalizedText TakeNotice() { return std::exchange(notice_, {}); }
+    // Returns, once, where a damaged file has been put. Otherwise empty.
+    [[nodiscard]] raft::LocalizedText TakeNotice();
     // Call once per frame; saves changes twice a second. `elapsed` is the time since the last call.
     void SaveIfDue(const views::UiState& ui, raft::sim::Micros elapsed);
     // Saves changes now and waits for the write.
@@ -66,9 +68,9 @@ class SettingsFile {
     // At the last save that was started. The progress is too large to compare in every frame.
     std::string saved_preferences_{};
     std::uint64_t saved_progress_clock_ = 0;
-    std::set<std::string> changed_keys_{};  // Of that save, and of failed ones just before it.
+    std::string base_preferences_{};  // At the last save before it that succeeded.
     std::filesystem::file_time_type followed_write_time_{};
-    raft::LocalizedText notice_{};
+    raft::LocalizedText notice_{};  // While a save runs, only its thread uses this.
     BackgroundSave background_save_{};
 };
 

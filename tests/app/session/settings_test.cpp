@@ -206,6 +206,7 @@ TEST_CASE("settings file: every damaged version is kept, also one that appears l
     }
     folder.Write("settings.json", "{third");
     file.Flush(Unusual());
+    CHECK_FALSE(file.TakeNotice().empty());
     CHECK(ReadWholeFile(folder.At("raftarium-damaged-settings-1.json")).value() == "{first");
     CHECK(ReadWholeFile(folder.At("raftarium-damaged-settings-2.json")).value() == "[2]");
     CHECK(ReadWholeFile(folder.At("raftarium-damaged-settings-3.json")).value() == "{third");
@@ -214,7 +215,8 @@ TEST_CASE("settings file: every damaged version is kept, also one that appears l
 TEST_CASE("settings file: of two windows, the later answer and each one's changes stay") {
     const TempDir folder;
     const std::string path = folder.At("settings.json");
-    std::array files{session::SettingsFile(path), session::SettingsFile(path)};
+    std::array<session::SettingsFile, 2> files{session::SettingsFile(path),
+                                               session::SettingsFile(path)};
     std::array<UiState, 2> windows;
     for (std::size_t i = 0; i < 2; ++i) files.at(i).Load(windows.at(i));
     const auto select = [](UiState& ui, std::uint64_t mask) {
@@ -223,11 +225,13 @@ TEST_CASE("settings file: of two windows, the later answer and each one's change
     // The first window's clock runs ahead.
     for (const std::uint64_t mask : {2U, 4U, 8U}) select(windows[0], mask);
     windows[0].link_base_url = "https://example.org/";
+    windows[0].lesson_attempt_lines = {"a 1 1 2", "b 2 1 0"};
     files[0].Flush(windows[0]);
     CHECK_FALSE(files[0].FollowOtherWindows(windows[0]));
     CHECK(files[1].FollowOtherWindows(windows[1]));
     select(windows[1], 1);
     windows[1].reduced_motion = true;
+    windows[1].lesson_attempt_lines = {"b 2 3 0"};
     files[1].Flush(windows[1]);
 
     UiState restarted;
@@ -235,6 +239,7 @@ TEST_CASE("settings file: of two windows, the later answer and each one's change
     CHECK(restarted.progress.exam.selections[7].choice_mask == 1);
     CHECK(restarted.link_base_url == "https://example.org/");
     CHECK(restarted.reduced_motion);
+    CHECK(restarted.lesson_attempt_lines == std::vector<std::string>{"a 1 1 2", "b 2 3 0"});
 }
 
 }  // namespace app::settings_test
