@@ -352,17 +352,20 @@ void Narrator::RestorePage(Run run, const Page& page) {
 
 void Narrator::JumpTo(Run run, std::size_t page) {
     RestorePage(run, pages_[page]);
+    // The text of a solved task describes its result.
+    if (const auto& solved = pages_[page].solved_cursor) run.history.Go(*solved);
     page_index_ = page;
     Arrive(run);
 }
 
 void Narrator::MoveTo(Run run, std::size_t page) {
     sim::History& history = run.history;
+    const sim::HistoryCursor from = current_page().solved_cursor.value_or(current_page().cursor);
     if (pages_[page].cluster_index != cluster_index_ || pages_[page].skips_animation ||
-        !GoesThrough(history, pages_[page].cursor, current_page().cursor))
+        pages_[page].solved_cursor || !GoesThrough(history, pages_[page].cursor, from))
         return JumpTo(run, page);
     const sim::HistoryCursor& to = pages_[page].cursor;
-    if (to.branch != history.branch()) history.Go({to.branch, current_page().cursor.position});
+    if (to.branch != history.branch()) history.Go({to.branch, from.position});
     PaceRecorder pace(history);
     state_ = Animation{.pace = pages_[page].slide_pace.value_or(pace.End(to.position.at)),
                        .target_page = page};
@@ -502,7 +505,7 @@ void Narrator::Continue(Run run) {
             if (std::exchange(page.voting_closed, true)) ShowAnswer(run);
             return;
         } else if (page.kind == Page::Kind::kTask &&
-                   // Going back has left the student's solution, and no later page keeps it.
+                   // Rewinding has left the student's solution, and no later page keeps it.
                    (!page.is_finished || (page_index_ + 1 == pages_.size() &&
                                           run.history.position() == page.cursor.position))) {
             RecordAttempt(std::nullopt, false);
@@ -1169,6 +1172,7 @@ void Narrator::RestartTask(Run run) {
         page.cursor = history.cursor();
     }
     page.is_finished = false;
+    page.solved_cursor.reset();
     Arrive(run);
     has_returned_ = goes_back;
 }
@@ -1280,6 +1284,7 @@ void Narrator::AnchorToCurrentState(Run run) {
     if (pages_.empty()) return;
     pages_.resize(page_index_ + 1);
     current_page().cursor = run.history.cursor();
+    current_page().solved_cursor.reset();
     run.runner.Jump(run.history, current_page().end_line);
     Arrive(run);
 }
@@ -1329,11 +1334,13 @@ void Narrator::AfterAct(Run run) {
     if (!leads_on(page_index_)) pages_.resize(page_index_ + 1);
     // If the branch was truncated, move the pages beyond its end to the truncation point.
     for (Page& page : pages_) {
-        const bool on_branch = page.cluster_index == cluster_index_ && page.cursor.branch == branch;
-        if (on_branch && current_branch.overwrite_count != truncation_count_ &&
-            page.cursor.position > current_branch.overwrite_position) {
-            page.cursor.position = current_branch.overwrite_position;
-        }
+        const auto is_cut_off = [&](const sim::HistoryCursor& cursor) {
+            return page.cluster_index == cluster_index_ && cursor.branch == branch &&
+                   current_branch.overwrite_count != truncation_count_ &&
+                   cursor.position > current_branch.overwrite_position;
+        };
+        if (is_cut_off(page.cursor)) page.cursor.position = current_branch.overwrite_position;
+        if (page.solved_cursor && is_cut_off(*page.solved_cursor)) page.solved_cursor.reset();
     }
     auto* const task = As<OpenTask>();
     if (task == nullptr) return;
@@ -1415,6 +1422,7 @@ void Narrator::Step(Run run) {
 void Narrator::CheckTaskDone(const sim::History& history) {
     if (!As<OpenTask>()->goal_watch.Holds(history.cluster().simulation())) return;
     KeepTaskAttempt(history);
+    current_page().solved_cursor = history.cursor();
     current_page().is_finished = true;
     state_ = Waiting{};
     RecordAttempt(std::nullopt, true,

@@ -231,6 +231,8 @@ class Narrator {
         std::size_t line_after_task = 0;       // For a task: index of the line after its `done`.
         std::vector<sim::Command> solution{};  // The author's solution.
         sim::Condition goal{};
+        // Where the student has reached the goal. `cursor` remains the start of the task.
+        std::optional<sim::HistoryCursor> solved_cursor{};
         std::vector<std::string> forbidden_words{};  // As in `sim::Task`.
         // The time after which the task can no longer be completed.
         std::optional<Micros> deadline{};

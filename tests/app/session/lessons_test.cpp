@@ -270,10 +270,37 @@ TEST_CASE("lessons: a task that was solved and left by Back is not passed over u
                  "say \"S1 is down.\"\n"));
     workspace.run().GoToPage(2);
     workspace.Apply(views::RunCommandText{"crash S1"});
-    for (const Navigation wish : {Navigation::kBack, Navigation::kNext, Navigation::kNext})
-        Want(workspace, wish);
+    SUBCASE("a page back") {
+        for (const Navigation wish : {Navigation::kBack, Navigation::kNext}) Want(workspace, wish);
+    }
+    SUBCASE("Reset, and a page back") {
+        for (const Navigation wish : {Navigation::kRetry, Navigation::kBack, Navigation::kNext})
+            Want(workspace, wish);
+        CHECK(workspace.saved_run().cluster().servers()[0].up());
+    }
+    SUBCASE("Undo") {
+        workspace.Apply(views::RunCommandText{"undo"});
+    }
+    Want(workspace, Navigation::kNext);
     REQUIRE(workspace.saved_run().narration().page == 3);
     CHECK_FALSE(workspace.saved_run().cluster().servers()[0].up());
+}
+
+TEST_CASE("lessons: a solved task shows the student's result, from whichever page it is reached") {
+    raft::Rng random(1);
+    for (int round = 0; round < 20; ++round) {
+        session::Workspace workspace(ScriptOf(
+            "# lesson: X\ncluster 3\nsay \"Go.\"\nrun 1ms\ntask \"Crash one.\" until running 2\n"
+            "crash S1\ndone\nrun 1ms\nsay \"One is down.\"\ncluster 5\nsay \"Five.\"\n"));
+        workspace.run().GoToPage(2);
+        workspace.Apply(views::RunCommandText{"crash S2"});
+        for (int press = 0; press < 12; ++press) {
+            Want(workspace, random.OneIn(2) ? Navigation::kBack : Navigation::kNext);
+            const std::size_t page = workspace.saved_run().narration().page;
+            CAPTURE(page);
+            CHECK(workspace.saved_run().cluster().servers()[1].up() == (page != 2 && page != 3));
+        }
+    }
 }
 
 TEST_CASE("lessons: an answer of several entries is graded after all are clicked") {
