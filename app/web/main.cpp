@@ -580,13 +580,19 @@ EMSCRIPTEN_KEEPALIVE float caret(int component) {
                             : ime_data.InputLineHeight;
 }
 
+static bool ShowsPopup() {
+    // A popup stays on the stack when its page is no longer drawn.
+    const auto& popups = ImGui::GetCurrentContext()->OpenPopupStack;
+    return !popups.empty() && popups.back().Window != nullptr && popups.back().Window->Active;
+}
+
 // Whether Back has something to close that has no entry in the browser's history: a menu, a dialog,
 // a tool without an address, a side run or a scene.
 EMSCRIPTEN_KEEPALIVE bool has_overlay() {
     const render::views::UiState& ui = web_app->ui;
     const app::session::LessonPlayer& lesson = web_app->workspace.run().lesson();
     const bool is_run_of_rules = !ui.origins.empty() && ui.origins.back().page == Page::kRules;
-    return ui.page > Page::kRules || !ui.dialogs.empty() ||
+    return ui.page > Page::kRules || !ui.dialogs.empty() || ShowsPopup() ||
            (ui.page == Page::kSession && lesson.has_origin() && !is_run_of_rules);
 }
 // Whether what is on screen was opened on top of something else, to which Escape returns.
@@ -596,7 +602,7 @@ EMSCRIPTEN_KEEPALIVE bool has_origin() {
 }
 // Closes the topmost of all these.
 EMSCRIPTEN_KEEPALIVE void close_top() {
-    if (!ImGui::GetCurrentContext()->OpenPopupStack.empty()) {
+    if (ShowsPopup()) {
         ImGui::ClosePopupToLevel(0, true);
     } else if (!web_app->ui.CloseTop()) {
         web_app->workspace.Apply(render::views::Return{});

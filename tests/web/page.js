@@ -786,6 +786,14 @@ testAll('Back closes a dialog, then goes back page by page to the start page, th
   await signal.after(goBack);
 });
 
+testAll('Back closes a menu that is drawn on the canvas', async () => {
+  await visit(kMoment);
+  await browser.click('mouse', [207, 249], 2);
+  await waitInPage('an entry for the menu', () => program._needs_keys() && entryIndex === 1);
+  await run(() => history.back());
+  await waitInPage('the menu to close', () => !program._needs_keys() && hasLayout('drawn'));
+});
+
 testAll('Back returns to the slide, and a changed rule and its run survive a reload', async () => {
   const waitForAddress = pattern => waitInPage(pattern, one => location.hash.match(one), pattern);
   const operate = label => waitInPage(`the button "${label}"`, text => {
