@@ -216,7 +216,11 @@ TEST_CASE("presenter view: the class sees a large answer, but not the list of ru
     TwoScreens screens;
     screens.ui.changed_rules.Set(raft::Bug::kLongerLogWins, true);
     screens.ui.Open(views::Page::kRules);
-    for (int i = 0; i < 200 && !screens.LecturerSees("Unsafe"); ++i) screens.Draw();
+    // The search goes on after its first verdict, and the buttons move when it ends.
+    screens.Draw();
+    while (screens.ui.needs_another_frame) screens.Draw();
+    screens.Draw();
+    REQUIRE(screens.LecturerSees("Unsafe"));
     CHECK(screens.LecturerSees("Notontheprojector"));
     CHECK_FALSE(screens.ClassSees("Unsafe"));
     screens.Click("Showlarge");
