@@ -155,11 +155,12 @@ void DrawTimeoutTradeoff(const View& view, const Rect& area) {
     const bool has_conditions = area.height() > 14.5F * theme.font_size.body;
     const float height = has_conditions ? 14.5F : 10.2F;  // As a multiple of the font size.
     const float magnification = LessonMagnification(view);
-    const float half_width =
-        std::min(area.width() / 2 - theme.spacing.large, 400 * theme.scale * magnification);
-    const float font_size = std::max(std::min({theme.font_size.title * 1.3F * magnification,
-                                               area.height() / height, half_width / 12}),
-                                     1.0F);
+    const float half_width = std::min(area.width() * 0.47F, 400 * theme.scale * magnification);
+    constexpr float kWidestLine = 19;  // A title and its value, as a multiple of the font size.
+    const float font_size =
+        std::max(std::min({theme.font_size.title * 1.3F * magnification, area.height() / height,
+                           2 * half_width / kWidestLine}),
+                 1.0F);
     float y = area.center().y - font_size * height / 2 + font_size / 2;
     const auto next_row = [&](float line_count) {
         const float top = std::exchange(y, y + line_count * font_size);

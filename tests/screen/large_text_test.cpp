@@ -203,6 +203,22 @@ TEST_CASE("narration: beside the stage of a low window, a task's controls are ap
     CHECK(TextWindow().Pos.x > 0);
 }
 
+TEST_CASE("large text: the chart of timeouts is legible in a narrow column") {
+    exports::OffscreenRenderer screen({480, 520});
+    Reader reader(screen, "lesson-02-split-votes", 1);
+    reader.workspace.run().GoToPage(8);
+    reader.workspace.Apply(views::RunCommandText{"set election-timeout 5s..10s"});
+    reader.Look();
+    reader.SavePicture("chart");
+    const FrameText frame = ReadFrameText();
+    const auto word = std::ranges::find_if(
+        frame.words, [](const DrawnWord& one) { return one.text.starts_with("Unnecessary"); });
+    REQUIRE(word != frame.words.end());
+
+    CHECK(word->box.width() >= 55);  // That takes a font of 11 pixels.
+    CHECK(OverlappingWords(frame).empty());
+}
+
 TEST_CASE("large text: a phone keeps the cluster and the speed at any size") {
     exports::OffscreenRenderer screen({390, 844});
     for (const float zoom : {1.5F, 3.0F}) {
