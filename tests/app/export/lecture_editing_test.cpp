@@ -396,6 +396,8 @@ TEST_CASE("lecture: an added run tells every action, and the steps of its summar
 }
 
 TEST_CASE("lecture: an added table of terms shows no commands") {
+    const exports::Deck with_commands = DeckOf(AsLecture("cluster 1\ngiven S1 log [1:noop]\n"));
+    CHECK(Has(exports::SvgOf(with_commands.slides.back().figure), ">no-op<"));
     for (const std::string lines : {"hide commands\ngiven S1 log [1:noop]\n", "given S1 log [1]\n",
                                     "given S1 log [1]\nsay \"A table.\"\n"}) {
         CAPTURE(lines);
@@ -410,6 +412,7 @@ TEST_CASE("lecture: an added run tells a commit before a later partition") {
         "put x 2 to S1\nrun 20ms\ntimeout S3\nrun 50ms\nput x 3 to S3 as C2\nrun 50ms\nheal\n"
         "run 200ms\n");
     CAPTURE(text);
+    REQUIRE(Has(text, "\npartition "));
     CHECK(text.find("committed x=1") < text.find("\npartition "));
 }
 
@@ -419,6 +422,7 @@ TEST_CASE("lecture: a label is not beside a row between those that it marks") {
         "box log S1 1 log S2 1 log S5 1 \"marked\"\nsay \"B.\"\n");
     const std::string svg = exports::SvgOf(deck.slides.back().figure);
     const auto y_of = [&](const std::string& text) {
+        REQUIRE(Has(svg, ">" + text + "<"));
         return std::stof(svg.substr(svg.rfind(" y=\"", svg.find(">" + text + "<")) + 4));
     };
     CHECK((y_of("marked") < y_of("S3") - 1 || y_of("marked") > (y_of("S4") + y_of("S5")) / 2));
