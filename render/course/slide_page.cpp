@@ -201,7 +201,7 @@ SlideOnScreen FitSlideBelowControls(const View& view, const Rect& area) {
 void DrawNextSlideHint(const View& view, const Rect& area) {
     const TextStyle style{view.theme.text_muted, view.theme.font_size.body, FontKind::kRegular,
                           Align::kCenter};
-    const char* const hint = view.Say(_("For the next slide, press → or click down here."));
+    const char* const hint = view.Say(_("For the next slide, press →, or click or tap down here."));
     Vec2 at{area.center().x, area.max.y - 3 * style.size};
     for (const std::string_view line :
          WrapLines(FontOf(view.fonts, style.font), style.size, hint, 0.9F * area.width())) {

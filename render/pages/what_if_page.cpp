@@ -400,7 +400,7 @@ std::string WhatIfCaption(const View& view, WhatIfRun& runs, WhatIfPage& page) {
         // A step is too brief for the note below to be read.
         if (runs.stepping()) return {};
         return view.Say(
-            _("Later actions of the original run are repeated in both runs where possible."));
+            _("Later actions of the recorded run are repeated in both runs where possible."));
     }
     for (auto stop = page.stops.rbegin(); stop != page.stops.rend(); ++stop) {
         if (stop->event > view.cluster.last_event()) continue;

@@ -39,8 +39,8 @@ struct Summary {
 // times. A violation ends the summary. There are about four steps, and none if nothing notable has
 // happened. Only a counterexample that was saved as a script can have more than eight.
 // `told_actions` are the sorted events of actions that the caller tells as they happen. A later
-// step does not repeat these, unless it explains them, and a step is split at each of them,
-// even if that makes more than eight.
+// step does not repeat these, unless it explains them. Unless it follows an omission, a step is
+// split at those that precede its main moment, even if that makes more than eight.
 [[nodiscard]] Summary Summarize(History& history, EventId after_event, EventId last_event,
                                 std::span<const EventId> told_actions = {});
 

@@ -29,9 +29,13 @@ std::vector<std::string> CommittedWrites(const Cluster& cluster) {
     for (Index index = log.first_index(); index <= log.last_index(); ++index) {
         const LogCommand* const write = log.At(index).command();
         if (write == nullptr) continue;
+        // In a sentence, a log's "-x" would not read as a deletion.
+        const Operation& operation = write->operation;
+        const bool is_deletion = operation.kind == Operation::Kind::kDelete;
         if (write->serial == 0 ||
             seen_requests.emplace(write->client, write->session_index, write->serial).second)
-            writes.push_back(PrintEntryContent(write->operation));
+            writes.push_back(is_deletion ? PrintOperation(operation)
+                                         : PrintEntryContent(operation));
     }
     return writes;
 }
