@@ -102,7 +102,8 @@ Result<std::vector<session::TimeSpec>> ExpandBookmarks(
             times.push_back({.kind = time.kind, .bookmark_name = bookmark.name});
         if (times.size() > count_before) continue;
         return Error{
-            _("this script has no bookmarks; add one with a line such as bookmark \"S1 elected\"")};
+            _("this script has no bookmarks; add one with a line such as bookmark \"S1 elected\", "
+              "or choose Save script in the Export dialog")};
     }
     if (times.size() <= kTimesMax) return times;
     return Error{raft::FormatText(_("a figure can show at most {most} points in time, not {n}; "

@@ -345,8 +345,8 @@ void DescribeRecentWork(Form& form) {
     const auto describe = [&](bool is_only_watched) {
         for (const RecentItem& item : items) {
             if (item.is_only_watched == is_only_watched)
-                DescribeRecentItem(form, item,
-                                   item.is_on_screen ? FormText(_("Open now")) : item.used_at);
+                DescribeRecentItem(
+                    form, item, item.is_on_screen ? FormText(_("Currently open")) : item.used_at);
         }
     };
     const auto watched_count = std::ranges::count_if(items, &RecentItem::is_only_watched);

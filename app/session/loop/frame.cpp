@@ -371,7 +371,8 @@ std::vector<raft::LocalizedText> NewLectureTitles() {
     return titles;
 }
 
-raft::LocalizedText SummaryText(const WorkSummary& summary) {
+raft::LocalizedText SummaryText(const WorkRecord& record) {
+    const WorkSummary& summary = record.summary;
     if (summary.page > 0) {
         raft::LocalizedText page =
             raft::FormatText(summary.has_slides ? _("Slide {n} of {all}") : _("Page {n} of {all}"),
@@ -380,9 +381,13 @@ raft::LocalizedText SummaryText(const WorkSummary& summary) {
         return raft::FormatText(_("{source}: {sentence}"),
                                 {{"source", page}, {"sentence", summary.page_text}});
     }
+    // A side run has the title of its lesson or lecture, but none of its pages.
+    const bool is_side_run = record.kind == WorkRecord::Kind::kSideRun ||
+                             record.kind == WorkRecord::Kind::kSideRunOfSlide;
     return raft::FormatText(
         summary.last_actions.empty() ? _("A run of {time}")
-                                     : _("A run of {time}, ending with: {commands}"),
+        : is_side_run ? _("Your own run from one of its pages, ending with: {commands}")
+                      : _("A run of {time}, ending with: {commands}"),
         {{"time", raft::sim::TimeText(summary.duration)}, {"commands", summary.last_actions}});
 }
 
@@ -432,7 +437,7 @@ std::vector<views::RecentItem> RecentItemsOf(const Workspace& workspace, views::
         cache.items.push_back(
             {.work_id = record.id,
              .title = record.title,
-             .summary = SummaryText(record.summary),
+             .summary = SummaryText(record),
              .used_at = FormatUtc(used_at, used_at / 86'400 == Today() ? "%H:%M" : "%Y-%m-%d"),
              .file_name = views::WithoutFolder(record.file.path),
              .differs_from_file = record.kind == WorkRecord::Kind::kLesson

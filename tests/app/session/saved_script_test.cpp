@@ -133,8 +133,8 @@ TEST_CASE("saved script: it opens complete, and Step plays one round after the o
     CHECK((workspace.run().history().now() == 0 && !workspace.run().playing()));
     CHECK(BranchesAndEvents(workspace.run().history()) ==
           BranchesAndEvents(staged.run().history()));
-    CHECK(
-        workspace.run().document().notice().text.english().starts_with("This run has 2 branches"));
+    CHECK(workspace.run().document().notice().text.english().starts_with(
+        "This is the start of a saved run. This run has 2 branches"));
     std::string text;
     for (const session::SummaryStop& stop :
          session::SummaryStopsOf(staged.run().history(), 0, staged.run().cluster().last_event()))
