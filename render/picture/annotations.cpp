@@ -510,12 +510,21 @@ Vec2 EdgeTowards(const Rect& box, Vec2 point) {
     return clipped_segment ? clipped_segment->second : box.center();
 }
 
+// Whether there is room for another row between two of `rows`, which are entries or logs.
+bool SkipsRow(std::vector<Rect> rows) {
+    std::ranges::sort(rows, {}, [](const Rect& row) { return row.min.y; });
+    const auto are_apart = [](const Rect& upper, const Rect& lower) {
+        return lower.min.y - upper.max.y > std::min(upper.height(), lower.height()) / 2;
+    };
+    return std::ranges::adjacent_find(rows, are_apart) != rows.end();
+}
+
 // Returns the free rectangle of `size` whose leader lines to `targets` are shortest and cross the
 // least. Its top left corner is within `corner_range`, and at the start of that range if every
-// place overlaps `occupied_boxes`. The search tries places that are `step` apart. If the targets
-// `are_rows`, it avoids the rows between them, which the note would seem to describe.
+// place overlaps `occupied_boxes`. The search tries places that are `step` apart. With
+// `prefers_level`, a place that is level with a target is worth much longer lines.
 Rect PlaceForNote(const Rect& corner_range, std::span<const Rect> occupied_boxes, float step,
-                  Vec2 size, std::span<const Rect> targets, bool are_rows) {
+                  Vec2 size, std::span<const Rect> targets, bool prefers_level) {
     constexpr float kCrossingCost = 30;  // In pixels of length.
     constexpr float kOtherRowCost = 200;
     constexpr float kLeaderLineLengthMin = 12;
@@ -530,8 +539,7 @@ Rect PlaceForNote(const Rect& corner_range, std::span<const Rect> occupied_boxes
             return 2 * std::abs(y + size.y / 2 - target.center().y) <=
                    std::max(target.height() - size.y, step);
         };
-        const bool is_at_other_row =
-            are_rows && targets.size() > 1 && std::ranges::none_of(targets, is_level);
+        const bool is_at_other_row = prefers_level && std::ranges::none_of(targets, is_level);
         for (float x = corner_range.min.x; x <= std::max(corner_range.max.x, corner_range.min.x);
              x += step) {
             const Rect candidate{{x, y}, Vec2{x, y} + size};
@@ -680,8 +688,10 @@ class Annotator {
                                      {width_ - text.size.x, drawn_bounds.max.y + kSpaceBelow}};
             // The window searches in every frame, so it tries fewer places.
             const float step = panel_.bounds ? std::max(panel_.bounds->width() / 100, 4.0F) : 4;
+            // Beside a row that it skips, a note would seem to describe that row.
+            const bool prefers_level = note.is_on_rows && SkipsRow(note.targets);
             const Rect note_box =
-                PlaceForNote(corner_range, boxes, step, text.size, note.targets, note.is_on_rows);
+                PlaceForNote(corner_range, boxes, step, text.size, note.targets, prefers_level);
             note_boxes_.push_back(note_box);
             if (panel_.bounds)
                 display_list_.FillRect(note_box.Inset(-2), theme_.corner_radius_small,

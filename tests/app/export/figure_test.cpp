@@ -445,6 +445,18 @@ TEST_CASE("figure: without a legend, the ring names roles, votes and messages") 
     }
 }
 
+TEST_CASE("figure: a label is not beside a log that it skips") {
+    const std::string svg = DrawnAs(
+        "cluster 3\ngiven S1 term 1 log [1]\ngiven S2 term 1 log [1]\ngiven S3 term 1 log [1]\n"
+        "box log S1 1 log S3 1 \"marked\"\n",
+        {.views = {views::ViewById("logs")}});
+    const float y = BoxOfText(svg, "marked").center().y;
+    const auto distance = [&](const char* name) {
+        return std::abs(BoxOfText(svg, name).center().y - y);
+    };
+    CHECK(std::min(distance("S1"), distance("S3")) < distance("S2") / 4);
+}
+
 TEST_CASE("figure: the gallery has the paper's logs, entry by entry") {
     CHECK(Read(OfGallery("figure-7.svg")) == R"(
 1 2 3 4 5 6 7 8 9 10 11 12
