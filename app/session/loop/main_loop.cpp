@@ -195,10 +195,10 @@ std::optional<double> MainLoop::seconds_until_frame() const {
 void MainLoop::Save() {
     const Micros elapsed = save_stopwatch_.Lap();
     workspace_.recent().SaveIfDue(elapsed);
+    settings_.SaveIfDue(ui_, elapsed);
     raft::LocalizedText notice = workspace_.recent().TakeConflict();
     if (notice.empty()) notice = settings_.TakeNotice();
     if (!notice.empty()) ui_.toast_text = notice.In(ui_.language);
-    settings_.SaveIfDue(ui_, elapsed);
     raft::LocalizedText save_error = workspace_.recent().save_error();
     if (save_error.empty()) save_error = settings_.last_error();
     if (save_error.empty()) save_error = storage_error_;

@@ -266,13 +266,18 @@ std::optional<std::string> ReadSettings(const std::string& path) {
 }
 
 // Gives the file at `path` an unused name. Logs and returns a message, if there is such a file.
-raft::LocalizedText SetAsideDamagedSettings(const std::string& path) {
+// Fails if the file is still in place.
+Result<raft::LocalizedText> SetAsideDamagedSettings(const std::string& path) {
     std::error_code error;
-    if (!std::filesystem::is_regular_file(path, error)) return {};
-    std::string kept_path =
+    if (!std::filesystem::is_regular_file(path, error)) return raft::LocalizedText();
+    const std::string kept_path =
         UnusedPath("damaged settings", std::filesystem::path(path).parent_path().string(), ".json");
     std::filesystem::rename(path, kept_path, error);
-    if (error) kept_path = path;
+    if (error) {
+        return Error{raft::FormatText(_("{path} cannot be read or renamed. Move it away, so that "
+                                        "your settings and course progress can be saved."),
+                                      {{"path", raft::LocalizedText(path)}})};
+    }
     raft::LocalizedText message = raft::FormatText(
         _("The file with your settings and course progress cannot be read. It is kept as {path}."),
         {{"path", raft::LocalizedText(kept_path)}});
@@ -345,7 +350,8 @@ bool SettingsFile::Load(UiState& ui) {
     if (text) {
         for (const std::string& warning : ApplySettings(*text, ui)) LogWarning(warning);
     } else {
-        notice_ = SetAsideDamagedSettings(path_);
+        const auto notice = SetAsideDamagedSettings(path_);
+        notice_ = notice.ok() ? notice.value() : notice.error();
     }
     MarkSaved(ui);
     return text.has_value();
@@ -386,21 +392,25 @@ raft::LocalizedText SettingsFile::TakeNotice() {
 void SettingsFile::Begin(const UiState& ui) {
     if (background_save_.last_save_succeeded()) base_preferences_ = saved_preferences_;
     MarkSaved(ui);
-    background_save_.Begin(
-        [this, base = base_preferences_, own = saved_preferences_, progress = ui.progress] {
-            std::error_code error;
-            const std::filesystem::path folder = std::filesystem::path(path_).parent_path();
-            std::filesystem::create_directories(folder, error);
-            // Another window may have saved its settings and its progress meanwhile.
-            const UniqueFd lock = LockFolder(folder.string());
-            const std::optional<std::string> text = ReadSettings(path_);
-            if (!text) notice_ = SetAsideDamagedSettings(path_);
-            UiState saved{.progress = progress};
-            (void)ApplySettings(text.value_or(own), saved);
-            Json merged = WithChanges(PreferencesOf(saved), Json::parse(base, nullptr, false),
-                                      Json::parse(own, nullptr, false));
-            return WriteFileAtomically(path_, TextOfSettings(std::move(merged), saved.progress));
-        });
+    background_save_.Begin([this, base = base_preferences_, own = saved_preferences_,
+                            progress = ui.progress]() -> Result<Done> {
+        std::error_code error;
+        const std::filesystem::path folder = std::filesystem::path(path_).parent_path();
+        std::filesystem::create_directories(folder, error);
+        // Another window may have saved its settings and its progress meanwhile.
+        const UniqueFd lock = LockFolder(folder.string());
+        const std::optional<std::string> text = ReadSettings(path_);
+        if (!text) {
+            const auto notice = SetAsideDamagedSettings(path_);
+            if (!notice.ok()) return Error{notice.error()};
+            notice_ = notice.value();
+        }
+        UiState saved{.progress = progress};
+        (void)ApplySettings(text.value_or(own), saved);
+        Json merged = WithChanges(PreferencesOf(saved), Json::parse(base, nullptr, false),
+                                  Json::parse(own, nullptr, false));
+        return WriteFileAtomically(path_, TextOfSettings(std::move(merged), saved.progress));
+    });
 }
 
 }  // namespace app::session

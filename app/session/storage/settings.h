@@ -7,9 +7,7 @@
 #pragma once
 
 #include <filesystem>
-
 #include <string>
-
 #include <vector>
 
 #include "app/os/files.h"
