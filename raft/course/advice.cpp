@@ -11,6 +11,16 @@ namespace raft::course {
 
 namespace {
 
+// Returns the command of a `kAnswered` fact as the picture shows it, if a client has requested it.
+std::string ShownCommand(const sim::Fact& fact, const sim::Cluster& cluster) {
+    for (const sim::Request& request : cluster.requests()) {
+        const auto* const command = std::get_if<LogCommand>(request.payload.get());
+        if (command != nullptr && sim::PrintOperation(command->operation) == fact.property_name)
+            return sim::PrintEntryContent(command->operation);
+    }
+    return fact.property_name;
+}
+
 MsgId UnmetNegationText(const sim::Fact& fact, const sim::Cluster& cluster) {
     using enum sim::Fact::Kind;
     if (fact.kind == kAnswered) {
@@ -217,7 +227,7 @@ LocalizedText DescribeUnmetFact(const sim::Fact& fact, const sim::Cluster& clust
                              {"term", leader_term},
                              {"n", fact.operand},
                              {"entry", entry},
-                             sim::VerbatimArg("command", fact.property_name),
+                             sim::VerbatimArg("command", ShownCommand(fact, cluster)),
                              {"servers", AnyOf(fact.replying_servers)},
                              {"type", NameOf(fact.message_type)}});
 }
@@ -241,7 +251,7 @@ LocalizedText DescribeUnmetGoal(const sim::ConditionWatch& watch, const sim::Clu
             fact.count_bound == sim::Fact::Bound::kAtMost) {
             return FormatText(_("“{command}” was acknowledged, but fewer running servers would "
                                 "have been enough. Reset the task to try again."),
-                              {sim::VerbatimArg("command", unmet.property_name)});
+                              {sim::VerbatimArg("command", ShownCommand(unmet, cluster))});
         }
     }
     const bool needs_wrong_result = unmet.kind == kViolation && !unmet.negated &&

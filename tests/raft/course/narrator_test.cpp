@@ -221,7 +221,7 @@ TEST_CASE("narrator: the status line says why a goal is unmet, and when to reset
     CHECK(status(task("leaders 2 and not answered \"put x 1\""), {"put x 1", "run 200ms"})
               .ends_with("Reset the task to try again."));
     CHECK(status(kFewServers, {"restart S2", "restart S3", "restart S4", "run 100ms"})
-              .find("fewer running servers") != std::string::npos);
+              .find("“x=7” was acknowledged, but fewer running servers") != std::string::npos);
 }
 
 TEST_CASE("narrator: an event that was undone does not count towards a goal") {
