@@ -180,11 +180,7 @@ constexpr DescriptionTemplate kOwnVote = {_("{server} voted for itself in term {
                                            "§5.2", "§3.4"},
                                           Tone::kPlain};
 
-constexpr MsgId kOwnVoteCounted =
-    _("{server} counted its own vote in term {term}: {votes} of {needed} "
-      "required votes{old}.");
-
-constexpr MsgId kOldVoters = _(" in the new configuration, {votes} of {needed} in the old");
+constexpr MsgId kOwnVoteCounted = _("{server} counted its own vote in term {term}: {tally}.");
 
 constexpr RuleCitation kCountPreVotes = {
     _("A pre-candidate needs pre-votes from a majority before it starts an election. A pre-vote "
@@ -192,8 +188,7 @@ constexpr RuleCitation kCountPreVotes = {
     "", "§9.6"};
 
 constexpr MsgId kOwnPreVoteCounted =
-    _("{server} counted its own pre-vote for term {term}: {votes} of {needed} required "
-      "pre-votes{old}.");
+    _("{server} counted its own pre-vote for term {term}: {tally}.");
 
 std::string LogsCompared(const EventFormatter& formatter, const VoteJudged& event) {
     const EntryId candidate_last_log = event.candidacy.last_log_id;
@@ -278,17 +273,21 @@ EventDescription DescribeBody(const EventFormatter& formatter, const VotedForSel
 }
 
 EventDescription DescribeBody(const EventFormatter& formatter, const VoteCounted& event) {
-    const std::string old_configuration_count =
-        event.outgoing_votes_needed == 0
-            ? ""
-            : formatter.FormatText(kOldVoters, {{"votes", event.outgoing_vote_count},
-                                                {"needed", event.outgoing_votes_needed}});
-    return formatter.Say(VoteTemplate(event, formatter.event().server),
-                         {{"voter", PrintServer(event.voter)},
-                          {"term", event.term},
-                          {"votes", event.vote_count},
-                          {"needed", event.votes_needed},
-                          {"old", old_configuration_count}});
+    MsgId text = event.is_pre_vote ? _("{count} of {needed} required pre-votes")
+                                   : _("{count} of {needed} required votes");
+    // One half of a joint configuration can have more votes than it needs.
+    if (event.outgoing_votes_needed != 0)
+        text =
+            _("{old} of the old voters ({old_needed} needed) and {count} of the new ({needed} "
+              "needed)");
+    const std::string tally =
+        formatter.FormatText(text, {{"count", event.vote_count},
+                                    {"needed", event.votes_needed},
+                                    {"old", event.outgoing_vote_count},
+                                    {"old_needed", event.outgoing_votes_needed}});
+    return formatter.Say(
+        VoteTemplate(event, formatter.event().server),
+        {{"voter", PrintServer(event.voter)}, {"term", event.term}, {"tally", tally}});
 }
 
 }  // namespace raft::sim

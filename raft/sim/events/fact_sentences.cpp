@@ -260,8 +260,8 @@ class FactWording {
     FactText operator()(const facts::VotesArrived& votes) const {
         const VoteCounted& tally = votes.tally;
         const LocalizedText count = FormatText(
-            tally.outgoing_votes_needed != 0 ? _("{old} of the {old_needed} old and {count} of the "
-                                                 "{needed} new voters that it needed")
+            tally.outgoing_votes_needed != 0 ? _("{old} of the old voters ({old_needed} needed) "
+                                                 "and {count} of the new ({needed} needed)")
             : tally.is_pre_vote              ? _("{count} of the {needed} pre-votes that it needed")
                                              : _("{count} of the {needed} votes that it needed"),
             {{"count", tally.vote_count},

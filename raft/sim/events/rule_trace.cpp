@@ -435,7 +435,8 @@ void RuleTracer::AnswerPreVote(const VoteJudged& event) {
 
 std::string RuleTracer::CountValues(const VoteCounted& event) const {
     const auto count = [&](std::uint32_t votes, std::uint32_t needed) {
-        return Text(_("{votes} of {needed} required votes"),
+        return Text(votes > needed ? _("{votes} votes ({needed} required)")
+                                   : _("{votes} of {needed} required votes"),
                     {{"votes", votes}, {"needed", needed}});
     };
     std::string text = count(event.vote_count, event.votes_needed);

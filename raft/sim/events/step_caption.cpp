@@ -408,8 +408,8 @@ LocalizedText DescribeMissingCopies(const Simulation& sim, NodeId leader, Index 
     const Configuration& configuration = node.configuration();
     if (MajorityAgrees(configuration, has_copy)) return {};
     return FormatText(configuration.joint()
-                          ? _("To commit entry {index}, it had {old} of the {old_needed} old and "
-                              "{count} of the {needed} new voters that it needed.")
+                          ? _("It knew that entry {index} was on {old} of the old voters "
+                              "({old_needed} needed) and {count} of the new ({needed} needed).")
                           : _("It knew of {count} of the {needed} copies that it needed to commit "
                               "entry {index}."),
                       {{"index", index},
@@ -508,13 +508,17 @@ LocalizedText DescribeLostMajority(const Simulation& sim) {
         return server.up() && !own.voters.empty() && MajorityAgrees(own, is_up);
     };
     if (std::ranges::any_of(servers, has_majority)) return {};
+    const std::vector<NodeId>& old_voters = configuration.outgoing_voters;
     return FormatText(
         configuration.joint()
-            ? _("Too few servers were still up for a majority of the old voters and of the new.")
+            ? _("That left {old} of {old_all} old voters and {count} of {all} new voters up. "
+                "Elections and commits need a majority of each.")
             : _("That left {count} of {all} voters up. Elections and commits need a majority, "
                 "which is {needed}."),
         {{"count", std::ranges::count_if(configuration.voters, is_up)},
          {"all", configuration.voters.size()},
+         {"old", std::ranges::count_if(old_voters, is_up)},
+         {"old_all", old_voters.size()},
          {"needed", configuration.voters.size() / 2 + 1}});
 }
 

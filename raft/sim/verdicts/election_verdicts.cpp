@@ -271,25 +271,22 @@ constexpr RuleCitation kMajority = {
 
 constexpr VerdictSpec<CountVerdict> kCountVerdicts[] = {
     {CountVerdict::kCounted, "counted", kGood, kNormal, {Rule::kWinElection, kWaiting},
-     _("{server} received {voter}'s vote in term {term}: {votes} of {needed} required votes{old}."),
+     _("{server} received {voter}'s vote in term {term}: {tally}."),
      kMajority,
-     {.pre_vote_text = _("{server} received {voter}'s pre-vote for term {term}: {votes} of "
-                         "{needed} required pre-votes{old}."),
-      .rejection_text = _("{server} was denied {voter}'s vote in term {term}: still {votes} of "
-                          "{needed} required votes{old}."),
+     {.pre_vote_text = _("{server} received {voter}'s pre-vote for term {term}: {tally}."),
+      .rejection_text = _("{server} was denied {voter}'s vote in term {term}: still {tally}."),
       .pre_vote_rejection_text = _("{server} was denied {voter}'s pre-vote for term {term}: still "
-                                   "{votes} of {needed} required pre-votes{old}.")}},
+                                   "{tally}.")}},
     {CountVerdict::kRepeated, "repeated", kPlain, kDetail, {Rule::kWinElection, kWaiting},
-     _("{server} did not count {voter}'s vote, because {voter} had already replied: still {votes} "
-       "of {needed} required votes{old}."),
+     _("{server} did not count {voter}'s vote, because {voter} had already replied: still "
+       "{tally}."),
      kMajority,
      {.pre_vote_text = _("{server} did not count {voter}'s pre-vote, because {voter} had already "
-                         "replied: still {votes} of {needed} required pre-votes{old}."),
+                         "replied: still {tally}."),
       .rejection_text = _("{server} ignored {voter}'s rejection, because {voter} had already "
-                          "replied: still {votes} of {needed} required votes{old}."),
-      .pre_vote_rejection_text = _("{server} ignored {voter}'s rejection, because {voter} had "
-                                   "already replied: still {votes} of {needed} required "
-                                   "pre-votes{old}.")}},
+                          "replied: still {tally}."),
+      .pre_vote_rejection_text = _("{server} ignored {voter}'s rejection of a pre-vote, "
+                                   "because {voter} had already replied: still {tally}.")}},
     {CountVerdict::kNotAVoter, "not-a-voter", kPlain, kDetail, {Rule::kWinElection, kWaiting},
      _("{server} did not count {voter}'s vote: {voter} was not a voter in its configuration."),
      kMajority,
@@ -311,8 +308,7 @@ constexpr VerdictSpec<CountVerdict> kCountVerdicts[] = {
                                    "{term}: it was no longer a pre-candidate.")}},
     // Only a granted vote is set aside, so this row has no other wordings.
     {CountVerdict::kEmptyLog, "empty-log", kNotable, kDetail, {Rule::kWinElection, kWaiting},
-     _("{server} set {voter}'s vote aside, because {voter}'s log was empty: still {votes} of "
-       "{needed} required votes{old}."),
+     _("{server} set {voter}'s vote aside, because {voter}'s log was empty: still {tally}."),
      kNoRule,
      {.option = OptionName::kIgnoreEmptyVotes}},
 };

@@ -66,8 +66,8 @@ std::vector<Row> ElectionRows() {
          "This is an injected bug.",
          "§5.4.1", "§3.6.1"},
         {MakeNodeEvent(S1, joint), "vote-counted",
-         "S1 received S3's vote in term 2: 2 of 3 required votes in the new configuration, 1 of 2 "
-         "in the old.",
+         "S1 received S3's vote in term 2: 1 of the old voters (2 needed) and 2 of the new (3 "
+         "needed).",
          "§5.2", "§3.4"},
         {MakeNodeEvent(S1, own), "prevote-counted",
          "S1 counted its own pre-vote for term 2: 1 of 3 required pre-votes.", "", "§9.6"},

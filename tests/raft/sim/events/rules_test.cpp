@@ -239,7 +239,7 @@ bool AgreesOnVotes(const RuleStep& step, const Handled& in) {
     const std::uint64_t needed =
         in.Has(Bug::kHalfOfVotesWins) ? (voters.size() + 1) / 2 : voters.size() / 2 + 1;
     return won == (step.outcome == kPassed) && Shows(step, VotersText(in.before, voted)) &&
-           Shows(step, Text(count) + " of " + Text(needed));
+           Shows(step, Text(count) + (count > needed ? " votes (" : " of ") + Text(needed));
 }
 
 // Each of the next three returns nullopt for the rules that it does not cover.

@@ -277,7 +277,7 @@ void CheckMissingCopies(const Node& leader, Index index,
     CHECK(leader.commit_index() < index);
 }
 
-// `told` has the numbers of the sentence, which has none for a joint configuration.
+// `told` has the numbers of the sentence.
 void CheckLostMajority(const Cluster& cluster, const std::map<std::string, std::string>& told) {
     const auto is_up = [&](NodeId id) {
         return cluster.simulation().servers.Has(id) && cluster.server(id).up();
@@ -286,11 +286,15 @@ void CheckLostMajority(const Cluster& cluster, const std::map<std::string, std::
         const Configuration& own = server.node().configuration();
         if (server.up() && own.IsVoter(server.id())) CHECK_FALSE(MajorityAgrees(own, is_up));
     }
+    const auto is_told = [&](const std::vector<NodeId>& voters, const char* count,
+                             const char* all) {
+        return std::stoul(told.at(all)) == voters.size() &&
+               std::stol(told.at(count)) == std::ranges::count_if(voters, is_up);
+    };
     CHECK(std::ranges::any_of(cluster.servers(), [&](const Server& server) {
         const Configuration& own = server.node().configuration();
-        if (!told.contains("all")) return own.joint();
-        return std::stoul(told.at("all")) == own.voters.size() &&
-               std::stol(told.at("count")) == std::ranges::count_if(own.voters, is_up);
+        return told.contains("old") == own.joint() && is_told(own.voters, "count", "all") &&
+               (!own.joint() || is_told(own.outgoing_voters, "old", "old_all"));
     }));
 }
 
@@ -303,9 +307,9 @@ void CheckReason(const RecordedStep& step) {
         return why_not_test::MatchPattern("{before}" + pattern + "{after}", text, values);
     };
     const RunFact& main = step.facts.front();
-    if (main.Is<Acknowledged>() &&
-        (says("knew of {count} of the {needed} copies") ||
-         says("it had {old} of the {old_needed} old and {count} of the {needed} new"))) {
+    if (main.Is<Acknowledged>() && (says("knew of {count} of the {needed} copies") ||
+                                    says("was on {old} of the old voters ({old_needed} needed) and "
+                                         "{count} of the new ({needed} needed)"))) {
         CheckMissingCopies(step.after().server(main.peer).node(),
                            main.As<Acknowledged>()->match_index, values);
     } else if (main.Is<Appended>() && says("a retry of entry {index},")) {
@@ -316,8 +320,8 @@ void CheckReason(const RecordedStep& step) {
         CHECK(index < main.last_index);
         CHECK((original.client == retry.client && original.serial == retry.serial &&
                original.operation == retry.operation));
-    } else if (says("That left {count} of {all} voters up") ||
-               says("Too few servers were still up")) {
+    } else if (says("That left {old} of {old_all} old voters and {count} of {all} new voters up") ||
+               says("That left {count} of {all} voters up")) {
         CheckLostMajority(step.after(), values);
     } else if (main.Is<Committed>() && says("No follower knew")) {
         for (const Server& other : step.after().servers())
@@ -465,7 +469,8 @@ TEST_CASE("steps: in random runs, each change is told once, and each fact is tru
 
 TEST_CASE("steps: reasons that random runs seldom have are true") {
     CHECK(HasSubstring(AuditedCaptions("crash S5; crash S4; crash S3"), "2 of 5 voters up"));
-    CHECK(HasSubstring(AuditedCaptions("add S6; run 200ms"), "of the 3 old and 2 of the 4 new"));
+    CHECK(HasSubstring(AuditedCaptions("add S6; run 200ms"),
+                       "(3 needed) and 2 of the new (4 needed)"));
     CHECK(
         HasSubstring(AuditedCaptions("set client-sessions on; set client-retry on; register C1; "
                                      "run 50ms; cut S1 -> C1; put x 1; run 22ms; crash S1; run 2s"),
