@@ -345,10 +345,9 @@ class FactWording {
     FactText operator()(const facts::LeaderLearned& /*news*/) const {
         // A changed rule can make a server follow the leader of an earlier term.
         if (fact_.has_changed_rules) return {Say(_("{servers} followed {leader} in term {term}."))};
-        return {
-            .sentence = Say(_("{servers} learned that {leader} was the leader of term {term}.")),
-            .reason =
-                Rule(_("The leader's heartbeats keep its followers from starting an election."))};
+        return {.sentence = Say(_("{servers} recognized {leader} as the leader of term {term}.")),
+                .reason = Rule(
+                    _("The leader's heartbeats keep its followers from starting an election."))};
     }
 
     // ---- Logs ----

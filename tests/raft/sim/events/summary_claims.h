@@ -279,7 +279,7 @@ inline constexpr Claim kElectionClaims[] = {
     {"It had {count} of {all} votes, which is a majority", HasVotes},
     {"{servers}'s log differed from the new leader's", LogsDiffer},
     {"The logs of {servers} differed from the new leader's", LogsDiffer},
-    {"{servers} learned that {a} was the leader of term {term}",
+    {"{servers} recognized {a} as the leader of term {term}",
      [](const Scene& s) {
          return s.EachDid([&](const Scene& t, NodeId id) {
              return t.Of(id).leader() == s.a() && t.Of(id).current_term() == s.Number("term");
@@ -906,7 +906,7 @@ inline constexpr std::pair<const char*, const char*> kEchoes[] = {
     {"Servers vote", "voted for"},
     {"{a} is refused", "refused to vote for {a}|refused a pre-vote to {a}"},
     {"The vote is split", "split"},
-    {"{a} sends heartbeats", "{a} was the leader|followed {a}"},
+    {"{a} sends heartbeats", "{a} as the leader|followed {a}"},
     {"{a} stays leader", "{a} remained the leader"},
     {"{a} finds the match", "{a} lowered nextIndex"},
     {"{a} catches up", "to {a} again|{a} caught up|{a} received"},
