@@ -183,6 +183,14 @@ std::optional<Error> ReadExamScripts(const CommandLine& args, ExamOptions& optio
             return Error{raft::FormatText(_("{file}: {sentence}"),
                                           {{"file", path}, {"sentence", error->message}})};
         }
+        if (RecordsAnswers(loaded.value().kind)) {
+            ReportError(
+                raft::FormatText(
+                    _("{file} is a lesson: its questions may rely on earlier pages, messages or "
+                      "partitions, which an exam does not show. Check each question."),
+                    {{"file", path}}),
+                args.language());
+        }
     }
     return std::nullopt;
 }

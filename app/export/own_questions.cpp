@@ -12,6 +12,7 @@
 #include "raft/base/text.h"
 #include "raft/course/exam.h"
 #include "raft/course/practice/question_writer.h"
+#include "raft/course/script_pages.h"
 #include "raft/sim/cluster/given_state.h"
 #include "raft/sim/cluster/print.h"
 #include "raft/sim/events/translator.h"
@@ -103,9 +104,19 @@ Result<Question> ReadTexts(const Script& script, std::span<const Script::Line> l
     return question;
 }
 
+// Returns whether commitIndex would give away the answer to the question at `line_index`. The rule
+// is that of the question's page.
+bool HidesCommit(const Script& script, std::size_t line_index) {
+    constexpr auto kCommit = raft::sim::ScreenPart::kCommit;
+    const auto* const ask = script.lines[line_index].command.As<raft::sim::Question>();
+    if (ask == nullptr || std::ranges::count(ask->subjects, kCommit) == 0) return false;
+    const auto parts = raft::course::PartsAt(script, line_index);
+    return !parts || std::ranges::count(*parts, kCommit) == 0;
+}
+
 // Leaves out what says nothing: votedFor if nobody has voted, and commitIndex if it is 0
 // everywhere.
-std::vector<Column> ColumnsFor(const raft::sim::Cluster& cluster) {
+std::vector<Column> ColumnsFor(const raft::sim::Cluster& cluster, bool hides_commit) {
     bool has_vote = false;
     bool has_commit = false;
     for (const raft::sim::Server& server : cluster.servers()) {
@@ -114,7 +125,7 @@ std::vector<Column> ColumnsFor(const raft::sim::Cluster& cluster) {
     }
     std::vector<Column> columns = {Column::kRole, Column::kCurrentTerm};
     if (has_vote) columns.push_back(Column::kVotedFor);
-    if (has_commit) columns.push_back(Column::kCommitIndex);
+    if (has_commit && !hides_commit) columns.push_back(Column::kCommitIndex);
     return columns;
 }
 
@@ -134,9 +145,9 @@ std::string CommandOf(const raft::Entry& entry) {
 
 // Unless `stated` is empty, the table has only the values that it states, and all servers.
 Result<ServerTable> TableOf(const raft::sim::Cluster& cluster, std::span<const GivenServer> stated,
-                            const render::views::FigureSettings& settings,
+                            const render::views::FigureSettings& settings, bool hides_commit,
                             const Translator& translator) {
-    std::vector<Column> columns = ColumnsFor(cluster);
+    std::vector<Column> columns = ColumnsFor(cluster, hides_commit);
     if (!stated.empty()) {
         columns = {Column::kRole, Column::kCurrentTerm, Column::kVotedFor, Column::kCommitIndex};
         std::erase_if(columns, [&](Column column) {
@@ -311,7 +322,9 @@ Result<std::vector<raft::course::Question>> ReadOwnQuestions(const raft::sim::Sc
         }
         const auto stated =
             is_key ? raft::sim::StatesOf(cluster) : std::vector<raft::sim::GivenServer>();
-        const auto table = own_questions::TableOf(cluster, stated, settings, translator);
+        const bool hides_commit = own_questions::HidesCommit(script, line_index);
+        const auto table =
+            own_questions::TableOf(cluster, stated, settings, hides_commit, translator);
         if (!table.ok()) return at_line(table.error());
         for (raft::course::Question& question : added) question.figure = table.value();
         questions.insert(questions.end(), added.begin(), added.end());

@@ -94,6 +94,15 @@ for seed in 1 2; do exam -o "seed$seed.xml" --seed $seed --count 1; done
 exam -o large.xml --seed 1 --count 30 --variants 3
 [ "$(wc -c <large.xml)" -lt 2000000 ] || fail "the exam exceeds PHP's default upload limit"
 
+# ---- The questions of a lecture or a lesson ----
+
+exam -o lecture.json lecture-1 --count 0
+! grep -qE '"description":"S1: state Leader, currentTerm 1,[^"]*commitIndex' lecture.json ||
+    fail "the figure of a question about commit shows commitIndex"
+! grep -q 'struck out' lecture.json || fail "a question refers to marks that only its slide has"
+exam -o lesson.json lesson-03-terms --count 0
+grep -q 'earlier pages' said || fail "no warning about the questions of a lesson"
+
 # ---- Seeds and options ----
 
 for format in zip pdf; do
