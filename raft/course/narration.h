@@ -121,6 +121,7 @@ struct Narration {
     std::optional<RequestedAction> requested_action{};  // Only in state `kWaiting`.
     // Any other action on the cluster begins a side run; see `Narrator::LeavePage`.
     bool allows_side_run = false;
+    bool side_run_awaits_answer = false;  // Only the open question prevents one.
     LocalizedText text{};
     std::vector<sim::ScreenPart> subjects{};  // The parts of the picture that the page refers to.
     LocalizedText prompt{};                   // The question, or the task.
@@ -191,6 +192,12 @@ struct Narration {
 
     // Whether there is a page to show, or the way back from a side run.
     [[nodiscard]] bool is_shown() const { return state != State::kInactive || in_side_run; }
+    // The message for an action on the cluster that the page does not accept.
+    [[nodiscard]] MsgId WhyNoSideRun() const {
+        return side_run_awaits_answer
+                   ? _("The cluster cannot be changed until the answer is shown.")
+                   : _("The cluster cannot be changed on this page.");
+    }
     [[nodiscard]] bool has_left_page() const { return in_side_run && page_count > 0; }
     [[nodiscard]] bool IsAbout(sim::ScreenPart part) const {
         return std::ranges::count(subjects, part) > 0;

@@ -1093,6 +1093,8 @@ Narration Narrator::CurrentNarration() const {
         return narration;
     }
     narration.allows_side_run = AllowsSideRun();
+    narration.side_run_awaits_answer = !narration.allows_side_run && HasClusterForSideRun() &&
+                                       current_page().kind == Page::Kind::kQuestion;
     if (const auto* const cursor = PreviousPageCursor())
         narration.previous_page_time = cursor->position.at;
     // The text above a task describes the state before it.
@@ -1248,13 +1250,16 @@ bool Narrator::IsRequestedAction(const sim::Command& command, const sim::Cluster
     return action && IsSameAction(command, action->command, cluster);
 }
 
-bool Narrator::AllowsSideRun() const {
+bool Narrator::HasClusterForSideRun() const {
     if (pages_.empty() || Is<LookingAhead, LeftPage>()) return false;
     const Page& shown_page = pages_[ShownPageIndex()];
     const auto parts = PartsAt(script_, shown_page.end_line);
-    if (!shown_page.shows_cluster ||
-        (parts && std::ranges::count(*parts, sim::ScreenPart::kWaiting) > 0))
-        return false;
+    return shown_page.shows_cluster &&
+           (!parts || std::ranges::count(*parts, sim::ScreenPart::kWaiting) == 0);
+}
+
+bool Narrator::AllowsSideRun() const {
+    if (!HasClusterForSideRun()) return false;
     const Page& page = current_page();
     if (Is<Animation>() || page.kind == Page::Kind::kText || page.kind == Page::Kind::kEnd)
         return true;

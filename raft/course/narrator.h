@@ -49,7 +49,9 @@ class Narrator {
     [[nodiscard]] std::optional<sim::Position> side_run_start() const {
         return Is<LeftPage>() ? std::optional(As<LeftPage>()->start) : std::nullopt;
     }
-    // Returns whether the page shows a cluster, and neither a question nor a task is open.
+    // Returns whether the page shows a cluster that a side run could copy.
+    [[nodiscard]] bool HasClusterForSideRun() const;
+    // Returns whether it does, and neither a question nor a task is open.
     [[nodiscard]] bool AllowsSideRun() const;
     // Returns whether the page asks for an action, and `command` is that action.
     [[nodiscard]] bool IsRequestedAction(const sim::Command& command,

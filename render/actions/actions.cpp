@@ -719,7 +719,7 @@ MsgId DisabledReason(const View& view, const ActionSpec& spec) {
             return _("Not available in Present mode.");
     }
     if (view.InLesson() && spec.scope == ActionScope::kTasks && !view.StudentHasControl()) {
-        if (!view.AcceptsActions()) return _("The cluster cannot be changed on this page.");
+        if (!view.AcceptsActions()) return view.app_state.narration.WhyNoSideRun();
         if (spec.group != ActionGroup::kCluster)
             return _("Act on the cluster first, to start a run of your own.");
     }

@@ -362,8 +362,7 @@ raft::LocalizedText LessonPlayer::RejectionReason(const Command& command) const 
         if (command.Is<raft::sim::MakeCluster>() && !InLesson()) return {};
         if (command.Is<raft::sim::MakeCluster, raft::sim::Undo, raft::sim::Redo>())
             return _("Not available on this page.");
-        return narrator_.AllowsSideRun() ? raft::LocalizedText()
-                                         : _("The cluster cannot be changed on this page.");
+        return narrator_.AllowsSideRun() ? raft::LocalizedText() : narration().WhyNoSideRun();
     }
     if (command.Is<raft::sim::Redo>()) return _("Nothing to redo.");
     const bool allowed_in_task = KindOf(command) != raft::sim::CommandKind::kHistory ||
