@@ -101,7 +101,8 @@ std::string SituationText(const View& view) {
     if (std::string disruption = DisruptionSentence(view); !disruption.empty()) return disruption;
     const auto leader = view.cluster.leader();
     std::string advice = leader ? StalledPromotion(view, view.cluster.server(*leader).node()) : "";
-    return advice.empty() ? view.translator.Say(DescribeSituation(view.cluster)) : advice;
+    if (!advice.empty()) return advice;
+    return view.translator.Say(DescribeSituation(view.cluster, SettingsOf(view).hides_commands));
 }
 
 // Most frames of Play only move the messages, and need not examine the cluster again.

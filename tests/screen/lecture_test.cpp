@@ -129,6 +129,25 @@ void CheckWindowShowsExport(const std::string& id, Language language) {
     }
 }
 
+// Returns the captions of the first steps of a what-if on a slide, one per line.
+std::string WhatIfCaptions(const std::string& id, std::size_t slide, const std::string& actions) {
+    session::Workspace workspace(session::LoadBuiltin(id).value());
+    workspace.Narrate();
+    workspace.run().GoToPage(slide);
+    const session::LoadedScript what_if = ScriptOf(actions);
+    for (const auto& line : what_if.script.lines) workspace.Apply(line.command);
+    std::string text;
+    for (int i = 0; i < 12; ++i) {
+        workspace.FinishWork();
+        const raft::sim::StepCaption* const caption =
+            workspace.run().document().StepToTell().caption;
+        REQUIRE(caption != nullptr);
+        text += caption->sentence.english() + " " + caption->details.english() + "\n";
+        workspace.Apply(views::NarratorRequest{views::NarratorRequest::Kind::kNext});
+    }
+    return text;
+}
+
 }  // namespace
 
 TEST_CASE("lecture: a toast stays above the title of a slide") {
@@ -480,6 +499,39 @@ TEST_CASE("lecture: a side run shows the servers that its slide hides") {
     driver.DrawFrame();
     driver.DrawFrame();
     CHECK(Shows("S3"));
+}
+
+TEST_CASE("lecture: a what-if in joint consensus counts old and new voters separately") {
+    const std::string text = WhatIfCaptions("lecture-2", 22, "crash S4\ncrash S5");
+    CAPTURE(text);
+    CHECK(text.find("3 of 3 old voters and 1 of 3 new voters up") != text.npos);
+    CHECK(text.find("3 of the old voters (2 needed) and 1 of the new (2 needed)") != text.npos);
+}
+
+TEST_CASE("lecture: a what-if does not present the slide's leader as news") {
+    const std::string text = WhatIfCaptions("lecture-1", 21, "crash S1");
+    CAPTURE(text);
+    CHECK(text.find("the leader of term 2") == text.npos);
+}
+
+TEST_CASE("lecture: a what-if names no command that its slide hides") {
+    const std::string text = WhatIfCaptions("lecture-1", 31, "put y 9");
+    CAPTURE(text);
+    CHECK(text.find("x=") == text.npos);
+    CHECK(text.find("heard from S1 that y=9 had succeeded") != text.npos);
+}
+
+TEST_CASE("lecture: a question refuses a what-if only until its answer is shown, and says so") {
+    Talk talk;
+    talk.GoTo("5");
+    talk.Press(ImGuiKey_C);
+    CHECK(Shows("onthispage"));
+    talk.GoTo("3");
+    talk.Press(ImGuiKey_C);
+    CHECK(Shows("untiltheanswerisshown"));
+    talk.Press(ImGuiKey_PageDown);
+    talk.Press(ImGuiKey_C);
+    CHECK(talk.workspace.run().narration().has_left_page());
 }
 
 }  // namespace app::lecture_test

@@ -233,7 +233,9 @@ std::optional<StepCaption> Document::StepToTellAfter(EventId event) {
     const raft::sim::RoundTracker& rounds = cluster().rounds();
     feed_.milestones().Update(history_, recent_events());
     const raft::sim::RunFact* fact = nullptr;
+    const auto hidden = feed_.hidden_commands();
     for (const raft::sim::RunFact& missed : feed_.milestones().past()) {
+        if (hidden && hidden->Covers(missed)) continue;
         if (missed.event > event && UrgencyOf(missed) >= (fact != nullptr ? UrgencyOf(*fact) : 1))
             fact = &missed;
     }
@@ -241,7 +243,9 @@ std::optional<StepCaption> Document::StepToTellAfter(EventId event) {
         const raft::sim::Event* const cause = Find(fact->event);
         if (!IsUnderLoad(cluster()) ||
             (cause != nullptr && IsNotable(*cause, /*under_load=*/true))) {
-            const raft::sim::FactText text = DescribeFact(*fact);
+            raft::sim::RunFact told = *fact;
+            if (hidden) NameEntriesByIndex(told);
+            const raft::sim::FactText text = DescribeFact(told);
             return StepCaption{.sentence = text.sentence,
                                .details = text.explanation,
                                .event = fact->event,

@@ -136,7 +136,8 @@ const Event* EventFeed::Find(History& history, EventId id) {
 raft::sim::StepCaption EventFeed::DescribeStep(History& history, raft::sim::StepSize size) {
     milestones_.Update(history, recent_events_);
     const auto find_event = [&](EventId id) { return Find(history, id); };
-    return raft::sim::DescribeStep(history.cluster(), size, find_event, milestones_.past());
+    return raft::sim::DescribeStep(history.cluster(), size, find_event, milestones_.past(),
+                                   hidden_commands_);
 }
 
 }  // namespace app::session

@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <deque>
+#include <optional>
 #include <vector>
 
 #include "raft/sim/events/fact_log.h"
@@ -50,6 +51,11 @@ class EventFeed {
     // Returns the caption of the latest round or input. REQUIRES: the list is in sync.
     [[nodiscard]] raft::sim::StepCaption DescribeStep(raft::sim::History& history,
                                                       raft::sim::StepSize size);
+    // What captions leave out, until `Clear`.
+    [[nodiscard]] std::optional<raft::sim::HiddenCommands> hidden_commands() const {
+        return hidden_commands_;
+    }
+    void HideCommands(raft::sim::HiddenCommands hidden) { hidden_commands_ = hidden; }
 
     // Moves the cluster's new events into the list, or rebuilds it after a seek. The last `say`
     // text or violation among them becomes `notice`.
@@ -61,6 +67,7 @@ class EventFeed {
         recent_events_.Clear();
         page_cache_.Clear();
         milestones_.Invalidate();
+        hidden_commands_.reset();
     }
     // Declares the list up to date, so that past seeks do not trigger a rebuild.
     void MarkInSync(const raft::sim::History& history) {
@@ -74,6 +81,7 @@ class EventFeed {
     raft::sim::RecentEvents recent_events_{};
     EventPageCache page_cache_{};
     raft::sim::BranchMilestones milestones_{};
+    std::optional<raft::sim::HiddenCommands> hidden_commands_{};
     std::uint64_t jump_count_ = 0;    // `History::jump_count()` at the last sync.
     raft::sim::BranchId branch_ = 0;  // The branch that the list shows.
 };

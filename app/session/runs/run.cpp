@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "app/session/runs/time_spec.h"
 #include "app/session/scripts/link.h"
 #include "raft/base/text.h"
 #include "raft/json_trace/trace_replay.h"
@@ -130,6 +131,10 @@ std::unique_ptr<Run> Run::MakeSideRun() {
     auto side_run = std::make_unique<Run>(document_.CopyForSideRun(), true);
     side_run->lesson_.CopyFrom(lesson_);
     side_run->lesson_.LeavePage();
+    if (FigureSettingsHere(*side_run, raft::Language::kEnglish).hides_commands) {
+        const auto& requests = side_run->cluster().requests();
+        side_run->document_.feed().HideCommands({requests.empty() ? 0 : requests.back().id});
+    }
     // If the side run began on the way to the next page, that way starts over on return.
     if (lesson_.narrator().animation_end_position())
         lesson_.TurnPage({views::NarratorRequest::Kind::kBack});

@@ -13,10 +13,10 @@ namespace raft::sim {
 namespace {
 
 // Returns the name of an entry after the snapshot of `log`: "x=2", or else "entry 7".
-LocalizedText ShortNameOfEntry(const Log& log, Index index) {
+LocalizedText ShortNameOfEntry(const Log& log, Index index, bool hides_commands) {
     constexpr std::size_t kBytesMax = 18;
     const std::string content = PrintEntryContent(log.At(index));
-    if (log.At(index).command() != nullptr && content.size() <= kBytesMax)
+    if (!hides_commands && log.At(index).command() != nullptr && content.size() <= kBytesMax)
         return LocalizedText(content);
     return FormatText(_("entry {index}"), {{"index", index}});
 }
@@ -24,7 +24,7 @@ LocalizedText ShortNameOfEntry(const Log& log, Index index) {
 // Names the first entry that `leader` cannot commit for lack of a majority; empty if there is none.
 // A voter that it no longer reaches counts as far as it has the log, because its reply may be on
 // its way.
-LocalizedText StrandedEntry(const Simulation& sim, const Node& leader) {
+LocalizedText StrandedEntry(const Simulation& sim, const Node& leader, bool hides_commands) {
     const BugSet& bugs = leader.options().bugs;
     if (bugs.ChangesCommitQuorum() || bugs.Has(Bug::kMatchOwnLog, Bug::kMatchWhenSent)) return {};
     const Index last_index = leader.log().last_index();
@@ -35,7 +35,8 @@ LocalizedText StrandedEntry(const Simulation& sim, const Node& leader) {
                         AcknowledgedIndex(sim, leader.id(), id));
     });
     const Index index = std::max(reachable_index, leader.commit_index()) + 1;
-    return index <= last_index ? ShortNameOfEntry(leader.log(), index) : LocalizedText();
+    return index <= last_index ? ShortNameOfEntry(leader.log(), index, hides_commands)
+                               : LocalizedText();
 }
 
 // Returns the sentence for a fault that delays a leader with a majority; empty if it is none.
@@ -72,7 +73,7 @@ MsgId NoopSentence(LogReason reason, const Node& leader) {
 
 // Names an entry that a follower has beyond the end of the leader's log; empty if there is none. No
 // heartbeat deletes it, because step 3 of AppendEntries needs a conflict.
-LocalizedText LeftoverSentence(const Simulation& sim, const Node& leader) {
+LocalizedText LeftoverSentence(const Simulation& sim, const Node& leader, bool hides_commands) {
     const EntryId last = leader.log().last();
     for (const Progress& progress : leader.leading()->progress) {
         if (!sim.options.node.bugs.empty() || !sim.servers.Has(progress.id) ||
@@ -88,7 +89,7 @@ LocalizedText LeftoverSentence(const Simulation& sim, const Node& leader) {
                             "next write replaces it."),
                           {{"leader", PrintServer(leader.id())},
                            {"server", PrintServer(progress.id)},
-                           {"entry", ShortNameOfEntry(log, last.index + 1)}});
+                           {"entry", ShortNameOfEntry(log, last.index + 1, hides_commands)}});
     }
     return {};
 }
@@ -110,7 +111,8 @@ std::vector<NodeId> LatestCandidates(const Cluster& cluster) {
     return candidates;
 }
 
-LocalizedText SituationOfOneLeader(const Cluster& cluster, const Node& leader) {
+LocalizedText SituationOfOneLeader(const Cluster& cluster, const Node& leader,
+                                   bool hides_commands) {
     const Simulation& sim = cluster.simulation();
     const NodeId id = leader.id();
     const auto say = [&](const MsgId& text, FormatArg detail = {"", ""}) {
@@ -124,7 +126,7 @@ LocalizedText SituationOfOneLeader(const Cluster& cluster, const Node& leader) {
     if (!ReachesMajority(sim, id)) {
         const Diagnosis unheard = WhyUnheard(sim, id);
         const bool too_few_run = unheard.cause == StallCause::kTooFewRunning;
-        const LocalizedText entry = StrandedEntry(sim, leader);
+        const LocalizedText entry = StrandedEntry(sim, leader, hides_commands);
         if (!entry.empty()) {
             return say(too_few_run
                            ? _("Too few voters are running, so {leader} cannot commit {entry}.")
@@ -159,12 +161,13 @@ LocalizedText SituationOfOneLeader(const Cluster& cluster, const Node& leader) {
                            "know after the next write.")
                        : _("{leader} leads. It will commit {entry}, from an earlier term, along "
                            "with the next write."),
-                   {"entry", ShortNameOfEntry(leader.log(), index)});
+                   {"entry", ShortNameOfEntry(leader.log(), index, hides_commands)});
     }
     if (const MsgId text = DelayedCommitSentence(cause); !text.empty()) return say(text);
     if (const auto reason = leader.leading()->noop_reason; reason && !leader.CommittedOwnTerm())
         return say(NoopSentence(*reason, leader));
-    if (LocalizedText text = LeftoverSentence(sim, leader); !text.empty()) return text;
+    if (LocalizedText text = LeftoverSentence(sim, leader, hides_commands); !text.empty())
+        return text;
     const Configuration& configuration = leader.configuration();
     if (configuration.joint())
         return say(_("{leader} leads, and needs a majority of both the old and the new voters."));
@@ -183,7 +186,8 @@ LocalizedText SituationOfOneLeader(const Cluster& cluster, const Node& leader) {
 }
 
 // `leaders` are at least two, with the highest term first.
-LocalizedText SituationOfLeaders(const Cluster& cluster, const std::vector<const Node*>& leaders) {
+LocalizedText SituationOfLeaders(const Cluster& cluster, const std::vector<const Node*>& leaders,
+                                 bool hides_commands) {
     const Simulation& sim = cluster.simulation();
     const Node& latest = *leaders[0];
     const Node& other = *leaders[1];
@@ -212,7 +216,7 @@ LocalizedText SituationOfLeaders(const Cluster& cluster, const std::vector<const
                            : _("{n} leaders, and none can reach a majority."));
     }
     if (!are_two) return say(_("{n} leaders. Only {leader} can reach a majority."));
-    const LocalizedText entry = StrandedEntry(sim, other);
+    const LocalizedText entry = StrandedEntry(sim, other, hides_commands);
     if (entry.empty()) return say(_("Two leaders. Only {leader} can reach a majority."));
     return say(
         _("Two leaders. Only {leader} can reach a majority, so {other} cannot commit {entry}."),
@@ -250,7 +254,7 @@ LocalizedText SituationWithoutLeader(const Cluster& cluster) {
 
 }  // namespace
 
-LocalizedText DescribeSituation(const Cluster& cluster) {
+LocalizedText DescribeSituation(const Cluster& cluster, bool hides_commands) {
     if (cluster.is_draw_only()) return _("This state is only a drawing. It cannot be run.");
     std::vector<const Node*> leaders;
     for (const Server& server : cluster.servers()) {
@@ -265,9 +269,9 @@ LocalizedText DescribeSituation(const Cluster& cluster) {
                                           : _("{servers} each consider themselves the leader."),
                           {{"servers", ListOfServers(ids)}});
     }
-    if (leaders.size() == 1) return SituationOfOneLeader(cluster, *leaders.front());
+    if (leaders.size() == 1) return SituationOfOneLeader(cluster, *leaders.front(), hides_commands);
     std::ranges::stable_sort(leaders, std::greater(), &Node::current_term);
-    return SituationOfLeaders(cluster, leaders);
+    return SituationOfLeaders(cluster, leaders, hides_commands);
 }
 
 LocalizedText DescribeWaitForLeader(const Request& request) {

@@ -650,6 +650,27 @@ LocalizedText StepCaption::ElapsedText() const {
                       {{"time", time}, {"n", heartbeat_count}});
 }
 
+bool HiddenCommands::Covers(const RunFact& fact) const {
+    const RequestEvent* request = nullptr;
+    if (const auto* const answer = fact.As<facts::Answered>()) request = answer->reply.get();
+    if (const auto* const report = fact.As<facts::Reported>())
+        request = std::get_if<RequestEvent>(&report->event->body);
+    return request != nullptr && request->request_id <= last_setup_request;
+}
+
+void NameEntriesByIndex(RunFact& fact) {
+    using namespace facts;
+    if (!fact.Is<Messaged, Replicated, Committed, CommitLearned, Applied, HeldBack, Stuck,
+                 Overwritten, Crashed>() ||
+        fact.entries.empty())
+        return;
+    if (fact.last_index == 0) {
+        fact.first_index = fact.entries.front().id.index;
+        fact.last_index = fact.entries.back().id.index;
+    }
+    fact.entries.clear();
+}
+
 std::vector<RunFact> FactsOfStep(const Cluster& cluster, StepSize size, const FindEvent& find_event,
                                  std::span<const RunFact> milestones) {
     const StepEvents events = EventsOfStep(cluster, size);
@@ -666,7 +687,8 @@ std::vector<RunFact> FactsOfStep(const Cluster& cluster, StepSize size, const Fi
 }
 
 StepCaption DescribeStep(const Cluster& cluster, StepSize size, const FindEvent& find_event,
-                         std::span<const RunFact> milestones) {
+                         std::span<const RunFact> milestones,
+                         std::optional<HiddenCommands> hidden) {
     const Simulation& sim = cluster.simulation();
     const StepEvents events = EventsOfStep(cluster, size);
     const RoundTracker& rounds = cluster.rounds();
@@ -677,6 +699,10 @@ StepCaption DescribeStep(const Cluster& cluster, StepSize size, const FindEvent&
     StepCaption caption{.elapsed = end_time - start.at,
                         .heartbeat_count = CountHeartbeats(events, find_event)};
     StepFacts step = FactsOfStep(cluster, size, find_event, milestones);
+    if (hidden) {
+        std::erase_if(step, [&](const RunFact& fact) { return hidden->Covers(fact); });
+        std::ranges::for_each(step, NameEntriesByIndex);
+    }
     if (step.empty()) {
         caption.details = DescribeSilentTimer(sim, events, find_event);
         return caption;

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstddef>
+#include <optional>
 #include <span>
 #include <vector>
 
@@ -32,6 +33,16 @@ struct StepCaption {
     [[nodiscard]] LocalizedText ElapsedText() const;
 };
 
+// Says that the reader's picture shows no commands, as in a what-if on a slide that hides them.
+struct HiddenCommands {
+    RequestId last_setup_request = 0;  // The requests up to this one only prepared the picture.
+
+    // Returns whether `fact` is about one of those requests.
+    [[nodiscard]] bool Covers(const RunFact& fact) const;
+};
+// Makes `fact` refer to its entries by index. A fact that introduces a command keeps the name.
+void NameEntriesByIndex(RunFact& fact);
+
 // Returns the merged facts of the latest round or input of `cluster`, as far as that has run, with
 // the main change first. `milestones` are those of its `FactLog`; any after the cluster's last
 // event are ignored. Without them, the result lacks only what no single event shows.
@@ -42,6 +53,7 @@ struct StepCaption {
 // Words the same facts. It costs about as much as simulating the step, so a view should keep it.
 [[nodiscard]] StepCaption DescribeStep(const Cluster& cluster, StepSize size,
                                        const FindEvent& find_event,
-                                       std::span<const RunFact> milestones);
+                                       std::span<const RunFact> milestones,
+                                       std::optional<HiddenCommands> hidden = {});
 
 }  // namespace raft::sim
