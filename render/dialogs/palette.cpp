@@ -449,6 +449,19 @@ bool DrawPaletteRows(const View& view, Palette& palette, const std::vector<Palet
     return clicked;
 }
 
+// Lists the keys that do something on the selected `row`, which is null if there are no results.
+std::string PaletteKeys(const View& view, const PaletteRow* row) {
+    std::vector<std::string> keys;
+    if (row != nullptr) {
+        keys.emplace_back(view.Say(_("↑ ↓ select")));
+        if (!row->completion.empty()) keys.emplace_back(view.Say(_("Tab complete")));
+        if (row->intent || (row->action != nullptr && DisabledReason(view, *row->action).empty()))
+            keys.emplace_back(view.Say(_("Enter run")));
+    }
+    keys.emplace_back(view.Say(_("Esc close")));
+    return raft::Join(keys, "   ");
+}
+
 // Draws the footer with help for the selected row. Returns its top y.
 float DrawPaletteHelp(const View& view, const PaletteRow* row, const Rect& rect) {
     constexpr float kRowsMin = 3;
@@ -457,8 +470,7 @@ float DrawPaletteHelp(const View& view, const PaletteRow* row, const Rect& rect)
     const bool is_answer = row != nullptr && row->is_answer;
     const float size = is_answer ? theme.font_size.body : theme.font_size.tiny;
     const float line_height = theme.font_size.tiny * 1.4F;
-    canvas.Text({rect.min.x, rect.max.y - line_height / 2},
-                view.Say(_("↑ ↓ select   Tab complete   Enter run   Esc close")),
+    canvas.Text({rect.min.x, rect.max.y - line_height / 2}, PaletteKeys(view, row),
                 {theme.text_muted, theme.font_size.tiny});
     float top = rect.max.y - line_height - theme.spacing.small;
     if (row == nullptr) return top;

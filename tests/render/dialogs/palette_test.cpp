@@ -239,4 +239,12 @@ TEST_CASE("palette: a question gets an answer, even if it starts with a keyword"
     CHECK(OpenPalette("sttings").ShowsText("Settings"));
 }
 
+TEST_CASE("palette: the footer offers Enter only for a row that runs something") {
+    CHECK(OpenPalette("What happens to uncommitted entries?").ShowsText("Enter run"));
+    OpenPalette palette("How does Raft differ from Paxos and Multi-Paxos?");
+    CHECK(palette.ShowsText("Esc close"));
+    CHECK_FALSE(palette.ShowsText("Enter run"));
+    CHECK_FALSE(palette.ShowsText("Tab complete"));
+}
+
 }  // namespace render::views::palette_test
