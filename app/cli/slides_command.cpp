@@ -134,18 +134,17 @@ Result<int> WriteDeck(const exports::Deck& deck, const SlidesOptions& options,
         }
         if (signals.received()) return kExitInterrupted;
         written = exports::WriteFilesTogether(files);
-    } else {
-        const auto cancelled = [&] {
-            update_progress();
-            return signals.received();
-        };
-        const Result<std::string> bytes =
-            options.pptx()
-                ? exports::EncodePptx(deck, cancelled)
-                : exports::EncodePdf(exports::DrawDeckPages(deck, options.include_notes));
+    } else if (options.pptx()) {
+        exports::PptxExport job(deck);
+        while (!signals.received() && !job.Step()) update_progress();
         if (signals.received()) return kExitInterrupted;
-        if (!bytes.ok()) return Error{bytes.error()};
-        written = WriteFileAtomically(options.output_path, bytes.value());
+        if (!job.result().ok()) return Error{job.result().error()};
+        written = WriteFileAtomically(options.output_path, job.result().value());
+    } else {
+        const std::string bytes =
+            exports::EncodePdf(exports::DrawDeckPages(deck, options.include_notes));
+        if (signals.received()) return kExitInterrupted;
+        written = WriteFileAtomically(options.output_path, bytes);
     }
     if (!written.ok()) return Error{written.error()};
     return 0;

@@ -100,11 +100,7 @@ static Result<std::vector<OutputFile>> SlideFilesOf(session::Run& run,
     if (!deck.ok()) return Error{deck.error()};
     if (path.ends_with(".pdf"))
         return std::vector<OutputFile>{{path, EncodePdf(DrawDeckPages(deck.value(), false))}};
-    if (!path.ends_with(".pptx")) return MarkdownFiles(deck.value(), path);
-    if (const auto found = CheckPandoc(); !found.ok()) return Error{found.error()};
-    const auto bytes = EncodePptx(deck.value(), [] { return false; });
-    if (!bytes.ok()) return Error{bytes.error()};
-    return std::vector<OutputFile>{{path, bytes.value()}};
+    return MarkdownFiles(deck.value(), path);
 }
 
 static Result<Done> SaveFigureOrSlides(session::Run& run, const views::UiState& window_ui,
@@ -122,7 +118,29 @@ static Result<Done> SaveFigureOrSlides(session::Run& run, const views::UiState& 
     return WriteFilesTogether(files);
 }
 
-static Result<session::ClipExport> StartClip(session::Run& window, const views::UiState& window_ui,
+// Short enough for Cancel to respond, and long enough to outweigh drawing the window.
+static raft::Budget ExportBudget() {
+    const auto deadline = std::chrono::steady_clock::now() + std::chrono::milliseconds(100);
+    return {.should_yield = [deadline] { return std::chrono::steady_clock::now() >= deadline; }};
+}
+
+static Result<session::SlowExport> StartPptx(session::Run& run, const views::UiState& window_ui,
+                                             const views::ExportRequest& request) {
+    if (const auto found = CheckPandoc(); !found.ok()) return Error{found.error()};
+    auto deck = DrawDeckOf(run, window_ui, request.moments);
+    if (!deck.ok()) return Error{deck.error()};
+    const auto job = std::make_shared<PptxExport>(std::move(deck.value()));
+    return session::SlowExport([job, path = request.options.output_path]() -> Result<float> {
+        if (!job->Step(ExportBudget())) return job->progress().value_or(0);
+        if (!job->result().ok()) return Error{job->result().error()};
+        const OutputFile files[] = {{path, job->result().value()}};
+        if (const auto written = WriteFilesTogether(files); !written.ok())
+            return Error{written.error()};
+        return 1.0F;
+    });
+}
+
+static Result<session::SlowExport> StartClip(session::Run& window, const views::UiState& window_ui,
                                              const views::ExportRequest& request) {
     struct Clip {
         session::Workspace replay;
@@ -137,21 +155,25 @@ static Result<session::ClipExport> StartClip(session::Run& window, const views::
     if (!job.ok()) return Error{job.error()};
     clip->job = std::move(job.value());
     clip->job->OmitCompanions();
-    return session::ClipExport([clip]() -> Result<float> {
-        // Short enough for Cancel to respond, and long enough to outweigh drawing the window.
-        const auto deadline = std::chrono::steady_clock::now() + std::chrono::milliseconds(100);
-        const auto is_late = [deadline] { return std::chrono::steady_clock::now() >= deadline; };
-        if (!clip->job->Step({.should_yield = is_late}))
+    return session::SlowExport([clip]() -> Result<float> {
+        if (!clip->job->Step(ExportBudget()))
             return std::min(clip->job->progress().value_or(0), 0.99F);
         if (const auto& error = clip->job->error()) return *error;
         return 1.0F;
     });
 }
 
+static Result<session::SlowExport> StartClipOrPptx(session::Run& run,
+                                                   const views::UiState& window_ui,
+                                                   const views::ExportRequest& request) {
+    return request.options.video ? StartClip(run, window_ui, request)
+                                 : StartPptx(run, window_ui, request);
+}
+
 session::Platform DesktopPlatform() {
     return {.preview_figure = PreviewFigureOrSlides,
             .save_figure = SaveFigureOrSlides,
-            .start_clip = StartClip,
+            .start_export = StartClipOrPptx,
             .save_handout = SaveHandoutFiles,
             .can_write_pdf = true,
             .can_copy_images = CanCopyImages(),

@@ -331,22 +331,19 @@ std::string PptxLayout(bool has_two_columns) {
            "</p:spTree></p:cSld><p:clrMapOvr><a:masterClrMapping/></p:clrMapOvr></p:sldLayout>";
 }
 
-// Returns pandoc's input files. It takes the parts of its default presentation from pptx/ in the
-// data directory if they exist there, so one layout can be replaced without editing a ZIP archive.
-std::vector<OutputFile> PandocInput(const Deck& deck, const TemporaryFolder& folder,
-                                    const std::function<bool()>& cancelled) {
+// Returns pandoc's input files, except the figures. It takes the parts of its default presentation
+// from pptx/ in the data directory if they exist there, so one layout can be replaced without
+// editing a ZIP archive.
+std::vector<OutputFile> PandocInput(const Deck& deck, const TemporaryFolder& folder) {
     std::vector<OutputFile> files{
         {folder.PathOf("pptx/ppt/slideLayouts/slideLayout8.xml"), PptxLayout(false)},
         {folder.PathOf("pptx/ppt/slideLayouts/slideLayout4.xml"), PptxLayout(true)}};
     std::string text = PandocHeader(deck) + "---\n\n";
-    for (std::size_t i = 0; i < deck.slides.size() && !cancelled(); ++i) {
+    for (std::size_t i = 0; i < deck.slides.size(); ++i) {
         const Slide& slide = deck.slides[i];
         std::string body = PandocSubscripts(MarkdownPoints(slide));
         if (slide.content.bullet_points.empty()) {
             const std::string image = SlideImageName(deck, i, ".png");
-            Figure figure = slide.figure;
-            figure.width_mm = 170;  // About 2,000 pixels; pandoc scales it to the placeholder.
-            files.push_back({folder.PathOf(image), EncodeFigure(figure, FigureFormat::kPng)});
             // Alt text would become visible.
             body = "![](" + image + " " + PandocString(slide.figure.alt_text) + ")\n\n";
         }
@@ -464,6 +461,11 @@ std::optional<std::string> FinishPptx(const Deck& deck, std::string bytes) {
     return EncodeZip(*files);
 }
 
+Error PandocError(const std::string& why) {
+    return Error{
+        raft::FormatText(_("pandoc could not write the PowerPoint file: {why}"), {{"why", why}})};
+}
+
 }  // namespace
 
 Result<Done> CheckPandoc() {
@@ -482,33 +484,65 @@ Result<Done> CheckPandoc() {
           "PDF")};
 }
 
-Result<std::string> EncodePptx(const Deck& deck, const std::function<bool()>& cancelled) {
-    const TemporaryFolder folder;
-    if (const auto folder_status = folder.Check(); !folder_status.ok())
-        return Error{folder_status.error()};
-    const auto written = WriteFilesTogether(PandocInput(deck, folder, cancelled));
-    if (!written.ok()) return Error{written.error()};
-    Subprocess pandoc(
-        {.arguments = {"pandoc", "--from=markdown-smart", "--slide-level=2",
-                       "--data-dir=" + folder.path(), "--resource-path=" + folder.path(),
-                       "--output=" + folder.PathOf("deck.pptx"), folder.PathOf("deck.md")},
-         .stderr_fd = Subprocess::kPipe,
-         .new_process_group = true});
-    std::string error_text = pandoc.start_error().message();
-    if (!pandoc.start_error()) {
-        while ((pandoc.has_open_output_pipe() || !pandoc.exit_status()) && !cancelled())
-            pandoc.Poll();
-        const auto exit = pandoc.exit_status();
-        if ((exit ? *exit : pandoc.Kill()).ok()) {
-            auto bytes = folder.Read("deck.pptx");
-            if (!bytes.ok()) return bytes;
-            if (auto finished = FinishPptx(deck, std::move(bytes.value())))
-                return std::move(*finished);
-        }
-        error_text = pandoc.stderr_buffer().substr(0, pandoc.stderr_buffer().find('\n'));
+PptxExport::PptxExport(Deck deck) : deck_(std::move(deck)) {
+    if (const auto created = folder_.Check(); !created.ok()) {
+        result_ = Error{created.error()};
+    } else {
+        input_files_ = PandocInput(deck_, folder_);
     }
-    return Error{raft::FormatText(_("pandoc could not write the PowerPoint file: {why}"),
-                                  {{"why", error_text}})};
+}
+
+PptxExport::~PptxExport() {
+    // Pandoc must have ended before its folder is removed.
+    if (pandoc_ && !pandoc_->start_error() && !pandoc_->exit_status()) pandoc_->Kill();
+}
+
+std::optional<float> PptxExport::progress() const {
+    constexpr float kShareOfFigures = 0.9F;  // Pandoc does not report its progress.
+    if (result_) return 1.0F;
+    return kShareOfFigures * static_cast<float>(drawn_count_) /
+           static_cast<float>(deck_.slides.size());
+}
+
+void PptxExport::RunSlice(std::int64_t /*events*/) {
+    if (drawn_count_ < deck_.slides.size()) return DrawNextFigure();
+    if (!pandoc_) return StartPandoc();
+    if (pandoc_->has_open_output_pipe() || !pandoc_->exit_status()) return pandoc_->Poll();
+    result_ = ReadOutput();
+}
+
+void PptxExport::DrawNextFigure() {
+    const std::size_t index = drawn_count_++;
+    if (!deck_.slides[index].content.bullet_points.empty()) return;
+    Figure figure = deck_.slides[index].figure;
+    figure.width_mm = 170;  // About 2,000 pixels; pandoc scales it to the placeholder.
+    input_files_.push_back({folder_.PathOf(SlideImageName(deck_, index, ".png")),
+                            EncodeFigure(figure, FigureFormat::kPng)});
+}
+
+void PptxExport::StartPandoc() {
+    if (const auto written = WriteFilesTogether(input_files_); !written.ok()) {
+        result_ = Error{written.error()};
+        return;
+    }
+    pandoc_.emplace(Subprocess::Options{
+        .arguments = {"pandoc", "--from=markdown-smart", "--slide-level=2",
+                      "--data-dir=" + folder_.path(), "--resource-path=" + folder_.path(),
+                      "--output=" + folder_.PathOf("deck.pptx"), folder_.PathOf("deck.md")},
+        .stderr_fd = Subprocess::kPipe,
+        .new_process_group = true});
+    if (pandoc_->start_error()) result_ = PandocError(pandoc_->start_error().message());
+}
+
+Result<std::string> PptxExport::ReadOutput() {
+    if (pandoc_->Wait().ok()) {
+        auto bytes = folder_.Read("deck.pptx");
+        if (!bytes.ok()) return bytes;
+        if (auto finished = FinishPptx(deck_, std::move(bytes.value())))
+            return std::move(*finished);
+    }
+    const std::string& errors = pandoc_->stderr_buffer();
+    return PandocError(errors.substr(0, errors.find('\n')));
 }
 
 std::vector<OutputFile> MarkdownFiles(const Deck& deck, const std::string& folder) {

@@ -1,23 +1,46 @@
 // Encodes a deck of slides as PDF, as PowerPoint, or as a folder of SVG and Markdown files.
 #pragma once
 
-#include <functional>
+#include <optional>
 #include <string>
 #include <vector>
 
 #include "app/export/output_files.h"
 #include "app/export/slides.h"
+#include "app/os/subprocess.h"
+#include "raft/base/job.h"
 
 namespace app::exports {
 
-// Returns an error that says what to install, unless a pandoc that `EncodePptx` can use is in PATH.
+// Returns an error that says what to install, unless a pandoc that `PptxExport` can use is in PATH.
 [[nodiscard]] Result<Done> CheckPandoc();
 
-// Returns a PowerPoint file, which pandoc writes. Titles, captions and notes are editable text, and
-// figures are PNG images. `cancelled` is called regularly; if it returns true, the result is an
-// error. No temporary file remains.
-[[nodiscard]] Result<std::string> EncodePptx(const Deck& deck,
-                                             const std::function<bool()>& cancelled);
+// Makes a PowerPoint file, which pandoc writes. Titles, captions and notes are editable text, and
+// figures are PNG images. A slice draws one figure, or waits briefly for pandoc. The destructor
+// stops pandoc, and no temporary file remains.
+class PptxExport final : public raft::Job {
+  public:
+    explicit PptxExport(Deck deck);
+    ~PptxExport() override;
+
+    [[nodiscard]] std::optional<float> progress() const override;
+    // The contents of the file. REQUIRES: the job has run to its end.
+    [[nodiscard]] const Result<std::string>& result() const { return *result_; }
+
+  private:
+    [[nodiscard]] bool has_work() const override { return !result_; }
+    void RunSlice(std::int64_t events) override;
+    void DrawNextFigure();
+    void StartPandoc();
+    [[nodiscard]] Result<std::string> ReadOutput();
+
+    Deck deck_;
+    TemporaryFolder folder_{};
+    std::vector<OutputFile> input_files_{};
+    std::size_t drawn_count_ = 0;
+    std::optional<Subprocess> pandoc_{};
+    std::optional<Result<std::string>> result_{};
+};
 
 // Returns the files for `folder`: slide-NN.svg for each figure, marp.md, quarto.qmd, and reveal.md
 // with the page reveal.html that shows it. The last is their manifest.

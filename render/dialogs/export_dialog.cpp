@@ -1225,12 +1225,12 @@ class ExportSheet {
                                                  : range_.preview.alt_text);
     }
 
-    // Adds the path and its buttons, or a clip's progress and Cancel.
+    // Adds the path and its buttons, or an export's progress and Cancel.
     void AddSaving() {
-        if (const auto progress = ui_.clip_progress) {
+        if (const auto progress = ui_.export_progress) {
             form_.Progress(*progress);
             return form_.Actions(
-                {{Form::kCancelId, _("Cancel"), [&] { view_.PostIntent(CancelClip{}); }}});
+                {{Form::kCancelId, _("Cancel"), [&] { view_.PostIntent(CancelExport{}); }}});
         }
         form_.NewLine();
         const bool can_copy = view_.app_state.can_copy_images && !is_clip() && !is_slides();
@@ -1257,9 +1257,9 @@ class ExportSheet {
     }
 
     void AddStatus() {
-        if (const auto progress = ui_.clip_progress) {
+        if (const auto progress = ui_.export_progress) {
             return form_.Note(
-                view_.translator.Say(_("Drawing the clip: {percent}%"),
+                view_.translator.Say(_("Exporting: {percent}%"),
                                      {{"percent", std::to_string(std::lround(*progress * 100))}}));
         }
         // The next file gets a name of its own, unless the user has typed one.
@@ -1301,7 +1301,7 @@ class ExportSheet {
 }  // namespace
 
 void OpenExportDialog(const View& view) {
-    if (!view.ui.clip_progress) {
+    if (!view.ui.export_progress) {
         ProposeExportPath(view);
         view.ViewState<ExportDialog>().saved_request.reset();
     }

@@ -390,8 +390,8 @@ struct ExportRequest {
     bool operator==(const ExportRequest&) const = default;
 };
 
-// Writes `ExportOptions::output_path`. A notice reports the result. A clip takes many frames; see
-// `UiState::clip_progress`.
+// Writes `ExportOptions::output_path`. A notice reports the result. A clip or a PowerPoint
+// file takes many frames; see `UiState::export_progress`.
 struct SaveExport {
     ExportRequest request{};
 
@@ -422,8 +422,8 @@ struct PrintSheet {
 
     bool operator==(const PrintSheet&) const = default;
 };
-// Stops exporting a clip. Nothing is written.
-struct CancelClip {};
+// Stops the running export. Nothing is written.
+struct CancelExport {};
 
 // Opens the folder that contains `UiState::last_export_path`.
 struct ShowExportFolder {};
@@ -539,7 +539,7 @@ struct SteerWhatIf {
 
 using AppIntent =
     std::variant<SaveScript, Confirm, HandIn, SaveExport, CopyFigure, SaveExportScript, SaveHandout,
-                 PrintSheet, CancelClip, ShowExportFolder, RecordVideo, CopyLink, ShowQrCode,
+                 PrintSheet, CancelExport, ShowExportFolder, RecordVideo, CopyLink, ShowQrCode,
                  ExportPackage, OpenState, EditStep, EditLecture, AddToLecture, ShareScript,
                  ActOnDemo, SteerWhatIf>;
 

@@ -341,8 +341,9 @@ struct UiState {
     raft::LocalizedText
         hand_in_confirmation{};      // Says where the lesson was saved; empty if it was not.
     std::string last_export_path{};  // The file that was exported last, or empty.
-    // While a clip is being exported, the fraction that is done. Set by the app.
-    std::optional<float> clip_progress{};
+    // While a clip or a PowerPoint file is being exported, the fraction that is done. Set by the
+    // app.
+    std::optional<float> export_progress{};
     // The next frame has no menu, tooltip or toast. The app saves it, and then clears this.
     bool captures_frame = false;
     bool copies_captured_frame = false;  // It goes to the clipboard, and not to a file.

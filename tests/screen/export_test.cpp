@@ -85,7 +85,7 @@ struct ExportFixture {
         Click("CopySavescript");
         command = ImGui::GetClipboardText();
         Click("Save");
-        while (ui.clip_progress) driver.DrawFrame();
+        while (ui.export_progress) driver.DrawFrame();
         Settle();
         REQUIRE_MESSAGE(folder.Names() == Lines{file},
                         workspace.run().document().notice().text.english());
@@ -305,9 +305,9 @@ TEST_CASE_FIXTURE(ExportFixture, "export: the command reproduces a clip") {
 
 TEST_CASE_FIXTURE(ExportFixture, "export: a clip shows its progress, and Cancel writes nothing") {
     for (const char* const choice : {"Clip", "60s", "Save"}) Click(choice);
-    CHECK(FindFrameText("Drawingtheclip"));
+    CHECK(FindFrameText("Exporting:"));
     Click("Cancel");
-    CHECK_FALSE(ui.clip_progress);
+    CHECK_FALSE(ui.export_progress);
     CHECK(FindFrameText("Theexportwascancelled"));
     CHECK(folder.Names().empty());
 }
@@ -447,5 +447,25 @@ TEST_CASE_FIXTURE(ExportFixture, "export: partial positions apply only if the co
     };
     CHECK((figure_with("0.1:0.9") != figure_with("0.9:0.1")));
 }
+
+#ifdef __linux__
+TEST_CASE_FIXTURE(ExportFixture, "export: a PowerPoint file shows its progress, and has Cancel") {
+    constexpr const char* kSlowPandoc =
+        "#!/bin/sh\n[ \"$1\" = --version ] && echo pandoc 3.0 || sleep 60\n";
+    REQUIRE(WriteFileAtomically("pandoc", kSlowPandoc).ok());
+    std::filesystem::permissions("pandoc", std::filesystem::perms::owner_all);
+    const std::string path = Environment("PATH");
+    setenv("PATH", (".:" + path).c_str(), 1);
+    for (const char* const choice : {"Slides", "PPTXMarkdown", "Save"}) {
+        Click(choice);
+        Settle();  // A frame in which the preview enlarges the font atlas cannot be read.
+    }
+    CHECK(FindFrameText("Exporting:"));
+    Click("Cancel");
+    setenv("PATH", path.c_str(), 1);
+    CHECK_FALSE(ui.export_progress);
+    CHECK(folder.Names() == Lines{"pandoc"});
+}
+#endif
 
 }  // namespace app::export_test

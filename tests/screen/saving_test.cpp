@@ -328,10 +328,10 @@ TEST_CASE("quitting: it asks while a clip is being exported, and not afterwards"
     window.Do("run 1s");
     for (const char* const label : {"Share", "Exportafigure", "Clip", "60s", "Save"})
         window.Click(label);
-    REQUIRE(window.ui.clip_progress.has_value());
+    REQUIRE(window.ui.export_progress.has_value());
     session::RequestQuit(window.workspace, window.ui);  // As the window's close button does.
     CHECK(window.asks());
-    while (window.ui.clip_progress) window.driver.DrawFrame(0);
+    while (window.ui.export_progress) window.driver.DrawFrame(0);
     CHECK_FALSE(window.asks());
     CHECK(window.Quit());
 }
@@ -342,9 +342,9 @@ TEST_CASE("saving: a clip does not replace a file that has appeared during its e
     const std::string path = window.workspace.run().document().SuggestedPath(".gif");
     for (const char* const label : {"Share", "Exportafigure", "Clip", "60s", "Save"})
         window.Click(label);
-    REQUIRE(window.ui.clip_progress.has_value());
+    REQUIRE(window.ui.export_progress.has_value());
     REQUIRE(WriteFileAtomically(path, "of another window").ok());
-    while (window.ui.clip_progress) window.driver.DrawFrame(0);
+    while (window.ui.export_progress) window.driver.DrawFrame(0);
     window.Settle();
     CHECK((ReadWholeFile(path).value() == "of another window"));
     CHECK(FindFrameText("exportwasstopped").has_value());

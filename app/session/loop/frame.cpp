@@ -493,7 +493,7 @@ views::AppState AppStateOf(Run& run, const views::UiState& ui, const Platform& p
         .has_web_address = LinkBaseUrl(ui).starts_with("http"),
         .has_authored_steps = HasAuthoredSteps(run),
         .can_write_pdf = platform.can_write_pdf,
-        .can_export_clips = platform.start_clip != nullptr,
+        .can_export_clips = platform.start_export != nullptr,
         .can_copy_images = platform.can_copy_images,
         .can_show_folders = platform.show_folder_of != nullptr,
         .title = run.script().title,
@@ -704,15 +704,15 @@ FileToReplace CurrentVersionOf(const std::string& path) {
             std::filesystem::file_size(path, error)};
 }
 
-// The clip that is being exported, while `UiState::clip_progress` is set.
-struct RunningClip {
-    ClipExport advance{};
+// The file that is being exported, while `UiState::export_progress` is set.
+struct RunningExport {
+    SlowExport advance{};
     FileToReplace file{};  // At the start of the export.
 };
 
-void EndClip(views::UiState& ui) {
-    ui.view_state.Of<RunningClip>() = {};
-    ui.clip_progress.reset();
+void EndExport(views::UiState& ui) {
+    ui.view_state.Of<RunningExport>() = {};
+    ui.export_progress.reset();
 }
 
 void Ask(views::UiState& ui, views::Confirmation confirmation) {
@@ -732,26 +732,26 @@ void ReportExport(Workspace& workspace, views::UiState& ui, const std::string& p
         workspace.run().document().MarkNoticeOutdated();
 }
 
-void AdvanceClip(Workspace& workspace, views::UiState& ui) {
-    if (!ui.clip_progress) return;
-    const RunningClip& clip = ui.view_state.Of<RunningClip>();
-    const std::string& path = clip.file.path;
+void AdvanceExport(Workspace& workspace, views::UiState& ui) {
+    if (!ui.export_progress) return;
+    const RunningExport& running = ui.view_state.Of<RunningExport>();
+    const std::string& path = running.file.path;
     // Another window may have proposed the same name, and finished first.
     std::error_code error;
     const bool is_taken =
-        std::filesystem::is_regular_file(path, error) && CurrentVersionOf(path) != clip.file;
+        std::filesystem::is_regular_file(path, error) && CurrentVersionOf(path) != running.file;
     const Result<float> progress =
-        !is_taken ? clip.advance()
+        !is_taken ? running.advance()
                   : Error{raft::FormatText(_("The export was stopped, because {path} was written "
                                              "elsewhere meanwhile. Choose another name."),
                                            {{"path", ShownPath(path)}})};
     if (progress.ok() && progress.value() < 1) {
-        ui.clip_progress = progress.value();
+        ui.export_progress = progress.value();
         return;
     }
     ReportExport(workspace, ui, path,
                  progress.ok() ? Result<Done>(Done{}) : Error{progress.error()});
-    EndClip(ui);
+    EndExport(ui);
     // That question says that the export is still running.
     if (ui.confirmation.intent.Is<views::Quit>()) ui.Close(views::Dialog::kConfirmation);
 }
@@ -929,14 +929,14 @@ struct Dispatcher {
         path = FullPath(path, "");
         Run& shown = workspace.run();
         if (!MayWrite(path, save)) return;
-        if (!request.options.video) {
+        if (!request.options.video && !path.ends_with(".pptx")) {
             if (platform.save_figure)
                 ReportExport(workspace, ui, path, platform.save_figure(shown, ui, request));
-        } else if (platform.start_clip) {
-            auto clip = platform.start_clip(shown, ui, request);
-            if (!clip.ok()) return ReportExport(workspace, ui, path, Error{clip.error()});
-            ui.view_state.Of<RunningClip>() = {std::move(clip.value()), CurrentVersionOf(path)};
-            ui.clip_progress = 0;
+        } else if (platform.start_export) {
+            auto job = platform.start_export(shown, ui, request);
+            if (!job.ok()) return ReportExport(workspace, ui, path, Error{job.error()});
+            ui.view_state.Of<RunningExport>() = {std::move(job.value()), CurrentVersionOf(path)};
+            ui.export_progress = 0;
         }
     }
     void Handle(const views::CopyFigure& copy) const {
@@ -975,8 +975,8 @@ struct Dispatcher {
                              {{"path", raft::LocalizedText(path)}});
         ui.toast_text = (written.ok() ? message : written.error()).In(ui.language);
     }
-    void Handle(views::CancelClip /*intent*/) const {
-        EndClip(ui);
+    void Handle(views::CancelExport /*intent*/) const {
+        EndExport(ui);
         workspace.Notify({_("The export was cancelled.")});
     }
     void Handle(views::ShowExportFolder /*intent*/) const {
@@ -1114,8 +1114,8 @@ std::optional<views::Confirmation> QuestionBeforeQuit(const Workspace& workspace
     views::Confirmation question{
         .title = _("Quit Raftarium?"), .button_label = _("Quit"), .intent = views::Quit{}};
     std::vector<raft::LocalizedText>& reasons = question.paragraphs;
-    if (ui.clip_progress)
-        reasons.emplace_back(_("A clip is still being exported. Quitting cancels the export."));
+    if (ui.export_progress)
+        reasons.emplace_back(_("A file is still being exported. Quitting cancels the export."));
     const bool autosaves = workspace.recent().store() && workspace.save_error().empty();
     const Work* const edited =
         workspace.work().has_unsaved_edit()
@@ -1250,7 +1250,7 @@ void RunFrame(Workspace& workspace, views::UiState& ui, const render::UiFonts& f
     if (ui.page != views::Page::kWhatIf || ui.compare_right_branch) KeepWhatIfRun(workspace, ui);
     workspace.comparison().Advance(workspace.run().history(), ui);
     workspace.analyses().Advance(ui);
-    AdvanceClip(workspace, ui);
+    AdvanceExport(workspace, ui);
     const render::Theme theme = views::ThemeFor(ui, render::FromImgui(ImGui::GetIO().DisplaySize));
     render::ApplyStyle(theme);
     views::AppState app_state = AppStateOf(workspace, ui, ui, platform);

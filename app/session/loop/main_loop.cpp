@@ -172,7 +172,7 @@ bool MainLoop::is_animating() const {
     const bool is_playing =
         workspace_.run().playing() && ui_.page == views::Page::kSession && !ui_.is_screen_blank;
     return settle_frames_left_ > 0 || is_playing || workspace_.run().document().is_stepping() ||
-           ui_.needs_another_frame || zoom_.is_animating() || ui_.clip_progress;
+           ui_.needs_another_frame || zoom_.is_animating() || ui_.export_progress;
 }
 
 std::optional<double> MainLoop::seconds_until_frame() const {

@@ -17,9 +17,9 @@ class PackagePlayer;
 class Run;
 class Workspace;
 
-// Each call draws a little more of a clip. Returns the fraction that is done, which is 1 once the
+// Each call does a little more of the work. Returns the fraction that is done, which is 1 once the
 // file has been written. Destroying it earlier cancels the export.
-using ClipExport = std::function<Result<float>()>;
+using SlowExport = std::function<Result<float>()>;
 
 // Returns whether the file at `path` may be written now. If not, the user is told or asked.
 using MayWritePath = std::function<bool(const std::string& path)>;
@@ -27,14 +27,14 @@ using MayWritePath = std::function<bool(const std::string& path)>;
 // The layers above app/session/ fill this in. An empty function means that the service is
 // unavailable. A result that is not returned is reported as the run's notice.
 struct Platform {
-    // Draws and saves a figure or slides.
+    // Draws and saves a figure, or slides as PDF or Markdown.
     std::function<views::FigurePreview(Run&, const views::UiState&, const views::ExportRequest&)>
         preview_figure{};
     std::function<Result<Done>(Run&, const views::UiState&, const views::ExportRequest&)>
         save_figure{};
-    // Plans a clip, which the result then draws and saves.
-    std::function<Result<ClipExport>(Run&, const views::UiState&, const views::ExportRequest&)>
-        start_clip{};
+    // Plans a clip or a PowerPoint file, which the result then draws and saves.
+    std::function<Result<SlowExport>(Run&, const views::UiState&, const views::ExportRequest&)>
+        start_export{};
     // Saves a handout, unless one of its files may not be written. Returns the path to show to the
     // user, or "" in that case.
     std::function<Result<std::string>(const views::Handout&, const MayWritePath&)> save_handout{};
