@@ -18,6 +18,7 @@
 #include "app/session/runs/time_spec.h"
 #include "app/session/workspace/authoring.h"
 #include "raft/base/text.h"
+#include "raft/course/script_pages.h"
 #include "raft/sim/cluster/print.h"
 #include "raft/sim/events/describe.h"
 #include "raft/sim/events/summary.h"
@@ -993,6 +994,40 @@ Result<Section> DrawSection(std::span<const SlideStep> steps, const DeckPart& pa
     return section;
 }
 
+// Returns whether `step` lists the choices of a question, and the next step is not its answer.
+bool LacksAnswerSlide(const SlideStep& step) {
+    const raft::course::Narration page = step.run->narration();
+    return !page.slide.title.empty() && !page.choices.empty() &&
+           !raft::course::ExplainedNext(step.run->script().script, step.end_line);
+}
+
+// Sets the layout of `slide`, and the drawing of its figure, from its content.
+void DrawSlideParts(Slide& slide, raft::Language language, SlideText& slide_text) {
+    slide.layout = views::DrawWholeSlide(slide_text.context(), *slide_text.NewDrawing(kSlideSize),
+                                         slide.content, language);
+    if (!slide.content.bullet_points.empty()) return;
+    const Rect box = FigureBoxOf(slide.content);
+    const Figure blank = slide_text.Blank(box.max - box.min);
+    slide.figure.drawing = blank.drawing;
+    slide.figure.width_mm = blank.width_mm;
+    views::DrawSlideFigure(slide_text.context(), *blank.drawing, slide.content, language,
+                           blank.drawing->area());
+}
+
+std::size_t LastNumberOf(const Deck& deck) {
+    return deck.slides.empty() ? 0 : deck.slides.back().content.number;
+}
+
+// Repeats the last slide, that of `step`, with its right choices marked. As in Present mode, it
+// keeps its number. REQUIRES: `RevealAnswer(step)` has been called.
+void RepeatWithAnswer(const SlideStep& step, SlideText& slide_text, Deck& deck) {
+    Slide slide = deck.slides.back();
+    slide.content.choices = SlideTextsOf(step, slide_text, deck.language).choices;
+    if (std::ranges::none_of(slide.content.choices, &views::SlideChoice::is_marked)) return;
+    DrawSlideParts(slide, deck.language, slide_text);
+    deck.slides.push_back(std::move(slide));
+}
+
 // Appends the slides of steps that have the same layout.
 Result<Done> AddSection(std::span<const SlideStep> steps, const DeckPart& part,
                         const DeckOptions& options, SlideText& slide_text, Deck& deck) {
@@ -1003,18 +1038,11 @@ Result<Done> AddSection(std::span<const SlideStep> steps, const DeckPart& part,
     const std::size_t section_index =
         deck.slides.empty() ? 0 : deck.slides.back().cluster_section_index + 1;
     for (std::size_t i = 0; i < steps.size(); ++i) {
+        const std::size_t number = LastNumberOf(deck) + 1;
         Slide& slide = deck.slides.emplace_back(
             Slide{.content = section.slides[i], .cluster_section_index = section_index});
-        slide.content.number = deck.slides.size();
-        slide.layout =
-            views::DrawWholeSlide(slide_text.context(), *slide_text.NewDrawing(kSlideSize),
-                                  slide.content, options.language);
-        if (slide.content.bullet_points.empty()) {
-            const Rect box = FigureBoxOf(slide.content);
-            slide.figure = slide_text.Blank(box.max - box.min);
-            views::DrawSlideFigure(slide_text.context(), *slide.figure.drawing, slide.content,
-                                   options.language, slide.figure.drawing->area());
-        }
+        slide.content.number = number;
+        DrawSlideParts(slide, options.language, slide_text);
         slide.figure.title = slide.content.title;
         slide.figure.alt_text = section.alt_texts[i];
         if (!slide.content.choices.empty())
@@ -1022,9 +1050,20 @@ Result<Done> AddSection(std::span<const SlideStep> steps, const DeckPart& part,
                 " " + steps[i]
                           .TranslatorFor(options.language)
                           .Relabel(ChoicesText(steps[i].run->narration(), options.language));
+        const bool lacks_answer = LacksAnswerSlide(steps[i]);
         slide.speaker_notes = NotesOf(steps[i], section.alt_texts[i], options.language);
+        if (lacks_answer) RepeatWithAnswer(steps[i], slide_text, deck);
     }
     return Done{};
+}
+
+// Returns whether the choices on the slide of `step`, a question or its answer, must not take room
+// from the slides around it. A single view has room to spare, and stays in place for the answer.
+bool NeedsOwnLayout(const SlideStep& step, const DeckPart& part) {
+    const raft::course::Narration page = step.run->narration();
+    if (page.slide.title.empty()) return false;
+    const bool has_choices = !page.choices.empty() || !page.judged_answer.choices.empty();
+    return LacksAnswerSlide(step) || (has_choices && OwnViews(step, part).size() != 1);
 }
 
 // Returns whether two steps can share a layout: they show the same cluster in the same way.
@@ -1043,6 +1082,7 @@ bool InSameSection(const SlideStep& previous, const SlideStep& next, const DeckP
         return !step.run->narration().slide.bullet_points.empty();
     };
     return is_text_slide(previous) == is_text_slide(next) &&
+           NeedsOwnLayout(previous, part) == NeedsOwnLayout(next, part) &&
            previous.run->narration().slide.view_id == next.run->narration().slide.view_id &&
            OwnViews(previous, part) == OwnViews(next, part);
 }
@@ -1072,7 +1112,7 @@ Result<Done> AddPart(const PartPlan& plan, const DeckOptions& options, std::size
     std::size_t previous_number = 0;
     for (const std::size_t number : plan.step_numbers) {
         if (options.on_progress)
-            options.on_progress(deck.slides.size() + section.size() + 1, slide_count);
+            options.on_progress(LastNumberOf(deck) + section.size() + 1, slide_count);
         auto step = GoToStep(plan.part.script, plan.step_list, number, plan.step_numbers.size(),
                              options.language);
         if (!step.ok()) return Error{step.error()};

@@ -22,7 +22,7 @@ namespace raft::course {
 // Returns whether a slide title applies to the page that ends before `line`.
 [[nodiscard]] bool IsOnSlide(const sim::Script& script, std::size_t line);
 // Returns whether the first page after `line` has a text on the same cluster. Only such a text can
-// explain the question that ends at `line`.
+// explain the question that ends at `line`. Returns false if that is marked `unexplained`.
 [[nodiscard]] bool ExplainedNext(const sim::Script& script, std::size_t line);
 // Returns when the last scheduled (`at`) command of a task's cluster has taken effect. The task
 // cannot be completed after that.

@@ -1565,26 +1565,17 @@ TEST_CASE("saving: typing continues a reopened draft") {
 }
 
 TEST_CASE("saving: dropping an answer does not make another slide the answer") {
-    const std::string answered =
-        "cluster 3\nslide \"Q\"\n" + kQuestion + "slide \"A\"\nsay \"Because\"\n";
-    const auto drops_answer_before = [&](const std::string& rest) {
-        Window window;
-        window.Open(answered + rest);
-        window.workspace.run().GoToPage(2);
-        window.Settle();
-        window.ui.Open(Dialog::kEditSlides);
-        window.Settle();
-        window.Click("Dropslide");
-        const bool is_kept =
-            raft::HasSubstring(window.workspace.run().script().source_text, "Because");
-        CHECK(FindFrameText("Withoutthisslide").has_value() == is_kept);
-        return !is_kept;
-    };
-    CHECK_FALSE(drops_answer_before("slide \"Other\"\nsay \"Unrelated\"\n"));
-    CHECK(drops_answer_before("say \"Moreover\"\n"));
-    CHECK(drops_answer_before("slide \"Other\"\nsay \"Next\"\n" + kQuestion));
-    CHECK(drops_answer_before(kTwoSlides));
-    CHECK(drops_answer_before(""));
+    Window window;
+    window.Open("cluster 3\nslide \"Q\"\n" + kQuestion +
+                "slide \"A\"\nsay \"Because\"\nslide \"Other\"\nsay \"Unrelated\"\n");
+    window.workspace.run().GoToPage(2);
+    window.Settle();
+    window.ui.Open(Dialog::kEditSlides);
+    window.Settle();
+    window.Click("Dropslide");
+    window.workspace.run().GoToPage(2);
+    CHECK(window.workspace.run().narration().text.english() == "Unrelated");
+    CHECK(window.workspace.run().narration().judged_answer.choices.empty());
 }
 
 TEST_CASE("saving: dropping a question does not give the previous one an answer") {
@@ -1593,8 +1584,10 @@ TEST_CASE("saving: dropping a question does not give the previous one an answer"
                 "say \"Because\"\nslide \"Other\"\nsay \"Unrelated\"\n");
     window.workspace.run().GoToPage(2);
     const auto result = EditStep(window.workspace, {views::EditStep::Kind::kDelete});
-    REQUIRE_FALSE(result.ok());
-    CHECK(raft::HasSubstring(result.error().english(), "the previous question"));
+    REQUIRE(result.ok());
+    window.workspace.run().GoToPage(2);
+    CHECK(window.workspace.run().narration().text.english() == "Unrelated");
+    CHECK(window.workspace.run().narration().judged_answer.choices.empty());
 }
 
 TEST_CASE("saving: it asks before it rewrites lines that have run") {

@@ -522,6 +522,34 @@ ScriptLines WithComments(std::span<const std::string> old_lines, ScriptLines edi
     return lines;
 }
 
+bool IsPageOrCluster(const sim::Command& command) {
+    return command.Is<sim::Say, sim::Question, sim::Task, sim::ActionPrompt, sim::MakeCluster>();
+}
+
+// If the last page before the index `end` is a question, sets its `is_unexplained`.
+void SetUnexplained(ScriptLines& lines, std::size_t end, bool is_unexplained) {
+    for (std::size_t i = end; i > 0; --i) {
+        std::string& line = lines[i - 1];
+        const sim::Command command = CommandIn(line);
+        if (!IsPageOrCluster(command)) continue;
+        const auto* const old = command.As<sim::Question>();
+        if (old == nullptr || old->is_unexplained == is_unexplained) return;
+        sim::Question question = *old;
+        question.is_unexplained = is_unexplained;
+        const std::string comment(TrailingComment(line));
+        line = sim::Print(question) + (comment.empty() ? "" : "  " + comment);
+        return;
+    }
+}
+
+// Keeps the text after `script.insert_index` from becoming the answer to a question before it.
+void DetachQuestionFromNextText(ScriptInLines& script) {
+    const auto rest = std::span(script.lines).subspan(script.insert_index);
+    const auto next = std::ranges::find_if(rest, IsPageOrCluster, CommandIn);
+    if (next != rest.end() && CommandIn(*next).Is<sim::Say>())
+        SetUnexplained(script.lines, script.insert_index, true);
+}
+
 // Applies `edit` to the page on screen. Afterwards, `insert_index` is the end of that page.
 void EditPage(ScriptInLines& script, const views::EditStep& edit) {
     using Kind = views::EditStep::Kind;
@@ -588,9 +616,12 @@ void EditPage(ScriptInLines& script, const views::EditStep& edit) {
     if (!DeletesPage(edit)) page_lines = WithComments({begin, end}, page_lines);
     script.lines.insert(script.lines.erase(begin, end), page_lines.begin(), page_lines.end());
     script.insert_index = *script.page_start_index + page_lines.size();
+    if (DeletesPage(edit)) DetachQuestionFromNextText(script);
 }
 
+// A new caption explains the question before it. An existing one does not explain a new question.
 void AddPage(ScriptInLines& script, std::vector<sim::Command> commands) {
+    if (commands.back().Is<sim::Say>()) SetUnexplained(script.lines, script.insert_index, false);
     // Only a page can show a note.
     if (const auto* const note = commands.back().As<sim::Annotation>()) {
         const sim::Say caption{note->text};
@@ -601,6 +632,7 @@ void AddPage(ScriptInLines& script, std::vector<sim::Command> commands) {
             script.lines.begin() + static_cast<std::ptrdiff_t>(script.insert_index++),
             sim::Print(command));
     }
+    DetachQuestionFromNextText(script);
 }
 
 // Adds a title if the script has none. `insert_index` and `page_start_index` move with their lines.
@@ -681,26 +713,6 @@ bool DeleteAnswer(ScriptInLines& script, const Run& run) {
     EditPage(answer_page, {views::EditStep::Kind::kDelete});
     script.lines = std::move(answer_page.lines);
     return true;
-}
-
-// Returns whether the page on screen follows a question, and another slide would become the answer
-// without it. A script has no way to say that the text after a question is not its answer.
-bool SeparatesQuestionFromNextSlide(const Run& run) {
-    const sim::Script& script = run.script().script;
-    const std::size_t start = run.lesson().narrator().page_start_line();
-    const std::size_t end = EndWithAnswer(run);
-    const bool follows_question =
-        start > 0 && script.lines[start - 1].command.Is<sim::Choice>() &&
-        std::ranges::none_of(std::span(script.lines).subspan(start, end - start),
-                             &sim::Command::Is<sim::MakeCluster, sim::Task, sim::PlayAsServer>,
-                             &sim::Script::Line::command);
-    if (!follows_question || !raft::course::ExplainedNext(script, end)) return false;
-    // A text under the same title continues an answer.
-    bool is_unrelated = !run.narration().prompt.empty();
-    std::size_t line = end;
-    for (; !script.lines[line].command.Is<sim::Say>(); ++line)
-        is_unrelated |= script.lines[line].command.Is<sim::SlideTitle>();
-    return is_unrelated && !raft::course::AskedNext(script, line + 1);
 }
 
 // ---- The examples of a lecture ----
@@ -1044,18 +1056,8 @@ Result<EditEffects> EditStep(Workspace& workspace, const views::EditStep& edit) 
     auto script_in_lines = EditableLines(source);
     if (!script_in_lines.ok()) return Error{script_in_lines.error()};
     ScriptInLines& script = script_in_lines.value();
-    bool deletes_answer = false;
-    if (DeletesPage(edit) && script.page_start_index) {
-        if (SeparatesQuestionFromNextSlide(source)) {
-            return Error{!source.narration().prompt.empty()
-                             ? _("Without this slide, the next one would answer the previous "
-                                 "question. First add a caption that answers that question.")
-                             : _("Without this slide, the next one would show the question's "
-                                 "answer. Reword this "
-                                 "slide, or drop the question, which drops both.")};
-        }
-        deletes_answer = DeleteAnswer(script, source);
-    }
+    const bool deletes_answer =
+        DeletesPage(edit) && script.page_start_index && DeleteAnswer(script, source);
     EnsureTitle(script, run);
     if (script.page_start_index &&
         (edit.kind != Kind::kAdd || edit.commands.front().Is<sim::Annotation>())) {

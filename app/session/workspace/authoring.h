@@ -40,8 +40,7 @@ struct EditEffects {
 
 // Carries out `edit`, and opens the result at the page that it concerns. If that lacks a branch or
 // an answer of the user, it is new work, and the run stays as it is.
-// Returns an error, and changes nothing, if it would not be a valid script, or if deleting a
-// step would make another slide an answer.
+// Returns an error, and changes nothing, if it would not be a valid script.
 [[nodiscard]] Result<EditEffects> EditStep(Workspace& workspace, const views::EditStep& edit);
 
 // Returns the number of the first slide of each example of `lecture`, in order. It is empty if the

@@ -428,4 +428,39 @@ TEST_CASE("lecture: a label is not beside a row between those that it marks") {
     CHECK((y_of("marked") < y_of("S3") - 1 || y_of("marked") > (y_of("S4") + y_of("S5")) / 2));
 }
 
+TEST_CASE("lecture editing: an added question leaves its neighbors alone, and shows its answer") {
+    using Kind = session::views::EditStep::Kind;
+    const std::string text =
+        "cluster 5\ntimeout S1\nrun 50ms\nput x 1\nrun 200ms\nslide \"A\"\nsay \"a\"\n"
+        "say \"b\"\nsay \"unrelated\"\n";
+    session::Workspace workspace(ScriptOf(text));
+    const auto edit = [&](std::size_t page, Kind kind, const std::string& lines) {
+        session::views::EditStep step{kind};
+        const session::LoadedScript parsed = ScriptOf("cluster 3\n" + lines);
+        for (const auto& line : std::span(parsed.script.lines).subspan(1))
+            step.commands.push_back(line.command);
+        workspace.run().GoToPage(page);
+        REQUIRE(session::EditStep(workspace, step).ok());
+        workspace.FinishWork();
+        return DeckOf(workspace.run().script().source_text);
+    };
+    const exports::Deck deck =
+        edit(2, Kind::kAdd,
+             "ask \"Who?\"\nchoice \"The leader of the term\" right\nchoice \"Nobody\" wrong\n");
+    REQUIRE(deck.slides.size() == 4);
+    CHECK_FALSE(deck.slides[1].content.choices.at(0).is_marked);
+    CHECK(deck.slides[2].content.choices.at(0).is_marked);
+    CHECK(deck.slides[3].content.number == 3);
+    CHECK(deck.slides[3].content.answered_choices.empty());
+    const Lines before = SlidesOf(DeckOf(text));
+    CHECK((SlidesOf(deck).front() == before.front() && SlidesOf(deck).back() == before.back()));
+    SUBCASE("without an explanation") {}
+    SUBCASE("with an explanation") {
+        const exports::Deck explained = edit(2, Kind::kAdd, "say \"because\"\n");
+        CHECK(explained.slides.at(2).content.answered_choices.at(0).is_marked);
+        CHECK((SlidesOf(explained).back() == before.back()));
+    }
+    CHECK((SlidesOf(edit(2, Kind::kDelete, "")) == Lines{before.front(), before.back()}));
+}
+
 }  // namespace app::lecture_editing_test

@@ -281,7 +281,8 @@ TEST_CASE("slides: titles, text slides and speaker notes reach every format") {
         "say \"Text.\"\nslide \"Two\"\nshow ring\nsay \"Picture.\"\n")});
     CHECK(deck.title == "Deck");
     CHECK(DeckOf({ScriptOf("say \"a\"\nslide \"b\"\nask \"c\"\nchoice \"d\" right\n")})
-              .slides.size() == 2);
+              .slides.back()
+              .content.number == 2);
     REQUIRE(deck.slides.size() == 2);
     CHECK(deck.slides[0].speaker_notes == Lines{"Text.", "Aside"});
     CHECK(deck.slides[1].content.bullet_points.empty());
