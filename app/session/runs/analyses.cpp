@@ -3,6 +3,7 @@
 #include "app/session/runs/analyses.h"
 #include "app/session/runs/job_queue.h"
 
+#include <algorithm>
 #include <variant>
 
 namespace app::session {
@@ -38,7 +39,11 @@ void Analyses::Advance(views::UiState& ui) {
     };
     if (ui.page != views::Page::kModelChecker) model_check_.reset();
     if (model_check_) step(*model_check_);
-    if (ui.page != views::Page::kStateEditor) reconstruction_.reset();
+    // A finished answer key is kept while one of its runs is being played.
+    const bool keeps_key =
+        reconstruction_ && reconstruction_->done() &&
+        std::ranges::count(ui.origins, views::Page::kStateEditor, &views::Origin::page) > 0;
+    if (ui.page != views::Page::kStateEditor && !keeps_key) reconstruction_.reset();
     if (reconstruction_) step(*reconstruction_);
     // The verdict is kept while its run is being played.
     if (rule_search_ && rule_search_->options().bugs != ui.changed_rules) rule_search_.reset();
