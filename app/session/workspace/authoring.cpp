@@ -681,7 +681,7 @@ Result<Done> ShowLecture(Workspace& workspace, Result<LoadedScript> lecture, std
     if (!lecture.ok()) return Error{lecture.error()};
     workspace.NarrateLaterScripts();
     if (step.empty()) {
-        workspace.Open(std::move(lecture.value()), Placement::kInPlace, slide);
+        workspace.Open(std::move(lecture.value()), Placement::kAlone, slide);
     } else {
         workspace.KeepActions();
         workspace.Edit(std::move(lecture.value()), slide, step);
@@ -1155,7 +1155,7 @@ Result<Done> AddToLecture(Workspace& workspace, const views::AddToLecture& reque
     const bool is_new = request.work_id == 0;
     if (!is_new) {
         workspace.NarrateLaterScripts();
-        workspace.Reopen(request.work_id, Placement::kInPlace);
+        workspace.Reopen(request.work_id, Placement::kAlone);
         workspace.FinishWork();
         // The new example ends Redo anyway, so that is no reason for a reload to wait.
         if (workspace.work().id() == request.work_id) workspace.work().ForgetUndoneEdits();
