@@ -60,6 +60,8 @@ bool TakeField(std::string_view comment, Scenario& scenario) {
         scenario.lesson_number = *lesson;
     } else if (const auto exercise = AfterWord("exercise:", comment)) {
         scenario.is_exercise = *exercise == "yes";
+    } else if (const auto example = AfterWord("example:", comment)) {
+        scenario.is_example = *example == "yes";
     } else if (const auto topic = AfterWord("topic:", comment)) {
         scenario.topic_id = *topic;
     } else if (const auto section = AfterWord("section:", comment)) {

@@ -274,14 +274,9 @@ std::vector<ActionSpec> HistoryActions() {
 }
 
 ActionSpec AddToLectureAction() {
-    ActionSpec spec =
-        DialogAction(_("Add to a lecture"), _("Make this run an example in a lecture of your own."),
-                     {}, Dialog::kAddToLecture, Action::kAddToLecture);
-    spec.disabled_reason = [](const View& view) {
-        return Unless(view.app_state.narration.kind != RunKind::kLecture,
-                      _("This run is a lecture already."));
-    };
-    return spec;
+    return DialogAction(_("Add to a lecture"),
+                        _("Make this run an example in a lecture of your own."), {},
+                        Dialog::kAddToLecture, Action::kAddToLecture);
 }
 
 std::vector<ActionSpec> QrCodeActions() {

@@ -365,8 +365,13 @@ class AuthoringDialog {
         BrowseButton(form, state_.path, ".raft");
         form.Field(_("Title"), state_.title.typed);
         form.Group(_("Save as"));
-        if (form.Choice(ChoiceKind::kOneOf, _("Scenario"), !state_.as_lesson,
-                        {.note = _("A scenario shows its steps in the sandbox, with all panels.")}))
+        MsgId label = _("Scenario");
+        MsgId note = _("A scenario shows its steps in the sandbox, with all panels.");
+        if (view_.app_state.narration.kind == RunKind::kLecture) {
+            label = view_.app_state.is_example ? _("Slides") : _("Lecture");
+            note = _("Each step is a slide that you can present or export.");
+        }
+        if (form.Choice(ChoiceKind::kOneOf, label, !state_.as_lesson, {.note = note}))
             state_.as_lesson = false;
         if (form.Choice(ChoiceKind::kOneOf, _("Lesson"), state_.as_lesson,
                         {.note = _("A lesson shows one step at a time, and students can hand in "

@@ -79,9 +79,12 @@ void DescribePackageDialog(Form& form) {
 
 void DescribeAddToLectureDialog(Form& form) {
     auto& dialog = form.view.ViewState<AddToLectureDialog>();
+    const bool has_slides = form.view.app_state.narration.kind == RunKind::kLecture;
     form.Note(
-        _("This run becomes the last example of the lecture, with one slide for each of "
-          "its captions, or else of its main events."));
+        has_slides
+            ? _("All of these slides are added to the end of the lecture.")
+            : _("This run becomes the last example of the lecture, with one slide for each of "
+                "its captions, or else of its main events."));
     AddToLecture& request = dialog.request;
     for (const RecentItem& lecture : dialog.own_lectures) {
         if (form.Choice(ChoiceKind::kOneOf, lecture.title, lecture.work_id == request.work_id,
@@ -96,7 +99,7 @@ void DescribeAddToLectureDialog(Form& form) {
             request = {i, request.slide_title};
     }
     form.Footer();
-    form.Field(_("Slide title (optional)"), request.slide_title);
+    if (!has_slides) form.Field(_("Slide title (optional)"), request.slide_title);
     const auto add = [&] {
         request.slide_title = std::string(raft::Trim(request.slide_title));
         form.view.PostIntent(request);
@@ -139,7 +142,8 @@ void DrawPackageDialog(const View& view, Vec2 /*screen*/) {
 void OpenAddToLectureDialog(const View& view) {
     auto& dialog = view.ViewState<AddToLectureDialog>();
     dialog = {view.app_state.recent_work(), view.app_state.new_lecture_titles()};
-    std::erase_if(dialog.own_lectures, [](const RecentItem& item) { return !item.is_lecture; });
+    std::erase_if(dialog.own_lectures,
+                  [](const RecentItem& item) { return !item.is_lecture || item.is_on_screen; });
     // An older version of a file may have been looked at more recently than the current one.
     const auto& lectures = dialog.own_lectures;
     const auto proposed = std::ranges::find_if(lectures, [&](const RecentItem& item) {

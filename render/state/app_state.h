@@ -210,6 +210,7 @@ struct AppState {
     // The script has questions, slide titles or steps added in the window, which saving must keep.
     bool has_authored_steps = false;
     bool is_own_lecture = false;  // The script is a lecture, and not a built-in one.
+    bool is_example = false;      // As in `Scenario`.
     bool can_write_pdf = true;
     bool can_export_clips = true;
     bool can_copy_images = true;

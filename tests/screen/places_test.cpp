@@ -747,4 +747,48 @@ TEST_CASE("timeline: it names actions in the user's language") {
     CHECK_FALSE(FindFrameText("crashS3"));
 }
 
+TEST_CASE("own lecture: it takes a titled caption and a story, which are not listed as lectures") {
+    Program program;
+    REQUIRE(EditLecture(*program.workspace, {views::EditLecture::Kind::kNew}).ok());
+    const session::WorkId id = program.workspace->work().id();
+    program.Do(views::NewSandbox{});
+    const auto play_story = [&] {
+        program.Search("State editor");
+        program.Click("Answer key Run");
+        for (int i = 0; i < 4; ++i) program.Settle();
+        program.Click("Play the history");
+        program.Do(views::Return{});
+        program.Click("Play the history");  // The key is still there.
+        program.ui.in_present_mode = false;
+    };
+    SUBCASE("a caption") {
+        const views::EditStep edit{.commands = {raft::sim::SlideTitle{raft::LocalizedText("Mine")},
+                                                raft::sim::Say{raft::LocalizedText("Look.")}}};
+        REQUIRE(EditStep(*program.workspace, edit).ok());
+        program.Start();
+    }
+    SUBCASE("a story") {
+        play_story();
+    }
+    SUBCASE("a story on top of the lecture") {
+        program.Do(views::ReopenWork{id});
+        play_story();
+    }
+    const std::size_t page_count = program.run().narration().page_count;
+    program.Search("Add to a lecture");
+    program.Click("Add to the lecture");
+    CHECK(program.workspace->work().id() == id);
+    CHECK(program.run().narration().page_count == page_count);
+    CHECK(program.ui.page == Page::kSession);
+    CHECK(std::ranges::count(program.ui.origins, Page::kStateEditor, &views::Origin::page) == 0);
+    CHECK(std::ranges::count(program.workspace->recent().List(),
+                             session::WorkRecord::Kind::kOwnLecture,
+                             &session::WorkRecord::kind) == 1);
+    program.ui.dialogs.clear();
+    program.Settle();
+    program.driver->PressWith(ImGuiKey_LeftCtrl, ImGuiKey_S);
+    program.Settle();
+    CHECK(FindFrameText("Eachstepisaslide"));
+}
+
 }  // namespace app::places_test

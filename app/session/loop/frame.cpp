@@ -650,6 +650,7 @@ views::AppState AppStateOf(Workspace& workspace, views::UiState& ui, views::UiSt
     }
     Run& run = workspace.saved_run();
     state.is_own_lecture = IsOwnLecture(run.script());
+    state.is_example = run.script().is_example;
     state.example_starts = [&] { return ExampleStarts(run.script()); };
     state.new_lecture_titles = NewLectureTitles;
     state.recent_work = [&] { return RecentItemsOf(workspace, ui, platform); };

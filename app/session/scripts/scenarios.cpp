@@ -62,7 +62,7 @@ const std::vector<Topic>& Course() {
 }
 
 bool IsOwnLecture(const LoadedScript& script) {
-    return script.kind == RunKind::kLecture && !script.source_text.empty() &&
+    return script.kind == RunKind::kLecture && !script.is_example && !script.source_text.empty() &&
            !FindScenario(script.path_or_id);
 }
 
@@ -195,6 +195,7 @@ Result<LoadedScript> LoadScriptText(const std::string& source, std::string_view 
         .use_student_names = metadata.use_student_names,
         .dock_view_id = metadata.dock_view_id,
         .opens_complete = metadata.opens_complete,
+        .is_example = metadata.is_example,
         .lesson_number = metadata.lesson_number,
         .paper_section = metadata.paper_section,
         .takeaway = metadata.takeaway,

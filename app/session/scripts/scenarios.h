@@ -54,6 +54,7 @@ struct LoadedScript {
     bool use_student_names = false;  // As in `Scenario`.
     std::string dock_view_id{};      // The view to open in the dock; empty for no change.
     bool opens_complete = false;     // As in `Scenario`.
+    bool is_example = false;         // As in `Scenario`.
     std::string lesson_number{};     // This and the next six are as in `Scenario`.
     std::string paper_section{};
     raft::LocalizedText takeaway{};
@@ -73,7 +74,7 @@ struct LoadedScript {
     UserFile user_file{};           // As it was read. Only `Work::file` follows a Save.
 };
 
-// Whether `script` is a lecture whose text the user can change: not a built-in one.
+// Whether `script` is a lecture whose text the user can change: not built in, nor an example.
 [[nodiscard]] bool IsOwnLecture(const LoadedScript& script);
 // Returns a hash of the script's text. All saved sessions have the same.
 [[nodiscard]] std::uint64_t TextHashOf(const LoadedScript& script);

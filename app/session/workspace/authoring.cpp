@@ -661,6 +661,18 @@ Result<LoadedScript> EditedScript(const ScriptLines& lines) {
     return script;
 }
 
+// Keeps a run whose first step has just got a slide title out of the list of the user's lectures.
+void MarkAsExample(ScriptInLines& script, const Run& run) {
+    const LoadedScript original = OriginalOf(run.script());
+    if (original.kind == RunKind::kLecture || !IsLinear(original.script)) return;
+    const auto edited = EditedScript(script.lines);
+    if (!edited.ok() || !IsOwnLecture(edited.value())) return;
+    script.lines.emplace(std::ranges::find_if_not(script.lines, IsTitleField),
+                         raft::course::kExampleLine);
+    script.insert_index += 1;
+    if (script.page_start_index) *script.page_start_index += 1;
+}
+
 // Bookmarks leave a page unchanged, but the script's text lacks them. Returns a run at the same
 // page whose text has them; null if that is unnecessary or impossible.
 std::unique_ptr<Run> WithBookmarksInText(const Run& run) {
@@ -791,11 +803,13 @@ ScriptLines WithTitle(const LoadedScript& lecture, const raft::LocalizedText& ti
     return SplitLines(raft::course::HeaderComments("title", title) + JoinLines(lines));
 }
 
-// Returns a copy of a built-in lecture, with a title that tells the two apart.
+// Returns a copy of a built-in lecture or an example, with a title that tells the two apart.
 LoadedScript CopyOfLecture(const LoadedScript& lecture) {
     const raft::LocalizedText title =
         raft::FormatText(_("{title} (copy)"), {{"title", lecture.title}});
-    return LoadScriptText("copy", JoinLines(WithTitle(lecture, title))).value();
+    ScriptLines lines = WithTitle(lecture, title);
+    std::erase(lines, raft::course::kExampleLine);
+    return LoadScriptText("copy", JoinLines(lines)).value();
 }
 
 // A script without a slide is no lecture, so this has one that the first example replaces.
@@ -844,10 +858,31 @@ ScriptLines CaptionedReplay(Run& run) {
     return lines;
 }
 
-// Returns the current branch as an example whose slides have the title `title`.
+// Returns the lines of all examples of `slides`, to be appended to another lecture.
+Result<ScriptLines> AllExamplesOf(const LoadedScript& slides) {
+    const LectureInLines parts = SplitLecture(slides);
+    const auto is_needed = [](const std::string& line) {
+        return sim::ParseLine(line) && !CommandIn(line).Is<sim::SetSeed>();
+    };
+    if (parts.examples.empty() || std::ranges::any_of(parts.preamble, is_needed)) {
+        return Error{
+            _("These slides cannot be added, because their script has scenes, or commands "
+              "before its first example.")};
+    }
+    ScriptLines lines{""};
+    for (const ScriptLines& example : parts.examples)
+        lines.insert(lines.end(), example.begin(), example.end());
+    return lines;
+}
+
+// Returns the current branch as an example. Its slides have the title `title`, unless they have
+// their own.
 Result<ScriptLines> RunAsExample(const Run& run, const raft::LocalizedText& title) {
+    const LoadedScript original = OriginalOf(run.script());
+    const bool has_slides = run.script().kind == RunKind::kLecture;
+    if (has_slides && !IsLinear(original.script)) return AllExamplesOf(original);
     ScriptLines lines;
-    if (CountLines<sim::Say, sim::Question>(OriginalOf(run.script()).script) > 0 ||
+    if (CountLines<sim::Say, sim::Question>(original.script) > 0 ||
         run.document().starts_from_cluster_copy()) {
         const auto script = RunInLines(run, KeptBranches::kCurrent);
         if (!script.ok()) return Error{script.error()};
@@ -860,7 +895,7 @@ Result<ScriptLines> RunAsExample(const Run& run, const raft::LocalizedText& titl
         const sim::Command command = CommandIn(line);
         return command.Is<sim::Say, sim::Question>() || DecoratesPage(command);
     });
-    if (first_page != lines.end() && !CommandIn(*first_page).Is<sim::SlideTitle>())
+    if (!has_slides && first_page != lines.end() && !CommandIn(*first_page).Is<sim::SlideTitle>())
         lines.insert(first_page, sim::Print(sim::SlideTitle{title}));
     lines.emplace(lines.begin());
     return lines;
@@ -1071,6 +1106,7 @@ Result<EditEffects> EditStep(Workspace& workspace, const views::EditStep& edit) 
         script.lines, &sim::Command::Is<sim::SlideTitle, sim::SlidePoint>, CommandIn);
     if (first_of_slide != script.lines.end() && CommandIn(*first_of_slide).Is<sim::SlidePoint>())
         return Error{_("Points need a slide title.")};
+    MarkAsExample(script, run);
     auto edited = EditedScript(script.lines);
     if (!edited.ok()) return Error{edited.error()};
     // After a deletion, that is the page before the deleted one.
@@ -1120,7 +1156,7 @@ Result<Done> EditLecture(Workspace& workspace, const views::EditLecture& edit) {
     if (edit.kind == Kind::kNew)
         return ShowLecture(workspace, EditedScript(SplitLines(EmptyLecture().source_text)), 1, {});
     LoadedScript original = OriginalOf(workspace.script_work().run().script());
-    const bool is_copy = FindScenario(original.path_or_id).has_value();
+    const bool is_copy = original.is_example || FindScenario(original.path_or_id).has_value();
     if (is_copy) original = CopyOfLecture(original);
     const raft::MsgId step = is_copy || edit.kind == Kind::kCopy ? raft::MsgId()
                              : edit.kind == Kind::kRename        ? _("The lecture was renamed.")

@@ -223,7 +223,7 @@ class StoryWriter {
             header.append("# title-").append(Languages()[i]).append(": ");
             header.append(title.In(static_cast<Language>(i))).append("\n");
         }
-        header += "# view: logs\n";
+        header += "# view: logs\n# example: yes\n";
         BeginCluster();
     }
 
