@@ -210,12 +210,8 @@ void DrawNextSlideHint(const View& view, const Rect& area) {
     }
 }
 
-// Draws a bar of links over the top edge, but only while the pointer is there: the class should
-// not see it.
-void DrawSlideControls(const View& view, Vec2 screen) {
-    const Theme& theme = view.theme;
-    const TextStyle style{theme.accent, theme.font_size.small, FontKind::kSemiBold};
-    const Rect bar{{}, {screen.x, SlideControlsHeight(theme)}};
+// Returns whether the pointer or a tap asks for the controls in `bar`. Call it once per frame.
+bool FollowPointerAtControls(const View& view, const Rect& bar) {
     const Vec2 pointer = FromImgui(ImGui::GetIO().MousePos);
     // A finger does not hover, and a pointer rests on Next, so the bar stays after a tap or a
     // click.
@@ -228,6 +224,16 @@ void DrawSlideControls(const View& view, Vec2 screen) {
     if (ImGui::IsMouseReleased(ImGuiMouseButton_Left)) was_tapped = reach.Contains(pointer);
     if (ImGui::IsKeyPressed(ImGuiKey_PageDown) || ImGui::IsKeyPressed(ImGuiKey_RightArrow))
         was_tapped = false;
+    return is_shown;
+}
+
+// Draws a bar of links over the top edge, but only while the pointer is there: the class should
+// not see it.
+void DrawSlideControls(const View& view, Vec2 screen, bool has_cluster) {
+    const Theme& theme = view.theme;
+    const TextStyle style{theme.accent, theme.font_size.small, FontKind::kSemiBold};
+    const Rect bar{{}, {screen.x, SlideControlsHeight(theme)}};
+    const bool is_shown = FollowPointerAtControls(view, bar);
     // A side run has no other control for its steps. The title slide shows the way on to whoever
     // looks for it with a finger or the pointer.
     const bool is_looking =
@@ -279,6 +285,10 @@ void DrawSlideControls(const View& view, Vec2 screen) {
         view.PostIntent(
             SaveExport{{.options = {.output_path = view.app_state.default_save_path(".pdf", "")},
                         .is_slide_deck = true}});
+    // This link comes last, so that the others stay in place from slide to slide.
+    if (has_cluster && !view.app_state.narration.is_open_question &&
+        !IsPhoneWidth(screen.x, theme.scale) && link("###slides-what-if", _("What if…?")))
+        Perform(view, Action::kWhatIf);
     EndPanel();
 }
 
@@ -600,12 +610,13 @@ void DrawSlidePage(const View& view, Vec2 screen) {
     const float caption_top = std::max(on_screen(layout.caption_box).min.y, 0.2F * screen.y);
     AddCaptionButtons(view, {{0, caption_top}, area.max});
     EndPanel();
-    if (slide.number > 0 && slide.bullet_points.empty() && !slide.picture.drawing)
-        DrawViewsOnSlide(view, picture_box);
+    const bool has_views =
+        slide.number > 0 && slide.bullet_points.empty() && !slide.picture.drawing;
+    if (has_views) DrawViewsOnSlide(view, picture_box);
     if (narration.has_left_page()) DrawSideRunCaption(view, on_screen(layout.caption_box), screen);
     if (needs_buttons) DrawNarration(view, {{0, area.max.y}, screen});
     DrawToast(view, area, /*at_top=*/true);
-    DrawSlideControls(view, screen);
+    DrawSlideControls(view, screen, /*has_cluster=*/has_views || !slide.picture.hit_areas.empty());
 }
 
 void OpenSlideOverview(const View& view) {

@@ -268,6 +268,22 @@ TEST_CASE("classroom: a what-if does not call a run with released timers the ori
     }
 }
 
+TEST_CASE("classroom: the controls of a slide offer a what-if") {
+    Classroom room("lecture-1", 20);
+    for (const float y : {200.0F, 10.0F}) {
+        room.driver.MoveTo({20, y});
+        room.Wait(2);
+    }
+    const std::vector<DrawnWord> words = ReadFrameText().words;
+    const auto link = std::ranges::find_if(words, [](const DrawnWord& word) {
+        return word.text.starts_with("W") && word.box.max.y < 40;
+    });
+    REQUIRE((link != words.end()));
+    room.driver.Click(link->box.center());
+    room.Wait(2);
+    CHECK(room.ui.page == views::Page::kWhatIf);
+}
+
 TEST_CASE("classroom: the title of a what-if on a slide is below its controls") {
     Classroom room("lecture-1", 20);
     room.Press(ImGuiKey_C);
