@@ -448,7 +448,12 @@ void DescribeIntroduction(Form& form) {
     // A counterexample is a tool's result, and not the user's work, but may lead back to a lecture.
     const bool is_only_result = app_state.narration.kind == RunKind::kCounterexample &&
                                 app_state.origin_kind != RunKind::kLecture;
-    if (has_work && !is_only_result && app_state.script_path_or_id != step.request.path &&
+    const bool is_finished_lesson =
+        app_state.narration.kind == RunKind::kCourseLesson &&
+        app_state.narration.state == Narration::State::kEnded &&
+        view.ui.progress.completed_ids.contains(app_state.script_path_or_id);
+    if (has_work && !is_only_result && !is_finished_lesson &&
+        app_state.script_path_or_id != step.request.path &&
         form.Row({.title = raft::FormatText(_("Resume: {title}"), {{"title", app_state.title}}),
                   .icon = Icon::kPlay,
                   .id = "resume"})) {

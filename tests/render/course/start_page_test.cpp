@@ -101,6 +101,19 @@ TEST_CASE("start page: a restored session is resumed unchanged") {
     CHECK(start.ui.page == Page::kSession);
 }
 
+TEST_CASE("start page: a finished lesson has nothing to resume") {
+    StartScreen start;
+    start.app_state.script_path_or_id = "finished";
+    start.app_state.narration.kind = RunKind::kCourseLesson;
+    start.app_state.narration.page = 5;
+    start.ui.progress.completed_ids.insert("finished");
+    for (const auto state : {Narration::State::kWaiting, Narration::State::kEnded}) {
+        start.app_state.narration.state = state;
+        start.Frame();
+        CHECK(start.ShowsText("Resume") == (state == Narration::State::kWaiting));
+    }
+}
+
 TEST_CASE("start page: a topic expands to its numbered lessons, by click or by keyboard") {
     StartScreen start;
     CHECK_FALSE(start.ShowsText("A split vote"));
