@@ -149,8 +149,10 @@ std::string SlideCss(const std::string& selector) {
 std::string MarkdownCaption(const Slide& slide) {
     std::vector<std::string> paragraphs = slide.content.caption;
     const std::vector<views::SlideChoice>& choices = slide.content.choices;
-    for (std::size_t i = 0; i < choices.size() && !slide.content.bullet_points.empty(); ++i)
-        paragraphs.push_back("(" + views::ChoiceLetter(i) + ") " + choices[i].text);
+    for (std::size_t i = 0; i < choices.size() && !slide.content.bullet_points.empty(); ++i) {
+        paragraphs.push_back("(" + views::ChoiceLetter(i) + ") " + choices[i].text +
+                             (choices[i].is_marked ? " ✓" : ""));
+    }
     return MarkdownParagraphs(paragraphs);
 }
 
@@ -490,11 +492,6 @@ PptxExport::PptxExport(Deck deck) : deck_(std::move(deck)) {
     } else {
         input_files_ = PandocInput(deck_, folder_);
     }
-}
-
-PptxExport::~PptxExport() {
-    // Pandoc must have ended before its folder is removed.
-    if (pandoc_ && !pandoc_->start_error() && !pandoc_->exit_status()) pandoc_->Kill();
 }
 
 std::optional<float> PptxExport::progress() const {

@@ -21,7 +21,6 @@ namespace app::exports {
 class PptxExport final : public raft::Job {
   public:
     explicit PptxExport(Deck deck);
-    ~PptxExport() override;
 
     [[nodiscard]] std::optional<float> progress() const override;
     // The contents of the file. REQUIRES: the job has run to its end.
@@ -38,7 +37,8 @@ class PptxExport final : public raft::Job {
     TemporaryFolder folder_{};
     std::vector<OutputFile> input_files_{};
     std::size_t drawn_count_ = 0;
-    std::optional<Subprocess> pandoc_{};
+    std::optional<Subprocess>
+        pandoc_{};  // After `folder_`, so that it ends before that is removed.
     std::optional<Result<std::string>> result_{};
 };
 

@@ -930,7 +930,8 @@ struct Dispatcher {
         path = FullPath(path, "");
         Run& shown = workspace.run();
         if (!MayWrite(path, save)) return;
-        if (!request.options.video && !path.ends_with(".pptx")) {
+        const bool is_pptx = request.is_slide_deck && path.ends_with(".pptx");
+        if (!request.options.video && !is_pptx) {
             if (platform.save_figure)
                 ReportExport(workspace, ui, path, platform.save_figure(shown, ui, request));
         } else if (platform.start_export) {

@@ -275,6 +275,16 @@ TEST_CASE("slides: the subjects of a scenario's texts choose the figure, and the
     CHECK(figure("say \"Look.\" about logs progress\n") != with_logs);
 }
 
+TEST_CASE("slides: Markdown marks the answer to a question on a text slide") {
+    const auto deck =
+        DeckOf({ScriptOf("slide \"Q\"\npoint \"p\"\nask \"Who?\"\nchoice \"Leader\" right\nchoice "
+                         "\"Nobody\" wrong\n")});
+    std::string all;
+    for (const auto& file : exports::MarkdownFiles(deck, "deck")) all += file.bytes;
+    CHECK(all.find("Leader ✓") != all.npos);
+    CHECK(all.find("Nobody ✓") == all.npos);
+}
+
 TEST_CASE("slides: titles, text slides and speaker notes reach every format") {
     const exports::Deck deck = DeckOf({ScriptOf(
         "# title: Deck\ncluster 3\nslide \"One\"\npoint \"Rule: a*b\"\nspeaker-note \"Aside\"\n"
