@@ -286,7 +286,7 @@ void DrawSlideControls(const View& view, Vec2 screen, bool has_cluster) {
             SaveExport{{.options = {.output_path = view.app_state.default_save_path(".pdf", "")},
                         .is_slide_deck = true}});
     // This link comes last, so that the others stay in place from slide to slide.
-    if (has_cluster && !view.app_state.narration.is_open_question &&
+    if (has_cluster && !view.cluster.is_draw_only() && !view.app_state.narration.is_open_question &&
         !IsPhoneWidth(screen.x, theme.scale) && link("###slides-what-if", _("What if…?")))
         Perform(view, Action::kWhatIf);
     EndPanel();

@@ -97,6 +97,7 @@ exam -o large.xml --seed 1 --count 30 --variants 3
 # ---- The questions of a lecture or a lesson ----
 
 exam -o lecture.json lecture-1 --count 0
+grep -q '"description":"S1: state Leader, currentTerm 1,' lecture.json || fail "no figure of term 1"
 ! grep -qE '"description":"S1: state Leader, currentTerm 1,[^"]*commitIndex' lecture.json ||
     fail "the figure of a question about commit shows commitIndex"
 ! grep -q 'struck out' lecture.json || fail "a question refers to marks that only its slide has"
