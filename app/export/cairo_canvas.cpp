@@ -94,9 +94,10 @@ class CairoCanvas final : public render::Canvas {
         : cairo_(cairo),
           metrics_(&metrics),
           serif_(serif),
-          regular_({serif ? kSerif : kSans, kSans, "fonts/NotoSansSC-Regular.otf"}),
-          semibold_({serif ? kBoldSerif : kBoldSans, kBoldSans, "fonts/NotoSansSC-Bold.otf"}),
-          mono_({"fonts/Mono-Regular.ttf", "fonts/NotoSansSC-Regular.otf"}) {}
+          regular_({serif ? kSerif : kSans, kSans, "fonts/NotoSansSC-Regular.otf", kMono}),
+          semibold_(
+              {serif ? kBoldSerif : kBoldSans, kBoldSans, "fonts/NotoSansSC-Bold.otf", kMono}),
+          mono_({kMono, "fonts/NotoSansSC-Regular.otf"}) {}
 
     void set_metrics(render::Canvas& metrics) { metrics_ = &metrics; }
 
@@ -167,6 +168,7 @@ class CairoCanvas final : public render::Canvas {
     void EndRotation() override { cairo_restore(cairo_); }
 
   private:
+    static constexpr const char* kMono = "fonts/Mono-Regular.ttf";
     static constexpr const char* kSans = "fonts/Inter-Regular.ttf";
     static constexpr const char* kBoldSans = "fonts/Inter-SemiBold.ttf";
     static constexpr const char* kSerif = "fonts/Serif-Regular.ttf";

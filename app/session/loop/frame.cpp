@@ -98,13 +98,14 @@ ImFont* AddFont(std::string_view path, float size, bool merged = false) {
                                                       &config);
 }
 
-// Adds a Chinese fallback to the last font, which has `size` and the line height `line_height` (in
-// ems).
-void MergeChinese(float size, float line_height, bool bold) {
+// Adds fallbacks for Chinese and for mathematical symbols to the last font, which has `size` and
+// the line height `line_height` (in ems).
+void MergeFallbacks(float size, float line_height, bool bold) {
     if (merge_fallback_glyphs != nullptr) return merge_fallback_glyphs(1 / line_height, bold);
     constexpr float kChineseLineHeight = 1.448F;
     AddFont(bold ? "fonts/NotoSansSC-Bold.otf" : "fonts/NotoSansSC-Regular.otf",
             size * kChineseLineHeight / line_height, true);
+    AddFont("fonts/Mono-Regular.ttf", size * kMonoLineHeight / line_height, true);
 }
 
 // Says that a lesson was resumed.
@@ -1175,11 +1176,11 @@ render::UiFonts LoadFonts(float scale, bool serif) {
     };
     fonts.regular = add("fonts/Inter-Regular.ttf", "fonts/Serif-Regular.ttf");
     if (fonts.regular == nullptr) ImGui::GetIO().Fonts->AddFontDefault();
-    MergeChinese(size, line_height, false);
+    MergeFallbacks(size, line_height, false);
     fonts.semibold = add("fonts/Inter-SemiBold.ttf", "fonts/Serif-Bold.ttf");
-    if (fonts.semibold != nullptr) MergeChinese(size, line_height, true);
+    if (fonts.semibold != nullptr) MergeFallbacks(size, line_height, true);
     fonts.mono = AddFont("fonts/Mono-Regular.ttf", size);
-    if (fonts.mono != nullptr) MergeChinese(size, kMonoLineHeight, false);
+    if (fonts.mono != nullptr) MergeFallbacks(size, kMonoLineHeight, false);
     return fonts;
 }
 

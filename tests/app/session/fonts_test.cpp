@@ -122,6 +122,14 @@ TEST_CASE("fonts: what the build collected includes every embedded text") {
     }
 }
 
+TEST_CASE("fonts: the symbols of a proof about quorums have glyphs") {
+    if (!session::FindAsset("fonts/NotoSansSC-Regular.otf")) return Skip(kNoChinese);
+    const FontsInMemory loaded;
+    for (ImFont* font : loaded.All()) {
+        for (const unsigned point : CodePoints("⌊⌋∩∪∀∃∈⊆")) CHECK(Has(font, point));
+    }
+}
+
 TEST_CASE("fonts: typed Chinese has glyphs in both weights") {
     if (!session::FindAsset("fonts/NotoSansSC-Regular.otf")) {
         return Skip(kNoChinese);
