@@ -635,6 +635,31 @@ void AddPage(ScriptInLines& script, std::vector<sim::Command> commands) {
     DetachQuestionFromNextText(script);
 }
 
+bool IsTitleOrPoint(const sim::Command& command) {
+    return command.Is<sim::SlideTitle, sim::SlidePoint>();
+}
+
+// Returns the last `slide` or `point` line before `script.insert_index`; empty if there is none.
+std::string LastTitleOrPoint(const ScriptInLines& script) {
+    for (std::size_t i = script.insert_index; i > 0; --i) {
+        if (IsTitleOrPoint(CommandIn(script.lines[i - 1]))) return script.lines[i - 1];
+    }
+    return {};
+}
+
+// Gives the next page `title`, unless it has its own. Points last until the next title, so new ones
+// would otherwise replace the pictures of later pages.
+void EndPoints(ScriptInLines& script, const sim::Command& title) {
+    const auto ends_search = [](const sim::Command& command) {
+        return IsTitleOrPoint(command) ||
+               command.Is<sim::Say, sim::Question, sim::Task, sim::ActionPrompt>();
+    };
+    const auto rest = script.lines.begin() + static_cast<std::ptrdiff_t>(script.insert_index);
+    const auto next = std::ranges::find_if(rest, script.lines.end(), ends_search, CommandIn);
+    if (next != script.lines.end() && !IsTitleOrPoint(CommandIn(*next)))
+        script.lines.insert(next, sim::Print(title));
+}
+
 // Adds a title if the script has none. `insert_index` and `page_start_index` move with their lines.
 void EnsureTitle(ScriptInLines& script, const Run& run) {
     const auto is_title = [](const std::string& line) { return line.starts_with("# title:"); };
@@ -1094,6 +1119,7 @@ Result<EditEffects> EditStep(Workspace& workspace, const views::EditStep& edit) 
     const bool deletes_answer =
         DeletesPage(edit) && script.page_start_index && DeleteAnswer(script, source);
     EnsureTitle(script, run);
+    const std::string inherited = LastTitleOrPoint(script);
     if (script.page_start_index &&
         (edit.kind != Kind::kAdd || edit.commands.front().Is<sim::Annotation>())) {
         EditPage(script, edit);
@@ -1102,8 +1128,12 @@ Result<EditEffects> EditStep(Workspace& workspace, const views::EditStep& edit) 
     } else {
         return Error{_("there is no step at this moment; go to the step that you want to change")};
     }
-    const auto first_of_slide = std::ranges::find_if(
-        script.lines, &sim::Command::Is<sim::SlideTitle, sim::SlidePoint>, CommandIn);
+    if (edit.kind != Kind::kDelete &&
+        std::ranges::any_of(edit.commands, &sim::Command::Is<sim::SlidePoint>)) {
+        const sim::Command title = inherited.empty() ? edit.commands.front() : CommandIn(inherited);
+        if (title.Is<sim::SlideTitle>()) EndPoints(script, title);
+    }
+    const auto first_of_slide = std::ranges::find_if(script.lines, IsTitleOrPoint, CommandIn);
     if (first_of_slide != script.lines.end() && CommandIn(*first_of_slide).Is<sim::SlidePoint>())
         return Error{_("Points need a slide title.")};
     MarkAsExample(script, run);

@@ -463,4 +463,25 @@ TEST_CASE("lecture editing: an added question leaves its neighbors alone, and sh
     CHECK((SlidesOf(edit(2, Kind::kDelete, "")) == Lines{before.front(), before.back()}));
 }
 
+TEST_CASE("lecture editing: new points do not replace the pictures of later slides") {
+    using Kind = session::views::EditStep::Kind;
+    const raft::LocalizedText text("Agenda");
+    for (const Kind kind : {Kind::kAdd, Kind::kReplace}) {
+        session::Workspace workspace(
+            ScriptOf("cluster 3\nslide \"Demo\"\nsay \"a\"\nrun 300ms\nsay \"b\"\nsay \"c\"\n"));
+        workspace.run().GoToPage(1);
+        REQUIRE(session::EditStep(workspace, {kind,
+                                              {raft::sim::SlideTitle{text},
+                                               raft::sim::SlidePoint{text}, raft::sim::Say{text}}})
+                    .ok());
+        workspace.FinishWork();
+        const exports::Deck deck = DeckOf(workspace.run().script().source_text);
+        const auto has_points = [](const auto& slide) {
+            return !slide.content.bullet_points.empty();
+        };
+        CHECK(std::ranges::count_if(deck.slides, has_points) == 1);
+        CHECK(deck.slides.back().content.title == "Demo");
+    }
+}
+
 }  // namespace app::lecture_editing_test

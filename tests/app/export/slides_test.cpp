@@ -281,8 +281,9 @@ TEST_CASE("slides: Markdown marks the answer to a question on a text slide") {
                          "\"Nobody\" wrong\n")});
     std::string all;
     for (const auto& file : exports::MarkdownFiles(deck, "deck")) all += file.bytes;
-    CHECK(all.find("Leader ✓") != all.npos);
-    CHECK(all.find("Nobody ✓") == all.npos);
+    REQUIRE(all.find("✓") != all.npos);
+    for (auto at = all.find("✓"); at != all.npos; at = all.find("✓", at + 1))
+        CHECK(all.substr(0, at).ends_with("Leader "));
 }
 
 TEST_CASE("slides: titles, text slides and speaker notes reach every format") {
