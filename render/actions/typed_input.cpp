@@ -40,10 +40,15 @@ Intent ReadQuestion(const View& view, sim::TokenReader& reader, std::string_view
         return OpenModelChecker{query};
     }
     if (word == "why" && reader.TakeWord("not")) {
-        if (view.InLesson())
-            reader.Fail(0, _("why not is unavailable during a lesson; use it in the sandbox"));
         reader.SetLeader(RunningLeader(view.cluster).value_or(raft::NodeId{}));
-        return ShowWhyNot{sim::ReadGoal(reader)};
+        const sim::Goal goal = sim::ReadGoal(reader);
+        if (view.InLesson() && !reader.failed()) {
+            reader.Fail(
+                0, view.OnSlide()
+                       ? _("why not is unavailable in Present mode; choose Exit, and ask again")
+                       : _("why not is unavailable during a lesson; use it in the sandbox"));
+        }
+        return ShowWhyNot{goal};
     }
     if (word == "why") return AskWhy{sim::ReadEvent(reader, history)};
     if (word == "compare") {

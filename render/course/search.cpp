@@ -320,6 +320,7 @@ void CourseSearch::AddCommandsAndActions(std::vector<SearchDocument>& documents)
                            .text = action.description,
                            .action = &action}});
         documents.push_back(DocumentOf(items_.back().result));
+        if (action.id == Action::kExport) documents.back().keywords = "PDF SVG PNG PowerPoint PPTX";
         if (action.id != Action::kRules) continue;
         documents.back().keywords = InAllLanguages(
             _("summary of Raft, cheat sheet, all rules on one page, Figure 2, print the rules",

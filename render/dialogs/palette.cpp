@@ -168,10 +168,13 @@ class PaletteRows {
         const bool names_action =
             line != FirstWord(line) && !results.empty() && results.front().action != nullptr &&
             (begins_title(view_.ui.language) || begins_title(Language::kEnglish));
+        // An error in the first column rejects a query that is well-formed.
+        const bool is_why_in_words =
+            raft::EqualsIgnoreCase(FirstWord(line), "why") && error.column > 1;
         const bool is_question =
             line != FirstWord(line) && !results.empty() &&
-            (line.ends_with('?') || (raft::EqualsIgnoreCase(FirstWord(line), "why") &&
-                                     results.front().kind == SearchResult::Kind::kQuestion));
+            (line.ends_with('?') ||
+             (is_why_in_words && results.front().kind == SearchResult::Kind::kQuestion));
         if (names_action || is_question) return;
         rows_.push_back({.kind_label = LabelOf(SearchResult::Kind::kCommand),
                          .title = line,
