@@ -101,7 +101,9 @@ std::string ClientOutcome(const View& view, Micros since) {
     const auto latest = std::find_if(requests.rbegin(), requests.rend(), [](const auto& request) {
         return !request.is_implicit_registration && !request.is_generated_load;
     });
-    if (latest == requests.rend() || (latest->created_at < since && !latest->waiting())) return {};
+    if (latest == requests.rend()) return {};
+    const bool is_seen_waiting = latest->waiting() && view.Shows(raft::sim::ScreenPart::kClients);
+    if (latest->created_at < since && !is_seen_waiting) return {};
     using enum raft::sim::RequestStatus;
     const MsgId text = latest->waiting()            ? _("{request}: no reply yet.")
                        : latest->status == kRefused ? _("{request}: rejected.")
@@ -134,8 +136,8 @@ std::string OutcomeOf(const View& view, Micros since) {
 }
 
 // Draws the last entries of every server. Beside a cluster, the Logs view would have no room for
-// any.
-void DrawLogEnds(const View& view, const Rect& area) {
+// any. With `favors_logs`, more entries matter more than their commands.
+void DrawLogEnds(const View& view, const Rect& area, bool favors_logs) {
     const Theme& theme = view.theme;
     // Fewer columns keep the commands readable on a phone.
     const raft::Index max_columns = area.width() < 200 * theme.scale ? 3 : 5;
@@ -156,7 +158,11 @@ void DrawLogEnds(const View& view, const Rect& area) {
     }
     names_width += theme.spacing.small;
     if (area.width() < 2 * names_width) return;
-    row_layout.column_count = std::min(last_index, max_columns);
+    constexpr float kTermColumnWidth = 17;
+    const auto term_columns =
+        static_cast<raft::Index>((area.width() - names_width) / (kTermColumnWidth * theme.scale));
+    row_layout.column_count =
+        std::min(last_index, favors_logs ? std::max(term_columns, max_columns) : max_columns);
     row_layout.first_index = last_index - row_layout.column_count + 1;
     FitColumns(row_layout, area.width() - names_width, theme);
     row_layout.top_left = {area.min.x + names_width,
@@ -179,7 +185,7 @@ void DrawLogEnds(const View& view, const Rect& area) {
 }
 
 void DrawOneRun(const View& view, const char* id, const std::string& title, Color color,
-                Micros since, const Rect& area) {
+                Micros since, const Rect& area, bool favors_logs) {
     const Theme& theme = view.theme;
     BeginPanel(id, area, theme.stage_fill);
     const float line_height = std::min(42 * theme.scale, area.height() / 6);
@@ -199,8 +205,9 @@ void DrawOneRun(const View& view, const char* id, const std::string& title, Colo
              view.cluster.violations().empty() ? theme.text : theme.alarm);
     if (view.Shows(raft::sim::ScreenPart::kLogs)) {
         Rect logs_area = ring_area;
-        ring_area.max.x = logs_area.min.x = area.min.x + area.width() * 0.58F;
-        DrawLogEnds(view, logs_area.Inset(theme.spacing.small));
+        ring_area.max.x = logs_area.min.x =
+            area.min.x + area.width() * (favors_logs ? 0.44F : 0.58F);
+        DrawLogEnds(view, logs_area.Inset(theme.spacing.small), favors_logs);
     }
     DrawRing(view, ring_area);
     EndPanel();
@@ -253,7 +260,11 @@ void DrawBothRuns(const View& view, const Narration& narration, WhatIfRun& runs,
     lesson_state.narration.visible_parts = {kRing, kLogs, kTimers, kLinks, kVotes, kTerms, kCommit};
     if (narration.visible_parts && std::ranges::count(*narration.visible_parts, kRing) > 0)
         lesson_state.narration.visible_parts = narration.visible_parts;
-    lesson_state.narration.visible_parts->push_back(kClients);
+    // A page of logs is about those, so they get most of the room, and clients none.
+    const bool favors_logs = narration.visible_parts &&
+                             std::ranges::count(*narration.visible_parts, kLogs) > 0 &&
+                             std::ranges::count(*narration.visible_parts, kRing) == 0;
+    if (!favors_logs) lesson_state.narration.visible_parts->push_back(kClients);
     const auto view_of = [&](const raft::sim::Cluster& cluster, bool allows_actions) {
         lesson_state.narration.state =
             allows_actions ? Narration::State::kTask : Narration::State::kWaiting;
@@ -269,9 +280,9 @@ void DrawBothRuns(const View& view, const Narration& narration, WhatIfRun& runs,
     const bool compares_branches = runs.other_branch() != nullptr;
     const Micros since = runs.diverged() ? runs.fork_time() : view.cluster.now();
     DrawOneRun(view_of(runs.original_history().cluster(), !runs.diverged()), "###original",
-               FirstTitle(view, runs), view.theme.text_muted, since, first_area);
+               FirstTitle(view, runs), view.theme.text_muted, since, first_area, favors_logs);
     DrawOneRun(view_of(view.cluster, !compares_branches), "###what-if", SecondTitle(view, runs),
-               view.theme.accent, since, second_area);
+               view.theme.accent, since, second_area, favors_logs);
 }
 
 // Returns when two branches diverge, and the first few actions on each after that.

@@ -268,6 +268,23 @@ TEST_CASE("classroom: a what-if does not call a run with released timers the ori
     }
 }
 
+TEST_CASE("classroom: a what-if on Figure 7 shows the whole logs, and no hidden write") {
+    Classroom room("lecture-1", 27);
+    room.Press(ImGuiKey_W);
+    CHECK(Reads("Original run"));
+    CHECK_FALSE(Reads("ends at"));
+    CHECK_FALSE(Reads("no reply yet"));
+}
+
+TEST_CASE("classroom: the palette says how to ask why not about a slide") {
+    Classroom room("lecture-1", 20);
+    room.driver.PressWith(ImGuiKey_LeftCtrl, ImGuiKey_K);
+    room.Wait(3);
+    room.driver.Type("why not S1 commit 2");
+    room.Wait(3);
+    CHECK(Reads("choose Exit"));
+}
+
 TEST_CASE("classroom: the controls of a slide offer a what-if") {
     Classroom room("lecture-1", 20);
     for (const float y : {200.0F, 10.0F}) {
