@@ -363,7 +363,7 @@ void DrawButtonRow(const View& view, const MsgId& hint, const std::vector<Dialog
 }
 
 // Draws the buttons for the selected slide and the title.
-void DrawSlideButtons(const View& view, std::size_t slide, Rect& area) {
+void DrawSlideButtons(const View& view, std::size_t slide, bool has_examples, Rect& area) {
     const auto reword = [&] {
         view.PostIntent(GoToSlide{std::max<std::size_t>(slide, 1)});
         view.ui.requested_dialog = slide == 0 ? Dialog::kRenameLecture : Dialog::kAuthoring;
@@ -374,13 +374,15 @@ void DrawSlideButtons(const View& view, std::size_t slide, Rect& area) {
         view.PostIntent(GoToSlide{slide});
         view.PostIntent(EditStep{EditStep::Kind::kDelete});
     };
-    DrawButtonRow(
-        view, _("Click a slide to select it."),
-        {{"###rename", _("Rename"), [&] { view.ui.requested_dialog = Dialog::kRenameLecture; }},
-         {"###drop-slide", _("Drop slide"), drop,
-          slide > 0 && view.app_state.narration.page_count > 1},
-         {"###reword-slide", _("Reword slide"), reword}},
-        area);
+    const auto add = [&] { view.PostIntent(EditLecture{EditLecture::Kind::kAddSlide, slide}); };
+    std::vector<DialogButton> buttons{
+        {"###rename", _("Rename"), [&] { view.ui.requested_dialog = Dialog::kRenameLecture; }},
+        {"###drop-slide", _("Drop slide"), drop,
+         slide > 0 && view.app_state.narration.page_count > 1},
+        {"###reword-slide", _("Reword slide"), reword}};
+    if (has_examples && !IsPhoneWidth(WindowSize().x, view.theme.scale))
+        buttons.insert(buttons.begin() + 1, {"###add-slide", _("Add slide"), add});
+    DrawButtonRow(view, _("Click a slide to select it."), buttons, area);
 }
 
 // Draws the buttons for the example with the selected slide, and for the whole lecture.
@@ -422,7 +424,7 @@ void DrawEditButtons(const View& view, OverviewState& state, Rect& area) {
                    {"###undo", _("Undo"), undo, !app_state.undo_text.empty()},
                    {"###save", _("Save"), save}},
                   area);
-    DrawSlideButtons(view, slide, area);
+    DrawSlideButtons(view, slide, !starts.empty(), area);
 }
 
 // Draws slide `number` and that number into `cell`. Returns whether it was chosen.

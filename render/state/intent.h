@@ -492,7 +492,14 @@ struct EditStep {
 // Changes the open lecture, and shows the result. A built-in lecture is replaced by a copy. An
 // example has the slides from one `cluster` line to the next.
 struct EditLecture {
-    enum class Kind : std::uint8_t { kCopy, kMove, kDelete, kRename, kNew };
+    enum class Kind : std::uint8_t {
+        kCopy,
+        kMove,
+        kDelete,
+        kRename,
+        kNew,
+        kAddSlide,  // A text slide as an example of its own: after that of `slide`, or first for 0.
+    };
     Kind kind = Kind::kCopy;
     std::size_t slide = 1;     // A slide of the example, from 1.
     std::size_t to_slide = 1;  // For `kMove`: a slide of the example whose place it takes.

@@ -639,25 +639,24 @@ bool IsTitleOrPoint(const sim::Command& command) {
     return command.Is<sim::SlideTitle, sim::SlidePoint>();
 }
 
-// Returns the last `slide` or `point` line before `script.insert_index`; empty if there is none.
-std::string LastTitleOrPoint(const ScriptInLines& script) {
-    for (std::size_t i = script.insert_index; i > 0; --i) {
-        if (IsTitleOrPoint(CommandIn(script.lines[i - 1]))) return script.lines[i - 1];
+// Returns the last `slide` or `point` line before `index`; empty if there is none.
+std::string LastTitleOrPoint(const ScriptLines& lines, std::size_t index) {
+    for (std::size_t i = index; i > 0; --i) {
+        if (IsTitleOrPoint(CommandIn(lines[i - 1]))) return lines[i - 1];
     }
     return {};
 }
 
-// Gives the next page `title`, unless it has its own. Points last until the next title, so new ones
-// would otherwise replace the pictures of later pages.
-void EndPoints(ScriptInLines& script, const sim::Command& title) {
+// Gives `title` to the first page from `index` on, unless it has its own title or points.
+void TitleNextPage(ScriptLines& lines, std::size_t index, const sim::Command& title) {
     const auto ends_search = [](const sim::Command& command) {
         return IsTitleOrPoint(command) ||
                command.Is<sim::Say, sim::Question, sim::Task, sim::ActionPrompt>();
     };
-    const auto rest = script.lines.begin() + static_cast<std::ptrdiff_t>(script.insert_index);
-    const auto next = std::ranges::find_if(rest, script.lines.end(), ends_search, CommandIn);
-    if (next != script.lines.end() && !IsTitleOrPoint(CommandIn(*next)))
-        script.lines.insert(next, sim::Print(title));
+    const auto rest = lines.begin() + static_cast<std::ptrdiff_t>(index);
+    const auto next = std::ranges::find_if(rest, lines.end(), ends_search, CommandIn);
+    if (next != lines.end() && !IsTitleOrPoint(CommandIn(*next)))
+        lines.insert(next, sim::Print(title));
 }
 
 // Adds a title if the script has none. `insert_index` and `page_start_index` move with their lines.
@@ -768,6 +767,16 @@ struct LectureInLines {
     }
 };
 
+// States the title that an example inherits, because another one may be put before it.
+void StateInheritedTitles(std::vector<ScriptLines>& examples) {
+    std::string inherited;
+    for (ScriptLines& example : examples) {
+        if (!inherited.empty() && CommandIn(inherited).Is<sim::SlideTitle>())
+            TitleNextPage(example, 0, CommandIn(inherited));
+        inherited = LastTitleOrPoint(example, example.size());
+    }
+}
+
 LectureInLines SplitLecture(const LoadedScript& lecture) {
     const ScriptLines lines = SplitLines(lecture.source_text);
     // A scene can have `cluster` lines of its own.
@@ -802,6 +811,7 @@ LectureInLines SplitLecture(const LoadedScript& lecture) {
         }
         part->push_back(*line);
     }
+    StateInheritedTitles(result.examples);
     return result;
 }
 
@@ -847,6 +857,15 @@ LoadedScript EmptyLecture() {
                                      JoinLines(ScriptLines{"seed 1", "cluster 5", sim::Print(title),
                                                            sim::Print(advice)}))
         .value();
+}
+
+ScriptLines NewTextSlide() {
+    return {"",
+            "cluster 5",
+            "seed 1",
+            sim::Print(sim::SlideTitle{_("New slide")}),
+            sim::Print(sim::SlidePoint{_("A point")}),
+            sim::Print(sim::Say{_("Choose Reword slide to write this slide.")})};
 }
 
 // Returns a script of the current branch, with a page for each of its stops and for its end.
@@ -1119,7 +1138,7 @@ Result<EditEffects> EditStep(Workspace& workspace, const views::EditStep& edit) 
     const bool deletes_answer =
         DeletesPage(edit) && script.page_start_index && DeleteAnswer(script, source);
     EnsureTitle(script, run);
-    const std::string inherited = LastTitleOrPoint(script);
+    const std::string inherited = LastTitleOrPoint(script.lines, script.insert_index);
     if (script.page_start_index &&
         (edit.kind != Kind::kAdd || edit.commands.front().Is<sim::Annotation>())) {
         EditPage(script, edit);
@@ -1128,10 +1147,11 @@ Result<EditEffects> EditStep(Workspace& workspace, const views::EditStep& edit) 
     } else {
         return Error{_("there is no step at this moment; go to the step that you want to change")};
     }
+    // Points last until the next title, so new ones would replace the pictures of later pages.
     if (edit.kind != Kind::kDelete &&
         std::ranges::any_of(edit.commands, &sim::Command::Is<sim::SlidePoint>)) {
         const sim::Command title = inherited.empty() ? edit.commands.front() : CommandIn(inherited);
-        if (title.Is<sim::SlideTitle>()) EndPoints(script, title);
+        if (title.Is<sim::SlideTitle>()) TitleNextPage(script.lines, script.insert_index, title);
     }
     const auto first_of_slide = std::ranges::find_if(script.lines, IsTitleOrPoint, CommandIn);
     if (first_of_slide != script.lines.end() && CommandIn(*first_of_slide).Is<sim::SlidePoint>())
@@ -1191,6 +1211,7 @@ Result<Done> EditLecture(Workspace& workspace, const views::EditLecture& edit) {
     const raft::MsgId step = is_copy || edit.kind == Kind::kCopy ? raft::MsgId()
                              : edit.kind == Kind::kRename        ? _("The lecture was renamed.")
                              : edit.kind == Kind::kMove          ? _("An example was moved.")
+                             : edit.kind == Kind::kAddSlide      ? _("A slide was added.")
                                                                  : _("An example was deleted.");
     if (edit.kind == Kind::kCopy || edit.kind == Kind::kRename) {
         const raft::LocalizedText title =
@@ -1199,12 +1220,17 @@ Result<Done> EditLecture(Workspace& workspace, const views::EditLecture& edit) {
     }
     LectureInLines lecture = SplitLecture(original);
     std::vector<ScriptLines>& examples = lecture.examples;
-    const auto index = lecture.ExampleOf(edit.slide);
-    if (!index) return Error{_("This slide is not in an example that can be moved or deleted.")};
-    if (examples.size() == 1) return Error{_("This is the only example of the lecture.")};
     const auto at = [&](std::size_t i) {
         return examples.begin() + static_cast<std::ptrdiff_t>(i);
     };
+    const auto index = lecture.ExampleOf(edit.slide);
+    if (edit.kind == Kind::kAddSlide) {
+        const std::size_t new_index = index ? *index + 1 : 0;
+        examples.insert(at(new_index), NewTextSlide());
+        return ShowExample(workspace, lecture, new_index, step);
+    }
+    if (!index) return Error{_("This slide is not in an example that can be moved or deleted.")};
+    if (examples.size() == 1) return Error{_("This is the only example of the lecture.")};
     const ScriptLines example = examples[*index];
     examples.erase(at(*index));
     if (edit.kind == Kind::kDelete) return ShowExample(workspace, lecture, *index, step);

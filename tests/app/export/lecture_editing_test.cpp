@@ -484,4 +484,19 @@ TEST_CASE("lecture editing: new points do not replace the pictures of later slid
     }
 }
 
+TEST_CASE("lecture editing: a text slide can be added before, between and after examples") {
+    for (const std::size_t selected : {0U, 1U, 2U}) {
+        session::Workspace workspace(
+            ScriptOf("cluster 3\nslide \"A\"\nsay \"a\"\ncluster 5\nsay \"b\"\n"));
+        REQUIRE(session::EditLecture(workspace,
+                                     {session::views::EditLecture::Kind::kAddSlide, selected})
+                    .ok());
+        workspace.FinishWork();
+        const exports::Deck deck = DeckOf(workspace.run().script().source_text);
+        REQUIRE(deck.slides.size() == 3);
+        for (std::size_t i = 0; i < 3; ++i)
+            CHECK(deck.slides[i].content.bullet_points.empty() == (i != selected));
+    }
+}
+
 }  // namespace app::lecture_editing_test
