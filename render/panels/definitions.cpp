@@ -33,6 +33,10 @@ TermsOfFrame& TermsOfThisFrame(const View& view) {
     return terms;
 }
 
+struct PressOnTerm {
+    double time = -1;  // ImGui's time of the latest press that hit a term.
+};
+
 // Handles the input for a term at `rect`. Returns whether its card is shown.
 bool HandleTermInput(const View& view, const Definition& term, bool is_tab_stop) {
     const Rect& rect = term.anchor;
@@ -42,8 +46,14 @@ bool HandleTermInput(const View& view, const Definition& term, bool is_tab_stop)
     const bool hovered = ImGui::IsMouseHoveringRect(ToImgui(rect.min), ToImgui(rect.max)) &&
                          ImGui::IsWindowHovered(ImGuiHoveredFlags_AllowWhenBlockedByActiveItem);
     if (hovered) ImGui::SetMouseCursor(ImGuiMouseCursor_Hand);
-    const bool clicked = hovered && ImGui::IsMouseReleased(ImGuiMouseButton_Left) &&
-                         rect.Contains(FromImgui(ImGui::GetIO().MouseClickedPos[0]));
+    // The click that has brought a term under the pointer must not also open it.
+    const ImGuiIO& io = ImGui::GetIO();
+    const bool has_press = rect.Contains(FromImgui(io.MouseClickedPos[0]));
+    double& press_time = view.ViewState<PressOnTerm>().time;
+    if (has_press && ImGui::IsMouseClicked(ImGuiMouseButton_Left))
+        press_time = io.MouseClickedTime[0];
+    const bool clicked = hovered && ImGui::IsMouseReleased(ImGuiMouseButton_Left) && has_press &&
+                         press_time == io.MouseClickedTime[0];
     if (clicked || focus.activated) {
         view.ui.definition = term;
         view.ui.Open(Dialog::kDefinition);
