@@ -68,7 +68,7 @@ raft::LocalizedText ResultText(const View& view) {
     // As in the list of lessons, an answer from an earlier visit remains the first attempt.
     const raft::course::Tally tally = view.ui.progress.TallyOf(view.app_state.script_path_or_id);
     if (tally.attempt_count == result.attempt_count) result.right_count = tally.right_count;
-    return raft::FormatText(_("Right at the first attempt: {right} of {all}"),
+    return raft::FormatText(_("Right at the first attempt: {right} of {all} graded"),
                             {{"right", result.right_count}, {"all", result.attempt_count}});
 }
 

@@ -577,6 +577,15 @@ void DescribeStartPage(Form& form) {
 
 // ---- The live cluster ----
 
+MsgId DemoHint(const View& view, bool is_live) {
+    // A finger that moves up or down scrolls the page, and cuts no link.
+    if (view.ui.is_touch_input)
+        return is_live ? _("This cluster is live. Tap a server or a link.")
+                       : _("Paused. Tap a server or a link.");
+    return is_live ? _("This cluster is live. Click a server, or drag across a link to cut it.")
+                   : _("Paused. Click a server, or drag across a link to cut it.");
+}
+
 // Draws `AppState::start_page_demo` with its caption. It takes the sandbox's gestures, and a digit
 // key crashes or restarts a server.
 void DrawDemo(const View& view, UiState& ui, const Rect& area) {
@@ -587,11 +596,7 @@ void DrawDemo(const View& view, UiState& ui, const Rect& area) {
     const float hint_height = theme.font_size.body * 2;
     const float caption_height = std::min(64 * theme.scale, area.height() * 0.17F);
     const float ring_bottom = area.max.y - hint_height - caption_height;
-    const std::string text = ForPointingDevice(
-        view,
-        view.Say(demo->playing || view.ui.reduced_motion
-                     ? _("This cluster is live. Click a server, or drag across a link to cut it.")
-                     : _("Paused. Click a server, or drag across a link to cut it.")));
+    const char* const text = view.Say(DemoHint(view, demo->playing || view.ui.reduced_motion));
     // Not `WindowCanvas`, which would copy the hint to the still picture, where it is false.
     ImguiCanvas canvas(*ImGui::GetWindowDrawList(), view.fonts);
     TextStyle style{theme.text_muted, theme.font_size.body, FontKind::kRegular, Align::kCenter};
