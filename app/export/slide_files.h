@@ -37,8 +37,8 @@ class PptxExport final : public raft::Job {
     TemporaryFolder folder_{};
     std::vector<OutputFile> input_files_{};
     std::size_t drawn_count_ = 0;
-    std::optional<Subprocess>
-        pandoc_{};  // After `folder_`, so that it ends before that is removed.
+    // After `folder_`, so that it ends before that is removed.
+    std::optional<Subprocess> pandoc_{};
     std::optional<Result<std::string>> result_{};
 };
 

@@ -768,9 +768,9 @@ struct LectureInLines {
 };
 
 // States the title that an example inherits, because another one may be put before it.
-void StateInheritedTitles(std::vector<ScriptLines>& examples) {
-    std::string inherited;
-    for (ScriptLines& example : examples) {
+void StateInheritedTitles(LectureInLines& lecture) {
+    std::string inherited = LastTitleOrPoint(lecture.preamble, lecture.preamble.size());
+    for (ScriptLines& example : lecture.examples) {
         if (!inherited.empty() && CommandIn(inherited).Is<sim::SlideTitle>())
             TitleNextPage(example, 0, CommandIn(inherited));
         inherited = LastTitleOrPoint(example, example.size());
@@ -811,7 +811,7 @@ LectureInLines SplitLecture(const LoadedScript& lecture) {
         }
         part->push_back(*line);
     }
-    StateInheritedTitles(result.examples);
+    StateInheritedTitles(result);
     return result;
 }
 
@@ -1225,7 +1225,8 @@ Result<Done> EditLecture(Workspace& workspace, const views::EditLecture& edit) {
     };
     const auto index = lecture.ExampleOf(edit.slide);
     if (edit.kind == Kind::kAddSlide) {
-        const std::size_t new_index = index ? *index + 1 : 0;
+        if (examples == SplitLecture(EmptyLecture()).examples) examples.clear();
+        const std::size_t new_index = index && !examples.empty() ? *index + 1 : 0;
         examples.insert(at(new_index), NewTextSlide());
         return ShowExample(workspace, lecture, new_index, step);
     }
