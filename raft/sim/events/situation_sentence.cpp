@@ -111,39 +111,49 @@ std::vector<NodeId> LatestCandidates(const Cluster& cluster) {
     return candidates;
 }
 
+// Returns a function that formats a sentence about `leader`, with an optional further argument.
+auto SentenceAbout(const Node& leader) {
+    return [&leader](const MsgId& text, FormatArg detail = {"", ""}) {
+        return FormatText(text, {{"leader", PrintServer(leader.id())},
+                                 {"term", leader.current_term()},
+                                 std::move(detail)});
+    };
+}
+
+LocalizedText SituationWithoutMajority(const Cluster& cluster, const Node& leader,
+                                       bool hides_commands) {
+    const Simulation& sim = cluster.simulation();
+    const auto say = SentenceAbout(leader);
+    const Diagnosis unheard = WhyUnheard(sim, leader.id());
+    const bool too_few_run = unheard.cause == StallCause::kTooFewRunning;
+    const LocalizedText entry = StrandedEntry(sim, leader, hides_commands);
+    if (!entry.empty()) {
+        return say(too_few_run
+                       ? _("Too few voters are running, so {leader} cannot commit {entry}.")
+                       : _("{leader} cannot reach a majority, so it cannot commit {entry}."),
+                   {"entry", entry});
+    }
+    if (unheard.is_heard)
+        return say(_("A majority hears {leader}, the leader, but too few replies reach it."));
+    const std::vector<NodeId> rivals = LatestCandidates(cluster);
+    if (rivals.size() == 1) {
+        return say(_("{leader} cannot reach a majority. {candidate} can, and is a candidate."),
+                   {"candidate", PrintServer(rivals.front())});
+    }
+    return say(too_few_run
+                   ? _("{leader} is the leader of term {term}, but too few voters are running.")
+                   : _("{leader} is the leader of term {term}, but cannot reach a majority."));
+}
+
 LocalizedText SituationOfOneLeader(const Cluster& cluster, const Node& leader,
                                    bool hides_commands) {
     const Simulation& sim = cluster.simulation();
     const NodeId id = leader.id();
-    const auto say = [&](const MsgId& text, FormatArg detail = {"", ""}) {
-        return FormatText(
-            text,
-            {{"leader", PrintServer(id)}, {"term", leader.current_term()}, std::move(detail)});
-    };
+    const auto say = SentenceAbout(leader);
     constexpr MsgId kPlainSentence = _("{leader} is the leader of term {term}.");
     if (!IsRunning(sim, id)) return say(_("{leader}, the leader of term {term}, is paused."));
     if (!cluster.Knows(Knowledge::kInternals)) return say(kPlainSentence);
-    if (!ReachesMajority(sim, id)) {
-        const Diagnosis unheard = WhyUnheard(sim, id);
-        const bool too_few_run = unheard.cause == StallCause::kTooFewRunning;
-        const LocalizedText entry = StrandedEntry(sim, leader, hides_commands);
-        if (!entry.empty()) {
-            return say(too_few_run
-                           ? _("Too few voters are running, so {leader} cannot commit {entry}.")
-                           : _("{leader} cannot reach a majority, so it cannot commit {entry}."),
-                       {"entry", entry});
-        }
-        if (unheard.is_heard)
-            return say(_("A majority hears {leader}, the leader, but too few replies reach it."));
-        const std::vector<NodeId> rivals = LatestCandidates(cluster);
-        if (rivals.size() == 1) {
-            return say(_("{leader} cannot reach a majority. {candidate} can, and is a candidate."),
-                       {"candidate", PrintServer(rivals.front())});
-        }
-        return say(too_few_run
-                       ? _("{leader} is the leader of term {term}, but too few voters are running.")
-                       : _("{leader} is the leader of term {term}, but cannot reach a majority."));
-    }
+    if (!ReachesMajority(sim, id)) return SituationWithoutMajority(cluster, leader, hides_commands);
     if (leader.options().bugs.ChangesCommitQuorum()) return say(kPlainSentence);
     const auto would_follow = [&](NodeId voter) {
         return AreConnected(sim, id, voter) &&
