@@ -1123,8 +1123,14 @@ Result<Done> AddPart(const PartPlan& plan, const DeckOptions& options, std::size
             plan.part.step_ranges.empty() && !section.empty())
             continue;
         if (!plan.step_list.has_pages || run.narration().example.number > 0) {
+            using Change = raft::course::Example::Change;
+            const bool is_later = example.cursor.position <= run.history().cursor().position;
             example = example.Next(ClusterCountAt(run.script().script, step.value().end_line),
                                    run.history(), run.history().cursor());
+            // A summary tells one run, although the mark of each step starts a branch.
+            if (step.value().summary != nullptr && is_later &&
+                example.change == Change::kBackInTime)
+                example.change = Change::kNone;
         }
         // The narrator has compared the step with the one before it in the script.
         example.is_evidently_new = std::exchange(previous_number, number) + 1 == number &&

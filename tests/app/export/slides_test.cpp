@@ -275,6 +275,14 @@ TEST_CASE("slides: the subjects of a scenario's texts choose the figure, and the
     CHECK(figure("say \"Look.\" about logs progress\n") != with_logs);
 }
 
+TEST_CASE("slides: the steps of a summary are not labeled as rewound") {
+    const auto deck =
+        DeckOf({ScriptOf("seed 10\ncluster 5\nrun until leader\nrun 30ms\nput x 1\nrun 60ms\n"
+                         "crash leader\nrun 400ms\n")});
+    REQUIRE(deck.slides.size() == 3);
+    for (const auto& slide : deck.slides) CHECK(slide.content.example.Label().empty());
+}
+
 TEST_CASE("slides: Markdown marks the answer to a question on a text slide") {
     const auto deck =
         DeckOf({ScriptOf("slide \"Q\"\npoint \"p\"\nask \"Who?\"\nchoice \"Leader\" right\nchoice "
