@@ -340,8 +340,9 @@ std::size_t MoveInOverview(const View& view, std::size_t number, std::size_t col
 // Selects the example of a slide that is pressed, and moves it to the slide where it is released.
 // REQUIRES: the last item is the thumbnail of slide `number`.
 void DragExample(const View& view, std::size_t number, const Rect& cell, OverviewState& state) {
-    if (number == 0) return;
-    if (ImGui::IsItemActivated()) state.selected_number = state.dragged_number = number;
+    if (ImGui::IsItemActivated()) state.selected_number = number;
+    if (number == 0) return;  // The title slide stays in place.
+    if (ImGui::IsItemActivated()) state.dragged_number = number;
     const bool is_in_example = number >= state.example_begin && number < state.example_end;
     const bool is_target = state.dragged_number && state.dragged_number != number &&
                            !is_in_example && cell.Contains(FromImgui(ImGui::GetMousePos()));
