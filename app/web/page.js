@@ -258,6 +258,15 @@ function onPointerUp(event) {
 }
 canvas.addEventListener('pointerup', onPointerUp);
 canvas.addEventListener('pointercancel', onPointerUp);
+// A finger does not hover, so only its next touch shows that it has left the start page's picture.
+// The click outside closes a menu there.
+document.addEventListener('pointerdown', ({target, pointerType}) => {
+  if (pointerType !== 'touch' || target === canvas || !hasLayout('start')) return;
+  if (document.activeElement !== canvas) return;
+  program._pointer(-1, -1, 1);
+  button(0, 1);
+  button(0, 0);
+});
 // The pointer has moved on to the HTML beside the canvas.
 canvas.addEventListener('pointerleave', ({pointerType}) => {
   if (pointerType !== 'mouse' || hasLayout('drawn')) return;
