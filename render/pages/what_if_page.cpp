@@ -158,7 +158,7 @@ void DrawLogEnds(const View& view, const Rect& area, bool favors_logs) {
     }
     names_width += theme.spacing.small;
     if (area.width() < 2 * names_width) return;
-    constexpr float kTermColumnWidth = 17;
+    constexpr float kTermColumnWidth = 15;
     const auto term_columns =
         static_cast<raft::Index>((area.width() - names_width) / (kTermColumnWidth * theme.scale));
     row_layout.column_count =

@@ -272,7 +272,7 @@ TEST_CASE("classroom: a what-if on Figure 7 shows the whole logs, and no hidden 
     Classroom room("lecture-1", 27);
     room.Press(ImGuiKey_W);
     CHECK(Reads("Original run"));
-    CHECK(Reads("1 2 3 4 5 6 7 8 9 10 11 12"));
+    CHECK(Reads("1 1 1 2 2 2 3 3 3 3 3"));  // The log of S7.
     CHECK_FALSE(Reads("ends at"));
     CHECK_FALSE(Reads("no reply yet"));
 }
