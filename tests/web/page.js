@@ -452,6 +452,11 @@ if (name === 'chromium') {
       assert.ok(await run(() => root.scrollHeight <= 721), 'a presented page');
       await resize(390, 664);
       await open('#open=exam');
+      await waitForText('Question 1 of');
+      // The exam is random, and only some of its questions have a table.
+      await run(() => {
+        for (let i = 0; i < 30 && !content.querySelector('.table'); ++i) { operate('exam ###next'); draw(); draw(); }
+      });
       assert.equal(await waitInPage('a table', () => getComputedStyle(content.querySelector('.table')).overflowX), 'auto');
       await run(() => root.style.setProperty('--size', 3));
       assert.equal(await run(() => getComputedStyle(root).fontSize), '26px');
