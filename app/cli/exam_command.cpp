@@ -183,12 +183,12 @@ std::optional<Error> ReadExamScripts(const CommandLine& args, ExamOptions& optio
             return Error{raft::FormatText(_("{file}: {sentence}"),
                                           {{"file", path}, {"sentence", error->message}})};
         }
-        if (RecordsAnswers(loaded.value().kind)) {
+        if (const auto kind = loaded.value().kind;
+            RecordsAnswers(kind) || kind == raft::course::RunKind::kLecture) {
             ReportError(
-                raft::FormatText(
-                    _("{file} is a lesson: its questions may rely on earlier pages, messages or "
-                      "partitions, which an exam does not show. Check each question."),
-                    {{"file", path}}),
+                raft::FormatText(_("The questions of {file} may rely on earlier pages, messages or "
+                                   "partitions, which an exam does not show. Check each question."),
+                                 {{"file", path}}),
                 args.language());
         }
     }

@@ -143,6 +143,20 @@ std::string CommandOf(const raft::Entry& entry) {
     return content == "noop" ? "" : content;
 }
 
+// Adds a column for the snapshots, if there are any. `bases` has the last compacted entry of each
+// row.
+void AddSnapshotColumn(std::span<const raft::EntryId> bases, ServerTable& table) {
+    const auto is_snapshot = [&](raft::EntryId base) { return base.index >= table.first_index; };
+    if (std::ranges::none_of(bases, is_snapshot)) return;
+    table.columns.emplace_back(_("snapshot"));
+    for (std::size_t i = 0; i < bases.size(); ++i) {
+        const LocalizedText extent =
+            raft::FormatText(_("up to index {index} (term {term})"),
+                             {{"index", bases[i].index}, {"term", bases[i].term}});
+        table.rows[i].values.push_back(is_snapshot(bases[i]) ? extent : LocalizedText(_("none")));
+    }
+}
+
 // Unless `stated` is empty, the table has only the values that it states, and all servers.
 Result<ServerTable> TableOf(const raft::sim::Cluster& cluster, std::span<const GivenServer> stated,
                             const render::views::FigureSettings& settings, bool hides_commit,
@@ -159,18 +173,25 @@ Result<ServerTable> TableOf(const raft::sim::Cluster& cluster, std::span<const G
                       .first_index = cluster.omitted_entry_count() + 1};
     for (const Column column : columns) table.columns.push_back(HeadingOf(column));
     bool has_state = false;
+    std::vector<raft::EntryId> bases;
     for (const raft::sim::Server& server : cluster.servers()) {
         if (stated.empty() && std::ranges::binary_search(settings.hidden_servers, server.id()))
             continue;
         const raft::Node& node = server.node();
         const raft::Log& log = node.log();
-        if (log.first_index() > table.first_index ||
-            log.last_index() >= table.first_index + kLogLengthMax) {
-            return Error{raft::FormatText(
-                _("an exam's figure cannot show the log of {server}: it must have at most {most} "
-                  "entries, no snapshot, and the same first index as the others"),
-                {{"server", translator.Server(server.id())}, {"most", kLogLengthMax}})};
+        if (!stated.empty() && log.first_index() > table.first_index) {
+            return Error{
+                raft::FormatText(_("for the questions of an answer key, the log of {server} must "
+                                   "have no snapshot, and the same first index as the others"),
+                                 {{"server", translator.Server(server.id())}})};
         }
+        if (const raft::Index last = table.first_index + kLogLengthMax - 1;
+            log.last_index() > last) {
+            return Error{raft::FormatText(
+                _("an exam's figure cannot show the log of {server}: it must end by index {last}"),
+                {{"server", translator.Server(server.id())}, {"last", last}})};
+        }
+        bases.push_back(log.base());
         has_state = has_state || node.current_term() > 0 || log.last_index() > 0;
         ServerTable::Row& row = table.rows.emplace_back();
         row.server = translator.Server(server.id());
@@ -183,12 +204,17 @@ Result<ServerTable> TableOf(const raft::sim::Cluster& cluster, std::span<const G
                                      : CellOf(server, column));
         }
         for (raft::Index index = table.first_index; index <= log.last_index(); ++index) {
+            if (index < log.first_index()) {
+                row.log.emplace_back();  // The snapshot has replaced it.
+                continue;
+            }
             const raft::Entry& entry = log.At(index);
             row.log.push_back({raft::sim::IsHole(entry) ? 0 : entry.term,
                                settings.hides_commands ? "" : CommandOf(entry)});
         }
     }
     if (!has_state) return ServerTable();
+    AddSnapshotColumn(bases, table);
     table.description = raft::course::practice::DescribeTable(table);
     return table;
 }

@@ -113,7 +113,8 @@ std::vector<ExamTopic> AllExamTopics() {
 
 LocalizedText ExamInstructions(bool has_figure) {
     const MsgId assumptions =
-        _("Assume Raft as described in the paper, without snapshots or pre-vote.");
+        _("Assume Raft as described in the paper, without snapshots or pre-vote unless a question "
+          "has them.");
     if (!has_figure) return assumptions;
     return sim::JoinSentences(assumptions,
                               _("Each box in a figure is a log entry and shows the entry's term. "

@@ -69,6 +69,13 @@ void DescribeNumbers(Form& form, const FormText& label, std::size_t& number, std
 
 void DescribeGeneratedQuestions(Form& form, HandoutDialog& dialog) {
     Handout& choices = dialog.choices;
+    const RunKind kind = form.view.app_state.narration.kind;
+    if (form.view.ui.page == Page::kSession &&
+        (RecordsAnswers(kind) || kind == RunKind::kLecture)) {
+        form.Note(
+            _("The exam has new questions on these topics. It leaves out those of the open lesson "
+              "or lecture, which may rely on earlier pages."));
+    }
     DescribeTopics(form, choices.topics);
     const std::size_t count_min = std::max<std::size_t>(choices.topics.size(), 1);
     std::size_t& count = choices.question_count;

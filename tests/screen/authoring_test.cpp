@@ -150,4 +150,17 @@ TEST_CASE("scenarios: typing searches at once, and an exact title opens that sce
     CHECK(workspace.run().script().path_or_id == "split-vote");
 }
 
+TEST_CASE("authoring: the exam dialog says that it leaves out the questions of a lesson") {
+    for (const std::string id : {"lesson-03-terms", "lecture-1", "split-vote"}) {
+        session::Workspace workspace(session::LoadBuiltin(id).value());
+        workspace.Narrate();
+        views::UiState ui;
+        InputDriver driver{workspace, ui};
+        driver.DrawFrame();
+        ui.requested_dialog = views::Dialog::kHandout;
+        for (int i = 0; i < 4; ++i) driver.DrawFrame();
+        CHECK(FindFrameText("Itleavesout").has_value() == (id != "split-vote"));
+    }
+}
+
 }  // namespace app::authoring_screen_test

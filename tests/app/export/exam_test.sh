@@ -101,6 +101,9 @@ grep -q '"description":"S1: state Leader, currentTerm 1,' lecture.json || fail "
 ! grep -qE '"description":"S1: state Leader, currentTerm 1,[^"]*commitIndex' lecture.json ||
     fail "the figure of a question about commit shows commitIndex"
 ! grep -q 'struck out' lecture.json || fail "a question refers to marks that only its slide has"
+exam -o lecture-2.json lecture-2 --count 0
+grep -qF 'snapshot up to index 5 (term 2), log [_ _ _ _ _ 2]' lecture-2.json || fail "no snapshot"
+grep -q 'earlier pages' said || fail "no warning about the questions of a lecture"
 exam -o lesson.json lesson-03-terms --count 0
 grep -q 'earlier pages' said || fail "no warning about the questions of a lesson"
 
@@ -158,7 +161,7 @@ printf 'ask "Who?"\nchoice S1 right\nchoice S2 wrong\n' >click.raft
 printf 'ask "Who?"\nchoice "S1" right\n' >one.raft
 printf 'ask "🦆?"\nchoice "S1" right\nchoice "S2" wrong\n' >duck.raft
 printf 'expect S1 leader\n' >false.raft
-printf 'given S1 term 1 log [1 1] snapshot 1\n' | cat - duck.raft >snapshot.raft
+printf 'given S1 term 1 log [%s]\n' "$(printf '1 %.0s' {1..21})" | cat - duck.raft >long-log.raft
 state() { ls -AR && cat ./a* b-figures/*; }
 before=$(state)
 while IFS=';' read -r message arguments; do
@@ -195,7 +198,7 @@ click.raft: line 1: in an exam, each choice must be a text;-o b.tex click.raft
 line 1: an exam question needs 2 to 10;-o b.tex one.raft
 have no 🦆;-o b.pdf duck.raft
 false.raft: line 1:;-o b.tex false.raft
-line 2: an exam's figure cannot show the log of S1;-o b.tex snapshot.raft
+line 2: an exam's figure cannot show the log of S1;-o b.tex long-log.raft
 END
 (trap '' XFSZ && ulimit -f 1 && "$program" exam -o a.pdf --count 1 --overwrite 2>/dev/null)
 [ $? = 2 ] || fail "a failed write was not reported"
