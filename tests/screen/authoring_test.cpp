@@ -124,7 +124,7 @@ TEST_CASE("authoring: the mouse adds a run to a lecture, moves it, deletes it an
     // The election, the crash, its outcome and the end of the run each have a slide.
     CHECK(workspace.run().narration().page == count - 3);
     CHECK(workspace.run().narration().text.english().starts_with("S1 was elected leader"));
-    CHECK(workspace.run().script().title.english().ends_with("(copy)"));
+    CHECK(workspace.run().script().title.english() == "Raft, part 1: Elections and replication");
     Click(driver, "Earlier");
     CHECK(workspace.run().narration().slide.title.english() == "Demonstration");
     CHECK(workspace.run().narration().page < count - 3);

@@ -2220,4 +2220,19 @@ TEST_CASE("saving: a new file that lacks lines of the opened one says so, and th
     CHECK(is_kept);
 }
 
+TEST_CASE("saving: an unchanged copy of a lecture stays apart from the built-in one") {
+    Window window("lecture-1");
+    REQUIRE(EditLecture(window.workspace, {views::EditLecture::Kind::kCopy, 1}).ok());
+    const session::WorkId copy_id = window.workspace.work().id();
+    window.Relaunch();
+    window.workspace.Apply(views::OpenScenario{"lecture-1"});
+    window.Settle();
+    CHECK_FALSE(IsOwnLecture(window.workspace.run().script()));
+    window.NextPage();
+    window.Relaunch();
+    window.workspace.Apply(views::ReopenWork{copy_id});
+    window.Settle();
+    CHECK(IsOwnLecture(window.workspace.run().script()));
+}
+
 }  // namespace app::saving_test

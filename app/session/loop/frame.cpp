@@ -367,7 +367,7 @@ raft::course::Narration NarrationOf(const Run& run, const views::PackageSummary*
 std::vector<raft::LocalizedText> NewLectureTitles() {
     std::vector<raft::LocalizedText> titles;
     for (const LoadedScript& lecture : NewLectures())
-        titles.push_back(raft::FormatText(_("New: {title}"), {{"title", lecture.title}}));
+        titles.push_back(raft::FormatText(_("New: a copy of {title}"), {{"title", lecture.title}}));
     titles.back() = _("New: an empty lecture");
     return titles;
 }

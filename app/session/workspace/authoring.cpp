@@ -838,11 +838,9 @@ ScriptLines WithTitle(const LoadedScript& lecture, const raft::LocalizedText& ti
     return SplitLines(raft::course::HeaderComments("title", title) + JoinLines(lines));
 }
 
-// Returns a copy of a built-in lecture or an example, with a title that tells the two apart.
+// Returns a copy of a built-in lecture or an example. It keeps the title, which the class sees.
 LoadedScript CopyOfLecture(const LoadedScript& lecture) {
-    const raft::LocalizedText title =
-        raft::FormatText(_("{title} (copy)"), {{"title", lecture.title}});
-    ScriptLines lines = WithTitle(lecture, title);
+    ScriptLines lines = WithTitle(lecture, lecture.title);
     std::erase(lines, raft::course::kExampleLine);
     return LoadScriptText("copy", JoinLines(lines)).value();
 }
