@@ -413,7 +413,8 @@ void DescribeTopic(Form& form, const Topic& topic) {
     const bool has_lectures = topic.code_letter == 'L';
     for (const RecentItem& item :
          has_lectures ? view.app_state.recent_work() : std::vector<RecentItem>()) {
-        if (item.is_lecture) DescribeRecentItem(form, item, _("Yours", "a lecture"));
+        if (item.is_lecture && !item.is_superseded)
+            DescribeRecentItem(form, item, _("Yours", "a lecture"));
     }
     for (const std::size_t i : topic.scenario_indexes)
         DescribeScenario(form, view.app_state.scenarios[i]);

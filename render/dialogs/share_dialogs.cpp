@@ -142,8 +142,9 @@ void DrawPackageDialog(const View& view, Vec2 /*screen*/) {
 void OpenAddToLectureDialog(const View& view) {
     auto& dialog = view.ViewState<AddToLectureDialog>();
     dialog = {view.app_state.recent_work(), view.app_state.new_lecture_titles()};
-    std::erase_if(dialog.own_lectures,
-                  [](const RecentItem& item) { return !item.is_lecture || item.is_on_screen; });
+    std::erase_if(dialog.own_lectures, [](const RecentItem& item) {
+        return !item.is_lecture || item.is_superseded || item.is_on_screen;
+    });
     // An older version of a file may have been looked at more recently than the current one.
     const auto& lectures = dialog.own_lectures;
     const auto proposed = std::ranges::find_if(lectures, [&](const RecentItem& item) {

@@ -134,6 +134,7 @@ struct RecentItem {
     bool differs_from_file = false;
     bool has_file_changed = false;  // Since this work was read from it or saved to it.
     bool is_lecture = false;        // One that the user can edit.
+    bool is_superseded = false;     // Another item is a later version, from the same file.
     bool is_only_watched = false;
     bool is_on_screen = false;
 };

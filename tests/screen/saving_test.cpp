@@ -2220,6 +2220,34 @@ TEST_CASE("saving: a new file that lacks lines of the opened one says so, and th
     CHECK(is_kept);
 }
 
+TEST_CASE("saving: the version of a lecture before an external edit is only in Recent work") {
+    Window window;
+    window.Open(kTwoSlides);
+    REQUIRE(
+        EditLecture(window.workspace, {.kind = views::EditLecture::Kind::kRename, .title = "Mine"})
+            .ok());
+    window.Settle();
+    window.Save();
+    window.folder.Write("a.raft", window.folder.Read("a.raft") + "say \"Outside\"\n");
+    REQUIRE(window.Reload() == session::FileChange::kReplaced);
+    window.Settle();
+    window.ui.in_present_mode = false;
+    window.workspace.Apply(views::NewSandbox{});
+    window.driver.DrawFrame(2 * raft::sim::kSecond);
+    SUBCASE("Add to a lecture") {
+        window.OpenDialog(Dialog::kAddToLecture);
+    }
+    SUBCASE("the start page") {
+        window.ui.Open(Page::kStart);
+        window.Settle();
+        window.Click("Lectures");
+    }
+    CHECK(FindFrameText("a.raft"));
+    CHECK_FALSE(FindFrameText("anotherversion"));
+    window.OpenDialog(Dialog::kRecentWork);
+    CHECK(FindFrameText("anotherversion"));
+}
+
 TEST_CASE("saving: an unchanged copy of a lecture stays apart from the built-in one") {
     Window window("lecture-1");
     REQUIRE(EditLecture(window.workspace, {views::EditLecture::Kind::kCopy, 1}).ok());

@@ -427,12 +427,27 @@ void NoteMissingFile(const UserFile& file, views::RecentItem& item) {
     item.file_name.clear();
 }
 
+// Returns whether the file of `record` has changed, and one of `all` is a later version from there.
+// Work with unsaved changes is never superseded, nor is work over which another title was saved.
+bool IsSuperseded(const WorkRecord& record, const std::vector<WorkRecord>& all,
+                  FileHashes& hashes) {
+    if (record.has_unsaved_changes || !hashes.HasChanged(record.file)) return false;
+    return std::ranges::any_of(all, [&](const WorkRecord& other) {
+        const bool is_version = other.file.path == record.file.path && other.kind == record.kind &&
+                                other.title.english() == record.title.english();
+        return is_version &&
+               (!hashes.HasChanged(other.file) || other.used_at_ms > record.used_at_ms);
+    });
+}
+
 std::vector<views::RecentItem> RecentItemsOf(const Workspace& workspace, views::UiState& ui,
                                              const Platform& platform) {
     RecentItems& cache = ui.view_state.Of<RecentItems>();
     if (cache.read_at_seconds && ImGui::GetTime() < *cache.read_at_seconds + 1) return cache.items;
     cache = {ImGui::GetTime()};
-    for (const WorkRecord& record : workspace.recent().List()) {
+    FileHashes& hashes = ui.view_state.Of<FileHashes>();
+    const std::vector<WorkRecord> records = workspace.recent().List();
+    for (const WorkRecord& record : records) {
         const std::int64_t used_at =
             ToLocalTime(static_cast<std::int64_t>(record.used_at_ms / 1000));
         cache.items.push_back(
@@ -444,8 +459,9 @@ std::vector<views::RecentItem> RecentItemsOf(const Workspace& workspace, views::
              .differs_from_file = record.kind == WorkRecord::Kind::kLesson
                                       ? record.effort == Effort::kUnsavedEdit
                                       : record.has_unsaved_changes || record.has_unsaved_panels(),
-             .has_file_changed = ui.view_state.Of<FileHashes>().HasChanged(record.file),
+             .has_file_changed = hashes.HasChanged(record.file),
              .is_lecture = record.kind == WorkRecord::Kind::kOwnLecture,
+             .is_superseded = IsSuperseded(record, records, hashes),
              .is_only_watched = record.effort == Effort::kNone,
              .is_on_screen = record.id == workspace.work().id()});
         // A browser has only temporary copies of the user's files.
