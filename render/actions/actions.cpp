@@ -286,6 +286,31 @@ ActionSpec AddToLectureAction() {
     return spec;
 }
 
+std::vector<ActionSpec> EditLectureActions() {
+    const auto opens_editor = [](EditLecture::Kind kind) {
+        return [=](const View& view) {
+            view.PostIntent(
+                EditLecture{kind, std::max<std::size_t>(view.app_state.narration.page, 1)});
+        };
+    };
+    const auto why_no_edit = [](const View& view) {
+        if (view.app_state.narration.kind != RunKind::kLecture) return _("Open a lecture first.");
+        return Unless(view.app_state.is_own_lecture, _("Choose \"Edit a copy\" for this lecture."));
+    };
+    const auto why_no_copy = [](const View& view) {
+        if (view.app_state.narration.kind != RunKind::kLecture) return _("Open a lecture first.");
+        return Unless(!view.app_state.is_own_lecture,
+                      _("This lecture is yours. Choose \"Edit lecture\"."));
+    };
+    return {
+        WithId(Action::kEditLecture,
+               MakeAction(_("Edit lecture"), _("Reword, add, move or drop slides."), {},
+                          opens_editor(EditLecture::Kind::kOpen), why_no_edit)),
+        WithId(Action::kEditCopy,
+               MakeAction(_("Edit a copy"), _("Make your own version of this lecture's slides."),
+                          {}, opens_editor(EditLecture::Kind::kCopy), why_no_copy))};
+}
+
 std::vector<ActionSpec> QrCodeActions() {
     const auto show = [](const View& view) {
         view.PostIntent(Pause{});
@@ -665,6 +690,7 @@ std::vector<ActionSpec> AllActions() {
     add(ActionGroup::kCluster, ActionScope::kTasks, ClusterActions());
     add(ActionGroup::kHistory, ActionScope::kEverywhere, HistoryActions());
     add(ActionGroup::kHistory, ActionScope::kSandbox, {AddToLectureAction()});
+    add(ActionGroup::kHistory, ActionScope::kEverywhere, EditLectureActions());
     add(ActionGroup::kHistory, ActionScope::kEverywhere, QrCodeActions());
     add(ActionGroup::kHistory, ActionScope::kEverywhere, RecordingActions());
     add(ActionGroup::kTools, ActionScope::kEverywhere, ToolActions());

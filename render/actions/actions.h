@@ -62,6 +62,8 @@ enum class Action : std::uint8_t {
     kBranches,
     kAuthor,
     kAddToLecture,
+    kEditLecture,
+    kEditCopy,
     kHandIn,
     kOpen,
     kRecentWork,

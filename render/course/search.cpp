@@ -32,6 +32,12 @@ constexpr float kBugWeight = 0.85F;
 constexpr float kGlossaryWeight = 0.85F;
 constexpr float kCommandWeight = 0.8F;
 
+#ifdef __EMSCRIPTEN__
+constexpr const char* kExportKeywords = "SVG PNG";
+#else
+constexpr const char* kExportKeywords = "PDF SVG PNG PowerPoint PPTX lecture";
+#endif
+
 std::string InAllLanguages(const raft::LocalizedText& text) {
     std::string all;
     for (std::size_t i = 0; i < raft::Languages().size(); ++i)
@@ -320,7 +326,7 @@ void CourseSearch::AddCommandsAndActions(std::vector<SearchDocument>& documents)
                            .text = action.description,
                            .action = &action}});
         documents.push_back(DocumentOf(items_.back().result));
-        if (action.id == Action::kExport) documents.back().keywords = "PDF SVG PNG PowerPoint PPTX";
+        if (action.id == Action::kExport) documents.back().keywords = kExportKeywords;
         if (action.id != Action::kRules) continue;
         documents.back().keywords = InAllLanguages(
             _("summary of Raft, cheat sheet, all rules on one page, Figure 2, print the rules",

@@ -268,7 +268,9 @@ void DrawSlideControls(const View& view, Vec2 screen, bool has_cluster) {
         if (!view.ui.shows_title_slide && link("###slide-previous", _("Previous", "slide")))
             view.PostIntent(NarratorRequest{NarratorRequest::Kind::kBack});
     }
-    if (!is_shown) return EndPanel();
+    // A lecturer who prepares a class looks for the other links on the title slide.
+    const bool is_preparing = view.ui.shows_title_slide && view.app_state.package == nullptr;
+    if (!is_shown && !is_preparing) return EndPanel();
     if (link("###slides-search", _("Search"))) Perform(view, Action::kPalette);
     if (link("###slides-all", _("All slides"))) Perform(view, Action::kAllSlides);
     if (!view.ui.is_touch_input && link("###presenter-view", _("Presenter view")))
@@ -281,10 +283,8 @@ void DrawSlideControls(const View& view, Vec2 screen, bool has_cluster) {
     if (view.app_state.narration.kind == RunKind::kLecture &&
         link("###slides-edit", EditLabel(view)))
         EditSlides(view, view.app_state.narration.page);
-    if (view.app_state.can_write_pdf && link("###slides-pdf", _("Export PDF")))
-        view.PostIntent(
-            SaveExport{{.options = {.output_path = view.app_state.default_save_path(".pdf", "")},
-                        .is_slide_deck = true}});
+    if (view.app_state.can_write_pdf && link("###slides-export", _("Export")))
+        Perform(view, Action::kExport);
     // This link comes last, so that the others stay in place from slide to slide.
     if (has_cluster && !view.cluster.is_draw_only() && !view.app_state.narration.is_open_question &&
         !IsPhoneWidth(screen.x, theme.scale) && link("###slides-what-if", _("What if…?")))

@@ -67,6 +67,7 @@ struct FigureChoices {
 // The choices that last from one run to the next. `UiState` has those that outlast the program.
 struct ExportDialog {
     ExportContent content = ExportContent::kFigure;
+    std::optional<ExportContent> content_before_lecture{};  // Set while it is used for lectures.
     int frames_with_content = 0;  // Since it was chosen, or the dialog was opened.
     FigureChoices figure{};
     std::vector<ViewKind> clip_views{};  // At most two.
@@ -251,6 +252,20 @@ void ProposeExportPath(const View& view) {
     const std::filesystem::path stem = path.substr(0, path.rfind('.'));
     dialog.stem = dialog.proposed_stem = stem.string();
     dialog.folder = stem.parent_path();
+}
+
+// Proposes the slides of a lecture. Any other run gets the content that was chosen before that.
+void ProposeExportContent(const View& view) {
+    ExportDialog& dialog = view.ViewState<ExportDialog>();
+    const Narration& narration = view.app_state.narration;
+    const bool is_lecture = view.app_state.can_export_clips &&
+                            narration.kind == RunKind::kLecture && !narration.has_left_page();
+    if (is_lecture && !dialog.content_before_lecture) {
+        dialog.content_before_lecture = std::exchange(dialog.content, ExportContent::kSlides);
+    } else if (!is_lecture && dialog.content_before_lecture) {
+        dialog.content = *dialog.content_before_lecture;
+        dialog.content_before_lecture.reset();
+    }
 }
 
 PanelWording WordingOfFact(const raft::sim::RunFact& fact) {
@@ -1302,6 +1317,7 @@ class ExportSheet {
 
 void OpenExportDialog(const View& view) {
     if (!view.ui.export_progress) {
+        ProposeExportContent(view);
         ProposeExportPath(view);
         view.ViewState<ExportDialog>().saved_request.reset();
     }

@@ -635,7 +635,8 @@ std::vector<TopMenuGroup> MainMenuGroups(const View& view) {
         navigation,
         {{kRestart, kRedo, kLegend, kPalette, kHelp, kSettings}},
         {{kRecentWork, kOpen, kSave, kShare}},
-        {{kPresent, kAuthor, kAddToLecture, kExportPackage, kHandout}, _("For teachers")}};
+        {{kPresent, kEditLecture, kEditCopy, kAuthor, kAddToLecture, kExportPackage, kHandout},
+         _("For teachers")}};
 #ifndef __EMSCRIPTEN__
     groups.push_back({{kQuit}});
 #endif

@@ -150,6 +150,43 @@ TEST_CASE("scenarios: typing searches at once, and an exact title opens that sce
     CHECK(workspace.run().script().path_or_id == "split-vote");
 }
 
+TEST_CASE("authoring: the title slide, the palette and the menu lead to a lecture's editor") {
+    session::Workspace workspace(session::LoadBuiltin("lecture-1").value());
+    workspace.Narrate();
+    views::UiState ui;
+    InputDriver driver{workspace, ui};
+    for (const float x : {300.0F, 400.0F}) driver.MoveTo({x, 400});
+    SUBCASE("the title slide") {
+        Click(driver, "Editacopy");
+    }
+    SUBCASE("the palette") {
+        driver.PressWith(ImGuiKey_LeftCtrl, ImGuiKey_K);
+        for (int i = 0; i < 3; ++i) driver.DrawFrame();
+        driver.Type("edit a copy\n");
+        for (int i = 0; i < 3; ++i) driver.DrawFrame();
+    }
+    CHECK(ui.IsOpen(views::Dialog::kEditSlides));
+    const session::WorkId copy_id = workspace.work().id();
+    ui.dialogs.clear();
+    ui.in_present_mode = false;
+    ui.toast_text.clear();
+    for (const char* text : {"Menu", "Editlecture"}) Click(driver, text);
+    CHECK(ui.IsOpen(views::Dialog::kEditSlides));
+    CHECK(workspace.work().id() == copy_id);
+}
+
+TEST_CASE("authoring: a click selects the title slide, after which a slide can be added") {
+    session::Workspace workspace(ScriptOf("# title: Talk\ncluster 3\nslide \"A\"\nsay \"a\"\n"));
+    workspace.Narrate();
+    views::UiState ui;
+    InputDriver driver{workspace, ui};
+    for (const char* text : {"Menu", "Editlecture"}) Click(driver, text);
+    driver.Click({200, 200});  // The first of the two thumbnails.
+    Click(driver, "Addslide");
+    CHECK(workspace.run().narration().slide.title.english() == "New slide");
+    CHECK(workspace.run().narration().page == 1);
+}
+
 TEST_CASE("authoring: the exam dialog says that it leaves out the questions of a lesson") {
     for (const std::string id : {"lesson-03-terms", "lecture-1", "split-vote"}) {
         session::Workspace workspace(session::LoadBuiltin(id).value());

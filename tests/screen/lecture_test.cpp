@@ -299,10 +299,10 @@ TEST_CASE("lecture: the links appear only while the pointer is at the top edge")
     Talk talk;
     talk.driver.MoveTo({640, 400});
     talk.GoTo("1");
-    CHECK_FALSE((Shows("Exit") || Shows("ExportPDF") || Shows("Legend")));
+    CHECK_FALSE((Shows("Exit") || Shows("Export") || Shows("Legend")));
     talk.driver.MoveTo({640, 10});
     talk.Wait();
-    CHECK(Shows("ExportPDF"));
+    CHECK(Shows("Export"));
     talk.driver.Click(FindFrameText("Exit").value());
     talk.Wait();
     CHECK_FALSE(talk.ui.in_present_mode);

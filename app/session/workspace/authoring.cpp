@@ -1203,6 +1203,10 @@ Result<Done> EditLecture(Workspace& workspace, const views::EditLecture& edit) {
     using Kind = views::EditLecture::Kind;
     if (edit.kind == Kind::kNew)
         return ShowLecture(workspace, EditedScript(SplitLines(EmptyLecture().source_text)), 1, {});
+    if (edit.kind == Kind::kOpen) {
+        workspace.Apply(views::GoToSlide{edit.slide});
+        return Done{};
+    }
     LoadedScript original = OriginalOf(workspace.script_work().run().script());
     const bool is_copy = original.is_example || FindScenario(original.path_or_id).has_value();
     if (is_copy) original = CopyOfLecture(original);

@@ -353,4 +353,17 @@ TEST_CASE("figures: a display list replays identically, also at twice the size")
     }
 }
 
+TEST_CASE("export dialog: it proposes slides for a lecture, and only there") {
+    HeadlessScreen screen({1920, 1080});
+    screen.Play("cluster 3\n");
+    screen.app_state.can_export_clips = true;
+    for (const RunKind kind : {RunKind::kLecture, RunKind::kSandbox}) {
+        screen.app_state.narration.kind = kind;
+        screen.ui.dialogs.clear();
+        screen.Run("Export a figure, clip or slides");
+        for (int i = 0; i < 3; ++i) screen.Frame();
+        CHECK(screen.ShowsText("PPTX") == (kind == RunKind::kLecture));
+    }
+}
+
 }  // namespace render::views::figure_test
