@@ -1565,17 +1565,23 @@ TEST_CASE("saving: typing continues a reopened draft") {
 }
 
 TEST_CASE("saving: dropping an answer does not make another slide the answer") {
-    Window window;
-    window.Open("cluster 3\nslide \"Q\"\n" + kQuestion +
-                "slide \"A\"\nsay \"Because\"\nslide \"Other\"\nsay \"Unrelated\"\n");
-    window.workspace.run().GoToPage(2);
-    window.Settle();
-    window.ui.Open(Dialog::kEditSlides);
-    window.Settle();
-    window.Click("Dropslide");
-    window.workspace.run().GoToPage(2);
-    CHECK(window.workspace.run().narration().text.english() == "Unrelated");
-    CHECK(window.workspace.run().narration().judged_answer.choices.empty());
+    const auto becomes_answer = [](const std::string& rest) {
+        Window window;
+        window.Open("cluster 3\nslide \"Q\"\n" + kQuestion + "slide \"A\"\nsay \"Because\"\n" +
+                    rest);
+        window.workspace.run().GoToPage(2);
+        window.Settle();
+        window.ui.Open(Dialog::kEditSlides);
+        window.Settle();
+        window.Click("Dropslide");
+        CHECK_FALSE(raft::HasSubstring(window.workspace.run().script().source_text, "Because"));
+        window.workspace.run().GoToPage(2);
+        return !window.workspace.run().narration().judged_answer.choices.empty();
+    };
+    CHECK(becomes_answer("say \"Moreover\"\n"));
+    CHECK_FALSE(becomes_answer("slide \"Other\"\nsay \"Unrelated\"\n"));
+    CHECK_FALSE(becomes_answer("slide \"Other\"\nsay \"Next\"\n" + kQuestion));
+    CHECK_FALSE(becomes_answer(kTwoSlides));
 }
 
 TEST_CASE("saving: dropping a question does not give the previous one an answer") {

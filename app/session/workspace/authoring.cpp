@@ -522,8 +522,28 @@ ScriptLines WithComments(std::span<const std::string> old_lines, ScriptLines edi
     return lines;
 }
 
+// Returns whether `command` makes a page.
+bool IsPageText(const sim::Command& command) {
+    return command.Is<sim::Say, sim::Question, sim::Task, sim::ActionPrompt>();
+}
+
 bool IsPageOrCluster(const sim::Command& command) {
-    return command.Is<sim::Say, sim::Question, sim::Task, sim::ActionPrompt, sim::MakeCluster>();
+    return IsPageText(command) || command.Is<sim::MakeCluster>();
+}
+
+bool IsTitleOrPoint(const sim::Command& command) {
+    return command.Is<sim::SlideTitle, sim::SlidePoint>();
+}
+
+// If the first page from `index` on has no title of its own, and so shows the title and the points
+// before it, returns the index of its first point or else of its text.
+std::optional<std::size_t> FindInheritingPage(const ScriptLines& lines, std::size_t index) {
+    for (; index < lines.size(); ++index) {
+        const sim::Command command = CommandIn(lines[index]);
+        if (command.Is<sim::SlideTitle>()) break;
+        if (command.Is<sim::SlidePoint>() || IsPageText(command)) return index;
+    }
+    return std::nullopt;
 }
 
 // If the last page before the index `end` is a question, sets its `is_unexplained`.
@@ -563,27 +583,21 @@ void EditPage(ScriptInLines& script, const views::EditStep& edit) {
         return std::ranges::find_if(
             page_lines, [&](const std::string& line) { return matches(CommandIn(line)); });
     };
-    const auto is_text = [](const sim::Command& line_command) {
-        return line_command.Is<sim::Say, sim::Question, sim::Task, sim::ActionPrompt>();
-    };
     const auto erase = [&](auto matches) {
         std::erase_if(page_lines,
                       [&](const std::string& line) { return matches(CommandIn(line)); });
     };
     const auto is_edited_text = std::mem_fn(
         has_question ? &sim::Command::Is<sim::Question, sim::Choice> : &sim::Command::Is<sim::Say>);
+    const bool is_slide_shared = FindInheritingPage(script.lines, script.insert_index).has_value();
+    // If this page is an answer, a text under the same title continues it.
+    const bool is_continued =
+        is_slide_shared &&
+        std::ranges::none_of(page_lines, &sim::Command::Is<sim::Question, sim::ActionPrompt>,
+                             CommandIn);
     if (DeletesPage(edit)) {
-        // A next page without a title of its own shows this one's title and points.
-        const auto next = std::ranges::find_if(
-            end, script.lines.end(),
-            [&](const sim::Command& line_command) {
-                return line_command.Is<sim::SlideTitle, sim::SlidePoint>() || is_text(line_command);
-            },
-            CommandIn);
-        const bool is_slide_shared =
-            next != script.lines.end() && !CommandIn(*next).Is<sim::SlideTitle>();
         erase([&](const sim::Command& line_command) {
-            if (line_command.Is<sim::SlideTitle, sim::SlidePoint>()) return !is_slide_shared;
+            if (IsTitleOrPoint(line_command)) return !is_slide_shared;
             return line_command.Is<sim::Say, sim::Question, sim::Choice, sim::ActionPrompt>() ||
                    DecoratesPage(line_command);
         });
@@ -592,7 +606,7 @@ void EditPage(ScriptInLines& script, const views::EditStep& edit) {
         if (edit.kind != Kind::kAdd && old_annotation != page_lines.end())
             page_lines.erase(old_annotation);
         if (edit.kind != Kind::kDelete)
-            page_lines.insert(find(is_text), sim::Print(edit.commands.front()));
+            page_lines.insert(find(IsPageText), sim::Print(edit.commands.front()));
     } else if (edit.kind == Kind::kDelete) {
         erase(is_edited_text);
     } else {
@@ -601,7 +615,7 @@ void EditPage(ScriptInLines& script, const views::EditStep& edit) {
         if (has_slide_title && old_title != page_lines.end()) {
             *old_title = sim::Print(edit.commands.front());
         } else if (has_slide_title) {
-            page_lines.insert(find(is_text), sim::Print(edit.commands.front()));
+            page_lines.insert(find(IsPageText), sim::Print(edit.commands.front()));
         } else if (old_title != page_lines.end()) {
             page_lines.erase(old_title);
         }
@@ -610,13 +624,13 @@ void EditPage(ScriptInLines& script, const views::EditStep& edit) {
         for (const sim::Command& command :
              std::span(edit.commands).subspan(has_slide_title ? 1 : 0)) {
             const bool is_last = command.Is<sim::Question, sim::Choice>();
-            page_lines.insert(is_last ? page_lines.end() : find(is_text), sim::Print(command));
+            page_lines.insert(is_last ? page_lines.end() : find(IsPageText), sim::Print(command));
         }
     }
     if (!DeletesPage(edit)) page_lines = WithComments({begin, end}, page_lines);
     script.lines.insert(script.lines.erase(begin, end), page_lines.begin(), page_lines.end());
     script.insert_index = *script.page_start_index + page_lines.size();
-    if (DeletesPage(edit)) DetachQuestionFromNextText(script);
+    if (DeletesPage(edit) && !is_continued) DetachQuestionFromNextText(script);
 }
 
 // A new caption explains the question before it. An existing one does not explain a new question.
@@ -635,28 +649,39 @@ void AddPage(ScriptInLines& script, std::vector<sim::Command> commands) {
     DetachQuestionFromNextText(script);
 }
 
-bool IsTitleOrPoint(const sim::Command& command) {
-    return command.Is<sim::SlideTitle, sim::SlidePoint>();
-}
-
-// Returns the last `slide` or `point` line before `index`; empty if there is none.
-std::string LastTitleOrPoint(const ScriptLines& lines, std::size_t index) {
-    for (std::size_t i = index; i > 0; --i) {
-        if (IsTitleOrPoint(CommandIn(lines[i - 1]))) return lines[i - 1];
+// Returns the last `slide` command before `index`, followed by its points up to there.
+std::vector<sim::Command> TitleAndPointsAt(const ScriptLines& lines, std::size_t index) {
+    std::vector<sim::Command> slide;
+    for (const std::string& line : std::span(lines).first(index)) {
+        const sim::Command command = CommandIn(line);
+        if (command.Is<sim::SlideTitle>()) slide.clear();
+        if (IsTitleOrPoint(command)) slide.push_back(command);
     }
-    return {};
+    return slide;
 }
 
-// Gives `title` to the first page from `index` on, unless it has its own title or points.
-void TitleNextPage(ScriptLines& lines, std::size_t index, const sim::Command& title) {
-    const auto ends_search = [](const sim::Command& command) {
-        return IsTitleOrPoint(command) ||
-               command.Is<sim::Say, sim::Question, sim::Task, sim::ActionPrompt>();
-    };
-    const auto rest = lines.begin() + static_cast<std::ptrdiff_t>(index);
-    const auto next = std::ranges::find_if(rest, lines.end(), ends_search, CommandIn);
-    if (next != lines.end() && !IsTitleOrPoint(CommandIn(*next)))
-        lines.insert(next, sim::Print(title));
+// Gives `slide`, a title and its points, to the first page from `index` on, unless it has a title.
+void TitleNextPage(ScriptLines& lines, std::size_t index, std::span<const sim::Command> slide) {
+    const auto page = FindInheritingPage(lines, index);
+    if (!page) return;
+    auto at = lines.begin() + static_cast<std::ptrdiff_t>(*page);
+    for (const sim::Command& command : slide) at = lines.insert(at, sim::Print(command)) + 1;
+}
+
+// Points last until the next title. This keeps the pages after an edited one from gaining or losing
+// any. `inherited` is the title and the points that they inherited before the edit.
+void KeepPointsOfLaterPages(ScriptInLines& script, std::vector<sim::Command> inherited) {
+    const std::vector<sim::Command> edited = TitleAndPointsAt(script.lines, script.insert_index);
+    const bool has_points = inherited.size() > 1 || edited.size() > 1;
+    if (!has_points || edited == inherited) return;
+    if (inherited.empty()) inherited = {edited.front()};
+    TitleNextPage(script.lines, script.insert_index, inherited);
+}
+
+bool PageHasOwnPoints(const ScriptInLines& script) {
+    const std::size_t start = script.page_start_index.value_or(script.insert_index);
+    const auto page = std::span(script.lines).first(script.insert_index).subspan(start);
+    return std::ranges::any_of(page, &sim::Command::Is<sim::SlidePoint>, CommandIn);
 }
 
 // Adds a title if the script has none. `insert_index` and `page_start_index` move with their lines.
@@ -767,13 +792,25 @@ struct LectureInLines {
     }
 };
 
-// States the title that an example inherits, because another one may be put before it.
+// Erases the last title and its points, as far as they come after the last page of `lines`.
+void EraseTrailingSlide(ScriptLines& lines) {
+    for (auto line = lines.end(); line != lines.begin();) {
+        const sim::Command command = CommandIn(*--line);
+        if (IsTitleOrPoint(command)) line = lines.erase(line);
+        if (IsPageText(command) || command.Is<sim::SlideTitle>()) return;
+    }
+}
+
+// States the title and the points that an example inherits, because another one may be put before
+// it.
 void StateInheritedTitles(LectureInLines& lecture) {
-    std::string inherited = LastTitleOrPoint(lecture.preamble, lecture.preamble.size());
+    ScriptLines* previous = &lecture.preamble;
     for (ScriptLines& example : lecture.examples) {
-        if (!inherited.empty() && CommandIn(inherited).Is<sim::SlideTitle>())
-            TitleNextPage(example, 0, CommandIn(inherited));
-        inherited = LastTitleOrPoint(example, example.size());
+        if (FindInheritingPage(example, 0)) {
+            TitleNextPage(example, 0, TitleAndPointsAt(*previous, previous->size()));
+            EraseTrailingSlide(*previous);  // It would become a slide of its own.
+        }
+        previous = &example;
     }
 }
 
@@ -855,6 +892,18 @@ LoadedScript EmptyLecture() {
                                      JoinLines(ScriptLines{"seed 1", "cluster 5", sim::Print(title),
                                                            sim::Print(advice)}))
         .value();
+}
+
+// Inserts `example` at `index`, or in place of the slide of an `EmptyLecture` that the user has not
+// reworded. Returns its index.
+std::size_t InsertExample(LectureInLines& lecture, std::size_t index, const ScriptLines& example) {
+    std::vector<ScriptLines>& examples = lecture.examples;
+    if (examples == SplitLecture(EmptyLecture()).examples) {
+        examples = {example};
+        return 0;
+    }
+    examples.insert(examples.begin() + static_cast<std::ptrdiff_t>(index), example);
+    return index;
 }
 
 ScriptLines NewTextSlide() {
@@ -1136,7 +1185,9 @@ Result<EditEffects> EditStep(Workspace& workspace, const views::EditStep& edit) 
     const bool deletes_answer =
         DeletesPage(edit) && script.page_start_index && DeleteAnswer(script, source);
     EnsureTitle(script, run);
-    const std::string inherited = LastTitleOrPoint(script.lines, script.insert_index);
+    const std::vector<sim::Command> inherited = TitleAndPointsAt(script.lines, script.insert_index);
+    // Reworded points change on all pages that share them.
+    const bool rewords_points = edit.kind == Kind::kReplace && PageHasOwnPoints(script);
     if (script.page_start_index &&
         (edit.kind != Kind::kAdd || edit.commands.front().Is<sim::Annotation>())) {
         EditPage(script, edit);
@@ -1145,12 +1196,7 @@ Result<EditEffects> EditStep(Workspace& workspace, const views::EditStep& edit) 
     } else {
         return Error{_("there is no step at this moment; go to the step that you want to change")};
     }
-    // Points last until the next title, so new ones would replace the pictures of later pages.
-    if (edit.kind != Kind::kDelete &&
-        std::ranges::any_of(edit.commands, &sim::Command::Is<sim::SlidePoint>)) {
-        const sim::Command title = inherited.empty() ? edit.commands.front() : CommandIn(inherited);
-        if (title.Is<sim::SlideTitle>()) TitleNextPage(script.lines, script.insert_index, title);
-    }
+    if (edit.kind != Kind::kDelete && !rewords_points) KeepPointsOfLaterPages(script, inherited);
     const auto first_of_slide = std::ranges::find_if(script.lines, IsTitleOrPoint, CommandIn);
     if (first_of_slide != script.lines.end() && CommandIn(*first_of_slide).Is<sim::SlidePoint>())
         return Error{_("Points need a slide title.")};
@@ -1227,9 +1273,8 @@ Result<Done> EditLecture(Workspace& workspace, const views::EditLecture& edit) {
     };
     const auto index = lecture.ExampleOf(edit.slide);
     if (edit.kind == Kind::kAddSlide) {
-        if (examples == SplitLecture(EmptyLecture()).examples) examples.clear();
-        const std::size_t new_index = index && !examples.empty() ? *index + 1 : 0;
-        examples.insert(at(new_index), NewTextSlide());
+        const std::size_t new_index =
+            InsertExample(lecture, index ? *index + 1 : 0, NewTextSlide());
         return ShowExample(workspace, lecture, new_index, step);
     }
     if (!index) return Error{_("This slide is not in an example that can be moved or deleted.")};
@@ -1264,9 +1309,8 @@ Result<Done> AddToLecture(Workspace& workspace, const views::AddToLecture& reque
     }
     LectureInLines lecture = SplitLecture(is_new ? NewLectures().at(request.new_lecture_index)
                                                  : workspace.run().script());
-    if (lecture.examples == SplitLecture(EmptyLecture()).examples) lecture.examples.clear();
-    lecture.examples.push_back(example.value());
-    return ShowExample(workspace, lecture, lecture.examples.size() - 1,
+    const std::size_t index = InsertExample(lecture, lecture.examples.size(), example.value());
+    return ShowExample(workspace, lecture, index,
                        is_new ? raft::MsgId() : _("An example was added."));
 }
 

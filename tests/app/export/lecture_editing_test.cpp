@@ -499,4 +499,41 @@ TEST_CASE("lecture editing: a text slide can be added before, between and after 
     }
 }
 
+TEST_CASE("lecture editing: a slide between two that share points changes neither") {
+    using raft::sim::Say;
+    using raft::sim::SlidePoint;
+    using raft::sim::SlideTitle;
+    const raft::LocalizedText added("Added");
+    const auto check = [](const auto& add_slide) {
+        for (const char* const between :
+             {"", "point \"q\"\n", "cluster 5\n", "cluster 5\npoint \"q\"\n",
+              "point \"q\"\ncluster 5\n", "slide \"B\"\npoint \"q\"\ncluster 5\n"}) {
+            const std::string text =
+                std::string("cluster 3\nslide \"A\"\npoint \"p\"\nsay \"a\"\n") + between +
+                "say \"b\"\n";
+            CAPTURE(text);
+            session::Workspace workspace(ScriptOf(text));
+            workspace.run().GoToPage(1);
+            REQUIRE(add_slide(workspace).ok());
+            workspace.FinishWork();
+            Lines slides = SlidesOf(DeckOf(workspace.run().script().source_text));
+            REQUIRE(slides.size() == 3);
+            slides.erase(slides.begin() +
+                         static_cast<std::ptrdiff_t>(workspace.run().narration().page - 1));
+            CHECK(Joined(slides) == Joined(SlidesOf(DeckOf(text))));
+        }
+    };
+    check([](session::Workspace& workspace) {
+        return session::EditLecture(workspace, {session::views::EditLecture::Kind::kAddSlide, 1});
+    });
+    using Commands = std::vector<raft::sim::Command>;
+    for (const Commands& page :
+         {Commands{SlideTitle{added}, SlidePoint{added}, Say{added}},
+          Commands{SlideTitle{added}, Say{added}}, Commands{SlidePoint{added}, Say{added}}}) {
+        check([&](session::Workspace& workspace) {
+            return session::EditStep(workspace, {session::views::EditStep::Kind::kAdd, page});
+        });
+    }
+}
+
 }  // namespace app::lecture_editing_test
