@@ -35,7 +35,7 @@ LocalizedText AdviceForGroup(const ExperimentRunner& runner, std::size_t config_
     // Rule of three: an event not seen in time T has a rate below 3/T, at 95% confidence.
     LocalizedText advice =
         FormatText(_("Best setting: {knob} {value}. It had no unnecessary election in {hours} "
-                     "simulated hours (fewer than {most} per day, with 95% confidence), and "
+                     "h of simulated time (fewer than {most} per day, with 95% confidence), and "
                      "{seconds} s without a leader in a month with {crashes} crashes."),
                    {{"knob", best->varied_param},
                     {"value", best->varied_value},
@@ -141,6 +141,9 @@ std::vector<Statistic> StatisticsOf(const ExperimentRunner& runner, const Series
 std::vector<LocalizedText> AdviceOf(const ExperimentRunner& runner) {
     std::vector<LocalizedText> sentences;
     if (runner.plan().metric != Metric::kAdvice) return sentences;
+    // The best of the first runs is often not the best of all.
+    if (runner.remaining_trial_count() > 0)
+        return {_("The recommendation appears when all runs have finished.")};
     for (std::size_t config_index = 0; config_index < runner.plan().configs.size();
          ++config_index) {
         const LocalizedText label = GroupLabel(runner, config_index);

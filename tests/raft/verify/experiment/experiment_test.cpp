@@ -102,6 +102,13 @@ TEST_CASE("experiment: slicing does not change results, and earlier runs are reu
               .remaining_trial_count() == 2 * 29);
 }
 
+TEST_CASE("experiment: there is no advice before the last run") {
+    verify::ExperimentRunner runner(verify::ParseValidPlan("advice servers 3 runs 2"));
+    CHECK(verify::AdviceOf(runner).at(0).english().starts_with("The recommendation appears"));
+    runner.FinishWith(nullptr);
+    CHECK(verify::AdviceOf(runner).at(0).english().starts_with("Best setting"));
+}
+
 TEST_CASE("experiment: advice is the shortest timeout that outlasts the pauses") {
     const verify::ExperimentRunner runner =
         Finished("advice servers 3 pause 500ms every 10s runs 2");
