@@ -102,7 +102,7 @@ TEST_CASE("Figure 2: waiting for the next write is explained, and is no stall") 
 
     cluster = After("isolate S1; put x 1 to S1; run 20ms; timeout S2; run 50ms; heal; run 200ms");
     CHECK(Caption(cluster) ==
-          "S2 leads. S1 keeps x=1 from an earlier term until the next write replaces it.");
+          "S2 leads. S1 still has x=1 from an earlier term; a write to S2 would replace it.");
     DoAll(cluster, "put x 2; run 50ms; expect log S1 [2:x=2]");
 }
 

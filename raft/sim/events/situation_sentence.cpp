@@ -85,8 +85,8 @@ LocalizedText LeftoverSentence(const Simulation& sim, const Node& leader, bool h
             follower.commit_index() > last.index || log.last_index() <= last.index ||
             !log.Matches(last))
             continue;
-        return FormatText(_("{leader} leads. {server} keeps {entry} from an earlier term until the "
-                            "next write replaces it."),
+        return FormatText(_("{leader} leads. {server} still has {entry} from an earlier term; a "
+                            "write to {leader} would replace it."),
                           {{"leader", PrintServer(leader.id())},
                            {"server", PrintServer(progress.id)},
                            {"entry", ShortNameOfEntry(log, last.index + 1, hides_commands)}});

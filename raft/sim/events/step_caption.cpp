@@ -581,9 +581,7 @@ LocalizedText DetailsOf(const FactText& main, std::span<const RunFact> others,
         add_all(false, kLengthWithAsidesMax);
     }
     for (const auto& [event, sentence] : sentences) text = JoinSentences(text, sentence);
-    return is_complete
-               ? text
-               : JoinSentences(text, _("More happened: see Events > Show events and causes."));
+    return is_complete ? text : JoinSentences(text, _("More happened in this step."));
 }
 
 // A leader that has just sent entries to every follower skips its heartbeat.

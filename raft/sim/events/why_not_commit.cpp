@@ -263,9 +263,8 @@ void ExplainCommit(Analysis& why, NodeId id, Index index) {
         why.NodeOf(sender).JudgeChange({ChangeKind::kAdd, id}) != ChangeVerdict::kAccepted) {
         return ExplainAdmission(why, sender, id);
     }
-    why.AddPrecondition(
-        _("As a follower, {a} must receive the entry and the commitIndex from the leader."),
-        {A(id)}, kNeedsLeader);
+    why.AddPrecondition(_("{a} must receive the entry and the commitIndex from the latest leader."),
+                        {A(id)}, kNeedsLeader);
     if (!why.NodeOf(sender).configuration().IsMember(id)) ReportNonVoter(why, id, sender);
     CheckLink(why, sender, id);
     if (leader) CheckHeldTimer(why, sender);

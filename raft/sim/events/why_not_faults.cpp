@@ -58,8 +58,10 @@ void CheckLinkQuality(Analysis& why, NodeId from, NodeId to, bool for_votes) {
     if (round_trip + (slow_disk ? 0 : write_time) < timeout.low) return;
     why.AddObstacle(
         {kSlow, from, to},
-        _("A round trip to {a} takes up to {way} on the network and {disks} for disk writes; "
-          "the election timeout is {timeout}."),
+        write_time == 0
+            ? _("A round trip to {a} takes up to {way}; the election timeout is {timeout}.")
+            : _("A round trip to {a} takes up to {way} on the network and {disks} for disk writes; "
+                "the election timeout is {timeout}."),
         {A(to),
          Time("way", round_trip),
          Time("disks", write_time),

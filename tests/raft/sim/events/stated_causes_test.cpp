@@ -840,7 +840,7 @@ constexpr CauseKind kSituations[] = {
      [](const Statement& s) {
          return AwaitsNoop(s) && s.NodeOf(s.server).configuration_pending();
      }},
-    {"{a} leads. {c} keeps {entry} from an earlier term until the next write replaces it.",
+    {"{a} leads. {c} still has {entry} from an earlier term; a write to {a} would replace it.",
      [](const Statement& s) {
          const Node& node = s.NodeOf(s.server);
          const Log& log = s.NodeOf(Named(s, "c")).log();

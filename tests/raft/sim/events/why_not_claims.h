@@ -245,6 +245,10 @@ inline constexpr ClaimKind kServerClaims[] = {
          return RoundTripTakes(c) &&
                 TimeOfWrite(c.cluster(), c.a()) < c.Time("disks") + kMillisecond;
      }},
+    {"A round trip to {a} takes up to {way}; the election timeout is {timeout}.",
+     [](const Claim& c) {
+         return RoundTripTakes(c) && TimeOfWrite(c.cluster(), c.a()) < kMillisecond;
+     }},
     {"A message from {a} to {b} will not arrive for another {time}.",
      [](const Claim& c) {
          return std::ranges::any_of(c.cluster().network().InFlight(), [&](const auto* one) {
@@ -827,7 +831,7 @@ inline constexpr ClaimKind kEntryClaims[] = {
          return c.A().leading()->lease_barrier.retry_at() > c.A().clock() &&
                 IsQuorum(c.A().configuration(), Acknowledgers(c, c.A(), c.A().commit_index() + 1));
      }},
-    {"As a follower, {a} must receive the entry and the commitIndex from the leader.", IsRule},
+    {"{a} must receive the entry and the commitIndex from the latest leader.", IsRule},
     {"{a}'s commitIndex is {n}; {b}'s is {theirs}.",
      [](const Claim& c) {
          return c.A().commit_index() == c.Number("n") && c.B().commit_index() == c.Number("theirs");
