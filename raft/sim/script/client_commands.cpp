@@ -289,13 +289,23 @@ static std::optional<ClientId> IdleClient(const Cluster& cluster) {
 
 ClientCommand NextPut(const Cluster& cluster, std::optional<NodeId> to) {
     std::uint64_t number = 1;
-    for (const Request& request : cluster.requests()) {
-        const auto* const command = std::get_if<LogCommand>(request.payload.get());
-        if (command == nullptr) continue;
+    const auto exceed = [&](const LogCommand* command) {
+        if (command == nullptr) return;
         const Operation& write = command->operation;
-        if (write.kind != Operation::Kind::kPut || write.key != "x") continue;
+        if (write.kind != Operation::Kind::kPut || write.key != "x") return;
         number =
             std::max<std::uint64_t>(number, std::strtoull(write.value.c_str(), nullptr, 10) + 1);
+    };
+    for (const Request& request : cluster.requests())
+        exceed(std::get_if<LogCommand>(request.payload.get()));
+    // The entries of `given` come from no request. They begin the log, and views call this in every
+    // frame, so it does not read the whole of a long one.
+    constexpr Index kEntriesMax = 64;
+    for (const Server& server : cluster.servers()) {
+        const Log& log = server.node().log();
+        const Index last = std::min(log.last_index(), log.base().index + kEntriesMax);
+        for (Index index = log.first_index(); index <= last; ++index)
+            exceed(log.At(index).command());
     }
     return {.operation = {.key = "x", .value = std::to_string(number)},
             .to = to,
