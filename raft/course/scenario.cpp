@@ -34,7 +34,7 @@ void AppendContinuation(std::string& summary, std::string_view line) {
 // topic.
 std::pair<char, int> TopicAndRank(const Scenario& scenario) {
     if (!scenario.source_url.empty()) return {'T', 0};
-    if (scenario.id.starts_with("lecture-")) return {'L', 0};
+    if (scenario.IsBuiltInLecture()) return {'L', 0};
     if (scenario.topic_and_misconception_codes.empty()) return {' ', 0};
     const std::string& main_key = scenario.topic_and_misconception_codes.front();
     if (const auto bug = sim::BugNamed(main_key)) return {'G', static_cast<int>(*bug)};

@@ -64,6 +64,7 @@ struct Scenario {
     std::string source_url{};            // URL of the report that it reproduces, or empty.
     std::string_view script_text{};      // The whole script. Not owned.
 
+    [[nodiscard]] bool IsBuiltInLecture() const { return id.starts_with("lecture-"); }
     // Returns whether it is in the main sequence of lessons, unlike an alternative such as "1b".
     [[nodiscard]] bool InCourse() const {
         return !lesson_number.empty() && lesson_number.back() <= '9';

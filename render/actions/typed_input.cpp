@@ -41,14 +41,7 @@ Intent ReadQuestion(const View& view, sim::TokenReader& reader, std::string_view
     }
     if (word == "why" && reader.TakeWord("not")) {
         reader.SetLeader(RunningLeader(view.cluster).value_or(raft::NodeId{}));
-        const sim::Goal goal = sim::ReadGoal(reader);
-        if (view.InLesson() && !reader.failed()) {
-            reader.Fail(
-                0, view.OnSlide()
-                       ? _("why not is unavailable in Present mode; choose Exit, and ask again")
-                       : _("why not is unavailable during a lesson; use it in the sandbox"));
-        }
-        return ShowWhyNot{goal};
+        return ShowWhyNot{sim::ReadGoal(reader)};
     }
     if (word == "why") return AskWhy{sim::ReadEvent(reader, history)};
     if (word == "compare") {
@@ -59,8 +52,6 @@ Intent ReadQuestion(const View& view, sim::TokenReader& reader, std::string_view
     }
     if (word == "experiment") return ShowExperiment{verify::ReadPlan(reader).Text()};
     if (word == "reconstruct") {
-        if (view.InLesson())
-            reader.Fail(0, _("reconstruct is unavailable during a lesson; use it in the sandbox"));
         reader.TakeEnd();
         return ReconstructCluster{};
     }
@@ -78,6 +69,13 @@ Intent ReadQuestion(const View& view, sim::TokenReader& reader, std::string_view
                              {{"word", topic}}));
     }
     return Explain{"help " + topic};
+}
+
+// Returns why the screen has no view that answers `query`; empty if it has one.
+MsgId WhyQueryIsUnavailable(const View& view, const Intent& query) {
+    if (!view.InLesson() || !(query.Is<ShowWhyNot>() || query.Is<ReconstructCluster>())) return {};
+    return view.OnSlide() ? _("this is unavailable in Present mode; choose Exit, and ask again")
+                          : _("this is unavailable during a lesson; use it in the sandbox");
 }
 
 // Returns the command for a write as the screen spells it, such as "x = 3" or "Write x = 3".
@@ -112,6 +110,10 @@ TypedInput ParseTypedInput(const View& view, std::string_view typed_text) {
     if (spec != nullptr && spec->is_query()) {
         Intent intent = ReadQuestion(view, reader, spec->keyword);
         if (reader.failed()) return {.error = sim::ToSyntaxError(reader)};
+        if (const MsgId reason = WhyQueryIsUnavailable(view, intent); !reason.empty()) {
+            reader.Fail(command_offset, reason);
+            return {.error = sim::ToSyntaxError(reader), .is_unavailable = true};
+        }
         return {.intent = std::move(intent), .canonical_text = text, .description = spec->summary};
     }
     const auto parsed = sim::ParseLine(text, scope.parse_context());

@@ -89,7 +89,9 @@ class PaletteRows {
         const TypedInput typed = ParseTypedInput(view_, text_);
         AddCommands(typed);
         const std::vector<SearchResult>& results = SearchResults(view_, text_);
-        if (typed.error && rows_.empty() && has_keyword_) AddError(*typed.error, results);
+        const bool is_search =
+            !typed.is_unavailable && !results.empty() && IsSearchFor(results.front());
+        if (typed.error && rows_.empty() && has_keyword_ && !is_search) AddError(*typed.error);
         AddPlaces();
         for (const SearchResult& result : results) {
             if (named_action == nullptr || result.action != named_action) AddResult(result);
@@ -157,25 +159,22 @@ class PaletteRows {
         }
     }
 
-    // Adds no row if the text continues like the title of an action, such as "Add a bookmark", or
-    // if it is a question that the search answers.
-    void AddError(const raft::sim::SyntaxError& error, const std::vector<SearchResult>& results) {
-        const std::string line(raft::Trim(text_));
-        const auto begins_title = [&](Language language) {
-            return raft::ToLower(results.front().title.In(language))
-                .starts_with(raft::ToLower(line));
+    // Returns whether the text only begins like a command, and is really a search for `result`:
+    // "Add a bookmark", "heartbeat interval", or a question.
+    [[nodiscard]] bool IsSearchFor(const SearchResult& result) const {
+        const std::string line = raft::ToLower(raft::Trim(text_));
+        if (line == FirstWord(line)) return false;
+        const bool is_faq = result.kind == SearchResult::Kind::kQuestion;
+        if (line.ends_with('?') || (is_faq && FirstWord(line) == "why")) return true;
+        const auto is_in_title = [&](Language language) {
+            return raft::HasSubstring(raft::ToLower(result.title.In(language)), line);
         };
-        const bool names_action =
-            line != FirstWord(line) && !results.empty() && results.front().action != nullptr &&
-            (begins_title(view_.ui.language) || begins_title(Language::kEnglish));
-        // An error in the first column rejects a query that is well-formed.
-        const bool is_why_in_words =
-            raft::EqualsIgnoreCase(FirstWord(line), "why") && error.column > 1;
-        const bool is_question =
-            line != FirstWord(line) && !results.empty() &&
-            (line.ends_with('?') ||
-             (is_why_in_words && results.front().kind == SearchResult::Kind::kQuestion));
-        if (names_action || is_question) return;
+        return (is_faq || result.action != nullptr) &&
+               (is_in_title(view_.ui.language) || is_in_title(Language::kEnglish));
+    }
+
+    void AddError(const raft::sim::SyntaxError& error) {
+        const std::string line(raft::Trim(text_));
         rows_.push_back({.kind_label = LabelOf(SearchResult::Kind::kCommand),
                          .title = line,
                          .description = error.error.In(view_.ui.language),
@@ -233,9 +232,14 @@ class PaletteRows {
             .action = result.action,
             .is_command = result.kind == Kind::kCommand,
             .is_answer = result.kind == Kind::kQuestion || result.kind == Kind::kGlossary};
-        if (result.scenario != nullptr)
-            row.intent = OpenScenario{
-                .path = result.scenario->id, .script_line = result.script_line, .is_on_top = true};
+        if (result.scenario != nullptr) {
+            // A whole lecture is no detour, and its slides should not all offer a way back.
+            const bool begins_lecture =
+                result.scenario->IsBuiltInLecture() && result.script_line == 0;
+            row.intent = OpenScenario{.path = result.scenario->id,
+                                      .script_line = result.script_line,
+                                      .is_on_top = !begins_lecture};
+        }
         if (result.kind == Kind::kRuleChange) row.intent = ShowRules{result.changed_rules};
         if (result.kind == Kind::kLesson)
             row.title = NumberedTitle(result.scenario->lesson_number, row.title);
@@ -299,9 +303,10 @@ void DoPaletteRow(const View& view, Palette& palette, const PaletteRow& row) {
     // The result must be visible. `Perform` leaves the course's pages where it needs to, and a tool
     // or a scenario opens on top of the page.
     const bool keeps_page =
-        row.action == nullptr ? row.intent->Is<OpenScenario>()
-                              : IsCoursePage(ui.page) || row.action->group == ActionGroup::kTools ||
-                                    row.action->group == ActionGroup::kAppearance;
+        row.action == nullptr
+            ? row.intent->Is<OpenScenario>() && row.intent->As<OpenScenario>()->is_on_top
+            : IsCoursePage(ui.page) || row.action->group == ActionGroup::kTools ||
+                  row.action->group == ActionGroup::kAppearance;
     ui.Open(keeps_page ? ui.page : Page::kSession);
     if (row.action != nullptr) return Perform(view, *row.action);
     std::string text = row.is_command ? row.title : "";

@@ -277,6 +277,16 @@ TEST_CASE("classroom: a what-if on Figure 7 shows the whole logs, and no hidden 
     CHECK_FALSE(Reads("no reply yet"));
 }
 
+TEST_CASE("classroom: a term that begins like a command is searched for") {
+    Classroom room("lecture-1", 20);
+    room.driver.PressWith(ImGuiKey_LeftCtrl, ImGuiKey_K);
+    room.Wait(3);
+    room.driver.Type("heartbeat interval");
+    room.Wait(3);
+    CHECK(Reads("How should the election timeout"));
+    CHECK_FALSE(Reads("expected"));
+}
+
 TEST_CASE("classroom: the palette says how to ask why not about a slide") {
     Classroom room("lecture-1", 20);
     room.driver.PressWith(ImGuiKey_LeftCtrl, ImGuiKey_K);

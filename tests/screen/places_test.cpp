@@ -457,6 +457,24 @@ TEST_CASE("places: an empty lecture has only the examples that are added to it")
     CHECK(program.run().narration().page_count == page_count);
 }
 
+TEST_CASE("places: a write on a slide has a value that no log has yet") {
+    Program program;
+    program.Do(views::OpenScenario{"lecture-2"});
+    program.Do(views::GoToSlide{2});  // The logs have x=1 and x=2, but no client wrote them.
+    program.Press(ImGuiKey_P);
+    REQUIRE(program.run().cluster().requests().size() == 1);
+    CHECK(program.run().cluster().requests().back().operand() == "x=3");
+}
+
+TEST_CASE("places: the next lecture is no detour from the previous one") {
+    Program program;
+    program.Do(views::OpenScenario{"lecture-1"});
+    program.Search("Raft, part 2");
+    CHECK(program.run().script().path_or_id == "lecture-2");
+    CHECK(program.workspace->work().origin_id() == 0);
+    CHECK(program.ui.in_present_mode);
+}
+
 TEST_CASE("places: a question during a lecture has a named way back, which Undo does not take") {
     Program program;
     program.Do(views::OpenScenario{"lecture-1"});
