@@ -164,7 +164,11 @@ class RingInput {
         const bool dragging = ui_.cut_drag || drag_.server_slot || drag_.message_id;
         if (ImGui::IsItemHovered() && !dragging) {
             const Target target = TargetAt(pointer);
-            if (selects || target.kind != TargetKind::kRing) ui_.hovered_target = target;
+            // The pointer stays where a finger left it, and a bold link would seem to mean
+            // something.
+            const bool is_touched_link = ui_.is_touch_input && target.kind == TargetKind::kLink;
+            if ((selects || target.kind != TargetKind::kRing) && !is_touched_link)
+                ui_.hovered_target = target;
             if (!selects && target.kind != TargetKind::kRing)
                 ImGui::SetMouseCursor(ImGuiMouseCursor_Hand);
         }
