@@ -178,6 +178,19 @@ std::optional<sim::Goal> GoalBehind(const sim::Fact& fact, const sim::Cluster& c
     return needs_leader ? std::optional(sim::Goal{}) : std::nullopt;
 }
 
+// Returns the server that rejected the latest request, if that is a write and the server a
+// follower.
+std::optional<NodeId> RejectingFollower(const sim::Cluster& cluster) {
+    if (cluster.requests().empty()) return std::nullopt;
+    const sim::Request& last = cluster.requests().back();
+    if (last.status != sim::RequestStatus::kRefused || last.read_mode ||
+        !cluster.Has(last.last_contacted_server))
+        return std::nullopt;
+    const sim::Server& server = cluster.server(last.last_contacted_server);
+    if (!server.up() || server.node().role() != Role::kFollower) return std::nullopt;
+    return server.id();
+}
+
 // Returns `text`, followed by the first obstacles to `fact` that `why not` finds.
 LocalizedText WithObstacles(LocalizedText text, const sim::Fact& fact,
                             const sim::Cluster& cluster) {
@@ -192,7 +205,10 @@ LocalizedText WithObstacles(LocalizedText text, const sim::Fact& fact,
             const bool is_known =
                 obstacle.kind == kTime || obstacle.kind == kHeld || obstacle.kind == kSetting ||
                 std::ranges::count(obstacles, obstacle.text, &sim::Obstacle::text) > 0;
-            if (!is_known) obstacles.push_back(obstacle);
+            // How fast a crashed server would answer is beside the point.
+            const bool is_moot = obstacle.kind == kSlow && cluster.Has(obstacle.other_server) &&
+                                 !cluster.server(obstacle.other_server).up();
+            if (!is_known && !is_moot) obstacles.push_back(obstacle);
         }
     }
     // A crashed server is evident in the picture.
@@ -260,6 +276,11 @@ LocalizedText DescribeUnmetGoal(const sim::ConditionWatch& watch, const sim::Clu
         std::ranges::none_of(cluster.requests(), &sim::Request::waiting))
         return _(
             "Every request has finished without an incorrect result. Reset the task to try again.");
+    if (unmet.kind == kAnswered && !unmet.negated && !was_answered) {
+        if (const auto server = RejectingFollower(cluster))
+            return sim::About(*server,
+                              _("{server} rejected the last write. Only a leader accepts writes."));
+    }
     return WithObstacles(DescribeUnmetFact(unmet, cluster), unmet, cluster);
 }
 

@@ -112,9 +112,10 @@ struct Narration {
     std::optional<SolutionStep> solution_step{};
     // The task has failed; `feedback` says why, and continuing restarts it.
     bool task_failed = false;
-    bool task_has_actions = false;    // The student has acted in the open task, and can undo that.
-    bool task_is_untouched = false;   // The open task has had no action, and no time has passed.
-    bool task_is_rewound = false;     // Redo restores the student's latest attempt at it.
+    bool task_has_actions = false;   // The student has acted in the open task, and can undo that.
+    bool task_is_untouched = false;  // The open task has had no action, and no time has passed.
+    bool task_is_rewound = false;    // Redo restores the student's latest attempt at it.
+    bool task_was_solved = false;    // The student has reached the goal, perhaps in an earlier try.
     bool solution_was_shown = false;  // The author's solution to this task has been shown.
     // What the task still lacks, after some seconds without an action.
     LocalizedText unmet_goal_text{};

@@ -1008,6 +1008,7 @@ void Narrator::AddPromptTo(Narration& narration) const {
     if (ended()) narration.chosen_bugs = ChosenBugs();
     if (ended() && !narration.chosen_bugs) narration.score = ResultSoFar();
     narration.has_more_hints = page.shown_hint_count < page.hints.size();
+    narration.task_was_solved = page.was_solved;
     narration.solution_was_shown = page.solution_was_shown;
     if (const auto* const task = As<OpenTask>()) narration.unmet_goal_text = task->unmet_goal_text;
 }
@@ -1428,6 +1429,7 @@ void Narrator::CheckTaskDone(const sim::History& history) {
     if (!As<OpenTask>()->goal_watch.Holds(history.cluster().simulation())) return;
     KeepTaskAttempt(history);
     current_page().solved_cursor = history.cursor();
+    current_page().was_solved = true;
     current_page().is_finished = true;
     state_ = Waiting{};
     RecordAttempt(std::nullopt, true,

@@ -235,6 +235,7 @@ class Narrator {
         sim::Condition goal{};
         // Where the student has reached the goal. `cursor` remains the start of the task.
         std::optional<sim::HistoryCursor> solved_cursor{};
+        bool was_solved = false;  // Unlike `solved_cursor`, it outlasts another try.
         std::vector<std::string> forbidden_words{};  // As in `sim::Task`.
         // The time after which the task can no longer be completed.
         std::optional<Micros> deadline{};

@@ -455,7 +455,7 @@ float NarrationHeight(const View& view) {
     const float text_height =
         (narration.state == State::kInactive ? 128.0F : 150.0F) * view.theme.scale;
     const float window_height = ImGui::GetIO().DisplaySize.y;
-    const bool has_choices = !narration.in_side_run && !ChoicesOf(narration, false).empty();
+    const bool has_choices = !ChoicesOf(narration, false).empty();
     // A row of choices needs room of its own, or the font would shrink to make it fit.
     const float height =
         has_choices ? std::max(text_height, std::min(208 * view.theme.scale, window_height / 3))

@@ -394,10 +394,16 @@ class PageWriter {
             if (narration_.state == State::kWaiting || !narration_.voting_closed)
                 link("###tell-way", _("Show answer"), NarratorRequest{Navigation::kShowSolution});
         } else if (narration_.state == State::kTask) {
-            link("###tell-skip", _("Skip"), NarratorRequest{Navigation::kNext});
+            link("###tell-skip",
+                 narration_.task_was_solved ? _("Continue", "to the next text") : _("Skip"),
+                 NarratorRequest{Navigation::kNext});
             // On a phone, the solution takes the place of the hints when they are used up.
             if (!narrow || !narration_.has_more_hints)
                 link("###tell-way", _("Show solution"), NarratorRequest{Navigation::kShowSolution});
+            // Hint precedes the links that an action adds, so that Undo does not take its place.
+            if (narration_.has_more_hints)
+                link("###tell-hint", _("Hint"), NarratorRequest{Navigation::kHint});
+            if (!narrow) links.push_back({"###tell-command", _("Type a command"), {}, OpenPalette});
             if (!narrow || !(narration_.task_has_actions || narration_.task_is_rewound))
                 link("###tell-again", _("Reset"), NarratorRequest{Navigation::kRetry});
             if (narration_.task_has_actions)
@@ -405,9 +411,6 @@ class PageWriter {
             if (narration_.task_is_rewound)
                 link("###tell-redo", _("Restore my attempt"),
                      raft::sim::Command(raft::sim::Redo{}));
-            if (narration_.has_more_hints)
-                link("###tell-hint", _("Hint"), NarratorRequest{Navigation::kHint});
-            if (!narrow) links.push_back({"###tell-command", _("Type a command"), {}, OpenPalette});
             AddPlaybackLinks(links);
         } else if (narration_.state == State::kEnded && narration_.is_scene) {
             link("###tell-again", _("Replay"), NarratorRequest{Navigation::kRetry});
@@ -464,6 +467,7 @@ bool OffersChoices(const Narration& narration) {
 }
 
 std::vector<Narration::Choice> ChoicesOf(const Narration& narration, bool narrow) {
+    if (narration.in_side_run) return {};
     if (OffersChoices(narration)) return narration.choices;
     std::vector<Narration::Choice> choices = narration.judged_answer.choices;
     std::erase_if(choices, [&](const auto& option) {

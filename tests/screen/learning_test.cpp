@@ -145,6 +145,55 @@ TEST_CASE("learning: the costs of a timeout appear with the first try") {
     CHECK(Student::Sees("Unnecessary elections"));
 }
 
+TEST_CASE("learning: another try at a solved task still offers Continue") {
+    Student student("lesson-02-split-votes");
+    student.ReadUpTo("Get a leader elected");
+    CHECK_FALSE(Student::Sees("Continue"));
+    student.Click("Longertimeout");
+    student.Wait(80);
+    REQUIRE(student.now().state == State::kTaskDone);
+    student.workspace.Apply(views::NarratorRequest{Navigation::kRetry});
+    student.Wait(70);
+    // It names no round trip to the crashed S2, and no disk, because this lesson has none.
+    CHECK(student.now().unmet_goal_text.english().ends_with(
+        "takes up to 400ms; the election timeout is 150ms..300ms. S2 is down."));
+    student.Click("Continue");
+    student.Wait(100);
+    CHECK(Student::Sees("A short timeout causes"));
+}
+
+TEST_CASE("learning: the student's own run does not show the answer given before it") {
+    Student student("lesson-01-leader-election");
+    student.ReadUpTo("Which of them makes S3");
+    student.workspace.Apply(views::GiveAnswer{0});
+    student.Wait(60);
+    REQUIRE(Student::Sees("S3's request to S1"));
+    student.workspace.Apply(views::RunCommandText{"crash S4"});
+    student.Wait(2);
+    REQUIRE(Student::Sees("This is your own run"));
+    CHECK_FALSE(Student::Sees("S3's request to S1"));
+}
+
+TEST_CASE("learning: a task says that a follower accepts no write") {
+    Student student("lesson-00-why-consensus");
+    student.ReadUpTo("Crash any one server");
+    for (const char* line : {"crash S1", "put x 6 to S2"})
+        student.workspace.Apply(views::RunCommandText{line});
+    student.Wait(70);
+    CHECK(Student::Sees("S2 rejected the last write. Only a leader"));
+}
+
+TEST_CASE("learning: nothing about the previous run covers a lesson's first page") {
+    Student student("leader-crash");
+    for (const char* line : {"cluster 3", "run 1s", "crash S2"})
+        student.workspace.Apply(views::RunCommandText{line});
+    student.Wait(1);
+    student.workspace.Apply(views::OpenScenario{"lesson-01-leader-election"});
+    student.Wait(2);
+    CHECK(student.now().lesson_number == "1");
+    CHECK_FALSE(Student::Sees("Reopen the previous run"));
+}
+
 TEST_CASE("learning: a missed exercise leads to its lesson") {
     Student student("practice:what-goes-wrong:82323:2");
     student.Click("Neither");
