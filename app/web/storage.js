@@ -4,6 +4,10 @@
 // visit then blocks forever. Each transaction is therefore committed immediately, and cannot read a
 // file before it writes it. Instead, a write adds a record under a new key, "PATH STAMP", and deletes
 // the one that this tab knew. If two tabs write at once, both records stay until `refresh` decides.
+//
+// When the user leaves, WebKit 2.50 also drops a transaction's puts, but commits its deletes. A record
+// is therefore deleted only after its replacement has been stored. The page may be gone by then, so
+// the key of a replacement is "PATH STAMP-OLD_STAMP", which lets any later `refresh` finish the job.
 'use strict';
 
 const pause = milliseconds => new Promise(resolve => setTimeout(resolve, milliseconds));
@@ -24,6 +28,21 @@ async function joinTabs() {
 
 // Stamps sort by time, and fit the 64 bits of a `WorkId`.
 const newStamp = () => Date.now() + String(Math.floor(Math.random() * 1e6)).padStart(6, '0');
+
+function parseKey(key) {
+  const space = key.lastIndexOf(' ');
+  const [stamp, oldStamp] = key.slice(space + 1).split('-');
+  return {path: key.slice(0, space), stamp, oldStamp};
+}
+
+// Returns those of `keys` whose replacement is also among them.
+function replacedAmong(keys) {
+  const replaced = new Set(keys.map(parseKey).map(({path, oldStamp}) => `${path} ${oldStamp}`));
+  return keys.filter(key => {
+    const {path, stamp} = parseKey(key);
+    return replaced.has(`${path} ${stamp}`);
+  });
+}
 
 // Whether `file` has all that `other` has, by the versions in their `WorkRecord`s
 // (app/session/storage/work_store.h). Of two files without a record, either may stay.
@@ -71,6 +90,16 @@ class FileStore {
     return results;
   }
 
+  // Returns false if the database refuses. A closed database is closed again.
+  async #delete(keys) {
+    if (keys.length === 0) return true;
+    const wasClosed = !this.#database;
+    const isDeleted = await this.#transact('readwrite', store => keys.map(key => store.delete(key)))
+        .then(() => true, () => false);
+    if (wasClosed) this.close();
+    return isDeleted;
+  }
+
   close() {
     this.#database?.close();
     this.#database = null;
@@ -83,10 +112,13 @@ class FileStore {
 
   async #readChanges() {
     let known;
-    const [keys] = await this.#transact('readonly', store => {
+    const [allKeys] = await this.#transact('readonly', store => {
       known = new Map(this.files);
       return [store.getAllKeys()];
     });
+    const replacedKeys = replacedAmong(allKeys);
+    await this.#delete(replacedKeys);
+    const keys = allKeys.filter(key => !replacedKeys.includes(key));
     const contentsOf = new Map([...known.values()].map(file => [file.key, file.contents]));
     const newKeys = keys.filter(key => !contentsOf.has(key));
     const read = await this.#transact('readonly', store => newKeys.map(key => store.get(key)));
@@ -95,7 +127,7 @@ class FileStore {
 
     const found = new Map();
     for (const key of keys) {
-      const path = key.slice(0, key.lastIndexOf(' '));
+      const {path} = parseKey(key);
       const file = {key, contents: contentsOf.get(key)};
       if (!found.has(path)) found.set(path, file);
       else if (await this.#separate(found.get(path), file)) return this.#readChanges();
@@ -111,12 +143,11 @@ class FileStore {
   // If both have changes, the first writer keeps the path, as on the desktop. The second gets its
   // stamp as a new id, so all tabs reach the same result. Returns false if the database refuses.
   #separate(first, second) {
-    return this.#transact('readwrite', store => {
-      if (supersedes(first, second)) return [store.delete(second.key)];
-      if (supersedes(second, first)) return [store.delete(first.key)];
-      const newKey = second.key.replace(/\d+\.raft (\d+)$/, '$1.raft $1');
-      return [store.put(second.contents, newKey), store.delete(second.key)];
-    }).then(() => true, () => false);
+    if (supersedes(first, second)) return this.#delete([second.key]);
+    if (supersedes(second, first)) return this.#delete([first.key]);
+    const newKey = second.key.replace(/\d+\.raft (\d+)(-\d+)?$/, '$1.raft $1');
+    return this.#transact('readwrite', store => [store.put(second.contents, newKey)])
+        .then(() => this.#delete([second.key]), () => false);
   }
 
   // Stores the files at `paths`, and any whose write has failed. `read` returns the contents of one,
@@ -126,17 +157,22 @@ class FileStore {
     // Until a change is in a transaction, a refresh must not replace its file.
     for (const [path] of changes) this.#unwrittenPaths.add(path);
     let before = this.files;
+    const replacedKeys = [];
     try {
       await this.#transact('readwrite', store => {
         before = new Map(this.files);
-        for (const [path, contents] of changes) {
-          const key = `${path} ${newStamp()}`;
-          if (contents) store.put(contents, key);
-          if (before.has(path)) store.delete(before.get(path).key);
-          contents ? this.files.set(path, {key, contents}) : this.files.delete(path);
+        return changes.flatMap(([path, contents]) => {
           this.#unwrittenPaths.delete(path);
-        }
-        return [];
+          const oldKey = before.get(path)?.key;
+          if (!contents) return this.files.delete(path) ? [store.delete(oldKey)] : [];
+          let key = `${path} ${newStamp()}`;
+          if (oldKey) {
+            key += `-${parseKey(oldKey).stamp}`;
+            replacedKeys.push(oldKey);
+          }
+          this.files.set(path, {key, contents});
+          return [store.put(contents, key)];
+        });
       });
     } catch (error) {
       for (const [path] of changes) {
@@ -145,6 +181,7 @@ class FileStore {
       }
       throw error;
     }
+    await this.#delete(replacedKeys);
     this.#channel.postMessage('changed');
   }
 }
