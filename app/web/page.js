@@ -378,18 +378,33 @@ document.addEventListener('paste', event => {
 window.addEventListener('blur', () => { program._focus(0); wake(); });
 window.addEventListener('focus', () => { program._focus(1); wake(); });
 
+// Returns whether the browser's Copy command took `text`. Selecting the text is not enough: behind a
+// modal dialog the selection is empty, and the command still reports success.
+function copyByCommand(text) {
+  let isTaken = false;
+  const supply = event => {
+    event.clipboardData.setData('text/plain', text);
+    event.preventDefault();
+    isTaken = true;
+  };
+  document.addEventListener('copy', supply);
+  const isAllowed = document.execCommand('copy');
+  document.removeEventListener('copy', supply);
+  return isAllowed && isTaken;
+}
+
 async function copy(text) {
   try {
     return await navigator.clipboard.writeText(text);
   } catch {
-    // The Clipboard API is unavailable over plain HTTP. Fall back to copying a selection.
+    // The Clipboard API is unavailable over plain HTTP. Fall back to the Copy command.
   }
   notify('The browser blocked access to the clipboard. Please copy the text from here:',
          '浏览器禁止访问剪贴板。请从这里手动复制：', text);
   const focused = document.activeElement;
   focused.blur();  // Otherwise Firefox copies the selection of a focused text field.
   getSelection().selectAllChildren(aside.querySelector('output'));
-  if (document.execCommand('copy')) {
+  if (copyByCommand(text)) {
     aside.hidden = true;
     getSelection().removeAllRanges();
     return focused.focus({preventScroll: true});
