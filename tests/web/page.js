@@ -138,8 +138,9 @@ async function click(kind, where) {
     // WebKit's driver turns touches into mouse events, so dispatch the touch events directly.
     await run((clientX, clientY) => {
       canvas.setPointerCapture = () => {};
+      const target = document.elementFromPoint(clientX, clientY);
       for (const type of ['pointerdown', 'pointerup']) {
-        canvas.dispatchEvent(new PointerEvent(type, {pointerType: 'touch', clientX, clientY}));
+        target.dispatchEvent(new PointerEvent(type, {pointerType: 'touch', bubbles: true, clientX, clientY}));
       }
     }, ...at);
   } else {
@@ -260,8 +261,8 @@ testAll("every button in a lesson's header is visible, also under the pointer", 
   await visit(kLesson, {size: null, still: true});
   await waitForIdle();
   const looksOf = async button => {
-    // WebKit's driver returns a blank screenshot of an element.
-    if (name === 'webkit') return browser.send('/screenshot');
+    // WebKit's driver returns a blank screenshot of an element, and does not wait for the paint.
+    if (name === 'webkit') return waitForFrames().then(() => browser.send('/screenshot'));
     const [id] = Object.values(button);
     return browser.send(`/element/${id}/screenshot`);
   };
@@ -621,7 +622,7 @@ testAll('returning in the same tab restores the session', async () => {
   for (let i = 0; i < 2; ++i) {
     await command(`bookmark "visit ${i}"`);
     await waitUntilStored(`visit ${i}`);
-    // The last command is saved when the page is left.
+    // The page saves the last command when it is left. WebKit drops that write.
     await signal.after(() => run(() => void setTimeout(() => {
       answer('put x 1');
       location = 'other.html';
@@ -755,6 +756,30 @@ testAll('two tabs that write the same work at once keep both versions', async ()
   assert.deepEqual(texts, Array(2).fill('11,12,21,31,40'));
 });
 
+testAll('a write that is cut short leaves the old file or the new one', async () => {
+  await visit(kMoment);
+  const writeWithout = method => run(async lost => {
+    const path = `/test/${lost}`;
+    const tab = await FileStore.read(() => {});
+    await tab.write([path], () => new TextEncoder().encode(`old ${path}`));
+    const real = IDBObjectStore.prototype[lost];
+    await new Promise(resolve => {
+      // The request is never carried out or answered.
+      IDBObjectStore.prototype[lost] = function(...all) {
+        if (!all.at(-1).startsWith(path)) return real.apply(this, all);
+        this.transaction.addEventListener('complete', resolve);
+        IDBObjectStore.prototype[lost] = real;
+        return {};
+      };
+      tab.write([path], () => new TextEncoder().encode(`new ${path}`));
+    });
+    return new TextDecoder().decode((await FileStore.read(() => {})).files.get(path)?.contents);
+  }, method);
+  assert.equal(await writeWithout('put'), 'old /test/put');
+  assert.equal(await writeWithout('delete'), 'new /test/delete');
+  assert.ok(!(await stored()).includes('old /test/delete'), 'the replaced record stays');
+});
+
 testAll('a lesson resumes after a reload', async () => {
   await visit(kLesson, {also: speedUpClock});
   await press('PageDown');
@@ -793,7 +818,8 @@ testAll('Back closes a dialog, then goes back page by page to the start page, th
 
 testAll('Back closes a menu that is drawn on the canvas', async () => {
   await visit(kMoment);
-  await browser.click('mouse', [207, 249], 2);
+  // WebKit's driver never releases the right button, which would spoil the clicks of later cases.
+  await browser.click('mouse', [207, 249], name === 'webkit' ? 0 : 2);
   await waitInPage('an entry for the menu', () => program._needs_keys() && entryIndex === 1);
   await run(() => history.back());
   await waitInPage('the menu to close', () => !program._needs_keys() && hasLayout('drawn'));
@@ -1050,7 +1076,7 @@ const waitForRunning = (...wanted) => waitInPage(`views ${wanted} to run`,
 const waitForSlide = number => waitInPage(`slide ${number}`, one => slide === one, number);
 
 testExtended('in a deck, only the visible view runs, and the clicker passes through', async () => {
-  const links = [`${kLesson}&page=18&bare`, '#leader-crash&page=3&until=4&bare', '#figure-8'];
+  const links = [`${kLesson}&page=12&bare`, '#leader-crash&page=3&until=4&bare', '#figure-8'];
   const {url} = await site({also: speedUpClock, files: {'deck.html': deckOf(links)}});
   await browser.go(url + 'deck.html');
   await waitForRunning(1, 0, 0);
@@ -2070,6 +2096,28 @@ withEachRenderer(testExtended, 'a resize redraws before the browser paints', asy
 });
 
 // ---- Input ----
+
+testAll('a tap on a committed entry does not also open the glossary term that it reveals', async () => {
+  await visit('#do=cluster+5;run+until+leader;put+x+1;run+200ms', {size: [390, 664]});
+  const kEntry = [100, 524];  // Entry 1 of S2, and then the name of its field "term".
+  await click('touch', kEntry);
+  await waitForIdle();
+  assert.ok(!await run(() => program._has_overlay()), 'the first tap has opened the definition');
+  await click('touch', kEntry);
+  await waitInPage('the definition', () => program._has_overlay());
+});
+
+testAll("a touch outside the start page's picture closes a server's menu", async () => {
+  await visit('', {still: true});
+  const [server, beside] = await run(() => {
+    const {left, top, right} = canvas.getBoundingClientRect();
+    return [[left + 105, top + 190], [right + 60, top + 30]].map(point => point.map(Math.round));
+  });
+  await click('touch', server);
+  await waitInPage('the menu', () => program._has_overlay());
+  await click('touch', beside);
+  await waitInPage('the menu to close', () => !program._has_overlay() && hasLayout('start'));
+});
 
 testExtended('a dropped JSON trace with one file per server is opened', async () => {
   await visit();
