@@ -157,6 +157,23 @@ void AddSnapshotColumn(std::span<const raft::EntryId> bases, ServerTable& table)
     }
 }
 
+// Returns why a table cannot show the log of `server`, or nothing. {last} is the table's last
+// index.
+raft::MsgId WhyLogDoesNotFit(const raft::sim::Cluster& cluster, const raft::sim::Server& server,
+                             bool is_for_key) {
+    const raft::Index first_index = cluster.omitted_entry_count() + 1;
+    // What `given ... first N` leaves out is stored as a snapshot, but its term is made up.
+    for (const GivenServer& given : cluster.simulation().given_servers) {
+        if (given.server == server.id() && given.first_index > first_index)
+            return _("it must have the same first index as the others");
+    }
+    const raft::Log& log = server.node().log();
+    if (is_for_key && log.first_index() > first_index)
+        return _("for the questions of an answer key, it must have no snapshot");
+    if (log.last_index() >= first_index + kLogLengthMax) return _("it must end by index {last}");
+    return {};
+}
+
 // Unless `stated` is empty, the table has only the values that it states, and all servers.
 Result<ServerTable> TableOf(const raft::sim::Cluster& cluster, std::span<const GivenServer> stated,
                             const render::views::FigureSettings& settings, bool hides_commit,
@@ -179,17 +196,13 @@ Result<ServerTable> TableOf(const raft::sim::Cluster& cluster, std::span<const G
             continue;
         const raft::Node& node = server.node();
         const raft::Log& log = node.log();
-        if (!stated.empty() && log.first_index() > table.first_index) {
-            return Error{
-                raft::FormatText(_("for the questions of an answer key, the log of {server} must "
-                                   "have no snapshot, and the same first index as the others"),
-                                 {{"server", translator.Server(server.id())}})};
-        }
-        if (const raft::Index last = table.first_index + kLogLengthMax - 1;
-            log.last_index() > last) {
+        if (const raft::MsgId reason = WhyLogDoesNotFit(cluster, server, !stated.empty());
+            !reason.empty()) {
             return Error{raft::FormatText(
-                _("an exam's figure cannot show the log of {server}: it must end by index {last}"),
-                {{"server", translator.Server(server.id())}, {"last", last}})};
+                _("an exam's figure cannot show the log of {server}: {reason}"),
+                {{"server", translator.Server(server.id())},
+                 {"reason",
+                  raft::FormatText(reason, {{"last", table.first_index + kLogLengthMax - 1}})}})};
         }
         bases.push_back(log.base());
         has_state = has_state || node.current_term() > 0 || log.last_index() > 0;

@@ -20,7 +20,7 @@ inline constexpr const char* kNoValue = "–";
 // The figure of a question: one row per server, with some of its variables and its log.
 struct ServerTable {
     struct LogCell {
-        Term term = 0;          // 0 is a hole, which only a lecturer's own question can have.
+        Term term = 0;          // 0 is a hole or a compacted entry, in a lecturer's own question.
         std::string command{};  // Such as "x=4"; empty if the question does not depend on it.
     };
     struct Row {

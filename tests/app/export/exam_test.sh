@@ -162,6 +162,7 @@ printf 'ask "Who?"\nchoice "S1" right\n' >one.raft
 printf 'ask "🦆?"\nchoice "S1" right\nchoice "S2" wrong\n' >duck.raft
 printf 'expect S1 leader\n' >false.raft
 printf 'given S1 term 1 log [%s]\n' "$(printf '1 %.0s' {1..21})" | cat - duck.raft >long-log.raft
+printf 'given S1 term 3 first 5 log [3 3]\n' | cat - duck.raft >first.raft
 state() { ls -AR && cat ./a* b-figures/*; }
 before=$(state)
 while IFS=';' read -r message arguments; do
@@ -199,6 +200,7 @@ line 1: an exam question needs 2 to 10;-o b.tex one.raft
 have no 🦆;-o b.pdf duck.raft
 false.raft: line 1:;-o b.tex false.raft
 line 2: an exam's figure cannot show the log of S1;-o b.tex long-log.raft
+S1: it must have the same first index;-o b.tex first.raft
 END
 (trap '' XFSZ && ulimit -f 1 && "$program" exam -o a.pdf --count 1 --overwrite 2>/dev/null)
 [ $? = 2 ] || fail "a failed write was not reported"
