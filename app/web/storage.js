@@ -59,6 +59,7 @@ class FileStore {
   #database = null;
   #channel = new BroadcastChannel('raftarium files');
   #refreshed = Promise.resolve();
+  #undeletedKeys = [];  // Replaced records that the database has refused to delete.
   #unwrittenPaths = new Set();  // The database lacks what the program has last written there.
 
   // `onchange(path, contents)` is told of each file that another tab has written, or has deleted if
@@ -91,11 +92,14 @@ class FileStore {
   }
 
   // Returns false if the database refuses. A closed database is closed again.
-  async #delete(keys) {
+  async #delete(newKeys) {
+    // A record that outlived its replacement would pass for the current one.
+    const keys = [...this.#undeletedKeys.splice(0), ...newKeys];
     if (keys.length === 0) return true;
     const wasClosed = !this.#database;
     const isDeleted = await this.#transact('readwrite', store => keys.map(key => store.delete(key)))
         .then(() => true, () => false);
+    if (!isDeleted) this.#undeletedKeys = [...new Set([...this.#undeletedKeys, ...keys])];
     if (wasClosed) this.close();
     return isDeleted;
   }
