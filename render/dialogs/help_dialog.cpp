@@ -147,7 +147,7 @@ std::vector<LegendRow> ServerRows(const Theme& theme) {
          icon(Icon::kWarning, theme.alarm)},
         {kTermColor, _("The color of a server or an entry stands for its term.")},
         {kLeader, _("A solid server is a leader.")},
-        {kStaleLeader, _("A leader is pale if a later term has a leader too.")},
+        {kStaleLeader, _("A leader is pale if another leader, or a majority, has a later term.")},
         {kTimer, _("The arc around a server is the time left on its election timer.")},
         {kFadedServer, _("A faded server is not a member of the cluster.")},
         {kCut, _("A red zigzag is a partition, or a cut link.")},

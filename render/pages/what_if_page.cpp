@@ -23,6 +23,7 @@
 #include "render/dialogs/dialogs.h"
 #include "render/pages/pages.h"
 #include "render/panels/panels.h"
+#include "render/picture/cluster_display.h"
 #include "render/picture/log_row.h"
 #include "render/picture/log_rules.h"
 #include "render/picture/picture.h"
@@ -125,6 +126,11 @@ std::string OutcomeOf(const View& view, Micros since) {
     const std::string suffix = client_outcome.empty() ? "" : "\n" + client_outcome;
     const auto leader = cluster.leader();
     if (!leader) return view.Say(_("There is no leader.")) + suffix;
+    if (IsSuperseded(cluster, cluster.server(*leader).node())) {
+        return view.translator.Say(_("{server} leads only an outdated term."),
+                                   {{"server", view.translator.Server(*leader)}}) +
+               suffix;
+    }
     const bool shows_commit = view.Shows(raft::sim::ScreenPart::kCommit);
     const raft::Index commit_index = cluster.server(*leader).node().commit_index();
     return view.translator.Say(shows_commit && commit_index > 0
@@ -325,8 +331,12 @@ std::string WhatIfVerdict(const View& view, const raft::sim::Cluster& original) 
                         {"term", std::to_string(node.current_term())},
                         {"index", std::to_string(node.commit_index())}};
     const auto say = [&](const MsgId& text) { return view.translator.Say(text, values); };
-    if (!ReachesMajority(what_if_cluster.simulation(), leader.id()))
-        return say(_("Result: in the what-if run, {server} cannot reach a majority."));
+    if (!ReachesMajority(what_if_cluster.simulation(), leader.id())) {
+        return say(
+            original.leader() && ReachesMajority(original.simulation(), *original.leader())
+                ? _("Result: only without your action does the latest leader reach a majority.")
+                : _("Result: in neither run does the latest leader reach a majority."));
+    }
     if (original.leader() != what_if_cluster.leader() ||
         original.server(leader.id()).node().current_term() != node.current_term())
         return say(_("Result: only in the what-if run is {server} the leader of term {term}."));

@@ -206,10 +206,20 @@ PartitionSide SideOf(const raft::sim::Cluster& cluster, const std::vector<std::s
             })};
 }
 
+bool IsSuperseded(const raft::sim::Cluster& cluster, const raft::Node& leader) {
+    const std::vector<raft::NodeId>& voters = leader.configuration().voters;
+    const auto higher_term_count = std::ranges::count_if(voters, [&](raft::NodeId id) {
+        return cluster.Has(id) && cluster.server(id).node().current_term() > leader.current_term();
+    });
+    return static_cast<std::size_t>(higher_term_count) >= raft::MajorityOf(voters.size());
+}
+
 bool IsStaleLeader(const View& view, const raft::sim::Server& server) {
     if (RoleOf(server) != DisplayRole::kLeader || !view.style.shows_majorities) return false;
     const raft::Node& latest = view.cluster.server(*view.cluster.leader()).node();
-    return server.node().current_term() < latest.current_term();
+    // It stays stale when its successor crashes.
+    return server.node().current_term() < latest.current_term() ||
+           IsSuperseded(view.cluster, server.node());
 }
 
 const raft::sim::Server* ServerBeforeStep(const View& view, raft::NodeId id) {

@@ -68,8 +68,10 @@ struct PartitionSide {
 // REQUIRES: `side` is an element of `sides`.
 [[nodiscard]] PartitionSide SideOf(const raft::sim::Cluster& cluster,
                                    const std::vector<std::size_t>& sides, std::size_t side);
-// Returns whether `server` leads an earlier term than another leader. False where the view must
-// not give away who can commit.
+// Returns whether a majority of the leader's voters have a higher term, so it can commit nothing.
+[[nodiscard]] bool IsSuperseded(const raft::sim::Cluster& cluster, const raft::Node& leader);
+// Returns whether `server` leads an earlier term than another leader, or `IsSuperseded`. False
+// where the view must not give away who can commit.
 [[nodiscard]] bool IsStaleLeader(const View& view, const raft::sim::Server& server);
 // Returns server `id` as it was before the latest step, or null if no change is highlighted.
 [[nodiscard]] const raft::sim::Server* ServerBeforeStep(const View& view, raft::NodeId id);

@@ -69,15 +69,6 @@ std::string Text(std::uint64_t number) {
     return std::to_string(number);
 }
 
-// Returns whether a majority of the leader's voters have a higher term, so it can commit nothing.
-bool IsSuperseded(const raft::sim::Cluster& cluster, const Node& leader) {
-    const std::vector<NodeId>& voters = leader.configuration().voters;
-    const auto higher_term_count = std::ranges::count_if(voters, [&](NodeId id) {
-        return cluster.Has(id) && cluster.server(id).node().current_term() > leader.current_term();
-    });
-    return static_cast<std::size_t>(higher_term_count) >= raft::MajorityOf(voters.size());
-}
-
 // Returns the server whose configuration is shown: the leader unless superseded, else the candidate
 // or pre-candidate with the highest term, else the server with the highest term.
 const Node& HolderOf(const raft::sim::Cluster& cluster) {

@@ -190,7 +190,7 @@ TEST_CASE("what if: shows a verdict, injected bugs and configurations, but no ol
     screen.ui.selected_target = {TargetKind::kServer, 1, 0};
     screen.Press(ImGuiKey_C);
     Finish(screen);
-    CHECK(screen.ShowsText("S1 cannot reach a majority"));
+    CHECK(screen.ShowsText("only without your action does the latest leader reach a majority"));
 }
 
 }  // namespace render::views::what_if_test
