@@ -208,6 +208,8 @@ MsgId ReturnLabel(const View& view) {
         case Page::kSession:
             break;
     }
+    // A tool that was opened from a side run returns to that, and not yet to its page.
+    if (!leaves_run && narration.has_left_page()) return _("Back to your run");
     const RunKind kind =
         leaves_run ? view.app_state.origin_kind.value_or(narration.kind) : narration.kind;
     if (kind == RunKind::kSandbox) return _("Back to the sandbox");

@@ -277,6 +277,24 @@ TEST_CASE("classroom: a what-if on Figure 7 shows the whole logs, and no hidden 
     CHECK_FALSE(Reads("no reply yet"));
 }
 
+TEST_CASE("classroom: leadership does not fall back to an old leader when the new one crashes") {
+    Classroom room("leader-crash", 0);
+    for (const char* line :
+         {"cluster 3", "timeout S1", "run 50ms", "isolate S1", "timeout S2", "run 50ms"})
+        room.workspace.Apply(views::RunCommandText{line});
+    room.OpenWhatIf();
+    room.Press(ImGuiKey_C);
+    CHECK(Reads("What if S2 crashes?"));
+    CHECK(Reads("S1 leads only an outdated term."));
+}
+
+TEST_CASE("classroom: a comparison that was opened from a side run says that it returns there") {
+    Classroom room("lecture-1", 20);
+    room.Press(ImGuiKey_C);
+    room.Press(ImGuiKey_W);
+    CHECK(Reads("Back to your run"));
+}
+
 TEST_CASE("classroom: a term that begins like a command is searched for") {
     Classroom room("lecture-1", 20);
     room.driver.PressWith(ImGuiKey_LeftCtrl, ImGuiKey_K);
