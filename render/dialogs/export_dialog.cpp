@@ -254,12 +254,19 @@ void ProposeExportPath(const View& view) {
     dialog.folder = stem.parent_path();
 }
 
+// Returns whether `slide` has points or a schematic diagram, which no view of a figure draws.
+bool IsOnlyForSlides(const Narration::Slide& slide) {
+    return !slide.bullet_points.empty() || (!slide.view_id.empty() && !FindViewById(slide.view_id));
+}
+
 // Proposes the slides of a lecture. Any other run gets the content that was chosen before that.
 void ProposeExportContent(const View& view) {
     ExportDialog& dialog = view.ViewState<ExportDialog>();
     const Narration& narration = view.app_state.narration;
     const bool is_lecture = view.app_state.can_export_clips &&
                             narration.kind == RunKind::kLecture && !narration.has_left_page();
+    // Each slide has its own views.
+    if (is_lecture || dialog.content_before_lecture) dialog.figure.views.clear();
     if (is_lecture && !dialog.content_before_lecture) {
         dialog.content_before_lecture = std::exchange(dialog.content, ExportContent::kSlides);
     } else if (!is_lecture && dialog.content_before_lecture) {
@@ -612,6 +619,10 @@ class ExportSheet {
         std::vector<ViewKind>& views = chosen_views();
         if (!views.empty()) return;
         // The dialog begins with the views on screen.
+        if (const auto named = FindViewById(view.app_state.narration.slide.view_id)) {
+            views = {*named};
+            return;
+        }
         if (!view.InLesson()) views = {ui_.stage_view, UpperSideView(ui_)};
         const bool shows_logs = view.Shows(raft::sim::ScreenPart::kLogs);
         if (view.InLesson() && (view.Shows(raft::sim::ScreenPart::kRing) || !shows_logs))
@@ -691,7 +702,11 @@ class ExportSheet {
     }
     [[nodiscard]] std::string stem() const {
         std::string stem = dialog_.stem;
-        if (stem.ends_with(extension())) stem.resize(stem.size() - extension().size());
+        // The format may have been changed after the name was typed.
+        for (const ExportFormat& format : formats()) {
+            if (stem.ends_with(format.extension))
+                stem.resize(stem.size() - format.extension.size());
+        }
         return stem == WithoutFolder(stem) ? (dialog_.folder / stem).string() : stem;
     }
     [[nodiscard]] std::vector<ViewKind>& chosen_views() const {
@@ -1150,7 +1165,16 @@ class ExportSheet {
     // Leaves `free_height` pixels below the picture.
     void AddPreview(float free_height) {
         AddUnusedEdits();
-        if (content_ == ExportContent::kFigure && !HasPanelTexts()) {
+        if (content_ == ExportContent::kFigure &&
+            IsOnlyForSlides(view_.app_state.narration.slide)) {
+            form_.Paragraph(
+                view_.app_state.can_export_clips
+                    ? _("A figure shows the servers, and not this slide. For the slide, choose "
+                        "Slides; its Markdown format saves each picture as SVG.")
+                    : _("A figure shows the servers, and not this slide. The desktop program "
+                        "exports slides."),
+                {.is_small = true});
+        } else if (content_ == ExportContent::kFigure && !HasPanelTexts()) {
             form_.Paragraph(_("This figure shows one moment."), {.is_small = true, .width = -210});
             if (form_.Button(_("Summarize the whole run")))
                 dialog_.content = ExportContent::kSummary;

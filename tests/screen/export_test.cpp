@@ -448,6 +448,27 @@ TEST_CASE_FIXTURE(ExportFixture, "export: partial positions apply only if the co
     CHECK((figure_with("0.1:0.9") != figure_with("0.9:0.1")));
 }
 
+TEST_CASE_FIXTURE(ExportFixture, "export: a slide's figure has its view, or says that it cannot") {
+    const auto choose_figure_on = [&](std::string_view view_id) {
+        ui.dialogs.clear();
+        for (std::size_t page = 1; workspace.run().narration().slide.view_id != view_id; ++page) {
+            REQUIRE(page < 40);
+            workspace.Apply(views::GoToSlide{page});
+        }
+        Settle();
+        ui.requested_dialog = views::Dialog::kExport;
+        Settle();
+        Click("FigureSummary");
+        Settle();
+    };
+    workspace.Apply(views::OpenScenario{"lecture-1"});
+    Settle();
+    choose_figure_on("architecture");
+    CHECK(FindFrameText("andnotthisslide"));
+    choose_figure_on("roles");
+    CHECK(FindFrameText("--figureroles"));
+}
+
 #ifdef __linux__
 TEST_CASE_FIXTURE(ExportFixture, "export: a PowerPoint file shows its progress, and has Cancel") {
     constexpr const char* kSlowPandoc =
