@@ -40,6 +40,10 @@ struct SearchResult {
     const ActionSpec* action = nullptr;  // Only for `kAction`.
     raft::BugSet changed_rules{};        // For `kRuleChange`: opens the page of rules with these.
 
+    // A whole lecture is no detour, so its slides should not all offer a way back.
+    [[nodiscard]] bool is_whole_lecture() const {
+        return scenario != nullptr && scenario->IsBuiltInLecture() && script_line == 0;
+    }
     [[nodiscard]] bool is_script() const {
         return kind == Kind::kLesson || kind == Kind::kScenario;
     }

@@ -113,11 +113,11 @@ void DescribeScenario(Form& form, const Scenario& scenario) {
 // Opens the result's lesson or scenario, or starts typing its command in the palette.
 void OpenResult(const View& view, const SearchResult& result) {
     using Kind = SearchResult::Kind;
+    const bool is_visit = result.kind != Kind::kLesson && !result.is_whole_lecture();
     if (result.scenario != nullptr)
-        OpenAndClose(
-            view, {.path = result.scenario->id,
-                   .script_line = result.script_line,
-                   .is_on_top = result.kind != Kind::kLesson || view.ui.page == Page::kScenarios});
+        OpenAndClose(view, {.path = result.scenario->id,
+                            .script_line = result.script_line,
+                            .is_on_top = is_visit || view.ui.page == Page::kScenarios});
     if (result.action != nullptr) Perform(view, *result.action);
     if (result.kind == Kind::kRuleChange) view.PostIntent(ShowRules{result.changed_rules});
     if (result.kind == Kind::kCommand) {

@@ -233,12 +233,9 @@ class PaletteRows {
             .is_command = result.kind == Kind::kCommand,
             .is_answer = result.kind == Kind::kQuestion || result.kind == Kind::kGlossary};
         if (result.scenario != nullptr) {
-            // A whole lecture is no detour, and its slides should not all offer a way back.
-            const bool begins_lecture =
-                result.scenario->IsBuiltInLecture() && result.script_line == 0;
             row.intent = OpenScenario{.path = result.scenario->id,
                                       .script_line = result.script_line,
-                                      .is_on_top = !begins_lecture};
+                                      .is_on_top = !result.is_whole_lecture()};
         }
         if (result.kind == Kind::kRuleChange) row.intent = ShowRules{result.changed_rules};
         if (result.kind == Kind::kLesson)
