@@ -287,11 +287,8 @@ ActionSpec AddToLectureAction() {
 }
 
 std::vector<ActionSpec> EditLectureActions() {
-    const auto opens_editor = [](EditLecture::Kind kind) {
-        return [=](const View& view) {
-            view.PostIntent(
-                EditLecture{kind, std::max<std::size_t>(view.app_state.narration.page, 1)});
-        };
+    const auto open_editor = [](const View& view) {
+        view.ui.requested_dialog = Dialog::kEditSlides;
     };
     const auto why_no_edit = [](const View& view) {
         if (view.app_state.narration.kind != RunKind::kLecture) return _("Open a lecture first.");
@@ -305,10 +302,10 @@ std::vector<ActionSpec> EditLectureActions() {
     return {
         WithId(Action::kEditLecture,
                MakeAction(_("Edit lecture"), _("Reword, add, move or drop slides."), {},
-                          opens_editor(EditLecture::Kind::kOpen), why_no_edit)),
+                          open_editor, why_no_edit)),
         WithId(Action::kEditCopy,
                MakeAction(_("Edit a copy"), _("Make your own version of this lecture's slides."),
-                          {}, opens_editor(EditLecture::Kind::kCopy), why_no_copy))};
+                          {}, open_editor, why_no_copy))};
 }
 
 std::vector<ActionSpec> QrCodeActions() {

@@ -161,8 +161,8 @@ struct TypedInput {
     // Set for a command even if it has a syntax error; the app then reports the error.
     std::optional<Intent> intent{};
     std::optional<raft::sim::SyntaxError> error{};
-    bool is_unavailable =
-        false;  // The line is well-formed, and `error` says why it cannot run here.
+    // The line is well-formed, and `error` says why it cannot run here.
+    bool is_unavailable = false;
     std::string canonical_text{};  // The line in canonical form.
     MsgId description{};
 };

@@ -44,6 +44,7 @@ void DrawSlidePage(const View& view, Vec2 screen);
 // The dialog that shows all slides, and goes to the one that is chosen. As `Dialog::kEditSlides`,
 // it moves and deletes examples.
 void OpenSlideOverview(const View& view);
+void OpenSlideEditor(const View& view);  // With a copy, unless the lecture is the user's own.
 void DrawSlideOverview(const View& view, Vec2 screen);
 // Draws the points of a text slide, or the view that the slide names. Returns false, drawing
 // nothing, if the page has neither.

@@ -177,6 +177,7 @@ void EditSlides(const View& view, std::size_t number) {
     if (!view.app_state.is_own_lecture) return view.PostIntent(EditLecture{.slide = number});
     view.PostIntent(GoToSlide{number});
     view.SessionViewState<OverviewState>().selected_number = number;
+    view.ui.in_present_mode = true;
     view.ui.dialogs = {Dialog::kEditSlides};
 }
 
@@ -188,12 +189,18 @@ float SlideControlsHeight(const Theme& theme) {
     return std::round(2.2F * theme.font_size.small);
 }
 
-// Like `FitSlideInto`. A side run always shows its controls, so its title must be below them.
+// A phone, upright or sideways, has one reader and no keys, so it never hides the controls.
+bool IsReadOnPhone(const View& view) {
+    return view.ui.is_touch_input && !IsInteractiveSlide(view.ui) &&
+           IsPhoneWidth(std::min(WindowSize().x, WindowSize().y), view.theme.scale);
+}
+
+// Like `FitSlideInto`, but the title is below any controls that are always shown.
 SlideOnScreen FitSlideBelowControls(const View& view, const Rect& area) {
     const SlideOnScreen slide = FitSlideInto(area);
     const float overlap = SlideControlsHeight(view.theme) - slide(kSlideTitleBox).min.y;
-    if (!view.shows_controls || !view.app_state.narration.has_left_page() || overlap <= 0)
-        return slide;
+    const bool keeps_controls = view.app_state.narration.has_left_page() || IsReadOnPhone(view);
+    if (!view.shows_controls || !keeps_controls || overlap <= 0) return slide;
     return FitSlideInto({{area.min.x, slide.origin.y + overlap}, area.max});
 }
 
@@ -233,7 +240,7 @@ void DrawSlideControls(const View& view, Vec2 screen, bool has_cluster) {
     const Theme& theme = view.theme;
     const TextStyle style{theme.accent, theme.font_size.small, FontKind::kSemiBold};
     const Rect bar{{}, {screen.x, SlideControlsHeight(theme)}};
-    const bool is_shown = FollowPointerAtControls(view, bar);
+    const bool is_shown = FollowPointerAtControls(view, bar) || IsReadOnPhone(view);
     // A side run has no other control for its steps. The title slide shows the way on to whoever
     // looks for it with a finger or the pointer.
     const bool is_looking =
@@ -268,8 +275,10 @@ void DrawSlideControls(const View& view, Vec2 screen, bool has_cluster) {
         if (!view.ui.shows_title_slide && link("###slide-previous", _("Previous", "slide")))
             view.PostIntent(NarratorRequest{NarratorRequest::Kind::kBack});
     }
-    // A lecturer who prepares a class looks for the other links on the title slide.
-    const bool is_preparing = view.ui.shows_title_slide && view.app_state.package == nullptr;
+    // A lecturer who prepares a class looks for the other links on the title slide. On a touch
+    // screen they would never go away.
+    const bool is_preparing =
+        view.ui.shows_title_slide && !view.ui.is_touch_input && view.app_state.package == nullptr;
     if (!is_shown && !is_preparing) return EndPanel();
     if (link("###slides-search", _("Search"))) Perform(view, Action::kPalette);
     if (link("###slides-all", _("All slides"))) Perform(view, Action::kAllSlides);
@@ -282,7 +291,7 @@ void DrawSlideControls(const View& view, Vec2 screen, bool has_cluster) {
         Perform(view, Action::kQrCode);
     if (view.app_state.narration.kind == RunKind::kLecture &&
         link("###slides-edit", EditLabel(view)))
-        EditSlides(view, view.app_state.narration.page);
+        OpenSlideEditor(view);
     if (view.app_state.can_write_pdf && link("###slides-export", _("Export")))
         Perform(view, Action::kExport);
     // This link comes last, so that the others stay in place from slide to slide.
@@ -620,6 +629,10 @@ void DrawSlidePage(const View& view, Vec2 screen) {
     if (needs_buttons) DrawNarration(view, {{0, area.max.y}, screen});
     DrawToast(view, area, /*at_top=*/true);
     DrawSlideControls(view, screen, /*has_cluster=*/has_views || !slide.picture.hit_areas.empty());
+}
+
+void OpenSlideEditor(const View& view) {
+    EditSlides(view, view.app_state.narration.page);
 }
 
 void OpenSlideOverview(const View& view) {

@@ -27,6 +27,7 @@ struct AuthoringState {
     Tab tab = Tab::kCaption;
     Tab step_tab = Tab::kCaption;   // The last that was open, other than kSave.
     bool is_focus_pending = false;  // The tab's first field is yet to be focused.
+    bool has_new_choice = false;    // The last choice is yet to be focused.
     bool has_shown_draft = false;   // Since the dialog opened. An abandoned draft is not saved.
     // `AppState::step_commands` when the dialog opened.
     std::vector<raft::sim::Command> step_commands{};
@@ -340,16 +341,19 @@ class AuthoringDialog {
             if (form.Choice(ChoiceKind::kManyOf, _("Right", "a choice"), choice.is_correct))
                 choice.is_correct = !choice.is_correct;
             const raft::LocalizedText label = raft::FormatText(_("Choice {n}"), {{"n", i + 1}});
-            is_entered =
-                AddListField(form, label, std::string(label.english()), choice.text, is_entered);
-            const bool needs_row =
-                i + 1 == draft().choices.size() && !choice.text.trimmed().empty();
+            const bool is_last = i + 1 == draft().choices.size();
+            const bool is_new = is_last && std::exchange(state_.has_new_choice, false);
+            is_entered = AddListField(form, label, std::string(label.english()), choice.text,
+                                      is_entered || is_new);
+            const bool needs_row = is_last && !choice.text.trimmed().empty();
             if (is_entered && needs_row && i + 1 < kAuthoredChoicesMax)
                 draft().choices.emplace_back();
         }
         if (form.Button(_("Add a choice"),
-                        {.is_enabled = draft().choices.size() < kAuthoredChoicesMax}))
+                        {.is_enabled = draft().choices.size() < kAuthoredChoicesMax})) {
             draft().choices.emplace_back();
+            state_.has_new_choice = true;
+        }
         std::vector<AuthoredChoice> with_servers = ChoicesWithServers();
         if (form.Button(_("One choice per server"),
                         {.is_enabled = with_servers.size() <= kAuthoredChoicesMax}))

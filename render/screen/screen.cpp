@@ -396,7 +396,7 @@ DialogFunctions FunctionsOf(Dialog dialog) {
         case Dialog::kAllSlides:
             return {DrawSlideOverview, OpenSlideOverview};
         case Dialog::kEditSlides:
-            return {DrawSlideOverview};
+            return {DrawSlideOverview, OpenSlideEditor};
         case Dialog::kDefinition:
             return {DrawDefinition};
         case Dialog::kConfirmation:

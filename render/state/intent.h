@@ -493,7 +493,6 @@ struct EditStep {
 // example has the slides from one `cluster` line to the next.
 struct EditLecture {
     enum class Kind : std::uint8_t {
-        kOpen,  // Only shows the user's own lecture in the editor.
         kCopy,
         kMove,
         kDelete,

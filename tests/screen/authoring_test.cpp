@@ -4,6 +4,7 @@
 #include <string>
 
 #include "app/session/scripts/scenarios.h"
+#include "app/session/workspace/authoring.h"
 #include "render/state/view_kinds.h"
 #include "tests/app/helpers.h"
 #include "tests/screen/frame_text.h"
@@ -170,9 +171,11 @@ TEST_CASE("authoring: the title slide, the palette and the menu lead to a lectur
     ui.dialogs.clear();
     ui.in_present_mode = false;
     ui.toast_text.clear();
+    workspace.Apply(views::GoToSlide{11});
     for (const char* text : {"Menu", "Editlecture"}) Click(driver, text);
     CHECK(ui.IsOpen(views::Dialog::kEditSlides));
     CHECK(workspace.work().id() == copy_id);
+    CHECK(FindFrameText("·11Heartbeats"));  // The heading names the selected slide.
 }
 
 TEST_CASE("authoring: a click selects the title slide, after which a slide can be added") {
@@ -185,6 +188,20 @@ TEST_CASE("authoring: a click selects the title slide, after which a slide can b
     Click(driver, "Addslide");
     CHECK(workspace.run().narration().slide.title.english() == "New slide");
     CHECK(workspace.run().narration().page == 1);
+}
+
+TEST_CASE("authoring: a slide that would not show a note does not take one") {
+    for (const std::string rest : {"", " view roles", " view architecture", "\npoint \"p\""}) {
+        CAPTURE(rest);
+        session::Workspace workspace(ScriptOf("cluster 3\nslide \"A\"" + rest + "\nsay \"a\"\n"));
+        workspace.Narrate();
+        views::UiState ui;
+        InputDriver driver{workspace, ui};
+        driver.DrawFrame();
+        const raft::sim::Command note = ScriptOf("note S1 \"here\"\n").script.lines.back().command;
+        CHECK(session::EditStep(workspace, {.commands = {note}}).ok() ==
+              (rest.empty() || rest == " view roles"));
+    }
 }
 
 TEST_CASE("authoring: the exam dialog says that it leaves out the questions of a lesson") {

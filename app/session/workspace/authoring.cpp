@@ -66,6 +66,12 @@ bool DecoratesPage(const sim::Command& command) {
     return EffectOf(command) == sim::CommandEffect::kPageDetail || command.Is<sim::SlideTitle>();
 }
 
+// Returns false for points, a schematic diagram, and a recap of earlier pictures.
+bool CanShowNotes(const raft::course::Narration& page) {
+    const bool shows_cluster = page.slide.title.empty() || page.example.number > 0;
+    return shows_cluster && page.slide.view_id != NameOf(sim::SlideTitle::View::kRecap);
+}
+
 // Returns whether the screen shows a page as the script's text defines it. It replays the script,
 // so it must not be called in every frame.
 bool ShowsUnchangedPage(const Run& run) {
@@ -1182,6 +1188,11 @@ Result<EditEffects> EditStep(Workspace& workspace, const views::EditStep& edit) 
     auto script_in_lines = EditableLines(source);
     if (!script_in_lines.ok()) return Error{script_in_lines.error()};
     ScriptInLines& script = script_in_lines.value();
+    if (edit.kind == Kind::kAdd && edit.commands.front().Is<sim::Annotation>() &&
+        script.page_start_index && !CanShowNotes(source.narration()))
+        return Error{
+            _("This slide does not show the current servers or logs, so it cannot have a note. Use "
+              "its caption instead.")};
     const bool deletes_answer =
         DeletesPage(edit) && script.page_start_index && DeleteAnswer(script, source);
     EnsureTitle(script, run);
@@ -1249,10 +1260,6 @@ Result<Done> EditLecture(Workspace& workspace, const views::EditLecture& edit) {
     using Kind = views::EditLecture::Kind;
     if (edit.kind == Kind::kNew)
         return ShowLecture(workspace, EditedScript(SplitLines(EmptyLecture().source_text)), 1, {});
-    if (edit.kind == Kind::kOpen) {
-        workspace.Apply(views::GoToSlide{edit.slide});
-        return Done{};
-    }
     LoadedScript original = OriginalOf(workspace.script_work().run().script());
     const bool is_copy = original.is_example || FindScenario(original.path_or_id).has_value();
     if (is_copy) original = CopyOfLecture(original);
