@@ -306,7 +306,8 @@ void DescribeExam(Form& form) {
                    shows_score                  ? _("Go through the answers")
                    : IsAtLastOpenQuestion(exam) ? _("Submit the exam")
                                                 : _("Next question"),
-                   [&] { TurnExamPage(ui); }}});
+                   [&] { TurnExamPage(ui); },
+                   /*enabled=*/!exam.is_submitted || exam.page_index + 1 != count}});
 }
 
 void HandleExamKeys(UiState& ui) {
