@@ -123,9 +123,7 @@ PropertyStatus PropertyStatusOf(const View& view, Property property) {
         return {Tone::kPlain, _("Holds so far"),
                 view.Say(_("No violation so far, but the script stopped early."))};
     }
-    return {Tone::kGood, _("Holds"),
-            view.translator.Say(_("Holds. Checked after every event ({n} so far)."),
-                                {{"n", std::to_string(cluster.last_event())}})};
+    return {Tone::kGood, _("Holds"), view.Say(_("Holds. Checked after every event."))};
 }
 
 // Lists every property with its state, in two columns. A click on one shows its evidence.
