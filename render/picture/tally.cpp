@@ -80,7 +80,10 @@ class TallyReader {
         const bool counts_copies =
             view_.style.counts_copies && view_.Shows(ScreenPart::kCommit) && !AsksQuestion(view_);
         const bool counts_votes = view_.Shows(ScreenPart::kVotes);
-        if (counts_copies && decisions.commit != nullptr) return AddCommit(*decisions.commit);
+        // A restart at the same instant has reset its commitIndex.
+        const bool has_committed =
+            decisions.commit != nullptr && node_.commit_index() >= decisions.commit->to;
+        if (counts_copies && has_committed) return AddCommit(*decisions.commit);
         if (counts_copies && !(counts_votes && decisions.has_won_election) && CountsLastEntry())
             return AddLastEntry();
         if (!counts_votes) return;
