@@ -183,7 +183,8 @@ std::optional<sim::Goal> GoalBehind(const sim::Fact& fact, const sim::Cluster& c
 std::optional<NodeId> RejectingFollower(const sim::Cluster& cluster) {
     if (cluster.requests().empty()) return std::nullopt;
     const sim::Request& last = cluster.requests().back();
-    if (last.status != sim::RequestStatus::kRefused || last.read_mode ||
+    if (last.status != sim::RequestStatus::kRefused ||
+        std::get_if<LogCommand>(last.payload.get()) == nullptr ||
         !cluster.Has(last.last_contacted_server))
         return std::nullopt;
     const sim::Server& server = cluster.server(last.last_contacted_server);
@@ -276,7 +277,7 @@ LocalizedText DescribeUnmetGoal(const sim::ConditionWatch& watch, const sim::Clu
         std::ranges::none_of(cluster.requests(), &sim::Request::waiting))
         return _(
             "Every request has finished without an incorrect result. Reset the task to try again.");
-    if (unmet.kind == kAnswered && !unmet.negated && !was_answered) {
+    if (unmet.kind == kAnswered && !unmet.negated && unmet.property_name.empty()) {
         if (const auto server = RejectingFollower(cluster))
             return sim::About(*server,
                               _("{server} rejected the last write. Only a leader accepts writes."));
