@@ -86,7 +86,7 @@ struct Load {
 class Cluster;
 
 // Return the next write and read of x, from a client that is not waiting for a reply if there is
-// one. The value written exceeds all earlier ones.
+// one. The value written exceeds those of earlier requests, and of the first entries of each log.
 [[nodiscard]] ClientCommand NextPut(const Cluster& cluster, std::optional<NodeId> to);
 [[nodiscard]] GetValue NextGet(const Cluster& cluster, std::optional<NodeId> from);
 

@@ -29,7 +29,8 @@ struct Statistic {
 [[nodiscard]] std::vector<Statistic> StatisticsOf(const ExperimentRunner& runner,
                                                   const Series& series);
 
-// Returns a recommendation for each configuration; empty unless the metric is `Metric::kAdvice`.
+// Returns a recommendation for each configuration, or one sentence that runs remain; empty unless
+// the metric is `Metric::kAdvice`.
 [[nodiscard]] std::vector<LocalizedText> AdviceOf(const ExperimentRunner& runner);
 // Returns notes on the results: their sources and what the model leaves out.
 [[nodiscard]] std::vector<LocalizedText> CaveatsOf(const ExperimentRunner& runner);
