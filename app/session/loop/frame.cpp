@@ -154,14 +154,12 @@ void ShowWorkToast(Workspace& workspace, views::UiState& ui, bool has_returned) 
         ui.toast_button = {ui.toast_text, _("Open the saved version"), views::OpenSavedVersion{}};
     }
     const Work* const previous = workspace.recent().Find(previous_id);
-    // It would cover the picture of a slide or a lesson, so these offer only their own earlier run.
+    // A class should not see it, unless the lecture has been started over.
     const bool is_unrelated =
         previous != nullptr &&
         SourceOf(previous->run().script()) != SourceOf(work.run().script()) &&
         (work.file().path.empty() || previous->file().path != work.file().path);
-    const bool is_teaching =
-        ui.in_present_mode || work.run().script().kind == RunKind::kCourseLesson;
-    if (previous_id == 0 || (is_teaching && is_unrelated)) return;
+    if (previous_id == 0 || (ui.in_present_mode && is_unrelated)) return;
     const raft::LocalizedText sentence =
         is_unrelated
             ? raft::FormatText(_("Your previous run, \"{title}\", is kept in Recent work."),
