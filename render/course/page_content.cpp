@@ -265,6 +265,9 @@ class PageWriter {
 
     void AddPageTexts(std::vector<PageText>& texts) const {
         const bool is_advancing = narration_.state == State::kAnimating;
+        if (IsChangedScenario())
+            Add(texts, _("You have changed this run, so this text may no longer be true."),
+                theme_.alarm, kMinorFontScale);
         // A video plays the way to the next page slowly, with a caption of its own.
         Add(texts,
             is_advancing && view_.ui.slide ? raft::LocalizedText(VideoCaptionText(view_))
@@ -318,6 +321,14 @@ class PageWriter {
         return !view_.cluster.leader() ||
                std::ranges::any_of(narration_.solution,
                                    &raft::sim::Command::Is<raft::sim::FireTimeout>);
+    }
+
+    // Unlike a lesson or a slide, a scenario goes on with its texts after an action of the user.
+    [[nodiscard]] bool IsChangedScenario() const {
+        const AppState& state = view_.app_state;
+        return view_.shows_controls && !HasLessonLayout(narration_.kind) &&
+               narration_.slide.title.empty() && narration_.state != State::kTask &&
+               state.is_modified && !state.undo_text.empty();
     }
 
     [[nodiscard]] bool IsExercise() const { return narration_.kind == RunKind::kExercise; }

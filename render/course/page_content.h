@@ -61,7 +61,7 @@ struct PageRoom {
 // Returns whether `choice` sets an option to the value that it already has.
 [[nodiscard]] bool IsCurrentSetting(const View& view, const Narration::Choice& choice);
 // Returns the offered choices, or else those of the answer being explained. A `narrow` page has
-// room only for the marked ones of these.
+// room only for the marked ones of these. A side run has none.
 [[nodiscard]] std::vector<Narration::Choice> ChoicesOf(const Narration& narration, bool narrow);
 
 // A note on the illustration, at the right end of the row above it.

@@ -183,15 +183,38 @@ TEST_CASE("learning: a task says that a follower accepts no write") {
     CHECK(Student::Sees("S2 rejected the last write. Only a leader"));
 }
 
-TEST_CASE("learning: nothing about the previous run covers a lesson's first page") {
-    Student student("leader-crash");
-    for (const char* line : {"cluster 3", "run 1s", "crash S2"})
-        student.workspace.Apply(views::RunCommandText{line});
+TEST_CASE("learning: a scenario says when its text is about another run") {
+    Student student("figure-8");
+    student.workspace.Apply(views::NarratorRequest{});
+    student.Wait(100);
+    CHECK_FALSE(Student::Sees("You have changed this run"));
+    student.workspace.Apply(views::RunCommandText{"crash S3"});
     student.Wait(1);
-    student.workspace.Apply(views::OpenScenario{"lesson-01-leader-election"});
-    student.Wait(2);
-    CHECK(student.now().lesson_number == "1");
-    CHECK_FALSE(Student::Sees("Reopen the previous run"));
+    CHECK(Student::Sees("You have changed this run"));
+    student.workspace.Apply(views::RunCommandText{"undo"});
+    student.Wait(1);
+    CHECK_FALSE(Student::Sees("You have changed this run"));
+}
+
+TEST_CASE("learning: a restarted leader has no tally of what it has just committed") {
+    Student student("figure-8-committed");
+    student.ReadUpTo("(e) An entry");
+    student.Wait(kGlideTenths);
+    REQUIRE(Student::Sees("S1 knows entry 3 is on"));
+    for (const char* line : {"crash S1", "restart S1"})
+        student.workspace.Apply(views::RunCommandText{line});
+    student.Wait(kGlideTenths);
+    CHECK_FALSE(Student::Sees("S1 knows entry 3 is on"));
+}
+
+TEST_CASE("learning: every slide on a phone has its controls") {
+    for (const render::Vec2 size : {kSmallPhone, render::Vec2{844, 390}}) {
+        Student student("lecture-1", size);
+        student.workspace.Apply(views::GoToSlide{23});
+        student.ui.is_touch_input = true;
+        student.Wait(2);
+        CHECK(Student::Sees("Previous"));
+    }
 }
 
 TEST_CASE("learning: a missed exercise leads to its lesson") {
