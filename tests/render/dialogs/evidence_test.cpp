@@ -30,12 +30,12 @@ constexpr const char* kClash =
 
 }  // namespace
 
-TEST_CASE("evidence: a property that holds shows its statement and how often it was checked") {
+TEST_CASE("evidence: a property that holds shows its statement and when it is checked") {
     HeadlessScreen screen;
     Open(screen, "run until leader\n", raft::Property::kElectionSafety);
     CHECK(screen.ShowsText("No term has more than one elected leader."));
     CHECK(screen.ShowsText("Raft paper, Figure 3, §5.2"));
-    CHECK(screen.ShowsText("Holds. Checked after every event ("));
+    CHECK(screen.ShowsText("Holds. Checked after every event."));
     ClickItem(screen, kScreen, {"###sheet-cross"});
     CHECK(screen.ui.dialogs.empty());
 }
