@@ -21,6 +21,7 @@
 #include "app/session/workspace/open_script.h"
 #include "raft/base/text.h"
 #include "raft/course/exam.h"
+#include "raft/course/script_pages.h"
 
 namespace app::cli {
 
@@ -183,8 +184,7 @@ std::optional<Error> ReadExamScripts(const CommandLine& args, ExamOptions& optio
             return Error{raft::FormatText(_("{file}: {sentence}"),
                                           {{"file", path}, {"sentence", error->message}})};
         }
-        if (const auto kind = loaded.value().kind;
-            RecordsAnswers(kind) || kind == raft::course::RunKind::kLecture) {
+        if (QuestionsNeedContext(loaded.value().kind)) {
             ReportError(
                 raft::FormatText(_("The questions of {file} may rely on earlier pages, messages or "
                                    "partitions, which an exam does not show. Check each question."),

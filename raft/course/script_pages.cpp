@@ -104,6 +104,12 @@ Narration::Slide SlideAt(const sim::Script& script, std::size_t line) {
     return {};
 }
 
+bool ShowsCurrentCluster(const Narration::Slide& slide) {
+    using View = sim::SlideTitle::View;
+    return slide.bullet_points.empty() && slide.view_id != NameOf(View::kArchitecture) &&
+           slide.view_id != NameOf(View::kJointConsensus) && slide.view_id != NameOf(View::kRecap);
+}
+
 std::optional<std::vector<sim::ScreenPart>> MovingPartsAfter(const sim::Script& script,
                                                              std::size_t line) {
     while (line < script.lines.size() &&

@@ -24,6 +24,10 @@ namespace raft::course {
 // Returns whether the first page after `line` has a text on the same cluster. Only such a text can
 // explain the question that ends at `line`. Returns false if that is marked `unexplained`.
 [[nodiscard]] bool ExplainedNext(const sim::Script& script, std::size_t line);
+// Returns whether a question in a script of this kind may make no sense without the earlier pages.
+[[nodiscard]] constexpr bool QuestionsNeedContext(RunKind kind) {
+    return RecordsAnswers(kind) || kind == RunKind::kLecture;
+}
 // Returns when the last scheduled (`at`) command of a task's cluster has taken effect. The task
 // cannot be completed after that.
 [[nodiscard]] std::optional<Micros> TaskDeadline(const sim::Script& script, std::size_t task_line);
@@ -35,6 +39,8 @@ namespace raft::course {
                                                         std::size_t line);
 // Returns the slide of the page that ends before `line`.
 [[nodiscard]] Narration::Slide SlideAt(const sim::Script& script, std::size_t line);
+// Returns false if `slide` has points, a schematic diagram, or a recap of earlier pictures.
+[[nodiscard]] bool ShowsCurrentCluster(const Narration::Slide& slide);
 // Returns the parts of the picture that move on the way to the first page after `line`, if that is
 // a slide that has chosen them. Otherwise any part may move.
 [[nodiscard]] std::optional<std::vector<sim::ScreenPart>> MovingPartsAfter(

@@ -15,6 +15,7 @@
 #include <vector>
 
 #include "raft/base/text.h"
+#include "raft/course/script_pages.h"
 #include "raft/sim/events/fact_log.h"
 #include "raft/sim/events/summary.h"
 #include "raft/sim/history/history_queries.h"
@@ -254,21 +255,16 @@ void ProposeExportPath(const View& view) {
     dialog.folder = stem.parent_path();
 }
 
-// Returns whether `slide` has points or a schematic diagram, which no view of a figure draws.
-bool IsOnlyForSlides(const Narration::Slide& slide) {
-    return !slide.bullet_points.empty() || (!slide.view_id.empty() && !FindViewById(slide.view_id));
-}
-
 // Proposes the slides of a lecture. Any other run gets the content that was chosen before that.
 void ProposeExportContent(const View& view) {
     ExportDialog& dialog = view.ViewState<ExportDialog>();
     const Narration& narration = view.app_state.narration;
-    const bool is_lecture = view.app_state.can_export_clips &&
-                            narration.kind == RunKind::kLecture && !narration.has_left_page();
+    const bool is_lecture = narration.kind == RunKind::kLecture && !narration.has_left_page();
     // Each slide has its own views.
     if (is_lecture || dialog.content_before_lecture) dialog.figure.views.clear();
     if (is_lecture && !dialog.content_before_lecture) {
-        dialog.content_before_lecture = std::exchange(dialog.content, ExportContent::kSlides);
+        dialog.content_before_lecture = dialog.content;
+        if (view.app_state.can_export_clips) dialog.content = ExportContent::kSlides;
     } else if (!is_lecture && dialog.content_before_lecture) {
         dialog.content = *dialog.content_before_lecture;
         dialog.content_before_lecture.reset();
@@ -1166,7 +1162,7 @@ class ExportSheet {
     void AddPreview(float free_height) {
         AddUnusedEdits();
         if (content_ == ExportContent::kFigure &&
-            IsOnlyForSlides(view_.app_state.narration.slide)) {
+            !ShowsCurrentCluster(view_.app_state.narration.slide)) {
             form_.Paragraph(
                 view_.app_state.can_export_clips
                     ? _("A figure shows the servers, and not this slide. For the slide, choose "

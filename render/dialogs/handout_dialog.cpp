@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "raft/base/text.h"
+#include "raft/course/script_pages.h"
 #include "render/dialogs/dialogs.h"
 #include "render/state/form.h"
 #include "render/state/handout.h"
@@ -70,8 +71,7 @@ void DescribeNumbers(Form& form, const FormText& label, std::size_t& number, std
 void DescribeGeneratedQuestions(Form& form, HandoutDialog& dialog) {
     Handout& choices = dialog.choices;
     const RunKind kind = form.view.app_state.narration.kind;
-    if (form.view.ui.page == Page::kSession &&
-        (RecordsAnswers(kind) || kind == RunKind::kLecture)) {
+    if (form.view.ui.page == Page::kSession && QuestionsNeedContext(kind)) {
         form.Note(
             _("The exam has new questions on these topics. It leaves out those of the open lesson "
               "or lecture, which may rely on earlier pages."));

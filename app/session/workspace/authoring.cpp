@@ -66,12 +66,6 @@ bool DecoratesPage(const sim::Command& command) {
     return EffectOf(command) == sim::CommandEffect::kPageDetail || command.Is<sim::SlideTitle>();
 }
 
-// Returns false for points, a schematic diagram, and a recap of earlier pictures.
-bool CanShowNotes(const raft::course::Narration& page) {
-    const bool shows_cluster = page.slide.title.empty() || page.example.number > 0;
-    return shows_cluster && page.slide.view_id != NameOf(sim::SlideTitle::View::kRecap);
-}
-
 // Returns whether the screen shows a page as the script's text defines it. It replays the script,
 // so it must not be called in every frame.
 bool ShowsUnchangedPage(const Run& run) {
@@ -1189,7 +1183,7 @@ Result<EditEffects> EditStep(Workspace& workspace, const views::EditStep& edit) 
     if (!script_in_lines.ok()) return Error{script_in_lines.error()};
     ScriptInLines& script = script_in_lines.value();
     if (edit.kind == Kind::kAdd && edit.commands.front().Is<sim::Annotation>() &&
-        script.page_start_index && !CanShowNotes(source.narration()))
+        script.page_start_index && !ShowsCurrentCluster(source.narration().slide))
         return Error{
             _("This slide does not show the current servers or logs, so it cannot have a note. Use "
               "its caption instead.")};

@@ -353,6 +353,24 @@ TEST_CASE("figures: a display list replays identically, also at twice the size")
     }
 }
 
+TEST_CASE("export dialog: in the web app too, the figure of each slide has that slide's view") {
+    HeadlessScreen screen;
+    screen.app_state.can_write_pdf = screen.app_state.can_export_clips = false;
+    screen.app_state.default_save_path = [](const std::string& ending, const std::string&) {
+        return "/a" + ending;
+    };
+    screen.app_state.narration.kind = RunKind::kLecture;
+    for (const char* const id : {"roles", "terms"}) {
+        screen.app_state.narration.slide.view_id = id;
+        screen.ui.dialogs.clear();
+        screen.Frame();
+        screen.Run("Export a figure, clip or slides");
+        const Intents intents = screen.Press(ImGuiKey_Enter);
+        const ExportOptions& options = intents.at(0).As<SaveExport>()->request.options;
+        CHECK(options.figure.value().views == std::vector{FindViewById(id).value()});
+    }
+}
+
 TEST_CASE("export dialog: it proposes slides for a lecture, and only there") {
     HeadlessScreen screen({1920, 1080});
     screen.Play("cluster 3\n");
