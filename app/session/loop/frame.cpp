@@ -1063,14 +1063,22 @@ struct Dispatcher {
         if (effects.drops_branches)
             return _(
                 "The edited script has only this branch. The previous run keeps all branches.");
-        if (effects.deletes_answer && workspace.script_work().edit_text(/*redo=*/false).empty())
+        if (effects.answer == AnswerEffect::kDeleted &&
+            workspace.script_work().edit_text(/*redo=*/false).empty())
             return _(
                 "The question was deleted together with the next step, its answer. Recent work has "
                 "the previous version.");
-        if (effects.deletes_answer)
+        if (effects.answer == AnswerEffect::kDeleted)
             return _(
                 "The question was deleted together with the next step, its answer. Undo restores "
                 "both.");
+        if (effects.answer == AnswerEffect::kNeedsReview)
+            return _(
+                "The choices have changed. Check that the next step still explains the answer.");
+        if (effects.answer == AnswerEffect::kReplaced)
+            return _(
+                "The next caption explained the old choices, so it now only names the answer. "
+                "Check the rest of that step.");
         // The overview of the slides shows the result, and has a button for saving.
         if (ui.IsOpen(views::Dialog::kEditSlides)) return {};
         // Present mode has no Menu, and the class needs no advice.

@@ -18,6 +18,8 @@
 #include "app/session/scripts/link.h"
 #include "app/session/workspace/open_script.h"
 #include "raft/base/text.h"
+#include "raft/course/choices.h"
+#include "raft/course/exam.h"
 #include "raft/course/script_pages.h"
 #include "raft/sim/events/describe.h"
 #include "raft/sim/events/situation_sentence.h"
@@ -546,6 +548,12 @@ std::optional<std::size_t> FindInheritingPage(const ScriptLines& lines, std::siz
     return std::nullopt;
 }
 
+// Keeps the comment at the end of `line`.
+void ReplaceCommand(std::string& line, const sim::Command& command) {
+    const std::string comment(TrailingComment(line));
+    line = sim::Print(command) + (comment.empty() ? "" : "  " + comment);
+}
+
 // If the last page before the index `end` is a question, sets its `is_unexplained`.
 void SetUnexplained(ScriptLines& lines, std::size_t end, bool is_unexplained) {
     for (std::size_t i = end; i > 0; --i) {
@@ -556,8 +564,7 @@ void SetUnexplained(ScriptLines& lines, std::size_t end, bool is_unexplained) {
         if (old == nullptr || old->is_unexplained == is_unexplained) return;
         sim::Question question = *old;
         question.is_unexplained = is_unexplained;
-        const std::string comment(TrailingComment(line));
-        line = sim::Print(question) + (comment.empty() ? "" : "  " + comment);
+        ReplaceCommand(line, question);
         return;
     }
 }
@@ -774,6 +781,98 @@ bool DeleteAnswer(ScriptInLines& script, const Run& run) {
     EditPage(answer_page, {views::EditStep::Kind::kDelete});
     script.lines = std::move(answer_page.lines);
     return true;
+}
+
+std::vector<sim::Choice> ChoicesAmong(std::span<const sim::Command> commands) {
+    std::vector<sim::Choice> choices;
+    for (const sim::Command& command : commands) {
+        if (const auto* const choice = command.As<sim::Choice>()) choices.push_back(*choice);
+    }
+    return choices;
+}
+
+// Returns whether the texts are equal in some language. A retyped text has lost its translations.
+bool ShareWording(const raft::LocalizedText& one, const raft::LocalizedText& other) {
+    return std::ranges::any_of(raft::Languages(), [&](std::string_view code) {
+        const raft::Language language = raft::LanguageOf(code).value();
+        return one.In(language) == other.In(language);
+    });
+}
+
+// The choices of a question before and after an edit.
+struct EditedChoices {
+    std::vector<sim::Choice> before{};
+    std::vector<sim::Choice> after{};
+
+    // Returns the new index of `before[index]`, which was either moved or reworded. Returns nullopt
+    // if it is gone or has another verdict.
+    [[nodiscard]] std::optional<std::size_t> Follow(std::size_t index) const {
+        const auto find = [](const std::vector<sim::Choice>& choices, const sim::Choice& wanted) {
+            return std::ranges::find_if(choices, [&](const sim::Choice& choice) {
+                return ShareWording(choice.text, wanted.text);
+            });
+        };
+        auto place = static_cast<std::size_t>(find(after, before[index]) - after.begin());
+        if (place == after.size() && index < after.size() &&
+            find(before, after[index]) == before.end())
+            place = index;
+        if (place == after.size() || after[place].verdict != before[index].verdict)
+            return std::nullopt;
+        return place;
+    }
+
+    // Updates each "(A)" or "(A) One" in `text`. Returns nullopt if one cannot be followed.
+    [[nodiscard]] std::optional<std::string> UpdateCitations(std::string text,
+                                                             raft::Language language) const {
+        for (std::size_t at = 0; at + 2 < text.size(); ++at) {
+            const auto index = static_cast<std::size_t>(text[at + 1] - 'A');
+            if (text[at] != '(' || text[at + 2] != ')' || index >= before.size()) continue;
+            const auto place = Follow(index);
+            if (!place) return std::nullopt;
+            text.replace(at + 1, 1, raft::course::LetterAt(*place));
+            const std::string old_words = ") " + before[index].text.In(language);
+            if (text.compare(at + 2, old_words.size(), old_words) != 0) continue;
+            const std::string new_words = ") " + after[*place].text.In(language);
+            text.replace(at + 2, old_words.size(), new_words);
+            at += new_words.size();
+        }
+        return text;
+    }
+
+    // Returns "(A) S2  (B) S3": the right choices, in a form that a later edit can follow.
+    [[nodiscard]] std::string CiteRightChoices(raft::Language language) const {
+        std::string text;
+        for (std::size_t i = 0; i < after.size(); ++i) {
+            if (after[i].verdict != sim::Choice::Verdict::kRight) continue;
+            text += (text.empty() ? "(" : "  (") + raft::course::LetterAt(i) + ") " +
+                    raft::course::DescribeChoice(after[i]).In(language);
+        }
+        return text;
+    }
+};
+
+// If `edit` changes the choices of the question on screen, adapts the caption of its answer.
+// REQUIRES: `lines` are still those of the run's script.
+AnswerEffect UpdateAnswer(ScriptLines& lines, const Run& run, const views::EditStep& edit) {
+    const EditedChoices choices{ChoicesAmong(StepCommands(run)), ChoicesAmong(edit.commands)};
+    if (edit.kind != views::EditStep::Kind::kReplace || choices.before.empty() ||
+        choices.after.empty() || choices.before == choices.after)
+        return AnswerEffect::kNone;
+    const std::size_t end = EndWithAnswer(run);
+    if (end == run.lesson().narrator().page_end_line()) return AnswerEffect::kNone;
+    const sim::Script::Line& answer = run.script().script.lines[end - 1];
+    sim::Say caption = *answer.command.As<sim::Say>();
+    AnswerEffect effect = AnswerEffect::kNeedsReview;
+    for (const std::string_view code : raft::Languages()) {
+        const raft::Language language = raft::LanguageOf(code).value();
+        const std::string* const text = caption.text.LiteralIn(language);
+        if (text == nullptr) continue;
+        const auto updated = choices.UpdateCitations(*text, language);
+        if (!updated) effect = AnswerEffect::kReplaced;
+        caption.text.Write(language, updated.value_or(choices.CiteRightChoices(language)));
+    }
+    ReplaceCommand(lines[static_cast<std::size_t>(answer.line_number) - 1], caption);
+    return effect;
 }
 
 // ---- The examples of a lecture ----
@@ -1189,6 +1288,8 @@ Result<EditEffects> EditStep(Workspace& workspace, const views::EditStep& edit) 
               "its caption instead.")};
     const bool deletes_answer =
         DeletesPage(edit) && script.page_start_index && DeleteAnswer(script, source);
+    const AnswerEffect answer =
+        deletes_answer ? AnswerEffect::kDeleted : UpdateAnswer(script.lines, source, edit);
     EnsureTitle(script, run);
     const std::vector<sim::Command> inherited = TitleAndPointsAt(script.lines, script.insert_index);
     // Reworded points change on all pages that share them.
@@ -1234,7 +1335,7 @@ Result<EditEffects> EditStep(Workspace& workspace, const views::EditStep& edit) 
                        : DeletesPage(edit)     ? _("A step was deleted.")
                                                : _("A step was edited."));
     }
-    return EditEffects{drops_branches, deletes_answer};
+    return EditEffects{drops_branches, answer};
 }
 
 std::vector<std::size_t> ExampleStarts(const LoadedScript& lecture) {

@@ -32,10 +32,19 @@ namespace app::session {
 // Which branches of a run a script has.
 enum class KeptBranches : std::uint8_t { kCurrent, kAll };
 
+// What the edit of a question has done to the page that answers it.
+enum class AnswerEffect : std::uint8_t {
+    kNone,
+    kDeleted,      // With the question.
+    kNeedsReview,  // The choices have changed, and only citations such as "(A) One" have followed.
+    kReplaced,     // Its caption cited a choice that no longer fits, and now only cites the right
+                   // ones.
+};
+
 // What an edit has done beyond the request.
 struct EditEffects {
     bool drops_branches = false;  // The edited script has only the current branch.
-    bool deletes_answer = false;  // The page that answered a deleted question went with it.
+    AnswerEffect answer = AnswerEffect::kNone;
 };
 
 // Carries out `edit`, and opens the result at the page that it concerns. If that lacks a branch or
