@@ -2,6 +2,7 @@
 #pragma once
 
 #include <string>
+#include <vector>
 
 #include "render/state/form.h"
 #include "render/state/html_writer.h"
@@ -40,12 +41,18 @@ void DrawExportDialog(const View& view, Vec2 screen);
 void OpenExportDialog(const View& view);
 // The same for a figure of the logs, as wide as a page if `is_page_width`, or else as a column.
 void OpenExportDialogForLogs(const View& view, bool is_page_width);
+// Returns the panels of the summary in order, or none unless the user has edited them.
+[[nodiscard]] std::vector<FigureMoment> EditedSummaryPanels(const View& view);
 // The dialog that exports lessons for students. Opening it adds the open script to its list.
 void OpenPackageDialog(const View& view);
 void DrawPackageDialog(const View& view, Vec2 screen);
 // The dialog that saves exam questions and their key. This opens it with the list of topics.
 void OpenHandoutDialog(const View& view);
 void DrawHandoutDialog(const View& view, Vec2 screen);
+// The view state in which the next dialog leaves the `EditedSummaryPanels` for its `AddToLecture`.
+struct SummaryForLecture {
+    std::vector<FigureMoment> panels{};
+};
 // The dialog that adds the run to a lecture. Opening it pauses playback.
 void OpenAddToLectureDialog(const View& view);
 void DrawAddToLectureDialog(const View& view, Vec2 screen);

@@ -513,20 +513,6 @@ SummaryExport& CurrentSummaryExport(const View& view) {
     return summary;
 }
 
-// Returns the panels of the summary in order, or none unless the user has edited them.
-std::vector<FigureMoment> EditedSummaryPanels(const View& view) {
-    if (std::ranges::none_of(EditedPanelsOf(view), &EditedPanel::is_in_summary)) return {};
-    std::vector<FigureMoment> panels;
-    bool is_edited = false;
-    for (const OfferedMoment& moment : CurrentSummaryExport(view).range.moments) {
-        is_edited |= moment.edit.has_value();
-        if (moment.is_chosen) panels.push_back(moment.panel.value());
-    }
-    if (!is_edited) return {};
-    std::ranges::stable_sort(panels, {}, &FigureMoment::position);
-    return panels;
-}
-
 // A clip shows what happens at its first and its last moment.
 Micros ClipStartFor(Micros at) {
     return std::max<Micros>(at - 1, 0) / raft::sim::kMillisecond * raft::sim::kMillisecond;
@@ -1334,6 +1320,19 @@ class ExportSheet {
 };
 
 }  // namespace
+
+std::vector<FigureMoment> EditedSummaryPanels(const View& view) {
+    if (std::ranges::none_of(EditedPanelsOf(view), &EditedPanel::is_in_summary)) return {};
+    std::vector<FigureMoment> panels;
+    bool is_edited = false;
+    for (const OfferedMoment& moment : CurrentSummaryExport(view).range.moments) {
+        is_edited |= moment.edit.has_value();
+        if (moment.is_chosen) panels.push_back(moment.panel.value());
+    }
+    if (!is_edited) return {};
+    std::ranges::stable_sort(panels, {}, &FigureMoment::position);
+    return panels;
+}
 
 void OpenExportDialog(const View& view) {
     if (!view.ui.export_progress) {

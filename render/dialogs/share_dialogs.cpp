@@ -85,6 +85,11 @@ void DescribeAddToLectureDialog(Form& form) {
             ? _("All of these slides are added to the end of the lecture.")
             : _("This run becomes the last example of the lecture, with one slide for each of "
                 "its captions, or else of its main events."));
+    auto& panels = form.view.ViewState<SummaryForLecture>().panels;
+    panels = EditedSummaryPanels(form.view);
+    if (!has_slides && !panels.empty())
+        form.Note(
+            _("The main events are the panels of your edited summary, which keep their titles."));
     AddToLecture& request = dialog.request;
     for (const RecentItem& lecture : dialog.own_lectures) {
         if (form.Choice(ChoiceKind::kOneOf, lecture.title, lecture.work_id == request.work_id,

@@ -221,6 +221,28 @@ TEST_CASE("export: the diagram of a captioned panel begins at the previous panel
     CHECK(svg.find(">write x=1<") == svg.rfind(">write x=1<"));
 }
 
+TEST_CASE_FIXTURE(ExportFixture, "export: a lecture gets the panels of the edited summary") {
+    const auto panels = session::SummaryFigureOf(workspace.run(), ui.language).moments;
+    Click("SummaryClip");
+    driver.Click(FindFrameText("Titlesandcaptions").value() + render::Vec2{60, 24});
+    Settle();
+    driver.PressWith(ImGuiKey_LeftCtrl, ImGuiKey_A);
+    Settle();
+    ImGui::GetIO().AddInputCharactersUTF8("My title");
+    Settle();
+    ui.dialogs.clear();
+    Settle();
+    ui.requested_dialog = views::Dialog::kAddToLecture;
+    Settle();
+    Settle();
+    Click("Addtothelecture");
+    const raft::course::Narration first = workspace.run().narration();
+    CHECK(first.slide.title.english() == "My title");
+    CHECK(first.page_count - first.page + 1 == panels.size());
+    workspace.run().GoToPage(first.page_count);
+    CHECK(workspace.run().narration().text.english() == panels.back().caption);
+}
+
 TEST_CASE("export: Enter in the title field adds a run to a lecture") {
     session::Workspace workspace = PlayedToEnd(kPartition);
     views::UiState ui;

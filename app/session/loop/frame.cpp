@@ -51,6 +51,7 @@
 #include "raft/sim/script/profiles.h"
 #include "raft/sim/script/setup_commands.h"
 #include "render/actions/actions.h"
+#include "render/dialogs/dialogs.h"
 #include "render/panels/panels.h"
 #include "render/picture/annotations.h"
 #include "render/picture/cluster_display.h"
@@ -1033,7 +1034,8 @@ struct Dispatcher {
                             .In(ui.language);
     }
     void Handle(const views::AddToLecture& request) const {
-        ShowEditedLecture(AddToLecture(workspace, request));
+        ShowEditedLecture(
+            AddToLecture(workspace, request, ui.view_state.Of<views::SummaryForLecture>().panels));
     }
     void ShowEditedLecture(const Result<Done>& result) const {
         ui.toast_text = result.ok() ? "" : result.error().In(ui.language);

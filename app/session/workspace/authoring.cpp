@@ -1014,34 +1014,63 @@ ScriptLines NewTextSlide() {
             sim::Print(sim::Say{_("Choose Reword slide to write this slide.")})};
 }
 
-// Returns a script of the current branch, with a page for each of its stops and for its end.
-ScriptLines CaptionedReplay(Run& run) {
+// A slide for a run that has no captions.
+struct ReplayPage {
+    sim::Position position{};
+    raft::LocalizedText caption{};
+    std::optional<sim::Annotation> mark{};
+    ScriptLines first_lines{};  // Its own title and the author's annotations, if any.
+};
+
+// Returns a page for each stop of the current branch, and for its end.
+std::vector<ReplayPage> PagesOfStops(sim::History& history) {
+    const sim::HistoryCursor end = EndOfRun(history);
+    const sim::Cluster last_state = history.At(end);
+    std::vector<ReplayPage> pages;
+    for (const SummaryStop& stop : SummaryStopsOf(history, 0, last_state.last_event()))
+        pages.push_back({stop.position, stop.step.text, stop.step.mark});
+    if (pages.empty() || pages.back().position < end.position)
+        pages.push_back({.caption = DescribeSituation(last_state)});
+    pages.back().position = end.position;
+    return pages;
+}
+
+std::vector<ReplayPage> PagesOfPanels(const std::vector<views::FigureMoment>& panels,
+                                      const raft::LocalizedText& default_title) {
+    std::vector<ReplayPage> pages;
+    for (const views::FigureMoment& panel : panels) {
+        const auto title = panel.title.empty() ? default_title : raft::LocalizedText(panel.title);
+        const auto caption = panel.caption.empty() ? title : raft::LocalizedText(panel.caption);
+        ScriptLines lines{sim::Print(sim::SlideTitle{title})};
+        for (const sim::Annotation& note : panel.annotations) lines.push_back(sim::Print(note));
+        pages.push_back({panel.position, caption, panel.mark, lines});
+    }
+    return pages;
+}
+
+// Returns a script of the current branch up to the last of `pages`. REQUIRES: there is one.
+ScriptLines CaptionedReplay(Run& run, const std::vector<ReplayPage>& pages) {
     // The history does not record how the cluster is drawn.
     ScriptLines style_lines = SplitLines(StyleLinesHere(run));
     const auto hidden_servers = FigureSettingsHere(run, raft::Language::kEnglish).hidden_servers;
-    sim::History& history = run.history();
-    const sim::HistoryCursor end = EndOfRun(history);
-    const sim::Cluster last_state = history.At(end);
-    std::vector<SummaryStop> stops = SummaryStopsOf(history, 0, last_state.last_event());
-    if (stops.empty() || stops.back().position < end.position)
-        stops.push_back({.step = {.text = DescribeSituation(last_state)}});
-    stops.back().position = end.position;
-    std::vector<sim::Position> positions(stops.size());
-    std::ranges::transform(stops, positions.begin(), &SummaryStop::position);
+    const sim::HistoryCursor end{run.history().branch(), pages.back().position};
+    std::vector<sim::Position> positions(pages.size());
+    std::ranges::transform(pages, positions.begin(), &ReplayPage::position);
     ScriptLines lines;
-    auto stop = stops.begin();
-    for (std::string& line : WithSetupAsWritten(run, ScriptTo(history, end, positions))) {
+    auto next_page = pages.begin();
+    for (std::string& line : WithSetupAsWritten(run, ScriptTo(run.history(), end, positions))) {
         if (CommandIn(line).Is<sim::PauseHere>()) {
-            const sim::SummaryStep& step = (stop++)->step;
+            const ReplayPage& page = *next_page++;
             for (std::string& style_line : std::exchange(style_lines, {})) {
                 if (!CommandIn(style_line).Is<sim::NameServer>() ||
                     std::ranges::count(lines, style_line) == 0)
                     lines.push_back(std::move(style_line));
             }
+            lines.insert(lines.end(), page.first_lines.begin(), page.first_lines.end());
             if (const auto mark =
-                    step.mark ? WithoutServers(*step.mark, hidden_servers) : step.mark)
+                    page.mark ? WithoutServers(*page.mark, hidden_servers) : page.mark)
                 lines.push_back(sim::Print(*mark));
-            line = sim::Print(sim::Say{step.text});
+            line = sim::Print(sim::Say{page.caption});
         }
         lines.push_back(std::move(line));
     }
@@ -1067,7 +1096,8 @@ Result<ScriptLines> AllExamplesOf(const LoadedScript& slides) {
 
 // Returns the current branch as an example. Its slides have the title `title`, unless they have
 // their own.
-Result<ScriptLines> RunAsExample(const Run& run, const raft::LocalizedText& title) {
+Result<ScriptLines> RunAsExample(const Run& run, const raft::LocalizedText& title,
+                                 const std::vector<views::FigureMoment>& edited_summary) {
     const LoadedScript original = OriginalOf(run.script());
     const bool has_slides = run.script().kind == RunKind::kLecture;
     if (has_slides && !IsLinear(original.script)) return AllExamplesOf(original);
@@ -1079,7 +1109,10 @@ Result<ScriptLines> RunAsExample(const Run& run, const raft::LocalizedText& titl
         lines = script.value().lines;
         std::erase_if(lines, [](const std::string& line) { return line.starts_with('#'); });
     } else {
-        lines = CaptionedReplay(*run.CopyForSaving());
+        const auto copy = run.CopyForSaving();
+        lines =
+            CaptionedReplay(*copy, edited_summary.empty() ? PagesOfStops(copy->history())
+                                                          : PagesOfPanels(edited_summary, title));
     }
     const auto first_page = std::ranges::find_if(lines, [](const std::string& line) {
         const sim::Command command = CommandIn(line);
@@ -1389,10 +1422,13 @@ Result<Done> EditLecture(Workspace& workspace, const views::EditLecture& edit) {
     return ShowExample(workspace, lecture, new_index, step);
 }
 
-Result<Done> AddToLecture(Workspace& workspace, const views::AddToLecture& request) {
-    const auto example = RunAsExample(
-        workspace.run(), request.slide_title.empty() ? raft::LocalizedText(_("Demonstration"))
-                                                     : raft::LocalizedText(request.slide_title));
+Result<Done> AddToLecture(Workspace& workspace, const views::AddToLecture& request,
+                          const std::vector<views::FigureMoment>& edited_summary) {
+    const auto example =
+        RunAsExample(workspace.run(),
+                     request.slide_title.empty() ? raft::LocalizedText(_("Demonstration"))
+                                                 : raft::LocalizedText(request.slide_title),
+                     edited_summary);
     if (!example.ok()) return Error{example.error()};
     const bool is_new = request.work_id == 0;
     if (!is_new) {
