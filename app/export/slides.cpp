@@ -734,7 +734,7 @@ struct Section {
     std::vector<views::SlideContent> slides{};  // Not numbered yet.
     std::vector<std::string> alt_texts{};       // Of their pictures.
     std::vector<raft::LocalizedText> warnings{};
-    bool shows_ring = false;
+    std::vector<views::ViewKind> shown_views{};  // Empty without a `composer`.
     // If the pictures show the cluster, these draw its other states.
     std::optional<PictureComposer> composer{};
     decltype(FigureSteps::draw_other_state) draw_other_state{};
@@ -836,7 +836,7 @@ Result<Done> DrawClusterPictures(std::span<const SlideStep> steps, const DeckPar
         section.slides[i].picture = composer.Compose(drawn_steps[i], hides_logs, slide_text);
         section.alt_texts[i] = drawn_steps[i].alt_text;
     }
-    section.shows_ring = std::ranges::count(figure_options.views, views::ViewById("ring")) > 0;
+    section.shown_views = figure_options.views;
     section.draw_other_state = drawn.value().draw_other_state;
     return Done{};
 }
@@ -981,8 +981,8 @@ Result<Section> DrawSection(std::span<const SlideStep> steps, const DeckPart& pa
     }
     if (section.slides.front().example.is_numbered)
         layout.figure_size.y -= views::kExampleLabelHeight;
-    const bool is_recap = first.view_id == NameOf(raft::sim::SlideTitle::View::kRecap) &&
-                          part.views.empty() && !steps.front().run->narration().has_left_page();
+    const bool is_recap =
+        first.view_id == NameOf(raft::sim::SlideTitle::View::kRecap) && part.views.empty();
     const std::vector<SlideStep> earlier_steps =
         is_recap ? StepsToRecap(steps.front(), options.language) : std::vector<SlideStep>();
     const auto drawn =
@@ -1191,10 +1191,12 @@ class SlideShow {
             moving_composer_.reset();
             return {page.slide, &page.slide->picture};
         }
-        const bool adds_ring = narration.has_left_page() && !page.shows_ring;
+        const auto wanted_views =
+            narration.has_left_page() ? SideRunViews(run, page) : std::vector<views::ViewKind>();
         if (!moving_section_ || !moving_section_->Has(number) ||
-            moving_section_->adds_ring != adds_ring) {
-            moving_section_ = adds_ring ? LayOutSideRun(number) : LayOutSection(number);
+            moving_section_->wanted_views != wanted_views) {
+            moving_section_ =
+                wanted_views.empty() ? LayOutSection(number) : LayOutSideRun(number, wanted_views);
             moving_composer_.reset();
         }
         if (!moving_section_ || !moving_section_->section.composer) return nullptr;
@@ -1212,14 +1214,14 @@ class SlideShow {
     struct Page {
         std::shared_ptr<const views::SlideContent> slide{};  // Null if it cannot be drawn.
         bool shows_cluster = false;
-        bool shows_ring = false;
+        std::vector<views::ViewKind> shown_views{};
         raft::sim::EventId last_event = 0;  // The state of the cluster that the slide shows.
         raft::sim::Micros time = 0;
     };
     struct NumberedSection {
         std::size_t first_number = 0;
         Section section{};
-        bool adds_ring = false;  // It is the layout of a side run.
+        std::vector<views::ViewKind> wanted_views{};  // See `SideRunViews`.
 
         [[nodiscard]] bool Has(std::size_t number) const {
             return number >= first_number && number - first_number < section.slides.size();
@@ -1249,23 +1251,44 @@ class SlideShow {
             if (!drawn.ok()) continue;
             drawn.value().slides[i].number = first_number + i;
             page = {std::make_shared<views::SlideContent>(drawn.value().slides[i]),
-                    drawn.value().composer.has_value(), drawn.value().shows_ring,
+                    drawn.value().composer.has_value(), drawn.value().shown_views,
                     steps[i].run->cluster().last_event(), steps[i].run->cluster().now()};
         }
         if (!drawn.ok()) return std::nullopt;
         return NumberedSection{first_number, std::move(drawn.value())};
     }
 
-    // A side run shows the servers and their messages, also if its slide does not. The section has
-    // no composer if that cannot be drawn.
-    NumberedSection LayOutSideRun(std::size_t number) {
-        NumberedSection side_run{number, {.slides = std::vector<views::SlideContent>(1)}, true};
+    // A side run shows what its captions tell of, also if its slide does not: the servers with
+    // their messages, and the logs once they have entries. A view that the slide names stays.
+    // Returns no views if the slide's own layout will do.
+    [[nodiscard]] static std::vector<views::ViewKind> SideRunViews(const session::Run& run,
+                                                                   const Page& page) {
+        constexpr views::ViewKind kRing = views::ViewById("ring");
+        constexpr views::ViewKind kLogs = views::ViewById("logs");
+        const bool has_entries = std::ranges::any_of(
+            run.cluster().servers(),
+            [](const auto& server) { return server.node().log().last_index() > 0; });
+        const auto& shown = page.shown_views;
+        if (shown.empty() || shown == std::vector{kLogs} ||
+            (shown == std::vector{kRing} && has_entries))
+            return {kRing, kLogs};
+        if (std::ranges::count(shown, kRing) > 0) return {};
+        return shown;
+    }
+
+    // The section has no composer if it cannot be drawn.
+    NumberedSection LayOutSideRun(std::size_t number,
+                                  const std::vector<views::ViewKind>& wanted_views) {
+        NumberedSection side_run{
+            number, {.slides = std::vector<views::SlideContent>(1)}, wanted_views};
         auto step = StepAt(number);
         if (!step) return side_run;
         step->run = step->run->MakeSideRun();
         if (step->run == nullptr) return side_run;
         step->first_line = step->end_line;  // The annotations no longer apply.
-        auto drawn = DrawSection({&*step, 1}, part_, options_, slide_text_);
+        DeckPart part = part_;
+        part.views = wanted_views;
+        auto drawn = DrawSection({&*step, 1}, part, options_, slide_text_);
         if (drawn.ok()) side_run.section = std::move(drawn.value());
         return side_run;
     }

@@ -1060,9 +1060,12 @@ static void AdaptNarrationToSideRun(Narration& narration, Micros start_time) {
         std::ranges::count(*parts, sim::ScreenPart::kClients) == 0)
         narration.first_shown_request_time = start_time;
     AdaptToSideRun(*parts);
-    // A slide's annotations told of its votes and commits, and they no longer apply.
-    if (!narration.slide.title.empty() && std::ranges::count(*parts, sim::ScreenPart::kLogs) > 0)
-        parts->insert(parts->end(), {sim::ScreenPart::kVotes, sim::ScreenPart::kCommit});
+    if (narration.slide.title.empty()) return;
+    // The captions name terms and commits, whatever the slide has left out.
+    parts->insert(parts->end(), {sim::ScreenPart::kTerms, sim::ScreenPart::kCommit});
+    // A slide's annotations told of its votes, and they no longer apply.
+    if (std::ranges::count(*parts, sim::ScreenPart::kLogs) > 0)
+        parts->push_back(sim::ScreenPart::kVotes);
 }
 
 // Returns whether a chosen answer is not right, and has a reply or a scene that says so.

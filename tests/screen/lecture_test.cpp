@@ -405,6 +405,27 @@ TEST_CASE("lecture: a side run keeps the servers in place, and a slide's number 
     CHECK(talk.HitAreas(TargetKind::kServer).size() == 6);
 }
 
+TEST_CASE("lecture: a side run shows the terms and the entries that its captions name") {
+    session::Workspace workspace(
+        ScriptOf("cluster 3\ntimeout S1\nrun 100ms\nslide \"A\"\nshow ring\nsay \"a\"\n"
+                 "slide \"B\"\nsay \"b\"\n"));
+    views::UiState ui;
+    InputDriver driver(Talk::Narrated(workspace), ui, {1280, 720});
+    driver.Type("1\n");
+    for (const char* const line : {"put x 1 to S1", "run 100ms"}) {
+        driver.DrawFrame();
+        workspace.Apply(ScriptOf(line).script.lines.back().command);
+        workspace.FinishWork();
+    }
+    driver.DrawFrame();
+    CHECK(Shows("Followerterm1"));
+    const auto picture = exports::PresentedPicture(workspace.saved_run(), ui);
+    REQUIRE(picture != nullptr);
+    CHECK(std::ranges::any_of(picture->hit_areas, [](const views::HitArea& area) {
+        return area.target.kind == TargetKind::kEntry;
+    }));
+}
+
 TEST_CASE("lecture: logs that outgrow the slide in a side run are still shown") {
     Talk talk;
     talk.GoTo("4");
