@@ -39,8 +39,9 @@ link_library() {
 red_test() {
     local folder=$1 output
     shift
-    output=$(LD_LIBRARY_PATH=$folder timeout 60 "$work/all_tests" --no-colors --abort-after=1 \
-        "$@" 2>&1) && return
+    # The limit is on CPU time, or a busy machine would make every mutation seem detected.
+    output=$(ulimit -t 60 && LD_LIBRARY_PATH=$folder "$work/all_tests" --no-colors \
+        --abort-after=1 "$@" 2>&1) && return
     local name
     name=$(sed -n 's/^TEST CASE:  //p' <<<"$output" | tail -n 1)
     echo "${name:-(the tests did not end)}"
