@@ -122,11 +122,11 @@ TEST_CASE("fonts: what the build collected includes every embedded text") {
     }
 }
 
-TEST_CASE("fonts: the symbols of a proof about quorums have glyphs") {
+TEST_CASE("fonts: the symbols of a proof about quorums or timing have glyphs") {
     if (!session::FindAsset("fonts/NotoSansSC-Regular.otf")) return Skip(kNoChinese);
     const FontsInMemory loaded;
     for (ImFont* font : loaded.All()) {
-        for (const unsigned point : CodePoints("⌊⌋∩∪∀∃∈⊆")) CHECK(Has(font, point));
+        for (const unsigned point : CodePoints("⌊⌋∩∪∀∃∈⊆≪≫≡⊥δεΩ①")) CHECK(Has(font, point));
     }
 }
 
