@@ -881,6 +881,9 @@ class FactWording {
             return is_singular() ? _("The reply of {server} did not reach {peer} ({why}).")
                                  : _("The replies of {servers} did not reach {peer} ({why}).");
         }
+        // The receivers may have the entries from an earlier message.
+        if (message.type == MessageType::kAppendEntries && fact_.last_index != 0)
+            return _("{peer}'s message with {content} did not reach {servers} ({why}).");
         return _("{servers} did not receive {content} from {peer} ({why}).");
     }
     static MsgId WhyLost(LossReason reason) {
