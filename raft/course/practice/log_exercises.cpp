@@ -67,14 +67,13 @@ std::optional<Mismatch> FindMismatch(const ScriptDraft& past, NodeId hidden_serv
     return std::nullopt;
 }
 
-// Recreates the servers of `past`, giving `log` to `hidden_server`. `leader`, if any, becomes
-// leader.
+// Recreates the servers of `past`, giving `log` to `hidden_server`. With `elected`, their terms,
+// votes and roles are those after its election.
 void BeginWithLog(ScriptDraft& draft, const ScriptDraft& past, NodeId hidden_server,
-                  const std::vector<Entry>& log, std::optional<NodeId> leader = {}) {
+                  const std::vector<Entry>& log, const ScriptDraft* elected = nullptr) {
     CreateQuietCluster(draft, past.servers().size());
     for (const NodeId id : past.Ids()) {
-        WriteGiven(draft, past, id, id == hidden_server ? log : EntriesOf(past.LogOf(id)),
-                   id == leader);
+        WriteGiven(draft, past, id, id == hidden_server ? log : EntriesOf(past.LogOf(id)), elected);
     }
 }
 
@@ -94,7 +93,8 @@ std::optional<Forgery> PlayForged(const ScriptDraft& past, NodeId hidden_server,
     const auto mismatch = FindMismatch(past, hidden_server, log);
     if (!initial.Succeeds("expect violation \"Log Matching\"") || !mismatch) return std::nullopt;
     for (const NodeId leader : past.Ids()) {
-        if (ScriptDraft trial = initial; !CampaignAndWin(trial, leader)) continue;
+        ScriptDraft elected = initial;
+        if (!CampaignAndWin(elected, leader)) continue;
         const DraftArgs args = {{"S", hidden_server},
                                 {"T", mismatch->server},
                                 {"L", leader},
@@ -102,7 +102,7 @@ std::optional<Forgery> PlayForged(const ScriptDraft& past, NodeId hidden_server,
                                 {"j", mismatch->index - 1}};
         ScriptDraft scene;
         scene.TakeValuesOf(past);
-        BeginWithLog(scene, past, hidden_server, log, leader);
+        BeginWithLog(scene, past, hidden_server, log, &elected);
         scene.Do("show logs terms")
             .Do("expect violation \"Log Matching\"")
             .Do("focus log {S} {i} log {T} {i}", args)

@@ -230,21 +230,17 @@ void RestartNonFollowers(ScriptDraft& past) {
 }
 
 void WriteGiven(ScriptDraft& draft, const ScriptDraft& past, NodeId id,
-                const std::vector<Entry>& log, bool make_leader) {
-    const Node& node = past.NodeOf(id);
-    Term term = std::max(node.current_term(), log.empty() ? 0 : log.back().term);
+                const std::vector<Entry>& log, const ScriptDraft* elected) {
+    const Node& node = (elected != nullptr ? *elected : past).NodeOf(id);
+    const Term term = std::max(node.current_term(), log.empty() ? 0 : log.back().term);
     std::string vote = node.voted_for() ? PrintServer(*node.voted_for()) : "none";
-    if (make_leader) {
-        for (const sim::Server& server : past.servers()) {
-            term = std::max(term, server.node().current_term() + 1);
-        }
-        vote = PrintServer(id) + " role leader";
-    }
-    draft.Do("given {S} term {t} vote {V} log {log} commit {c}", {{"S", id},
-                                                                  {"t", term},
-                                                                  {"V", vote},
-                                                                  {"log", LogAsScript(log)},
-                                                                  {"c", node.commit_index()}});
+    if (elected != nullptr && node.role() == Role::kLeader) vote += " role leader";
+    draft.Do("given {S} term {t} vote {V} log {log} commit {c}",
+             {{"S", id},
+              {"t", term},
+              {"V", vote},
+              {"log", LogAsScript(log)},
+              {"c", past.NodeOf(id).commit_index()}});
 }
 
 ScriptDraft DraftFromFinalState(ScriptDraft past) {

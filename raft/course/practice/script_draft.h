@@ -139,10 +139,10 @@ void SimulateTerm(ScriptDraft& draft, Rng& rng, NodeId leader, bool isolate_lead
 void SimulateUnevenTerm(ScriptDraft& draft, Rng& rng, std::vector<NodeId> side);
 // Crashes and restarts leaders and candidates, whose volatile state `given` cannot express.
 void RestartNonFollowers(ScriptDraft& past);
-// Appends a `given` line with the state of server `id` in `past`, but with this log. If
-// `make_leader`, the server becomes the leader of a new, highest term.
+// Appends a `given` line with the state of server `id` in `past`, but with this log. With
+// `elected`, the server has its term, vote and leadership from there.
 void WriteGiven(ScriptDraft& draft, const ScriptDraft& past, NodeId id,
-                const std::vector<Entry>& log, bool make_leader = false);
+                const std::vector<Entry>& log, const ScriptDraft* elected = nullptr);
 // Returns a new draft that starts from the servers' state in `past`. Messages in flight are lost.
 [[nodiscard]] ScriptDraft DraftFromFinalState(ScriptDraft past);
 
