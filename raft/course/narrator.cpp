@@ -530,8 +530,10 @@ void Narrator::MarkAnswer(bool is_marked) {
 
 void Narrator::ShowAnswer(Run run) {
     if (current_page().is_step) {
-        current_page().verdict = Narration::Verdict::kNone;  // This is not a second try.
-        return Answer(run, *RightChoice());
+        const std::size_t step_page_index = page_index_;
+        Answer(run, *RightChoice());
+        pages_[step_page_index].verdict = Narration::Verdict::kNone;  // The student did not choose.
+        return;
     }
     RecordAttempt(std::nullopt, false);
     state_ = Waiting{};
@@ -718,14 +720,12 @@ void Narrator::Answer(Run run, std::size_t which) {
         page.is_step ? choice.verdict == sim::Choice::Verdict::kRight : !allows_retry;
     page.chosen_index.assign(page.choices.size(), false);
     page.chosen_index[which] = true;
-    const bool follows_wrong_step = page.verdict == Narration::Verdict::kShown;
     page.verdict = choice.verdict == sim::Choice::Verdict::kRight ? Narration::Verdict::kRight
                    : choice.verdict == sim::Choice::Verdict::kHalf
                        ? Narration::Verdict::kPartlyRight
                        : Narration::Verdict::kWrong;
-    // A step has no grade. Only a student who has tried a wrong one is told that this one is right.
-    if (page.is_step && !(page.is_finished && follows_wrong_step))
-        page.verdict = page.is_finished ? Narration::Verdict::kNone : Narration::Verdict::kShown;
+    // Trying another step is no mistake.
+    if (page.is_step && !page.is_finished) page.verdict = Narration::Verdict::kShown;
     FollowVerdict(run, std::string(choice.scene_name),
                   page.played_server ? page.explanation : choice.feedback);
 }

@@ -121,6 +121,13 @@ TEST_CASE("narrator: the right step is confirmed after a wrong one, unless it wa
     }
 }
 
+TEST_CASE("narrator: the right step is confirmed at the first try, but not graded") {
+    Student student("ask \"Which?\" step\nchoice \"A\" wrong\nchoice \"B\" right\nsay \"So.\"\n");
+    student.narrator.Answer(student.run(), 1);
+    CHECK(student.narrator.CurrentNarration().judged_answer.verdict == Narration::Verdict::kRight);
+    CHECK(student.narrator.answers().empty());
+}
+
 TEST_CASE("narrator: after a stray click, the question is asked again") {
     Student student("ask \"Who leads?\"\nchoice S1 right\nchoice other wrong says \"Not that.\"\n");
     student.narrator.AnswerByClick(student.run(), {TargetKind::kServer, 3, 0});
