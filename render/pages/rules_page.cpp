@@ -296,6 +296,7 @@ void DescribeSteps(Form& form, const raft::verify::FailingRun& run) {
 
 // Adds the part of each change in `answer`, and its run unless that has slides of its own.
 void DescribeChangesAndRun(Form& form, const raft::verify::RuleAnswer& answer, bool is_large) {
+    if (!answer.changes.empty()) form.Paragraph(_("The changed rules:"), {.is_strong = true});
     for (const auto& change : answer.changes) {
         form.Paragraph("• " + form.view.translator.Say(raft::sim::SpecOf(change.bug).description),
                        {.is_strong = true, .is_small = true});

@@ -102,6 +102,9 @@ std::vector<RuleAnswer::Change> ChangesOf(const FailingRun* run, const BugSet& b
         }
         changes.push_back(change);
     }
+    std::stable_partition(changes.begin(), changes.end(), [&](const RuleAnswer::Change& change) {
+        return run != nullptr && run->needed_bugs.Has(change.bug);
+    });
     return changes;
 }
 

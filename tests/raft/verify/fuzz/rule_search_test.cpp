@@ -345,9 +345,9 @@ TEST_CASE("rule search: with several changes, a reason says which change it is a
     CHECK(HasSubstring(stall, about(kFirstServerCampaigns,
                                     "Needed for this failure. That change alone can stall. The "
                                     "argument about that rule alone: ")));
-    CHECK(HasSubstring(
-        stall, about(kVoteForAll,
-                     "That change alone is unsafe, but it is not needed for this failure.\n")));
+    // The changes that are needed come first.
+    CHECK(stall.ends_with(
+        about(kVoteForAll, "That change alone is unsafe, but it is not needed for this failure.")));
     CHECK(HasSubstring(
         reason_of({kNoSelfVote, kAskAMajority}),
         about(kAskAMajority, "Needed for this failure. That change alone can stall.")));
