@@ -332,14 +332,21 @@ std::string WhatIfVerdict(const View& view, const raft::sim::Cluster& original) 
                         {"index", std::to_string(node.commit_index())}};
     const auto say = [&](const MsgId& text) { return view.translator.Say(text, values); };
     if (!ReachesMajority(what_if_cluster.simulation(), leader.id())) {
-        return say(
-            original.leader() && ReachesMajority(original.simulation(), *original.leader())
-                ? _("Result: only without your action does the latest leader reach a majority.")
-                : _("Result: in neither run does the latest leader reach a majority."));
+        return say(original.leader() && ReachesMajority(original.simulation(), *original.leader())
+                       ? _("Result: the latest leader reaches a majority only without your action.")
+                       : _("Result: neither run has a current leader that reaches a majority."));
     }
     if (original.leader() != what_if_cluster.leader() ||
         original.server(leader.id()).node().current_term() != node.current_term())
         return say(_("Result: only in the what-if run is {server} the leader of term {term}."));
+    for (const raft::sim::Server& server : original.servers()) {
+        if (RoleOf(server) == DisplayRole::kLeader && what_if_cluster.Has(server.id()) &&
+            RoleOf(what_if_cluster.server(server.id())) == DisplayRole::kFollower) {
+            return view.translator.Say(_("Result: {server} is a follower. Without your action, it "
+                                         "still acts as the leader of an old term."),
+                                       {{"server", view.translator.Server(server.id())}});
+        }
+    }
     const raft::Index original_commit_index = original.server(leader.id()).node().commit_index();
     values.emplace_back("old", std::to_string(original_commit_index));
     return say(

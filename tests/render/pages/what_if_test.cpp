@@ -173,6 +173,18 @@ TEST_CASE("what if: playback stops when a branch reaches its limit") {
     CHECK(runs.out_of_memory());
 }
 
+TEST_CASE("what if: the verdict names an old leader that has stepped down") {
+    HeadlessScreen screen;
+    screen.fonts = app::session::LoadFonts(1);
+    screen.Play("cluster 3\ntimeout S1\nrun 100ms\nisolate S1\ntimeout S2\nrun 100ms\n");
+    screen.ui.Open(Page::kWhatIf);
+    screen.Frame();
+    REQUIRE(screen.app_state.what_if->Do(raft::sim::Heal{}).ok());
+    screen.Frame();
+    Finish(screen);
+    CHECK(screen.ShowsText("Result: S1 is a follower."));
+}
+
 TEST_CASE("what if: shows a verdict, injected bugs and configurations, but no old event") {
     HeadlessScreen screen;
     screen.fonts = app::session::LoadFonts(1);
@@ -190,7 +202,7 @@ TEST_CASE("what if: shows a verdict, injected bugs and configurations, but no ol
     screen.ui.selected_target = {TargetKind::kServer, 1, 0};
     screen.Press(ImGuiKey_C);
     Finish(screen);
-    CHECK(screen.ShowsText("only without your action does the latest leader reach a majority"));
+    CHECK(screen.ShowsText("the latest leader reaches a majority only without your action"));
 }
 
 }  // namespace render::views::what_if_test
