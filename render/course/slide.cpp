@@ -241,6 +241,7 @@ SlideLayout DrawSlideFigure(const UiContext& ui_context, Canvas& canvas, const S
             choices_box.min.x = free_box.max.x + kChoicesGap;
         }
         DrawSlideChoices(ui_context, canvas, choices, choices_box);
+        layout.choices_box = choices_box;
     }
     if (!slide.bullet_points.empty()) {
         layout.point_sizes = DrawSlidePoints(ui_context, canvas, slide.bullet_points,

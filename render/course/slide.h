@@ -79,6 +79,7 @@ struct PointSizes {
 struct SlideLayout {
     Rect picture_box{};  // The figure's box, without the label and the choices.
     Rect caption_box{};
+    Rect choices_box{};  // Empty without choices.
     // A point `p` of `SlidePicture::drawing` is at `picture_origin + p * picture_scale`.
     Vec2 picture_origin{};
     float picture_scale = 1;

@@ -234,6 +234,13 @@ bool FollowPointerAtControls(const View& view, const Rect& bar) {
     return is_shown;
 }
 
+// A lecturer wants the panels behind the slide, but a reader wants to leave the lecture.
+void ExitSlides(const View& view) {
+    if (IsReadOnPhone(view) && NeedsReturnButton(view)) return PressReturnButton(view);
+    Perform(view, Action::kPresent);
+    if (IsReadOnPhone(view)) view.ui.Open(Page::kStart);
+}
+
 // Draws a bar of links over the top edge, but only while the pointer is there: the class should
 // not see it.
 void DrawSlideControls(const View& view, Vec2 screen, bool has_cluster) {
@@ -259,7 +266,7 @@ void DrawSlideControls(const View& view, Vec2 screen, bool has_cluster) {
         return TextLink(view, id, view.Say(label), at + Vec2{theme.spacing.large / 2, 0}, style)
             .clicked;
     };
-    if (link("###present", _("Exit"))) Perform(view, Action::kPresent);
+    if (link("###present", _("Exit"))) ExitSlides(view);
     if (view.app_state.narration.has_left_page()) {
         if (link("###small-step", _("Small step"))) Perform(view, Action::kSmallStep);
         if (link("###step", _("Step"))) Perform(view, Action::kStep);
@@ -618,6 +625,11 @@ void DrawSlidePage(const View& view, Vec2 screen) {
         centers[hit_area.target.id] = hit_area.from;
     }
     if (slide.picture.drawing) HandleHitAreas(view, slide.picture.hit_areas, picture_box);
+    // A reader who taps a choice wants the answer, which the next step marks.
+    const bool awaits_answer =
+        !slide.choices.empty() && std::ranges::none_of(slide.choices, &SlideChoice::is_marked);
+    if (awaits_answer && PointerAreaAt("###slide-choices", on_screen(layout.choices_box)))
+        AdvanceNarration(view);
     // The top of the title slide is left to the controls.
     const float caption_top = std::max(on_screen(layout.caption_box).min.y, 0.2F * screen.y);
     AddCaptionButtons(view, {{0, caption_top}, area.max});
