@@ -31,6 +31,7 @@ struct AuthoringState {
     bool has_shown_draft = false;   // Since the dialog opened. An abandoned draft is not saved.
     // `AppState::step_commands` when the dialog opened.
     std::vector<raft::sim::Command> step_commands{};
+    std::size_t annotation_index = 0;  // Which of their annotations the Note tab edits.
     bool can_add_step = true;
     AuthoredText title{};
     std::string path{};
@@ -79,6 +80,28 @@ void TakeTypedSlideTexts(const StepDraft& orphan, raft::Language language, StepD
             (is_new ? lines.emplace_back() : *same).typed = text.typed;
         }
     }
+}
+
+std::vector<const raft::sim::Annotation*> AnnotationsOf(const AuthoringState& state) {
+    std::vector<const raft::sim::Annotation*> annotations;
+    for (const raft::sim::Command& command : state.step_commands) {
+        if (const auto* const annotation = command.As<raft::sim::Annotation>())
+            annotations.push_back(annotation);
+    }
+    return annotations;
+}
+
+// Returns the index of the step's annotation that has an unfinished rewording, or else 0.
+std::size_t AnnotationToContinue(const AuthoringState& state, const StepDrafts& drafts) {
+    const auto annotations = AnnotationsOf(state);
+    for (std::size_t i = 0; i < annotations.size(); ++i) {
+        for (const Rewording& one : drafts.rewordings) {
+            if (one.is_changed() &&
+                std::ranges::count(one.script_commands, raft::sim::Command(*annotations[i])) > 0)
+                return i;
+        }
+    }
+    return 0;
 }
 
 // Each choice has a digit key.
@@ -159,6 +182,11 @@ class AuthoringDialog {
                 _("The run has left the step on screen. To edit that step, first add a step here, "
                   "or choose Start over."));
         }
+        const auto is_on_other_tab = [&](const Rewording& one) {
+            return TabOf(one) != state_.tab && CanEdit(TabOf(one)) && IsUnfinished(one, TabOf(one));
+        };
+        if (std::ranges::any_of(drafts_.rewordings, is_on_other_tab))
+            form.Note(_("Your changes on another tab stay a draft until you click Replace there."));
         if (state_.rewording_tab) return;
         const auto unfinished = std::ranges::find_if(drafts_.rewordings, [&](const Rewording& one) {
             return CanEdit(TabOf(one)) && IsUnfinished(one, TabOf(one));
@@ -281,9 +309,50 @@ class AuthoringDialog {
         AddSlideFields(form);
     }
 
+    // Adds a button for each note, box or arrow of the page on screen, which opens it for editing.
+    void AddAnnotationList(Form& form) {
+        const auto annotations = AnnotationsOf(state_);
+        if (annotations.empty()) return;
+        form.Note(_("Add a note, or choose one of this step to change or delete it."));
+        if (form.Button(_("New note"), {.is_on = !is_rewording()}) && is_rewording()) {
+            state_.rewording_tab.reset();
+            state_.is_focus_pending = true;
+        }
+        for (std::size_t i = 0; i < annotations.size(); ++i) {
+            const raft::sim::Annotation& annotation = *annotations[i];
+            const std::string label = annotation.text.empty()
+                                          ? raft::sim::Print(annotation)
+                                          : view_.translator.Say(annotation.text);
+            const bool is_open = is_rewording() && i == state_.annotation_index;
+            const std::string id = "annotation-" + std::to_string(i);
+            if (!form.Button(label, {.is_on = is_open, .id = id})) continue;
+            state_.annotation_index = i;
+            FillFromStep(Tab::kNote);
+        }
+        form.NewLine();
+    }
+
+    // Returns the annotation of the page on screen that the Note tab can edit, or null.
+    [[nodiscard]] const raft::sim::Annotation* ChosenAnnotation() const {
+        const auto annotations = AnnotationsOf(state_);
+        return annotations.empty() ? nullptr : annotations[state_.annotation_index];
+    }
+
+    // The dialog has no controls for the place of a box, an arrow, or a note on something other
+    // than servers or entries.
+    [[nodiscard]] bool EditsOnlyText() const {
+        if (!is_rewording()) return false;
+        const raft::sim::Annotation& chosen = *ChosenAnnotation();
+        return chosen !=
+               raft::sim::Annotation{.targets = {chosen.targets.servers, chosen.targets.entries},
+                                     .text = chosen.text};
+    }
+
     void AddNoteTab(Form& form) {
         constexpr raft::Index kEntriesMax = 14;
+        AddAnnotationList(form);
         AddFirstField(form, _("The note"), draft().note);
+        if (EditsOnlyText()) return;
         form.Note(_("Click the entries or servers that it points at. Each entry shows its term."));
         const raft::sim::ScreenTargets& targets = draft().note_targets;
         std::size_t hidden_count = targets.servers.size() + targets.entries.size();
@@ -419,9 +488,9 @@ class AuthoringDialog {
         }
         if (state_.step_tab == Tab::kNote) {
             if (draft().note.trimmed().empty()) return _("Type the note.");
-            return Unless(
-                draft().note_targets.servers.empty() != draft().note_targets.entries.empty(),
-                _("Click either entries or servers."));
+            return Unless(EditsOnlyText() || draft().note_targets.servers.empty() !=
+                                                 draft().note_targets.entries.empty(),
+                          _("Click either entries or servers."));
         }
         if (draft().question.trimmed().empty()) return _("Type the question.");
         const auto has_text = [](const AuthoredChoice& choice) {
@@ -436,9 +505,12 @@ class AuthoringDialog {
     [[nodiscard]] std::vector<raft::sim::Command> Commands() const {
         using Verdict = raft::sim::Choice::Verdict;
         const Language language = view_.ui.language;
-        if (state_.step_tab == Tab::kNote)
-            return {raft::sim::Annotation{.targets = draft().note_targets,
-                                          .text = draft().note.Result(language)}};
+        if (state_.step_tab == Tab::kNote) {
+            auto note = EditsOnlyText() ? *ChosenAnnotation()
+                                        : raft::sim::Annotation{.targets = draft().note_targets};
+            note.text = draft().note.Result(language);
+            return {note};
+        }
         std::vector<raft::sim::Command> commands;
         if (!draft().slide_title.trimmed().empty()) {
             const auto* const old_title = InStep<raft::sim::SlideTitle>();
@@ -481,7 +553,8 @@ class AuthoringDialog {
     }
 
     [[nodiscard]] EditStep DraftAsEdit() const {
-        return {is_rewording() ? EditStep::Kind::kReplace : EditStep::Kind::kAdd, Commands()};
+        return {is_rewording() ? EditStep::Kind::kReplace : EditStep::Kind::kAdd, Commands(),
+                state_.annotation_index};
     }
 
     // Returns the step that Save includes: the one that was being typed, if it is complete.
@@ -510,10 +583,7 @@ class AuthoringDialog {
     // Returns whether the page on screen has what `tab` edits.
     [[nodiscard]] bool CanEdit(Tab tab) const {
         if (tab == Tab::kCaption) return InStep<raft::sim::Say>() != nullptr;
-        const auto* const note = InStep<raft::sim::Annotation>();
-        if (tab == Tab::kNote)
-            return note != nullptr && note->kind == raft::sim::Annotation::Kind::kNote &&
-                   !note->targets.message_filter;
+        if (tab == Tab::kNote) return ChosenAnnotation() != nullptr;
         const auto* const choice = InStep<raft::sim::Choice>();
         return choice != nullptr && !choice->text.empty();
     }
@@ -529,7 +599,7 @@ class AuthoringDialog {
     // Returns the commands of the page on screen that `tab` edits. REQUIRES: `CanEdit(tab)`.
     [[nodiscard]] std::vector<raft::sim::Command> CommandsEditedBy(Tab tab) const {
         namespace sim = raft::sim;
-        if (tab == Tab::kNote) return {*InStep<sim::Annotation>()};
+        if (tab == Tab::kNote) return {*ChosenAnnotation()};
         std::vector<sim::Command> commands;
         for (const sim::Command& command : state_.step_commands) {
             const bool is_text = tab == Tab::kCaption ? command.Is<sim::Say>()
@@ -571,7 +641,7 @@ class AuthoringDialog {
         if (const auto* slide = InStep<raft::sim::SlideTitle>())
             draft().slide_title.Set(slide->text, language);
         if (const auto* say = InStep<raft::sim::Say>()) draft().caption.Set(say->text, language);
-        if (const auto* note = InStep<raft::sim::Annotation>()) {
+        if (const auto* note = ChosenAnnotation()) {
             draft().note.Set(note->text, language);
             draft().note_targets = {note->targets.servers, note->targets.entries};
         }
@@ -619,7 +689,7 @@ class AuthoringDialog {
         namespace sim = raft::sim;
         const auto button = [&](const MsgId& label, std::vector<sim::Command> part,
                                 bool is_enabled) {
-            const EditStep edit{EditStep::Kind::kDelete, std::move(part)};
+            const EditStep edit{EditStep::Kind::kDelete, std::move(part), state_.annotation_index};
             return DialogButton{"###delete-step", label, [this, edit] { view_.PostIntent(edit); },
                                 is_enabled};
         };
@@ -702,6 +772,7 @@ void OpenAuthoringDialog(const View& view) {
     state.rewording_tab.reset();
     state.discarding_tab.reset();
     state.step_commands = view.app_state.step_commands();
+    state.annotation_index = AnnotationToContinue(state, DraftsOf(view));
     state.can_add_step = !state.step_commands.empty() || view.app_state.can_add_step();
     state.tab = state.step_tab;
     const Target& selected = view.ui.selected_target;

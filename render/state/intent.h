@@ -478,13 +478,14 @@ struct OpenState {
 struct EditStep {
     enum class Kind : std::uint8_t {
         kAdd,      // Adds a page. A note joins the page on screen, if there is one.
-        kReplace,  // Replaces the caption, the first note or the question of the page on screen.
+        kReplace,  // Replaces the caption, an annotation or the question of the page on screen.
         kDelete,   // Removes that page, or only its part of the type that `commands` has.
     };
     Kind kind = Kind::kAdd;
     // A note, a `say`, or an `ask` with its choices. A `slide`, points and speaker notes may
     // precede the last two, in this order, and replace those of the page.
     std::vector<raft::sim::Command> commands{};
+    std::size_t annotation_index = 0;  // Which of the page's annotations is replaced or removed.
 
     bool operator==(const EditStep&) const = default;
 };

@@ -2158,6 +2158,28 @@ TEST_CASE("saving: a note can be deleted without its step") {
     CHECK(window.FileHas("a.raft", "cluster 3\nnote S2 \"Second\"\nsay \"One\"\n"));
 }
 
+TEST_CASE("saving: each annotation of a step can be reworded or deleted") {
+    const std::vector<std::string> lines{"box S1 \"Mark0\"\n", "arrow S1 to S2 \"Mark1\"\n",
+                                         "note S3 \"Mark2\"\n"};
+    for (std::size_t i = 0; i < lines.size(); ++i) {
+        for (const bool deletes : {false, true}) {
+            CAPTURE(lines[i]);
+            Window window;
+            window.Open("cluster 3\n" + lines[0] + lines[1] + lines[2] + "say \"One\"\n");
+            window.OpenDialog(Dialog::kAuthoring);
+            window.Click("NoteQuestion");
+            window.Click("Mark" + std::to_string(i));
+            if (!deletes) window.driver.Type("New");
+            window.Click(deletes ? "Deletethenote" : "Replace");
+            window.Save();
+            std::vector<std::string> edited = lines;
+            edited[i] = deletes ? "" : lines[i].substr(0, lines[i].find('"')) + "\"New\"\n";
+            CHECK(window.FileHas("a.raft",
+                                 "cluster 3\n" + edited[0] + edited[1] + edited[2] + "say"));
+        }
+    }
+}
+
 TEST_CASE("saving: a caption keeps the name of the only branch") {
     Window window;
     window.Do("run 9ms");

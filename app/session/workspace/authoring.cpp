@@ -577,6 +577,19 @@ void DetachQuestionFromNextText(ScriptInLines& script) {
         SetUnexplained(script.lines, script.insert_index, true);
 }
 
+// Adds, replaces or removes one annotation among the lines of a page.
+void EditAnnotation(ScriptLines& lines, const views::EditStep& edit) {
+    using Kind = views::EditStep::Kind;
+    auto place = std::ranges::find_if(lines, IsPageText, CommandIn);
+    std::size_t index = 0;
+    for (auto line = lines.begin(); edit.kind != Kind::kAdd && line != lines.end(); ++line) {
+        if (!CommandIn(*line).Is<sim::Annotation>() || index++ < edit.annotation_index) continue;
+        place = lines.erase(line);
+        break;
+    }
+    if (edit.kind != Kind::kDelete) lines.insert(place, sim::Print(edit.commands.front()));
+}
+
 // Applies `edit` to the page on screen. Afterwards, `insert_index` is the end of that page.
 void EditPage(ScriptInLines& script, const views::EditStep& edit) {
     using Kind = views::EditStep::Kind;
@@ -609,11 +622,7 @@ void EditPage(ScriptInLines& script, const views::EditStep& edit) {
                    DecoratesPage(line_command);
         });
     } else if (has_annotation) {
-        const auto old_annotation = find(std::mem_fn(&sim::Command::Is<sim::Annotation>));
-        if (edit.kind != Kind::kAdd && old_annotation != page_lines.end())
-            page_lines.erase(old_annotation);
-        if (edit.kind != Kind::kDelete)
-            page_lines.insert(find(IsPageText), sim::Print(edit.commands.front()));
+        EditAnnotation(page_lines, edit);
     } else if (edit.kind == Kind::kDelete) {
         erase(is_edited_text);
     } else {
