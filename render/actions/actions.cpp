@@ -202,6 +202,13 @@ std::vector<ActionSpec> PlaybackActions() {
 
 // ---- History and export ----
 
+// A counterexample has the layout of a lesson, but the user has not opened one.
+MsgId NotAvailableInLesson(const View& view) {
+    return view.app_state.narration.kind == RunKind::kCounterexample
+               ? _("Not available in a counterexample.")
+               : _("Not available during a lesson.");
+}
+
 std::vector<ActionSpec> HistoryActions() {
     ActionSpec undo =
         MakeAction(_("Undo"), _("Undo the last action."), {Repeating(kCtrl | ImGuiKey_Z)},
@@ -229,7 +236,7 @@ std::vector<ActionSpec> HistoryActions() {
                      _("Write your own scenario or lesson, one step at a time."), {},
                      Dialog::kAuthoring, Action::kAuthor);
     authoring_action.disabled_reason = [](const View& view) {
-        return HasLessonLayout(view.app_state.narration.kind) ? _("Not available during a lesson.")
+        return HasLessonLayout(view.app_state.narration.kind) ? NotAvailableInLesson(view)
                                                               : MsgId();
     };
     return {
@@ -457,7 +464,7 @@ ActionSpec PresenterViewAction() {
     };
     const auto disabled_reason = [](const View& view) {
         if (IsPresenting(view.ui)) return MsgId();
-        return HasLessonLayout(view.app_state.narration.kind) ? _("Not available during a lesson.")
+        return HasLessonLayout(view.app_state.narration.kind) ? NotAvailableInLesson(view)
                                                               : MsgId();
     };
     return WithScope(
@@ -738,7 +745,7 @@ MsgId DisabledReason(const View& view, const ActionSpec& spec) {
                           spec.id == Action::kPresenterView;
     if (presents && IsCoursePage(view.ui.page)) return _("Open a lecture or the sandbox first.");
     if (view.InLesson() && spec.scope == ActionScope::kSandbox) {
-        if (!view.OnSlide()) return _("Not available during a lesson.");
+        if (!view.OnSlide()) return NotAvailableInLesson(view);
         if (spec.id != Action::kPresent && spec.id != Action::kSave &&
             spec.id != Action::kStartPresenting && spec.id != Action::kAllSlides)
             return _("Not available in Present mode.");

@@ -436,7 +436,7 @@ class TopBar {
         const float width = is_named ? ButtonLabelWidth(view_, label) + 2 * padding_ : 0;
         const Rect box = Left(std::max(width, rect_.height())).Inset(theme_.spacing.tight);
         if (is_named ? TextButton(view_, "###return", label, box, {.primary = true})
-                     : IconButton(view_, "###return", Icon::kUndo, box, {.primary = true}))
+                     : IconButton(view_, "###return", Icon::kCaretLeft, box, {.primary = true}))
             PressReturnButton(view_);
         TooltipForLastItem(view_, (label + " (Esc)").c_str());
     }

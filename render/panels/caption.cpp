@@ -91,7 +91,7 @@ std::string DisruptionSentence(const View& view) {
     if (!server) return {};
     return view.translator.Say(
         _("{server} is a disruptive server: it is not a member but does not know it, and its "
-          "elections depose the leader (dissertation §4.2.3)."),
+          "elections can depose a leader (dissertation §4.2.3)."),
         {{"server", view.translator.Server(*server)}});
 }
 
