@@ -20,6 +20,7 @@
 #include "render/picture/cluster_display.h"
 #include "render/picture/picture.h"
 #include "render/state/form.h"
+#include "render/state/layout.h"
 
 namespace render::views {
 
@@ -465,7 +466,9 @@ void DescribeVerdictButtons(Form& form, const raft::verify::RuleSearch* search) 
             view.PostIntent(WatchRun{
                 search->run()->counterexample.AllCommands(raft::verify::Captions::kForPlayback),
                 /*from_current_state=*/false});
-        if (form.Button(state.is_large ? _("Back to the rules") : _("Show large"), {.id = "large"}))
+        const bool can_enlarge = !IsPhoneWidth(WindowSize().x, view.theme.scale);
+        if ((can_enlarge || state.is_large) &&
+            form.Button(state.is_large ? _("Back to the rules") : _("Show large"), {.id = "large"}))
             state.is_large = !state.is_large;
         if (state.is_large) return;
         if (form.Button(_("Use in sandbox"))) UseRulesInSandbox(view);
