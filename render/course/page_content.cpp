@@ -426,8 +426,11 @@ class PageWriter {
         } else if (narration_.state == State::kEnded && narration_.is_scene) {
             link("###tell-again", _("Replay"), NarratorRequest{Navigation::kRetry});
         } else if (narration_.kind == RunKind::kCounterexample) {
-            if (narration_.page < narration_.page_count)
+            if (narration_.page < narration_.page_count) {
                 link("###tell-leave", ReturnLabel(view_), Return{});
+            } else {
+                link("###tell-again", _("Replay"), NarratorRequest{Navigation::kRetry});
+            }
         } else if (narration_.state == State::kEnded && IsExercise()) {
             const std::string& source = view_.app_state.script_path_or_id;
             link("###tell-more", _("More like this"),

@@ -187,6 +187,20 @@ TEST_CASE("rules page: the decisive step is large and whole, and no text overlap
     }
 }
 
+TEST_CASE("rules page: a counterexample returns from its last text, without an empty page") {
+    RulesFixture fixture;
+    fixture.ui.changed_rules.Set(Bug::kCountOldTerms, true);
+    fixture.Settle();
+    fixture.Click("Playthisrun");
+    REQUIRE(fixture.workspace.origin() != nullptr);
+    for (int presses = 0; fixture.workspace.origin() != nullptr; ++presses) {
+        REQUIRE(presses < 50);
+        fixture.workspace.Advance(60 * raft::kSecond);
+        CHECK(fixture.workspace.run().narration().state != State::kEnded);
+        fixture.workspace.Apply(views::NarratorRequest{});
+    }
+}
+
 TEST_CASE("rules page: no slide of a large answer has overlapping text") {
     for (const Bug bug : {Bug::kCountOldTerms, Bug::kCommitQuorum2, Bug::kSwitchAtOnce}) {
         RulesFixture fixture;

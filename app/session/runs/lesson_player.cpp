@@ -304,10 +304,10 @@ bool LessonPlayer::StepInSideRun(const views::NarratorRequest& request) {
 
 bool LessonPlayer::TurnScenePage(const views::NarratorRequest& request) {
     if (narrator_.ended()) return false;
-    // What the response to an answer does after its last text would be a page without any.
+    // What a scene does after its last text would be a page without any.
     const raft::course::Narration page = narrator_.CurrentNarration();
-    if (request.kind == views::NarratorRequest::Kind::kNext && lesson_page_ > 0 &&
-        page.page == page.page_count && page.state == raft::course::Narration::State::kWaiting)
+    if (request.kind == views::NarratorRequest::Kind::kNext && page.page == page.page_count &&
+        page.state == raft::course::Narration::State::kWaiting)
         return false;
     TurnPage(request);
     return request.kind != views::NarratorRequest::Kind::kNext || !narrator_.ended();
