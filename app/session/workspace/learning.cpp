@@ -74,6 +74,7 @@ void NoteProgress(const Workspace& workspace, views::UiState& ui) {
     if (!is_builtin || (previous_page.value_or(page) == page && !has_new_answer)) return;
     const std::uint64_t time = progress.Tick();
     if (narrator.ended()) progress.completed_ids.insert(id);
+    if (script.kind != RunKind::kCourseLesson) return;
     // The course continues where the student left it to look up a term.
     const Run* const origin = workspace.script_origin();
     if (origin == nullptr || !RecordsAnswers(origin->script().kind))

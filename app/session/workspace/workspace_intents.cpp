@@ -172,9 +172,15 @@ struct Workspace::IntentHandler {
     // ---- Opening ----
 
     void operator()(const views::OpenScenario& open) const {
+        // A series of exercises keeps the way back to where it began, such as an exam.
+        const bool is_next_exercise =
+            run.script().kind == RunKind::kExercise && open.path.starts_with(kPracticePrefix);
+        const Placement placement = open.is_on_top     ? Placement::kOnTop
+                                    : is_next_exercise ? Placement::kInPlace
+                                                       : Placement::kAlone;
         workspace.Open(open.script_text.empty() ? OpenChosenScript(open.path)
                                                 : OpenScriptText(open.path, open.script_text),
-                       open.is_on_top ? Placement::kOnTop : Placement::kAlone);
+                       placement);
     }
     void operator()(const views::ResolveDamagedFile& answer) const {
         auto failure = std::exchange(workspace.load_failure_, std::nullopt);
