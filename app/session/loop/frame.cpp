@@ -430,8 +430,8 @@ void NoteMissingFile(const UserFile& file, views::RecentItem& item) {
 
 // Returns whether the file of `record` has changed, and one of `all` is a later version from there.
 // Work with unsaved changes is never superseded, nor is work over which another title was saved.
-bool IsSuperseded(const WorkRecord& record, const std::vector<WorkRecord>& all,
-                  FileHashes& hashes) {
+bool HasNewerVersion(const WorkRecord& record, const std::vector<WorkRecord>& all,
+                     FileHashes& hashes) {
     if (record.has_unsaved_changes || !hashes.HasChanged(record.file)) return false;
     return std::ranges::any_of(all, [&](const WorkRecord& other) {
         const bool is_version = other.file.path == record.file.path && other.kind == record.kind &&
@@ -462,7 +462,7 @@ std::vector<views::RecentItem> RecentItemsOf(const Workspace& workspace, views::
                                       : record.has_unsaved_changes || record.has_unsaved_panels(),
              .has_file_changed = hashes.HasChanged(record.file),
              .is_lecture = record.kind == WorkRecord::Kind::kOwnLecture,
-             .is_superseded = IsSuperseded(record, records, hashes),
+             .is_superseded = HasNewerVersion(record, records, hashes),
              .is_only_watched = record.effort == Effort::kNone,
              .is_on_screen = record.id == workspace.work().id()});
         // A browser has only temporary copies of the user's files.
