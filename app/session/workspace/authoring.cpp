@@ -3,6 +3,7 @@
 #include "app/session/workspace/authoring.h"
 
 #include <algorithm>
+#include <cctype>
 #include <functional>
 #include <iterator>
 #include <memory>
@@ -841,6 +842,9 @@ struct EditedChoices {
             text.replace(at + 1, 1, raft::course::LetterAt(*place));
             const std::string old_words = ") " + before[index].text.In(language);
             if (text.compare(at + 2, old_words.size(), old_words) != 0) continue;
+            // The choice "No" is not cited by "(A) Nobody".
+            const auto next = static_cast<unsigned char>(text[at + 2 + old_words.size()]);
+            if (std::isalnum(next) != 0) continue;
             const std::string new_words = ") " + after[*place].text.In(language);
             text.replace(at + 2, old_words.size(), new_words);
             at += new_words.size();
