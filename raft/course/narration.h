@@ -139,6 +139,7 @@ struct Narration {
     std::optional<NodeId>
         answer_log_server{};     // Set if only this server's entries are in question.
     bool voting_closed = false;  // Class voting is closed; continuing reveals the answer.
+    bool is_invitation = false;  // See `sim::Say`.
     bool offers_answer = false;  // The question has been missed, and is still open.
     bool asks_for_step = false;  // See `sim::Question::is_step`. Continuing skips the choice.
     bool answer_chooses_rule =

@@ -973,6 +973,10 @@ Narration::JudgedAnswer Narrator::AnswerOfScene() const {
 
 void Narrator::AddPromptTo(Narration& narration) const {
     const Page& page = current_page();
+    for (std::size_t line = page_start_line(); line < page_end_line(); ++line) {
+        if (const auto* const say = script_.lines[line].command.As<sim::Say>())
+            narration.is_invitation = say->is_invitation;
+    }
     narration.prompt = page.prompt;
     narration.requested_action = page.requested_action;
     narration.allows_multiple_selection = SelectsSeveral(page);
@@ -1279,13 +1283,13 @@ bool Narrator::StopForSideRun(Run run) {
     return true;
 }
 
-void Narrator::LeavePage(Run run) {
+void Narrator::LeavePage(Run run, bool is_compared) {
     auto& [history, runner] = run;
     runner = sim::ScriptRunner();
     // The first branch is what happens without the user's actions, for a fair comparison.
-    BranchOff(history, std::string(kUnchangedBranchPrefix));
+    if (is_compared) BranchOff(history, std::string(kUnchangedBranchPrefix));
     if (history.cluster().has_held_timers()) static_cast<void>(history.Do(sim::ReleaseTimers{}));
-    BranchOff(history, "what-if-");
+    if (is_compared) BranchOff(history, "what-if-");
     state_ = LeftPage{history.position(), ShownPageIndex()};
 }
 

@@ -323,12 +323,12 @@ class PageWriter {
                                    &raft::sim::Command::Is<raft::sim::FireTimeout>);
     }
 
-    // Unlike a lesson or a slide, a scenario goes on with its texts after an action of the user.
+    // A scenario goes on with its texts after an action that has begun no side run.
     [[nodiscard]] bool IsChangedScenario() const {
         const AppState& state = view_.app_state;
         return view_.shows_controls && !HasLessonLayout(narration_.kind) &&
                narration_.slide.title.empty() && narration_.state != State::kTask &&
-               state.is_modified && !state.undo_text.empty();
+               !narration_.is_invitation && state.is_modified && !state.undo_text.empty();
     }
 
     [[nodiscard]] bool IsExercise() const { return narration_.kind == RunKind::kExercise; }

@@ -49,10 +49,6 @@ void DrawPackageDialog(const View& view, Vec2 screen);
 // The dialog that saves exam questions and their key. This opens it with the list of topics.
 void OpenHandoutDialog(const View& view);
 void DrawHandoutDialog(const View& view, Vec2 screen);
-// The view state in which the next dialog leaves the `EditedSummaryPanels` for its `AddToLecture`.
-struct SummaryForLecture {
-    std::vector<FigureMoment> panels{};
-};
 // The dialog that adds the run to a lecture. Opening it pauses playback.
 void OpenAddToLectureDialog(const View& view);
 void DrawAddToLectureDialog(const View& view, Vec2 screen);

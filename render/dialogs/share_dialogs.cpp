@@ -85,12 +85,11 @@ void DescribeAddToLectureDialog(Form& form) {
             ? _("All of these slides are added to the end of the lecture.")
             : _("This run becomes the last example of the lecture, with one slide for each of "
                 "its captions, or else of its main events."));
-    auto& panels = form.view.ViewState<SummaryForLecture>().panels;
-    panels = EditedSummaryPanels(form.view);
-    if (!has_slides && !panels.empty())
-        form.Note(
-            _("The main events are the panels of your edited summary, which keep their titles."));
     AddToLecture& request = dialog.request;
+    request.summary_panels = EditedSummaryPanels(form.view);
+    if (!has_slides && !request.summary_panels.empty())
+        form.Note(
+            _("If the run has no captions, the panels of your edited summary become the slides."));
     for (const RecentItem& lecture : dialog.own_lectures) {
         if (form.Choice(ChoiceKind::kOneOf, lecture.title, lecture.work_id == request.work_id,
                         {.note = DescriptionOf(form.view, lecture) + " · " + lecture.used_at,
@@ -100,8 +99,10 @@ void DescribeAddToLectureDialog(Form& form) {
     for (std::size_t i = 0; i < dialog.new_lecture_titles.size(); ++i) {
         if (form.Choice(ChoiceKind::kOneOf, dialog.new_lecture_titles[i],
                         request.work_id == 0 && i == request.new_lecture_index,
-                        {.has_own_line = true}))
-            request = {i, request.slide_title};
+                        {.has_own_line = true})) {
+            request.new_lecture_index = i;
+            request.work_id = 0;
+        }
     }
     form.Footer();
     if (!has_slides) form.Field(_("Slide title (optional)"), request.slide_title);

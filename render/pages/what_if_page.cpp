@@ -264,7 +264,10 @@ void DrawBothRuns(const View& view, const Narration& narration, WhatIfRun& runs,
     AppState lesson_state = view.app_state;
     lesson_state.narration.kind = RunKind::kInset;
     lesson_state.narration.visible_parts = {kRing, kLogs, kTimers, kLinks, kVotes, kTerms, kCommit};
-    if (narration.visible_parts && std::ranges::count(*narration.visible_parts, kRing) > 0)
+    // In a scenario, `show` only adds parts.
+    const bool chooses_parts = HasLessonLayout(narration.kind) || !narration.slide.title.empty();
+    if (chooses_parts && narration.visible_parts &&
+        std::ranges::count(*narration.visible_parts, kRing) > 0)
         lesson_state.narration.visible_parts = narration.visible_parts;
     // A page of logs is about those, so they get most of the room, and clients none.
     const bool favors_logs = narration.visible_parts &&

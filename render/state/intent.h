@@ -513,6 +513,8 @@ struct AddToLecture {
     std::size_t new_lecture_index = 0;  // Into `AppState::new_lecture_titles`.
     std::string slide_title{};          // Empty for the default.
     std::uint64_t work_id = 0;          // A lecture of the user's; 0 for the new one.
+    // The panels of an edited summary, which become the slides of a run without captions.
+    std::vector<FigureMoment> summary_panels{};
     bool operator==(const AddToLecture&) const = default;
 };
 

@@ -214,10 +214,14 @@ MsgId ReturnLabel(const View& view) {
         leaves_run ? view.app_state.origin_kind.value_or(narration.kind) : narration.kind;
     if (kind == RunKind::kSandbox) return _("Back to the sandbox");
     if (kind == RunKind::kCounterexample) return _("Back to the counterexample");
+    if (kind == RunKind::kExercise) return _("Back to the exercise");
     if (HasLessonLayout(kind)) return _("Back to the lesson");
     const bool is_slide =
         kind == RunKind::kLecture || (narration.has_left_page() && !narration.slide.title.empty());
-    return is_slide ? _("Back to the slide") : _("Back to the scenario");
+    if (is_slide) return _("Back to the slide");
+    const bool is_other_scenario = leaves_run && narration.kind == RunKind::kScenario &&
+                                   !narration.in_side_run && !narration.is_scene;
+    return is_other_scenario ? _("Back to the earlier run") : _("Back to the scenario");
 }
 
 bool NeedsReturnButton(const View& view) {

@@ -5,6 +5,7 @@
 
 #include "app/session/scripts/scenarios.h"
 #include "app/session/workspace/authoring.h"
+#include "app/session/workspace/open_script.h"
 #include "render/state/view_kinds.h"
 #include "tests/app/helpers.h"
 #include "tests/screen/frame_text.h"
@@ -139,6 +140,24 @@ TEST_CASE("authoring: the mouse adds a run to a lecture, moves it, deletes it an
     CHECK(workspace.undo_text().empty());
     driver.PressWith(ImGuiKey_LeftCtrl, ImGuiKey_Y);
     CHECK(workspace.undo_text().english() == "An example was moved.");
+}
+
+TEST_CASE("authoring: a scenario in a lecture keeps its title and links, and tells an action") {
+    session::Workspace workspace(session::LoadScript("bug-forget-vote").value());
+    workspace.Narrate();
+    workspace.run().GoToPage(1);
+    std::string expected = "show disks ring logs links";
+    SUBCASE("as written") {}
+    SUBCASE("after an action") {
+        workspace.Apply(views::RunCommandText{"crash S2"});
+        expected = "S2 crashed";
+    }
+    REQUIRE(session::AddToLecture(workspace, {}).ok());
+    workspace.FinishWork();
+    const std::string& text = workspace.run().script().source_text;
+    INFO(text);
+    CHECK(text.find(expected) != text.npos);
+    CHECK(text.find("slide \"Bug: not persisting votedFor") != text.npos);
 }
 
 TEST_CASE("scenarios: typing searches at once, and an exact title opens that scenario") {

@@ -183,8 +183,76 @@ TEST_CASE("learning: a task says that a follower accepts no write") {
     CHECK(Student::Sees("S2 rejected the last write. Only a leader"));
 }
 
-TEST_CASE("learning: a scenario says when its text is about another run") {
-    Student student("figure-8");
+TEST_CASE("learning: an action in a built-in scenario leaves its text and its run as written") {
+    Student student("replication");
+    student.ReadUpTo("S1 is the leader.");
+    student.Wait(100);
+    student.workspace.Apply(views::RunCommandText{"crash S1"});
+    student.Wait(1);
+    CHECK_FALSE(Student::Sees("All five logs are empty."));
+    student.workspace.Apply(views::RunCommandText{"run 2s"});
+    student.workspace.FinishWork();
+    student.Wait(1);
+    CHECK(student.workspace.run().cluster().leader().has_value());
+    CHECK(student.workspace.run().cluster().requests().empty());
+    CHECK(student.workspace.run().history().branches().size() == 1);
+    student.Click("Backtothescenario");
+    CHECK(Student::Sees("All five logs are empty."));
+    CHECK(student.workspace.run().cluster().servers()[0].up());
+}
+
+TEST_CASE("learning: a scenario's text stays for a fix and for an invited action") {
+    Student student("bug-keep-leading");
+    student.Wait(100);
+    SUBCASE("a fix") {
+        student.workspace.Apply(views::RunCommandText{"fix keep-leading"});
+    }
+    SUBCASE("an invited action") {
+        student.ReadUpTo("Try it");
+        student.workspace.Apply(views::RunCommandText{"crash S3"});
+        student.Wait(1);
+        CHECK_FALSE(Student::Sees("You have changed this run"));
+    }
+    CHECK(student.now().state == State::kWaiting);
+}
+
+TEST_CASE("learning: Play lets time pass on a scenario's first and last page") {
+    for (const char* const text : {"S1 is the leader.", "Try it"}) {
+        Student student("replication");
+        student.ReadUpTo(text);
+        student.Wait(50);
+        const auto before = student.workspace.run().cluster().now();
+        student.Click("Play");
+        student.Wait(50);
+        CHECK(student.workspace.run().cluster().now() > before);
+    }
+}
+
+TEST_CASE("learning: the next exercise keeps the way back to the exam") {
+    Student student("replication");
+    student.ui.Open(views::Page::kMockExam);
+    for (const bool is_first : {true, false}) {
+        student.workspace.Apply(views::OpenScenario{
+            .path = is_first ? "practice:is-it-done:1:1" : "practice:is-it-done:2:1",
+            .is_on_top = is_first});
+        student.workspace.FinishWork();
+        student.Wait(1);
+        CHECK(Student::Sees("Back to the exam"));
+    }
+}
+
+TEST_CASE("learning: a lesson outside the course does not move the student's place") {
+    Student student("your-raft");
+    student.ui.progress.place = {1, "lesson-01-leader-election", 3};
+    student.Wait(100);
+    student.workspace.Apply(views::NarratorRequest{});
+    student.Wait(100);
+    REQUIRE(student.now().page > 1);
+    CHECK(student.ui.progress.place.lesson_id == "lesson-01-leader-election");
+}
+
+TEST_CASE("learning: an author's scenario says when its text is about another run") {
+    Student student(ScriptOf("cluster 3\nsay \"One\"\nrun 9ms\nsay \"Two\"\n"));
     student.workspace.Apply(views::NarratorRequest{});
     student.Wait(100);
     CHECK_FALSE(Student::Sees("You have changed this run"));
@@ -215,6 +283,24 @@ TEST_CASE("learning: every slide on a phone has its controls") {
         student.Wait(2);
         CHECK(Student::Sees("Previous"));
     }
+}
+
+TEST_CASE("learning: on a phone, a slide's choice takes a tap, and Exit leaves the lecture") {
+    Student student(ScriptOf("# title: T\ncluster 3\nslide \"Q\"\nask \"Who?\"\nchoice \"Nobody\" "
+                             "right\nchoice \"All\" wrong\nsay \"So.\"\n"),
+                    kSmallPhone);
+    student.workspace.Apply(views::GoToSlide{1});
+    student.ui.shows_title_slide = false;
+    student.ui.in_present_mode = true;
+    student.Wait(2);
+    student.Click("Nobody");
+    CHECK(student.now().choices.at(0).is_correct);
+    student.Wait(20);
+    ImGui::GetIO().AddMouseSourceEvent(ImGuiMouseSource_TouchScreen);
+    student.ui.is_touch_input = true;
+    student.Wait(1);
+    student.Click("Exit");
+    CHECK(student.ui.page == views::Page::kStart);
 }
 
 TEST_CASE("learning: a missed exercise leads to its lesson") {

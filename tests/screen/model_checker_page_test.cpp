@@ -90,6 +90,7 @@ TEST_CASE("model checker: it opens with an answered example, and a bound changes
 TEST_CASE("model checker: an answer names what the search leaves out") {
     ModelCheckerFixture fixture("first-election");
     fixture.workspace.Apply(std::get<raft::sim::Command>(*raft::sim::ParseLine("at 60s crash S1")));
+    fixture.Settle();
     fixture.ui.Open(views::Page::kModelChecker);
     fixture.Click("S5iselected");
     fixture.Click("omitsthecommandsscheduledwith");

@@ -522,6 +522,8 @@ TEST_CASE("places: the tools, a counterexample and a scenario return to the star
     SUBCASE("but not to the run that the start page has covered") {
         program.Do(views::RunCommandText{"crash S2"});
         program.Start();
+        CHECK_FALSE(program.workspace->run().cluster().servers()[1].up());
+        program.Click("Back to the earlier run");
         CHECK(program.workspace->origin() == nullptr);
     }
 }

@@ -1399,11 +1399,12 @@ TEST_CASE("saving: an action in the past of a resumed run keeps the later pages"
     }
 }
 
-TEST_CASE("saving: a scenario with an action goes on after a restart as it would have") {
+TEST_CASE("saving: a file with an action goes on after a restart as it would have") {
     for (const char* const id : {"first-election", "leader-crash", "figure-8", "split-vote"}) {
         CAPTURE(std::string(id));
         const auto later_texts = [&](bool relaunches) {
-            Window window(id);
+            Window window;
+            window.Open(std::string(session::FindScenario(id).value()));
             window.NextPage();
             window.Do("timeout S3");
             if (relaunches) window.Relaunch();

@@ -1034,8 +1034,7 @@ struct Dispatcher {
                             .In(ui.language);
     }
     void Handle(const views::AddToLecture& request) const {
-        ShowEditedLecture(
-            AddToLecture(workspace, request, ui.view_state.Of<views::SummaryForLecture>().panels));
+        ShowEditedLecture(AddToLecture(workspace, request));
     }
     void ShowEditedLecture(const Result<Done>& result) const {
         ui.toast_text = result.ok() ? "" : result.error().In(ui.language);

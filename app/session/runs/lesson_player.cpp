@@ -222,6 +222,13 @@ bool LessonPlayer::ProtectsPages() const {
            (narrator_.active() && (is_scene_ || !narrator_.CurrentNarration().slide.title.empty()));
 }
 
+bool LessonPlayer::IsDemonstration() const {
+    const LoadedScript& script = document_.script();
+    return script.kind == RunKind::kScenario && !is_scene_ && !script.is_edited_in_app &&
+           FindScenario(script.saved_session ? script.saved_session->scenario_source
+                                             : script.path_or_id);
+}
+
 Homework LessonPlayer::homework() const {
     const LoadedScript& script = document_.script();
     if (script.saved_session) return script.saved_session->homework;
@@ -278,7 +285,8 @@ void LessonPlayer::CopyFrom(const LessonPlayer& other) {
 }
 
 void LessonPlayer::LeavePage() {
-    WithNarrator([&] { narrator_.LeavePage(narrator_context()); });
+    WithNarrator(
+        [&] { narrator_.LeavePage(narrator_context(), /*is_compared=*/!IsDemonstration()); });
     document_.SetNotice({});
 }
 

@@ -18,7 +18,7 @@ namespace views = render::views;
 enum class Activity : std::uint8_t {
     kFree,       // No page is shown: the sandbox, or a scenario that has ended.
     kInSideRun,  // The same, in a copy of the run below it: after an action on a page or a slide.
-    kOnCaption,  // A scenario's text. Commands change the run, and the script goes on from there.
+    kOnCaption,  // A scenario's text. Commands change the run, but see `IsDemonstration`.
     kOnPage,     // A lesson's page or a slide. Commands go to a side run, so it stays as written.
     kInTask,     // The student's commands change the run, if the task allows them.
     kInScene,    // Like `kOnPage`, in the response to an answer or in a counterexample.
@@ -72,6 +72,9 @@ class LessonPlayer {
     [[nodiscard]] bool InLesson() const;
     // Whether the activity is `kOnPage`, `kInTask` or `kInScene`.
     [[nodiscard]] bool ProtectsPages() const;
+    // Whether the script is a built-in scenario without slides. Its texts are true only of the run
+    // as written, so most actions go to a side run. An author's actions change their own script.
+    [[nodiscard]] bool IsDemonstration() const;
     // The student's progress in this lesson. Its `lesson_text` is empty if this is not a lesson.
     [[nodiscard]] Homework homework() const;
     [[nodiscard]] raft::course::Narrator& narrator() { return narrator_; }

@@ -229,7 +229,8 @@ bool Run::has_advanced() const {
 }
 
 Effort Run::effort() const {
-    if (lesson_.has_origin()) return has_actions() ? Effort::kFewClicks : Effort::kNone;
+    if (lesson_.has_origin() && !lesson_.IsDemonstration())
+        return has_actions() ? Effort::kFewClicks : Effort::kNone;
     if (content().has_lesson_work())
         return script().kind == RunKind::kExercise ? Effort::kFewClicks : Effort::kAnswers;
     const bool is_own = has_actions() || script().is_edited_in_app || IsOwnLecture(script());

@@ -343,8 +343,8 @@ Result<ScriptInLines> RunInLines(const Run& shown, KeptBranches kept) {
     }
     const sim::History& history = run.history();
     ScriptLines remaining_lines = run.document().runner().RemainingLines(history, history.branch());
-    // A side run has no script, but the later pages must stay.
-    if (run.lesson().has_left_page()) {
+    // A side run has no script, but the later pages of a lesson or lecture must stay.
+    if (run.lesson().has_left_page() && !run.lesson().IsDemonstration()) {
         for (const sim::Script::Line& line :
              std::span(script.lines).subspan(run.lesson().narrator().page_end_line()))
             remaining_lines.push_back(line.text);
@@ -1072,6 +1072,7 @@ ScriptLines CaptionedReplay(Run& run, const std::vector<ReplayPage>& pages) {
     ScriptLines lines;
     auto next_page = pages.begin();
     for (std::string& line : WithSetupAsWritten(run, ScriptTo(run.history(), end, positions))) {
+        if (CommandIn(line).Is<sim::Say>()) continue;  // The pages tell the same events.
         if (CommandIn(line).Is<sim::PauseHere>()) {
             const ReplayPage& page = *next_page++;
             for (std::string& style_line : std::exchange(style_lines, {})) {
@@ -1107,6 +1108,29 @@ Result<ScriptLines> AllExamplesOf(const LoadedScript& slides) {
     return lines;
 }
 
+// Returns whether `run` is a side run of a built-in scenario, whose texts do not tell of it.
+bool HasLeftDemonstration(const Run& run) {
+    return run.lesson().IsDemonstration() && run.lesson().has_left_page();
+}
+
+// A scenario's `show disks` adds the disks, but a slide would draw nothing else.
+void ShowWholeCluster(ScriptLines& lines) {
+    using enum sim::ScreenPart;
+    for (std::string& line : lines) {
+        const sim::Command command = CommandIn(line);
+        const auto* const show = command.As<sim::Show>();
+        if (show == nullptr || std::ranges::count(show->parts, kRing) > 0 ||
+            std::ranges::count(show->parts, kLogs) > 0)
+            continue;
+        sim::Show whole = *show;
+        for (const sim::ScreenPart part :
+             {kRing, kLogs, kLinks, kVotes, kTerms, kCommit, kClients}) {
+            if (std::ranges::count(whole.parts, part) == 0) whole.parts.push_back(part);
+        }
+        line = sim::Print(whole);
+    }
+}
+
 // Returns the current branch as an example. Its slides have the title `title`, unless they have
 // their own.
 Result<ScriptLines> RunAsExample(const Run& run, const raft::LocalizedText& title,
@@ -1115,7 +1139,7 @@ Result<ScriptLines> RunAsExample(const Run& run, const raft::LocalizedText& titl
     const bool has_slides = run.script().kind == RunKind::kLecture;
     if (has_slides && !IsLinear(original.script)) return AllExamplesOf(original);
     ScriptLines lines;
-    if (CountLines<sim::Say, sim::Question>(original.script) > 0 ||
+    if ((CountLines<sim::Say, sim::Question>(original.script) > 0 && !HasLeftDemonstration(run)) ||
         run.document().starts_from_cluster_copy()) {
         const auto script = RunInLines(run, KeptBranches::kCurrent);
         if (!script.ok()) return Error{script.error()};
@@ -1127,6 +1151,7 @@ Result<ScriptLines> RunAsExample(const Run& run, const raft::LocalizedText& titl
             CaptionedReplay(*copy, edited_summary.empty() ? PagesOfStops(copy->history())
                                                           : PagesOfPanels(edited_summary, title));
     }
+    if (run.script().kind == RunKind::kScenario) ShowWholeCluster(lines);
     const auto first_page = std::ranges::find_if(lines, [](const std::string& line) {
         const sim::Command command = CommandIn(line);
         return command.Is<sim::Say, sim::Question>() || DecoratesPage(command);
@@ -1435,13 +1460,12 @@ Result<Done> EditLecture(Workspace& workspace, const views::EditLecture& edit) {
     return ShowExample(workspace, lecture, new_index, step);
 }
 
-Result<Done> AddToLecture(Workspace& workspace, const views::AddToLecture& request,
-                          const std::vector<views::FigureMoment>& edited_summary) {
-    const auto example =
-        RunAsExample(workspace.run(),
-                     request.slide_title.empty() ? raft::LocalizedText(_("Demonstration"))
-                                                 : raft::LocalizedText(request.slide_title),
-                     edited_summary);
+Result<Done> AddToLecture(Workspace& workspace, const views::AddToLecture& request) {
+    const Run& run = workspace.run();
+    raft::LocalizedText title(request.slide_title);
+    if (request.slide_title.empty())
+        title = run.lesson().IsDemonstration() ? run.script().title : _("Demonstration");
+    const auto example = RunAsExample(run, title, request.summary_panels);
     if (!example.ok()) return Error{example.error()};
     const bool is_new = request.work_id == 0;
     if (!is_new) {

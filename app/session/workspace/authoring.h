@@ -58,12 +58,9 @@ struct EditEffects {
 // Returns what a new lecture can begin as: a copy of each built-in one, and then an empty one.
 [[nodiscard]] std::vector<LoadedScript> NewLectures();
 // These open the edited lecture at the example that they concern. After an error, nothing has
-// changed. A run without captions gets one slide for each step of its summary, or for each of
-// the panels of `edited_summary` if there are any.
+// changed. A run without captions gets one slide for each step of its summary.
 [[nodiscard]] Result<Done> EditLecture(Workspace& workspace, const views::EditLecture& edit);
-[[nodiscard]] Result<Done> AddToLecture(
-    Workspace& workspace, const views::AddToLecture& request,
-    const std::vector<views::FigureMoment>& edited_summary = {});
+[[nodiscard]] Result<Done> AddToLecture(Workspace& workspace, const views::AddToLecture& request);
 
 // Returns a script for the run, with its captions, notes and questions. An empty `title` keeps the
 // script's own. With `kAll`, a run whose steps cannot be restored is written as a plain saved run.

@@ -92,7 +92,8 @@ std::string AutosaveText(const Run& run) {
 WorkRecord::Kind RecordKindOf(const Run& run) {
     using enum WorkRecord::Kind;
     const bool is_lesson = !run.script().homework.lesson_text.empty();
-    if (run.lesson().has_origin()) return is_lesson ? kSideRun : kSideRunOfSlide;
+    if (run.lesson().has_origin() && !run.lesson().IsDemonstration())
+        return is_lesson ? kSideRun : kSideRunOfSlide;
     if (is_lesson) return kLesson;
     return IsOwnLecture(run.script()) && !run.has_actions() ? kOwnLecture : kRun;
 }

@@ -9,6 +9,7 @@
 #include "app/session/workspace/workspace.h"
 #include "raft/base/check.h"
 #include "raft/sim/script/history_commands.h"
+#include "raft/sim/script/protocol_commands.h"
 #include "raft/sim/script/setup_commands.h"
 #include "raft/sim/script/time_commands.h"
 
@@ -74,12 +75,21 @@ struct Workspace::IntentHandler {
             case Activity::kOnPage:
             case Activity::kInScene:
                 return ExecuteInSideRun(command);
-            case Activity::kFree:
-            case Activity::kInSideRun:
             case Activity::kOnCaption:
+                return LeavesDemonstration(command) ? ExecuteInSideRun(command) : Execute(command);
+            case Activity::kInSideRun:
+            case Activity::kFree:
             case Activity::kInTask:
                 return Execute(command);
         }
+    }
+
+    // An invitation must stay in sight while it is followed. Some ask the reader to go back and to
+    // watch the same script with another rule or setting.
+    [[nodiscard]] bool LeavesDemonstration(const Command& command) const {
+        return IsAction(command) && !command.Is<raft::sim::SetBug, raft::sim::SetOption>() &&
+               lesson.IsDemonstration() && lesson.narrator().AllowsSideRun() &&
+               !lesson.narration().is_invitation;
     }
 
     // Executes a command that the lesson has allowed.
@@ -135,6 +145,10 @@ struct Workspace::IntentHandler {
             workspace.Push(run.MakeSideRun());
             return workspace.run().document().Play();
         }
+        // In a scenario it plays to the next text, and after the last one it goes on.
+        if (lesson.activity() == Activity::kOnCaption &&
+            lesson.narration().state == raft::course::Narration::State::kWaiting)
+            lesson.TurnPage({Navigation::kNext});
         narrating() ? lesson.narrator().SetRunning(true) : document.Play();
     }
     void operator()(views::Pause /*intent*/) const {
