@@ -51,7 +51,6 @@
 #include "raft/sim/script/profiles.h"
 #include "raft/sim/script/setup_commands.h"
 #include "render/actions/actions.h"
-#include "render/dialogs/dialogs.h"
 #include "render/panels/panels.h"
 #include "render/picture/annotations.h"
 #include "render/picture/cluster_display.h"
