@@ -464,7 +464,10 @@ std::vector<views::ViewKind> DefaultViews(std::span<const SlideStep> steps,
     const auto has_logs = [&](const SlideStep& step) {
         return StepShows(step, ScreenPart::kLogs) &&
                std::ranges::any_of(step.run->cluster().servers(), [&](const auto& server) {
-                   return server.node().log().last_index() > (ignores_noop_entry ? 1U : 0U);
+                   const raft::Log& log = server.node().log();
+                   const bool has_only_noop =
+                       log.first_index() == 1 && log.last_index() == 1 && log.At(1).is_noop();
+                   return log.last_index() > 0 && !(ignores_noop_entry && has_only_noop);
                });
     };
     const auto has_ring = [](const SlideStep& step) { return StepShows(step, ScreenPart::kRing); };
