@@ -459,7 +459,9 @@ void DescribeIntroduction(Form& form) {
                   .icon = Icon::kPlay,
                   .id = "resume"})) {
         view.ui.Open(Page::kSession);
-        if (app_state.is_own_lecture) view.ui.in_present_mode = true;
+        const bool is_read_as_slides = view.ui.is_touch_input && !app_state.is_example &&
+                                       app_state.narration.kind == RunKind::kLecture;
+        if (app_state.is_own_lecture || is_read_as_slides) view.ui.in_present_mode = true;
     }
 }
 
