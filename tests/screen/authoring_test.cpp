@@ -146,7 +146,7 @@ TEST_CASE("authoring: a scenario in a lecture keeps its title and links, and tel
     session::Workspace workspace(session::LoadScript("bug-forget-vote").value());
     workspace.Narrate();
     workspace.run().GoToPage(1);
-    std::string expected = "show disks ring logs links";
+    std::string expected = "show disks ring links votes terms clients";
     SUBCASE("as written") {}
     SUBCASE("after an action") {
         workspace.Apply(views::RunCommandText{"crash S2"});

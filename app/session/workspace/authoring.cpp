@@ -1122,9 +1122,12 @@ void ShowWholeCluster(ScriptLines& lines) {
         if (show == nullptr || std::ranges::count(show->parts, kRing) > 0 ||
             std::ranges::count(show->parts, kLogs) > 0)
             continue;
+        // Beside the logs, the table of a disk would omit the term and the vote.
+        const bool has_disks = std::ranges::count(show->parts, kDisks) > 0;
         sim::Show whole = *show;
         for (const sim::ScreenPart part :
              {kRing, kLogs, kLinks, kVotes, kTerms, kCommit, kClients}) {
+            if (has_disks && (part == kLogs || part == kCommit)) continue;
             if (std::ranges::count(whole.parts, part) == 0) whole.parts.push_back(part);
         }
         line = sim::Print(whole);
