@@ -160,6 +160,19 @@ TEST_CASE("authoring: a scenario in a lecture keeps its title and links, and tel
     CHECK(text.find("slide \"Bug: not persisting votedFor") != text.npos);
 }
 
+TEST_CASE("authoring: a scenario that rewinds or has two clusters can be added to a lecture") {
+    for (const std::string id : {"figure-8", "omitted-rules", "rejoining-server"}) {
+        CAPTURE(id);
+        session::Workspace workspace(session::LoadScript(id).value());
+        workspace.Narrate();
+        const std::size_t page_count = workspace.run().narration().page_count;
+        REQUIRE(session::AddToLecture(workspace, {session::NewLectures().size() - 1}).ok());
+        workspace.FinishWork();
+        CHECK(workspace.run().narration().page_count == page_count);
+        CHECK_FALSE(raft::sim::CheckScript(workspace.run().script().script));
+    }
+}
+
 TEST_CASE("scenarios: typing searches at once, and an exact title opens that scenario") {
     session::Workspace workspace = PlayedToEnd("cluster 3\n");
     views::UiState ui;

@@ -1142,8 +1142,13 @@ Result<ScriptLines> RunAsExample(const Run& run, const raft::LocalizedText& titl
     const bool has_slides = run.script().kind == RunKind::kLecture;
     if (has_slides && !IsLinear(original.script)) return AllExamplesOf(original);
     ScriptLines lines;
-    if ((CountLines<sim::Say, sim::Question>(original.script) > 0 && !HasLeftDemonstration(run)) ||
-        run.document().starts_from_cluster_copy()) {
+    if (run.lesson().IsDemonstration() && !run.has_actions() && !IsLinear(original.script) &&
+        original.script.scenes.empty()) {
+        // A script that jumps cannot be written from its run.
+        for (const sim::Script::Line& line : original.script.lines) lines.push_back(line.text);
+    } else if ((CountLines<sim::Say, sim::Question>(original.script) > 0 &&
+                !HasLeftDemonstration(run)) ||
+               run.document().starts_from_cluster_copy()) {
         const auto script = RunInLines(run, KeptBranches::kCurrent);
         if (!script.ok()) return Error{script.error()};
         lines = script.value().lines;
