@@ -103,10 +103,12 @@ void CheckNothingMoves(const exports::Deck& deck, bool cluster, bool logs) {
 }  // namespace
 
 TEST_CASE("slides: servers and logs stay in place, and every caption is complete") {
-    // Logs that grow, new members, snapshots, long logs, a lesson and a forgotten term.
-    const std::set<std::string> sample{
-        "figure-8",         "single-server-change",      "snapshot",     "replication",
-        "log-repair-naive", "lesson-04-log-replication", "omitted-rules"};
+    // Logs that grow, new members, snapshots, long logs, a lesson, a forgotten term and a single
+    // command.
+    const std::set<std::string> sample{"figure-8",         "single-server-change",
+                                       "snapshot",         "replication",
+                                       "log-repair-naive", "lesson-04-log-replication",
+                                       "omitted-rules",    "bug-continue-after-failed-write"};
     const bool full = std::getenv("RAFTARIUM_FULL") != nullptr;
     for (const session::Scenario& scenario : session::Scenarios()) {
         if (!full && !sample.contains(scenario.id)) continue;
@@ -262,7 +264,7 @@ TEST_CASE("slides: the subjects of a scenario's texts choose the figure, and the
         exports::DeckPart part = Builtin("first-election");
         part.script.script =
             ScriptOf(
-                "cluster 3\ntimeout S1\nrun until leader\nput y 1\nrun until commit 1\nget x\n" +
+                "cluster 3 extended\ntimeout S1\nrun until leader\nrun until commit 1\nget x\n" +
                 say_line)
                 .script;
         return exports::SvgOf(DeckOf(part).slides.at(0).figure);
