@@ -430,7 +430,7 @@ LocalizedText DescribeSnapshotState(const Server& server) {
         if (state.size() + key.size() + value.size() > kBytesMax) return {};
         state += (state.empty() ? "" : ", ") + QuoteKeyOrValue(key) + "=" + QuoteKeyOrValue(value);
     }
-    return FormatText(_("The snapshot holds only the result of these entries: {state}."),
+    return FormatText(_("The snapshot holds the result of these entries: {state}."),
                       {{"state", state}});
 }
 
