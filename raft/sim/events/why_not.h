@@ -93,6 +93,7 @@ struct WhyNotResult {
 [[nodiscard]] std::string AppendCitation(const std::string& rule, const RuleCitation& source,
                                          Language language);
 
-inline constexpr MsgId kGoalReachedText = _("Nothing is missing: this is already the case.");
+inline constexpr MsgId kGoalReachedText =
+    _("Nothing is missing now, so this question does not apply.");
 
 }  // namespace raft::sim
