@@ -710,6 +710,9 @@ class GroupTeller {
         };
         moment_.mark =
             BoxAroundCopies(context_.states.After(fact_.event), fact_.server(), index, index);
+        // A leader counts only the copies of an entry of its own term (§5.4.2).
+        if (entry->id.term != before.server(fact_.server()).node().current_term())
+            moment_.mark.reset();
         if (now.joint()) {
             moment_.title = _("Joint consensus");
             moment_.brief = Say(_("{server} committed the joint configuration."));

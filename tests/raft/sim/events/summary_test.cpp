@@ -58,6 +58,17 @@ const std::string kOverwrite = kWritten +
 
 }  // namespace
 
+TEST_CASE("summary: the copies of a configuration of an earlier term are not counted") {
+    std::string setup = "cluster 5; " + kStaging;
+    for (const std::string server : {"S1", "S2", "S3", "S4", "S5"})
+        setup += "given " + server + " log [1:config{S1 S2 S3}->{S1 S4 S5}]; ";
+    const std::string text =
+        TranscriptOf(SummaryOf("crash S1; timeout S2; run 200ms", setup), Language::kEnglish);
+    INFO(text);
+    CHECK(text.find("committed the joint configuration") != text.npos);
+    CHECK(text.find("new voters}") == text.npos);
+}
+
 TEST_CASE("summary: the transcripts of the ordinary demonstrations") {
     std::set<std::filesystem::path> paths;
     for (const auto& entry : std::filesystem::directory_iterator("tests/paper/demos"))
