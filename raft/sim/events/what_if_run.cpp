@@ -363,13 +363,27 @@ bool WhatIfRun::MoveBothAt(Micros at) {
         return false;
     }
     static_cast<void>(alternative_.TakeFailure());  // As in `RunUntil`.
-    for (std::size_t i = 0; i < previous_ends.size(); ++i) {
-        History& run = i == 0 ? original_ : alternative_;
-        if (run.cluster().rounds().end() == previous_ends[i] || !IsRoundComplete(run)) continue;
+    const std::array runs{&original_, &alternative_};
+    const auto tell_if_complete = [&](std::size_t i) {
+        History& run = *runs[i];
+        if (run.cluster().rounds().end() == previous_ends[i] || !IsRoundComplete(run)) return;
         step_sentences_[i] = SentenceOfRound(
             run, milestones_[i], alternative_.branches()[alternative_.branch()].fork_event);
         run.ClearEvents();
+    };
+    tell_if_complete(0);
+    tell_if_complete(1);
+    const bool is_action_due =
+        !future_actions_.empty() && future_actions_.front().position.at <= at;
+    if (is_action_due || step_sentences_[0].empty() == step_sentences_[1].empty()) return true;
+    // The other run may have more messages in the same round. If those of this instant were left
+    // undelivered, that run would seem to be the slower one.
+    const std::size_t other = step_sentences_[0].empty() ? 0 : 1;
+    while (runs[other]->NextDue() == at && !IsRoundComplete(*runs[other])) {
+        if (!runs[other]->StepEvent()) return false;
+        tell_if_complete(other);
     }
+    static_cast<void>(alternative_.TakeFailure());
     return true;
 }
 

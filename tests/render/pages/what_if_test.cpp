@@ -101,6 +101,17 @@ TEST_CASE("what if: a step ends with its round, even among messages that arrive 
     CHECK(played.alternative_cluster().last_event() == runs.alternative_cluster().last_event());
 }
 
+TEST_CASE("what if: rounds that end at the same instant take one step") {
+    HeadlessScreen screen;
+    screen.Play("cluster 5\nset latency 7ms\ntimeout S1\nrun 1ms\n");
+    raft::sim::WhatIfRun runs(screen.history);
+    REQUIRE(runs.Do(raft::sim::Crash{raft::NodeId{2}}).ok());
+    runs.Forward({});
+    while (runs.playing()) runs.Advance(1);
+    CHECK(runs.step_sentences()[0].english().starts_with("S2, S3, S4 and S5 voted"));
+    CHECK(runs.step_sentences()[1].english().starts_with("S3, S4 and S5 voted"));
+}
+
 TEST_CASE("what if: a step does not tell what happened before the fork") {
     HeadlessScreen screen;
     screen.Play("cluster 3\nset latency 7ms\ntimeout S1\nstep\n");
