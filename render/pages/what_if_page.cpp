@@ -343,7 +343,9 @@ std::string WhatIfVerdict(const View& view, const raft::sim::Cluster& original) 
         original.server(leader.id()).node().current_term() != node.current_term())
         return say(_("Result: only in the what-if run is {server} the leader of term {term}."));
     for (const raft::sim::Server& server : original.servers()) {
-        if (RoleOf(server) == DisplayRole::kLeader && what_if_cluster.Has(server.id()) &&
+        if (RoleOf(server) == DisplayRole::kLeader &&
+            server.node().current_term() < node.current_term() &&
+            what_if_cluster.Has(server.id()) &&
             RoleOf(what_if_cluster.server(server.id())) == DisplayRole::kFollower) {
             return view.translator.Say(_("Result: {server} is a follower. Without your action, it "
                                          "still acts as the leader of an old term."),
