@@ -562,6 +562,11 @@ struct ViewPlacement {
     bool is_logs_view = false;
     Vec2 origin{};
     float scale = 1;
+
+    // Returns `bounds` in the coordinates of the picture.
+    [[nodiscard]] Rect box() const {
+        return {origin + bounds.min * scale, origin + bounds.max * scale};
+    }
 };
 
 // Sets the origins and scales, so that the views stand side by side within `width`. They have the
@@ -627,9 +632,6 @@ class PictureComposer {
                                                           layout.strip_scale() / layout.logs_scale);
         }
         has_long_legend_ = legend_width > LogsSize(options, layout).x;
-        // The banner has a frame, and is tilted.
-        const float strip_height =
-            layout.strip_height() * (has_banner_ && layout.has_slide_title ? 1.7F : 1);
         for (std::size_t view = 0; view < options.views.size(); ++view) {
             const bool is_logs = options.views[view] == views::ViewById("logs");
             Rect bounds = BoundsAtAllSteps(steps, view);
@@ -637,7 +639,7 @@ class PictureComposer {
                 bounds.max.x = std::max(bounds.max.x, bounds.min.x + legend_width);
             const bool above_strip = has_banner_ || has_long_legend_ || is_logs;
             placements_.push_back(
-                {bounds, layout.figure_size.y - (above_strip ? strip_height : 0), is_logs});
+                {bounds, above_strip ? HeightAboveStrip() : layout.figure_size.y, is_logs});
         }
         Place(layout.figure_size.x);
         if (questions.empty()) return;
@@ -648,7 +650,8 @@ class PictureComposer {
         Place(layout.figure_size.x - layout.choices_width);
     }
 
-    // Moves and shrinks the views, but only if those of `step` would extend beyond the picture.
+    // Moves and shrinks the views, but only if those of `step` would extend beyond the picture,
+    // or into a legend or banner that the slides do not have.
     void MakeRoomFor(const FigureSteps::Step& step) {
         bool fits = true;
         for (std::size_t view = 0; view < placements_.size(); ++view) {
@@ -663,6 +666,15 @@ class PictureComposer {
             fits = false;
         }
         if (!fits) Place(layout_.figure_size.x);
+        if (!has_banner_ && !step.bug_banner->bounding_boxes().empty()) {
+            has_banner_ = true;
+        } else if (LegendReachesOtherView(step)) {
+            has_long_legend_ = true;
+        } else {
+            return;
+        }
+        for (ViewPlacement& placement : placements_) placement.height = HeightAboveStrip();
+        Place(layout_.figure_size.x);
     }
 
     // With `hides_logs`, logs that stand beside another view are left out.
@@ -675,7 +687,7 @@ class PictureComposer {
         for (std::size_t view = 0; view < placements_.size(); ++view) {
             const ViewPlacement& placement = placements_[view];
             const auto placed = [&](Vec2 at) { return placement.origin + at * placement.scale; };
-            const Rect box{placed(placement.bounds.min), placed(placement.bounds.max)};
+            const Rect box = placement.box();
             bounds = render::Union(bounds.value_or(box), box);
             if (placement.is_logs_view && hides_logs && placements_.size() > 1) continue;
             step.views[view]->DrawOn(*drawing, placement.origin, placement.scale);
@@ -706,24 +718,51 @@ class PictureComposer {
   private:
     static constexpr float kOverhangMax = 12;  // Into a margin or a gap.
 
+    [[nodiscard]] float HeightAboveStrip() const {
+        // The banner has a frame, and is tilted.
+        const float factor = has_banner_ && layout_.has_slide_title ? 1.7F : 1;
+        return layout_.figure_size.y - layout_.strip_height() * factor;
+    }
+
+    // Returns whether the legend of `step` extends below a view that leaves no room for it.
+    [[nodiscard]] bool LegendReachesOtherView(const FigureSteps::Step& step) const {
+        const auto logs = std::ranges::find_if(placements_, &ViewPlacement::is_logs_view);
+        if (has_banner_ || has_long_legend_ || logs == placements_.end() ||
+            step.legend->bounding_boxes().empty())
+            return false;
+        const Rect legend = SmallBox(*step.legend, logs->box().center().x, layout_.figure_size.y);
+        return std::ranges::any_of(placements_, [&](const ViewPlacement& other) {
+            return !other.is_logs_view && other.box().min.x < legend.max.x &&
+                   legend.min.x < other.box().max.x;
+        });
+    }
+
     void Place(float width) {
         // Short logs that have a slide to themselves are enlarged to fill it.
         const bool may_enlarge = layout_.has_slide_title && placements_.size() == 1;
         PlaceViews(placements_, width, layout_.logs_scale * (may_enlarge ? 1.4F : 1));
     }
 
-    // Draws `item` centered on `x`, as far as the edges allow, and ending at `bottom`.
-    void DrawSmall(render::Canvas& canvas, const render::DisplayList& item, float x,
-                   float bottom) const {
+    [[nodiscard]] float SmallScale(const render::DisplayList& item) const {
+        const float available_width = layout_.figure_size.x * (has_banner_ ? 0.49F : 0.98F);
+        return std::min(layout_.strip_scale(),
+                        available_width / std::max(item.Bounds().width(), 1.0F));
+    }
+
+    // Returns the box of `item`, centered on `x` as far as the edges allow, and ending at `bottom`.
+    [[nodiscard]] Rect SmallBox(const render::DisplayList& item, float x, float bottom) const {
         const Rect bounds = item.Bounds();
         const float figure_width = layout_.figure_size.x;
-        const float available_width = figure_width * (has_banner_ ? 0.49F : 0.98F);
-        const float scale =
-            std::min(layout_.strip_scale(), available_width / std::max(bounds.width(), 1.0F));
+        const float scale = SmallScale(item);
         const float width = bounds.width() * scale;
         const float left = std::clamp(x - width / 2, 2.0F, figure_width - width - 2);
-        item.DrawOn(canvas, Vec2{left, bottom - 2} - Vec2{bounds.min.x, bounds.max.y} * scale,
-                    scale);
+        return {{left, bottom - 2 - bounds.height() * scale}, {left + width, bottom - 2}};
+    }
+
+    void DrawSmall(render::Canvas& canvas, const render::DisplayList& item, float x,
+                   float bottom) const {
+        const float scale = SmallScale(item);
+        item.DrawOn(canvas, SmallBox(item, x, bottom).min - item.Bounds().min * scale, scale);
     }
 
     SectionLayout layout_;

@@ -170,6 +170,22 @@ TEST_CASE("lecture: the caption of an answer follows the edited choices") {
     CHECK(answer_after("choice \"Two\" right\nchoice \"Three\" wrong") == "(A) Two");
 }
 
+TEST_CASE("lecture: a legend that grows in a what-if stays below the servers' labels") {
+    session::Workspace workspace(session::LoadBuiltin("lecture-2").value());
+    views::UiState ui{.reduced_motion = true};
+    InputDriver driver{workspace, ui};
+    driver.DrawFrame();
+    workspace.Apply(views::GoToSlide{24});
+    ui.shows_title_slide = false;
+    workspace.Apply(views::RunCommandText{"crash S1"});
+    for (int i = 0; i < 13; ++i) {
+        workspace.Apply(views::NarratorRequest{});
+        workspace.FinishWork();
+        driver.DrawFrame();
+    }
+    CHECK(FindFrameText("Notamember").value().y < FindFrameText("solid:").value().y - 14);
+}
+
 TEST_CASE("lecture: a toast stays above the title of a slide") {
     Talk talk;
     talk.Wait();
