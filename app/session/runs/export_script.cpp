@@ -199,7 +199,7 @@ views::FigureOptions OptionsForSummary(raft::sim::Summary summary,
     return options;
 }
 
-// Returns a warning if something has happened that is not on the path to the current branch.
+// Returns a warning if there is an action that is not on the path to the current branch.
 raft::LocalizedText WarningOfOtherBranches(const raft::sim::History& history) {
     const std::vector<raft::sim::BranchId> path = history.PathTo(history.branch());
     std::vector<raft::LocalizedText> names;
@@ -208,7 +208,10 @@ raft::LocalizedText WarningOfOtherBranches(const raft::sim::History& history) {
         const raft::sim::Position shared_end = std::ranges::count(path, id) > 0
                                                    ? history.EndPositionOn(id, history.branch())
                                                    : branch.fork_position;
-        if (!branch.is_pruned && branch.end_position > shared_end)
+        const auto is_left_out = [&](const raft::sim::HistoryAction& action) {
+            return IsAction(action.command) && action.position >= shared_end;
+        };
+        if (!branch.is_pruned && std::ranges::any_of(branch.actions, is_left_out))
             names.emplace_back(raft::sim::Quote(branch.name));
     }
     if (names.empty()) return {};
