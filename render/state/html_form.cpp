@@ -161,7 +161,10 @@ class HtmlForm final : public Form {
         const bool has_own_line = look.has_own_line || !look.note.empty();
         const std::string css_class = std::string(has_own_line ? "whole" : "") +
                                       (look.is_answer ? " answer " + ClassOfInk(look.ink) : "");
-        html_.Open("label", {{"data-id", key}, {"class", css_class}});
+        const std::string style =
+            look.free_width > 0 ? "flex:1 1 calc(100% - .4rem - " + CssLength(look.free_width) + ")"
+                                : "";
+        html_.Open("label", {{"data-id", key}, {"class", css_class}, {"style", style}});
         const bool operated =
             html_.OpenControl("input", key,
                               {{"type", is_radio ? "radio" : "checkbox"},
