@@ -474,7 +474,7 @@ class TermStrip {
                 Say(_("{server} was elected at {time}, after {length}."),
                     {{"server", view_.translator.Server(NodeAt(leader.slot))},
                      {"time", TimeText(leader.election_band.at)},
-                     {"length", DurationText(leader.election_band.at - term.first_band.at)}}));
+                     {"length", TimeText(leader.election_band.at - term.first_band.at)}}));
             const std::string votes = VotesOf(leader);
             if (!votes.empty()) lines.push_back(votes);
             if (static_cast<double>(leader.election_band.at) > block.to) {
