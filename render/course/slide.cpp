@@ -102,7 +102,8 @@ constexpr float kChoiceMarkWidth = 1.3F;
 constexpr float kChoicePadding = 0.4F;
 constexpr float kChoicesGap = 24;  // To the picture.
 
-void DrawSlideChoices(const UiContext& ui_context, Canvas& canvas,
+// Returns the part of `box` that the rows take.
+Rect DrawSlideChoices(const UiContext& ui_context, Canvas& canvas,
                       std::span<const SlideChoice> choices, const Rect& box) {
     constexpr float kSizeMin = 8;
     const Theme& theme = ui_context.theme;
@@ -122,7 +123,8 @@ void DrawSlideChoices(const UiContext& ui_context, Canvas& canvas,
     float size = kChoiceSize;
     while (size > kSizeMin && total_height(size) > box.height()) size -= 1;
     const bool is_answered = std::ranges::any_of(choices, &SlideChoice::is_marked);
-    float top = box.center().y - total_height(size) / 2;
+    const float first_top = box.center().y - total_height(size) / 2;
+    float top = first_top;
     for (std::size_t i = 0; i < choices.size(); ++i) {
         const SlideChoice& choice = choices[i];
         const Rect row{{box.min.x, top}, {box.max.x, top + height_of(choice, size)}};
@@ -149,6 +151,7 @@ void DrawSlideChoices(const UiContext& ui_context, Canvas& canvas,
                        wrap(choice, size), {is_wrong ? color : theme.text, size});
         top = row.max.y;
     }
+    return {{box.min.x, first_top}, {box.max.x, top}};
 }
 
 // ---- The example ----
@@ -240,8 +243,7 @@ SlideLayout DrawSlideFigure(const UiContext& ui_context, Canvas& canvas, const S
             free_box.max.x -= room > 0 ? std::min(width, room) : width;
             choices_box.min.x = free_box.max.x + kChoicesGap;
         }
-        DrawSlideChoices(ui_context, canvas, choices, choices_box);
-        layout.choices_box = choices_box;
+        layout.choices_box = DrawSlideChoices(ui_context, canvas, choices, choices_box);
     }
     if (!slide.bullet_points.empty()) {
         layout.point_sizes = DrawSlidePoints(ui_context, canvas, slide.bullet_points,

@@ -308,6 +308,14 @@ void DrawSlideControls(const View& view, Vec2 screen, bool has_cluster) {
     EndPanel();
 }
 
+// A reader who taps a choice wants the answer, which the next step marks. If several may be right,
+// the reader has not finished choosing.
+void OnChoicePressed(const View& view) {
+    if (!view.app_state.narration.is_multi_select) return AdvanceNarration(view);
+    view.ui.toast_text =
+        view.Say(_("A slide records no choices. Decide on yours; Next then shows the answer."));
+}
+
 // A presenter without a keyboard taps the caption: its left third goes back.
 void AddCaptionButtons(const View& view, const Rect& area) {
     const float middle = area.min.x + area.width() / 3;
@@ -625,11 +633,10 @@ void DrawSlidePage(const View& view, Vec2 screen) {
         centers[hit_area.target.id] = hit_area.from;
     }
     if (slide.picture.drawing) HandleHitAreas(view, slide.picture.hit_areas, picture_box);
-    // A reader who taps a choice wants the answer, which the next step marks.
     const bool awaits_answer =
         !slide.choices.empty() && std::ranges::none_of(slide.choices, &SlideChoice::is_marked);
     if (awaits_answer && PointerAreaAt("###slide-choices", on_screen(layout.choices_box)))
-        AdvanceNarration(view);
+        OnChoicePressed(view);
     // The top of the title slide is left to the controls.
     const float caption_top = std::max(on_screen(layout.caption_box).min.y, 0.2F * screen.y);
     AddCaptionButtons(view, {{0, caption_top}, area.max});
@@ -639,7 +646,9 @@ void DrawSlidePage(const View& view, Vec2 screen) {
     if (has_views) DrawViewsOnSlide(view, picture_box);
     if (narration.has_left_page()) DrawSideRunCaption(view, on_screen(layout.caption_box), screen);
     if (needs_buttons) DrawNarration(view, {{0, area.max.y}, screen});
-    DrawToast(view, area, /*at_top=*/true);
+    // On a phone, the controls take the whole margin.
+    const float toast_top = IsReadOnPhone(view) ? SlideControlsHeight(view.theme) : area.min.y;
+    DrawToast(view, {{area.min.x, toast_top}, area.max}, /*at_top=*/true);
     DrawSlideControls(view, screen, /*has_cluster=*/has_views || !slide.picture.hit_areas.empty());
 }
 

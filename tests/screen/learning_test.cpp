@@ -303,6 +303,17 @@ TEST_CASE("learning: on a phone, a slide's choice takes a tap, and Exit leaves t
     CHECK(student.ui.page == views::Page::kStart);
 }
 
+TEST_CASE("learning: a tap does not reveal a slide's answer of several choices") {
+    Student student("lecture-2");
+    student.workspace.Apply(views::GoToSlide{4});
+    student.ui.shows_title_slide = false;
+    student.ui.in_present_mode = true;
+    student.Wait(2);
+    student.Click("B");
+    CHECK(student.ui.toast_text.starts_with("A slide records no choices"));
+    CHECK_FALSE(student.now().choices.at(0).is_correct);
+}
+
 TEST_CASE("learning: a missed exercise leads to its lesson") {
     Student student("practice:what-goes-wrong:82323:2");
     student.Click("Neither");
