@@ -5,6 +5,8 @@
 #include <cmath>
 #include <cstdint>
 #include <limits>
+#include <set>
+#include <span>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -123,6 +125,21 @@ std::string BriefText(const View& view, const raft::sim::Command& command) {
                 raft::Trim(view.translator.Say(label, {{"what", std::string(rest)}})));
     }
     return line;
+}
+
+// Returns the label of the last of `actions`. A line drawn across several links cuts them at one
+// instant, and naming only the last link would mislead.
+std::string LabelOfLastAction(const View& view, std::span<const raft::sim::HistoryAction> actions) {
+    std::set<std::pair<raft::NodeId, raft::NodeId>> links;
+    for (auto action = actions.rbegin(); action != actions.rend(); ++action) {
+        const auto* const cut = action->command.As<raft::sim::Cut>();
+        if (cut == nullptr || cut->client != raft::ClientId{} ||
+            action->position.at != actions.back().position.at)
+            break;
+        links.emplace(std::minmax(cut->from, cut->to));
+    }
+    if (links.size() < 2) return BriefText(view, actions.back().command);
+    return view.translator.Say(_("cut {n} links"), {{"n", std::to_string(links.size())}});
 }
 
 // A point at which the path to the current branch leaves an older branch.
@@ -396,18 +413,19 @@ class TimelineStrip {
                     pointed_action_ = &action.command;
                 const auto fork_here =
                     std::ranges::find(forks_, action.position, &StripFork::position);
-                label_right_limit =
-                    DrawAction(action.command, fork_here == forks_.end() ? "" : fork_here->name, x,
-                               label_right_limit);
+                label_right_limit = DrawAction({branch_actions.begin(), next},
+                                               fork_here == forks_.end() ? "" : fork_here->name, x,
+                                               label_right_limit);
                 until = TimeAt(x - 4 * theme_.scale);
             }
         }
     }
 
-    // Draws a tick at `x`, and its label if that can end left of `label_right_limit`. Returns the
-    // new `label_right_limit`. `branch` names the branch that the action started, or is empty.
-    float DrawAction(const raft::sim::Command& command, const std::string& branch, float x,
-                     float label_right_limit) {
+    // Draws a tick at `x` for the last of `actions`, and its label if that can end left of
+    // `label_right_limit`. Returns the new `label_right_limit`. `branch` names the branch that the
+    // action started, or is empty.
+    float DrawAction(std::span<const raft::sim::HistoryAction> actions, const std::string& branch,
+                     float x, float label_right_limit) {
         const TextStyle style{branch.empty() ? theme_.text_muted : theme_.accent,
                               theme_.font_size.tiny,
                               branch.empty() ? FontKind::kRegular : FontKind::kSemiBold};
@@ -415,7 +433,7 @@ class TimelineStrip {
         canvas_.Line({x, y + style.size / 2}, {x, track_.min.y},
                      {theme_.text_muted, theme_.thin_stroke});
         if (x > label_right_limit) return label_right_limit;
-        std::string text = BriefText(view_, command);
+        std::string text = LabelOfLastAction(view_, actions);
         while (canvas_.MeasureText(text, style).x > 130 * theme_.scale &&
                text.rfind(' ') != text.npos) {
             text.replace(text.rfind(' '), text.npos, "…");
