@@ -39,6 +39,7 @@ struct MenuState {
     std::optional<Slot> focused_chip{};  // The server that Tab has reached, instead of a row.
     std::vector<MenuRow> first_rows{};   // Those that the page had when it opened.
     bool was_closed_by_row = false;      // Until the next single click.
+    std::size_t lesson_page = 0;         // `Narration::page` when the menu opened.
 };
 
 // ---- Layout ----
@@ -569,6 +570,7 @@ void DrawMenu(const View& view) {
     if (!ui.menu_popup_opened) {
         state.initial_page = std::exchange(request.page, MenuPage::kMain);
         GoToMenuPage(view, state, state.initial_page);
+        state.lesson_page = view.app_state.narration.page;
         ImGui::OpenPopup(kMenuId);
         ui.menu_popup_opened = true;
         // Otherwise the message would arrive before the user has chosen.
@@ -595,8 +597,10 @@ void DrawMenu(const View& view) {
             !view.InLesson() && !ImGui::IsWindowAppearing() && LeavesMenu(menu, state, box);
         if (user_left_menu && ui.menu_target.kind == TargetKind::kRing)
             request.page_closed_by_current_click = state.initial_page;
-        // The target can vanish, and a lesson's task can end, while the menu is open.
-        const bool is_obsolete = menu.rows.empty() || (view.InLesson() && !view.AcceptsActions());
+        // The target can vanish, and a lesson's task or page can end, while the menu is open.
+        const bool is_on_page =
+            view.AcceptsActions() && view.app_state.narration.page == state.lesson_page;
+        const bool is_obsolete = menu.rows.empty() || (view.InLesson() && !is_on_page);
         // A clicker has no other way to close it.
         const bool is_clicker_key =
             ImGui::IsKeyPressed(ImGuiKey_PageDown) || ImGui::IsKeyPressed(ImGuiKey_PageUp);
