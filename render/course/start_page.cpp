@@ -459,9 +459,10 @@ void DescribeIntroduction(Form& form) {
                   .icon = Icon::kPlay,
                   .id = "resume"})) {
         view.ui.Open(Page::kSession);
-        const bool is_read_as_slides = view.ui.is_touch_input && !app_state.is_example &&
-                                       app_state.narration.kind == RunKind::kLecture;
-        if (app_state.is_own_lecture || is_read_as_slides) view.ui.in_present_mode = true;
+        // The panels would give the answer to a slide's question away.
+        const bool is_on_slide = app_state.narration.kind == RunKind::kLecture &&
+                                 !app_state.is_example && !app_state.narration.has_left_page();
+        if (app_state.is_own_lecture || is_on_slide) view.ui.in_present_mode = true;
     }
 }
 
