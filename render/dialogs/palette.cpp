@@ -124,7 +124,11 @@ class PaletteRows {
             if (raft::EqualsIgnoreCase(without_ellipsis(view_.Say(action.title)), name))
                 return &action;
         }
-        return nullptr;
+        // The links and buttons for this action have a shorter name.
+        const auto exports = std::ranges::find(Actions(), Action::kExport, &ActionSpec::id);
+        const bool is_export =
+            exports != Actions().end() && raft::EqualsIgnoreCase(view_.Say(_("Export")), name);
+        return is_export ? &*exports : nullptr;
     }
 
     void AddAction(const ActionSpec& action) {
