@@ -169,6 +169,10 @@ class AuthoringDialog {
                                         std::pair(Tab::kQuestion, _("Question")),
                                         std::pair(Tab::kSave, _("Save and share"))}) {
             if (!form.Button(name, {.is_on = state_.tab == tab})) continue;
+            // A rewording goes on with the step's other text. Notes are chosen from their list.
+            if (state_.rewording_tab && state_.rewording_tab != tab && tab != Tab::kNote &&
+                tab != Tab::kSave && CanEdit(tab))
+                FillFromStep(tab);
             state_.tab = tab;
             state_.is_focus_pending = true;
         }
@@ -271,9 +275,11 @@ class AuthoringDialog {
     // Adds the field of one item of a list, and returns whether Enter was pressed in it.
     bool AddListField(Form& form, const FormText& label, const std::string& id, AuthoredText& text,
                       bool takes_focus) {
+        // Typing replaces only the placeholder of a new slide. Enter also leads to other items.
+        const bool is_draft = text.typed != view_.Say(_("A point"));
         const FieldState field =
             form.Field(label, text.typed,
-                       {.width = -1, .takes_focus = takes_focus, .is_draft = true, .id = id});
+                       {.width = -1, .takes_focus = takes_focus, .is_draft = is_draft, .id = id});
         form.NewLine();
         is_in_list_ |= field.has_focus;
         // A web page sends the key of the focused field along with Enter.
@@ -306,6 +312,13 @@ class AuthoringDialog {
         form.Note(
             _("Playback stops at this moment and shows the caption. After a question, a caption "
               "explains its answer."));
+        if (is_rewording() && CanEdit(Tab::kQuestion)) {
+            if (form.Button(_("Add a caption after the question"))) {
+                state_.rewording_tab.reset();
+                state_.is_focus_pending = true;
+            }
+            form.NewLine();
+        }
         AddSlideFields(form);
     }
 
