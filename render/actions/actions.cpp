@@ -398,6 +398,10 @@ std::vector<ActionSpec> ToolActions() {
     ActionSpec what_if =
         PageAction(_("What if…?"), _("Change one action and compare the two runs side by side."),
                    {ImGuiKey_W}, Page::kWhatIf, Action::kWhatIf);
+    what_if.disabled_reason = [](const View& view) {
+        return Unless(!view.OnSlide() || view.app_state.narration.slide.bullet_points.empty(),
+                      _("Go to a slide that shows a cluster first."));
+    };
     // A side run already has its action, and is compared with the run that lacks it.
     what_if.handler = [toggle = what_if.handler](const View& view) {
         const sim::History& history = view.app_state.history;
