@@ -84,8 +84,9 @@ struct Workspace::IntentHandler {
         }
     }
 
-    // An invitation must stay in sight while it is followed. Some ask the reader to go back and to
-    // watch the same script with another rule or setting.
+    // Returns whether `command` begins a side run of a built-in scenario. An action on a "Try it"
+    // page does not, because a side run would hide the instructions. Nor does a changed rule or
+    // option, with which the reader may want to watch the rest of the script.
     [[nodiscard]] bool LeavesDemonstration(const Command& command) const {
         return IsAction(command) && !command.Is<raft::sim::SetBug, raft::sim::SetOption>() &&
                lesson.IsDemonstration() && lesson.narrator().AllowsSideRun() &&
