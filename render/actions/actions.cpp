@@ -281,16 +281,9 @@ std::vector<ActionSpec> HistoryActions() {
 }
 
 ActionSpec AddToLectureAction() {
-    ActionSpec spec =
-        DialogAction(_("Add to a lecture"), _("Make this run an example in a lecture of your own."),
-                     {}, Dialog::kAddToLecture, Action::kAddToLecture);
-    // It would add the slides, without the user's actions.
-    spec.disabled_reason = [](const View& view) {
-        const Narration& narration = view.app_state.narration;
-        return Unless(narration.kind != RunKind::kLecture || !narration.has_left_page(),
-                      _("A what-if on a slide cannot be added. Stage it in the sandbox."));
-    };
-    return spec;
+    return DialogAction(_("Add to a lecture"),
+                        _("Make this run an example in a lecture of your own."), {},
+                        Dialog::kAddToLecture, Action::kAddToLecture);
 }
 
 std::vector<ActionSpec> EditLectureActions() {

@@ -79,14 +79,14 @@ void DescribePackageDialog(Form& form) {
 
 void DescribeAddToLectureDialog(Form& form) {
     auto& dialog = form.view.ViewState<AddToLectureDialog>();
-    const bool has_slides = form.view.app_state.narration.kind == RunKind::kLecture;
+    const Narration& narration = form.view.app_state.narration;
+    const bool has_slides = narration.kind == RunKind::kLecture && !narration.has_left_page();
     form.Note(
         has_slides
             ? _("All of these slides are added to the end of the lecture.")
             : _("This run becomes the last example of the lecture, with one slide for each of "
                 "its captions, or else of its main events."));
     AddToLecture& request = dialog.request;
-    request.summary_panels = EditedSummaryPanels(form.view);
     if (!has_slides && !request.summary_panels.empty())
         form.Note(
             _("If the run has no captions, the panels of your edited summary become the slides."));
@@ -160,6 +160,7 @@ void OpenAddToLectureDialog(const View& view) {
                });
     });
     if (proposed != lectures.end()) dialog.request.work_id = proposed->work_id;
+    dialog.request.summary_panels = EditedSummaryPanels(view);
     view.ui.Open(Dialog::kAddToLecture);
     if (view.app_state.playing) view.PostIntent(Pause{});
 }

@@ -126,7 +126,9 @@ void AdaptToLesson(PictureStyle& style, const View& view, bool is_phone) {
                             : TallyPlace::kServers;
     // A session table is part of the state machine, and only a card has room for it.
     style.logs_show_state_machines = style.Shows(kValues) && has_logs && !style.Shows(kSessions);
-    style.shows_progress = style.abbreviates_disk_table = false;
+    style.shows_progress = false;
+    // With full names, the table has room for the vote or for the log, but not for both.
+    style.abbreviates_disk_table = style.Shows(kLogs) && style.Shows(kVotes);
     // The text may refer to any of these.
     style.lists_finished_requests = true;
     style.shows_all_checks = true;

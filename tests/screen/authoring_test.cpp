@@ -6,6 +6,7 @@
 #include "app/session/scripts/scenarios.h"
 #include "app/session/workspace/authoring.h"
 #include "app/session/workspace/open_script.h"
+#include "raft/sim/events/situation_sentence.h"
 #include "render/state/view_kinds.h"
 #include "tests/app/helpers.h"
 #include "tests/screen/frame_text.h"
@@ -146,7 +147,7 @@ TEST_CASE("authoring: a scenario in a lecture keeps its title and links, and tel
     session::Workspace workspace(session::LoadScript("bug-forget-vote").value());
     workspace.Narrate();
     workspace.run().GoToPage(1);
-    std::string expected = "show disks ring links votes terms clients";
+    std::string expected = "show disks ring logs links votes";
     SUBCASE("as written") {}
     SUBCASE("after an action") {
         workspace.Apply(views::RunCommandText{"crash S2"});
@@ -171,6 +172,96 @@ TEST_CASE("authoring: a scenario that rewinds or has two clusters can be added t
         CHECK(workspace.run().narration().page_count == page_count);
         CHECK_FALSE(raft::sim::CheckScript(workspace.run().script().script));
     }
+}
+
+TEST_CASE("authoring: a script that rewinds is added with its captions and its later actions") {
+    std::string script =
+        "cluster 3\nrun 1s\nsay \"Elected.\"\nbookmark \"a\"\nrun 1s\ngoto \"a\"\ncrash S2\n";
+    std::string expected = "S2 crashed";
+    SUBCASE("an action without a caption") {}
+    SUBCASE("an action with a caption") {
+        script += "say \"Down.\"\n";
+        expected = "goto \"a\"";
+    }
+    session::Workspace workspace(ScriptOf(script));
+    workspace.Narrate();
+    REQUIRE(session::AddToLecture(workspace, {session::NewLectures().size() - 1}).ok());
+    workspace.FinishWork();
+    const std::string& text = workspace.run().script().source_text;
+    INFO(text);
+    CHECK(workspace.run().narration().text.english() == "Elected.");
+    CHECK(text.find(expected) != text.npos);
+}
+
+TEST_CASE("authoring: an action after the last text of a scenario gets a slide") {
+    for (const std::string id :
+         {"bug-equal-timeouts", "figure-8", "replication", "omitted-rules"}) {
+        session::Workspace workspace(session::LoadScript(id).value());
+        workspace.Narrate();
+        workspace.run().GoToPage(workspace.run().narration().page_count);
+        for (const char* line : {"crash S3", "run 1s"}) {
+            workspace.Apply(views::RunCommandText{line});
+            workspace.FinishWork();
+        }
+        REQUIRE(session::AddToLecture(workspace, {session::NewLectures().size() - 1}).ok());
+        workspace.FinishWork();
+        const std::string& text = workspace.run().script().source_text;
+        INFO(text);
+        CHECK(text.find("crashed", text.rfind("crash S3")) != text.npos);
+        CHECK_FALSE(raft::sim::CheckScript(workspace.run().script().script));
+    }
+}
+
+TEST_CASE("authoring: a changed script that rewinds is not added without its later steps") {
+    session::Workspace workspace(session::LoadScript("figure-8").value());
+    workspace.Narrate();
+    workspace.run().GoToPage(1);
+    workspace.Apply(views::RunCommandText{"break count-old-terms"});
+    CHECK_FALSE(session::AddToLecture(workspace, {}).ok());
+    workspace.run().GoToPage(SIZE_MAX);
+    CHECK(session::AddToLecture(workspace, {}).ok());
+}
+
+TEST_CASE("authoring: an added what-if begins before its action, and ends in the same state") {
+    for (const std::string id : {"lecture-1", "lecture-2"}) {
+        const session::LoadedScript lecture = session::LoadBuiltin(id).value();
+        int added_count = 0;
+        for (std::size_t page = 2; page < 34; page += 3) {
+            session::Workspace workspace(lecture);
+            workspace.Narrate();
+            workspace.run().GoToPage(page);
+            workspace.Apply(views::RunCommandText{"crash S2"});
+            if (!workspace.run().lesson().has_left_page() || !workspace.run().has_actions())
+                continue;
+            workspace.Apply(views::RunCommandText{"run 400ms"});
+            workspace.FinishWork();
+            const auto situation = DescribeSituation(workspace.run().cluster());
+            REQUIRE(session::AddToLecture(workspace, {session::NewLectures().size() - 1}).ok());
+            workspace.FinishWork();
+            INFO(workspace.run().script().source_text);
+            CHECK(workspace.run().cluster().server(raft::NodeId{2}).up());
+            workspace.run().GoToPage(workspace.run().narration().page_count);
+            CHECK_FALSE(workspace.run().cluster().server(raft::NodeId{2}).up());
+            CHECK(DescribeSituation(workspace.run().cluster()) == situation);
+            added_count += 1;
+        }
+        CHECK(added_count > 3);
+    }
+}
+
+TEST_CASE("authoring: a rewording covers a step's question, and can add its answer") {
+    session::Workspace workspace(ScriptOf(
+        "cluster 3\nsay \"Look.\"\nask \"Who?\"\nchoice \"A\" right\nchoice \"B\" wrong\n"));
+    workspace.Narrate();
+    views::UiState ui;
+    InputDriver driver{workspace, ui};
+    for (const char* text : {"Menu", "Addacaption", "Editthisstep", "Question"})
+        Click(driver, text);
+    CHECK(FindFrameText("Replace").has_value());
+    for (const char* text : {"Caption", "Addacaptionafter"}) Click(driver, text);
+    driver.Type("Because.");
+    Click(driver, "Addhere");
+    CHECK(workspace.run().script().source_text.ends_with("wrong\nsay \"Because.\"\n"));
 }
 
 TEST_CASE("scenarios: typing searches at once, and an exact title opens that scenario") {

@@ -464,6 +464,16 @@ Result<ScriptInLines> EditableLines(const Run& run) {
 
 // ---- Editing ----
 
+// Returns the file in which the side run of a built-in scenario has been saved, or null. An edit
+// continues that file, since the scenario has none.
+const UserFile* FileOfSideRun(const Workspace& workspace) {
+    const Work& work = workspace.saved_work();
+    const LessonPlayer& lesson = work.run().lesson();
+    const bool has_file =
+        lesson.IsDemonstration() && lesson.has_left_page() && !work.file().path.empty();
+    return has_file ? &work.file() : nullptr;
+}
+
 bool DeletesPage(const views::EditStep& edit) {
     return edit.kind == views::EditStep::Kind::kDelete && edit.commands.empty();
 }
@@ -1035,12 +1045,30 @@ struct ReplayPage {
     ScriptLines first_lines{};  // Its own title and the author's annotations, if any.
 };
 
-// Returns a page for each stop of the current branch, and for its end.
-std::vector<ReplayPage> PagesOfStops(sim::History& history) {
+// Returns the pages with which a replay of `run` begins: the captions on its current branch. A
+// what-if on a slide begins with the state at the last of them instead.
+std::vector<ReplayPage> OpeningPages(Run& run) {
+    sim::History& history = run.history();
+    std::vector<ReplayPage> pages;
+    for (const sim::HistoryAction* const action : ActionsTo(history, EndOfRun(history))) {
+        if (const auto* const say = action->command.As<sim::Say>())
+            pages.push_back({action->position_after, say->text});
+    }
+    if (!run.lesson().has_left_page()) return pages;
+    if (pages.empty() || run.lesson().IsDemonstration()) return {};
+    // The start of the side run would not do, because the user may have branched before it.
+    const sim::Position start = pages.back().position;
+    return {{start, DescribeSituation(history.At({history.branch(), start}))}};
+}
+
+// Adds to `pages` one for each later stop of the current branch, and one for its end.
+std::vector<ReplayPage> WithPagesOfStops(sim::History& history, std::vector<ReplayPage> pages) {
     const sim::HistoryCursor end = EndOfRun(history);
     const sim::Cluster last_state = history.At(end);
-    std::vector<ReplayPage> pages;
-    for (const SummaryStop& stop : SummaryStopsOf(history, 0, last_state.last_event()))
+    const sim::EventId last_told_event =
+        pages.empty() ? 0 : history.At({end.branch, pages.back().position}).last_event();
+    for (const SummaryStop& stop :
+         SummaryStopsOf(history, last_told_event, last_state.last_event()))
         pages.push_back({stop.position, stop.step.text, stop.step.mark});
     if (pages.empty() || pages.back().position < end.position)
         pages.push_back({.caption = DescribeSituation(last_state)});
@@ -1065,6 +1093,11 @@ std::vector<ReplayPage> PagesOfPanels(const std::vector<views::FigureMoment>& pa
 ScriptLines CaptionedReplay(Run& run, const std::vector<ReplayPage>& pages) {
     // The history does not record how the cluster is drawn.
     ScriptLines style_lines = SplitLines(StyleLinesHere(run));
+    // A slide may leave out the parts of which the captions of its what-if tell.
+    if (run.script().kind == RunKind::kLecture) {
+        std::erase_if(style_lines,
+                      [](const std::string& line) { return CommandIn(line).Is<sim::Show>(); });
+    }
     const auto hidden_servers = FigureSettingsHere(run, raft::Language::kEnglish).hidden_servers;
     const sim::HistoryCursor end{run.history().branch(), pages.back().position};
     std::vector<sim::Position> positions(pages.size());
@@ -1108,9 +1141,79 @@ Result<ScriptLines> AllExamplesOf(const LoadedScript& slides) {
     return lines;
 }
 
-// Returns whether `run` is a side run of a built-in scenario, whose texts do not tell of it.
-bool HasLeftDemonstration(const Run& run) {
-    return run.lesson().IsDemonstration() && run.lesson().has_left_page();
+// Adds pages for the actions that follow the last page of `lines`, such as those of a saved
+// what-if. Does nothing if the script fails, or goes back beyond that page.
+void CaptionLastActions(ScriptLines& lines) {
+    constexpr sim::EventId kEventsMax = 1'000'000;
+    const auto ends_page = [](const std::string& line) {
+        return CommandIn(line).Is<sim::Say, sim::Question, sim::Choice>();
+    };
+    const auto untold = std::find_if(lines.rbegin(), lines.rend(), ends_page).base();
+    const auto is_action = [](const std::string& line) { return IsAction(CommandIn(line)); };
+    if (std::none_of(untold, lines.end(), is_action)) return;
+    const auto parsed = sim::ParseScript(JoinLines(lines));
+    const auto* const script = std::get_if<sim::Script>(&parsed);
+    if (script == nullptr) return;
+    sim::History history;
+    sim::HistoryCursor last_page;
+    auto restart_count = history.restart_count();
+    for (sim::ScriptRunner runner(*script); !runner.finished(history);) {
+        const bool is_told =
+            runner.NextCommand(history) != nullptr &&
+            script->lines[runner.next_line_index(history)].line_number <= untold - lines.begin();
+        runner.StepOne(history);
+        history.ClearEvents();
+        if (runner.problem() || history.total_work() > kEventsMax) return;
+        if (!is_told) continue;
+        last_page = {history.OwnerOf(history.cursor()), history.position()};
+        restart_count = history.restart_count();
+    }
+    if (restart_count != history.restart_count() ||
+        std::ranges::count(history.PathTo(history.branch()), last_page.branch) == 0 ||
+        history.EndPositionOn(last_page.branch, history.branch()) < last_page.position)
+        return;
+    const std::vector<ReplayPage> pages = WithPagesOfStops(history, {{last_page.position}});
+    lines.erase(untold, lines.end());
+    for (std::size_t i = 1; i < pages.size(); ++i) {
+        const ReplayPage& page = pages[i];
+        for (std::string& line :
+             ScriptTo(history, {history.branch(), page.position}, {}, pages[i - 1].position)) {
+            if (!CommandIn(line).Is<sim::SetBookmark>()) lines.push_back(std::move(line));
+        }
+        if (page.mark) lines.push_back(sim::Print(*page.mark));
+        lines.push_back(sim::Print(sim::Say{page.caption}));
+    }
+}
+
+// Returns the lines of `run` with a page for each of its script's texts, or else of its main
+// events. The texts do not tell of a side run.
+Result<ScriptLines> LinesWithPages(const Run& run, const std::vector<ReplayPage>& edited_pages) {
+    const sim::Script script = OriginalOf(run.script()).script;
+    const bool has_texts =
+        !run.lesson().has_left_page() && CountLines<sim::Say, sim::Question>(script) > 0;
+    if ((has_texts && IsLinear(script)) || run.document().starts_from_cluster_copy()) {
+        auto written = RunInLines(run, KeptBranches::kCurrent);
+        if (!written.ok()) return Error{written.error()};
+        std::erase_if(written.value().lines,
+                      [](const std::string& line) { return line.starts_with('#'); });
+        return written.value().lines;
+    }
+    // A script that jumps cannot be written from its run.
+    if (has_texts && !run.has_actions() && script.scenes.empty() &&
+        CountLines<sim::Task, sim::ActionPrompt, sim::PlayAsServer>(script) == 0) {
+        ScriptLines lines;
+        for (const sim::Script::Line& line : script.lines) lines.push_back(line.text);
+        return lines;
+    }
+    if (has_texts && run.narration().page < run.narration().page_count) {
+        return Error{
+            _("This script has several clusters, branches or tasks, so only the run on screen can "
+              "be added. Go to its last step first.")};
+    }
+    const auto copy = run.CopyForSaving();
+    return CaptionedReplay(*copy, edited_pages.empty()
+                                      ? WithPagesOfStops(copy->history(), OpeningPages(*copy))
+                                      : edited_pages);
 }
 
 // A scenario's `show disks` adds the disks, but a slide would draw nothing else.
@@ -1122,12 +1225,9 @@ void ShowWholeCluster(ScriptLines& lines) {
         if (show == nullptr || std::ranges::count(show->parts, kRing) > 0 ||
             std::ranges::count(show->parts, kLogs) > 0)
             continue;
-        // Beside the logs, the table of a disk would omit the term and the vote.
-        const bool has_disks = std::ranges::count(show->parts, kDisks) > 0;
         sim::Show whole = *show;
         for (const sim::ScreenPart part :
              {kRing, kLogs, kLinks, kVotes, kTerms, kCommit, kClients}) {
-            if (has_disks && (part == kLogs || part == kCommit)) continue;
             if (std::ranges::count(whole.parts, part) == 0) whole.parts.push_back(part);
         }
         line = sim::Print(whole);
@@ -1139,26 +1239,14 @@ void ShowWholeCluster(ScriptLines& lines) {
 Result<ScriptLines> RunAsExample(const Run& run, const raft::LocalizedText& title,
                                  const std::vector<views::FigureMoment>& edited_summary) {
     const LoadedScript original = OriginalOf(run.script());
-    const bool has_slides = run.script().kind == RunKind::kLecture;
+    const bool has_slides = run.script().kind == RunKind::kLecture && !run.lesson().has_left_page();
     if (has_slides && !IsLinear(original.script)) return AllExamplesOf(original);
-    ScriptLines lines;
-    if (run.lesson().IsDemonstration() && !run.has_actions() && !IsLinear(original.script) &&
-        original.script.scenes.empty()) {
-        // A script that jumps cannot be written from its run.
-        for (const sim::Script::Line& line : original.script.lines) lines.push_back(line.text);
-    } else if ((CountLines<sim::Say, sim::Question>(original.script) > 0 &&
-                !HasLeftDemonstration(run)) ||
-               run.document().starts_from_cluster_copy()) {
-        const auto script = RunInLines(run, KeptBranches::kCurrent);
-        if (!script.ok()) return Error{script.error()};
-        lines = script.value().lines;
-        std::erase_if(lines, [](const std::string& line) { return line.starts_with('#'); });
-    } else {
-        const auto copy = run.CopyForSaving();
-        lines =
-            CaptionedReplay(*copy, edited_summary.empty() ? PagesOfStops(copy->history())
-                                                          : PagesOfPanels(edited_summary, title));
-    }
+    auto paged = LinesWithPages(run, PagesOfPanels(edited_summary, title));
+    if (!paged.ok()) return paged;
+    ScriptLines lines = std::move(paged.value());
+    // What follows the last text of a built-in scenario only checks that text.
+    if (!has_slides && (run.has_actions() || !run.lesson().IsDemonstration()))
+        CaptionLastActions(lines);
     if (run.script().kind == RunKind::kScenario) ShowWholeCluster(lines);
     const auto first_page = std::ranges::find_if(lines, [](const std::string& line) {
         const sim::Command command = CommandIn(line);
@@ -1398,9 +1486,10 @@ Result<EditEffects> EditStep(Workspace& workspace, const views::EditStep& edit) 
         (rewritten && OmitsAnything(run.script().source_text, source.script().source_text, {})) ||
         (!script.page_start_index &&
          LosesLines(run, OriginalOf(run.script()).source_text, JoinLines(script.lines)));
+    const UserFile* const side_file = FileOfSideRun(workspace);
     // Undo ends with the window, so it must not be the only way to branches or answers.
-    if (drops_branches || work.run().has_given_answers()) {
-        UserFile& file = edited.value().user_file = work.file();
+    if (drops_branches || work.run().has_given_answers() || side_file != nullptr) {
+        UserFile& file = edited.value().user_file = side_file != nullptr ? *side_file : work.file();
         file.may_have_more = file.may_have_more || may_lack_lines;
         workspace.NarrateLaterScripts();
         workspace.Open(std::move(edited.value()), Placement::kInPlace, page);
