@@ -442,6 +442,71 @@ TEST_CASE("places: a what-if on a slide is work of its own, and the lecture stay
     CHECK(program.run().history().Find("what-if"));
 }
 
+TEST_CASE("places: a what-if on a slide can be added to the lecture that it came from") {
+    Program program;
+    program.folder.Write("own.raft", "cluster 3\nrun 1s\nslide \"One\"\nsay \"First.\"\n");
+    program.Do(views::OpenScenario{"own.raft"});
+    SUBCASE("at the slide") {}
+    SUBCASE("before the slide") {
+        program.Do(views::RunCommandText{"goto 500ms"});
+    }
+    program.Do(views::RunCommandText{"crash S2"});
+    REQUIRE(program.run().lesson().has_left_page());
+    program.Search("Add to a lecture");
+    program.Click("Add to the lecture");
+    const std::string& text = program.run().script().source_text;
+    INFO(text);
+    CHECK(text.find("S2 crashed") != text.npos);
+    CHECK(text.find("First.") < text.find("S2 crashed"));
+}
+
+TEST_CASE("places: a saved side run of a scenario keeps its file when it gets a caption") {
+    Program program;
+    program.Do(views::OpenScenario{"replication"});
+    program.Do(views::RunCommandText{"crash S2"});
+    program.driver->PressWith(ImGuiKey_LeftCtrl, ImGuiKey_S);
+    program.Settle();
+    program.Press(ImGuiKey_Enter);
+    const std::string path = program.workspace->work().file().path;
+    REQUIRE_FALSE(path.empty());
+    const views::EditStep edit{views::EditStep::Kind::kAdd,
+                               {raft::sim::Say{raft::LocalizedText("Down.")}}};
+    REQUIRE(session::EditStep(*program.workspace, edit).ok());
+    program.Settle();
+    CHECK(program.workspace->work().file().path == path);
+}
+
+TEST_CASE("places: a lecture resumes as slides, and the palette exports those") {
+    Program program;
+    program.Do(views::OpenScenario{"lecture-1"});
+    program.Do(views::GoToSlide{5});
+    program.ui.in_present_mode = false;
+    program.ui.Open(Page::kStart);
+    program.Settle();
+    program.Click("Resume");
+    CHECK(program.ui.in_present_mode);
+    program.Search("export");
+    CHECK(program.ui.IsOpen(views::Dialog::kExport));
+}
+
+TEST_CASE("places: the timeline counts the links that were cut at one instant") {
+    Program program;
+    program.Do(views::RunCommandText{"run 1s"});
+    for (const char* line : {"cut S1 -> S2", "cut S2 -> S1", "cut S1 S3"})
+        program.Do(views::RunCommandText{line});
+    CHECK(FindFrameText("cut2links").has_value());
+}
+
+TEST_CASE("places: a server's menu ends with its page of a lesson") {
+    Program program;
+    program.Do(views::OpenScenario{"lesson-01-leader-election"});
+    program.ui.menu_target = {views::TargetKind::kServer, 0};
+    program.Settle();
+    REQUIRE(program.ui.menu_popup_opened);
+    program.Do(views::NarratorRequest{});
+    CHECK_FALSE(program.ui.menu_popup_opened);
+}
+
 TEST_CASE("places: an empty lecture has only the examples that are added to it") {
     Program program;
     program.ui.Open(Page::kStart);
