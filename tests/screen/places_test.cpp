@@ -458,6 +458,7 @@ TEST_CASE("places: a what-if on a slide can be added to the lecture that it came
     INFO(text);
     CHECK(text.find("S2 crashed") != text.npos);
     CHECK(text.find("First.") < text.find("S2 crashed"));
+    CHECK(program.run().script().title.english() == "own");
 }
 
 TEST_CASE("places: a saved side run of a scenario keeps its file when it gets a caption") {

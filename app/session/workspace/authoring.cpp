@@ -946,6 +946,11 @@ LectureInLines SplitLecture(const LoadedScript& lecture) {
         return line != lines.end() && CommandIn(*line).Is<sim::SetSeed>();
     };
     LectureInLines result{{lines.begin(), header_end}};
+    // A title that is only the file's name would not survive an edit.
+    if (std::ranges::none_of(result.preamble, IsTitleField)) {
+        const ScriptLines title = SplitLines(raft::course::HeaderComments("title", lecture.title));
+        result.preamble.insert(result.preamble.begin(), title.begin(), title.end());
+    }
     ScriptLines* part = &result.preamble;
     std::string seed_line = sim::Print(sim::SetSeed{sim::Cluster().seed()});
     const auto slides_before = [&](ScriptLines::const_iterator line) {
