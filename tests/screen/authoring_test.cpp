@@ -194,8 +194,7 @@ TEST_CASE("authoring: a script that rewinds is added with its captions and its l
 }
 
 TEST_CASE("authoring: an action after the last text of a scenario gets a slide") {
-    for (const std::string id :
-         {"bug-equal-timeouts", "figure-8", "replication", "omitted-rules"}) {
+    for (const std::string id : {"bug-equal-timeouts", "replication"}) {
         session::Workspace workspace(session::LoadScript(id).value());
         workspace.Narrate();
         workspace.run().GoToPage(workspace.run().narration().page_count);
@@ -212,14 +211,23 @@ TEST_CASE("authoring: an action after the last text of a scenario gets a slide")
     }
 }
 
-TEST_CASE("authoring: a changed script that rewinds is not added without its later steps") {
+TEST_CASE("authoring: a changed script that rewinds is added only after Start over") {
     session::Workspace workspace(session::LoadScript("figure-8").value());
     workspace.Narrate();
     workspace.run().GoToPage(1);
+    const std::size_t page_count = workspace.run().narration().page_count;
     workspace.Apply(views::RunCommandText{"break count-old-terms"});
     CHECK_FALSE(session::AddToLecture(workspace, {}).ok());
-    workspace.run().GoToPage(SIZE_MAX);
-    CHECK(session::AddToLecture(workspace, {}).ok());
+    for (std::size_t i = 0; i < 3 * page_count; ++i) {
+        workspace.Apply(views::NarratorRequest{});
+        workspace.FinishWork();
+    }
+    CHECK_FALSE(session::AddToLecture(workspace, {}).ok());
+    workspace.Apply(views::Restart{});
+    workspace.FinishWork();
+    REQUIRE(session::AddToLecture(workspace, {session::NewLectures().size() - 1}).ok());
+    workspace.FinishWork();
+    CHECK(workspace.run().narration().page_count == page_count);
 }
 
 TEST_CASE("authoring: an added what-if begins before its action, and ends in the same state") {

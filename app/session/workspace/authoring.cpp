@@ -1050,20 +1050,18 @@ struct ReplayPage {
     ScriptLines first_lines{};  // Its own title and the author's annotations, if any.
 };
 
-// Returns the pages with which a replay of `run` begins: the captions on its current branch. A
-// what-if on a slide begins with the state at the last of them instead.
+// Returns the page with which the replay of a what-if on a slide begins: the state at the last
+// caption of its branch. The start of the side run would not do, because the user may have branched
+// before it. Other replays have no such page.
 std::vector<ReplayPage> OpeningPages(Run& run) {
+    if (!run.lesson().has_left_page() || run.lesson().IsDemonstration()) return {};
     sim::History& history = run.history();
-    std::vector<ReplayPage> pages;
+    std::optional<sim::Position> start;
     for (const sim::HistoryAction* const action : ActionsTo(history, EndOfRun(history))) {
-        if (const auto* const say = action->command.As<sim::Say>())
-            pages.push_back({action->position_after, say->text});
+        if (action->command.Is<sim::Say>()) start = action->position_after;
     }
-    if (!run.lesson().has_left_page()) return pages;
-    if (pages.empty() || run.lesson().IsDemonstration()) return {};
-    // The start of the side run would not do, because the user may have branched before it.
-    const sim::Position start = pages.back().position;
-    return {{start, DescribeSituation(history.At({history.branch(), start}))}};
+    if (!start) return {};
+    return {{*start, DescribeSituation(history.At({history.branch(), *start}))}};
 }
 
 // Adds to `pages` one for each later stop of the current branch, and one for its end.
@@ -1190,6 +1188,22 @@ void CaptionLastActions(ScriptLines& lines) {
     }
 }
 
+// For a `script` that is not linear. The current branch of its `run` would lack some of its pages.
+Result<ScriptLines> LinesAsWritten(const Run& run, const sim::Script& script) {
+    if (!script.scenes.empty() ||
+        CountLines<sim::Task, sim::ActionPrompt, sim::PlayAsServer>(script) > 0)
+        return Error{
+            _("A script with tasks or scenes cannot become slides. Stage its run in the sandbox.")};
+    if (run.has_actions()) {
+        return Error{
+            _("This script has several clusters or branches, so it can be added only without your "
+              "actions. Choose Start over first.")};
+    }
+    ScriptLines lines;
+    for (const sim::Script::Line& line : script.lines) lines.push_back(line.text);
+    return lines;
+}
+
 // Returns the lines of `run` with a page for each of its script's texts, or else of its main
 // events. The texts do not tell of a side run.
 Result<ScriptLines> LinesWithPages(const Run& run, const std::vector<ReplayPage>& edited_pages) {
@@ -1203,18 +1217,7 @@ Result<ScriptLines> LinesWithPages(const Run& run, const std::vector<ReplayPage>
                       [](const std::string& line) { return line.starts_with('#'); });
         return written.value().lines;
     }
-    // A script that jumps cannot be written from its run.
-    if (has_texts && !run.has_actions() && script.scenes.empty() &&
-        CountLines<sim::Task, sim::ActionPrompt, sim::PlayAsServer>(script) == 0) {
-        ScriptLines lines;
-        for (const sim::Script::Line& line : script.lines) lines.push_back(line.text);
-        return lines;
-    }
-    if (has_texts && run.narration().page < run.narration().page_count) {
-        return Error{
-            _("This script has several clusters, branches or tasks, so only the run on screen can "
-              "be added. Go to its last step first.")};
-    }
+    if (has_texts) return LinesAsWritten(run, script);
     const auto copy = run.CopyForSaving();
     return CaptionedReplay(*copy, edited_pages.empty()
                                       ? WithPagesOfStops(copy->history(), OpeningPages(*copy))
