@@ -13,6 +13,9 @@ const kFormField = '.form :is([type=text], [type=search])';
 const kFormChoice = '.form :is([type=radio], [type=checkbox])';
 let isClosingDialog = false;
 let heldSlider = null;
+// Where a finger touched a form's slider, and its value before. Chromium moves the thumb at once,
+// even if the finger goes on to scroll, so the program is not told until it drags or lifts.
+let sliderTouch = null;
 
 // Identifies an element among its siblings, or is undefined if only its position does.
 const keyOf = element =>
@@ -267,18 +270,27 @@ document.addEventListener('submit', event => {
   field.select();
 });
 document.addEventListener('input', ({target}) => {
-  if (!target.dataset.key) return;
+  if (!target.dataset.key || sliderTouch) return;
   operate(target.dataset.key, target.value + (target === heldSlider && target.closest('.form') ? ' held' : ''));
   if (!target.matches(kFormChoice)) return;
   // The frame that takes the input still shows the old choice.
   for (const keepsHtml of [true, false]) draw({keepsHtml});
   resetChoices();
 });
-document.addEventListener('pointerdown', ({target}) => { heldSlider = target.type === 'range' ? target : null; });
+document.addEventListener('pointerdown', ({target, pointerType, x, y}) => {
+  heldSlider = target.type === 'range' ? target : null;
+  sliderTouch = pointerType === 'touch' && heldSlider?.closest('.form') ? {x, y, value: target.value} : null;
+});
+document.addEventListener('pointermove', ({x, y}) => {
+  const kDragMin = 16;  // CSS pixels.
+  if (sliderTouch && Math.abs(x - sliderTouch.x) > Math.max(kDragMin, Math.abs(y - sliderTouch.y)))
+    sliderTouch = null;
+});
 for (const type of ['pointerup', 'pointercancel']) {
   document.addEventListener(type, () => {
-    if (heldSlider?.closest('.form')) operate(heldSlider.dataset.key, heldSlider.value);
-    heldSlider = null;
+    if (sliderTouch && type === 'pointercancel') heldSlider.value = sliderTouch.value;
+    else if (heldSlider?.closest('.form')) operate(heldSlider.dataset.key, heldSlider.value);
+    heldSlider = sliderTouch = null;
   });
 }
 document.addEventListener('keydown', event => {

@@ -433,6 +433,43 @@ if (name === 'chromium') {
     }
   });
 
+  testAll('a finger that scrolls from a slider leaves it alone; a drag and a tap move it', async () => {
+    const touch = (type, ...touchPoints) => browser.devtools('Input.dispatchTouchEvent', {type, touchPoints});
+    const value = () => run(() => document.querySelector('.form [type=range]').ariaValueText);
+    // `along` is a fraction of the slider's width.
+    const swipe = async (along, right, down) => {
+      const [x, y] = await run(fraction => {
+        const slider = document.querySelector('.form [type=range]');
+        slider.scrollIntoView({block: 'center'});
+        const box = slider.getBoundingClientRect();
+        return [box.x + fraction * box.width, box.y + box.height / 2];
+      }, along);
+      await touch('touchStart', {x, y});
+      for (let i = 1; i <= 5; ++i) await touch('touchMove', {x: x + right * i / 5, y: y + down * i / 5});
+      await touch('touchEnd');
+      await waitForIdle();
+    };
+    try {
+      await browser.devtools('Emulation.setDeviceMetricsOverride',
+                             {width: 390, height: 844, deviceScaleFactor: 1, mobile: true});
+      await browser.devtools('Emulation.setTouchEmulationEnabled', {enabled: true});
+      await visit('#replication', {size: null, still: true});
+      await palette('Options');
+      const first = await until('a slider', value);
+      await swipe(0.9, 0, 0);
+      const tapped = await value();
+      assert.notEqual(tapped, first);
+      await swipe(0.9, -100, 0);
+      const dragged = await value();
+      assert.notEqual(dragged, tapped);
+      await swipe(0.9, 0, -120);
+      assert.equal(await value(), dragged);
+    } finally {
+      await browser.devtools('Emulation.setTouchEmulationEnabled', {enabled: false});
+      await browser.devtools('Emulation.clearDeviceMetricsOverride');
+    }
+  });
+
   testAll("a lesson's main button is in sight sideways and before a class; tables and Size fit a phone", async () => {
     const resize = (width, height) => browser.devtools(
         'Emulation.setDeviceMetricsOverride', {width, height, deviceScaleFactor: 1, mobile: true});
