@@ -66,7 +66,7 @@ TEST_CASE("summary: the copies of a configuration of an earlier term are not cou
         TranscriptOf(SummaryOf("crash S1; timeout S2; run 200ms", setup), Language::kEnglish);
     INFO(text);
     CHECK(text.find("committed the joint configuration") != text.npos);
-    CHECK(text.find("new voters}") == text.npos);
+    CHECK(text.find("new voters") == text.npos);
 }
 
 TEST_CASE("summary: the transcripts of the ordinary demonstrations") {
