@@ -23,6 +23,10 @@ constexpr std::size_t kTermsMax = 48;
 constexpr std::ptrdiff_t kTermSpansMax = 20'000;
 // Dragging by this many pixels scrolls by one term.
 constexpr float kTermDragStep = 48;
+// A step ends at the very instant of a timeout or a vote. So that its result can be seen, the
+// current instant lasts for a fraction of a microsecond, which is this many pixels wide.
+constexpr double kInstantMicros = 0.25;
+constexpr float kInstantWidth = 26;
 
 struct TermLeader {
     std::size_t slot = 0;  // S1 is 0.
@@ -177,16 +181,19 @@ class TermStrip {
         return view_.translator.Say(text, placeholders);
     }
 
+    [[nodiscard]] double Now() const { return static_cast<double>(view_.app_state.history.now()); }
     [[nodiscard]] Block BlockOf(std::size_t i) const {
         const TermRecord& term = *terms_[i];
-        const Micros to =
-            i + 1 < terms_.size() ? terms_[i + 1]->first_band.at : view_.app_state.history.now();
-        return {.first = i,
-                .last = i,
-                .from = static_cast<double>(term.first_band.at),
-                .elected_at = static_cast<double>(
-                    term.leaders.empty() ? to : std::min(term.leaders[0].election_band.at, to)),
-                .to = static_cast<double>(to)};
+        const double to = i + 1 < terms_.size() ? static_cast<double>(terms_[i + 1]->first_band.at)
+                                                : Now() + kInstantMicros;
+        return {
+            .first = i,
+            .last = i,
+            .from = static_cast<double>(term.first_band.at),
+            .elected_at = term.leaders.empty()
+                              ? to
+                              : std::min(static_cast<double>(term.leaders[0].election_band.at), to),
+            .to = to};
     }
     // Returns whether `block` is term 0, the time before the first election.
     [[nodiscard]] bool IsTermZero(const Block& block) const {
@@ -236,7 +243,7 @@ class TermStrip {
     // Lays out all terms to scale, merging those that share a few pixels.
     void LayOutAll() {
         const auto from = static_cast<double>(terms_.front()->first_band.at);
-        const auto to = static_cast<double>(view_.app_state.history.now());
+        const double to = Now() + kInstantMicros;
         micros_per_pixel_ = (to - from) / std::max(1.0F, strip_.width());
         const double min_duration = 4 * std::max(micros_per_pixel_, 1e-9);
         for (std::size_t i = 0; i < terms_.size(); ++i) {
@@ -252,7 +259,7 @@ class TermStrip {
                 blocks_.push_back(block);
             }
         }
-        knots_ = {{from, strip_.min.x}, {std::max(to, from + 1), strip_.max.x}};
+        knots_ = {{from, strip_.min.x}, {to, strip_.max.x}};
     }
 
     // Lays out the latest terms that fit, each at a readable width and longer ones wider.
@@ -286,6 +293,8 @@ class TermStrip {
         for (const Part& part : parts) {
             x += part.min_width * shrink_factor +
                  (total_weight > 0 ? spare_width * part.weight / total_weight : 0);
+            if (knots_.back().at < Now() && Now() < part.to)
+                knots_.push_back({Now(), std::max(knots_.back().x, x - Px(kInstantWidth))});
             knots_.push_back({part.to, x});
         }
     }
@@ -619,6 +628,8 @@ class TermStrip {
                 visible.back() = {visible.back().start_time, span.end_time, span.role, span.term};
             }
         }
+        if (!visible.empty() && visible.back().end_time == Now())
+            visible.back().end_time = blocks_.back().to;
         return visible;
     }
 

@@ -106,6 +106,17 @@ TEST_CASE("terms: an isolated server stays in its old term") {
     CHECK(other.back() != "1");
 }
 
+TEST_CASE("terms: a term is shown at the instant at which a server enters it") {
+    HeadlessScreen screen;
+    Show(screen, std::string(kElected) + "timeout S2\n");
+    CHECK(screen.ShowsTextOnStage("term 2"));
+    CHECK(std::ranges::count(RowOf(screen, "S2"), "2") == 1);
+    CHECK(std::ranges::count(RowOf(screen, "S3"), "2") == 0);
+    screen.Play("run until S3 term 2\n");
+    screen.Frame();
+    CHECK(std::ranges::count(RowOf(screen, "S3"), "2") == 1);
+}
+
 TEST_CASE("terms: only the past of the current branch is shown") {
     HeadlessScreen screen;
     Show(screen,
