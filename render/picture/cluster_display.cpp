@@ -36,6 +36,29 @@ std::string ServerRanges(const View& view, const std::vector<raft::NodeId>& ids)
     return text;
 }
 
+// Limits the searches for an earlier configuration, which run in every frame.
+constexpr raft::Index kConfigurationScanMax = 200;
+
+// Returns whether a later change is known to replace the voters of `configuration`. Of the logs
+// that have it, the one with the latest change decides, so that an entry has the same name on every
+// server and in every message.
+bool IsOldConfiguration(const View& view, const raft::Configuration& configuration) {
+    raft::Index deciding_index = 0;
+    bool is_old = false;
+    for (const raft::sim::Server& server : view.cluster.servers()) {
+        const raft::Node& node = server.node();
+        const raft::Index latest = node.latest_configuration_index();
+        if (latest <= deciding_index) continue;
+        for (raft::Index i = latest; i > 0 && latest - i < kConfigurationScanMax; --i) {
+            if (node.ConfigurationAsOf(i) != configuration) continue;
+            deciding_index = latest;
+            is_old = node.ConfigurationAsOf(latest).voters != configuration.voters;
+            break;
+        }
+    }
+    return is_old;
+}
+
 // Names a configuration entry as the paper does (§6), unless it `is_for_learners` alone.
 void NameConfiguration(const View& view, const raft::Configuration& configuration,
                        bool is_for_learners, EntryCell& cell) {
@@ -53,16 +76,17 @@ void NameConfiguration(const View& view, const raft::Configuration& configuratio
             cell.label = voters + " + " + cell.label;
         return;
     }
-    // After a few single-server changes, the old configurations would all be called C_new.
+    // After a few single-server changes, the old configurations would all be called C_old.
     const bool is_named = view.cluster.options().node.membership_method == raft::Membership::kJoint;
-    cell.short_label = is_named ? "C_new" : voters;
-    cell.label = is_named ? "C_new " + voters : raft::PrintSet(configuration.voters);
+    const std::string name = IsOldConfiguration(view, configuration) ? "C_old" : "C_new";
+    cell.short_label = is_named ? name : voters;
+    cell.label = is_named ? name + " " + voters : raft::PrintSet(configuration.voters);
 }
 
 // Returns whether the configuration entry at `index` is known to change the voters.
 bool ChangesVoters(const raft::Log& log, raft::Index index) {
-    constexpr raft::Index kScannedMax = 200;  // The search runs in every frame.
-    for (raft::Index i = index - 1; i >= log.first_index() && index - i < kScannedMax; --i) {
+    for (raft::Index i = index - 1; i >= log.first_index() && index - i < kConfigurationScanMax;
+         --i) {
         if (const raft::Configuration* const previous = log.At(i).configuration())
             return previous->joint() || previous->voters != log.At(index).configuration()->voters;
     }

@@ -834,6 +834,27 @@ TEST_CASE("ring: entries in flight show their terms and commands, as in the logs
     }
 }
 
+TEST_CASE("logs: a configuration is called C_new until a log that has it replaces it") {
+    // Returns the names of S2's configurations, if S1 has `entries` after the first of them.
+    const auto names_with = [](const std::string& entries) {
+        HeadlessScreen screen;
+        screen.Play(
+            "cluster 3\ngiven S2 term 1 log [1:config{S1 S2} 1:config{S1 S2 S3}]\n"
+            "given S1 term 2 log [1:config{S1 S2} " +
+            entries + "]\n");
+        std::string names;
+        RecordingCanvas paper;
+        screen.DrawOn(paper, [&](const View& view) {
+            const raft::Node& node = view.cluster.server(raft::NodeId{2}).node();
+            names = CellOf(view, node, 1).short_label + " " + CellOf(view, node, 2).short_label;
+        });
+        return names;
+    };
+    CHECK(names_with("") == "C_old C_new");
+    CHECK(names_with("2:x=1 2:config{S1 S2}->{S1}") == "C_old C_new");
+    CHECK(names_with("1:config{S1 S2 S3} 2:config{S1 S2 S3}->{S1 S3}") == "C_old C_old");
+}
+
 TEST_CASE("ring: old client cards are left out") {
     HeadlessScreen screen;
     Show(screen, "cluster 9\ntimeout S1\nrun until leader\nput x 1\nrun until answered\n");
