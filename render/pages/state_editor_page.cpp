@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "raft/base/text.h"
+#include "raft/sim/cluster/enum_names.h"
 #include "raft/sim/cluster/print.h"
 #include "raft/sim/script/fault_commands.h"
 #include "raft/sim/script/manual_commands.h"
@@ -56,6 +57,34 @@ sim::StateTable ExampleTable() {
     return table;
 }
 
+// Returns `table` as `UiState::state_editor_cells`.
+std::vector<std::string> SavedCellsOf(const sim::StateTable& table) {
+    if (table == ExampleTable()) return {};
+    std::vector<std::string> cells{table.first_index};
+    for (const sim::TableRow& row : table.rows) {
+        cells.insert(cells.end(), row.cells.begin(), row.cells.end());
+        cells.emplace_back(sim::NameOf(row.role));
+    }
+    return cells;
+}
+
+// The inverse of `SavedCellsOf`. Ignores an incomplete row, and rows beyond the limit.
+sim::StateTable TableOfSavedCells(const std::vector<std::string>& cells) {
+    constexpr std::size_t kCellsPerRow = sim::kTableColumnCount + 1;
+    if (cells.size() <= kCellsPerRow) return ExampleTable();
+    auto next = cells.begin();
+    sim::StateTable table{.first_index = *next++};
+    table.rows.resize(std::min((cells.size() - 1) / kCellsPerRow, sim::kTableRowsMax));
+    for (sim::TableRow& row : table.rows) {
+        for (std::string& cell : row.cells) cell = *next++;
+        for (const raft::Role role : {raft::Role::kCandidate, raft::Role::kLeader}) {
+            if (*next == sim::NameOf(role)) row.role = role;
+        }
+        ++next;
+    }
+    return table;
+}
+
 // A table, and what follows from it.
 struct EditorDraft {
     sim::StateTable table{};
@@ -67,7 +96,7 @@ struct EditorDraft {
 };
 
 struct EditorState {
-    EditorDraft cluster_draft{.table = ExampleTable()};  // Kept while the page is closed.
+    EditorDraft cluster_draft{};  // Kept while the page is closed.
     EditorDraft disk_draft{};
     sim::StateTable on_disk_table{};  // What the disks hold.
     // The commands that turn that into `disk_draft.table`.
@@ -192,6 +221,8 @@ class StateEditorPage {
                 ImGui::GetFrameCount() - 1 ||
             (edits_disks_ && table_.rows.size() != view_.cluster.servers().size());
         is_narrow_ = page.width() < 800 * theme_.scale;
+        if (!draft_.last_parsed_table && !edits_disks_)
+            table_ = TableOfSavedCells(view_.ui.state_editor_cells);
         if (is_opening) Open();
         if (!is_opening && view_.ui.dialogs.empty()) HandleEditorKeys();
         Parse();
@@ -203,6 +234,7 @@ class StateEditorPage {
         if (new_row_ != sim::TableRow()) table_.rows.push_back(new_row_);
         if (pending_table_) Replace(*pending_table_);
         if (adds_third_server_) AddThirdServer();
+        if (!edits_disks_) view_.ui.state_editor_cells = SavedCellsOf(table_);
         if (draft_.last_parsed_table != table_ || is_searching())
             view_.ui.needs_another_frame = true;
     }
@@ -216,6 +248,9 @@ class StateEditorPage {
         } else if (view_.cluster.is_draw_only() &&
                    (table_ == sim::StateTable() || table_ == ExampleTable())) {
             table_ = sim::TableOf(view_.cluster, DisplayNames(view_)).value_or(table_);
+        } else if (view_.cluster.is_draw_only() && !draft_.last_parsed_table) {
+            // The table is from an earlier session, and Undo restores it.
+            Replace(sim::TableOf(view_.cluster, DisplayNames(view_)).value_or(table_));
         }
         ReloadFields({.row = edits_disks_ ? view_.ui.edited_disk_slot : 0});
     }

@@ -214,6 +214,9 @@ struct UiState {
 
     raft::course::StudentProgress progress{};
     std::vector<std::string> lesson_attempt_lines{};  // See `raft::course::CountRestarts`.
+    // The state editor's table: its first index, then the cells and the role of each row. Empty if
+    // it is the initial example.
+    std::vector<std::string> state_editor_cells{};
 
     // The web app's URL, which prefixes shared links; empty: the one configured at build time.
     std::string link_base_url{};

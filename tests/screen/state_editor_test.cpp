@@ -7,6 +7,7 @@
 #include "app/export/export_setup.h"
 #include "app/export/figure.h"
 #include "app/session/scripts/link.h"
+#include "app/session/storage/settings.h"
 #include "app/session/workspace/address.h"
 #include "raft/sim/table/state_table.h"
 #include "render/state/view_kinds.h"
@@ -95,6 +96,28 @@ TEST_CASE("state editor: rows are typed one after another, and run by keyboard")
     CHECK(fixture.LogOf(3) == "1 1 4 4");
     CHECK(fixture.LogOf(5) == "1 2 2");
     CHECK(fixture.workspace.run().playing());
+}
+
+TEST_CASE("state editor: the table survives a restart") {
+    std::string settings;
+    {
+        EditorFixture fixture;
+        fixture.Open();
+        fixture.Click("Clear");
+        fixture.PressWith(ImGuiKey_LeftShift, ImGuiKey_Tab);
+        fixture.Type("P1");
+        fixture.Press(ImGuiKey_Tab, 5);
+        fixture.Press(ImGuiKey_Space, 2);
+        settings = session::SettingsText(fixture.ui);
+    }
+    EditorFixture fixture;
+    CHECK(session::ApplySettings(settings, fixture.ui).empty());
+    fixture.Open();
+    fixture.Click("Copylink");
+    session::OpenLink(fixture.workspace, fixture.ui, clipboard);
+    fixture.Settle();
+    CHECK(FindFrameText("P1Candidate"));
+    CHECK(FindFrameText("P5Follower"));
 }
 
 TEST_CASE("state editor: Tab reaches names and roles, and a link keeps them") {

@@ -213,6 +213,7 @@ Json PreferencesOf(const UiState& ui) {
     settings["class-names"] = ui.uses_classroom_names && !ui.classroom_names_from_scenario;
     ForLengths(ui, [&](const char* key, float value) { settings[key] = value; });
     settings["attempts"] = ui.lesson_attempt_lines;
+    settings["state-editor"] = ui.state_editor_cells;
     settings["links"] = ui.link_base_url;
     settings["figure-width"] = ui.figure_width_mm;
     settings["figure-format"] = ui.figure_extension;
@@ -326,6 +327,7 @@ std::vector<std::string> ApplySettings(const std::string& text, UiState& ui) {
     ForLengths(ui, [&](const char* key, float& value) {
         load_setting(key, NumberWithin(0, kLengthMax), value);
     });
+    load_setting("state-editor", WordList, ui.state_editor_cells);
     load_setting("attempts", WordList, ui.lesson_attempt_lines);
     const auto text_of =
         ParsedBy([](std::string_view id) { return std::optional(std::string(id)); });
