@@ -61,9 +61,9 @@ std::deque<HistoryAction> ActionsAfter(const History& history, const HistoryCurs
     return actions;
 }
 
-// Returns the sentence of the latest round of `run`; empty if it has changed nothing, or has only
+// Returns the caption of the latest round of `run`; empty if it has changed nothing, or has only
 // served generated load. Its events up to `fork_event` are left out, because both runs have them.
-LocalizedText SentenceOfRound(History& run, BranchMilestones& milestones, EventId fork_event) {
+StepCaption CaptionOfRound(History& run, BranchMilestones& milestones, EventId fork_event) {
     const Cluster& cluster = run.cluster();
     if (cluster.rounds().effect() < RoundTracker::Effect::kChange) return {};
     const EventId first_event = cluster.rounds().start(StepSize::kRound).event + 1;
@@ -84,7 +84,16 @@ LocalizedText SentenceOfRound(History& run, BranchMilestones& milestones, EventI
             cluster, StepSize::kRound, find_event,
             {std::ranges::upper_bound(past, fork_event, {}, &RunFact::event), past.end()});
     });
-    return caption ? caption->sentence : LocalizedText();
+    return caption.value_or(StepCaption());
+}
+
+// Returns the sentence of `own`, with that of the `other` run if it is among the details of `own`.
+// Otherwise an event of both runs would seem to be a difference between them.
+LocalizedText SentenceBeside(const StepCaption& own, const StepCaption& other) {
+    const std::string details = ". " + own.details.english();
+    const bool is_shared =
+        !other.sentence.empty() && details.find(". " + other.sentence.english()) != details.npos;
+    return is_shared ? JoinSentences(own.sentence, other.sentence) : own.sentence;
 }
 
 }  // namespace
@@ -364,11 +373,14 @@ bool WhatIfRun::MoveBothAt(Micros at) {
     }
     static_cast<void>(alternative_.TakeFailure());  // As in `RunUntil`.
     const std::array runs{&original_, &alternative_};
+    std::array<StepCaption, 2> captions;
     const auto tell_if_complete = [&](std::size_t i) {
         History& run = *runs[i];
         if (run.cluster().rounds().end() == previous_ends[i] || !IsRoundComplete(run)) return;
-        step_sentences_[i] = SentenceOfRound(
-            run, milestones_[i], alternative_.branches()[alternative_.branch()].fork_event);
+        captions[i] = CaptionOfRound(run, milestones_[i],
+                                     alternative_.branches()[alternative_.branch()].fork_event);
+        step_sentences_ = {SentenceBeside(captions[0], captions[1]),
+                           SentenceBeside(captions[1], captions[0])};
         run.ClearEvents();
     };
     tell_if_complete(0);

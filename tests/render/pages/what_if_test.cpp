@@ -112,6 +112,18 @@ TEST_CASE("what if: rounds that end at the same instant take one step") {
     CHECK(runs.step_sentences()[1].english().starts_with("S3, S4 and S5 voted"));
 }
 
+TEST_CASE("what if: an event of both runs is not told as a difference") {
+    HeadlessScreen screen;
+    screen.Play("cluster 3\nset latency 7ms\ncrash S3\ntimeout S1\nrun 3ms\ntimeout S2\nrun 1ms\n");
+    raft::sim::WhatIfRun runs(screen.history);
+    REQUIRE(runs.Do(raft::sim::Restart{raft::NodeId{3}}).ok());
+    runs.Forward({});
+    while (runs.playing()) runs.Advance(1);
+    const std::string original = runs.step_sentences()[0].english();
+    CHECK(original.starts_with("S2 refused"));
+    CHECK(runs.step_sentences()[1].english() == "S3 voted for S1 in term 1. " + original);
+}
+
 TEST_CASE("what if: a step does not tell what happened before the fork") {
     HeadlessScreen screen;
     screen.Play("cluster 3\nset latency 7ms\ntimeout S1\nstep\n");
