@@ -78,7 +78,7 @@ MsgId WhyQueryIsUnavailable(const View& view, const Intent& query) {
                           : _("this is unavailable during a lesson; use it in the sandbox");
 }
 
-// Returns the command for a write as the screen spells it, such as "x = 3" or "Write x = 3".
+// Returns the command for a write as the screen spells it, such as "x = 3" or "Write x = 3 to S1".
 // Returns any other line as it is.
 std::string WithWriteAsCommand(const View& view, std::string_view line) {
     const std::size_t sign = line.find('=');
@@ -89,9 +89,11 @@ std::string WithWriteAsCommand(const View& view, std::string_view line) {
         left.size() == 2 &&
         (left.front() == "put" || raft::EqualsIgnoreCase(left.front(), "write") ||
          raft::EqualsIgnoreCase(left.front(), view.Say(_("Write", "action bar"))));
-    if ((left.size() != 1 && !has_verb) || right.size() != 1 || left.front().starts_with('#'))
+    const bool has_server = right.size() == 3 && right[1] == "to";
+    if ((left.size() != 1 && !has_verb) || (right.size() != 1 && !has_server) ||
+        left.front().starts_with('#'))
         return std::string(line);
-    return "put " + std::string(left.back()) + " " + std::string(right.front());
+    return "put " + std::string(left.back()) + " " + std::string(raft::Trim(line.substr(sign + 1)));
 }
 
 }  // namespace

@@ -139,7 +139,12 @@ TEST_CASE("HTML: what is opened from Present mode is enlarged, and a tool has no
 
 TEST_CASE("HTML: the palette completes a command, and takes a write as the screen spells it") {
     Reader reader = Sandbox("cluster 3\nrun 1s\n");
-    for (const std::string line : {"x = 3", "x=4", "Write x = 5"}) {
+    const std::pair<std::string, std::string> kCommands[] = {
+        {"x = 3", "put x 3"},
+        {"x=4", "put x 4"},
+        {"Write x = 5", "put x 5"},
+        {"Write x = 7 to S2", "put x 7 to S2"}};
+    for (const auto& [line, command] : kCommands) {
         reader.ui.Open(views::Dialog::kPalette);
         reader.Settle();
         reader.Press("Ask a question", "cras");
@@ -148,7 +153,7 @@ TEST_CASE("HTML: the palette completes a command, and takes a write as the scree
         reader.Press("Ask a question", line);
         reader.Operate("palette entered");
         REQUIRE_FALSE(reader.ui.command_history.empty());
-        CHECK(reader.ui.command_history.back() == std::string("put x ") + line.back());
+        CHECK(reader.ui.command_history.back() == command);
     }
 }
 
