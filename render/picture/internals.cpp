@@ -394,6 +394,7 @@ class InternalsServer {
         return nullptr;
     }
     [[nodiscard]] std::string Role() const {
+        if (!server_.up()) return Say(_("Down"));
         DisplayRole role = DisplayRole::kFollower;
         if (node_.role() == raft::Role::kLeader) role = DisplayRole::kLeader;
         if (node_.role() == raft::Role::kCandidate) role = DisplayRole::kCandidate;
@@ -665,7 +666,7 @@ class InternalsServer {
                 StepEventOf<raft::VotedForSelf>() != nullptr);
 
         const bool omits_leader =
-            node_.leading() != nullptr || node_.role() == raft::Role::kCandidate;
+            !server_.up() || node_.leading() != nullptr || node_.role() == raft::Role::kCandidate;
         add(omits_leader     ? Role()
             : node_.leader() ? Say(_("{role} of {server}"),
                                    {{"role", Role()}, {"server", NameOf(node_.leader())}})
@@ -767,6 +768,7 @@ class InternalsServer {
                 : Say(_("indexes {first} to {last}"), {{"first", Text(ready_.first_apply_index)},
                                                        {"last", Text(ready_.last_apply_index)}}),
             _("none yet"));
+        if (!server_.up()) return card;  // SoftState does not survive a crash.
         card.lines.push_back({.label = "SoftState",
                               .text = Say(_("leader {leader}, role {role}"),
                                           {{"leader", NameOf(node_.leader())}, {"role", Role()}})});

@@ -343,6 +343,8 @@ class RoleMachine {
         // Reserve space for the tokens before the labels.
         const float tokens_width = SlotsOn(role).empty() ? 0 : Px(34);
         for (const RoleTransition transition : transitions) {
+            // These labels have no arrows, so they mean something only as counters or links.
+            if (!view_.style.shows_role_history && !view_.style.shows_controls) break;
             const bool highlighted = last_transition_ == transition;
             const std::string label = BriefOf(transition);
             const TextStyle label_style{InkOf(transition, false), theme_.font_size.tiny,

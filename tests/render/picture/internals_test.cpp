@@ -109,6 +109,7 @@ TEST_CASE("inside: crashed, paused, idle, and a learner") {
         CHECK(screen.ClickButton("###internals-action-3") ==
               Intents{sim::Command{sim::SetBug{raft::Bug::kAnswerBeforeDisk}}});
     }
+    CHECK_FALSE(Screen("cluster 3\ncrash S2\n", 1).ShowsTextOnStage("Follower"));
     CHECK(Screen("cluster 2 learners 1\n", 2).ShowsTextOnStage("Learner, leader unknown"));
 }
 
