@@ -6,6 +6,7 @@
 #include <initializer_list>
 #include <utility>
 
+#include "raft/course/script_pages.h"
 #include "raft/course/what_if_title.h"
 #include "raft/sim/events/rules.h"
 #include "raft/sim/script/history_commands.h"
@@ -392,8 +393,9 @@ std::vector<ActionSpec> ToolActions() {
         PageAction(_("What if…?"), _("Change one action and compare the two runs side by side."),
                    {ImGuiKey_W}, Page::kWhatIf, Action::kWhatIf);
     what_if.disabled_reason = [](const View& view) {
-        return Unless(!view.OnSlide() || view.app_state.narration.slide.bullet_points.empty(),
-                      _("Go to a slide that shows a cluster first."));
+        return Unless(
+            !view.OnSlide() || raft::course::ShowsCurrentCluster(view.app_state.narration.slide),
+            _("Go to a slide that shows a cluster first."));
     };
     // A side run already has its action, and is compared with the run that lacks it.
     what_if.handler = [toggle = what_if.handler](const View& view) {
