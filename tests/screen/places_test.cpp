@@ -477,6 +477,23 @@ TEST_CASE("places: a saved side run of a scenario keeps its file when it gets a 
     CHECK(program.workspace->work().file().path == path);
 }
 
+TEST_CASE("places: an unfinished lesson resumes after another, and a finished one starts over") {
+    const std::string id = "lesson-01-leader-election";
+    for (const bool is_finished : {false, true}) {
+        Program program;
+        program.Do(views::OpenScenario{id});
+        for (int i = 0; i < 3; ++i)
+            program.Do(views::NarratorRequest{views::NarratorRequest::Kind::kNext});
+        const std::size_t page = program.run().narration().page;
+        REQUIRE(page > 1);
+        program.Do(views::OpenScenario{"lesson-00-why-consensus"});
+        if (is_finished) program.ui.progress.completed_ids.insert(id);
+        program.Search(id);
+        CHECK(program.run().script().path_or_id == id);
+        CHECK(program.run().narration().page == (is_finished ? 1 : page));
+    }
+}
+
 TEST_CASE("places: a lecture resumes as slides, and the palette exports those") {
     Program program;
     program.Do(views::OpenScenario{"lecture-1"});

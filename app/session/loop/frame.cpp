@@ -818,6 +818,20 @@ struct Dispatcher {
         std::visit([this](const auto& alternative) { Handle(alternative); }, intent);
     }
 
+    // Returns whether `open` continues a lesson of the course that was begun, and never finished.
+    [[nodiscard]] bool ResumesLesson(const views::OpenScenario& open) const {
+        if (!open.script_text.empty() || !FindScenario(open.path) ||
+            ui.progress.completed_ids.contains(open.path))
+            return false;
+        auto lesson = LoadBuiltin(open.path);
+        if (!lesson.ok() || lesson.value().kind != RunKind::kCourseLesson) return false;
+        const auto attempt = workspace.RestoreAttempt(lesson.value());
+        if (!attempt || lesson.value().homework.page <= 1) return false;
+        // Returning to an attempt that is still open would close the runs above it.
+        const Work* const work = workspace.recent().Find(attempt->id);
+        return !open.is_on_top || work == nullptr || !workspace.IsOpen(work->run().document().id());
+    }
+
     void Open(const views::OpenScenario& open) const {
         const PackagePlayer* const package = platform.package_player;
         const Placement placement = open.is_on_top ? Placement::kOnTop : Placement::kAlone;
@@ -826,6 +840,9 @@ struct Dispatcher {
             OpenLink(workspace, ui,
                      FormatLink({.scenario_id = open.path, .page = open.resume_page}),
                      {.is_for_student = true});
+        } else if (ResumesLesson(open)) {
+            OpenLink(workspace, ui, FormatLink({.scenario_id = open.path}),
+                     {.is_for_student = true, .is_on_top = open.is_on_top});
         } else if (IsLink(open.path)) {
             OpenLink(workspace, ui, open.path,
                      {.is_for_student = package != nullptr,
