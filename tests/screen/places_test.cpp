@@ -1,6 +1,7 @@
 // Tests that whatever is opened from somewhere returns there, also after a restart of the program.
 #include <doctest/doctest.h>
 
+#include <algorithm>
 #include <cmath>
 #include <cstdlib>
 #include <memory>
@@ -651,6 +652,23 @@ TEST_CASE(
 }
 
 // ---- One's own lecture ----
+
+TEST_CASE("own lecture: an example stays selected when its first slide is dropped") {
+    Program program;
+    program.Do(views::OpenScenario{"lecture-1"});
+    const std::vector<std::size_t> starts = app::session::ExampleStarts(program.run().script());
+    const auto start = std::adjacent_find(starts.begin() + 1, starts.end(),
+                                          [](std::size_t a, std::size_t b) { return b > a + 2; });
+    REQUIRE(start != starts.end());
+    program.Do(views::GoToSlide{*start});
+    program.ui.shows_title_slide = false;
+    program.Press(ImGuiKey_G);
+    program.Click("Edit a copy");
+    const std::size_t slide_count = program.run().narration().page_count;
+    program.Click("Drop slide");
+    CHECK(program.run().narration().page_count < slide_count);
+    CHECK(program.run().narration().page == *start);
+}
 
 TEST_CASE("own lecture: it is renamed, loses a slide, is reworded, and is listed after a restart") {
     Program program;

@@ -478,6 +478,18 @@ bool DeletesPage(const views::EditStep& edit) {
     return edit.kind == views::EditStep::Kind::kDelete && edit.commands.empty();
 }
 
+// Returns whether `insert_index` lies between a `cluster` line and that cluster's first page.
+bool IsBeforeFirstPageOfExample(const ScriptInLines& script) {
+    bool follows_cluster = false;
+    for (std::size_t i = 0; i < script.lines.size(); ++i) {
+        const sim::Command command = CommandIn(script.lines[i]);
+        if (!command.Is<sim::MakeCluster, sim::Say, sim::Question>()) continue;
+        if (i >= script.insert_index) return follows_cluster && !command.Is<sim::MakeCluster>();
+        follows_cluster = command.Is<sim::MakeCluster>();
+    }
+    return false;
+}
+
 // Returns the commands of `edited` with the comments and blank lines of `old_lines`. Each stays
 // above or behind its command, or the reworded one. Those of a removed command precede the last.
 // REQUIRES: both end with a command, as a page does.
@@ -1484,8 +1496,9 @@ Result<EditEffects> EditStep(Workspace& workspace, const views::EditStep& edit) 
     MarkAsExample(script, run);
     auto edited = EditedScript(script.lines);
     if (!edited.ok()) return Error{edited.error()};
-    // After a deletion, that is the page before the deleted one.
-    const std::size_t page = LastPageWithin(edited.value().script, script.insert_index);
+    // After a deletion, that is the page before the deleted one, unless it is in another example.
+    std::size_t page = LastPageWithin(edited.value().script, script.insert_index);
+    if (DeletesPage(edit) && IsBeforeFirstPageOfExample(script)) page += 1;
     Work& work = workspace.script_work();
     // Lines that were regenerated from the run may lack something that the file has.
     const bool drops_branches = script.kept_branches != KeptBranches::kAll;
