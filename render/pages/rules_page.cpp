@@ -360,7 +360,7 @@ void DescribeGuess(Form& form, std::span<const raft::verify::RuleAnswer> answers
                        {.ink = ink, .is_small = true});
     };
     if (is_final && match_count == 0)
-        return add(_("The result is different. You answered: {answer}"), Ink::kBad);
+        return add(_("Your answer does not match the result. You answered: {answer}"), Ink::kBad);
     if (is_final && match_count == std::ssize(answers))
         return add(_("Your answer matches the result: {answer}"), Ink::kGood);
     add(_("Your answer: {answer}"), Ink::kMuted);

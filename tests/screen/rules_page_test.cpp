@@ -154,7 +154,7 @@ TEST_CASE("rules page: a class votes first, and then gets the reason and a pictu
     CHECK_FALSE(FindFrameText("Unsafe"));
     fixture.Click("Itstayssafe");
     for (const char* text :
-         {"different.Youanswered:Itstayssafe", "Unsafe:", "Voterscomparelastterms", "Lesson10"})
+         {"result.Youanswered:Itstayssafe", "Unsafe:", "Voterscomparelastterms", "Lesson10"})
         CHECK_MESSAGE(FindFrameText(text), std::string(text));
     fixture.Click("Next");
     CHECK(FindFrameText("1.S"));

@@ -1108,7 +1108,7 @@ std::vector<ReplayPage> PagesOfPanels(const std::vector<views::FigureMoment>& pa
 ScriptLines CaptionedReplay(Run& run, const std::vector<ReplayPage>& pages) {
     // The history does not record how the cluster is drawn.
     ScriptLines style_lines = SplitLines(StyleLinesHere(run));
-    // A slide may leave out the parts of which the captions of its what-if tell.
+    // The captions of a what-if can refer to parts of the picture that its slide hides.
     if (run.script().kind == RunKind::kLecture) {
         std::erase_if(style_lines,
                       [](const std::string& line) { return CommandIn(line).Is<sim::Show>(); });
@@ -1200,12 +1200,14 @@ void CaptionLastActions(ScriptLines& lines) {
     }
 }
 
-// For a `script` that is not linear. The current branch of its `run` would lack some of its pages.
+// Returns the lines of a `script` that is not linear: the current branch of its `run` would lack
+// some pages. Fails if it has tasks or scenes, or if the user has acted.
 Result<ScriptLines> LinesAsWritten(const Run& run, const sim::Script& script) {
     if (!script.scenes.empty() ||
         CountLines<sim::Task, sim::ActionPrompt, sim::PlayAsServer>(script) > 0)
         return Error{
-            _("A script with tasks or scenes cannot become slides. Stage its run in the sandbox.")};
+            _("A script with tasks or scenes cannot become slides. Repeat its actions in a new "
+              "sandbox, and add that run.")};
     if (run.has_actions()) {
         return Error{
             _("This script has several clusters or branches, so it can be added only without your "
@@ -1264,7 +1266,7 @@ Result<ScriptLines> RunAsExample(const Run& run, const raft::LocalizedText& titl
     auto paged = LinesWithPages(run, PagesOfPanels(edited_summary, title));
     if (!paged.ok()) return paged;
     ScriptLines lines = std::move(paged.value());
-    // What follows the last text of a built-in scenario only checks that text.
+    // An unchanged built-in scenario keeps exactly the pages that it has.
     if (!has_slides && (run.has_actions() || !run.lesson().IsDemonstration()))
         CaptionLastActions(lines);
     if (run.script().kind == RunKind::kScenario) ShowWholeCluster(lines);

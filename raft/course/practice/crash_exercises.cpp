@@ -600,13 +600,18 @@ std::optional<Question> AskWhoAnswersOld(Rng& rng, ExerciseParams params) {
     if (stale_servers.empty() || (!may_be_easy && StaleServersStandOut(draft, stale_servers)))
         return std::nullopt;
 
-    const DraftArgs args = {
-        {"W", committer}, {"N", new_leader}, {"v", latest_value}, {"old", stale_servers}};
+    // The text gives the index, because the entries of a long log show no commands on a phone.
+    const DraftArgs args = {{"W", committer},
+                            {"N", new_leader},
+                            {"k", draft.NodeOf(committer).commit_index()},
+                            {"v", latest_value},
+                            {"old", stale_servers}};
     draft.Do("show ring logs links terms commit")
         .Do("focus {W}", args)
-        .Say(new_leader_writes
-                 ? _("{N} is the new leader. It has acknowledged a client's write of x = {v}.")
-                 : _("{W} acknowledged a client's write of x = {v}. Then {N} became leader."),
+        .Say(new_leader_writes ? _("{N} is the new leader. It has acknowledged a client's write of "
+                                   "x = {v}, at index {k}.")
+                               : _("{W} acknowledged a client's write of x = {v}, at index {k}. "
+                                   "Then {N} became leader."),
              args)
         .Ask(_("Each server answers a read of x from its own state machine. Which "
                "servers return a stale value? Select all that apply."));

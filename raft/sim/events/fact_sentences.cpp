@@ -107,9 +107,10 @@ LocalizedText DescribeCutLinks(const std::set<std::pair<NodeId, NodeId>>& links)
     const bool has_two_groups =
         left.size() * right.size() == links.size() &&
         std::ranges::all_of(left, [&](NodeId id) { return neighbors_of(id) == right; });
-    return has_two_groups
+    // A range would read "from S1 to S2 to S5", so servers are named singly or not at all.
+    return has_two_groups && left.size() + right.size() <= 2 * kNamedServersMax
                ? FormatText(_("The links from {left} to {right} were cut in both directions."),
-                            {{"left", ListOfServers(left)}, {"right", ListOfServers(right)}})
+                            {{"left", NamesOfServers(left)}, {"right", NamesOfServers(right)}})
                : FormatText(_("{n} links were cut."), {{"n", links.size()}});
 }
 
@@ -303,7 +304,7 @@ class FactWording {
     FactText operator()(const facts::Elected& election) const {
         const RoleChanged& change = election.change;
         const auto say = [&](const MsgId& text) {
-            return Say(text, {{"voters", ListOfServers(election.voters)},
+            return Say(text, {{"voters", ServersInSentence(election.voters)},
                               {"miscounted", ListOfServers(election.miscounted)},
                               {"others", ListOfServers(election.other_leaders)}});
         };
@@ -512,6 +513,7 @@ class FactWording {
         FactText text{Say(TextOfAnswer(reply),
                           {{"client", PrintClient(reply.client)},
                            {"request", NameOfOperation(answer.operation)},
+                           {"operation", reply.Name()},
                            {"entry", answer.operation.operand},
                            {"value", QuoteIfLikeServer(reply.value.value_or(""))},
                            {"leader", PrintServer(reply.leader_hint.value_or(NodeId{}))}})};
@@ -525,7 +527,7 @@ class FactWording {
             text.explanation = DescribeRetry(answer.operation);
         }
         if (reply.status == RequestStatus::kRefused)
-            text.reason = _("This answer reached the client, which did not try again.");
+            text.reason = _("The client did not try again after this answer.");
         if (reply.status != RequestStatus::kDone || reply.is_duplicate || !text.explanation.empty())
             return text;
         text.reason = reply.read_mode
@@ -839,9 +841,11 @@ class FactWording {
                                    "write was already committed.");
         }
         if (reply.status == RequestStatus::kRefused) {
+            // A candidate, which names no leader, may have won by the time that its reply arrives.
             return reply.leader_hint
                        ? _("{server} rejected {request}, and named {leader} as the leader.")
-                       : _("{server} rejected {request}.");
+                       : _("{client} learned that {server} had rejected its request to "
+                           "{operation}.");
         }
         if (reply.status == RequestStatus::kExpired)
             return _("{request} was rejected: its session had expired.");

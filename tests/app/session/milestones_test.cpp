@@ -87,6 +87,8 @@ TEST_CASE("milestones: a snapshot and a membership change") {
 TEST_CASE("milestones: a drag across several links is one line") {
     CHECK(TextAfter("cluster 4\ncut S1 S3\ncut S4 S1\ncut S2 S3\ncut S2 S4\n") ==
           "The links from S1 and S2 to S3 and S4 were cut in both directions.\n");
+    CHECK(TextAfter("cluster 5\ncut S1 S2\ncut S1 S3\ncut S1 S4\ncut S1 S5\n") ==
+          "The links from S1 to S2, S3, S4 and S5 were cut in both directions.\n");
     CHECK(TextAfter("cluster 4\ncut S1 S3\ncut S2 S4\nrun 1ms\ncut S1 S2\n") ==
           "2 links were cut.\nThe link between S1 and S2 was cut.\n");
 }

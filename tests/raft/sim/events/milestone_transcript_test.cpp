@@ -108,6 +108,8 @@ TEST_CASE("transcript: a stale read, and requests that fail") {
     CHECK(Transcript(kElected, "put x 1 to S2; run 100ms") ==
           "C1 asked S2 to write x=1.\n"
           "S2 rejected C1's write x=1, and named S1 as the leader.\n");
+    CHECK(Transcript("cluster 3; set latency 10ms; timeout S1; run 5ms", "put x 1 to S1; run 50ms")
+              .ends_with("C1 learned that S1 had rejected its request to write x=1.\n"));
 }
 
 TEST_CASE("transcript: a commit says which of the counted servers lack the entry") {
