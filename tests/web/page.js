@@ -489,6 +489,12 @@ if (name === 'chromium') {
       await run(() => { root.classList.add('presented'); fitNarration(); });
       assert.ok(await run(() => root.scrollHeight <= 721), 'a presented page');
       await resize(390, 664);
+      await open('#lesson-00-why-consensus&page=12');
+      await waitForText('Show solution');
+      assert.ok(await run(() => {
+        const [links, back] = ['div', '.back'].map(one => content.querySelector(`.navigation ${one}`).getBoundingClientRect());
+        return links.bottom <= back.top;
+      }), "a task's links leave the place of Continue empty");
       await open('#open=exam');
       await waitForText('Question 1 of');
       // The exam is random, and only some of its questions have a table.
