@@ -586,6 +586,22 @@ static bool ShowsPopup() {
     return !popups.empty() && popups.back().Window != nullptr && popups.back().Window->Active;
 }
 
+// The tools without an address that a reload opens again. What if and the disk editor are not among
+// them, because they work on a moment of the run that is not saved.
+static constexpr Page kReopenedTools[] = {Page::kScenarios, Page::kModelChecker, Page::kExperiments,
+                                          Page::kStateEditor};
+// Returns a number for the one of them that is on screen, or 0.
+EMSCRIPTEN_KEEPALIVE int shown_tool() {
+    const Page page = web_app->ui.page;
+    return std::ranges::count(kReopenedTools, page) > 0 ? static_cast<int>(page) : 0;
+}
+// Opens the tool for which `shown_tool` has returned `number`, if any.
+EMSCRIPTEN_KEEPALIVE void reopen_tool(int number) {
+    for (const Page page : kReopenedTools) {
+        if (static_cast<int>(page) == number) web_app->ui.Open(page);
+    }
+}
+
 // Whether Back has something to close that has no entry in the browser's history: a menu, a dialog,
 // a tool without an address, a side run or a scene.
 EMSCRIPTEN_KEEPALIVE bool has_overlay() {

@@ -455,7 +455,7 @@ canvas.addEventListener('touchend', event => event.cancelable && event.preventDe
 // The address names what is on screen (app/session/workspace/address.h). Each page of a lesson has an entry
 // in the history. Any other script has one for all its pages, and so has a lesson that was opened on
 // top of another run, so that Back returns as Escape does. The state of an entry has its `index`,
-// and `isOwn` if the program has written its address.
+// `isOwn` if the program has written its address, and the `tool` that covers what the address names.
 
 const isScorm = Boolean(packageText) && JSON.parse(packageText).scorm;
 const keepsHistory = !embedded && !isScorm;
@@ -474,7 +474,8 @@ const fetchedUrl = scriptUrlOf(currentLink());
 
 function writeEntry(method, index, address) {
   try {
-    history[method]({index, isOwn: true}, '', location.href.split('#')[0] + address.replace(/^#$/, ''));
+    const state = {index, isOwn: true, tool: program._shown_tool()};
+    history[method](state, '', location.href.split('#')[0] + address.replace(/^#$/, ''));
     entryIndex = index;
   } catch {
     // Browsers limit the rate of changes. The address is corrected at the next one.
@@ -493,6 +494,8 @@ function updateAddress() {
     writeEntry('pushState', entryIndex + 1, isNewPlace ? address : location.hash);
   } else if (history.state?.isOwn ? address !== shownAddress : !program._is_as_linked()) {
     writeEntry('replaceState', entryIndex, address);
+  } else if (history.state?.index === entryIndex && (history.state.tool ?? 0) !== program._shown_tool()) {
+    writeEntry('replaceState', entryIndex, location.hash);
   }
   shownAddress = address;
 }
@@ -989,6 +992,7 @@ function drawFirstFrame(module) {
   // The address of a package is on the student's disk or behind a login.
   const base = packageText ? '' : own;
   module.callMain([base, currentLink(), kFetched, circumstances, earlierWorkIds()]);
+  if (keepsHistory) module._reopen_tool(history.state?.tool ?? 0);
   // The first frame decides the layout, and thereby the size of the canvas.
   for (let i = 0; i < 2; ++i) {
     fit(module);

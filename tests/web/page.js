@@ -823,6 +823,20 @@ testAll('a write that is cut short leaves the old file or the new one', async ()
   assert.ok(!(await stored()).includes('old /test/delete'), 'the replaced record stays');
 });
 
+testAll('a tool stays open after a reload, unless it was closed', async () => {
+  await visit('#lecture-2&page=3', {still: true});
+  await palette('state editor');
+  await waitForText('Type each log');
+  await waitForIdle();
+  await reload();
+  await waitForText('Type each log');
+  await run(() => history.back());
+  await waitInPage('the slide', () => !program._has_overlay() && !history.state.tool);
+  await waitForIdle();
+  await reload();
+  assert.deepEqual(await run(() => [program._shown_tool(), location.hash]), [0, '#lecture-2&page=3']);
+});
+
 testAll('a lesson resumes after a reload', async () => {
   await visit(kLesson, {also: speedUpClock});
   await press('PageDown');
