@@ -472,9 +472,9 @@ function currentLink() {
 const scriptUrlOf = link => new URLSearchParams(link.slice(1)).get('src');
 const fetchedUrl = scriptUrlOf(currentLink());
 
-function writeEntry(method, index, address) {
+function writeEntry(method, index, address, isOwn = true) {
   try {
-    const state = {index, isOwn: true, tool: program._shown_tool()};
+    const state = {index, isOwn, tool: program._shown_tool()};
     history[method](state, '', location.href.split('#')[0] + address.replace(/^#$/, ''));
     entryIndex = index;
   } catch {
@@ -495,7 +495,7 @@ function updateAddress() {
   } else if (history.state?.isOwn ? address !== shownAddress : !program._is_as_linked()) {
     writeEntry('replaceState', entryIndex, address);
   } else if (history.state?.index === entryIndex && (history.state.tool ?? 0) !== program._shown_tool()) {
-    writeEntry('replaceState', entryIndex, location.hash);
+    writeEntry('replaceState', entryIndex, location.hash, Boolean(history.state.isOwn));
   }
   shownAddress = address;
 }

@@ -835,6 +835,10 @@ testAll('a tool stays open after a reload, unless it was closed', async () => {
   await waitForIdle();
   await reload();
   assert.deepEqual(await run(() => [program._shown_tool(), location.hash]), [0, '#lecture-2&page=3']);
+  // A link that opens a tool is still someone else's address, which the program corrects later.
+  await run(() => { location.hash = '#experiment=failover+servers+3'; });
+  await waitInPage('the experiment', () => history.state?.tool);
+  assert.equal(await run(() => history.state.isOwn), false);
 });
 
 testAll('a lesson resumes after a reload', async () => {
