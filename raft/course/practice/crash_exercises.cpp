@@ -505,6 +505,22 @@ void ReadLocally(ScriptDraft& scene, NodeId server, const std::string& latest_va
              args);
 }
 
+// Returns a choice for each server, which is correct if its value is stale. Returns none if a
+// server has no value yet.
+std::vector<ServerChoice> StaleReadChoices(const ScriptDraft& draft,
+                                           const std::string& latest_value) {
+    std::vector<ServerChoice> choices;
+    for (const NodeId id : draft.Ids()) {
+        if (ValueIn(draft, id).empty()) return {};
+        ServerChoice choice{.server = id,
+                            .is_correct = ValueIn(draft, id) != latest_value,
+                            .refutation_scene = draft.Fork()};
+        ReadLocally(choice.refutation_scene, id, latest_value);
+        choices.push_back(std::move(choice));
+    }
+    return choices;
+}
+
 // Returns the most plausible stale server: a leader, or else the one with the most up-to-date log.
 NodeId MostPlausible(const ScriptDraft& draft, const std::vector<NodeId>& stale_servers) {
     return *std::max_element(stale_servers.begin(), stale_servers.end(), [&](NodeId a, NodeId b) {
@@ -586,15 +602,7 @@ std::optional<Question> AskWhoAnswersOld(Rng& rng, ExerciseParams params) {
 
     const NodeId committer = new_leader_writes ? new_leader : old_leader;
     const std::string latest_value = ValueIn(draft, committer);
-    std::vector<ServerChoice> choices;
-    for (const NodeId id : draft.Ids()) {
-        if (ValueIn(draft, id).empty()) return std::nullopt;
-        ServerChoice choice{.server = id,
-                            .is_correct = ValueIn(draft, id) != latest_value,
-                            .refutation_scene = draft.Fork()};
-        ReadLocally(choice.refutation_scene, id, latest_value);
-        choices.push_back(std::move(choice));
-    }
+    std::vector<ServerChoice> choices = StaleReadChoices(draft, latest_value);
     const std::vector<NodeId> stale_servers = CorrectServers(choices);
     const bool may_be_easy = params.level == 1 || params.allows_shortcuts;
     if (stale_servers.empty() || (!may_be_easy && StaleServersStandOut(draft, stale_servers)))
