@@ -224,6 +224,8 @@ class StateEditorPage {
         if (!draft_.last_parsed_table && !edits_disks_)
             table_ = TableOfSavedCells(view_.ui.state_editor_cells);
         if (is_opening) Open();
+        // Only edits are saved: a drawing that `Open` has loaded must give way to the next one.
+        const sim::StateTable unedited_table = table_;
         if (!is_opening && view_.ui.dialogs.empty()) HandleEditorKeys();
         Parse();
         FollowReconstruction();
@@ -234,7 +236,8 @@ class StateEditorPage {
         if (new_row_ != sim::TableRow()) table_.rows.push_back(new_row_);
         if (pending_table_) Replace(*pending_table_);
         if (adds_third_server_) AddThirdServer();
-        if (!edits_disks_) view_.ui.state_editor_cells = SavedCellsOf(table_);
+        if (!edits_disks_ && table_ != unedited_table)
+            view_.ui.state_editor_cells = SavedCellsOf(table_);
         if (draft_.last_parsed_table != table_ || is_searching())
             view_.ui.needs_another_frame = true;
     }
@@ -248,9 +251,6 @@ class StateEditorPage {
         } else if (view_.cluster.is_draw_only() &&
                    (table_ == sim::StateTable() || table_ == ExampleTable())) {
             table_ = sim::TableOf(view_.cluster, DisplayNames(view_)).value_or(table_);
-        } else if (view_.cluster.is_draw_only() && !draft_.last_parsed_table) {
-            // The table is from an earlier session, and Undo restores it.
-            Replace(sim::TableOf(view_.cluster, DisplayNames(view_)).value_or(table_));
         }
         ReloadFields({.row = edits_disks_ ? view_.ui.edited_disk_slot : 0});
     }

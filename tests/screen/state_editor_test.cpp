@@ -120,6 +120,19 @@ TEST_CASE("state editor: the table survives a restart") {
     CHECK(FindFrameText("P5Follower"));
 }
 
+TEST_CASE("state editor: opening it over a drawing does not change the saved table") {
+    using Cells = std::vector<std::string>;
+    for (const Cells& saved : {Cells(), Cells{"", "", "1 1", "", "", "", "follower"}}) {
+        EditorFixture fixture(
+            "cluster 2\ngiven S1 term 3 log [1 3 2] draw-only\ngiven S2 term 3 log [1] "
+            "draw-only\n");
+        REQUIRE(fixture.workspace.run().history().cluster().is_draw_only());
+        fixture.ui.state_editor_cells = saved;
+        fixture.Open();
+        CHECK(fixture.ui.state_editor_cells == saved);
+    }
+}
+
 TEST_CASE("state editor: Tab reaches names and roles, and a link keeps them") {
     EditorFixture fixture;
     fixture.Open();
