@@ -669,6 +669,13 @@ void RunLoop(GLFWwindow* window, session::MainLoop& loop, session::Workspace& wo
     }
     placer.RememberSize();
     loop.Flush();
+    // A signal can overtake input that has arrived during a slow frame. The rest of the work is
+    // saved first, because polling ends the process if the display has gone, as at logout.
+    if (signals.received()) {
+        glfwPollEvents();
+        loop.input_sequencer().Drain();
+        loop.Flush();
+    }
     glfwSetWindowUserPointer(window, nullptr);
 }
 

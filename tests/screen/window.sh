@@ -117,8 +117,11 @@ settle() { sleep 1.8; }
 end_by() {
     say 4 c
     wait_for "a crash of S4" kept '^crash S4$'
+    # The key and the signal arrive together, as they do during a slow frame.
+    kill -STOP "$window"
     xdotool key c sleep 0.2
     kill -"$1" "$window"
+    kill -CONT "$window"
     wait "$window"
     local code=$?
     [ $code = 0 ] || fail "SIG$1 ended the program with exit code $code"

@@ -27,8 +27,12 @@ constexpr int kRepeatsMax = 4;
 
 InputSequencer::InputSequencer(Frame run_frame) : run_frame_(std::move(run_frame)) {}
 
-void InputSequencer::BeforePress() {
+void InputSequencer::Drain() {
     for (; pending_frames_ > 0; --pending_frames_) run_frame_(0);
+}
+
+void InputSequencer::BeforePress() {
+    Drain();
     pending_frames_ = kFramesPerPress;
 }
 

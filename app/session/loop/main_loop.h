@@ -37,6 +37,8 @@ class InputSequencer {
     void OnPointerMoved();
     // Call after each visible frame.
     void OnFrameDrawn();
+    // Runs hidden frames until all input so far has taken effect.
+    void Drain();
 
   private:
     Frame run_frame_;
