@@ -45,15 +45,26 @@ void SayWhyRefused(ScriptDraft& scene, NodeId candidate, NodeId voter) {
               args);
 }
 
+// Plays one election. It ends as soon as the candidate wins, because a follower that rejects the
+// first heartbeat would seem to have refused its vote.
+void PlayElection(ScriptDraft& scene, NodeId candidate) {
+    constexpr Micros kElectionMilliseconds = 30;
+    scene.Do("timeout {S}", {{"S", candidate}});
+    if (scene.Fork().Run(kElectionMilliseconds).IsLeader(candidate)) {
+        scene.Do("run until {S} leader", {{"S", candidate}});
+    } else {
+        scene.Run(kElectionMilliseconds);
+    }
+}
+
 // Starts an election, and a second one if the first term was stale or its votes were taken.
 void AskForVotes(ScriptDraft& scene, NodeId server, bool wins) {
     const DraftArgs args = {{"S", server}, {"t", scene.NodeOf(server).current_term() + 1}};
-    scene.Do("timeout {S}", args).Run(30);
+    PlayElection(scene, server);
     if (wins ? scene.IsLeader(server) : RefuserOf(scene, server).has_value()) return;
     scene.Do("focus {S}", args)
-        .Say(_("{S} does not win term {t}, and starts another election."), args)
-        .Do("timeout {S}", args)
-        .Run(30);
+        .Say(_("{S} does not win term {t}, and starts another election."), args);
+    PlayElection(scene, server);
 }
 
 // Lets one server campaign and records the outcome as its scene.

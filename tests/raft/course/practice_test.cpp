@@ -261,6 +261,19 @@ TEST_CASE("who can win: the answer is exactly the servers that a majority would 
     CHECK(2 * astray > kSeeds);
 }
 
+TEST_CASE("who can win: the explanation ends before the winner's first heartbeat arrives") {
+    for (std::uint64_t seed = 0; seed < kSeeds / 4; ++seed) {
+        CAPTURE(seed);
+        const Played played = PlayAll(course::Exercise::kWhoCanWin, seed);
+        Cluster cluster;
+        Play(cluster, played.script.lines);
+        const NodeId winner = cluster.leader().value();
+        for (const Server& server : cluster.servers()) {
+            if (server.up() && server.id() != winner) CHECK(server.node().leader() != winner);
+        }
+    }
+}
+
 // Returns the last index that the leader may commit: of its term, and on a majority that it can
 // hear.
 std::uint64_t MayCommit(const Cluster& cluster, NodeId leader) {
