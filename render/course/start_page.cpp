@@ -118,8 +118,12 @@ void OpenResult(const View& view, const SearchResult& result) {
         OpenAndClose(view, {.path = result.scenario->id,
                             .script_line = result.script_line,
                             .is_on_top = is_visit || view.ui.page == Page::kScenarios});
-    if (result.action != nullptr) Perform(view, *result.action);
-    if (result.kind == Kind::kRuleChange) view.PostIntent(ShowRules{result.changed_rules});
+    // A search for the rules must not show a change that is left from an earlier visit.
+    if (result.kind == Kind::kRuleChange || result.action == &SpecOf(Action::kRules)) {
+        view.PostIntent(ShowRules{result.changed_rules});
+    } else if (result.action != nullptr) {
+        Perform(view, *result.action);
+    }
     if (result.kind == Kind::kCommand) {
         view.ui.Open(Page::kSession);
         view.PostIntent(Explain{"help " + result.title.In(view.ui.language)});

@@ -167,9 +167,11 @@ TEST_CASE("HTML: the start page keeps its look under a menu, and its search lead
         CHECK(Has(reader.page().parts[HtmlPage::kDialog], "dialog-title\">" + std::string(menu)));
         reader.Press("Close");
     }
+    reader.ui.changed_rules.Set(raft::Bug::kCountOldTerms, true);
     reader.Press("Search", "cheat sheet");
     reader.Press("Change a rule");
     REQUIRE(reader.ui.page == views::Page::kRules);
+    CHECK(reader.ui.changed_rules.empty());
     reader.ui.changed_rules.Set(raft::Bug::kCountOldTerms, true);
     reader.Settle();
     const std::string sheet = reader.content().substr(reader.content().find("class=\"sheet\""));
