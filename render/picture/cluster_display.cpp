@@ -77,10 +77,13 @@ void NameConfiguration(const View& view, const raft::Configuration& configuratio
         return;
     }
     // After a few single-server changes, the old configurations would all be called C_old.
-    const bool is_named = view.cluster.options().node.membership_method == raft::Membership::kJoint;
-    const std::string name = IsOldConfiguration(view, configuration) ? "C_old" : "C_new";
-    cell.short_label = is_named ? name : voters;
-    cell.label = is_named ? name + " " + voters : raft::PrintSet(configuration.voters);
+    if (view.cluster.options().node.membership_method != raft::Membership::kJoint) {
+        cell.short_label = voters;
+        cell.label = raft::PrintSet(configuration.voters);
+        return;
+    }
+    cell.short_label = IsOldConfiguration(view, configuration) ? "C_old" : "C_new";
+    cell.label = cell.short_label + " " + voters;
 }
 
 // Returns whether the configuration entry at `index` is known to change the voters.
