@@ -830,6 +830,7 @@ testAll('a tool stays open after a reload, unless it was closed', async () => {
   await waitForIdle();
   await reload();
   await waitForText('Type each log');
+  assert.ok(await run(() => !root.classList.contains('presented')), 'Present mode hides the menu');
   await run(() => history.back());
   await waitInPage('the slide', () => !program._has_overlay() && !history.state.tool);
   await waitForIdle();
@@ -839,6 +840,17 @@ testAll('a tool stays open after a reload, unless it was closed', async () => {
   await run(() => { location.hash = '#experiment=failover+servers+3'; });
   await waitInPage('the experiment', () => history.state?.tool);
   assert.equal(await run(() => history.state.isOwn), false);
+});
+
+testAll('a tool that was opened from the start page returns there after a reload', async () => {
+  await visit('', {still: true});
+  await palette('scenarios');
+  await waitInPage('the list', () => history.state?.tool);
+  await waitForIdle();
+  await reload();
+  await waitInPage('the list again', () => program._shown_tool());
+  await press('Escape');
+  await waitInPage('the start page', () => hasLayout('start'));
 });
 
 testAll('a lesson resumes after a reload', async () => {

@@ -254,7 +254,7 @@ void IntroduceScript(const Workspace& workspace, views::UiState& ui, bool opened
     const bool is_presented = OpensInPresentMode(script) && !is_edit;
     ui.shows_title_slide = is_presented && !script.is_edited_in_app && !ui.is_screenshot;
     if (ui.slide) return;
-    if (is_presented && !IsCoursePage(ui.page)) ui.in_present_mode = true;
+    if (is_presented && ui.page == views::Page::kSession) ui.in_present_mode = true;
     // A lesson selects the default tab, so that the sandbox looks the same afterwards.
     const std::string& view_id = script.dock_view_id;
     if (const auto view = views::FindViewById(is_lesson && view_id.empty() ? "logs" : view_id);
