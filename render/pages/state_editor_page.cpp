@@ -249,7 +249,7 @@ class StateEditorPage {
         if (edits_disks_) {
             draft_ = {.table = state_.on_disk_table = TableOfDisks(view_)};
         } else if (view_.cluster.is_draw_only() &&
-                   (table_ == sim::StateTable() || table_ == ExampleTable())) {
+                   (table_ == sim::StateTable() || view_.ui.state_editor_cells.empty())) {
             table_ = sim::TableOf(view_.cluster, DisplayNames(view_)).value_or(table_);
         }
         ReloadFields({.row = edits_disks_ ? view_.ui.edited_disk_slot : 0});
@@ -860,7 +860,15 @@ class StateEditorPage {
         form.EndSplit();
     }
 
+    void AddLoadButton(Form& form) {
+        if (form.Button(_("Load cluster"),
+                        {.tooltip = _("Fill the table with the open cluster's state.")}))
+            LoadCluster();
+    }
+
     void AddMoreOptions(Form& form) {
+        // A drawing does not replace an edited table by itself, so the button must be in sight.
+        if (view_.cluster.is_draw_only()) AddLoadButton(form);
         FormRow fold{.title = _("More options")};
         if (!table_.first_index.empty())
             fold.tag = Labeled(_("First index"), raft::LocalizedText(table_.first_index));
@@ -873,9 +881,7 @@ class StateEditorPage {
             _("Optimizations"), state_.is_optimized,
             {.note = _("Run with no-op entries and fast backoff. If off, the servers follow "
                        "Figure 2 of the paper.")});
-        if (form.Button(_("Load cluster"),
-                        {.tooltip = _("Fill the table with the open cluster's state.")}))
-            LoadCluster();
+        if (!view_.cluster.is_draw_only()) AddLoadButton(form);
         form.Note(
             _("To ask a question about this state, run or show it, then choose \"Add a "
               "caption, note or question\" in the menu."));

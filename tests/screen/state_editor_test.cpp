@@ -130,7 +130,21 @@ TEST_CASE("state editor: opening it over a drawing does not change the saved tab
         fixture.ui.state_editor_cells = saved;
         fixture.Open();
         CHECK(fixture.ui.state_editor_cells == saved);
+        fixture.Click("Loadcluster");
+        CHECK(FindFrameText("132"));
     }
+}
+
+TEST_CASE("state editor: an unedited drawing gives way to the next one") {
+    EditorFixture fixture("cluster 1\ngiven S1 term 3 log [1 3 2] draw-only\n");
+    fixture.Open();
+    fixture.ui.CloseTop();
+    fixture.workspace.Apply(views::OpenScenario{
+        .path = "next", .script_text = "cluster 1\ngiven S1 term 9 log [7 9 8] draw-only\n"});
+    fixture.Settle();
+    fixture.Open();
+    CHECK(FindFrameText("798"));
+    CHECK_FALSE(FindFrameText("132"));
 }
 
 TEST_CASE("state editor: Tab reaches names and roles, and a link keeps them") {
