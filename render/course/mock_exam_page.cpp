@@ -145,8 +145,8 @@ void DescribeChoices(Form& form, const MockExam& exam) {
             look.ink = choice.is_correct ? Ink::kGood : Ink::kBad;
         } else if (!exam.is_submitted && digits[i] != kNoDigit && ui.uses_single_key_shortcuts &&
                    !ui.is_touch_input) {
-            // The brackets keep it apart from an answer that ends in a number.
-            look.tag = "[" + std::to_string(digits[i]) + "]";
+            // A bare digit could be part of the answer, and one in brackets a log.
+            look.tag = raft::FormatText(_("key {digit}"), {{"digit", digits[i]}});
         }
         if (form.Choice(
                 question.allows_multiple_selection ? ChoiceKind::kManyOf : ChoiceKind::kOneOf,
@@ -261,6 +261,16 @@ bool IsAtLastOpenQuestion(const MockExam& exam) {
     return !exam.is_submitted && exam.page_index + 1 == exam.questions.size();
 }
 
+// Whether going on would submit the exam with an unanswered question. That takes a button in
+// another place, so that one press too many does not end the exam.
+bool WouldSubmitIncomplete(const MockExam& exam) {
+    if (!IsAtLastOpenQuestion(exam)) return false;
+    for (std::size_t i = 0; i < exam.questions.size(); ++i) {
+        if (!exam.IsAnswered(i)) return true;
+    }
+    return false;
+}
+
 // Names the earlier questions that would be submitted without an answer.
 void WarnOfSkippedQuestions(Form& form, const MockExam& exam) {
     std::vector<std::string> numbers;
@@ -278,6 +288,7 @@ void WarnOfSkippedQuestions(Form& form, const MockExam& exam) {
 // Goes to the next question or to the score, and from there to the first question.
 void TurnExamPage(UiState& ui) {
     MockExam& exam = ui.mock_exam;
+    if (WouldSubmitIncomplete(exam)) return;
     if (IsAtLastOpenQuestion(exam)) return SubmitExam(ui);
     exam.page_index = (exam.page_index + 1) % (exam.questions.size() + 1);
 }
@@ -301,6 +312,11 @@ void DescribeExam(Form& form) {
             ? DialogButton{"###back", _("Back to the score"), [&] { exam.page_index = count; }}
             : DialogButton{"###back", _("Back"), [&] { exam.page_index -= 1; },
                            exam.page_index > 0};
+    if (WouldSubmitIncomplete(exam)) {
+        return form.Actions({{"###submit", _("Submit the exam"), [&] { SubmitExam(ui); }},
+                             back_button,
+                             {"###next", _("Next question"), {}, /*enabled=*/false}});
+    }
     form.Actions({back_button,
                   {"###next",
                    shows_score                  ? _("Go through the answers")

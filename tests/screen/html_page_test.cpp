@@ -432,6 +432,8 @@ TEST_CASE("HTML: an exam has a table, and its score lists the topics to review")
         reader.Operate("exam ###next");
     }
     CHECK(has_moments);
+    CHECK_FALSE(reader.ui.mock_exam.is_submitted);
+    reader.Press("Submit the exam");
     CHECK(Has(reader.content(), "Topics to review"));
 }
 
