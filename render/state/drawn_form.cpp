@@ -158,7 +158,7 @@ class DrawnForm final : public Form {
         const float padding = look.is_answer ? theme_.spacing.medium : 0;
         const float mark_width = (kind == ChoiceKind::kOnOff ? 28.0F : 16.0F) * theme_.scale;
         const float indent = padding + mark_width + 0.75F * theme_.spacing.small;
-        const float margin = look.is_answer ? 32 * theme_.scale : theme_.spacing.tight;
+        const float margin = look.is_answer ? 52 * theme_.scale : theme_.spacing.tight;
         const float line_width = room().x - look.free_width * theme_.scale;
         const float text_room = line_width - indent - margin;
         const Color color = look.is_enabled || look.is_answer ? theme_.text : theme_.text_muted;
@@ -271,12 +271,9 @@ class DrawnForm final : public Form {
         const Lines text = Wrap(Say(row.text), text_style, width);
         const Lines link = Wrap(Say(row.link), {theme_.accent, theme_.font_size.small}, width);
         const Rect box = Block(title.height + text.height + link.height + 2 * padding, 0);
-        const bool pressed = row.is_button && Press(KeyOf(row.title, row.id), box);
-        // A fold that opens near the bottom would show nothing of its content.
-        // A compact one opens a list of choices, all of which must be seen.
-        const float lowest_y =
-            row.is_compact ? body_.center().y : (body_.center().y + flow_.end) / 2;
-        if (pressed && row.is_expanded == false && box.max.y > lowest_y) Scroll(box.min.y, 0.4F);
+        const std::string key = row.is_button ? KeyOf(row.title, row.id) : "";
+        const bool pressed = row.is_button && Press(key, box);
+        if (row.is_button && row.is_expanded) RevealOpenedFold(row, key, box, pressed);
         ImguiCanvas canvas = WindowCanvas(view);
         if (!row.is_compact)
             canvas.Line(box.min, {box.max.x, box.min.y}, {theme_.border, theme_.thin_stroke});
@@ -462,6 +459,23 @@ class DrawnForm final : public Form {
     void Scroll(float y, float fraction) const {
         ImGui::SetScrollFromPosY(y - ImGui::GetWindowPos().y, fraction);
         view.ui.needs_another_frame = true;
+    }
+
+    // A fold that opens near the bottom would show nothing of its content. The form can scroll far
+    // enough only in the frame after the press, when it has that content.
+    void RevealOpenedFold(const FormRow& row, const std::string& key, const Rect& box,
+                          bool is_pressed) const {
+        struct OpenedFold {
+            std::string key{};
+        };
+        std::string& opened_key = view.ViewState<OpenedFold>().key;
+        if (is_pressed && row.is_expanded == false) opened_key = key;
+        if (row.is_expanded == false || opened_key != key) return;
+        opened_key.clear();
+        // A compact one opens a list of choices, all of which must be seen.
+        const float lowest_y =
+            row.is_compact ? body_.center().y : (body_.center().y + flow_.end) / 2;
+        if (box.max.y > lowest_y) Scroll(box.min.y, 0.4F);
     }
 
     // Returns whether no dialog covers the form.
