@@ -125,7 +125,7 @@ Result<int> ListSearchResults(const CommandLine& args, bool as_json,
         const std::string id = result.scenario != nullptr ? result.scenario->id : "";
         const std::string open_argument =
             result.script_line > 0 ? session::LinkToLine(id, result.script_line) : id;
-        const MsgId kind = LabelOf(result.kind);
+        const MsgId kind = LabelOf(result);
         Json row{{"kind", JsonNameOf(result.kind)},
                  {"title", result.title.In(language)},
                  {"text", result.text.In(language)}};
@@ -137,7 +137,7 @@ Result<int> ListSearchResults(const CommandLine& args, bool as_json,
             text += "    raftarium " +
                     (result.script_line > 0 ? "'" + open_argument + "'" : open_argument) + "\n";
         }
-        for (const raft::Bug bug : result.changed_rules.List()) {
+        for (const raft::Bug bug : result.changed_rules.value_or(raft::BugSet()).List()) {
             row["id"] = raft::sim::BugName(bug);
             text += std::string("    raftarium fuzz --break ") + raft::sim::BugName(bug) + "\n";
         }

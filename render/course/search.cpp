@@ -56,10 +56,14 @@ bool EqualsInSomeLanguage(const raft::LocalizedText& text, std::string_view quer
     return false;
 }
 
-// Returns whether `query` is the whole title or id of something other than a command.
+// Returns whether `query` is the whole title or id of something other than a command. The few
+// lectures are also named by their label.
 bool IsNamedBy(const SearchResult& result, std::string_view query) {
     if ((result.is_script() && result.script_line > 0) || result.kind == ResultKind::kCommand)
         return false;
+    if (result.is_script() && result.is_whole_lecture() &&
+        (EqualsInSomeLanguage(_("lecture"), query) || EqualsInSomeLanguage(_("Lectures"), query)))
+        return true;
     return (result.is_script() && result.scenario->id == query) ||
            EqualsInSomeLanguage(result.title, query);
 }
@@ -193,12 +197,24 @@ void InsertRuleChanges(std::vector<raft::course::SearchHit> hits,
         const raft::sim::BugSpec& bug = raft::sim::BugSpecs()[hits[i].document_index];
         SearchResult result{ResultKind::kRuleChange, bug.description,
                             _("Find out what goes wrong with this change.")};
-        result.changed_rules.Set(bug.bug, true);
+        result.changed_rules.emplace().Set(bug.bug, true);
         const std::size_t position = i + (hits[0].matches_all_words ? 1 : 3);
         results.insert(
             results.begin() + static_cast<std::ptrdiff_t>(std::min(position, results.size())),
             result);
     }
+}
+
+// Whoever looks up the rules, as by "cheat sheet", must not get a change from an earlier visit.
+// Whoever types the action's title gets what its menu item does.
+void AskForUnchangedRules(std::string_view query, std::vector<SearchResult>& results) {
+    const auto rules = std::ranges::find(results, &SpecOf(Action::kRules), &SearchResult::action);
+    if (rules == results.end()) return;
+    for (std::size_t i = 0; i < raft::Languages().size(); ++i) {
+        const std::string title = raft::ToLower(rules->title.In(static_cast<Language>(i)));
+        if (title.starts_with(raft::ToLower(query))) return;
+    }
+    rules->changed_rules.emplace();
 }
 
 struct SearchCache {
@@ -211,14 +227,14 @@ struct SearchCache {
 
 }  // namespace
 
-MsgId LabelOf(SearchResult::Kind kind) {
-    switch (kind) {
+MsgId LabelOf(const SearchResult& result) {
+    switch (result.kind) {
         case ResultKind::kQuestion:
             return _("FAQ");
         case ResultKind::kLesson:
             return _("lesson");
         case ResultKind::kScenario:
-            return _("scenario");
+            return result.scenario->IsBuiltInLecture() ? _("lecture") : _("scenario");
         case ResultKind::kGlossary:
             return _("glossary");
         case ResultKind::kRuleChange:
@@ -282,6 +298,7 @@ void CourseSearch::AddScenario(const Scenario& scenario, std::vector<SearchDocum
     documents.back().text += InAllLanguages(scenario.takeaway) + scenario.paper_section;
     documents.back().parent_title = scenario.id;
     if (is_lesson) documents.back().keywords = "lesson " + scenario.lesson_number;
+    if (scenario.IsBuiltInLecture()) documents.back().keywords = InAllLanguages(_("lecture"));
 
     const auto parsed = sim::ParseScript(scenario.script_text);
     const auto* const script = std::get_if<sim::Script>(&parsed);
@@ -339,7 +356,7 @@ std::vector<SearchResult> CourseSearch::Find(std::string_view query) const {
     constexpr float kShareOfBestScoreMin = 0.2F;
     const std::string_view trimmed_query = raft::Trim(query);
     std::vector<SearchResult> results;
-    if (EqualsInSomeLanguage(LabelOf(ResultKind::kGlossary), trimmed_query)) {
+    if (EqualsInSomeLanguage(_("glossary"), trimmed_query)) {
         for (const Item& item : items_) {
             if (item.result.kind == ResultKind::kGlossary) results.push_back(item.result);
         }
@@ -373,6 +390,7 @@ std::vector<SearchResult> CourseSearch::Find(std::string_view query) const {
         if (std::ranges::none_of(results, same_script)) results.push_back(*result);
     }
     if (!is_question) PutLessonOnSubjectFirst(trimmed_query, results);
+    AskForUnchangedRules(trimmed_query, results);
     if (AsksWhatIf(query)) InsertRuleChanges(rule_change_index_.Find(query), results);
     return results;
 }
@@ -380,7 +398,7 @@ std::vector<SearchResult> CourseSearch::Find(std::string_view query) const {
 const std::vector<SearchResult>& SearchResults(const View& view, std::string_view query) {
     auto& cache = view.ViewState<SearchCache>();
     // The web app downloads a catalog of translations only when its language is chosen.
-    if (std::string catalog_fingerprint = InAllLanguages(LabelOf(ResultKind::kGlossary));
+    if (std::string catalog_fingerprint = InAllLanguages(_("glossary"));
         catalog_fingerprint != cache.catalog_fingerprint)
         cache = {.catalog_fingerprint = std::move(catalog_fingerprint)};
     if (query == cache.query) return cache.results;

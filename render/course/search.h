@@ -4,6 +4,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <span>
 #include <string_view>
 #include <vector>
@@ -38,7 +39,8 @@ struct SearchResult {
     // The line of its script (from 1) whose page matches, or 0 if the scenario matches as a whole.
     int script_line = 0;
     const ActionSpec* action = nullptr;  // Only for `kAction`.
-    raft::BugSet changed_rules{};        // For `kRuleChange`: opens the page of rules with these.
+    // If set, the result opens the page of rules with exactly these changes, in place of `action`.
+    std::optional<raft::BugSet> changed_rules{};
 
     // A whole lecture is no detour, so its slides should not all offer a way back.
     [[nodiscard]] bool is_whole_lecture() const {
@@ -49,8 +51,8 @@ struct SearchResult {
     }
 };
 
-// Returns the label of a kind of result, such as "lesson".
-[[nodiscard]] raft::MsgId LabelOf(SearchResult::Kind kind);
+// Returns the label that says what `result` is, such as "lesson".
+[[nodiscard]] raft::MsgId LabelOf(const SearchResult& result);
 // Returns a question as a result. Its `scenario` points into `scenarios`; null if it is not there.
 [[nodiscard]] SearchResult ResultFor(const raft::course::FaqEntry& entry,
                                      std::span<const raft::course::Scenario> scenarios);

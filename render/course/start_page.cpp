@@ -105,22 +105,22 @@ void DescribeScenario(Form& form, const Scenario& scenario) {
         row.icon = Icon::kWarning;
         if (!TallyOfScenario(view, scenario.id).is_weak()) row.tag = _("To review");
     }
-    // A lesson or a lecture that is begun from the start page is no visit.
-    if (form.Row(row))
-        OpenAndClose(view, {.path = scenario.id, .is_on_top = view.ui.page == Page::kScenarios});
+    // A lecture is no visit, and neither is a lesson that is begun from the start page.
+    const bool is_visit = view.ui.page == Page::kScenarios && !scenario.IsBuiltInLecture();
+    if (form.Row(row)) OpenAndClose(view, {.path = scenario.id, .is_on_top = is_visit});
 }
 
 // Opens the result's lesson or scenario, or starts typing its command in the palette.
 void OpenResult(const View& view, const SearchResult& result) {
     using Kind = SearchResult::Kind;
-    const bool is_visit = result.kind != Kind::kLesson && !result.is_whole_lecture();
+    const bool is_visit = (result.kind != Kind::kLesson || view.ui.page == Page::kScenarios) &&
+                          !result.is_whole_lecture();
     if (result.scenario != nullptr)
         OpenAndClose(view, {.path = result.scenario->id,
                             .script_line = result.script_line,
-                            .is_on_top = is_visit || view.ui.page == Page::kScenarios});
-    // A search for the rules must not show a change that is left from an earlier visit.
-    if (result.kind == Kind::kRuleChange || result.action == &SpecOf(Action::kRules)) {
-        view.PostIntent(ShowRules{result.changed_rules});
+                            .is_on_top = is_visit});
+    if (result.changed_rules) {
+        view.PostIntent(ShowRules{*result.changed_rules});
     } else if (result.action != nullptr) {
         Perform(view, *result.action);
     }
@@ -141,7 +141,7 @@ void DescribeResult(Form& form, const SearchResult& result) {
         }
     }
     row.text = result.text;
-    row.tag = LabelOf(result.kind);
+    row.tag = LabelOf(result);
     if (form.Row(row)) OpenResult(form.view, result);
 }
 

@@ -155,7 +155,7 @@ class PaletteRows {
         const std::string prefix = raft::ToLower(raft::Trim(text_));
         for (const auto& completion : raft::sim::Suggest(text_, scope_.parse_context())) {
             if (!has_keyword_ && !completion.line.starts_with(prefix)) continue;
-            rows_.push_back({.kind_label = LabelOf(SearchResult::Kind::kCommand),
+            rows_.push_back({.kind_label = _("command"),
                              .title = completion.display_text,
                              .description = completion.description.In(language),
                              .completion = completion.line,
@@ -179,7 +179,7 @@ class PaletteRows {
 
     void AddError(const raft::sim::SyntaxError& error) {
         const std::string line(raft::Trim(text_));
-        rows_.push_back({.kind_label = LabelOf(SearchResult::Kind::kCommand),
+        rows_.push_back({.kind_label = _("command"),
                          .title = line,
                          .description = error.error.In(view_.ui.language),
                          .completion = line + " ",
@@ -192,7 +192,7 @@ class PaletteRows {
         const auto tokens = raft::SplitWords(text_);
         // All topics are already listed as completions.
         if (tokens.size() == 1 && text_.ends_with(' ')) return;
-        rows_.push_back({.kind_label = LabelOf(SearchResult::Kind::kCommand),
+        rows_.push_back({.kind_label = _("command"),
                          .title = std::string(text_),
                          .completion = std::string(tokens.back()).append(" "),
                          .is_command = true});
@@ -230,10 +230,10 @@ class PaletteRows {
     void AddResult(const SearchResult& result) {
         using Kind = SearchResult::Kind;
         PaletteRow row{
-            .kind_label = LabelOf(result.kind),
+            .kind_label = LabelOf(result),
             .title = result.title.In(view_.ui.language),
             .description = result.text.In(view_.ui.language),
-            .action = result.action,
+            .action = result.changed_rules ? nullptr : result.action,
             .is_command = result.kind == Kind::kCommand,
             .is_answer = result.kind == Kind::kQuestion || result.kind == Kind::kGlossary};
         if (result.scenario != nullptr) {
@@ -241,7 +241,7 @@ class PaletteRows {
                                       .script_line = result.script_line,
                                       .is_on_top = !result.is_whole_lecture()};
         }
-        if (result.kind == Kind::kRuleChange) row.intent = ShowRules{result.changed_rules};
+        if (result.changed_rules) row.intent = ShowRules{*result.changed_rules};
         if (result.kind == Kind::kLesson)
             row.title = NumberedTitle(result.scenario->lesson_number, row.title);
         if (result.kind == Kind::kGlossary) row.completion = row.title;
@@ -305,7 +305,8 @@ void DoPaletteRow(const View& view, Palette& palette, const PaletteRow& row) {
     // or a scenario opens on top of the page.
     const bool keeps_page =
         row.action == nullptr
-            ? row.intent->Is<OpenScenario>() && row.intent->As<OpenScenario>()->is_on_top
+            ? row.intent->Is<ShowRules>() ||
+                  (row.intent->Is<OpenScenario>() && row.intent->As<OpenScenario>()->is_on_top)
             : IsCoursePage(ui.page) || row.action->group == ActionGroup::kTools ||
                   row.action->group == ActionGroup::kAppearance;
     ui.Open(keeps_page ? ui.page : Page::kSession);

@@ -187,8 +187,9 @@ TEST_CASE("search: an id or a whole title comes first, and a question finds no c
 
 TEST_CASE("search: a question \"what if\" finds the changed rule, and no other query does") {
     const auto finds = [](const char* query, raft::Bug bug) {
-        return std::ranges::any_of(
-            Find(query), [&](const SearchResult& result) { return result.changed_rules.Has(bug); });
+        return std::ranges::any_of(Find(query), [&](const SearchResult& result) {
+            return result.changed_rules && result.changed_rules->Has(bug);
+        });
     };
     CHECK(finds("What if the leader waits for all servers?", raft::Bug::kCommitUnanimously));
     CHECK(finds("what happens if a heartbeat clears votedFor", raft::Bug::kHeartbeatClearsVote));
