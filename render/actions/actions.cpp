@@ -892,9 +892,17 @@ bool EscapeReturns(const View& view) {
     return ui.selected_target.kind == TargetKind::kNone && !ui.why_event_id;
 }
 
+struct RunVisibility {
+    bool was_shown = false;  // Some run has been on screen since the program started.
+};
+
 void HandleEscape(const View& view) {
     UiState& ui = view.ui;
     if (IsJobActive(view)) return view.PostIntent(CancelJob{});
+    // The run behind a new user's start page is nothing that they have chosen.
+    const bool has_own_run =
+        view.ViewState<RunVisibility>().was_shown || view.app_state.is_restored_session;
+    if (ui.page == Page::kStart && ui.dialogs.empty() && !has_own_run) return;
     // A text field has used Escape, or `DrawScreen` has closed its page.
     if ((ImGui::GetIO().WantTextInput && ui.dialogs.empty()) || ui.CloseTop()) return;
     const Narration& narration = view.app_state.narration;
@@ -1045,6 +1053,7 @@ static bool HandleNarrationKeys(const View& view) {
 }
 
 void HandleKeys(const View& view) {
+    if (view.ui.page == Page::kSession) view.ViewState<RunVisibility>().was_shown = true;
     if (view.ui.top_dialog() == Dialog::kConfirmation) {
         if (EscapePressed()) view.ui.CloseTop();
         return;
