@@ -590,23 +590,15 @@ static bool ShowsPopup() {
 // them, because they work on a moment of the run that is not saved.
 static constexpr Page kReopenedTools[] = {Page::kScenarios, Page::kModelChecker, Page::kExperiments,
                                           Page::kStateEditor};
-// Added to the number of a tool that leads back to the start page, and not to the run.
-static constexpr int kOverStartPage = 0x100;
 // Returns a number for the one of them that is on screen, or 0.
 EMSCRIPTEN_KEEPALIVE int shown_tool() {
-    const render::views::UiState& ui = web_app->ui;
-    if (std::ranges::count(kReopenedTools, ui.page) == 0) return 0;
-    const bool is_over_start_page = std::ranges::any_of(ui.origins, [&](const auto& origin) {
-        return origin.run_id == ui.run_id && origin.page == Page::kStart;
-    });
-    return static_cast<int>(ui.page) + (is_over_start_page ? kOverStartPage : 0);
+    const Page page = web_app->ui.page;
+    return std::ranges::count(kReopenedTools, page) > 0 ? static_cast<int>(page) : 0;
 }
 // Opens the tool for which `shown_tool` has returned `number`, if any.
 EMSCRIPTEN_KEEPALIVE void reopen_tool(int number) {
     for (const Page page : kReopenedTools) {
-        if (static_cast<int>(page) != number % kOverStartPage) continue;
-        if (number >= kOverStartPage) web_app->ui.Open(Page::kStart);
-        web_app->ui.Open(page);
+        if (static_cast<int>(page) == number) web_app->ui.Open(page);
     }
 }
 

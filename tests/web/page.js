@@ -832,7 +832,8 @@ testAll('a tool stays open after a reload, unless it was closed', async () => {
   await waitForText('Type each log');
   assert.ok(await run(() => !root.classList.contains('presented')), 'Present mode hides the menu');
   await run(() => history.back());
-  await waitInPage('the slide', () => !program._has_overlay() && !history.state.tool);
+  await waitInPage('the slide', () => !program._has_overlay() && !history.state.tool &&
+                                      root.classList.contains('presented'));
   await waitForIdle();
   await reload();
   assert.deepEqual(await run(() => [program._shown_tool(), location.hash]), [0, '#lecture-2&page=3']);
@@ -842,14 +843,28 @@ testAll('a tool stays open after a reload, unless it was closed', async () => {
   assert.equal(await run(() => history.state.isOwn), false);
 });
 
-testAll('a tool that was opened from the start page returns there after a reload', async () => {
+testAll('a tool returns to the page below it after a reload', async () => {
+  for (const [link, text] of [['', 'See how Raft works'], ['#open=exam', 'Question 1 of']]) {
+    await visit(link, {still: true});
+    await palette('scenarios');
+    await waitInPage('the list', () => history.state?.tool);
+    await waitForIdle();
+    await reload();
+    await waitInPage('the list again', () => program._shown_tool());
+    await press('Escape');
+    await waitForText(text);
+  }
+});
+
+testAll('a tool is open again after Back from the lecture that it has opened', async () => {
   await visit('', {still: true});
   await palette('scenarios');
   await waitInPage('the list', () => history.state?.tool);
-  await waitForIdle();
-  await reload();
+  for (const row of ['Lectures', 'Raft, part 1']) await click('mouse', row);
+  await waitInPage('the lecture', () => location.hash.startsWith('#lecture-1'));
+  await run(() => history.back());
   await waitInPage('the list again', () => program._shown_tool());
-  await press('Escape');
+  await run(() => history.back());
   await waitInPage('the start page', () => hasLayout('start'));
 });
 
@@ -1050,6 +1065,7 @@ if (name === 'chromium') {
     assert.deepEqual(await sheet(), before);
     const count = Number((await pageText()).match(/Question 2 of (\d+)/)[1]);
     for (let i = 1; i < count; ++i) await operate('###next');
+    await operate('###submit');
     await waitForText('Your score');
     await run(() => { location.hash = ''; });
     for (const group of ['Practice', 'Exercises']) await click('mouse', group);

@@ -255,6 +255,11 @@ void IntroduceScript(const Workspace& workspace, views::UiState& ui, bool opened
     ui.shows_title_slide = is_presented && !script.is_edited_in_app && !ui.is_screenshot;
     if (ui.slide) return;
     if (is_presented && ui.page == views::Page::kSession) ui.in_present_mode = true;
+    // Below a tool, as after a reload of the web app, the presentation waits for the return.
+    for (views::Origin& origin : ui.origins) {
+        if (is_presented && origin.run_id == ui.run_id && origin.page == views::Page::kSession)
+            origin.in_present_mode = true;
+    }
     // A lesson selects the default tab, so that the sandbox looks the same afterwards.
     const std::string& view_id = script.dock_view_id;
     if (const auto view = views::FindViewById(is_lesson && view_id.empty() ? "logs" : view_id);

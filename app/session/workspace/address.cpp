@@ -78,6 +78,15 @@ void AddFirstAnswers(Homework& homework, const raft::course::StudentProgress& pr
     }
 }
 
+// Returns the page on screen or, if that is a tool without an address, the nearest one below it.
+views::Page AddressedPage(const views::UiState& ui) {
+    views::Page page = ui.page;
+    for (auto origin = ui.origins.rbegin(); origin != ui.origins.rend(); ++origin) {
+        if (page > views::Page::kRules && origin->run_id == ui.run_id) page = origin->page;
+    }
+    return page;
+}
+
 // Opens the page of rules, with the link's script on top of it if there is one. The address holds
 // the run itself, because searching for it again can take seconds.
 Result<Done> OpenCounterexample(Workspace& workspace, views::UiState& ui, const Link& link) {
@@ -180,11 +189,12 @@ void OpenLink(Workspace& workspace, views::UiState& ui, const std::string& text,
 std::string AddressOf(const Workspace& workspace, const views::UiState& ui,
                       const PackagePlayer* package) {
     if (ui.run_id != workspace.run().document().id()) return "";
-    if (ui.page == views::Page::kStart) return "#";
-    if (ui.page == views::Page::kMockExam) return FormatLink({.opened_page = ui.page});
+    const views::Page addressed = AddressedPage(ui);
+    if (addressed == views::Page::kStart) return "#";
+    if (addressed == views::Page::kMockExam) return FormatLink({.opened_page = addressed});
     std::string rules =
         FormatLink({.opened_page = views::Page::kRules, .changed_rules = ui.changed_rules});
-    if (ui.page == views::Page::kRules) return rules;
+    if (addressed == views::Page::kRules) return rules;
     if (workspace.pending_jobs() != nullptr || ui.slide) return "";
     const bool is_run_of_rules =
         workspace.run().script().kind == RunKind::kCounterexample &&
