@@ -112,6 +112,16 @@ class ModelCheckerPage {
         const auto& counterexample = job.counterexample();
         if (counterexample && !counterexample->violation_descriptions.empty())
             form_.Paragraph(counterexample->violation_descriptions.front(), {.ink = Ink::kBad});
+        // With a changed rule or after a violation, the two leaders may well be of one term.
+        const bool is_safe = view_.cluster.options().node.bugs.empty() &&
+                             view_.cluster.violations().empty() &&
+                             (!counterexample || counterexample->violation_descriptions.empty());
+        if (is_safe && job.answer() == ModelCheckJob::Answer::kYes &&
+            state_.question == "two leaders") {
+            form_.Paragraph(
+                _("Raft allows two leaders of different terms: the older one has not yet heard of "
+                  "the later term. Election Safety forbids only two leaders in one term."));
+        }
         if (counterexample) AddCounterexampleButtons(*counterexample);
         if (!job.done() && form_.Button(_("Stop searching"))) view_.PostIntent(CancelModelCheck{});
         for (const std::string& line : job.ScopeNotes(view_.ui.language)) form_.Note(line);

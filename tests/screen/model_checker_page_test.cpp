@@ -77,6 +77,7 @@ TEST_CASE("model checker: it opens with an answered example, and a bound changes
     fixture.ui.Open(views::Page::kModelChecker);
     fixture.Settle();
     CHECK(FindFrameText("Replaytherun"));
+    CHECK(FindFrameText("Raftallowstwoleaders"));
     fixture.Click("Changebounds");
     const auto label = FindFrameText("newterms");
     REQUIRE(label.has_value());
@@ -85,6 +86,14 @@ TEST_CASE("model checker: it opens with an answered example, and a bound changes
     CHECK(FindFrameText("newterms0"));
     CHECK(FindFrameText("ResultNo"));
     CHECK_FALSE(FindFrameText("Replaytherun"));
+}
+
+TEST_CASE("model checker: with a broken rule, two leaders are not said to be allowed") {
+    ModelCheckerFixture fixture("bug-vote-for-all");
+    fixture.ui.Open(views::Page::kModelChecker);
+    fixture.Settle();
+    CHECK(FindFrameText("ResultYes"));
+    CHECK_FALSE(FindFrameText("Raftallowstwoleaders"));
 }
 
 TEST_CASE("model checker: an answer names what the search leaves out") {
