@@ -351,8 +351,10 @@ class LogLayouter {
             if (!scene_.labels_progress())
                 scene_.progress_strip_height = labels_fit ? labeled_height : scene_.font_size;
         } else if (scene_.shows_progress) {
-            const float marks_height =
-                std::max(scene_.font_size * 0.6F - preferred_height * kRowGapMin, 0.0F);
+            // The marks also use the gap between the rows, which shrinks with the cells.
+            const bool is_cramped = scene_.scrolls && height < preferred_height * height_in_cells;
+            const float row_gap = (is_cramped ? min_height : preferred_height) * kRowGapMin;
+            const float marks_height = std::max(scene_.font_size * 0.6F - row_gap, 0.0F);
             scene_.progress_strip_height =
                 Clamp((height - preferred_height * height_in_cells) / rows, marks_height,
                       scene_.font_size * 1.1F);
@@ -374,7 +376,9 @@ class LogLayouter {
         if (can_spare || columns_.overwritten_servers.empty()) return 0;
         // A gap above the tab says to which row it belongs. The progress strip is such a gap.
         const float gap = theme_.spacing.hairline;
-        return scene_.font_size * kTabHeight + (scene_.shows_progress ? -gap : gap);
+        // In a window, the marks may fill that strip.
+        const float overlap = scene_.scrolls ? 0 : gap;
+        return scene_.font_size * kTabHeight + (scene_.shows_progress ? -overlap : gap);
     }
 
     // Sets the heights of a window's title and footer, and returns what they leave to the rows.

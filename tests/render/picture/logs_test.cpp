@@ -292,6 +292,21 @@ TEST_CASE("logs: matchIndex and nextIndex appear on request") {
     CHECK(screen.ShowsTextOnStage("match"));
 }
 
+TEST_CASE("logs: at no height does the next row cover a matchIndex marker") {
+    HeadlessScreen screen;
+    screen.ui.reduced_motion = screen.ui.logs_show_progress = true;
+    screen.Play("timeout S1\nrun until leader S1\nput x 1\nrun 200ms\n");
+    for (int height = 130; height < 400; height += 10) {
+        CAPTURE(height);
+        const DrawnLogs logs(screen, {{}, {390, static_cast<float>(height)}});
+        const Rect marker = logs.canvas.First(ShapeKind::kDisc, kTheme.success).bounds;
+        for (const Shape& entry : logs.canvas.shapes()) {
+            if (entry.color == kTheme.Term(0).fill && entry.bounds.min.y > marker.min.y)
+                CHECK(entry.bounds.min.y >= marker.max.y - 1);
+        }
+    }
+}
+
 TEST_CASE("logs: a configuration entry is as wide as any other, and has the paper's name") {
     HeadlessScreen screen;
     screen.Play("timeout S1\nrun until leader S1\nrun 100ms\nchange {S1 S2 S3}\nrun 200ms\n");
