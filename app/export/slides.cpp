@@ -921,10 +921,11 @@ Result<Done> DrawRecap(std::span<const SlideStep> steps, const DeckPart& part,
     if (!drawn.ok()) return ErrorIn(part.script, drawn.error());
     const Rect bounds = BoundsAtAllSteps(drawn.value().steps, 0);
     const float scale = std::min(room.x / bounds.width(), room.y / bounds.height());
-    const auto drawing = slide_text.NewDrawing(size);
+    std::vector<std::shared_ptr<const render::DisplayList>> panels;
     std::string alt_text;
     for (std::size_t i = 0; i < steps.size(); ++i) {
-        const Vec2 corner{pitch * static_cast<float>(i), kGap / 2};
+        const auto drawing = slide_text.NewDrawing({room.x, size.y});
+        const Vec2 corner{0, kGap / 2};
         const std::string title =
             steps[i].TranslatorFor(options.language).Say(steps[i].run->narration().slide.title);
         const auto [heading, topic] = views::SplitPoint(title);
@@ -935,13 +936,27 @@ Result<Done> DrawRecap(std::span<const SlideStep> steps, const DeckPart& part,
                         slide_text.Shorten(std::string(topic), style, room.x, 2), style, room.x);
         const FigureSteps::Step& step = drawn.value().steps[i];
         step.views[0]->DrawOn(*drawing, corner + Vec2{0, kTitleHeight} - bounds.min * scale, scale);
-        if (i > 0) {
-            const float x = corner.x - kGap / 2;
-            drawing->Line({x, corner.y}, {x, size.y - kGap / 2}, {theme.border, 2});
-        }
+        panels.push_back(drawing);
         alt_text += (i > 0 ? " " : "") + title + ". " + step.alt_text;
     }
-    for (views::SlideContent& slide : section.slides) slide.picture = {drawing, drawing->area()};
+    const auto arrange = [&](std::size_t row_count) {
+        const std::size_t column_count = (panels.size() + row_count - 1) / row_count;
+        auto grid = slide_text.NewDrawing({pitch * static_cast<float>(column_count) - kGap,
+                                           size.y * static_cast<float>(row_count)});
+        for (std::size_t i = 0; i < panels.size(); ++i) {
+            const std::size_t row = i / column_count;
+            const std::size_t column = i % column_count;
+            const Vec2 at{pitch * static_cast<float>(column), size.y * static_cast<float>(row)};
+            panels[i]->DrawOn(*grid, at);
+            if (column == 0) continue;
+            grid->Line(at + Vec2{-kGap / 2, kGap / 2}, at + Vec2{-kGap / 2, size.y - kGap / 2},
+                       {theme.border, 2});
+        }
+        return grid;
+    };
+    views::SlidePicture picture{arrange(1), {{}, size}};
+    if (panels.size() > 1) picture.upright_drawing = arrange(2);
+    for (views::SlideContent& slide : section.slides) slide.picture = picture;
     std::ranges::fill(section.alt_texts, alt_text);
     return Done{};
 }

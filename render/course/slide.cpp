@@ -249,12 +249,16 @@ SlideLayout DrawSlideFigure(const UiContext& ui_context, Canvas& canvas, const S
         layout.point_sizes = DrawSlidePoints(ui_context, canvas, slide.bullet_points,
                                              {free_box.min, free_box.max - Vec2{0, 14}});
     } else if (slide.picture.drawing) {
-        if (const Rect& bounds = slide.picture.bounds; is_upright) {
+        const bool is_rearranged = is_upright && slide.picture.upright_drawing;
+        const DisplayList& drawing =
+            is_rearranged ? *slide.picture.upright_drawing : *slide.picture.drawing;
+        if (is_upright) {
+            const Rect bounds = is_rearranged ? drawing.area() : slide.picture.bounds;
             layout.picture_scale = std::min(
                 {free_box.width() / bounds.width(), free_box.height() / bounds.height(), 1.0F});
             layout.picture_origin = free_box.center() - bounds.center() * layout.picture_scale;
         }
-        slide.picture.drawing->DrawOn(canvas, layout.picture_origin, layout.picture_scale);
+        drawing.DrawOn(canvas, layout.picture_origin, layout.picture_scale);
     }
     if (!slide.example.is_numbered &&
         slide.example.change != raft::course::Example::Change::kNone) {

@@ -46,6 +46,8 @@ struct SlidePicture {
     // The width on the right that its layout leaves for the choices of a question; 0 if none.
     float choices_width = 0;
     bool has_room_for_choices = false;  // This slide's annotations do not use that width.
+    // The same content in several rows, for an upright slide; null if `drawing` serves there too.
+    std::shared_ptr<const DisplayList> upright_drawing{};
 };
 
 struct SlideChoice {

@@ -380,6 +380,10 @@ TEST_CASE("slides: a recap has the logs of its cluster's earlier slides, also of
     CHECK_FALSE(Has(exports::SvgOf(deck.slides[4].figure), ">41<"));
     const std::string recap = exports::SvgOf(deck.slides[5].figure);
     CHECK(Has(recap, ">41<"));
+    const auto& picture = deck.slides[5].content.picture;
+    REQUIRE(picture.upright_drawing != nullptr);
+    CHECK(picture.upright_drawing->area().width() < picture.bounds.width() / 2);
+    CHECK(picture.upright_drawing->bounding_boxes().back().max.y > picture.bounds.max.y);
     CHECK(recap.find(">Elected<") < recap.find(">Crashed<"));
     CHECK(NamePositions(deck.slides[5]).count("S1") == 2);
     for (const char* const title : {">Other<", ">Lone<", ">Text<"}) CHECK_FALSE(Has(recap, title));
