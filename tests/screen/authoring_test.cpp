@@ -257,6 +257,33 @@ TEST_CASE("authoring: an added what-if begins before its action, and ends in the
     }
 }
 
+TEST_CASE("authoring: an added what-if begins at its question, and not at an earlier caption") {
+    session::Workspace workspace(
+        ScriptOf("cluster 3\nslide \"I\"\nsay \"Intro.\"\nrun 1s\nslide \"Q\"\nask "
+                 "\"Who?\"\nchoice \"A\" right\nchoice \"B\" "
+                 "wrong\nsay \"A.\"\n"));
+    workspace.Narrate();
+    workspace.run().GoToPage(2);
+    const auto start = workspace.run().cluster().now();
+    workspace.Apply(views::NarratorRequest{views::NarratorRequest::Kind::kBeginSideRun});
+    workspace.Apply(views::RunCommandText{"crash S2"});
+    workspace.FinishWork();
+    REQUIRE(workspace.run().lesson().has_left_page());
+    REQUIRE(session::AddToLecture(workspace, {session::NewLectures().size() - 1}).ok());
+    workspace.FinishWork();
+    CHECK(workspace.run().cluster().now() == start);
+}
+
+TEST_CASE("authoring: added actions that rewind past the last caption end on a slide") {
+    session::Workspace workspace(
+        ScriptOf("cluster 3\nbookmark \"a\"\nrun 1s\nsay \"Elected.\"\ngoto \"a\"\ncrash S2\n"));
+    workspace.Narrate();
+    REQUIRE(session::AddToLecture(workspace, {session::NewLectures().size() - 1}).ok());
+    workspace.FinishWork();
+    const std::string& text = workspace.run().script().source_text;
+    CHECK(text.find("say ", text.rfind("crash S2")) != text.npos);
+}
+
 TEST_CASE("authoring: a rewording covers a step's question, and can add its answer") {
     session::Workspace workspace(ScriptOf(
         "cluster 3\nsay \"Look.\"\nask \"Who?\"\nchoice \"A\" right\nchoice \"B\" wrong\n"));

@@ -1062,15 +1062,20 @@ struct ReplayPage {
     ScriptLines first_lines{};  // Its own title and the author's annotations, if any.
 };
 
-// Returns the page with which the replay of a what-if on a slide begins: the state at the last
-// caption of its branch. The start of the side run would not do, because the user may have branched
-// before it. Other replays have no such page.
+// Returns the page with which the replay of a what-if on a slide begins: the start of the side run
+// or, if the user has branched before it, the last caption of the branch. Other replays have no
+// such page.
 std::vector<ReplayPage> OpeningPages(Run& run) {
     if (!run.lesson().has_left_page() || run.lesson().IsDemonstration()) return {};
     sim::History& history = run.history();
     std::optional<sim::Position> start;
     for (const sim::HistoryAction* const action : ActionsTo(history, EndOfRun(history))) {
         if (action->command.Is<sim::Say>()) start = action->position_after;
+    }
+    for (const sim::BranchId id : history.PathTo(history.branch())) {
+        const sim::Position fork = history.branches()[id].fork_position;
+        if (fork == run.lesson().narrator().side_run_start() && fork <= EndOfRun(history).position)
+            start = fork;
     }
     if (!start) return {};
     return {{*start, DescribeSituation(history.At({history.branch(), *start}))}};
@@ -1157,7 +1162,8 @@ Result<ScriptLines> AllExamplesOf(const LoadedScript& slides) {
 }
 
 // Adds pages for the actions that follow the last page of `lines`, such as those of a saved
-// what-if. Does nothing if the script fails, or goes back beyond that page.
+// what-if. If they go back beyond that page, one page describes their result. Does nothing if the
+// script fails, or has more than a million events.
 void CaptionLastActions(ScriptLines& lines) {
     constexpr sim::EventId kEventsMax = 1'000'000;
     const auto ends_page = [](const std::string& line) {
@@ -1186,7 +1192,7 @@ void CaptionLastActions(ScriptLines& lines) {
     if (restart_count != history.restart_count() ||
         std::ranges::count(history.PathTo(history.branch()), last_page.branch) == 0 ||
         history.EndPositionOn(last_page.branch, history.branch()) < last_page.position)
-        return;
+        return lines.push_back(sim::Print(sim::Say{DescribeSituation(history.cluster())}));
     const std::vector<ReplayPage> pages = WithPagesOfStops(history, {{last_page.position}});
     lines.erase(untold, lines.end());
     for (std::size_t i = 1; i < pages.size(); ++i) {
