@@ -166,6 +166,8 @@ class RuleSheetBuilder {
         // The leader's rules are headed "Figure 2", which has neither of these.
         if (rule.rule == raft::sim::Rule::kNoop || rule.rule == raft::sim::Rule::kSendSnapshot)
             row.right_text = view_.Say(_("Extension")) + (" · " + SectionOf(rule, *trace.handler));
+        if (rule.rule == raft::sim::Rule::kNoop && !view_.cluster.options().node.append_noop)
+            row.right_text = view_.Say(_("Extension, only on demand"));
         const float needed_width = WidthOf(text, font, type.body) + theme_.spacing.medium +
                                    WidthOf(values, FontKind::kRegular, type.small);
         if (!row.is_deciding && !values.empty() && needed_width <= width &&
