@@ -843,7 +843,16 @@ std::string TopBarTitle(const View& view) {
     const Narration& narration = view.app_state.narration;
     if (view.ui.page != Page::kSession) return view.Say(ToolTitle(view.ui.page));
     if (view.ui.slide && !view.ui.slide->title.empty()) return view.ui.slide->title;
-    if (!narration.slide.title.empty()) return view.translator.Say(narration.slide.title);
+    if (!narration.slide.title.empty()) {
+        std::string title = view.translator.Say(narration.slide.title);
+        // Among the panels, nothing else says that this is a slide of a lecture.
+        if (view.ui.in_present_mode || view.ui.slide || narration.kind != RunKind::kLecture ||
+            narration.has_left_page() || view.app_state.is_example)
+            return title;
+        const auto number = raft::FormatText(
+            _("Slide {n} of {all}"), {{"n", narration.page}, {"all", narration.page_count}});
+        return number.In(view.ui.language) + " · " + title;
+    }
     if (view.InLesson()) {
         std::string title = view.translator.Say(view.app_state.title);
         if (narration.kind == RunKind::kExercise) title = view.Say(_("Practice")) + (" · " + title);

@@ -7,6 +7,7 @@
 #include <span>
 #include <string>
 
+#include "raft/base/text.h"
 #include "render/actions/actions.h"
 #include "render/actions/context_menu.h"
 #include "render/actions/menu_content.h"
@@ -165,12 +166,40 @@ void DrawDockPanel(const View& view, const Rect& area) {
     EndPanel();
 }
 
+// Names the servers that a slide hides, which the action bar still offers, at the top of `area`,
+// and removes that line from `area`.
+void DrawHiddenServersNote(const View& view, Rect& area) {
+    const std::vector<raft::NodeId>& hidden = SettingsOf(view).hidden_servers;
+    if (hidden.empty() || !view.shows_controls || view.app_state.narration.slide.title.empty())
+        return;
+    const Theme& theme = view.theme;
+    const Rect line{area.min, {area.max.x, std::round(area.min.y + 1.6F * theme.font_size.small)}};
+    BeginPanel("###hidden-servers", line, theme.stage_fill);
+    ImguiCanvas canvas = WindowCanvas(view);
+    std::vector<std::string> names(hidden.size());
+    std::ranges::transform(hidden, names.begin(),
+                           [&](raft::NodeId id) { return view.translator.Server(id); });
+    const std::string list = raft::Join(names, view.Say(_(", ", "between servers")));
+    DrawEllipsized(canvas, {line.min.x + theme.spacing.medium, line.center().y},
+                   view.translator.Say(_("Hidden on this slide: {servers}"), {{"servers", list}}),
+                   {theme.text_muted, theme.font_size.small},
+                   line.width() - 2 * theme.spacing.medium);
+    EndPanel();
+    area.min.y = line.max.y;
+}
+
 // Draws the main view. Any view but the cluster gets a heading with a button to close it.
 void DrawStagePanel(const View& view, Rect area) {
     const Theme& theme = view.theme;
     UiState& ui = view.ui;
     DrawExampleStrip(view, area);
-    if (!view.app_state.narration.slide.bullet_points.empty() && DrawSlideContent(view, area))
+    DrawHiddenServersNote(view, area);
+    // A slide's caption describes its own view, which therefore takes the place of the cluster.
+    const Narration& narration = view.app_state.narration;
+    const bool shows_slide_view = ui.stage_view == ViewById("ring") && !narration.has_left_page() &&
+                                  FindViewById(narration.slide.view_id) != DockView(ui);
+    if ((shows_slide_view || !narration.slide.bullet_points.empty()) &&
+        DrawSlideContent(view, area))
         return;
     if (ui.stage_view == ViewById("ring"))
         return view.ShowsPageText() ? DrawRingWithDetailLine(view, area) : DrawRing(view, area);

@@ -559,6 +559,55 @@ TEST_CASE("places: the next lecture is no detour from the previous one") {
     CHECK(program.ui.in_present_mode);
 }
 
+TEST_CASE("places: a lecture opens in the same way from the list and from the palette") {
+    Program program;
+    SUBCASE("the last fold of the list, which must scroll into view") {
+        program.Click("Scenarios");
+        program.driver->MoveTo({640, 400});
+        ImGui::GetIO().AddMouseWheelEvent(0, -50);
+        program.Settle();
+        program.Click("Lectures");
+        program.Click("Raft, part 1");
+    }
+    SUBCASE("the palette") {
+        program.Search("lecture");
+    }
+    CHECK(program.run().script().path_or_id == "lecture-1");
+    CHECK(program.workspace->origin() == nullptr);
+    program.Do(views::GoToSlide{10});
+    program.ui.in_present_mode = false;
+    program.Settle();
+    for (const std::string text : {"Slide10of", "normaloperation", "Hiddenonthisslide:S1,S2,S3,S4"})
+        CHECK_MESSAGE(FindFrameText(text), text);
+}
+
+TEST_CASE("places: Escape leaves the start page only for a run that the user has seen") {
+    session::Workspace workspace(session::LoadScript("first-election").value());
+    views::UiState ui;
+    ui.Open(Page::kStart);
+    InputDriver driver{workspace, ui};
+    for (const Page expected : {Page::kStart, Page::kSession}) {
+        ui.Open(Page::kStart);
+        driver.Press(ImGuiKey_Escape);
+        CHECK(ui.page == expected);
+        ui.Open(Page::kSession);
+        driver.DrawFrame(0);
+    }
+}
+
+TEST_CASE("places: the palette looks up the unchanged rules, above the current page") {
+    Program program;
+    program.ui.Open(Page::kStart);
+    program.ui.changed_rules.Set(raft::Bug::kCountOldTerms, true);
+    for (const std::string query : {"change a rule", "cheat sheet"}) {
+        program.Search(query);
+        CHECK(program.ui.page == Page::kRules);
+        CHECK(program.ui.changed_rules.empty() == (query == "cheat sheet"));
+        program.Press(ImGuiKey_Escape);
+        CHECK(program.ui.page == Page::kStart);
+    }
+}
+
 TEST_CASE("places: a question during a lecture has a named way back, which Undo does not take") {
     Program program;
     program.Do(views::OpenScenario{"lecture-1"});
