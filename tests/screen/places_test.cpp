@@ -11,6 +11,7 @@
 
 #include "app/session/workspace/address.h"
 #include "app/session/workspace/authoring.h"
+#include "app/session/workspace/open_script.h"
 #include "app/session/workspace/start.h"
 #include "imgui_internal.h"
 #include "raft/base/random.h"
