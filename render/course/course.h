@@ -47,8 +47,9 @@ void OpenSlideOverview(const View& view);
 void OpenSlideEditor(const View& view);  // With a copy, unless the lecture is the user's own.
 void DrawSlideOverview(const View& view, Vec2 screen);
 // Draws the points of a text slide, or the view that the slide names. Returns false, drawing
-// nothing, if the page has neither.
-bool DrawSlideContent(const View& view, const Rect& area);
+// nothing, if the page has neither. The view is scaled to `area`, but not below `min_scale`, which
+// is a `Theme::scale`.
+bool DrawSlideContent(const View& view, const Rect& area, float min_scale = 0);
 // Returns whether `Narration::Slide::view_id` names a schematic diagram, and not a dockable view.
 [[nodiscard]] bool IsSlideDiagram(std::string_view view_id);
 // Draws that diagram, as large as fits `area`. REQUIRES: `IsSlideDiagram(view_id)`.

@@ -572,7 +572,7 @@ void DrawExampleStrip(const View& view, Rect& area) {
     area.min.y = strip.max.y;
 }
 
-bool DrawSlideContent(const View& view, const Rect& area) {
+bool DrawSlideContent(const View& view, const Rect& area, float min_scale) {
     const Narration::Slide& slide = view.app_state.narration.slide;
     const auto view_kind = FindViewById(slide.view_id);
     if (slide.bullet_points.empty() && !view_kind && !IsSlideDiagram(slide.view_id)) return false;
@@ -580,7 +580,8 @@ bool DrawSlideContent(const View& view, const Rect& area) {
     if (slide.bullet_points.empty() && view_kind) {
         // These views are made for a panel, so their text must be enlarged.
         constexpr Vec2 kDesignSize{640, 230};
-        const float scale = std::min(area.width() / kDesignSize.x, area.height() / kDesignSize.y);
+        const float scale = std::max(
+            min_scale, std::min(area.width() / kDesignSize.x, area.height() / kDesignSize.y));
         const Theme scaled_theme = MakeTheme(view.ui.theme, scale / MakeTheme(view.ui.theme).scale);
         const UiContext context{.theme = scaled_theme,
                                 .fonts = view.fonts,

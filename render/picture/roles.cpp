@@ -22,6 +22,7 @@ using raft::sim::SummaryKind;
 constexpr float kRolesStripHeight = 32;         // Height of a one-line state (down, learner).
 constexpr float kRolesHeaderHeight = 24;        // Height of a state's name.
 constexpr float kRolesArcHeight = 16;           // Height of a transition arc above the states.
+constexpr float kEmptyStripMinHeight = 150;     // From this height, an empty strip has room.
 constexpr float kTwoLineLabelsMinHeight = 190;  // From this height, labels have two lines.
 constexpr float kStackedStripsMinHeight = 290;  // From this height, the strips are stacked.
 // Decay rate per second: a token has almost arrived after a third of a second.
@@ -228,7 +229,8 @@ class RoleMachine {
     }
 
     void Draw() {
-        if (view_.style.shows_role_history || shows_learner_ ||
+        const bool has_room = area_.height() >= Px(kEmptyStripMinHeight);
+        if ((view_.style.shows_role_history && has_room) || shows_learner_ ||
             !SlotsOn(DisplayRole::kDown).empty())
             DrawStrips();
         DrawRow();

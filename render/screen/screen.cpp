@@ -188,19 +188,28 @@ void DrawHiddenServersNote(const View& view, Rect& area) {
     area.min.y = line.max.y;
 }
 
+// Draws a slide's points, diagram or view in place of the cluster, because its caption describes
+// them. Returns false, drawing nothing, if it has none or another panel already shows the view.
+bool DrawSlideOnStage(const View& view, const Rect& area) {
+    const Narration& narration = view.app_state.narration;
+    if (!narration.slide.bullet_points.empty()) return DrawSlideContent(view, area);
+    if (view.ui.stage_view != ViewById("ring") || narration.has_left_page()) return false;
+    const auto view_kind = FindViewById(narration.slide.view_id);
+    if (view_kind && Shows(view.ui, *view_kind)) return false;
+    // The text is at least as large as in the other panels, unless that would cut the view off.
+    constexpr Vec2 kNeededSize{380, 140};
+    const float min_scale =
+        std::min({view.theme.scale, area.width() / kNeededSize.x, area.height() / kNeededSize.y});
+    return DrawSlideContent(view, area, min_scale);
+}
+
 // Draws the main view. Any view but the cluster gets a heading with a button to close it.
 void DrawStagePanel(const View& view, Rect area) {
     const Theme& theme = view.theme;
     UiState& ui = view.ui;
     DrawExampleStrip(view, area);
     DrawHiddenServersNote(view, area);
-    // A slide's caption describes its own view, which therefore takes the place of the cluster.
-    const Narration& narration = view.app_state.narration;
-    const bool shows_slide_view = ui.stage_view == ViewById("ring") && !narration.has_left_page() &&
-                                  FindViewById(narration.slide.view_id) != DockView(ui);
-    if ((shows_slide_view || !narration.slide.bullet_points.empty()) &&
-        DrawSlideContent(view, area))
-        return;
+    if (DrawSlideOnStage(view, area)) return;
     if (ui.stage_view == ViewById("ring"))
         return view.ShowsPageText() ? DrawRingWithDetailLine(view, area) : DrawRing(view, area);
     const Rect head{area.min,

@@ -582,6 +582,28 @@ TEST_CASE("places: a lecture opens in the same way from the list and from the pa
         CHECK_MESSAGE(FindFrameText(text), text);
 }
 
+TEST_CASE("places: among the panels, a slide's view is legible in a narrow window") {
+    Program program;
+    program.driver.emplace(*program.workspace, program.ui, render::Vec2{390, 800});
+    program.Do(views::OpenScenario{"lecture-1"});
+    program.Do(views::GoToSlide{9});
+    program.ui.in_present_mode = false;
+    program.Settle();
+    const std::vector<DrawnWord> words = ReadFrameText().words;
+    const auto label = std::ranges::find_if(
+        words, [](const DrawnWord& word) { return word.text.starts_with("Ca"); });
+    REQUIRE(label != words.end());
+    // "Candidate" is almost 9 pixels high in a panel's font.
+    CHECK(label->box.height() > 8);
+    for (const render::Vec2 size : {render::Vec2{390, 640}, render::Vec2{800, 400}}) {
+        program.driver.emplace(*program.workspace, program.ui, size);
+        program.ui.in_present_mode = false;
+        program.Settle();
+        for (const std::string text : {"Slide9", "Candidate", "serverwithhigherterm"})
+            CHECK_MESSAGE(FindFrameText(text), text);
+    }
+}
+
 TEST_CASE("places: Escape leaves the start page only for a run that the user has seen") {
     session::Workspace workspace(session::LoadScript("first-election").value());
     views::UiState ui;
