@@ -206,13 +206,15 @@ void InsertRuleChanges(std::vector<raft::course::SearchHit> hits,
 }
 
 // Whoever looks up the rules, as by "cheat sheet", must not get a change from an earlier visit.
-// Whoever types the action's title gets what its menu item does.
+// A query that begins like the action's title does what its menu item does.
 void AskForUnchangedRules(std::string_view query, std::vector<SearchResult>& results) {
     const auto rules = std::ranges::find(results, &SpecOf(Action::kRules), &SearchResult::action);
     if (rules == results.end()) return;
+    query = raft::Trim(query);
+    const std::string first_word = raft::ToLower(query.substr(0, query.find(' ')));
     for (std::size_t i = 0; i < raft::Languages().size(); ++i) {
         const std::string title = raft::ToLower(rules->title.In(static_cast<Language>(i)));
-        if (title.starts_with(raft::ToLower(query))) return;
+        if (title.starts_with(first_word)) return;
     }
     rules->changed_rules.emplace();
 }

@@ -171,7 +171,10 @@ class PaletteRows {
         const bool is_faq = result.kind == SearchResult::Kind::kQuestion;
         if (line.ends_with('?') || (is_faq && FirstWord(line) == "why")) return true;
         const auto is_in_title = [&](Language language) {
-            return raft::HasSubstring(raft::ToLower(result.title.In(language)), line);
+            const std::string title = raft::ToLower(result.title.In(language));
+            // The article is often left out: "change rule", "change rules".
+            const std::string plural = raft::ReplaceAll(title, " a ", " ") + "s";
+            return raft::HasSubstring(title, line) || (!is_faq && plural.starts_with(line));
         };
         return (is_faq || result.action != nullptr) &&
                (is_in_title(view_.ui.language) || is_in_title(Language::kEnglish));

@@ -622,7 +622,8 @@ TEST_CASE("places: the palette looks up the unchanged rules, above the current p
     Program program;
     program.ui.Open(Page::kStart);
     program.ui.changed_rules.Set(raft::Bug::kCountOldTerms, true);
-    for (const std::string query : {"change a rule", "cheat sheet"}) {
+    for (const std::string query :
+         {"change a rule", "change rule", "change rules", "cheat sheet"}) {
         program.Search(query);
         CHECK(program.ui.page == Page::kRules);
         CHECK(program.ui.changed_rules.empty() == (query == "cheat sheet"));
