@@ -313,14 +313,14 @@ void DescribeExam(Form& form) {
             : DialogButton{"###back", _("Back"), [&] { exam.page_index -= 1; },
                            exam.page_index > 0};
     if (WouldSubmitIncomplete(exam)) {
-        return form.Actions({{"###submit", _("Submit the exam"), [&] { SubmitExam(ui); }},
+        return form.Actions({{"###submit", _("Submit"), [&] { SubmitExam(ui); }},
                              back_button,
                              {"###next", _("Next question"), {}, /*enabled=*/false}});
     }
     form.Actions({back_button,
                   {"###next",
                    shows_score                  ? _("Go through the answers")
-                   : IsAtLastOpenQuestion(exam) ? _("Submit the exam")
+                   : IsAtLastOpenQuestion(exam) ? _("Submit")
                                                 : _("Next question"),
                    [&] { TurnExamPage(ui); },
                    /*enabled=*/!exam.is_submitted || exam.page_index + 1 != count}});

@@ -433,7 +433,7 @@ TEST_CASE("HTML: an exam has a table, and its score lists the topics to review")
     }
     CHECK(has_moments);
     CHECK_FALSE(reader.ui.mock_exam.is_submitted);
-    reader.Press("Submit the exam");
+    reader.Press("Submit");
     CHECK(Has(reader.content(), "Topics to review"));
 }
 
