@@ -158,13 +158,13 @@ Rect DrawSlideChoices(const UiContext& ui_context, Canvas& canvas,
 
 // Returns a place for the label of an unnumbered example: the first corner of `box` that the
 // picture leaves free, or else the top left one.
-Rect FreeCornerOf(const Rect& box, const SlidePicture& picture, const SlideLayout& layout) {
+Rect FreeCornerOf(const Rect& box, const DisplayList* drawing, const SlideLayout& layout) {
     constexpr Vec2 kSize{200, kExampleLabelHeight};
     for (const Vec2 corner : {box.min, Vec2{box.min.x, box.max.y - kSize.y}}) {
         const Vec2 start = (corner - layout.picture_origin) * (1 / layout.picture_scale);
         const Rect covered{start, start + kSize * (1 / layout.picture_scale)};
         const auto is_covered = [&](const Rect& shape) { return shape.Overlaps(covered); };
-        if (!picture.drawing || std::ranges::none_of(picture.drawing->bounding_boxes(), is_covered))
+        if (drawing == nullptr || std::ranges::none_of(drawing->bounding_boxes(), is_covered))
             return {corner, corner + kSize};
     }
     return {box.min, box.min + kSize};
@@ -245,24 +245,24 @@ SlideLayout DrawSlideFigure(const UiContext& ui_context, Canvas& canvas, const S
         }
         layout.choices_box = DrawSlideChoices(ui_context, canvas, choices, choices_box);
     }
+    const bool is_rearranged = is_upright && slide.picture.upright_drawing;
+    const DisplayList* const drawing =
+        (is_rearranged ? slide.picture.upright_drawing : slide.picture.drawing).get();
     if (!slide.bullet_points.empty()) {
         layout.point_sizes = DrawSlidePoints(ui_context, canvas, slide.bullet_points,
                                              {free_box.min, free_box.max - Vec2{0, 14}});
-    } else if (slide.picture.drawing) {
-        const bool is_rearranged = is_upright && slide.picture.upright_drawing;
-        const DisplayList& drawing =
-            is_rearranged ? *slide.picture.upright_drawing : *slide.picture.drawing;
+    } else if (drawing != nullptr) {
         if (is_upright) {
-            const Rect bounds = is_rearranged ? drawing.area() : slide.picture.bounds;
+            const Rect bounds = is_rearranged ? drawing->area() : slide.picture.bounds;
             layout.picture_scale = std::min(
                 {free_box.width() / bounds.width(), free_box.height() / bounds.height(), 1.0F});
             layout.picture_origin = free_box.center() - bounds.center() * layout.picture_scale;
         }
-        drawing.DrawOn(canvas, layout.picture_origin, layout.picture_scale);
+        drawing->DrawOn(canvas, layout.picture_origin, layout.picture_scale);
     }
     if (!slide.example.is_numbered &&
         slide.example.change != raft::course::Example::Change::kNone) {
-        const Rect corner = FreeCornerOf(box, slide.picture, layout).Inset(1);
+        const Rect corner = FreeCornerOf(box, drawing, layout).Inset(1);
         DrawExampleLabel(ui_context.theme, canvas, slide.example, language,
                          {corner.min, {corner.min.x, corner.max.y}});
     }
