@@ -7,6 +7,7 @@
 #include <utility>
 #include <vector>
 
+#include "raft/base/text.h"
 #include "raft/sim/script/history_commands.h"
 #include "raft/verify/model_check/model_check_job.h"
 #include "render/pages/pages.h"
@@ -117,7 +118,7 @@ class ModelCheckerPage {
                              view_.cluster.violations().empty() &&
                              (!counterexample || counterexample->violation_descriptions.empty());
         if (is_safe && job.answer() == ModelCheckJob::Answer::kYes &&
-            state_.question == "two leaders") {
+            raft::Trim(state_.question) == "two leaders") {
             form_.Paragraph(
                 _("Raft allows two leaders of different terms: the older one has not yet heard of "
                   "the later term. Election Safety forbids only two leaders in one term."));
