@@ -830,7 +830,7 @@ testAll('a tool stays open after a reload, unless it was closed', async () => {
   await waitForIdle();
   await reload();
   await waitForText('Type each log');
-  assert.ok(await run(() => !root.classList.contains('presented')), 'Present mode hides the menu');
+  assert.ok(await run(() => document.querySelector('[data-key=menu]')?.offsetHeight > 0), 'Present mode hides the menu');
   await run(() => history.back());
   await waitInPage('the slide', () => !program._has_overlay() && !history.state.tool &&
                                       root.classList.contains('presented'));
