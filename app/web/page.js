@@ -518,7 +518,7 @@ window.addEventListener('popstate', ({state}) => {
   if (![null, fetchedUrl].includes(scriptUrlOf(link))) return location.reload();
   shownAddress = null;
   returns ? program._close_top() : call('open_link', link || '#', state?.isOwn ? 1 : 0);
-  if (!returns && state?.tool) call('reopen_tool', state.tool);
+  if (keepsHistory && !returns && state?.tool) call('reopen_tool', state.tool);
   wake();
 });
 if (keepsHistory && !history.state) history.replaceState({index: 0}, '');
