@@ -43,7 +43,8 @@ def style_sheet(name):
 
 def minify(source):
     """Uses Emscripten's copy of Terser. Top-level names stay, because the scripts share them."""
-    return run("node", emscripten / "node_modules/terser/bin/terser", "--mangle", given=source)
+    return run("node", emscripten / "node_modules/terser/bin/terser", "--compress", "--mangle",
+               given=source)
 
 
 def script():
@@ -139,10 +140,11 @@ catalog = chinese()
 # The names avoid .xz and .gz, which some servers decompress or reject.
 files = {"program.bin": program(language_name()), "index.html": index_page(),
          "chinese.bin": compress(blank_tables(catalog))}
-for name in "offline.js", "embed.js", "example.html":
+for name in "embed.js", "example.html":
     files[name] = (sources / name).read_bytes()
 files["xz.js"] = (xz_package / "dist/package/xz-decompress.min.js").read_bytes()
-files["load.js"] = minify(our_script("load"))
+for name in "load", "offline":
+    files[name + ".js"] = minify(our_script(name))
 files["icon.svg"] = (root / "app/packaging/raftarium.svg").read_bytes()
 files["LICENSES.txt"] = licenses.collect(root, emscripten, xz_package, license_files).encode()
 # The catalog repeats the program's English messages, so it is half as large in the same stream.
