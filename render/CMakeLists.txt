@@ -11,7 +11,6 @@ raftarium_library(render_views
     state/intent.cpp
     state/layout.cpp
     state/picture_style.cpp
-    state/step_drafts.cpp
     state/ui_state.cpp
     state/view.cpp
     picture/annotations.cpp
@@ -72,7 +71,6 @@ raftarium_library(render_views
     course/slide_page.cpp
     course/start_page.cpp
     course/timeout_tradeoff.cpp
-    dialogs/authoring_dialog.cpp
     dialogs/branches_dialog.cpp
     dialogs/evidence_dialog.cpp
     dialogs/export_dialog.cpp

@@ -15,8 +15,8 @@
 #include "app/session/runs/run.h"
 #include "app/session/runs/run_text.h"
 #include "app/session/scripts/link.h"
+#include "app/session/scripts/one_language.h"
 #include "app/session/scripts/packed_text.h"
-#include "app/session/workspace/authoring.h"
 #include "app/session/workspace/open_script.h"
 #include "app/session/workspace/package_player.h"
 #include "raft/base/text.h"
@@ -69,7 +69,7 @@ Result<render::views::PackagedScript> ScriptToPackage(const std::string& operand
         if (!text.ok()) return Error{text.error()};
         // The extension keeps it apart from the built-in scripts.
         return render::views::PackagedScript{std::filesystem::path(path).stem().string() + ".raft",
-                                             session::SplitOffPanels(text.value()).script};
+                                             text.value()};
     }
     const auto script = session::LoadScript(operand);
     if (!script.ok()) return Error{script.error()};

@@ -545,12 +545,6 @@ class ScriptReloader {
         }
         if (change == session::FileChange::kNone) return {};
         raft::LocalizedText problem = DescribeProblem(path, script);
-        const session::Work& work = workspace_.script_work();
-        if (work.has_unsaved_panels() && work.LacksPanelsOf(script.panel_lines)) {
-            problem = raft::sim::JoinSentences(
-                _("The file's panels have changed, but Export still shows your unsaved ones."),
-                problem);
-        }
         if (change != session::FileChange::kReplaced) return problem;
         return raft::sim::JoinSentences(
             raft::FormatText(_("{file} has changed, and was reloaded. The "
@@ -698,8 +692,6 @@ static int RunWindow(const cli::WindowOptions& options) {
         return ReportError(message, output_language);
     };
     if (!workspace.ok()) return fail(workspace.error());
-    if (const auto warning = session::StartWarning(start, workspace.value()); !warning.empty())
-        LogWarning(warning.In(output_language));
     // With --new, a lesson also restarts from its first page.
     if (options.start.new_session && workspace.value().run().lesson().homework().page > 0) {
         workspace.value().Apply(views::Restart{});

@@ -16,7 +16,6 @@
 #include "app/session/loop/frame.h"
 #include "app/session/runs/export_script.h"
 #include "app/session/runs/time_spec.h"
-#include "app/session/workspace/authoring.h"
 #include "raft/base/text.h"
 #include "raft/course/script_pages.h"
 #include "raft/sim/cluster/print.h"

@@ -7,6 +7,7 @@ raftarium_library(app
     scripts/input_files.cpp
     scripts/json.cpp
     scripts/link.cpp
+    scripts/one_language.cpp
     scripts/packed_text.cpp
     scripts/parse_values.cpp
     scripts/saved_session.cpp
@@ -31,7 +32,6 @@ raftarium_library(app
     runs/time_spec.cpp
     runs/undo_stack.cpp
     workspace/address.cpp
-    workspace/authoring.cpp
     workspace/clicker.cpp
     workspace/demo_cluster.cpp
     workspace/learning.cpp
@@ -39,6 +39,7 @@ raftarium_library(app
     workspace/package_player.cpp
     workspace/recent_work.cpp
     workspace/run_links.cpp
+    workspace/saving.cpp
     workspace/start.cpp
     workspace/work.cpp
     workspace/workspace.cpp

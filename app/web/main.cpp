@@ -26,7 +26,6 @@
 #include "app/session/scripts/link.h"
 #include "app/session/scripts/parse_values.h"
 #include "app/session/workspace/address.h"
-#include "app/session/workspace/authoring.h"
 #include "app/session/workspace/clicker.h"
 #include "app/session/workspace/package_player.h"
 #include "app/session/workspace/run_links.h"
@@ -710,12 +709,7 @@ EMSCRIPTEN_KEEPALIVE void set_storage_fails(bool fails) {
 
 // Whether the browser should ask before it closes the page.
 EMSCRIPTEN_KEEPALIVE bool asks_before_quit() {
-    // Unlike a window, a closing page cannot wait for its last autosave.
-    const auto has_unstored_text = [](const app::session::Work& work) {
-        return (work.has_draft() || work.has_unsaved_panels()) && work.needs_autosave();
-    };
-    return web_app->workspace.recent().FindIf(has_unstored_text) != nullptr ||
-           app::session::QuestionBeforeQuit(web_app->workspace, web_app->ui).has_value();
+    return app::session::QuestionBeforeQuit(web_app->workspace, web_app->ui).has_value();
 }
 
 // Sets the clipboard text. Called before the frame in which ImGui sees the paste keys.

@@ -27,6 +27,12 @@ std::vector<std::string_view> SplitAt(std::string_view text, char separator) {
     return parts;
 }
 
+std::vector<std::string> SplitLines(std::string_view text) {
+    std::vector<std::string> lines;
+    while (!text.empty()) lines.emplace_back(Trim(TakeUpTo(text, '\n'), "\r"));
+    return lines;
+}
+
 std::vector<std::string_view> SplitWords(std::string_view text) {
     std::vector<std::string_view> words;
     for (text = Trim(text); !text.empty(); text = Trim(text.substr(words.back().size())))

@@ -24,6 +24,8 @@ inline constexpr std::string_view kWhitespace = " \t\n\r\v\f";
 std::string_view TakeUpTo(std::string_view& text, char separator);
 // Splits `text` at every `separator`. Empty parts are kept, so there is always at least one.
 [[nodiscard]] std::vector<std::string_view> SplitAt(std::string_view text, char separator);
+// Returns the lines of `text`, without their endings, which may be LF or CRLF.
+[[nodiscard]] std::vector<std::string> SplitLines(std::string_view text);
 // Splits `text` at runs of whitespace. No word is empty.
 [[nodiscard]] std::vector<std::string_view> SplitWords(std::string_view text);
 // Concatenates `text_of(item)` for all `items`, with `separator` between them. Empty texts at the

@@ -52,11 +52,11 @@ struct Scenario {
     bool opens_complete = false;     // "open: complete".
     std::string lesson_number{};     // The lesson number, such as "1b"; empty if not a lesson.
     bool is_exercise = false;
-    bool is_example = false;      // Its slides are material for a lecture, and not one themselves.
-    std::string topic_id{};       // The id of a lesson's topic: "election".
-    std::string paper_section{};  // "§5.3" or "dissertation §4.1"; empty if there is none.
-    bool is_core = false;         // Whether the lesson is on the core path, which covers §5.
-    LocalizedText takeaway{};     // The rule that a lesson teaches.
+    bool is_example = false;         // Its slides are a tool's result, and not a lecture.
+    std::string topic_id{};          // The id of a lesson's topic: "election".
+    std::string paper_section{};     // "§5.3" or "dissertation §4.1"; empty if there is none.
+    bool is_core = false;            // Whether the lesson is on the core path, which covers §5.
+    LocalizedText takeaway{};        // The rule that a lesson teaches.
     LocalizedText coding_advice{};   // What an implementation of that rule must do; may be empty.
     std::string rule_id{};           // Its `sim::RuleSpec::id`; may be empty.
     std::string taught_in_lesson{};  // For an exercise: the number of the lesson on its rule.
@@ -78,8 +78,6 @@ constexpr std::string_view kPracticePrefix = "practice:";
 
 // The header line that sets `Scenario::opens_complete`.
 constexpr std::string_view kOpensCompleteLine = "# open: complete";
-// The header line that sets `Scenario::is_example`.
-constexpr std::string_view kExampleLine = "# example: yes";
 
 // The lesson that follows the course, in which the student chooses the rules.
 constexpr std::string_view kFinalLessonId = "your-raft";

@@ -43,15 +43,7 @@ bool IsOnSlide(const sim::Script& script, std::size_t line) {
     });
 }
 
-static bool EndsUnexplainedQuestion(const sim::Script& script, std::size_t line) {
-    while (line > 0 && script.lines[line - 1].command.Is<sim::Choice>()) line -= 1;
-    if (line == 0) return false;
-    const auto* const question = script.lines[line - 1].command.As<sim::Question>();
-    return question != nullptr && question->is_unexplained;
-}
-
 bool ExplainedNext(const sim::Script& script, std::size_t line) {
-    if (line >= script.lines.size() || EndsUnexplainedQuestion(script, line)) return false;
     for (; line < script.lines.size(); ++line) {
         const sim::Command& command = script.lines[line].command;
         if (command.Is<sim::Say>()) return true;

@@ -22,7 +22,7 @@ namespace raft::course {
 // Returns whether a slide title applies to the page that ends before `line`.
 [[nodiscard]] bool IsOnSlide(const sim::Script& script, std::size_t line);
 // Returns whether the first page after `line` has a text on the same cluster. Only such a text can
-// explain the question that ends at `line`. Returns false if that is marked `unexplained`.
+// explain the question that ends at `line`.
 [[nodiscard]] bool ExplainedNext(const sim::Script& script, std::size_t line);
 // Returns whether a question in a script of this kind may make no sense without the earlier pages.
 [[nodiscard]] constexpr bool QuestionsNeedContext(RunKind kind) {

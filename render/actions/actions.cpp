@@ -232,14 +232,6 @@ std::vector<ActionSpec> HistoryActions() {
         return RecordsAnswers(view.app_state.narration.kind) ? MsgId()
                                                              : _("Only a lesson can be handed in.");
     };
-    ActionSpec authoring_action =
-        DialogAction(_("Add a caption, note or question"),
-                     _("Write your own scenario or lesson, one step at a time."), {},
-                     Dialog::kAuthoring, Action::kAuthor);
-    authoring_action.disabled_reason = [](const View& view) {
-        return HasLessonLayout(view.app_state.narration.kind) ? NotAvailableInLesson(view)
-                                                              : MsgId();
-    };
     return {
         WithId(Action::kUndo, std::move(undo)),
         WithId(Action::kRedo, std::move(redo)),
@@ -261,7 +253,6 @@ std::vector<ActionSpec> HistoryActions() {
                   DialogAction(_("Save as a script"),
                                _("Save the run with all its branches as a script file."),
                                {kCtrl | ImGuiKey_S}, Dialog::kSave, Action::kSave)),
-        authoring_action,
         hand_in,
         WithId(Action::kCopyLink,
                MakeAction(_("Copy link"), _("Copy a URL that opens this moment."), {},
@@ -279,34 +270,6 @@ std::vector<ActionSpec> HistoryActions() {
                      {}, Dialog::kExport, Action::kExport),
 #endif
     };
-}
-
-ActionSpec AddToLectureAction() {
-    return DialogAction(_("Add to a lecture"),
-                        _("Make this run an example in a lecture of your own."), {},
-                        Dialog::kAddToLecture, Action::kAddToLecture);
-}
-
-std::vector<ActionSpec> EditLectureActions() {
-    const auto open_editor = [](const View& view) {
-        view.ui.requested_dialog = Dialog::kEditSlides;
-    };
-    const auto why_no_edit = [](const View& view) {
-        if (view.app_state.narration.kind != RunKind::kLecture) return _("Open a lecture first.");
-        return Unless(view.app_state.is_own_lecture, _("Choose \"Edit a copy\" for this lecture."));
-    };
-    const auto why_no_copy = [](const View& view) {
-        if (view.app_state.narration.kind != RunKind::kLecture) return _("Open a lecture first.");
-        return Unless(!view.app_state.is_own_lecture,
-                      _("This lecture is yours. Choose \"Edit lecture\"."));
-    };
-    return {
-        WithId(Action::kEditLecture,
-               MakeAction(_("Edit lecture"), _("Reword, add, move or drop slides."), {},
-                          open_editor, why_no_edit)),
-        WithId(Action::kEditCopy,
-               MakeAction(_("Edit a copy"), _("Make your own version of this lecture's slides."),
-                          {}, open_editor, why_no_copy))};
 }
 
 std::vector<ActionSpec> QrCodeActions() {
@@ -692,8 +655,6 @@ std::vector<ActionSpec> AllActions() {
     add(ActionGroup::kPlayback, ActionScope::kTasks, PlaybackActions());
     add(ActionGroup::kCluster, ActionScope::kTasks, ClusterActions());
     add(ActionGroup::kHistory, ActionScope::kEverywhere, HistoryActions());
-    add(ActionGroup::kHistory, ActionScope::kSandbox, {AddToLectureAction()});
-    add(ActionGroup::kHistory, ActionScope::kEverywhere, EditLectureActions());
     add(ActionGroup::kHistory, ActionScope::kEverywhere, QrCodeActions());
     add(ActionGroup::kHistory, ActionScope::kEverywhere, RecordingActions());
     add(ActionGroup::kTools, ActionScope::kEverywhere, ToolActions());
@@ -825,7 +786,7 @@ std::string ShortcutLabel(Action action, Language language) {
 
 bool CanStartOver(const UiState& ui) {
     if (ui.dialogs.empty()) return ui.page == Page::kSession || ui.page == Page::kWhatIf;
-    return ui.top_dialog() == Dialog::kEditSlides || ui.top_dialog() == Dialog::kAllSlides;
+    return ui.top_dialog() == Dialog::kAllSlides;
 }
 
 namespace {
@@ -862,8 +823,6 @@ bool WorksWhileCovered(const View& view, const ActionSpec& spec) {
     const UiState& ui = view.ui;
     if (spec.toggles_dialog && IsOn(ui, spec)) return true;
     if (IsJobActive(view)) return false;
-    // The slide editor saves by itself, without a dialog.
-    if (spec.id == Action::kSave && ui.top_dialog() == Dialog::kEditSlides) return false;
     // Start over also reloads a file that has changed.
     return (spec.id == Action::kSave || spec.id == Action::kRestart) && CanStartOver(ui) &&
            (ui.page == Page::kWhatIf || !ui.dialogs.empty());

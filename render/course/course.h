@@ -41,10 +41,8 @@ void DrawExampleStrip(const View& view, Rect& area);
 
 // Draws the whole screen while `View::OnSlide` holds: the title, the picture and the text.
 void DrawSlidePage(const View& view, Vec2 screen);
-// The dialog that shows all slides, and goes to the one that is chosen. As `Dialog::kEditSlides`,
-// it moves and deletes examples.
+// The dialog that shows all slides, and goes to the one that is chosen.
 void OpenSlideOverview(const View& view);
-void OpenSlideEditor(const View& view);  // With a copy, unless the lecture is the user's own.
 void DrawSlideOverview(const View& view, Vec2 screen);
 // Draws the points of a text slide, or the view that the slide names. Returns false, drawing
 // nothing, if the page has neither. The view is scaled to `area`, but not below `min_scale`, which

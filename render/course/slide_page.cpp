@@ -154,33 +154,6 @@ void DrawViewsOnSlide(const View& view, const Rect& area) {
 
 // ---- Controls ----
 
-// It belongs to the session, since an edit opens another one.
-struct OverviewState {
-    std::optional<std::size_t> selected_number{};  // At first, the slide that is shown.
-    std::size_t first_number = 0;                  // Of the slide in the top left corner.
-    // Slides before this one have been drawn. Preparing them all at once would stall the window.
-    std::size_t prepared_end = 0;
-    std::optional<std::vector<std::size_t>> example_starts{};
-    // While editing: the slides of the selected example, and the slide that is being dragged.
-    std::size_t example_begin = 0;
-    std::size_t example_end = 0;
-    std::optional<std::size_t> dragged_number{};
-};
-
-MsgId EditLabel(const View& view) {
-    return view.app_state.is_own_lecture ? _("Edit", "a lecture") : _("Edit a copy");
-}
-
-// Opens the overview in which examples are moved and deleted, at the one with slide `number`.
-void EditSlides(const View& view, std::size_t number) {
-    number = std::max<std::size_t>(number, 1);
-    if (!view.app_state.is_own_lecture) return view.PostIntent(EditLecture{.slide = number});
-    view.PostIntent(GoToSlide{number});
-    view.SessionViewState<OverviewState>().selected_number = number;
-    view.ui.in_present_mode = true;
-    view.ui.dialogs = {Dialog::kEditSlides};
-}
-
 struct SlideControlsState {
     bool was_tapped = false;
 };
@@ -296,9 +269,6 @@ void DrawSlideControls(const View& view, Vec2 screen, bool has_cluster) {
         Perform(view, Action::kSwapScreens);
     if (view.app_state.has_web_address && link("###qr-code", _("QR code")))
         Perform(view, Action::kQrCode);
-    if (view.app_state.narration.kind == RunKind::kLecture &&
-        link("###slides-edit", EditLabel(view)))
-        OpenSlideEditor(view);
     if (view.app_state.can_write_pdf && link("###slides-export", _("Export")))
         Perform(view, Action::kExport);
     // This link comes last, so that the others stay in place from slide to slide.
@@ -337,6 +307,13 @@ void DrawSideRunCaption(View view, Rect box, Vec2 screen) {
 
 // ---- The overview ----
 
+struct OverviewState {
+    std::optional<std::size_t> selected_number{};  // At first, the slide that is shown.
+    std::size_t first_number = 0;                  // Of the slide in the top left corner.
+    // Slides before this one have been drawn. Preparing them all at once would stall the window.
+    std::size_t prepared_end = 0;
+};
+
 std::size_t FirstSlideNumber(const View& view) {
     return view.app_state.narration.kind == RunKind::kLecture ? 0 : 1;
 }
@@ -361,97 +338,6 @@ std::size_t MoveInOverview(const View& view, std::size_t number, std::size_t col
                     FirstSlideNumber(view));
 }
 
-// Selects the example of a slide that is pressed, and moves it to the slide where it is released.
-// REQUIRES: the last item is the thumbnail of slide `number`.
-void DragExample(const View& view, std::size_t number, const Rect& cell, OverviewState& state) {
-    if (ImGui::IsItemActivated()) state.selected_number = number;
-    if (number == 0) return;  // The title slide stays in place.
-    if (ImGui::IsItemActivated()) state.dragged_number = number;
-    const bool is_in_example = number >= state.example_begin && number < state.example_end;
-    const bool is_target = state.dragged_number && state.dragged_number != number &&
-                           !is_in_example && cell.Contains(FromImgui(ImGui::GetMousePos()));
-    if (is_in_example || is_target)
-        WindowCanvas(view).FillRect(cell, 0, view.theme.accent.WithAlpha(is_target ? 0.6F : 0.25F));
-    if (is_target && ImGui::IsMouseReleased(ImGuiMouseButton_Left))
-        view.PostIntent(EditLecture{EditLecture::Kind::kMove, *state.dragged_number, number});
-}
-
-// Draws a row of `buttons` with a `hint` to their left, and takes its room from `area`.
-void DrawButtonRow(const View& view, const MsgId& hint, const std::vector<DialogButton>& buttons,
-                   Rect& area) {
-    const Theme& theme = view.theme;
-    DrawDialogButtons(view, area, buttons);
-    if (area.width() < 760 * theme.scale) return;
-    TextColumn column{
-        view, {area.min.x, area.max.y + theme.spacing.medium}, area.width() - 520 * theme.scale};
-    column.AddMutedParagraph(view.Say(hint));
-}
-
-// Draws the buttons for the selected slide and the title.
-void DrawSlideButtons(const View& view, std::size_t slide, bool has_examples, Rect& area) {
-    const auto reword = [&] {
-        view.PostIntent(GoToSlide{std::max<std::size_t>(slide, 1)});
-        view.ui.requested_dialog = slide == 0 ? Dialog::kRenameLecture : Dialog::kAuthoring;
-    };
-    const auto drop = [&] {
-        // A double click must not drop the next slide too.
-        if (IsRepeatedClick()) return;
-        view.PostIntent(GoToSlide{slide});
-        view.PostIntent(EditStep{EditStep::Kind::kDelete});
-    };
-    const auto add = [&] { view.PostIntent(EditLecture{EditLecture::Kind::kAddSlide, slide}); };
-    std::vector<DialogButton> buttons{
-        {"###rename", _("Rename"), [&] { view.ui.requested_dialog = Dialog::kRenameLecture; }},
-        {"###drop-slide", _("Drop slide"), drop,
-         slide > 0 && view.app_state.narration.page_count > 1},
-        {"###reword-slide", _("Reword slide"), reword}};
-    if (has_examples && !IsPhoneWidth(WindowSize().x, view.theme.scale))
-        buttons.insert(buttons.begin() + 1, {"###add-slide", _("Add slide"), add});
-    DrawButtonRow(view, _("Click a slide to select it."), buttons, area);
-}
-
-// Draws the buttons for the example with the selected slide, and for the whole lecture.
-void DrawEditButtons(const View& view, OverviewState& state, Rect& area) {
-    using Kind = EditLecture::Kind;
-    const AppState& app_state = view.app_state;
-    if (!state.example_starts) state.example_starts = app_state.example_starts();
-    const std::vector<std::size_t>& starts = *state.example_starts;
-    const std::size_t slide = *state.selected_number;
-    const auto next = std::ranges::upper_bound(starts, slide);
-    const bool has_example = next != starts.begin();
-    state.example_begin = has_example ? next[-1] : 0;
-    state.example_end = !has_example           ? 0
-                        : next != starts.end() ? *next
-                                               : app_state.narration.page_count + 1;
-    const auto edit = [&](Kind kind, std::size_t to_slide) {
-        // A double click must not delete the next example too.
-        return [&view, request = EditLecture{kind, slide, to_slide}] {
-            if (request.kind != Kind::kDelete || !IsRepeatedClick()) view.PostIntent(request);
-        };
-    };
-    const auto undo = [&] { Perform(view, Action::kUndo); };
-    if (ImGui::IsKeyChordPressed(ImGuiMod_Ctrl | ImGuiKey_Z)) undo();
-    if (ImGui::IsKeyChordPressed(ImGuiMod_Ctrl | ImGuiKey_Y) ||
-        ImGui::IsKeyChordPressed(ImGuiMod_Ctrl | ImGuiMod_Shift | ImGuiKey_Z))
-        Perform(view, Action::kRedo);
-    const auto save = [&] {
-        view.PostIntent(ShareScript{app_state.default_save_path(".raft", "")});
-    };
-    if (ImGui::IsKeyChordPressed(ImGuiMod_Ctrl | ImGuiKey_S)) save();
-    const bool is_narrow = IsPhoneWidth(WindowSize().x, view.theme.scale);
-    DrawButtonRow(view, _("The shaded slides are one example. Drag it to move it."),
-                  {{"###earlier", _("Earlier"), edit(Kind::kMove, state.example_begin - 1),
-                    next - starts.begin() > 1},
-                   {"###later", _("Later"), edit(Kind::kMove, state.example_end),
-                    has_example && next != starts.end()},
-                   {"###delete", is_narrow ? _("Delete") : _("Delete example"),
-                    edit(Kind::kDelete, 0), has_example && starts.size() > 1},
-                   {"###undo", _("Undo"), undo, !app_state.undo_text.empty()},
-                   {"###save", _("Save"), save}},
-                  area);
-    DrawSlideButtons(view, slide, !starts.empty(), area);
-}
-
 // Draws slide `number` and that number into `cell`. Returns whether it was chosen.
 bool DrawThumbnail(const View& view, std::size_t number, const Rect& cell, OverviewState& state) {
     const Theme& theme = view.theme;
@@ -460,9 +346,7 @@ bool DrawThumbnail(const View& view, std::size_t number, const Rect& cell, Overv
     BeginPanel(("###slide-" + name).c_str(), cell, Color{0, 0, 0, 0});
     const bool is_clicked = PointerAreaAt("###thumbnail", cell);
     const ImVec2 motion = ImGui::GetIO().MouseDelta;
-    const bool is_editing = view.ui.IsOpen(Dialog::kEditSlides);
-    if (is_editing) DragExample(view, number, cell, state);
-    if (!is_editing && ImGui::IsItemHovered() && std::abs(motion.x) + std::abs(motion.y) > 0)
+    if (ImGui::IsItemHovered() && std::abs(motion.x) + std::abs(motion.y) > 0)
         state.selected_number = number;
     const TextStyle style{theme.text, theme.font_size.tiny, FontKind::kSemiBold, Align::kCenter};
     const SlideOnScreen on_screen =
@@ -482,7 +366,7 @@ bool DrawThumbnail(const View& view, std::size_t number, const Rect& cell, Overv
                                                       : Stroke{theme.border, theme.thin_stroke});
     if (number > 0) canvas.Text({box.center().x, box.max.y + 0.65F * style.size}, name, style);
     EndPanel();
-    return is_clicked && !is_editing;
+    return is_clicked;
 }
 
 // Draws as many slides as fit `area`, including the selected one. Returns the one that was chosen.
@@ -653,10 +537,6 @@ void DrawSlidePage(const View& view, Vec2 screen) {
     DrawSlideControls(view, screen, /*has_cluster=*/has_views || !slide.picture.hit_areas.empty());
 }
 
-void OpenSlideEditor(const View& view) {
-    EditSlides(view, view.app_state.narration.page);
-}
-
 void OpenSlideOverview(const View& view) {
     view.SessionViewState<OverviewState>() = {};
     view.ui.Open(Dialog::kAllSlides);
@@ -664,33 +544,22 @@ void OpenSlideOverview(const View& view) {
 
 void DrawSlideOverview(const View& view, Vec2 screen) {
     const Theme& theme = view.theme;
-    // Undo can lead back to a run without slides.
+    // A reload can lead to a script without slides.
     if (!view.OnSlide()) {
         view.ui.in_present_mode = false;
         return static_cast<void>(view.ui.CloseTop());
     }
     OverviewState& state = view.SessionViewState<OverviewState>();
-    const bool is_editing = view.ui.IsOpen(Dialog::kEditSlides);
     if (!state.selected_number)
-        state.selected_number =
-            view.ui.shows_title_slide && !is_editing ? 0 : view.app_state.narration.page;
+        state.selected_number = view.ui.shows_title_slide ? 0 : view.app_state.narration.page;
     // The titles in the small slides may not be legible.
-    std::string heading =
-        is_editing ? view.translator.Say(view.app_state.title) : view.Say(_("All slides"));
+    std::string heading = view.Say(_("All slides"));
     const bool names_slide = !IsPhoneWidth(screen.x, theme.scale);
     if (const auto slide = names_slide ? view.app_state.slide_at(*state.selected_number) : nullptr)
         heading += " · " + std::to_string(slide->number) + " " + slide->title;
-    Rect area = BeginTitledDialog(view, "###all-slides", heading, screen);
-    if (is_editing) {
-        DrawEditButtons(view, state, area);
-    } else if (view.app_state.narration.kind == RunKind::kLecture) {
-        DrawDialogButtons(
-            view, area,
-            {{"###edit", EditLabel(view), [&] { EditSlides(view, *state.selected_number); }}});
-    }
+    const Rect area = BeginTitledDialog(view, "###all-slides", heading, screen);
     const std::optional<std::size_t> chosen_number = DrawThumbnails(view, area, state);
     EndDialog();
-    if (!ImGui::IsMouseDown(ImGuiMouseButton_Left)) state.dragged_number.reset();
     if (!chosen_number) return;
     view.ui.dialogs.clear();
     view.PostIntent(GoToSlide{*chosen_number});

@@ -422,10 +422,6 @@ void DescribeTopic(Form& form, const Topic& topic) {
     }
     for (const std::size_t i : topic.scenario_indexes)
         DescribeScenario(form, view.app_state.scenarios[i]);
-    if (has_lectures && form.Row({.title = _("New: an empty lecture"), .icon = Icon::kPencil})) {
-        view.PostIntent(EditLecture{EditLecture::Kind::kNew});
-        view.ui.Open(Page::kSession);
-    }
 }
 
 void DescribeIntroduction(Form& form) {

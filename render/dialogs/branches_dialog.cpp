@@ -339,13 +339,6 @@ void DrawPrompt(const View& view, Vec2 /*screen*/) {
                        {.title = _("Add a bookmark"), .field_label = _("Name"), .is_name = true},
                        text))
             view.Do(raft::sim::SetBookmark{text});
-    } else if (view.ui.top_dialog() == Dialog::kRenameLecture) {
-        if (AskForLine(view, {_("Rename the lecture"), _("Title (for all languages)"), _("Rename")},
-                       text)) {
-            view.PostIntent(EditLecture{.kind = EditLecture::Kind::kRename,
-                                        .slide = view.app_state.narration.page,
-                                        .title = std::string(raft::Trim(text))});
-        }
     } else {
         const MsgId request = _("Enter your name or student ID");
         if (AskForLine(view, {.title = request, .field_label = request, .is_name = true},
@@ -393,25 +386,15 @@ void DrawConfirmation(const View& view, Vec2 /*screen*/) {
     const auto confirm = [&] {
         if (!IsRepeatedClick()) view.PostIntent(Confirm{});
     };
-    const auto save = [&] {
-        view.ui.Open(Page::kSession);
-        OpenAuthoringDialogToSave(view);
-    };
-    std::vector<DialogButton> buttons{
+    const std::vector<DialogButton> buttons{
         {"###confirm", question.button_label, confirm},
         {Form::kCancelId, _("Cancel"), [&] { view.ui.Close(Dialog::kConfirmation); }}};
-    if (question.offers_save) buttons.push_back({"###save-first", _("Save"), save});
     DrawModalQuestion(view, question.title, question.paragraphs, buttons);
 }
 
 void OpenBookmarkDialog(const View& view) {
     view.ViewState<BranchState>().prompt_text = TimeText(view.cluster.now());
     view.ui.Open(Dialog::kBookmark);
-}
-
-void OpenRenameLectureDialog(const View& view) {
-    view.ViewState<BranchState>().prompt_text = view.translator.Say(view.app_state.title);
-    view.ui.Open(Dialog::kRenameLecture);
 }
 
 }  // namespace render::views

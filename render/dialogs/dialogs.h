@@ -2,7 +2,6 @@
 #pragma once
 
 #include <string>
-#include <vector>
 
 #include "render/state/form.h"
 #include "render/state/html_writer.h"
@@ -10,16 +9,11 @@
 
 namespace render::views {
 
-// The dialog that adds captions, notes and questions to the open run, and saves the result.
-void OpenAuthoringDialog(const View& view);
-void OpenAuthoringDialogToSave(const View& view);
-void DrawAuthoringDialog(const View& view, Vec2 screen);
 // Draws the dialog for the safety property named by `UiState::evidence_property`.
 void DrawEvidence(const View& view, Vec2 screen);
 void DrawJobDialog(const View& view, Vec2 screen);
 void DrawBranchList(const View& view, Vec2 screen);
-// Asks for one line of text. REQUIRES: the top dialog is `kBookmark`, `kRenameLecture` or
-// `kHandIn`.
+// Asks for one line of text. REQUIRES: the top dialog is `kBookmark` or `kHandIn`.
 void DrawPrompt(const View& view, Vec2 screen);
 // REQUIRES: `AppState::damaged_file_error` is set.
 void DrawDamagedFileDialog(const View& view, Vec2 screen);
@@ -35,23 +29,17 @@ void DrawSaveDialog(const View& view, Vec2 screen);
 // `path` without that extension stays without it. Does nothing in the web app.
 void BrowseButton(Form& form, std::string& path, const std::string& extension);
 void DrawBrowseDialog(const View& view, Vec2 screen);
-void OpenRenameLectureDialog(const View& view);
 void DrawExportDialog(const View& view, Vec2 screen);
 // Opens the dialog that exports figures, clips and slides, and pauses playback.
 void OpenExportDialog(const View& view);
 // The same for a figure of the logs, as wide as a page if `is_page_width`, or else as a column.
 void OpenExportDialogForLogs(const View& view, bool is_page_width);
-// Returns the panels of the summary in order, or none unless the user has edited them.
-[[nodiscard]] std::vector<FigureMoment> EditedSummaryPanels(const View& view);
 // The dialog that exports lessons for students. Opening it adds the open script to its list.
 void OpenPackageDialog(const View& view);
 void DrawPackageDialog(const View& view, Vec2 screen);
 // The dialog that saves exam questions and their key. This opens it with the list of topics.
 void OpenHandoutDialog(const View& view);
 void DrawHandoutDialog(const View& view, Vec2 screen);
-// The dialog that adds the run to a lecture. Opening it pauses playback.
-void OpenAddToLectureDialog(const View& view);
-void DrawAddToLectureDialog(const View& view, Vec2 screen);
 void DrawQrCodeDialog(const View& view, Vec2 screen);
 void DrawPalette(const View& view, Vec2 screen);
 void DrawOptionsDialog(const View& view, Vec2 screen);

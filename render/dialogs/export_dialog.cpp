@@ -76,7 +76,6 @@ struct ExportDialog {
     PixelSize clip_size{960, 540};
     bool has_captions = true;
     std::string slides_extension = ".pdf";
-    std::vector<EditedPanel> panels_to_discard{};  // Those for which the user is being asked.
 
     std::string stem{};  // The path, without the extension.
     std::string proposed_stem{};
@@ -91,12 +90,6 @@ std::vector<const raft::sim::HistoryAction*> ActionsOfBranch(const raft::sim::Hi
                      {history.branch(), history.branches()[history.branch()].end_position});
 }
 
-// Whether `action` only changes what is displayed, as a caption does.
-bool IsOnlyDisplayed(const raft::sim::HistoryAction& action) {
-    return KindOf(action.command) == raft::sim::CommandKind::kLesson ||
-           EffectOf(action.command) >= raft::sim::CommandEffect::kNarration;
-}
-
 // Hashes all that determines the state at `position`: the setup and the earlier actions.
 std::uint64_t MomentHash(const raft::sim::History& history, raft::sim::Position position) {
     std::string text;
@@ -109,8 +102,7 @@ std::uint64_t MomentHash(const raft::sim::History& history, raft::sim::Position 
         if (!line.starts_with("bookmark ")) text += line;
     }
     for (const raft::sim::HistoryAction* action : ActionsOfBranch(history)) {
-        if (action->position.action_count >= position.action_count || IsOnlyDisplayed(*action))
-            continue;
+        if (action->position >= position) break;
         text += Print(action->command);
         add_time(action->position);
     }
@@ -118,59 +110,17 @@ std::uint64_t MomentHash(const raft::sim::History& history, raft::sim::Position 
     return raft::Fnv1a(text);
 }
 
-// Returns the position of the current branch that equals the untrusted `key`, if there is one.
-// REQUIRES: `start` is on that branch, which has no action and no end between it and `key`.
-std::optional<raft::sim::Position> ReplayToPosition(raft::sim::History& history,
-                                                    raft::sim::Position start,
-                                                    const raft::sim::Position& key) {
-    if (start.at < key.at) start = history.CursorAt(history.branch(), key.at - 1).position;
-    raft::sim::Cluster cluster = history.At({history.branch(), start});
-    const auto reached = [&] {
-        raft::sim::Position position = cluster.position();
-        position.action_count = start.action_count;
-        return position;
-    };
-    while (reached() < key && cluster.now() <= key.at) {
-        if (reached().step_count == key.step_count && reached().stage_count == key.stage_count) {
-            cluster.RunUntil(key.at);
-            break;
-        }
-        if (!cluster.StepStage()) break;
-    }
-    return reached() == key ? std::optional(reached()) : std::nullopt;
-}
-
-// Returns where the current branch has the moment of `edited`, if it does. A caption counts as an
-// action, so adding or deleting one shifts the later positions.
-std::optional<raft::sim::Position> FindEditedMoment(raft::sim::History& history,
-                                                    const EditedPanel& edited) {
-    const raft::sim::Position end = history.branches()[history.branch()].end_position;
-    const auto actions = ActionsOfBranch(history);
-    std::optional<raft::sim::Position> found;
-    raft::sim::Position position = edited.panel.position;
-    for (std::size_t i = 0; i <= actions.size() && found != edited.panel.position; ++i) {
-        const raft::sim::Position next = i < actions.size() ? actions[i]->position : end;
-        position.action_count = next.action_count;
-        const raft::sim::Position start =
-            i > 0 ? actions[i - 1]->position_after : history.branches().front().fork_position;
-        const bool is_in_gap = start <= position && position <= next && position.at <= next.at;
-        if (is_in_gap && MomentHash(history, position) == edited.moment_hash)
-            found = ReplayToPosition(history, start, position);
-    }
-    return found;
+// Returns whether the current branch has the moment of `edited`.
+bool HasMomentOf(const raft::sim::History& history, const EditedPanel& edited) {
+    const raft::sim::Position& position = edited.panel.position;
+    return position <= history.branches()[history.branch()].end_position &&
+           MomentHash(history, position) == edited.moment_hash;
 }
 
 // Returns the edited panels of the work on screen.
 std::vector<EditedPanel>& EditedPanelsOf(const View& view) {
     std::vector<EditedPanel>* const panels = view.app_state.edited_panels;
     return panels != nullptr ? *panels : view.SessionViewState<std::vector<EditedPanel>>();
-}
-
-// Returns those of the summary, or those of the figure.
-std::vector<EditedPanel> EditedPanelsOf(const View& view, bool is_summary) {
-    std::vector<EditedPanel> panels = EditedPanelsOf(view);
-    std::erase_if(panels, [&](const EditedPanel& one) { return one.is_in_summary != is_summary; });
-    return panels;
 }
 
 // What the dialog would propose for a moment that the user has edited.
@@ -210,7 +160,6 @@ using RunVersion = decltype(RunVersionOf(std::declval<View>()));
 // The choices that are valid only while the run and its position stay the same.
 struct ExportRange {
     RunVersion version{};
-    std::vector<EditedPanel> edits{};  // A reload may replace the work's, which outdates the range.
     std::vector<OfferedMoment> moments{};  // In order. At least one is chosen.
     std::size_t current_index = 0;
     std::size_t first_listed_index = 0;
@@ -452,15 +401,13 @@ void NotePanelEdit(const View& view, bool is_summary, const UneditedPanel& befor
 
 // Repeats the edits in a new `range`. If it then has no panel, chooses the moment on screen.
 void RestoreEditedPanels(const View& view, bool is_summary, ExportRange& range) {
-    raft::sim::History& history = view.app_state.history;
-    range.edits = EditedPanelsOf(view, is_summary);
-    for (const EditedPanel& record : range.edits) {
-        EditedPanel edited = record;
-        const auto position = FindEditedMoment(history, edited);
-        if (!position ||
+    const raft::sim::History& history = view.app_state.history;
+    for (const EditedPanel& record : EditedPanelsOf(view)) {
+        const raft::sim::Position position = record.panel.position;
+        if (record.is_in_summary != is_summary || !HasMomentOf(history, record) ||
             (view.app_state.narration.has_unseen_future && position > history.position()))
             continue;
-        edited.panel.position = *position;
+        EditedPanel edited = record;
         const auto proposed = std::ranges::find_if(range.moments, [&](const OfferedMoment& other) {
             if (!other.is_chosen || other.edit) return false;
             // The panel of the outcome moves with the end of the run.
@@ -490,9 +437,7 @@ void RestoreEditedPanels(const View& view, bool is_summary, ExportRange& range) 
 SummaryExport& CurrentSummaryExport(const View& view) {
     SummaryExport& summary = view.SessionViewState<SummaryExport>();
     ExportRange& range = summary.range;
-    if (!range.moments.empty() && range.version == RunVersionOf(view) &&
-        range.edits == EditedPanelsOf(view, /*is_summary=*/true))
-        return summary;
+    if (!range.moments.empty() && range.version == RunVersionOf(view)) return summary;
     const SummaryFigure figure = view.app_state.summary_figure();
     const FigureOptions& options = figure.options;
     FigureChoices proposed{.views = options.views, .shows_messages = !options.hides_messages};
@@ -513,6 +458,24 @@ SummaryExport& CurrentSummaryExport(const View& view) {
     return summary;
 }
 
+bool HasEditedPanels(const ExportRange& range) {
+    return std::ranges::any_of(range.moments,
+                               [](const OfferedMoment& moment) { return moment.edit.has_value(); });
+}
+
+// Returns the panels of the summary in order, or none unless the user has edited them.
+std::vector<FigureMoment> EditedSummaryPanels(const View& view) {
+    if (std::ranges::none_of(EditedPanelsOf(view), &EditedPanel::is_in_summary)) return {};
+    const ExportRange& range = CurrentSummaryExport(view).range;
+    if (!HasEditedPanels(range)) return {};
+    std::vector<FigureMoment> panels;
+    for (const OfferedMoment& moment : range.moments) {
+        if (moment.is_chosen) panels.push_back(moment.panel.value());
+    }
+    std::ranges::stable_sort(panels, {}, &FigureMoment::position);
+    return panels;
+}
+
 // A clip shows what happens at its first and its last moment.
 Micros ClipStartFor(Micros at) {
     return std::max<Micros>(at - 1, 0) / raft::sim::kMillisecond * raft::sim::kMillisecond;
@@ -525,9 +488,7 @@ Micros ClipEndFor(const View& view, Micros at) {
 ExportRange& CurrentExportRange(const View& view) {
     const RunVersion version = RunVersionOf(view);
     ExportRange& range = view.SessionViewState<ExportRange>();
-    if (!range.moments.empty() && range.version == version &&
-        range.edits == EditedPanelsOf(view, /*is_summary=*/false))
-        return range;
+    if (!range.moments.empty() && range.version == version) return range;
     range = {.version = version, .clip_end = static_cast<Micros>(EndOfRun(view))};
     ListMoments(view, range);
     ChoosePanel(view, range, range.current_index);
@@ -989,7 +950,8 @@ class ExportSheet {
                         {.width = -kButtonWidth, .hint = caption, .id = "caption-" + id});
             if (panel != before) {
                 constexpr double kTypingPauseSeconds = 0.4;
-                NoteEdit({true, before.title, before.caption}, *moments[i]);
+                NotePanelEdit(view_, is_summary(), {true, before.title, before.caption},
+                              *moments[i]);
                 range_.typing_ends_at = ImGui::GetTime() + kTypingPauseSeconds;
             }
             if (form_.Button(
@@ -998,44 +960,6 @@ class ExportSheet {
                 Choose(index);
             form_.NewLine();
         }
-    }
-
-    // Shows the edits whose moments are gone. Only the user can tell whether another branch, a
-    // later page or Undo still needs them.
-    void AddUnusedEdits() {
-        const bool uses_summary = is_summary() || is_slides();
-        std::vector<EditedPanel> unused = EditedPanelsOf(view_, uses_summary);
-        if (is_clip() || unused.empty()) return;
-        const ExportRange& range = is_slides() ? CurrentSummaryExport(view_).range : range_;
-        for (const OfferedMoment& moment : range.moments) {
-            if (moment.edit) std::erase(unused, *moment.edit);
-        }
-        if (unused.empty()) return;
-        form_.Paragraph(_("Some of your edits are kept but not used, because the run so far lacks "
-                          "their moments."),
-                        {.ink = Ink::kBad, .is_small = true});
-        for (const EditedPanel& edited : unused) {
-            if (edited.has_typed_title) form_.Copyable(_("Title"), edited.panel.title);
-            if (edited.has_typed_caption)
-                form_.Copyable(_("Caption", "of a panel"), edited.panel.caption);
-        }
-        std::vector<EditedPanel>& asked_about = view_.ViewState<ExportDialog>().panels_to_discard;
-        if (form_.Button(_("Discard edits of unlisted moments"), {.is_link = true}))
-            asked_about = unused;
-        form_.NewLine();
-        if (asked_about != unused) return;
-        form_.Paragraph(_("Discard what you have typed? This cannot be undone."),
-                        {.is_strong = true, .is_small = true, .is_announced = true});
-        if (form_.Button(_("Discard"))) {
-            for (const EditedPanel& edited : unused) std::erase(EditedPanelsOf(view_), edited);
-        }
-        if (form_.Button(_("Keep it"))) asked_about.clear();
-        form_.NewLine();
-    }
-
-    void NoteEdit(const UneditedPanel& before, OfferedMoment& moment) {
-        NotePanelEdit(view_, is_summary(), before, moment);
-        range_.edits = EditedPanelsOf(view_, is_summary());
     }
 
     void Choose(std::size_t index) {
@@ -1051,8 +975,9 @@ class ExportSheet {
             moment.is_chosen = false;
         }
         if (moment.is_chosen != was_chosen)
-            NoteEdit({was_chosen, moment.panel.value().title, moment.panel.value().caption},
-                     moment);
+            NotePanelEdit(view_, is_summary(),
+                          {was_chosen, moment.panel.value().title, moment.panel.value().caption},
+                          moment);
     }
 
     void AddMomentsHint() {
@@ -1146,7 +1071,6 @@ class ExportSheet {
 
     // Leaves `free_height` pixels below the picture.
     void AddPreview(float free_height) {
-        AddUnusedEdits();
         if (content_ == ExportContent::kFigure &&
             !ShowsCurrentCluster(view_.app_state.narration.slide)) {
             form_.Paragraph(
@@ -1272,7 +1196,8 @@ class ExportSheet {
         const bool is_pressed =
             form_.Button(_("Save"), {.is_primary = can_save, .is_enabled = can_save});
         if ((is_pressed || form_.Entered()) && can_save) {
-            view_.PostIntent(SaveExport{RequestWithPath()});
+            const bool is_edited_figure = !is_clip() && !is_slides() && HasEditedPanels(range_);
+            view_.PostIntent(SaveExport{RequestWithPath(), /*saves_script=*/is_edited_figure});
             dialog_.saved_request = Request();
         }
     }
@@ -1320,19 +1245,6 @@ class ExportSheet {
 };
 
 }  // namespace
-
-std::vector<FigureMoment> EditedSummaryPanels(const View& view) {
-    if (std::ranges::none_of(EditedPanelsOf(view), &EditedPanel::is_in_summary)) return {};
-    std::vector<FigureMoment> panels;
-    bool is_edited = false;
-    for (const OfferedMoment& moment : CurrentSummaryExport(view).range.moments) {
-        is_edited |= moment.edit.has_value();
-        if (moment.is_chosen) panels.push_back(moment.panel.value());
-    }
-    if (!is_edited) return {};
-    std::ranges::stable_sort(panels, {}, &FigureMoment::position);
-    return panels;
-}
 
 void OpenExportDialog(const View& view) {
     if (!view.ui.export_progress) {

@@ -151,7 +151,6 @@ void DrawOpenDialog(const View& view, Vec2 /*screen*/) {
 }
 
 void OpenSaveDialog(const View& view) {
-    if (view.app_state.has_authored_steps) return OpenAuthoringDialogToSave(view);
     view.ViewState<FileDialogs>().save =
         BrowserAt(view.app_state.default_save_path(".raft", ""), ".raft");
     view.ui.Open(Dialog::kSave);

@@ -1,5 +1,4 @@
-// The dialogs that pass material on to a class: the export for students, a lecture's new
-// example, and the QR code.
+// The dialogs that pass material on to a class: the export for students, and the QR code.
 #include <algorithm>
 #include <cmath>
 #include <string>
@@ -26,12 +25,6 @@ struct PackageDialog {
     std::vector<std::string> selected_ids{};  // In the order of selection.
     std::string title{};
     raft::LocalizedText problem{};  // Why nothing can be saved; empty if it can.
-};
-
-struct AddToLectureDialog {
-    std::vector<RecentItem> own_lectures{};
-    std::vector<raft::LocalizedText> new_lecture_titles{};
-    AddToLecture request{};
 };
 
 void PostPackage(const View& view, const PackageDialog& dialog, bool is_scorm) {
@@ -77,43 +70,6 @@ void DescribePackageDialog(Form& form) {
                    [&] { PostPackage(view, dialog, false); }, enabled}});
 }
 
-void DescribeAddToLectureDialog(Form& form) {
-    auto& dialog = form.view.ViewState<AddToLectureDialog>();
-    const Narration& narration = form.view.app_state.narration;
-    const bool has_slides = narration.kind == RunKind::kLecture && !narration.has_left_page();
-    form.Note(
-        has_slides
-            ? _("All of these slides are added to the end of the lecture.")
-            : _("This run becomes the last example of the lecture, with one slide for each of "
-                "its captions, or else of its main events."));
-    AddToLecture& request = dialog.request;
-    if (!has_slides && !request.summary_panels.empty())
-        form.Note(
-            _("If the run has no captions, the panels of your edited summary become the slides."));
-    for (const RecentItem& lecture : dialog.own_lectures) {
-        if (form.Choice(ChoiceKind::kOneOf, lecture.title, lecture.work_id == request.work_id,
-                        {.note = DescriptionOf(form.view, lecture) + " · " + lecture.used_at,
-                         .has_own_line = true}))
-            request.work_id = lecture.work_id;
-    }
-    for (std::size_t i = 0; i < dialog.new_lecture_titles.size(); ++i) {
-        if (form.Choice(ChoiceKind::kOneOf, dialog.new_lecture_titles[i],
-                        request.work_id == 0 && i == request.new_lecture_index,
-                        {.has_own_line = true})) {
-            request.new_lecture_index = i;
-            request.work_id = 0;
-        }
-    }
-    form.Footer();
-    if (!has_slides) form.Field(_("Slide title (optional)"), request.slide_title);
-    const auto add = [&] {
-        request.slide_title = std::string(raft::Trim(request.slide_title));
-        form.view.PostIntent(request);
-    };
-    form.Actions({{"###add", _("Add to the lecture"), add}});
-    if (form.Entered()) add();
-}
-
 }  // namespace
 
 void OpenPackageDialog(const View& view) {
@@ -143,31 +99,6 @@ void OpenPackageDialog(const View& view) {
 void DrawPackageDialog(const View& view, Vec2 /*screen*/) {
     ShowDialog(view, {.id = "###package-sheet", .title = _("Export for students"), .height = 580},
                DescribePackageDialog);
-}
-
-void OpenAddToLectureDialog(const View& view) {
-    auto& dialog = view.ViewState<AddToLectureDialog>();
-    dialog = {view.app_state.recent_work(), view.app_state.new_lecture_titles()};
-    std::erase_if(dialog.own_lectures, [](const RecentItem& item) {
-        return !item.is_lecture || item.is_superseded || item.is_on_screen;
-    });
-    // An older version of a file may have been looked at more recently than the current one.
-    const auto& lectures = dialog.own_lectures;
-    const auto proposed = std::ranges::find_if(lectures, [&](const RecentItem& item) {
-        return !item.has_file_changed ||
-               std::ranges::none_of(lectures, [&](const RecentItem& other) {
-                   return other.file_name == item.file_name && !other.has_file_changed;
-               });
-    });
-    if (proposed != lectures.end()) dialog.request.work_id = proposed->work_id;
-    dialog.request.summary_panels = EditedSummaryPanels(view);
-    view.ui.Open(Dialog::kAddToLecture);
-    if (view.app_state.playing) view.PostIntent(Pause{});
-}
-
-void DrawAddToLectureDialog(const View& view, Vec2 /*screen*/) {
-    ShowDialog(view, {.id = "###add-to-lecture", .title = _("Add to a lecture")},
-               DescribeAddToLectureDialog);
 }
 
 void DrawQrCodeDialog(const View& view, Vec2 screen) {

@@ -38,7 +38,6 @@ bool IsHtmlDialog(Dialog dialog, HtmlLayout layout) {
         case Dialog::kBranches:
         case Dialog::kRenameBranch:
         case Dialog::kAllSlides:
-        case Dialog::kEditSlides:
             return false;
         default:
             return true;

@@ -631,12 +631,10 @@ std::vector<TopMenuGroup> MainMenuGroups(const View& view) {
                 navigation.actions.push_back(button.action);
         }
     }
-    std::vector<TopMenuGroup> groups{
-        navigation,
-        {{kRestart, kRedo, kLegend, kPalette, kHelp, kSettings}},
-        {{kRecentWork, kOpen, kSave, kShare}},
-        {{kPresent, kEditLecture, kEditCopy, kAuthor, kAddToLecture, kExportPackage, kHandout},
-         _("For teachers")}};
+    std::vector<TopMenuGroup> groups{navigation,
+                                     {{kRestart, kRedo, kLegend, kPalette, kHelp, kSettings}},
+                                     {{kRecentWork, kOpen, kSave, kShare}},
+                                     {{kPresent, kExportPackage, kHandout}, _("For teachers")}};
 #ifndef __EMSCRIPTEN__
     groups.push_back({{kQuit}});
 #endif

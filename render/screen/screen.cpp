@@ -415,26 +415,18 @@ DialogFunctions FunctionsOf(Dialog dialog) {
             return {DrawSaveDialog, OpenSaveDialog};
         case Dialog::kBrowse:
             return {DrawBrowseDialog};
-        case Dialog::kRenameLecture:
-            return {DrawPrompt, OpenRenameLectureDialog};
         case Dialog::kHandIn:
             return {DrawPrompt};
         case Dialog::kExport:
             return {DrawExportDialog, OpenExportDialog};
-        case Dialog::kAuthoring:
-            return {DrawAuthoringDialog, OpenAuthoringDialog};
         case Dialog::kPackage:
             return {DrawPackageDialog, OpenPackageDialog};
         case Dialog::kHandout:
             return {DrawHandoutDialog, OpenHandoutDialog};
-        case Dialog::kAddToLecture:
-            return {DrawAddToLectureDialog, OpenAddToLectureDialog};
         case Dialog::kQrCode:
             return {DrawQrCodeDialog};
         case Dialog::kAllSlides:
             return {DrawSlideOverview, OpenSlideOverview};
-        case Dialog::kEditSlides:
-            return {DrawSlideOverview, OpenSlideEditor};
         case Dialog::kDefinition:
             return {DrawDefinition};
         case Dialog::kConfirmation:

@@ -133,14 +133,13 @@ struct RecentItem {
     std::string file_name{};  // Empty if it has no file.
     bool differs_from_file = false;
     bool has_file_changed = false;  // Since this work was read from it or saved to it.
-    bool is_lecture = false;        // One that the user can edit.
+    bool is_lecture = false;        // One of the user's own.
     bool is_superseded = false;     // Another item is a later version, from the same file.
     bool is_only_watched = false;
     bool is_on_screen = false;
 };
 
 struct EditedPanel;
-struct StepDrafts;
 
 // The input of all views for one frame. Built in app/session/loop/frame.cpp.
 struct AppState {
@@ -181,24 +180,8 @@ struct AppState {
     std::function<std::shared_ptr<const SlideContent>(std::size_t)> slide_at = [](std::size_t) {
         return nullptr;
     };
-    // Reads the file of the work on screen.
-    std::function<bool()> is_saved_as_lesson = [] { return false; };
-    // Returns whether the script can take a new step at the current position.
-    std::function<bool()> can_add_step = [] { return true; };
-    // Returns the commands of the page on screen; empty if there is none that can be edited.
-    std::function<std::vector<raft::sim::Command>()> step_commands = [] {
-        return std::vector<raft::sim::Command>();
-    };
-    StepDrafts* drafts = nullptr;  // Those of the script on screen. Null without a workspace.
-    std::vector<EditedPanel>* edited_panels = nullptr;  // Those of the work. Null likewise.
-    // Returns the number of the first slide of each example of the open lecture, in order.
-    std::function<std::vector<std::size_t>()> example_starts = [] {
-        return std::vector<std::size_t>();
-    };
-    // Returns what a new lecture can begin as.
-    std::function<std::vector<raft::LocalizedText>()> new_lecture_titles = [] {
-        return std::vector<raft::LocalizedText>();
-    };
+    std::vector<EditedPanel>* edited_panels =
+        nullptr;  // Those of the work. Null without a workspace.
     // Returns the work of all windows, the most recently used first.
     std::function<std::vector<RecentItem>()> recent_work = [] { return std::vector<RecentItem>(); };
     // Returns why no package can be saved, or an empty text. May be empty itself.
@@ -208,10 +191,8 @@ struct AppState {
     const PackageSummary* package = nullptr;  // Null unless this is an exported package.
     bool can_copy_links = true;    // The address of the web app is known, even if that is a file.
     bool has_web_address = false;  // Links begin with the address of a web server.
-    // The script has questions, slide titles or steps added in the window, which saving must keep.
-    bool has_authored_steps = false;
-    bool is_own_lecture = false;  // The script is a lecture, and not a built-in one.
-    bool is_example = false;      // As in `Scenario`.
+    bool is_own_lecture = false;   // The script is a lecture, and not a built-in one.
+    bool is_example = false;       // As in `Scenario`.
     bool can_write_pdf = true;
     bool can_export_clips = true;
     bool can_copy_images = true;

@@ -16,8 +16,8 @@ struct PanelWording {
     bool operator==(const PanelWording&) const = default;
 };
 
-// A panel that the user has added, removed or reworded. It belongs to the work, and so outlasts
-// changes of the run. It applies whenever the current branch has its moment.
+// A panel that the user has added, removed or reworded. It lasts while the run is open, and
+// applies whenever the current branch has its moment.
 struct EditedPanel {
     bool is_in_summary = false;  // Otherwise it is in the figure.
     FigureMoment panel{};

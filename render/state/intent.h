@@ -158,9 +158,6 @@ struct ResizeCluster {
 // none.
 struct Return {};
 
-// Shows the file of the script on screen. Its unsaved changes stay among the recent work.
-struct OpenSavedVersion {};
-
 // Shows recent work as it was left.
 struct ReopenWork {
     std::uint64_t work_id = 0;  // From `AppState`.
@@ -218,8 +215,8 @@ struct Quit {};
 using SessionIntent =
     std::variant<raft::sim::Command, RunCommandText, Play, Pause, StepForward, StepBack, StepToNext,
                  GoToTime, GoToEvent, ResolveDamagedFile, SetAutoSpeed, SetSpeed, OpenScenario,
-                 Restart, NewSandbox, ResizeCluster, Return, ReopenWork, OpenSavedVersion,
-                 CancelJob, NarratorRequest, GoToSlide, GiveAnswer, WatchRun, ScrubPage, Quit>;
+                 Restart, NewSandbox, ResizeCluster, Return, ReopenWork, CancelJob, NarratorRequest,
+                 GoToSlide, GiveAnswer, WatchRun, ScrubPage, Quit>;
 
 // ---- Intents for the analyses (app/session/runs/analyses.cpp) ----
 
@@ -394,6 +391,8 @@ struct ExportRequest {
 // file takes many frames; see `UiState::export_progress`.
 struct SaveExport {
     ExportRequest request{};
+    bool saves_script =
+        false;  // Also writes the figure's script, which has the edits of its panels.
 
     bool operator==(const SaveExport&) const = default;
 };
@@ -474,61 +473,6 @@ struct OpenState {
     bool operator==(const OpenState&) const = default;
 };
 
-// Changes the open script at the current position, and shows the result.
-struct EditStep {
-    enum class Kind : std::uint8_t {
-        kAdd,      // Adds a page. A note joins the page on screen, if there is one.
-        kReplace,  // Replaces the caption, an annotation or the question of the page on screen.
-        kDelete,   // Removes that page, or only its part of the type that `commands` has.
-    };
-    Kind kind = Kind::kAdd;
-    // A note, a `say`, or an `ask` with its choices. A `slide`, points and speaker notes may
-    // precede the last two, in this order, and replace those of the page.
-    std::vector<raft::sim::Command> commands{};
-    std::size_t annotation_index = 0;  // Which of the page's annotations is replaced or removed.
-
-    bool operator==(const EditStep&) const = default;
-};
-
-// Changes the open lecture, and shows the result. A built-in lecture is replaced by a copy. An
-// example has the slides from one `cluster` line to the next.
-struct EditLecture {
-    enum class Kind : std::uint8_t {
-        kCopy,
-        kMove,
-        kDelete,
-        kRename,
-        kNew,
-        kAddSlide,  // A text slide as an example of its own: after that of `slide`, or first for 0.
-    };
-    Kind kind = Kind::kCopy;
-    std::size_t slide = 1;     // A slide of the example, from 1.
-    std::size_t to_slide = 1;  // For `kMove`: a slide of the example whose place it takes.
-    std::string title{};       // For `kRename`; not empty.
-    bool operator==(const EditLecture&) const = default;
-};
-
-// Appends the current branch to a lecture as an example, and opens that lecture there.
-struct AddToLecture {
-    std::size_t new_lecture_index = 0;  // Into `AppState::new_lecture_titles`.
-    std::string slide_title{};          // Empty for the default.
-    std::uint64_t work_id = 0;          // A lecture of the user's; 0 for the new one.
-    // The panels of an edited summary, which become the slides of a run without captions.
-    std::vector<FigureMoment> summary_panels{};
-    bool operator==(const AddToLecture&) const = default;
-};
-
-// Saves the whole run with its captions, notes and questions as a script, or copies a link to it.
-struct ShareScript {
-    std::string path{};   // Empty for a link.
-    std::string title{};  // Empty to keep the script's own.
-    bool as_lesson = false;
-    std::optional<raft::Language> only_language{};  // If set, the other translations are removed.
-    std::optional<EditStep> draft{};  // Is carried out first. If it fails, nothing is shared.
-
-    bool operator==(const ShareScript&) const = default;
-};
-
 // Executes a command on `AppState::start_page_demo`.
 struct ActOnDemo {
     raft::sim::Command command{};
@@ -550,8 +494,7 @@ struct SteerWhatIf {
 using AppIntent =
     std::variant<SaveScript, Confirm, HandIn, SaveExport, CopyFigure, SaveExportScript, SaveHandout,
                  PrintSheet, CancelExport, ShowExportFolder, RecordVideo, CopyLink, ShowQrCode,
-                 ExportPackage, OpenState, EditStep, EditLecture, AddToLecture, ShareScript,
-                 ActOnDemo, SteerWhatIf>;
+                 ExportPackage, OpenState, ActOnDemo, SteerWhatIf>;
 
 // ---- Any intent ----
 

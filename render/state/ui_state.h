@@ -78,14 +78,10 @@ enum class Dialog : std::uint8_t {
     kBrowse,  // Chooses the path for the dialog below it.
     kHandIn,
     kExport,
-    kAuthoring,
     kPackage,
     kHandout,
     kQrCode,
     kAllSlides,
-    kEditSlides,  // All slides, with buttons that change them.
-    kRenameLecture,
-    kAddToLecture,
     kDefinition,
     kConfirmation  // It covers even the dialogs of a job and of a damaged file.
 };
@@ -160,7 +156,6 @@ struct Confirmation {
     std::vector<raft::LocalizedText> paragraphs{};
     raft::MsgId button_label{};  // Of the button that posts `Confirm`.
     Intent intent{};
-    bool offers_save = false;  // Another button leads to saving the edited script.
 };
 
 // A button that the toast has for as long as its text is `toast_text`.

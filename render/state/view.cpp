@@ -254,8 +254,6 @@ std::string DescriptionOf(const View& view, const RecentItem& item) {
             " · " + (item.differs_from_file ? view.translator.Say(_("{file}, with unsaved changes"),
                                                                   {{"file", item.file_name}})
                                             : item.file_name);
-    } else if (item.is_lecture && item.differs_from_file) {
-        text += std::string(" · ") + view.Say(_("Not saved as a file"));
     }
     return text;
 }

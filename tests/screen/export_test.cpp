@@ -87,6 +87,8 @@ struct ExportFixture {
         Click("Save");
         while (ui.export_progress) driver.DrawFrame();
         Settle();
+        // An edited figure comes with its script.
+        std::filesystem::remove(std::filesystem::path(file).replace_extension(".raft"));
         REQUIRE_MESSAGE(folder.Names() == Lines{file},
                         workspace.run().document().notice().text.english());
         std::string saved = folder.Read(file).value();
@@ -221,40 +223,40 @@ TEST_CASE("export: the diagram of a captioned panel begins at the previous panel
     CHECK(svg.find(">write x=1<") == svg.rfind(">write x=1<"));
 }
 
-TEST_CASE_FIXTURE(ExportFixture, "export: a lecture gets the panels of the edited summary") {
-    const auto panels = session::SummaryFigureOf(workspace.run(), ui.language).moments;
+TEST_CASE_FIXTURE(ExportFixture, "export: an edited figure is saved with its script") {
+    const auto retitle_and_save = [&](const char* title) {
+        driver.Click(FindFrameText("Titlesandcaptions").value() + render::Vec2{60, 24});
+        Settle();
+        driver.PressWith(ImGuiKey_LeftCtrl, ImGuiKey_A);
+        driver.Type(title);
+        Settle();
+        driver.Click(FindFrameText(".svgBrowse").value() + render::Vec2{-40, 4});
+        Settle();
+        driver.PressWith(ImGuiKey_LeftCtrl, ImGuiKey_A);
+        driver.Type("mine\n");
+        Settle();
+        if (!ui.IsOpen(views::Dialog::kConfirmation)) return;
+        driver.DrawFrame(raft::sim::kSecond);  // Or else it would be a double click.
+        Click("Replace");
+    };
     Click("SummaryClip");
-    driver.Click(FindFrameText("Titlesandcaptions").value() + render::Vec2{60, 24});
-    Settle();
-    driver.PressWith(ImGuiKey_LeftCtrl, ImGuiKey_A);
-    Settle();
-    ImGui::GetIO().AddInputCharactersUTF8("My title");
-    Settle();
-    ui.dialogs.clear();
-    Settle();
-    ui.requested_dialog = views::Dialog::kAddToLecture;
-    Settle();
-    Settle();
-    Click("Addtothelecture");
-    const raft::course::Narration first = workspace.run().narration();
-    CHECK(first.slide.title.english() == "My title");
-    CHECK(first.page_count - first.page + 1 == panels.size());
-    workspace.run().GoToPage(first.page_count);
-    CHECK(workspace.run().narration().text.english() == panels.back().caption);
-}
+    Click("SVG");
+    retitle_and_save("First");
+    CHECK(FindFrameText("itsscriptasmine.raft"));
+    const std::string figure = folder.Read("mine.svg").value();
+    REQUIRE(Has(figure, "First"));
+    std::filesystem::remove("mine.svg");
+    REQUIRE(cli::RunProgram({"render", "mine.raft"}, {}) == 0);
+    CHECK((folder.Read("mine.svg").value() == figure));
 
-TEST_CASE("export: Enter in the title field adds a run to a lecture") {
-    session::Workspace workspace = PlayedToEnd(kPartition);
-    views::UiState ui;
-    InputDriver driver{workspace, ui};
-    driver.DrawFrame();
-    ui.requested_dialog = views::Dialog::kAddToLecture;
-    for (int i = 0; i < 4; ++i) driver.DrawFrame();
-    driver.Click(FindFrameText("Slidetitle").value() + render::Vec2{250, 24});
-    for (int i = 0; i < 3; ++i) driver.DrawFrame();
-    driver.Type("Failover\n");
-    for (int i = 0; i < 4; ++i) driver.DrawFrame();
-    CHECK(workspace.run().narration().slide.title.english() == "Failover");
+    retitle_and_save("Second");
+    CHECK(Has(folder.Read("mine.raft").value(), "Second"));
+
+    // A script that someone has written or changed stays.
+    REQUIRE(WriteFileAtomically("mine.raft", "# By hand\n").ok());
+    retitle_and_save("Third");
+    CHECK(folder.Read("mine.raft").value() == "# By hand\n");
+    CHECK(Has(folder.Read("raftarium-mine-1.raft").value(), "Third"));
 }
 
 TEST_CASE_FIXTURE(ExportFixture, "export: the command reproduces titles and servers") {

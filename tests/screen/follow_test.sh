@@ -35,15 +35,4 @@ kept '^# answered: .* wrong 1 third$' || fail "an answer was taken away"
 say ctrl+r
 wait_for "the new lesson, as it was asked for" kept '^# text: ask "fourth"$'
 kept '^# answered: .*third$' && fail "the new lesson has an old answer"
-
-# A reload waits while a step is being typed, which it would discard.
-printf '%s\n' 'cluster 3' 'say "Before."' >"$lesson"
-settle
-palette 'Add a caption'
-settle
-xdotool type --delay 2 'Typed'
-printf '%s\n' 'cluster 3' 'say "After."' >"$lesson"
-sleep 2
-say Return
-wait_for "the caption that was being typed" kept '"page_text": ?"Typed"'
 exit 0

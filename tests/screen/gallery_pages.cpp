@@ -72,8 +72,6 @@ void AddSheets(std::vector<GalleryPage>& pages) {
     const auto request = [](views::Dialog kind) {
         return [kind](session::Workspace&, UiState& ui) { ui.requested_dialog = kind; };
     };
-    add("add-to-lecture", "leader-crash", request(views::Dialog::kAddToLecture));
-    add("authoring", "leader-crash", request(views::Dialog::kAuthoring));
     add("package", "leader-crash", request(views::Dialog::kPackage));
     add("handout", "first-election", dialog(views::Dialog::kHandout));
     add("help", "first-election", dialog(views::Dialog::kHelp));

@@ -11,7 +11,6 @@
 #include "app/export/offscreen.h"
 #include "app/export/slides.h"
 #include "app/session/scripts/scenarios.h"
-#include "app/session/workspace/authoring.h"
 #include "render/picture/cluster_display.h"
 #include "render/picture/picture.h"
 #include "tests/app/helpers.h"
@@ -150,25 +149,6 @@ std::string WhatIfCaptions(const std::string& id, std::size_t slide, const std::
 }
 
 }  // namespace
-
-TEST_CASE("lecture: the caption of an answer follows the edited choices") {
-    const auto answer_after = [](const std::string& choices) {
-        session::Workspace workspace(session::LoadBuiltin("lecture-1").value());
-        workspace.Narrate();
-        workspace.run().GoToPage(6);
-        views::EditStep edit{views::EditStep::Kind::kReplace};
-        const auto question = ScriptOf("slide \"Quiz\"\nask \"How many?\"\n" + choices);
-        for (const auto& line : question.script.lines) edit.commands.push_back(line.command);
-        CHECK(session::EditStep(workspace, edit).value().answer != session::AnswerEffect::kNone);
-        workspace.FinishWork();
-        workspace.run().GoToPage(7);
-        return workspace.run().narration().text.english();
-    };
-    CHECK(answer_after("choice \"None\" wrong\nchoice \"One\" right").starts_with("(B) One. If"));
-    CHECK(answer_after("choice \"1\" right\nchoice \"2\" wrong").starts_with("(A) 1. If"));
-    CHECK(answer_after("choice \"One\" wrong\nchoice \"Two\" right") == "(B) Two");
-    CHECK(answer_after("choice \"Two\" right\nchoice \"Three\" wrong") == "(A) Two");
-}
 
 TEST_CASE("lecture: a legend that grows in a what-if stays below the servers' labels") {
     session::Workspace workspace(session::LoadBuiltin("lecture-2").value());

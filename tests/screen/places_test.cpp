@@ -10,7 +10,6 @@
 #include <vector>
 
 #include "app/session/workspace/address.h"
-#include "app/session/workspace/authoring.h"
 #include "app/session/workspace/open_script.h"
 #include "app/session/workspace/start.h"
 #include "imgui_internal.h"
@@ -150,7 +149,7 @@ class Wanderer {
         if (what < 4) return LookUp();
         if (what < 7) return OpenTool();
         if (what < 12) return Act();
-        if (what < 13) return EditAndSave();
+        if (what < 13) return Save();
         if (what < 14) return Restart();
         Return();
     }
@@ -233,17 +232,12 @@ class Wanderer {
                                 before.is_presented});
     }
 
-    void EditAndSave() {
+    void Save() {
         if (!origins_.empty() || !IsOwnLecture(program_.run().script())) return;
         program_.Do(views::GoToSlide{program_.run().narration().page});
-        const std::string text = "Added " + std::to_string(rng_.Below(1'000'000));
-        REQUIRE(session::EditStep(*program_.workspace,
-                                  {.commands = {raft::sim::Say{raft::LocalizedText(text)}}})
-                    .ok());
-        program_.Settle();
         program_.driver->PressWith(ImGuiKey_LeftCtrl, ImGuiKey_S);
         program_.Settle();
-        program_.Click("Save");
+        program_.Press(ImGuiKey_Enter);
         REQUIRE(ui_.dialogs.empty());
         REQUIRE(program_.folder.Read("own.raft") == program_.run().script().source_text);
     }
@@ -444,41 +438,6 @@ TEST_CASE("places: a what-if on a slide is work of its own, and the lecture stay
     CHECK(program.run().history().Find("what-if"));
 }
 
-TEST_CASE("places: a what-if on a slide can be added to the lecture that it came from") {
-    Program program;
-    program.folder.Write("own.raft", "cluster 3\nrun 1s\nslide \"One\"\nsay \"First.\"\n");
-    program.Do(views::OpenScenario{"own.raft"});
-    SUBCASE("at the slide") {}
-    SUBCASE("before the slide") {
-        program.Do(views::RunCommandText{"goto 500ms"});
-    }
-    program.Do(views::RunCommandText{"crash S2"});
-    REQUIRE(program.run().lesson().has_left_page());
-    program.Search("Add to a lecture");
-    program.Click("Add to the lecture");
-    const std::string& text = program.run().script().source_text;
-    INFO(text);
-    CHECK(text.find("S2 crashed") != text.npos);
-    CHECK(text.find("First.") < text.find("S2 crashed"));
-    CHECK(program.run().script().title.english() == "own");
-}
-
-TEST_CASE("places: a saved side run of a scenario keeps its file when it gets a caption") {
-    Program program;
-    program.Do(views::OpenScenario{"replication"});
-    program.Do(views::RunCommandText{"crash S2"});
-    program.driver->PressWith(ImGuiKey_LeftCtrl, ImGuiKey_S);
-    program.Settle();
-    program.Press(ImGuiKey_Enter);
-    const std::string path = program.workspace->work().file().path;
-    REQUIRE_FALSE(path.empty());
-    const views::EditStep edit{views::EditStep::Kind::kAdd,
-                               {raft::sim::Say{raft::LocalizedText("Down.")}}};
-    REQUIRE(session::EditStep(*program.workspace, edit).ok());
-    program.Settle();
-    CHECK(program.workspace->work().file().path == path);
-}
-
 TEST_CASE("places: an unfinished lesson resumes after another, and a finished one starts over") {
     const std::string id = "lesson-01-leader-election";
     for (const bool is_finished : {false, true}) {
@@ -525,21 +484,6 @@ TEST_CASE("places: a server's menu ends with its page of a lesson") {
     REQUIRE(program.ui.menu_popup_opened);
     program.Do(views::NarratorRequest{});
     CHECK_FALSE(program.ui.menu_popup_opened);
-}
-
-TEST_CASE("places: an empty lecture has only the examples that are added to it") {
-    Program program;
-    program.ui.Open(Page::kStart);
-    program.Settle();
-    for (const char* label : {"Lectures", "an empty lecture"}) program.Click(label);
-    CHECK(program.run().script().kind == RunKind::kSandbox);
-    const session::WorkId id = program.workspace->recent().List().at(1).id;
-    program.Do(views::OpenScenario{"leader-crash"});
-    const std::size_t page_count = program.run().narration().page_count;
-    program.Search("Add to a lecture");
-    program.Click("Add to the lecture");
-    CHECK(program.workspace->work().id() == id);
-    CHECK(program.run().narration().page_count == page_count);
 }
 
 TEST_CASE("places: a write on a slide has a value that no log has yet") {
@@ -726,73 +670,23 @@ TEST_CASE(
 
 // ---- One's own lecture ----
 
-TEST_CASE("own lecture: an example stays selected when its first slide is dropped") {
+TEST_CASE("own lecture: it is listed after a restart, and resumes as slides") {
     Program program;
-    program.Do(views::OpenScenario{"lecture-1"});
-    const std::vector<std::size_t> starts = app::session::ExampleStarts(program.run().script());
-    const auto start = std::adjacent_find(starts.begin() + 1, starts.end(),
-                                          [](std::size_t a, std::size_t b) { return b > a + 2; });
-    REQUIRE(start != starts.end());
-    program.Do(views::GoToSlide{*start});
-    program.ui.shows_title_slide = false;
-    program.Press(ImGuiKey_G);
-    program.Click("Edit a copy");
-    const std::size_t slide_count = program.run().narration().page_count;
-    program.Click("Drop slide");
-    CHECK(program.run().narration().page_count < slide_count);
-    CHECK(program.run().narration().page == *start);
-}
-
-TEST_CASE("own lecture: it is renamed, loses a slide, is reworded, and is listed after a restart") {
-    Program program;
-    program.Do(views::OpenScenario{"lecture-1"});
-    const std::size_t slide_count = program.run().narration().page_count;
-    program.Do(views::GoToSlide{4});
-    program.ui.shows_title_slide = false;
+    program.folder.Write(
+        "week.raft",
+        "# title: Week 7\ncluster 3\nslide \"A\"\nsay \"One\"\nslide \"B\"\nsay \"Two\"\n");
+    program.Do(views::OpenScenario{"week.raft"});
+    program.Do(views::GoToSlide{2});
     CHECK(program.ui.progress.completed_ids.empty());
-    program.Press(ImGuiKey_G);
-    program.Click("Edit a copy");
-    program.Click("Rename");
-    program.driver->Type("Week 7\n");
-    program.Settle();
-    CHECK(program.run().script().title.english() == "Week 7");
-
-    program.Click("Drop slide");
-    CHECK(program.run().narration().page_count == slide_count - 1);
-    program.Click("Reword slide");
-    program.driver->PressWith(ImGuiKey_LeftCtrl, ImGuiKey_A);
-    program.driver->Type("My words");
-    // The text survives a look at another tab, and closing the dialog.
-    program.Click("Save and share");
-    program.ui.Close(views::Dialog::kAuthoring);
-    program.Settle();
-    program.Click("Reword slide");
-    program.Click("Replace");
-    program.Settle();
-    CHECK(program.run().narration().text.english() == "My words");
-    CHECK(program.run().narration().page_count == slide_count - 1);
-    for (int i = 0; i < 2; ++i) program.Click("Undo");
-    CHECK(program.run().narration().page_count == slide_count);
-    CHECK(program.run().script().title.english() == "Week 7");
-
-    bool is_saved = false;
-    SUBCASE("in no file") {}
-    SUBCASE("saved") {
-        program.Click("Save");
-        is_saved = true;
-    }
-    program.ui.dialogs.clear();
     program.Do(views::OpenScenario{"lesson-03-terms"});
     program.Do(views::NarratorRequest{});
-    CHECK(session::QuestionBeforeQuit(*program.workspace, program.ui).has_value() != is_saved);
     program.Start();
     program.ui.Open(Page::kStart);
     program.Settle();
     program.Click("Lectures");
-    CHECK(FindFrameText(is_saved ? "raftarium-week-7-1.raft" : "Notsavedasafile"));
+    CHECK(FindFrameText("week.raft"));
     program.Click("Week 7");
-    CHECK(session::QuestionBeforeQuit(*program.workspace, program.ui).has_value() != is_saved);
-    CHECK(program.run().narration().page_count == slide_count);
+    CHECK(program.run().narration().page == 2);
     CHECK(program.ui.in_present_mode);
 
     program.ui.Open(Page::kStart);
@@ -801,7 +695,7 @@ TEST_CASE("own lecture: it is renamed, loses a slide, is reworded, and is listed
     CHECK(program.ui.in_present_mode);
 }
 
-TEST_CASE("own lecture: one that is larger than a link is edited, resumed and saved in full") {
+TEST_CASE("own lecture: one that is larger than a link is resumed and saved in full") {
     std::string text = "# title: Long\n";
     for (int i = 1; i <= 5; ++i)
         text += "\nseed 1\ncluster 3\nslide \"Slide " + std::to_string(i) + "\"\nsay \"Text\"\n";
@@ -810,24 +704,14 @@ TEST_CASE("own lecture: one that is larger than a link is edited, resumed and sa
     program.folder.Write("long.raft", text);
     program.Do(views::OpenScenario{"long.raft"});
     program.Do(views::GoToSlide{4});
-    SUBCASE("unchanged") {}
-    SUBCASE("edited") {
-        REQUIRE(session::EditLecture(
-                    *program.workspace,
-                    {.kind = views::EditLecture::Kind::kRename, .slide = 4, .title = "Longer"})
-                    .ok());
-        text = raft::ReplaceAll(text, "Long", "Longer\n# title-zh: Longer");
-    }
     program.Start();
     CHECK(program.run().narration().page == 4);
+    program.ui.link_base_url = "https://example.org/";
+    program.Search("Copy link");
+    CHECK(program.ui.toast_text.starts_with("a link holds at most"));
     program.driver->PressWith(ImGuiKey_LeftCtrl, ImGuiKey_S);
     program.Settle();
-    program.ui.link_base_url = "https://example.org/";
-    program.Click("Copy link");
-    CHECK(program.ui.toast_text.starts_with("a link holds at most"));
-    program.ui.toast_text.clear();
-    program.Settle();
-    program.Click("Save");
+    program.Press(ImGuiKey_Enter);
     CHECK(program.ui.dialogs.empty());
     CHECK((program.folder.Read("long.raft") == text));
 }
@@ -941,48 +825,46 @@ TEST_CASE("timeline: it names actions in the user's language") {
     CHECK_FALSE(FindFrameText("crashS3"));
 }
 
-TEST_CASE("own lecture: it takes a titled caption and a story, which are not listed as lectures") {
+TEST_CASE("own lecture: the history from an answer key is not listed as one") {
     Program program;
-    REQUIRE(EditLecture(*program.workspace, {views::EditLecture::Kind::kNew}).ok());
-    const session::WorkId id = program.workspace->work().id();
-    program.Do(views::NewSandbox{});
-    const auto play_story = [&] {
-        program.Search("State editor");
-        program.Click("Answer key Run");
-        for (int i = 0; i < 4; ++i) program.Settle();
-        program.Click("Play the history");
-        program.Do(views::Return{});
-        program.Click("Play the history");  // The key is still there.
-        program.ui.in_present_mode = false;
-    };
-    SUBCASE("a caption") {
-        const views::EditStep edit{.commands = {raft::sim::SlideTitle{raft::LocalizedText("Mine")},
-                                                raft::sim::Say{raft::LocalizedText("Look.")}}};
-        REQUIRE(EditStep(*program.workspace, edit).ok());
-        program.Start();
-    }
-    SUBCASE("a story") {
-        play_story();
-    }
-    SUBCASE("a story on top of the lecture") {
-        program.Do(views::ReopenWork{id});
-        play_story();
-    }
-    const std::size_t page_count = program.run().narration().page_count;
-    program.Search("Add to a lecture");
-    program.Click("Add to the lecture");
-    CHECK(program.workspace->work().id() == id);
-    CHECK(program.run().narration().page_count == page_count);
-    CHECK(program.ui.page == Page::kSession);
-    CHECK(std::ranges::count(program.ui.origins, Page::kStateEditor, &views::Origin::page) == 0);
+    program.Search("State editor");
+    program.Click("Answer key Run");
+    for (int i = 0; i < 4; ++i) program.Settle();
+    program.Click("Play the history");
+    program.Do(views::Return{});
+    program.Click("Play the history");  // The key is still there.
+    REQUIRE(program.run().script().kind == RunKind::kLecture);
     CHECK(std::ranges::count(program.workspace->recent().List(),
                              session::WorkRecord::Kind::kOwnLecture,
-                             &session::WorkRecord::kind) == 1);
-    program.ui.dialogs.clear();
+                             &session::WorkRecord::kind) == 0);
+}
+
+TEST_CASE("own script: its question hides the rules, and a link needs the site's address") {
+    Program program;
+    program.folder.Write("own.raft",
+                         "cluster 3\nask \"Who?\"\nchoice \"A\" right\nchoice \"B\" wrong\n");
+    program.Do(views::OpenScenario{"own.raft"});
+    program.Click("Rules");
+    CHECK(FindFrameText("Hidden,because").has_value());
+    for (const char* text : {"Share", "Copy link"}) program.Click(text);
+    CHECK(program.ui.toast_text == views::kNoSiteAddress.english());
+    program.ui.toast_text.clear();
+    program.Search("Settings");
+    program.driver->Click(FindFrameText("Siteaddress").value() + render::Vec2{200, 4});
     program.Settle();
-    program.driver->PressWith(ImGuiKey_LeftCtrl, ImGuiKey_S);
+    program.driver->Type("https://example.org/");
+    for (int i = 0; i < 2; ++i) program.driver->Click({5, 400});
     program.Settle();
-    CHECK(FindFrameText("Eachstepisaslide"));
+    for (const char* text : {"Share", "Copy link"}) program.Click(text);
+    CHECK(std::string(ImGui::GetClipboardText()).starts_with("https://example.org/#story="));
+}
+
+TEST_CASE("scenarios: typing searches at once, and an exact title opens that scenario") {
+    Program program;
+    program.Click("Scenarios");
+    program.driver->Type("A split vote\n");
+    program.Settle();
+    CHECK(program.run().script().path_or_id == "split-vote");
 }
 
 }  // namespace app::places_test

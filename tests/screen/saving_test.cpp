@@ -11,9 +11,8 @@
 #include "app/session/runs/run_text.h"
 #include "app/session/scripts/scenarios.h"
 #include "app/session/storage/work_format.h"
-#include "app/session/workspace/authoring.h"
 #include "app/session/workspace/open_script.h"
-#include "app/session/workspace/run_links.h"
+#include "app/session/workspace/saving.h"
 #include "app/session/workspace/start.h"
 #include "raft/base/text.h"
 #include "raft/sim/script/fault_commands.h"
@@ -66,15 +65,7 @@ struct Window {
         driver.PressWith(ImGuiKey_LeftCtrl, ImGuiKey_S);
         Settle();
         REQUIRE_FALSE(ui.dialogs.empty());
-        if (ui.IsOpen(Dialog::kAuthoring) && name.empty()) return Click("Save");
         driver.Type(name + "\n");
-        Settle();
-    }
-    void AddCaption(const std::string& text) {
-        ui.toast_text.clear();  // It names the menu too.
-        Settle();
-        for (const char* const label : {"Menu", "Addacaption"}) Click(label);
-        driver.Type(text + "\n");
         Settle();
     }
     // Opens `text` as the file a.raft.
@@ -90,23 +81,6 @@ struct Window {
         ui.toast_text.clear();
         ui.requested_dialog = dialog;
         Settle();
-    }
-    // Types `text` over the step on screen, and closes the dialog without replacing the step.
-    void BeginRewording(const std::string& text) {
-        OpenDialog(Dialog::kAuthoring);
-        Click("Editthisstep");
-        driver.Type(text);
-        for (int i = 0; i < 2 && !ui.dialogs.empty(); ++i) Press(ImGuiKey_Escape);
-        REQUIRE(workspace.work().has_draft());
-    }
-    void AddPanel(const std::string& caption) {
-        workspace.work().panels().push_back({.panel = {.caption = caption}});
-    }
-    [[nodiscard]] std::string panel_captions() const {
-        std::string captions;
-        for (const views::EditedPanel& edited : workspace.work().panels())
-            captions += edited.panel.caption;
-        return captions;
     }
     // Autosaves, and starts again with nothing in memory.
     void Relaunch() {
@@ -243,7 +217,10 @@ TEST_CASE("saving: a file that was opened gets a question only if something in i
             question = "thisrunlacks";
         }
     }
-    window.Save();
+    // A file whose lines would be lost is not even proposed.
+    CHECK(ProposedSavePath(window.workspace.work()).ends_with("demo.raft") ==
+          (question != "thisrunlacks"));
+    window.Save("demo");
     CHECK(window.asks() == !question.empty());
     CHECK(window.FileHas("demo.raft", "crash S1") == question.empty());
     if (window.asks()) CHECK(FindFrameText(question));
@@ -257,64 +234,16 @@ TEST_CASE("saving: the notice says if the file has fewer steps than the script")
         "not all steps of the script."));
 }
 
-TEST_CASE("saving: edited steps go to the file that was opened") {
-    Window window;
-    window.folder.Write("talk.raft", "cluster 3\nsay \"One\"\n");
-    window.workspace.Apply(views::OpenScenario{"talk.raft"});
-    window.AddCaption("Two");
-    window.Save();
-    CHECK(window.ui.dialogs.empty());
-    window.AddCaption("Three");
-    window.Save();
-    CHECK(window.ui.dialogs.empty());
-    CHECK(window.FileHas("talk.raft", "say \"One\"\nsay \"Two\"\nsay \"Three\"\n"));
-}
-
-TEST_CASE("saving: an edit that omits a branch says so, and asks before it replaces the file") {
-    Window window;
-    for (const char* const line : {"run 100ms", "goto 50ms", "crash S1"}) window.Do(line);
-    window.Save("demo");
-    window.AddCaption("Down");
-    CHECK(window.ui.toast_text.find("only this branch") != std::string::npos);
-    window.Save();
-    CHECK(window.asks());
-}
-
-TEST_CASE("quitting: a run that autosave keeps, or a saved edit, needs no question") {
+TEST_CASE("quitting: a run that autosave keeps needs no question") {
     Window window;
     window.Do("crash S1");
-    SUBCASE("actions") {}
-    SUBCASE("a saved edit") {
-        window.AddCaption("Down");
-        window.Save();
-    }
-    SUBCASE("an undone edit") {
-        window.AddCaption("Down");
-        window.Do("undo");
-    }
     CHECK(window.Quit());
 }
 
-TEST_CASE("quitting: it asks first if something would be lost") {
+TEST_CASE("quitting: it asks first if autosave fails") {
     Window window;
     window.Do("crash S1");
-    SUBCASE("an edit") {
-        window.AddCaption("Down");
-    }
-    SUBCASE("an edit of an earlier run") {
-        window.AddCaption("Down");
-        window.Do("cluster 7");
-    }
-    SUBCASE("an edit that a later save has left out") {
-        window.AddCaption("Down");
-        window.Save();
-        window.Do("undo");
-        window.Save();
-        window.Do("redo");
-    }
-    SUBCASE("autosave fails") {
-        window.workspace.SetSaveError(raft::LocalizedText("no space"));
-    }
+    window.workspace.SetSaveError(raft::LocalizedText("no space"));
     REQUIRE_FALSE(window.Quit());
     window.Press(ImGuiKey_Escape);
     CHECK_FALSE(window.asks());
@@ -350,82 +279,48 @@ TEST_CASE("saving: a clip does not replace a file that has appeared during its e
     CHECK(FindFrameText("exportwasstopped").has_value());
 }
 
-TEST_CASE("quitting: the question about an edit leads to saving it") {
-    Window window;
-    window.AddCaption("Start");
-    REQUIRE_FALSE(window.Quit());
-    window.Click("Save");
-    REQUIRE(window.ui.top_dialog() == Dialog::kAuthoring);
-    window.Click("Save");
-    CHECK(window.Quit());
-}
-
-TEST_CASE("saving: the title and the kind that were saved stay for the next Save") {
-    Window window;
-    window.AddCaption("Start");
-    window.driver.PressWith(ImGuiKey_LeftCtrl, ImGuiKey_S);
-    window.Settle();
-    window.Press(ImGuiKey_Tab);  // To Browse.
-    window.Press(ImGuiKey_Tab);
-    window.driver.PressWith(ImGuiKey_LeftCtrl, ImGuiKey_A);
-    window.driver.Type("Homework");
-    for (const char* const label : {"Lesson", "Save"}) window.Click(label);
-    const std::string path = window.workspace.work().file().path;
-    window.ui.view_state = {};
-    window.AddCaption("Second");
-    window.Save();
-    CHECK(window.FileHas(path, "Second"));
-    CHECK(window.ui.dialogs.empty());
-    CHECK(window.FileHas(path, "# title: Homework"));
-    CHECK(window.FileHas(path, "# lesson:"));
-    CHECK(window.Quit());
-}
-
-TEST_CASE("saving: neither one language nor the saved version takes the place of edits") {
-    Window window;
-    window.folder.Write("a.raft", "cluster 3\nsay \"One.\" zh \"Yi.\"\n");
-    window.workspace.Apply(views::OpenScenario{"a.raft"});
-    window.AddCaption("Two");
-    const session::WorkId id = window.workspace.work().id();
-    SUBCASE("one language") {
-        window.driver.PressWith(ImGuiKey_LeftCtrl, ImGuiKey_S);
-        window.Settle();
-        for (const char* const label : {"Englishonly", "Save"}) window.Click(label);
-        REQUIRE(window.asks());
-        window.Click("Replace");
-    }
-    SUBCASE("the saved version") {
-        for (const char* const path : {"figure-8", "a.raft"}) {
-            window.ui.toast_text.clear();
-            window.workspace.Apply(views::OpenScenario{path});
-            window.Settle();
+TEST_CASE("saving: on any page of a scenario or a lecture, the saved script runs to its end") {
+    for (const session::Scenario& scenario : session::Scenarios()) {
+        if (RecordsAnswers(session::LoadBuiltin(scenario.id).value().kind)) continue;
+        for (const char* const line : {"bookmark \"mine\"", "put mine 1"}) {
+            for (const std::size_t page : {1U, 2U, 6U}) {
+                INFO(scenario.id, ", page ", page, ", ", std::string(line));
+                // As the user's own file, so that an action begins no side run.
+                session::Workspace workspace(ScriptOf(scenario.script_text));
+                workspace.Narrate();
+                workspace.run().GoToPage(page);
+                workspace.Apply(views::RunCommandText{line});
+                workspace.FinishWork();
+                const std::string text = ScriptToSave(workspace.run());
+                CHECK(raft::HasSubstring(text, line) == workspace.run().has_actions());
+                (void)PlayedToEnd(text);
+            }
         }
-        CHECK(window.workspace.work().id() == id);
-        window.Click("Openthesavedversion");
-        CHECK(window.workspace.run().script().source_text == window.folder.Read("a.raft"));
-        window.Click("Reopenthepreviousrun");
-    }
-    CHECK(window.workspace.work().id() == id);
-    CHECK(window.workspace.work().has_unsaved_edit());
-}
-
-TEST_CASE("saving: a scenario that the user has changed and captioned runs to its end") {
-    for (const char* const id : {"first-election", "leader-crash", "figure-8"}) {
-        CAPTURE(id);
-        Window window(id);
-        for (const char* const line : {"timeout S1", "crash S3"}) window.Do(line);
-        window.AddCaption("Mine");
-        window.Save();
-        (void)PlayedToEnd(window.folder.Read(window.workspace.work().file().path));
     }
 }
 
-TEST_CASE("saving: an older copy of the file does not take the place of saved edits") {
+TEST_CASE("saving: an unchanged lecture is saved as it is written, and a changed one beside it") {
+    Window window("lecture-1");
+    const std::string text(session::FindScenario("lecture-1").value());
+    window.workspace.Apply(views::GoToSlide{7});
+    window.Save("a");
+    REQUIRE((window.folder.Read("a.raft") == text));
+
+    window.Open(kTwoSlides + "run 1s\n");
+    for (int i = 0; i < 2; ++i) window.NextPage();
+    window.Do("crash S2");
+    window.Save();
+    CHECK(window.ui.dialogs.empty());
+    CHECK(window.folder.Read("a.raft") == kTwoSlides + "run 1s\n");
+    CHECK(window.FileHas(window.workspace.work().file().path, "crash S2"));
+}
+
+TEST_CASE("saving: an older copy of the file does not take the place of saved actions") {
     Window window;
     const std::string old_text = "cluster 3\nsay \"One.\"\n";
     window.folder.Write("a.raft", old_text);
     window.workspace.Apply(views::OpenScenario{"a.raft"});
-    window.AddCaption("Two");
+    window.Do("crash S2");
     window.Save();
     window.folder.Write("a.raft", old_text);
     SUBCASE("it is reloaded") {
@@ -437,98 +332,25 @@ TEST_CASE("saving: an older copy of the file does not take the place of saved ed
     window.Settle();
     CHECK(window.workspace.run().script().source_text == old_text);
     window.Click("Reopenthepreviousrun");
-    CHECK(window.workspace.run().script().source_text.find("Two") != std::string::npos);
+    CHECK_FALSE(window.workspace.run().cluster().servers()[1].up());
 }
 
-TEST_CASE("saving: it asks if Undo has taken back what another program wrote") {
-    Window window;
-    const std::string text = "cluster 3\nslide \"A\"\nsay \"One.\"\n";
-    window.folder.Write("a.raft", text);
-    window.workspace.Apply(views::OpenScenario{"a.raft"});
-    window.folder.Write("a.raft", text + "say \"Two.\"\n");
-    REQUIRE(window.workspace.ReloadScript(session::LoadScript("a.raft").value()) ==
-            session::FileChange::kReloaded);
-    window.Do("undo");
-    window.Save();
-    CHECK(window.asks());
-}
-
-TEST_CASE("saving: rewording keeps the comment at the end of a line") {
-    Window window;
-    window.folder.Write("a.raft", "cluster 3\nsay \"No. #1.\" # Say \"one\".\n");
-    window.workspace.Apply(views::OpenScenario{"a.raft"});
-    REQUIRE(EditStep(window.workspace, {views::EditStep::Kind::kReplace,
-                                        {raft::sim::Say{raft::LocalizedText("Two.")}}})
-                .ok());
-    window.Settle();
-    window.Save();
-    CHECK(window.FileHas("a.raft", "\nsay \"Two.\"  # Say \"one\".\n"));
-}
-
-TEST_CASE("saving: it asks if later lines fail after the user's actions, and keeps them") {
-    Window window;
-    window.folder.Write("a.raft", "cluster 3\nsay \"One.\"\nrun 1s\ncrash S1\nsay \"Two.\"\n");
-    window.workspace.Apply(views::OpenScenario{"a.raft"});
-    window.Settle();
-    window.Do("crash S1");
-    window.AddCaption("Mine");
-    window.Save();
-    CHECK(window.asks());
-    CHECK(window.workspace.run().script().source_text.find("run: crash S1") != std::string::npos);
-}
-
-TEST_CASE("saving: an edited script stays in recent work if an action has made a line fail") {
-    for (const std::string first : {"pause S3", "crash S3"}) {
-        for (const std::string way : {"save", "save twice", "caption"}) {
-            INFO(first, ", ", way);
-            Window window;
-            window.Open(
-                "# title: R\n# open: complete\nseed 10\ncluster 5\nrun 400ms\nput base 1\nrun "
-                "100ms\n");
-            window.Press(ImGuiKey_End);
-            window.Do(first);
-            window.AddCaption("late");
-            window.Press(ImGuiKey_Home);
-            window.AddCaption("mid");
-            if (way == "save twice") window.Save();
-            const std::string script = window.workspace.run().script().source_text;
-            window.Do("crash S3");
-            window.NextPage();
-            if (way == "caption") window.AddCaption("last");
-            // Saving again makes no second copy.
-            for (int i = 0; i < 2; ++i) {
-                // "Saved as" would get the click that is meant for Save.
-                window.ui.toast_text.clear();
-                window.workspace.Notify({});
-                window.Save();
-                REQUIRE(window.asks() == (way != "save" && i == 0));
-                if (window.asks()) window.Click("Replace");
-                if (way != "caption")
-                    CHECK(raft::HasSubstring(window.ui.toast_text, "Recent work"));
-            }
-            window.Relaunch();
-            int copy_count = 0;
-            for (const session::WorkRecord& record : window.workspace.recent().List()) {
-                window.workspace.Apply(views::ReopenWork{record.id});
-                window.Settle();
-                const session::Run& run = window.workspace.run();
-                if (!run.has_actions() && run.script().source_text == script) copy_count += 1;
-            }
-            CHECK(copy_count == 1);
-        }
-    }
-}
-
-TEST_CASE("saving: actions that only delay a script's lines need neither a question nor a copy") {
+TEST_CASE("saving: it asks if a later line has failed after the user's actions") {
     Window window;
     window.Open("cluster 3\nsay \"One.\"\nrun 1s\ncrash S1\nsay \"Two.\"\n");
-    window.AddCaption("Mine");
+    window.Do("crash S1");
+    window.NextPage();
+    window.Save("a");
+    CHECK(window.asks());
+}
+
+TEST_CASE("saving: actions that only delay a script's lines need no question") {
+    Window window;
+    window.Open("cluster 3\nsay \"One.\"\nrun 1s\ncrash S1\nsay \"Two.\"\n");
     for (const char* const line : {"crash S2", "run 50ms"}) window.Do(line);
     window.NextPage();
     window.Save();
     CHECK(window.FileHas("a.raft", "crash S2"));
-    CHECK(window.CountWorkWith("Mine") == 1);
-    CHECK_FALSE(raft::HasSubstring(window.ui.toast_text, "Recent work"));
 }
 
 TEST_CASE("saving: Redo keeps a what-if run that was made after Undo") {
@@ -574,24 +396,6 @@ TEST_CASE("saving: a run on a slide is saved beside its lecture") {
     CHECK(window.FileHas("side.raft", "put mine 1"));
 }
 
-TEST_CASE("saving: changing a translated text or title shows a warning") {
-    Window window;
-    window.Open("# title: T\n# title-zh: Ti\ncluster 3\nsay \"One\" zh \"Yi\"\n" + kQuestion);
-    SUBCASE("a caption") {
-        for (const char* const label : {"Menu", "Addacaption", "Editthisstep"}) window.Click(label);
-    }
-    SUBCASE("the title") {
-        window.driver.PressWith(ImGuiKey_LeftCtrl, ImGuiKey_S);
-        window.Settle();
-        window.Press(ImGuiKey_Tab);  // To Browse.
-        window.Press(ImGuiKey_Tab);
-    }
-    CHECK_FALSE(FindFrameText("losesitstranslations"));
-    window.driver.Type("x");
-    window.Settle();
-    CHECK(FindFrameText("losesitstranslations"));
-}
-
 TEST_CASE("saving: Ctrl+S and Ctrl+O browse folders, and a typed name is in the folder shown") {
     Window window;
     std::filesystem::create_directory("talks");
@@ -622,92 +426,21 @@ TEST_CASE("saving: what is typed after Ctrl+S names the file, also with question
     CHECK(window.folder.Read("a.raft") == text);
 }
 
-TEST_CASE("saving: Undo of an edit keeps a later what-if run, once") {
-    Window window;
-    window.AddCaption("Wrong");
-    window.ui.Open(Page::kWhatIf);
-    window.Settle();
-    window.workspace.comparison().Steer(
-        {.kind = views::SteerWhatIf::Kind::kDo, .command = raft::sim::Crash{raft::NodeId{2}}});
-    window.ui.Open(Page::kSession);
-    for (const char* const line : {"undo", "redo", "undo"}) window.Do(line);
-    window.AddCaption("Right");
-    CHECK(window.CountWorkWith("crash S2") == 1);
-}
-
-TEST_CASE("saving: Undo of an edit makes no copy for the script's own branches") {
-    Window window;
-    window.Open(kTwoBranches);
-    window.AddCaption("Wrong");
-    for (const char* const line : {"crash S2", "undo", "undo"}) window.Do(line);
-    CHECK(window.workspace.run().script().source_text == kTwoBranches);
-    CHECK(window.CountWorkWith("crash S1") == 1);
-}
-
-TEST_CASE("saving: an edit keeps new bookmarks and later steps") {
-    using Kind = views::EditStep::Kind;
-    for (const Kind kind : {Kind::kAdd, Kind::kReplace, Kind::kDelete}) {
-        Window window;
-        window.Open("cluster 3\nrun 10ms\nsay \"One\"\nrun 10ms\n" + kQuestion);
-        window.Do("bookmark \"mine\"");
-        REQUIRE(
-            EditStep(window.workspace, {kind, {raft::sim::Say{raft::LocalizedText("New")}}}).ok());
-        window.Settle();
-        window.Save("b");
-        CHECK(window.FileHas("b.raft", "bookmark \"mine\""));
-        CHECK(window.FileHas("b.raft", kQuestion));
-        CHECK(window.FileHas("b.raft", "One") == (kind == Kind::kAdd));
-    }
-}
-
-TEST_CASE("saving: a caption keeps a bookmark that lies ahead") {
-    Window window;
-    for (const char* const line : {"run 20ms", "bookmark \"mine\"", "goto 10ms"}) window.Do(line);
-    window.AddCaption("Early");
-    window.Save("b");
-    CHECK(window.FileHas("b.raft", "bookmark \"mine\""));
-}
-
 TEST_CASE("saving: a bookmark on the way to a page keeps that page") {
     Window window;
     window.Open("cluster 3\nsay \"One\"\nrun 1s\n" + kQuestion);
     window.workspace.Apply(views::NarratorRequest{views::NarratorRequest::Kind::kNext});
     window.Do("bookmark \"mine\"");
     window.Save("b");
-    CHECK(window.FileHas("b.raft", kQuestion));
+    CHECK(window.FileHas("b.raft", "Who?"));
 }
 
-TEST_CASE("saving: a bookmark that the script cannot take stays in recent work") {
+TEST_CASE("saving: a jump to a slide leaves a bookmark in recent work") {
     Window window;
     window.Open(kTwoBranches + "slide \"Last\"\nsay \"End\"\n");
     window.Do("bookmark \"mine\"");
-    SUBCASE("a caption") {
-        window.AddCaption("New");
-    }
-    SUBCASE("an edit of the lecture") {
-        REQUIRE(EditLecture(window.workspace,
-                            {.kind = views::EditLecture::Kind::kRename, .title = "New"})
-                    .ok());
-    }
-    SUBCASE("a jump to a slide") {
-        window.workspace.Apply(views::GoToSlide{2});
-    }
+    window.workspace.Apply(views::GoToSlide{2});
     CHECK(window.CountWorkWith("bookmark \"mine\"") == 1);
-}
-
-TEST_CASE("saving: each branch keeps its questions, even two with the same text") {
-    Window window;
-    const std::string second = raft::ReplaceAll(kQuestion, "A", "C");
-    window.Open("cluster 3\nrun 20ms\n" + kQuestion + "run 20ms\n" + second);
-    for (const char* const line : {"goto 10ms", "crash S2"}) window.Do(line);
-    SUBCASE("before they are reached") {}
-    SUBCASE("afterwards") {
-        window.workspace.run().document().FinishScript();
-    }
-    window.Save("b");
-    const std::string text = window.folder.Read("b.raft");
-    CHECK(text.find(kQuestion) < text.find("crash S2"));
-    CHECK(text.find(second, text.find(kQuestion, text.find("crash S2"))) != text.npos);
 }
 
 TEST_CASE("saving: an undone action is in no file, and can still be redone") {
@@ -724,7 +457,6 @@ TEST_CASE("saving: an undone action is in no file, and can still be redone") {
             window.Save("b");
             CHECK(window.FileHas("b.raft", "crash S1"));
             CHECK_FALSE(window.FileHas("b.raft", "crash S2"));
-            CHECK(window.FileHas("b.raft", kQuestion) == rest.ends_with(kQuestion));
             CHECK(window.CountWorkWith("crash S2") == 0);
             window.Do("redo");
             CHECK(window.CountWorkWith("crash S2") == 1);
@@ -746,7 +478,7 @@ TEST_CASE("saving: a script's next cluster discards neither the actions nor thei
         REQUIRE(window.workspace.run().cluster().servers().size() == 5);
         CHECK(window.CountWorkWith("crash S2") == 1);
         CHECK(FindFrameText("Reopenthepreviousrun"));
-        window.Save();
+        window.Save("b");
         CHECK(window.asks());
     }
 }
@@ -755,14 +487,14 @@ TEST_CASE("saving: a changed script with branches and questions is saved as a pl
     Window window;
     window.Open(kTwoBranches);
     window.Do("crash S2");
-    window.Save();
+    window.Save("a");
     REQUIRE(window.asks());
     window.Click("Replace");
-    CHECK(FindFrameText("lackssomelines"));
+    CHECK(window.reports_missing_steps());
     CHECK_FALSE(PlayedToEnd(window.folder.Read("a.raft")).run().cluster().servers()[1].up());
 }
 
-TEST_CASE("saving: after a restart, a copy has all steps of the file") {
+TEST_CASE("saving: after a restart, a copy has the actions, and says that it lacks later steps") {
     for (const bool has_question : {true, false}) {
         CAPTURE(has_question);
         Window window;
@@ -782,9 +514,7 @@ TEST_CASE("saving: after a restart, a copy has all steps of the file") {
             CHECK(window.workspace.run().document().notice().text.english() == "One");
         window.Save("b");
         CHECK(window.FileHas("b.raft", "crash S2"));
-        CHECK(window.FileHas("b.raft", kQuestion) == has_question);
-        CHECK(window.FileHas("b.raft", "Later"));
-        CHECK_FALSE(window.reports_missing_steps());
+        CHECK(window.reports_missing_steps());
     }
 }
 
@@ -854,233 +584,16 @@ TEST_CASE("saving: Ctrl+S on the what-if page saves its run too") {
     CHECK(window.FileHas("b.raft", "crash S2"));
 }
 
-TEST_CASE("saving: Ctrl+R reloads a changed file in the slide editor") {
+TEST_CASE("saving: a lecture that is changed in a text editor is reloaded at the same slide") {
     Window window;
     window.Open(kTwoSlides);
-    window.ui.Open(Dialog::kEditSlides);
+    window.workspace.Apply(views::GoToSlide{2});
+    window.folder.Write("a.raft", raft::ReplaceAll(kTwoSlides, "Two", "Reworded"));
+    REQUIRE(window.Reload() == session::FileChange::kReloaded);
     window.Settle();
-    window.Click("Dropslide");
-    const std::string text = kTwoSlides + "say \"Three\"\n";
-    window.folder.Write("a.raft", text);
-    REQUIRE(window.workspace.ReloadScript(session::LoadScript("a.raft").value()) ==
-            session::FileChange::kDeferred);
-    REQUIRE(window.ui.top_dialog() == Dialog::kEditSlides);
-    window.driver.PressWith(ImGuiKey_LeftCtrl, ImGuiKey_R);
-    window.Settle();
-    CHECK(window.workspace.run().script().source_text == text);
-    CHECK_FALSE(window.Quit());  // The edit is still there.
-}
-
-TEST_CASE("saving: Ctrl+S includes the caption that is being typed, but no abandoned one") {
-    Window window;
-    window.Open("cluster 3\n" + kQuestion);
-    for (const char* const label : {"Menu", "Addacaption"}) window.Click(label);
-    window.driver.Type("Draft");
-    SUBCASE("being typed") {
-        window.folder.Write("b.raft", "cluster 5\n");
-        window.Save("b");
-        REQUIRE(window.asks());
-        window.Click("Replace");
-        CHECK(window.folder.Read("b.raft").ends_with(kQuestion + "say \"Draft\"\n"));
-        CHECK(window.Quit());
-    }
-    SUBCASE("abandoned") {
-        window.ui.Close(Dialog::kAuthoring);
-        window.Settle();
-        window.Save("b");
-        CHECK(window.folder.Read("b.raft").ends_with(kQuestion));
-    }
-}
-
-TEST_CASE("saving: Save includes the slide that is being reworded") {
-    Window window;
-    window.Open(kTwoSlides);
-    window.ui.Open(Dialog::kEditSlides);
-    window.Settle();
-    window.Click("Rewordslide");
-    window.driver.PressWith(ImGuiKey_LeftCtrl, ImGuiKey_A);
-    window.driver.Type("Draft");
-    window.Click("Saveandshare");
-    window.Press(ImGuiKey_Enter);
-    CHECK(window.FileHas("a.raft", raft::ReplaceAll(kTwoSlides, "One", "Draft")));
-    CHECK(window.ui.top_dialog() == Dialog::kEditSlides);
-}
-
-TEST_CASE("saving: a rewording survives closing the dialog, and another edit") {
-    Window window;
-    window.Open("cluster 3\nsay \"One\"\n");
-    for (const char* const label : {"Menu", "Addacaption", "Editthisstep"}) window.Click(label);
-    window.driver.Type("Draft");
-    window.ui.Close(Dialog::kAuthoring);
-    window.AddCaption("Two");
-    window.ui.toast_text.clear();
-    window.Press(ImGuiKey_PageUp);
-    for (const char* const label : {"Menu", "Addacaption", "Editthisstep"}) window.Click(label);
-    window.Press(ImGuiKey_Enter);
-    window.Save();
-    CHECK(window.FileHas("a.raft", "Draft"));
-    CHECK(window.FileHas("a.raft", "say \"Two\""));
-}
-
-TEST_CASE("saving: a file that lacks edited steps does not take their place") {
-    Window window;
-    const std::string store = window.folder.At("state/last.raft");
-    window.workspace.recent().UseStore(store);
-    window.Open(kTwoBranches);
-    window.AddCaption("Mine");
-    window.Do("crash S2");
-    window.Save("b");
-    REQUIRE(window.FileHas("b.raft", "crash S2"));
-    REQUIRE_FALSE(window.FileHas("b.raft", kQuestion));
-    CHECK_FALSE(window.Quit());
-    window.Press(ImGuiKey_Escape);
-    window.workspace.Flush();
-    window.workspace = session::Workspace(ScriptOf("cluster 3\n"));
-    window.workspace.recent().UseStore(store);
-    window.workspace.Narrate();
-    window.workspace.Apply(views::OpenScenario{"b.raft"});
-    window.Settle();
-    window.workspace.Apply(views::Restart{});
-    window.Settle();
-    window.Save("c");
-    CHECK(window.FileHas("c.raft", kQuestion + "say \"Mine\""));
+    CHECK(FindFrameText("Reworded"));
+    CHECK(window.ui.in_present_mode);
     CHECK(window.Quit());
-}
-
-TEST_CASE("saving: adding the step of one tab keeps what was typed on another") {
-    Window window;
-    for (const char* const label : {"Menu", "Addacaption", "Question"}) window.Click(label);
-    window.driver.Type("Unasked");
-    window.Click("Caption");
-    window.driver.Type("Added\n");
-    window.Settle();
-    REQUIRE(window.workspace.run().narration().text.english() == "Added");
-    window.ui.requested_dialog = Dialog::kAuthoring;
-    window.Settle();
-    CHECK(FindFrameText("Typethecaption"));
-    window.Click("Question");
-    CHECK(FindFrameText("Unasked"));
-}
-
-TEST_CASE("saving: typed text stays with its work, and quitting asks about it") {
-    for (const bool is_rewording : {false, true}) {
-        CAPTURE(is_rewording);
-        Window window;
-        const auto open = [&](const std::string& path) {
-            window.workspace.Apply(views::OpenScenario{path});
-            window.Settle();
-            window.OpenDialog(Dialog::kAuthoring);
-            if (is_rewording) window.Click("Editthisstep");
-        };
-        for (const char* const name : {"a.raft", "b.raft"})
-            window.folder.Write(name, "cluster 3\nsay \"One\"\n");
-        open("a.raft");
-        window.driver.Type("Draft");
-        for (int i = 0; i < 2; ++i) window.Press(ImGuiKey_Escape);
-        open("b.raft");
-        CHECK_FALSE(FindFrameText("Draft"));
-        window.Save();
-        CHECK_FALSE(window.FileHas("b.raft", "Draft"));
-        CHECK_FALSE(window.Quit());
-        window.Press(ImGuiKey_Escape);
-        open("a.raft");
-        window.Save();
-        CHECK(window.FileHas("a.raft", "Draft"));
-        CHECK(window.Quit());
-    }
-}
-
-TEST_CASE("saving: a rewording stays with its version when the file changes") {
-    Window window;
-    window.Open("cluster 3\nsay \"One\"\n");
-    window.BeginRewording("Draft");
-    window.folder.Write("a.raft", "cluster 3\nsay \"Two\"\n");
-    REQUIRE(window.Reload() == session::FileChange::kDeferred);
-    window.workspace.Apply(views::Restart{});
-    window.Settle();
-    window.Click("Reopenthepreviousrun");
-    window.OpenDialog(Dialog::kAuthoring);
-    window.Click("Editthisstep");
-    CHECK(FindFrameText("Draft"));
-}
-
-TEST_CASE("saving: a rewording can be discarded, also once its step is gone") {
-    Window window;
-    window.Open("cluster 3\nsay \"One\"\nrun 1s\nsay \"Two\"\n");
-    window.BeginRewording("Typed");
-    window.OpenDialog(Dialog::kAuthoring);
-    SUBCASE("on its step") {
-        for (const char* const label : {"Editthisstep", "Discarddraft", "Discard"})
-            window.Click(label);
-        CHECK_FALSE(FindFrameText("Typed"));
-    }
-    SUBCASE("with all others") {
-        for (const char* const label : {"Saveandshare", "Discardalldrafts", "Discard"})
-            window.Click(label);
-    }
-    SUBCASE("its step is deleted") {
-        window.Click("Deletethisstep");
-        CHECK(window.workspace.work().has_draft());
-        window.OpenDialog(Dialog::kAuthoring);
-        for (const char* const label : {"Continueithere", "Discarddraft", "Discard"})
-            window.Click(label);
-    }
-    CHECK(window.workspace.recent().FindIf(
-              [](const session::Work& one) { return one.has_draft(); }) == nullptr);
-}
-
-TEST_CASE("saving: drafts that fit a lecture's changed file do not keep it from being reloaded") {
-    Window window;
-    window.Open(kTwoSlides);
-    window.BeginRewording("Typed");
-    window.workspace.work().drafts().new_step.question.typed = "Unasked";
-    const session::WorkId id = window.workspace.work().id();
-    window.Do("cluster 5");
-    window.folder.Write("a.raft", kTwoSlides + "say \"Outside\"\n");
-    REQUIRE(AddToLecture(window.workspace, {.work_id = id}).ok());
-    CHECK(raft::HasSubstring(window.workspace.run().script().source_text, "Outside"));
-    const views::StepDrafts& drafts = window.workspace.work().drafts();
-    CHECK((drafts.new_step.has_text() && drafts.rewordings.at(0).is_pending()));
-}
-
-TEST_CASE("saving: a rewording continues when its step gets the title of a deleted one") {
-    Window window;
-    window.Open("cluster 3\nslide \"Shared\"\nsay \"One\"\nrun 1s\nsay \"Two\"\n");
-    window.NextPage();
-    window.BeginRewording("Typed");
-    window.Press(ImGuiKey_PageUp);
-    for (const char* const label : {"Deletethisstep", "Editthisstep"}) {
-        window.OpenDialog(Dialog::kAuthoring);
-        window.Click(label);
-    }
-    window.Click("Replace");
-    CHECK(window.workspace.run().narration().text.english() == "Typed");
-    CHECK(window.workspace.run().narration().slide.title.english() == "Shared");
-}
-
-TEST_CASE("saving: no other control discards a typed question") {
-    Window window;
-    window.Open("cluster 3\nrun 20ms\nsay \"One\"\n");
-    views::StepDraft& draft = window.workspace.work().drafts().new_step;
-    draft.question.typed = "Unasked";
-    draft.choices[0].text.typed = "Nobody";
-    SUBCASE("an edit that makes new work, and Start over") {
-        for (const char* const line : {"goto 10ms", "crash S1"}) window.Do(line);
-        window.AddCaption("Two");
-        window.workspace.Apply(views::Restart{});
-        window.Settle();
-    }
-    SUBCASE("a rewording, and the choices for servers") {
-        window.OpenDialog(Dialog::kAuthoring);
-        for (const char* const label : {"Editthisstep", "Question", "Onechoiceperserver"})
-            window.Click(label);
-    }
-    window.OpenDialog(Dialog::kAuthoring);
-    window.Click("Question");
-    CHECK(FindFrameText("Unasked"));
-    CHECK(FindFrameText("Nobody"));
-    window.Click("Saveandshare");
-    CHECK(FindFrameText("isleftout"));
 }
 
 TEST_CASE("saving: a resumed run with actions has its pages, even if its file is gone") {
@@ -1099,8 +612,6 @@ TEST_CASE("saving: a resumed run with actions has its pages, even if its file is
     window.Relaunch();
     CHECK(page().choices.size() == 2);
     CHECK_FALSE(window.workspace.run().cluster().servers()[1].up());
-    window.Save("b");
-    CHECK(window.FileHas("b.raft", kQuestion));
 }
 
 TEST_CASE("saving: a resumed run with actions has its task and its slides") {
@@ -1123,18 +634,6 @@ TEST_CASE("saving: a resumed run with actions has its task and its slides") {
     CHECK_FALSE(window.workspace.run().cluster().servers()[1].up());
 }
 
-TEST_CASE("saving: a draft of a note keeps its targets, even those that are not in the logs") {
-    Window window;
-    views::StepDraft& draft = window.workspace.work().drafts().new_step;
-    draft.note.typed = "Look";
-    draft.note_targets.entries = {{window.workspace.run().cluster().servers()[0].id(), 3}};
-    window.OpenDialog(Dialog::kAuthoring);
-    window.Click("Note");
-    CHECK(draft.note_targets.entries.size() == 1);
-    window.Click("Cleartheselection");
-    CHECK(draft.note_targets.entries.empty());
-}
-
 TEST_CASE("saving: Undo and Redo work in a resumed task, and Start over keeps the attempt") {
     Window window;
     window.Open(
@@ -1154,24 +653,7 @@ TEST_CASE("saving: Undo and Redo work in a resumed task, and Start over keeps th
     CHECK(window.CountWorkWith("crash S2") == 1);
 }
 
-TEST_CASE("saving: drafts are autosaved") {
-    Window window;
-    window.Open("cluster 3\nsay \"One\" zh \"一\"\n");
-    window.Relaunch();
-    window.BeginRewording("Typed");
-    window.workspace.work().drafts().new_step.choices[1] = {{"No \"one\""}, true};
-    CHECK(window.Quit());
-    window.Relaunch();
-    const views::AuthoredChoice choice = window.workspace.work().drafts().new_step.choices.at(1);
-    CHECK((choice.text.typed == "No \"one\"" && choice.is_correct));
-    window.OpenDialog(Dialog::kAuthoring);
-    for (const char* const label : {"Editthisstep", "Replace"}) window.Click(label);
-    window.Relaunch();
-    CHECK(window.workspace.run().narration().text.english() == "Typed");
-    CHECK(window.workspace.work().drafts().rewordings.empty());
-}
-
-TEST_CASE("saving: edited panels outlast a restart, a new caption, and Save and Open") {
+TEST_CASE("saving: edited panels last while the run is open, and Save leaves them out") {
     Window window;
     for (const char* const line : {"cluster 3", "run 1s", "crash leader", "run 1s"})
         window.Do(line);
@@ -1189,140 +671,21 @@ TEST_CASE("saving: edited panels outlast a restart, a new caption, and Save and 
         return has;
     };
     REQUIRE(has_edits());
-    window.Relaunch();
-    CHECK(has_edits());
-    CHECK(window.workspace.work().has_unsaved_changes());
-    window.Save();
     CHECK_FALSE(window.workspace.work().has_unsaved_changes());
-
-    window.folder.Write("b.raft", window.folder.Read("a.raft"));
-    window.workspace.Apply(views::OpenScenario{"b.raft"});
+    window.workspace.Apply(views::OpenScenario{.path = "figure-8", .is_on_top = true});
     window.Settle();
+    CHECK_FALSE(has_edits());
+    window.workspace.Apply(views::Return{});
+    window.Do("run 10ms");
     CHECK(has_edits());
     window.Save();
-    CHECK_FALSE(window.asks());
-    CHECK(window.folder.Read("b.raft") == window.folder.Read("a.raft"));
-    window.Do("goto 10ms");
-    window.AddCaption("Early");
-    window.NextPage();
-    CHECK(has_edits());
+    CHECK_FALSE(window.FileHas("a.raft", "Mine"));
 }
 
-TEST_CASE("saving: damaged panels are dropped, and Save asks before it deletes them") {
-    Window window;
-    std::string text = kTwoSlides;
-    std::size_t count = 0;
-    SUBCASE("no JSON") {
-        text += "# edited-panel: {\n";
-    }
-    SUBCASE("too many, with bad annotations") {
-        for (int i = 0; i < 201; ++i)
-            text += "# edited-panel: {\"annotations\":[\"?\"],\"mark\":1}\n";
-        count = 200;
-    }
-    window.Open(text);
-    CHECK(window.workspace.work().panels() == std::vector<views::EditedPanel>(count));
-    window.Save();
-    CHECK(window.asks());
-}
-
-TEST_CASE("saving: damaged records and drafts are harmless") {
+TEST_CASE("saving: damaged records are harmless") {
     CHECK_FALSE(
         session::ParseRecord("{\"a\":" + std::string(99, '[') + std::string(99, ']') + "}"));
-    CHECK(session::ParseRecord(session::FormatRecord({.drafts = '"' + std::string(999, '[')})));
-    CHECK(session::ParseDrafts(R"({"rewordings":[{"language":99}]})").rewordings.at(0).language ==
-          raft::Language{});
-}
-
-TEST_CASE("saving: panels neither change a lesson nor reach its students") {
-    Window window;
-    const std::string lesson = "# lesson: own\ncluster 3\n" + kQuestion;
-    window.Open(lesson);
-    const std::string link = session::EmbeddedScriptLink("a.raft", "").value();
-    window.AddPanel("Mine");
-    window.OpenDialog(Dialog::kSave);
-    window.Click("Save");
-    REQUIRE(window.FileHas("a.raft", "Mine"));
-    CHECK(session::LoadScript("a.raft").value().homework.lesson_text == lesson);
-    CHECK(session::EmbeddedScriptLink("a.raft", "").value() == link);
-}
-
-TEST_CASE("saving: Start over keeps the file to which panels were saved") {
-    Window window;
-    SUBCASE("a plain script") {
-        window.Open("cluster 3\nrun 1s\n");
-    }
-    SUBCASE("with a question") {
-        window.Open("cluster 3\n" + kQuestion);
-    }
-    window.AddPanel("Mine");
-    window.Save();
-    REQUIRE(window.FileHas("a.raft", "Mine"));
-    for (int i = 0; i < 2; ++i) {
-        window.workspace.Apply(views::Restart{});
-        window.Settle();
-        CHECK(window.workspace.work().file().path == window.folder.At("a.raft"));
-        CHECK(window.panel_captions() == "Mine");
-        window.Relaunch();
-    }
-}
-
-TEST_CASE("saving: a reload keeps unsaved panels, and Save asks if the file has others") {
-    Window window;
-    std::string text = "cluster 3\n" + kQuestion;
-    SUBCASE("a scenario") {}
-    SUBCASE("a lesson") {
-        text.insert(0, "# lesson: own\n");
-    }
-    window.Open(text);
-    window.AddPanel("Mine");
-    for (const char* const line : {"# edited-panel: {\"caption\":\"Theirs\"}\n", "say \"Two\"\n"}) {
-        text += line;
-        window.folder.Write("a.raft", text);
-        CHECK(window.Reload() == session::FileChange::kReloaded);
-        window.Settle();
-        window.Relaunch();
-        CHECK(window.panel_captions() == "Mine");
-    }
-    window.OpenDialog(Dialog::kSave);
-    window.Click("Save");
-    CHECK(window.asks());
-}
-
-TEST_CASE("saving: a side run begins with the current panels, and a new step keeps its own") {
-    Window window;
-    window.Open(kTwoSlides);
-    window.AddPanel("A");
-    window.Do("crash S1");
-    REQUIRE(window.workspace.run().lesson().has_origin());
-    CHECK(window.panel_captions() == "A");
-    window.AddPanel("B");
-    window.OpenDialog(Dialog::kAuthoring);
-    window.driver.Type("New\n");
-    window.Settle();
-    REQUIRE_FALSE(window.workspace.run().lesson().has_origin());
-    CHECK(window.panel_captions() == "AB");
-}
-
-TEST_CASE("saving: only drafts that cannot be autosaved stay in memory and make Quit ask") {
-    Window window;
-    window.Relaunch();
-    session::RecentWork& recent = window.workspace.recent();
-    const auto add_draft = [&](std::unique_ptr<session::Run> run) {
-        session::Work& work = recent.Add(std::make_unique<session::Work>(std::move(run)));
-        work.drafts().new_step.caption.typed = "Typed";
-        return work.id();
-    };
-    const auto start = std::make_shared<const raft::sim::Cluster>(window.workspace.run().cluster());
-    const session::WorkId scene =
-        add_draft(std::make_unique<session::Run>(session::Document({}, start), /*narrates=*/false));
-    std::vector<session::WorkId> ids(52);
-    for (session::WorkId& id : ids) id = add_draft(window.workspace.run().Copy());
-    recent.Trim({&window.workspace.work()});
-    CHECK(recent.Find(scene) != nullptr);
-    CHECK(recent.Find(ids.front()) == nullptr);
-    CHECK_FALSE(recent.store()->Find(ids.front()).value_or(session::WorkRecord()).drafts.empty());
-    CHECK(QuestionBeforeQuit(window.workspace, window.ui));
+    CHECK(session::ParseRecord(session::FormatRecord({.source = '"' + std::string(999, '[')})));
 }
 
 TEST_CASE("saving: a failed Save keeps its dialog and the typed name") {
@@ -1385,16 +748,10 @@ TEST_CASE("saving: an action in the past of a resumed run keeps the later pages"
             window.Press(ImGuiKey_PageUp);
             if (is_between_pages) window.Do("goto 1500ms");
             window.Do("crash S3");
-            const std::string saved = AuthoredScriptText(window.workspace.run(), "", false,
-                                                         session::KeptBranches::kCurrent)
-                                          .value();
-            CAPTURE(saved);
-            CHECK(raft::HasSubstring(saved, is_finished ? "Two" : kQuestion));
-            CHECK((raft::HasSubstring(saved, "put x") &&
-                   saved.find("put x") == saved.rfind("put x")));
             window.NextPage();
             CHECK(window.workspace.run().narration().text.english() == "Two");
             CHECK_FALSE(window.workspace.run().cluster().servers()[2].up());
+            CHECK(window.workspace.run().cluster().requests().size() == 1);
         }
     }
 }
@@ -1419,56 +776,33 @@ TEST_CASE("saving: a file with an action goes on after a restart as it would hav
     }
 }
 
-TEST_CASE("saving: a file that was moved, as a download is, gets its unsaved edits back") {
-    Window window;
-    window.AddCaption("Saved");
-    window.Save("a");
-    window.AddCaption("Unsaved");
-    window.Do("cluster 5");
-    window.Relaunch();
-    std::filesystem::rename("a.raft", "a (1).raft");
-    window.workspace.Apply(views::OpenScenario{"a (1).raft"});
-    window.Settle();
-    window.Save();
-    CHECK(window.FileHas("a (1).raft", "Unsaved"));
-}
-
-TEST_CASE("saving: a file that cannot be examined does not count as moved") {
-    Window window;
-    window.Open("cluster 3\nsay \"One\"\n");
-    window.AddCaption("Unsaved");
-    const session::WorkId id = window.workspace.work().id();
-    std::filesystem::rename("a.raft", "b.raft");
-    std::filesystem::create_symlink("a.raft", "a.raft");
-    window.workspace.Apply(views::OpenScenario{"b.raft"});
-    window.Settle();
-    CHECK(window.workspace.work().id() != id);
-}
-
 TEST_CASE("saving: a saved lecture follows its file after a restart, and its saved version stays") {
     Window window;
-    window.Open(kTwoSlides);
-    REQUIRE(
-        EditLecture(window.workspace, {.kind = views::EditLecture::Kind::kRename, .title = "Mine"})
-            .ok());
-    window.Settle();
+    window.Open("# title: Mine\n" + kTwoSlides);
     window.Save();
     window.Relaunch();
-    const session::WorkId id = window.workspace.work().id();
-    const std::string text = kTwoSlides + "say \"Outside\"\n";
-    SUBCASE("on screen") {
-        window.Open(window.folder.Read("a.raft"));
-        window.folder.Write("a.raft", text);
-        CHECK(window.Reload() == session::FileChange::kReplaced);
-    }
-    SUBCASE("when an example is added") {
-        window.Do("cluster 5");
-        window.folder.Write("a.raft", text);
-        REQUIRE(AddToLecture(window.workspace, {.work_id = id}).ok());
-    }
+    window.Open(window.folder.Read("a.raft"));
+    window.folder.Write("a.raft", kTwoSlides + "say \"Outside\"\n");
+    CHECK(window.Reload() == session::FileChange::kReplaced);
     window.Settle();
     CHECK(raft::HasSubstring(window.workspace.run().script().source_text, "Outside"));
     CHECK(window.CountWorkWith("# title: Mine") == 1);
+}
+
+TEST_CASE("saving: a file that was moved, as a download is, continues its work") {
+    for (const bool can_be_examined : {true, false}) {
+        Window window;
+        window.Do("crash S1");
+        window.Save("a");
+        const session::WorkId id = window.workspace.work().id();
+        window.Do("cluster 5");
+        window.Relaunch();
+        std::filesystem::rename("a.raft", "a (1).raft");
+        if (!can_be_examined) std::filesystem::create_symlink("a.raft", "a.raft");
+        window.workspace.Apply(views::OpenScenario{"a (1).raft"});
+        window.Settle();
+        CHECK((window.workspace.work().id() == id) == can_be_examined);
+    }
 }
 
 TEST_CASE("saving: Ctrl+R on the what-if page reloads the file, and offers the what-if run back") {
@@ -1523,80 +857,6 @@ TEST_CASE("saving: a run that Options has replaced is offered back when that clo
     CHECK(window.workspace.run().cluster().servers().size() == 3);
 }
 
-TEST_CASE("saving: a step that the script cannot take stays a draft, and the run is saved") {
-    for (const std::string& text : {kTwoSlides + kTwoSlides, kTwoBranches}) {
-        CAPTURE(text);
-        Window window;
-        window.Open(text);
-        window.Do("crash S2");
-        window.OpenDialog(Dialog::kAuthoring);
-        CHECK(FindFrameText("Nostepcanbeadded"));
-        window.driver.Type("Typed");
-        window.driver.PressWith(ImGuiKey_LeftCtrl, ImGuiKey_S);
-        window.Settle();
-        CHECK_FALSE(FindFrameText("isincluded"));
-        CHECK(FindFrameText("isleftout"));
-        window.Save("b");
-        CHECK(window.FileHas("b.raft", "crash S2"));
-        CHECK(window.folder.Read("a.raft") == text);
-        CHECK(window.workspace.script_work().has_draft());
-    }
-}
-
-TEST_CASE("saving: typing continues a reopened draft") {
-    for (const std::string button : {"Caption", "Note", "Question", "Editthisstep"}) {
-        CAPTURE(button);
-        Window window;
-        window.Open("cluster 3\nsay \"One\"\n");
-        for (const std::string part : {"Begun", "Continued"}) {
-            window.OpenDialog(Dialog::kAuthoring);
-            // The dialog opens on the caption, and later on the tab that was used last.
-            if (button == "Editthisstep" || (part == "Begun" && button != "Caption"))
-                window.Click(button);
-            window.driver.Type(part);
-            window.Settle();
-            REQUIRE(window.workspace.work().has_draft());
-            for (int i = 0; i < 2 && !window.ui.dialogs.empty(); ++i) window.Press(ImGuiKey_Escape);
-        }
-        const views::StepDrafts& drafts = window.workspace.work().drafts();
-        const views::StepDraft& draft =
-            drafts.rewordings.empty() ? drafts.new_step : drafts.rewordings.back().draft;
-        CHECK(draft.caption.typed + draft.note.typed + draft.question.typed == "BegunContinued");
-    }
-}
-
-TEST_CASE("saving: dropping an answer does not make another slide the answer") {
-    const auto becomes_answer = [](const std::string& rest) {
-        Window window;
-        window.Open("cluster 3\nslide \"Q\"\n" + kQuestion + "slide \"A\"\nsay \"Because\"\n" +
-                    rest);
-        window.workspace.run().GoToPage(2);
-        window.Settle();
-        window.ui.Open(Dialog::kEditSlides);
-        window.Settle();
-        window.Click("Dropslide");
-        CHECK_FALSE(raft::HasSubstring(window.workspace.run().script().source_text, "Because"));
-        window.workspace.run().GoToPage(2);
-        return !window.workspace.run().narration().judged_answer.choices.empty();
-    };
-    CHECK(becomes_answer("say \"Moreover\"\n"));
-    CHECK_FALSE(becomes_answer("slide \"Other\"\nsay \"Unrelated\"\n"));
-    CHECK_FALSE(becomes_answer("slide \"Other\"\nsay \"Next\"\n" + kQuestion));
-    CHECK_FALSE(becomes_answer(kTwoSlides));
-}
-
-TEST_CASE("saving: dropping a question does not give the previous one an answer") {
-    Window window;
-    window.Open("cluster 3\nslide \"Q\"\n" + kQuestion + kQuestion +
-                "say \"Because\"\nslide \"Other\"\nsay \"Unrelated\"\n");
-    window.workspace.run().GoToPage(2);
-    const auto result = EditStep(window.workspace, {views::EditStep::Kind::kDelete});
-    REQUIRE(result.ok());
-    window.workspace.run().GoToPage(2);
-    CHECK(window.workspace.run().narration().text.english() == "Unrelated");
-    CHECK(window.workspace.run().narration().judged_answer.choices.empty());
-}
-
 TEST_CASE("saving: it asks before it rewrites lines that have run") {
     for (const std::string line :
          {"put a 1", "put a 1 # why", "crash leader", "run until leader"}) {
@@ -1605,69 +865,10 @@ TEST_CASE("saving: it asks before it rewrites lines that have run") {
         window.Open("cluster 3\nrun 1s\n" + line + "\nrun 1s\n");
         window.workspace.run().document().FinishScript();
         window.Do("put b 2");
-        window.Save();
+        window.Save("a");
         CHECK(window.FileHas("a.raft", line));
         if (line == "put a 1") CHECK_FALSE(window.asks());
     }
-}
-
-TEST_CASE("saving: a caption leaves the lines of a script that was only watched") {
-    const std::string start = "cluster 3\nrun until leader # Wait.\n\n# Why.\nput a 1\n";
-    const std::string end = "run 2s\ncrash S1\n";
-    const std::string half = "run 999.999ms\nstep\n";  // Each second ends with an event.
-    const raft::Micros crash_time = PlayedToEnd(start + end).run().cluster().now();
-    for (const raft::Micros time : {crash_time - raft::sim::kSecond, crash_time + 1000}) {
-        Window window;
-        window.Open(start + end);
-        window.workspace.run().document().SkipTo(time);
-        window.workspace.run().document().Pause();
-        window.AddCaption("Here");
-        CHECK(window.workspace.run().cluster().now() == time);
-        window.Save();
-        CHECK(window.FileHas(
-            "a.raft", start + (time < crash_time ? half + "say \"Here\"\n" + half + "crash S1\n"
-                                                 : end + "run 1ms\nsay \"Here\"\n")));
-    }
-}
-
-TEST_CASE("saving: a draft that is continued on another step keeps that step's other texts") {
-    const std::string slide = "slide \"T\"\npoint \"P\"\nspeaker-note \"N\"\n";
-    Window window;
-    window.Open("cluster 3\nsay \"One\"\nrun 1s\n" + slide + "say \"Two\"\n");
-    window.ui.in_present_mode = window.ui.shows_title_slide = false;
-    window.BeginRewording("Typed");
-    window.OpenDialog(Dialog::kAuthoring);
-    window.Click("Deletethisstep");
-    window.OpenDialog(Dialog::kAuthoring);
-    for (const char* const label : {"Editthisstep", "Continueithere", "Replace"})
-        window.Click(label);
-    CHECK(window.workspace.run().script().source_text.ends_with(slide + "say \"Typed\"\n"));
-}
-
-TEST_CASE("saving: a draft outlasts the Undo of its step, and Recent work marks it") {
-    Window window;
-    window.Open("cluster 3\nsay \"One\"\n");
-    window.BeginRewording("Reworded");
-    window.OpenDialog(Dialog::kAuthoring);
-    for (const char* const label : {"Editthisstep", "Replace"}) window.Click(label);
-    window.BeginRewording("Typed");
-    window.Do("undo");
-    CHECK(QuestionBeforeQuit(window.workspace, window.ui));
-    window.OpenDialog(Dialog::kRecentWork);
-    CHECK(FindFrameText("Hasadraft"));
-    window.Press(ImGuiKey_Escape);
-    window.OpenDialog(Dialog::kAuthoring);
-    for (const char* const label : {"Editthisstep", "Continueithere", "Replace"})
-        window.Click(label);
-    CHECK(window.workspace.run().narration().text.english() == "Typed");
-    CHECK_FALSE(window.workspace.work().has_draft());
-}
-
-TEST_CASE("saving: the dialog says that points need a title") {
-    Window window;
-    window.workspace.work().drafts().new_step = {.points = {{"Point"}}, .caption = {"Caption"}};
-    window.OpenDialog(Dialog::kAuthoring);
-    CHECK(FindFrameText("Pointsneedaslidetitle"));
 }
 
 TEST_CASE("saving: the start page resumes work that was left at its first step") {
@@ -1684,17 +885,14 @@ TEST_CASE("saving: the start page resumes work that was left at its first step")
 TEST_CASE("saving: a version on screen outlasts what another window does to its autosave") {
     Window window;
     const std::string store = window.folder.At("state/last.raft");
-    window.Open(kTwoSlides);
-    const raft::sim::Say caption{raft::LocalizedText("Mine")};
-    REQUIRE(EditStep(window.workspace, {views::EditStep::Kind::kAdd, {caption}}).ok());
-    window.Settle();
+    window.Save("a");
+    window.Do("crash S1");
     window.Relaunch();
     session::Workspace other = std::move(session::StartWorkspace({}, store).value());
     other.Narrate();
     other.FinishWork();
-    REQUIRE(EditStep(other, {views::EditStep::Kind::kDelete}).ok());
-    other.FinishWork();
-    REQUIRE(other.work().SaveAs(other.work().file().path, other.run().script().source_text).ok());
+    other.Apply(views::RunCommandText{"restart S1"});
+    SaveRun(other, other.work().file().path);
     other.Flush();
     SUBCASE("it is idle") {
         window.workspace.recent().SaveIfDue(raft::sim::kSecond);
@@ -1704,7 +902,7 @@ TEST_CASE("saving: a version on screen outlasts what another window does to its 
         REQUIRE(window.Reload() == session::FileChange::kDeferred);
         window.workspace.Apply(views::Restart{});
         window.workspace.FinishWork();
-        CHECK_FALSE(raft::HasSubstring(window.workspace.run().script().source_text, "Mine"));
+        CHECK(raft::HasSubstring(window.workspace.run().script().source_text, "restart S1"));
     }
     SUBCASE("it opens something else") {
         window.workspace.Apply(views::OpenScenario{"first-election"});
@@ -1715,52 +913,13 @@ TEST_CASE("saving: a version on screen outlasts what another window does to its 
         window.workspace.Flush();
     }
     CHECK(std::ranges::count(
-              other.recent().store()->List(), "Mine",
-              [](const session::WorkRecord& record) { return record.summary.page_text; }) == 1);
-}
-
-TEST_CASE("saving: Undo outlasts what another window does to closed work") {
-    Window window;
-    window.workspace.recent().UseStore(window.folder.At("state/last.raft"));
-    window.Open(kTwoSlides);
-    const auto add = [](session::Workspace& workspace, const char* text) {
-        const raft::sim::Say caption{raft::LocalizedText(text)};
-        REQUIRE(EditStep(workspace, {views::EditStep::Kind::kAdd, {caption}}).ok());
-        workspace.FinishWork();
-    };
-    const auto has = [&](const char* text) {
-        return raft::HasSubstring(window.workspace.run().script().source_text, text);
-    };
-    add(window.workspace, "Kept");
-    window.Settle();
-    add(window.workspace, "Mine");
-    window.Settle();
-    REQUIRE(EditStep(window.workspace, {views::EditStep::Kind::kDelete}).ok());
-    window.Settle();
-    const std::string path = window.workspace.work().file().path;
-    window.ui.in_present_mode = false;
-    window.Settle();
-    window.folder.Write("b.raft", "cluster 3\nrun 1ms\n");
-    window.workspace.Apply(views::OpenScenario{"b.raft"});
-    window.Settle();
-    window.workspace.Flush();
-    session::Workspace other = std::move(
-        session::StartWorkspace({.file = path}, window.folder.At("state/last.raft")).value());
-    other.Narrate();
-    other.FinishWork();
-    add(other, "Theirs");
-    other.Flush();
-    window.workspace.Apply(views::OpenScenario{path});
-    window.Settle();
-    INFO(window.workspace.run().script().source_text);
-    REQUIRE((has("Theirs") && !has("Mine")));
-    for (int i = 0; i < 2; ++i) window.Do("undo");
-    CHECK(has("Mine"));
+              other.recent().store()->List(), "crash S1",
+              [](const session::WorkRecord& record) { return record.summary.last_actions; }) == 1);
 }
 
 TEST_CASE("saving: Recent work says that a file is emptied or missing") {
     Window window;
-    window.AddCaption("Saved");
+    window.Do("crash S1");
     window.Save("a");
     window.Relaunch();
     window.OpenDialog(Dialog::kRecentWork);
@@ -1776,56 +935,6 @@ TEST_CASE("saving: Recent work says that a file is emptied or missing") {
     CHECK(FindFrameText("a.raftismissing"));
 }
 
-TEST_CASE("saving: it asks before it drops the comments of a deleted example or slide") {
-    const std::string plain = kTwoSlides + kTwoSlides;
-    const std::string on_line = "cluster 3\nslide \"A\"\nsay \"One\" # Mine\n" + kTwoSlides;
-    struct Case {
-        std::string text;
-        std::size_t example_slide;  // 0 drops the first slide instead.
-        bool asks;
-    };
-    for (const Case& test :
-         {Case{"# Mine\n\n" + plain, 1, true}, Case{plain + "\n# Mine\n", 3, true},
-          Case{plain + "\n# Mine\n", 1, false}, Case{on_line, 1, true}, Case{on_line, 0, true}}) {
-        CAPTURE(test.text);
-        Window window;
-        window.Open("# title: T\n\n" + test.text);
-        window.ui.Open(Dialog::kEditSlides);
-        window.Settle();
-        if (test.example_slide == 0) {
-            window.Click("Dropslide");
-        } else {
-            REQUIRE(EditLecture(window.workspace,
-                                {views::EditLecture::Kind::kDelete, test.example_slide})
-                        .ok());
-            window.Settle();
-        }
-        window.driver.PressWith(ImGuiKey_LeftCtrl, ImGuiKey_S);
-        window.Settle();
-        CHECK(window.FileHas("a.raft", "# Mine"));
-        REQUIRE(window.asks() == test.asks);
-        if (test.asks) window.Click("Replace");
-        CHECK_FALSE(window.workspace.work().has_unsaved_edit());
-    }
-}
-
-TEST_CASE("saving: an undone edit can be redone after the file has changed") {
-    Window window;
-    window.Open("cluster 3\nsay \"One\"\n");
-    window.AddCaption("Mine");
-    window.Do("undo");
-    const session::WorkId id = window.workspace.work().id();
-    const std::string changed = "cluster 3\nsay \"Other\"\n";
-    window.folder.Write("a.raft", changed);
-    REQUIRE(window.Reload() == session::FileChange::kDeferred);
-    window.workspace.Apply(views::Restart{});
-    window.Settle();
-    CHECK(window.workspace.run().script().source_text == changed);
-    window.workspace.Apply(views::ReopenWork{id});
-    window.Do("redo");
-    CHECK(raft::HasSubstring(window.workspace.run().script().source_text, "Mine"));
-}
-
 TEST_CASE("saving: it asks again if the file changes while the question is open") {
     Window window;
     window.folder.Write("demo.raft", "cluster 5\n");
@@ -1838,21 +947,6 @@ TEST_CASE("saving: it asks again if the file changes while the question is open"
     CHECK(window.FileHas("demo.raft", "cluster 3"));
 }
 
-TEST_CASE("saving: restored edits say that --seed was ignored") {
-    Window window;
-    window.Open("cluster 3\nsay \"One\"\n");
-    window.AddCaption("Mine");
-    window.Relaunch();
-    const auto warning = [&](const session::StartOptions& options) {
-        const auto started = session::StartWorkspace(options, window.folder.At("state/last.raft"));
-        return StartWarning(options, started.value());
-    };
-    window.folder.Write("b.raft", "cluster 5\n");
-    CHECK(raft::HasSubstring(warning({.file = "a.raft", .seed = 7}).english(), "--seed"));
-    CHECK(warning({.file = "a.raft"}).empty());
-    CHECK(warning({.file = "b.raft", .seed = 7}).empty());
-}
-
 TEST_CASE("saving: what is typed after Open file is the path") {
     Window window;
     window.folder.Write("b.raft", "cluster 7\n");
@@ -1862,18 +956,9 @@ TEST_CASE("saving: what is typed after Open file is the path") {
     CHECK(window.workspace.work().file().path.ends_with("b.raft"));
 }
 
-TEST_CASE("saving: the dialog that saves an edited script is titled so") {
-    Window window;
-    window.AddCaption("Mine");
-    window.driver.PressWith(ImGuiKey_LeftCtrl, ImGuiKey_S);
-    window.Settle();
-    REQUIRE(window.ui.IsOpen(Dialog::kAuthoring));
-    CHECK(FindFrameText("Saveasascript"));
-}
-
 TEST_CASE("saving: the message about a reload names Recent work once") {
     Window window;
-    window.AddCaption("Mine");
+    window.Do("crash S1");
     window.Save("a");
     window.folder.Write("a.raft", "cluster 3\nsay \"Other\"\n");
     REQUIRE(window.Reload() == session::FileChange::kReplaced);
@@ -1882,73 +967,6 @@ TEST_CASE("saving: the message about a reload names Recent work once") {
     window.Settle();
     CHECK(window.ui.toast_text == message);
     CHECK(FindFrameText("Reopenthepreviousrun"));
-}
-
-TEST_CASE("saving: Enter goes to the next row of a list, and never selects typed text") {
-    Window window;
-    window.OpenDialog(Dialog::kAuthoring);
-    const views::StepDraft& draft = window.workspace.work().drafts().new_step;
-    const auto type_near = [&](const char* label, render::Vec2 offset) {
-        window.driver.Click(FindFrameText(label).value() + offset);
-        window.Settle();
-        window.driver.Type("one\ntwo\nthree");
-        window.Settle();
-    };
-    SUBCASE("speaker notes") {
-        type_near("Speakernotes", {20, 29});
-        CHECK(draft.speaker_notes.at(0).typed == "one");
-        CHECK(draft.speaker_notes.at(2).typed == "three");
-    }
-    SUBCASE("a question and its choices") {
-        window.Click("Question");
-        window.driver.Type("Who\n?");
-        type_near("Right", {200, 4});
-        CHECK(draft.question.typed == "Who?");
-        CHECK(draft.choices.at(1).text.typed == "one");
-        CHECK(draft.choices.at(3).text.typed == "three");
-    }
-}
-
-TEST_CASE("saving: on the web, Enter in a list goes to the next row, and does not add the step") {
-    Window window;
-    views::HtmlPage& page = window.ui.view_state.Of<views::HtmlPage>();
-    page.is_enabled = true;
-    window.workspace.work().drafts().new_step = {.points = {{"one"}}, .caption = {"Mine"}};
-    window.OpenDialog(Dialog::kAuthoring);
-    page.input = {"authoring entered", "authoring point-0"};
-    window.driver.DrawFrame(0);
-    CHECK(window.workspace.work().has_draft());
-    const std::string& html = page.parts[views::HtmlPage::kDialog];
-    CHECK(html.find("point-1") < html.find("autofocus"));
-    CHECK(html.find("autofocus") < html.find("speaker-note-0"));
-}
-
-TEST_CASE("saving: Discard draft keeps its place, and asks first") {
-    Window window;
-    window.OpenDialog(Dialog::kAuthoring);
-    const render::Vec2 place = FindFrameText("Discarddraft").value();
-    window.driver.Type("Mine\n");
-    window.OpenDialog(Dialog::kAuthoring);
-    CHECK(FindFrameText("Discarddraft") == place);
-    window.driver.Type("Typed");
-    window.Click("Discarddraft");
-    window.driver.Click(place);
-    window.Click("Keepit");
-    CHECK(window.workspace.work().has_draft());
-}
-
-TEST_CASE("saving: a caption in the past keeps the time after the last action") {
-    Window window;
-    SUBCASE("after an action") {
-        window.Do("crash S1");
-    }
-    SUBCASE("beyond the end of a watched script") {
-        window.Open("cluster 3\nrun 100ms\n");
-    }
-    for (const char* const line : {"goto 247ms", "goto 70ms"}) window.Do(line);
-    window.AddCaption("Mine");
-    const session::Workspace whole = PlayedToEnd(window.workspace.run().script().source_text);
-    CHECK(whole.run().history().now() == 247 * raft::sim::kMillisecond);
 }
 
 TEST_CASE("saving: an autosave that was out of reach is not taken for another window's") {
@@ -1968,7 +986,7 @@ TEST_CASE("saving: an autosave that was out of reach is not taken for another wi
 
 TEST_CASE("saving: the version that a reload keeps names its file, and does not follow it") {
     Window window;
-    window.AddCaption("Mine");
+    window.Do("crash S1");
     window.Save("a");
     window.folder.Write("a.raft", "cluster 3\nsay \"Other\"\n");
     REQUIRE(window.Reload() == session::FileChange::kReplaced);
@@ -1977,8 +995,8 @@ TEST_CASE("saving: the version that a reload keeps names its file, and does not 
     CHECK(window.workspace.work().file().path.ends_with("a.raft"));
     CHECK(window.Reload() == session::FileChange::kDeferred);
     window.Open("cluster 3\nsay \"Third\"\n");
-    CHECK(std::ranges::count(window.workspace.recent().List(), "Mine",
-                             [](const auto& record) { return record.summary.page_text; }) == 1);
+    CHECK(std::ranges::count(window.workspace.recent().List(), "crash S1",
+                             [](const auto& record) { return record.summary.last_actions; }) == 1);
 }
 
 TEST_CASE("saving: a toast gives way to a dialog") {
@@ -1987,32 +1005,6 @@ TEST_CASE("saving: a toast gives way to a dialog") {
     window.ui.toast_text = "Toast";
     window.Settle();
     CHECK(FindFrameText("Toast").value().y < FindFrameText("Content").value().y);
-}
-
-TEST_CASE("saving: Export shows a rewording whose moment an inserted action has removed") {
-    Window window;
-    window.Do("run 400ms");
-    window.OpenDialog(Dialog::kExport);
-    window.Click("Summary");
-    window.driver.Click(FindFrameText("Remove").value() + render::Vec2{-60, 4});
-    window.Settle();
-    window.driver.PressWith(ImGuiKey_LeftCtrl, ImGuiKey_A);
-    window.driver.Type("Reworded");
-    window.Settle();
-    window.ui.dialogs.clear();
-    window.Do("goto 10ms");
-    window.AddCaption("One");
-    window.Do("crash S1");
-    window.AddCaption("Two");
-    window.OpenDialog(Dialog::kExport);
-    for (const char* const content : {"Slides", "Summary"}) {
-        window.Click(content);
-        CHECK(FindFrameText("RewordedCopy"));
-    }
-    window.Click("Discardedits");
-    CHECK_FALSE(window.workspace.work().panels().empty());
-    window.Click("DiscardKeepit");
-    CHECK(window.workspace.work().panels().empty());
 }
 
 TEST_CASE("saving: a run keeps the text of its file beyond its last page") {
@@ -2028,14 +1020,9 @@ TEST_CASE("saving: a run keeps the text of its file beyond its last page") {
             if (acts) window.Do("crash S2");
             std::filesystem::remove("a.raft");
             window.Relaunch();
-            // Only the script as it was has a place for a comment.
-            if (line.starts_with('#')) {
-                CHECK(raft::HasSubstring(OriginalOf(window.workspace.run().script()).source_text,
-                                         line));
-                continue;
-            }
+            CHECK(
+                raft::HasSubstring(OriginalOf(window.workspace.run().script()).source_text, line));
             window.Save("b");
-            CHECK(window.FileHas("b.raft", line));
             CHECK(window.FileHas("b.raft", "crash S2") == acts);
         }
     }
@@ -2043,18 +1030,17 @@ TEST_CASE("saving: a run keeps the text of its file beyond its last page") {
 
 TEST_CASE("saving: a field refuses too much text, and never cuts it") {
     Window window;
-    std::string text;
-    for (int i = 0; i < 1000; ++i) text += "word ";
-    window.Open("cluster 3\nsay \"" + text + "End\"\n");
-    window.OpenDialog(Dialog::kAuthoring);
-    window.Click("Editthisstep");
-    for (const ImGuiKey key : {ImGuiKey_Home, ImGuiKey_Delete}) window.Press(key);
+    const std::string address = "https://example.org/" + std::string(5000, 'a') + "/";
+    window.ui.link_base_url = address;
+    window.OpenDialog(Dialog::kSettings);
+    window.driver.Click(FindFrameText("Siteaddress").value() + render::Vec2{200, 4});
+    window.Settle();
+    for (const ImGuiKey key : {ImGuiKey_End, ImGuiKey_LeftArrow, ImGuiKey_Backspace})
+        window.Press(key);
     window.driver.Type("Z");
     window.Settle();
     CHECK(FindFrameText("toolong"));
-    window.Press(ImGuiKey_Enter);
-    window.Save();
-    CHECK(window.FileHas("a.raft", "\"" + text.substr(1) + "End\""));
+    CHECK((window.ui.link_base_url == raft::ReplaceAll(address, "a/", "/")));
 }
 
 TEST_CASE("saving: Undo returns to the caption of its action, and the next one follows again") {
@@ -2102,21 +1088,7 @@ TEST_CASE("saving: the caption follows a seek and a switch of branches") {
     CHECK(caption_after("") == "Three");
 }
 
-TEST_CASE("saving: a reworded question keeps each comment in its place") {
-    Window window;
-    const std::string rest =
-        "  # Hard\n# First\nchoice \"A\" right\n# Second\nchoice \"B\" wrong\n";
-    window.Open("cluster 3\n# Above\nask \"Old\"" + rest);
-    window.BeginRewording("New");
-    CHECK(window.workspace.work().drafts().Excerpt() == "New");
-    window.OpenDialog(Dialog::kAuthoring);
-    window.Click("Continueyourdraft");
-    window.Click("Replace");
-    window.Save();
-    CHECK(window.FileHas("a.raft", "# Above\nask \"New\"" + rest));
-}
-
-TEST_CASE("saving: closed work neither repeats that it was saved nor passes for the open one") {
+TEST_CASE("saving: closed work does not repeat that it was saved") {
     Window window;
     window.Do("crash S1");
     window.Save("a");
@@ -2124,82 +1096,19 @@ TEST_CASE("saving: closed work neither repeats that it was saved nor passes for 
     const session::WorkId id = window.workspace.work().id();
     window.workspace.Apply(views::NewSandbox{});
     window.Settle();
-    window.AddCaption("Mine");
     window.workspace.Apply(views::ReopenWork{id});
     window.Settle();
     window.ui.toast_text.clear();
     window.Settle();
     CHECK_FALSE(FindFrameText("Savedas"));
-    CHECK_FALSE(window.Quit());
-    CHECK(FindFrameText("notonscreen"));
 }
 
-TEST_CASE("saving: a caption and a question that share a page are deleted singly") {
-    for (const bool deletes_question : {false, true}) {
-        Window window;
-        window.Open("cluster 3\nsay \"One\"\n" + kQuestion + "say \"Two\"\n");
-        window.OpenDialog(Dialog::kAuthoring);
-        if (deletes_question) window.Click("QuestionSave");
-        window.Click("Deletethe");
-        window.Save();
-        CHECK(window.FileHas(
-            "a.raft",
-            "cluster 3\n" + (deletes_question ? "say \"One\"\n" : kQuestion) + "say \"Two\"\n"));
-    }
-}
-
-TEST_CASE("saving: a note can be deleted without its step") {
+TEST_CASE("saving: the file has the name of the only branch") {
     Window window;
-    window.Open("cluster 3\nnote S1 \"First\"\nnote S2 \"Second\"\nsay \"One\"\n");
-    window.OpenDialog(Dialog::kAuthoring);
-    window.Click("NoteQuestion");
-    window.Click("Editthisstep");
-    window.Click("Deletethenote");
-    window.Save();
-    CHECK(window.FileHas("a.raft", "cluster 3\nnote S2 \"Second\"\nsay \"One\"\n"));
-}
-
-TEST_CASE("saving: each annotation of a step can be reworded or deleted") {
-    const std::vector<std::string> lines{"box S1 \"Mark0\"\n", "arrow S1 to S2 \"Mark1\"\n",
-                                         "note S3 \"Mark2\"\n"};
-    for (std::size_t i = 0; i < lines.size(); ++i) {
-        for (const bool deletes : {false, true}) {
-            CAPTURE(lines[i]);
-            Window window;
-            window.Open("cluster 3\n" + lines[0] + lines[1] + lines[2] + "say \"One\"\n");
-            window.OpenDialog(Dialog::kAuthoring);
-            window.Click("NoteQuestion");
-            window.Click("Mark" + std::to_string(i));
-            if (!deletes) window.driver.Type("New");
-            window.Click(deletes ? "Deletethenote" : "Replace");
-            window.Save();
-            std::vector<std::string> edited = lines;
-            edited[i] = deletes ? "" : lines[i].substr(0, lines[i].find('"')) + "\"New\"\n";
-            CHECK(window.FileHas("a.raft",
-                                 "cluster 3\n" + edited[0] + edited[1] + edited[2] + "say"));
-        }
-    }
-}
-
-TEST_CASE("saving: a caption keeps the name of the only branch") {
-    Window window;
-    window.Do("run 9ms");
-    for (const std::string name : {"first", "second"}) {
-        window.Do("rename " + name);
-        window.AddCaption("Mine");
-        CHECK(window.workspace.run().history().branches().front().name == name);
-    }
-    window.Do("rename third");
+    for (const char* const line : {"run 9ms", "rename first"}) window.Do(line);
     window.Save("a");
-    CHECK(window.FileHas("a.raft", "rename third"));
-}
-
-TEST_CASE("saving: deleting a question says that its answer goes too") {
-    Window window;
-    window.Open("cluster 3\n" + kQuestion + "say \"Because\"\nsay \"Next\"\n");
-    window.OpenDialog(Dialog::kAuthoring);
-    window.Click("Deletethisstep");
-    CHECK(FindFrameText("togetherwiththenextstep"));
+    CHECK(PlayedToEnd(window.folder.Read("a.raft")).run().history().branches().front().name ==
+          "first");
 }
 
 TEST_CASE("saving: Ctrl+S works in the overview of the slides") {
@@ -2210,52 +1119,9 @@ TEST_CASE("saving: Ctrl+S works in the overview of the slides") {
     CHECK(window.FileHas("b.raft", "Two"));
 }
 
-TEST_CASE("saving: a lecture that reopens with unsaved edits says so") {
-    Window window;
-    window.Open(kTwoSlides);
-    REQUIRE(
-        EditLecture(window.workspace, {.kind = views::EditLecture::Kind::kRename, .title = "Mine"})
-            .ok());
-    window.workspace.Apply(views::NewSandbox{});
-    window.Settle();
-    window.Open(kTwoSlides);
-    CHECK(FindFrameText("notyetsaved"));
-    window.ui = {.reduced_motion = true};
-    window.ui.page = Page::kStart;
-    window.Relaunch();
-    window.ui.page = Page::kSession;
-    window.Settle();
-    CHECK(FindFrameText("notyetsaved"));
-}
-
-TEST_CASE("saving: a new file that lacks lines of the opened one says so, and they are kept") {
-    Window window;
-    window.Open("cluster 3\nsay \"One\"\nrun 20ms\ncrash S2\ngoto 10ms\ncrash S1\n");
-    window.Do("crash S3");
-    window.Save("b");
-    REQUIRE_FALSE(window.FileHas("b.raft", "crash S2"));
-    CHECK(FindFrameText("lackssomelines"));
-    std::filesystem::remove("a.raft");
-    window.Relaunch();
-    window.workspace.Apply(views::OpenScenario{"b.raft"});
-    bool is_kept = false;
-    for (const session::WorkRecord& record : window.workspace.recent().List()) {
-        window.workspace.Apply(views::ReopenWork{record.id});
-        window.Settle();
-        const session::Run& run = window.workspace.run();
-        if (!run.has_actions() && raft::HasSubstring(run.script().source_text, "crash S2"))
-            is_kept = true;
-    }
-    CHECK(is_kept);
-}
-
 TEST_CASE("saving: the version of a lecture before an external edit is only in Recent work") {
     Window window;
     window.Open(kTwoSlides);
-    REQUIRE(
-        EditLecture(window.workspace, {.kind = views::EditLecture::Kind::kRename, .title = "Mine"})
-            .ok());
-    window.Settle();
     window.Save();
     window.folder.Write("a.raft", window.folder.Read("a.raft") + "say \"Outside\"\n");
     REQUIRE(window.Reload() == session::FileChange::kReplaced);
@@ -2263,14 +1129,9 @@ TEST_CASE("saving: the version of a lecture before an external edit is only in R
     window.ui.in_present_mode = false;
     window.workspace.Apply(views::NewSandbox{});
     window.driver.DrawFrame(2 * raft::sim::kSecond);
-    SUBCASE("Add to a lecture") {
-        window.OpenDialog(Dialog::kAddToLecture);
-    }
-    SUBCASE("the start page") {
-        window.ui.Open(Page::kStart);
-        window.Settle();
-        window.Click("Lectures");
-    }
+    window.ui.Open(Page::kStart);
+    window.Settle();
+    window.Click("Lectures");
     CHECK(FindFrameText("a.raft"));
     CHECK_FALSE(FindFrameText("anotherversion"));
     window.OpenDialog(Dialog::kRecentWork);
@@ -2278,8 +1139,8 @@ TEST_CASE("saving: the version of a lecture before an external edit is only in R
 }
 
 TEST_CASE("saving: an unchanged copy of a lecture stays apart from the built-in one") {
-    Window window("lecture-1");
-    REQUIRE(EditLecture(window.workspace, {views::EditLecture::Kind::kCopy, 1}).ok());
+    Window window;
+    window.Open(std::string(session::FindScenario("lecture-1").value()));
     const session::WorkId copy_id = window.workspace.work().id();
     window.Relaunch();
     window.workspace.Apply(views::OpenScenario{"lecture-1"});

@@ -2328,7 +2328,7 @@ testExtended('a link that cannot be copied is shown', async () => {
 
 testExtended('a field does not show an edit that was refused', async () => {
   await visit(kMoment);
-  await palette('add a caption');
+  await palette('add a bookmark');
   await waitInPage('the field', () => dialog.querySelector('input:focus'));
   await press('a');
   await waitForIdle();

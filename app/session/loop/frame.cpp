@@ -36,14 +36,13 @@
 #include "app/session/scripts/link.h"
 #include "app/session/scripts/scenarios.h"
 #include "app/session/storage/export_paths.h"
-#include "app/session/storage/work_format.h"
 #include "app/session/workspace/address.h"
-#include "app/session/workspace/authoring.h"
 #include "app/session/workspace/demo_cluster.h"
 #include "app/session/workspace/learning.h"
 #include "app/session/workspace/open_script.h"
 #include "app/session/workspace/package_player.h"
 #include "app/session/workspace/run_links.h"
+#include "app/session/workspace/saving.h"
 #include "imgui.h"
 #include "imgui_impl_opengl3.h"
 #include "raft/base/text.h"
@@ -127,17 +126,13 @@ void ShowOpeningToast(const Workspace& workspace, views::UiState& ui) {
 
 struct ShownWork {
     const Work* work = nullptr;  // Only compared. Its id changes after a conflict.
-    bool is_unseen = false;  // Another page has covered it since it was opened, as at the start.
 };
 
-// Says that reopened work differs from its file. Offers work that has just been replaced.
-void ShowWorkToast(Workspace& workspace, views::UiState& ui, bool has_returned) {
+// Offers work that has just been replaced.
+void ShowWorkToast(Workspace& workspace, views::UiState& ui) {
     const Work& work = workspace.script_work();
     ShownWork& shown = ui.view_state.Of<ShownWork>();
     const bool is_new = std::exchange(shown.work, &work) != &work;
-    if (is_new) shown.is_unseen = !has_returned;
-    const bool is_first_seen =
-        ui.page == views::Page::kSession && std::exchange(shown.is_unseen, false);
     // Options stays open when it replaces the run, so the offer waits until it closes.
     const WorkId previous_id =
         ui.IsOpen(views::Dialog::kOptions) ? 0 : workspace.TakePreviousWork();
@@ -146,13 +141,6 @@ void ShowWorkToast(Workspace& workspace, views::UiState& ui, bool has_returned) 
         if (std::exchange(ui.toast_button, {}).toast_text == ui.toast_text) ui.toast_text.clear();
     }
     if (ui.slide || ui.page != views::Page::kSession || !ui.dialogs.empty()) return;
-    if (std::error_code error; is_first_seen && ui.toast_text.empty() && work.has_unsaved_edit() &&
-                               std::filesystem::exists(work.file().path, error)) {
-        ui.toast_text = raft::FormatText(_("This has edits that are not yet saved in {file}."),
-                                         {{"file", views::WithoutFolder(work.file().path)}})
-                            .In(ui.language);
-        ui.toast_button = {ui.toast_text, _("Open the saved version"), views::OpenSavedVersion{}};
-    }
     const Work* const previous = workspace.recent().Find(previous_id);
     // A class should not see it, unless the lecture has been started over.
     const bool is_unrelated =
@@ -227,7 +215,6 @@ void ResetForScript(Workspace& workspace, views::UiState& ui) {
     if (std::exchange(ui.preferences_session_id, workspace.script_id()) != 0) {
         ui.selected_target = {};
         ui.why_event_id.reset();
-        ui.Close(views::Dialog::kAuthoring);  // It has the step and the file of the previous one.
         ui.Close(views::Dialog::kBrowse);
     }
     ui.recorded_answer_count = run.lesson().narrator().answers().size();
@@ -248,11 +235,8 @@ void IntroduceScript(const Workspace& workspace, views::UiState& ui, bool opened
         FindScenario(script.path_or_id) &&
         ui.progress.completed_ids.insert(script.path_or_id).second)
         ui.progress.Tick();
-    // An edit leaves the mode as it is.
-    const bool is_edit =
-        script.is_edited_in_app && ui.view_state.Of<ShownWork>().work == &workspace.script_work();
-    const bool is_presented = OpensInPresentMode(script) && !is_edit;
-    ui.shows_title_slide = is_presented && !script.is_edited_in_app && !ui.is_screenshot;
+    const bool is_presented = OpensInPresentMode(script);
+    ui.shows_title_slide = is_presented && !ui.is_screenshot;
     if (ui.slide) return;
     if (is_presented && ui.page == views::Page::kSession) ui.in_present_mode = true;
     // Below a tool, as after a reload of the web app, the presentation waits for the return.
@@ -288,7 +272,7 @@ void FollowWorkspace(Workspace& workspace, views::UiState& ui) {
         ResetForScript(workspace, ui);
         if (!has_returned) IntroduceScript(workspace, ui, /*opened_by_user=*/previous_id != 0);
     }
-    ShowWorkToast(workspace, ui, has_returned);
+    ShowWorkToast(workspace, ui);
     NoteRestarts(workspace.saved_run(), ui);
     NoteProgress(workspace, ui);
     FollowSideRun(workspace, ui);
@@ -369,23 +353,12 @@ raft::course::Narration NarrationOf(const Run& run, const views::PackageSummary*
     return narration;
 }
 
-std::vector<raft::LocalizedText> NewLectureTitles() {
-    std::vector<raft::LocalizedText> titles;
-    for (const LoadedScript& lecture : NewLectures())
-        titles.push_back(raft::FormatText(_("New: a copy of {title}"), {{"title", lecture.title}}));
-    titles.back() = _("New: an empty lecture");
-    return titles;
-}
-
 raft::LocalizedText SummaryText(const WorkRecord& record) {
     const WorkSummary& summary = record.summary;
     if (summary.page > 0) {
-        raft::LocalizedText page =
-            raft::FormatText(summary.has_slides ? _("Slide {n} of {all}") : _("Page {n} of {all}"),
-                             {{"n", summary.page}, {"all", summary.page_count}});
-        if (summary.page_text.empty()) return page;
-        return raft::FormatText(_("{source}: {sentence}"),
-                                {{"source", page}, {"sentence", summary.page_text}});
+        return raft::FormatText(
+            summary.has_slides ? _("Slide {n} of {all}") : _("Page {n} of {all}"),
+            {{"n", summary.page}, {"all", summary.page_count}});
     }
     // A side run has the title of its lesson or lecture, but none of its pages.
     const bool is_side_run = record.kind == WorkRecord::Kind::kSideRun ||
@@ -461,9 +434,8 @@ std::vector<views::RecentItem> RecentItemsOf(const Workspace& workspace, views::
              .summary = SummaryText(record),
              .used_at = FormatUtc(used_at, used_at / 86'400 == Today() ? "%H:%M" : "%Y-%m-%d"),
              .file_name = views::WithoutFolder(record.file.path),
-             .differs_from_file = record.kind == WorkRecord::Kind::kLesson
-                                      ? record.effort == Effort::kUnsavedEdit
-                                      : record.has_unsaved_changes || record.has_unsaved_panels(),
+             .differs_from_file =
+                 record.kind != WorkRecord::Kind::kLesson && record.has_unsaved_changes,
              .has_file_changed = hashes.HasChanged(record.file),
              .is_lecture = record.kind == WorkRecord::Kind::kOwnLecture,
              .is_superseded = HasNewerVersion(record, records, hashes),
@@ -471,12 +443,6 @@ std::vector<views::RecentItem> RecentItemsOf(const Workspace& workspace, views::
              .is_on_screen = record.id == workspace.work().id()});
         // A browser has only temporary copies of the user's files.
         if (!platform.choose_file) NoteMissingFile(record.file, cache.items.back());
-        if (!record.drafts.empty()) {
-            views::RecentItem& item = cache.items.back();
-            item.summary = raft::FormatText(
-                _("Has a draft, “{text}” · {summary}"),
-                {{"text", ParseDrafts(record.drafts).Excerpt()}, {"summary", item.summary}});
-        }
     }
     return cache.items;
 }
@@ -504,7 +470,6 @@ views::AppState AppStateOf(Run& run, const views::UiState& ui, const Platform& p
         },
         .panel_at = [&](auto at, const auto& name) { return PanelAt(run, at, name, ui.language); },
         .summary_figure = [&] { return SummaryFigureOf(run, ui.language); },
-        .step_commands = [&run] { return StepCommands(run); },
         .why_no_package = platform.why_no_package,
         .packaged_script = [&run]() -> std::optional<views::PackagedScript> {
             const auto script = PackagedScriptOf(run);
@@ -513,7 +478,6 @@ views::AppState AppStateOf(Run& run, const views::UiState& ui, const Platform& p
         .package = package,
         .can_copy_links = !LinkBaseUrl(ui).empty(),
         .has_web_address = LinkBaseUrl(ui).starts_with("http"),
-        .has_authored_steps = HasAuthoredSteps(run),
         .can_write_pdf = platform.can_write_pdf,
         .can_export_clips = platform.start_export != nullptr,
         .can_copy_images = platform.can_copy_images,
@@ -647,18 +611,15 @@ views::AppState AppStateOf(Workspace& workspace, views::UiState& ui, views::UiSt
     state.undo_text = workspace.undo_text();
     state.redo_text = workspace.redo_text();
     if (const Run* const origin = workspace.origin()) state.origin_kind = origin->script().kind;
-    state.is_saved_as_lesson = [&workspace] { return IsSavedAsLesson(workspace.saved_work()); };
     state.sandbox_work_id =
         workspace.recent().FindBySource([](std::string_view source) { return source.empty(); });
     state.default_save_path = [&](const std::string& extension, const std::string& folder) {
         if (!folder.empty())
             return UnusedPath(workspace.run().script().title.english(), folder, extension);
-        return extension == ".raft" ? workspace.work().SuggestedPath()
+        return extension == ".raft" ? ProposedSavePath(workspace.work())
                                     : workspace.run().document().SuggestedPath(extension);
     };
-    state.drafts = &workspace.script_work().drafts();
-    state.edited_panels = &workspace.saved_work().panels();
-    state.can_add_step = [&workspace] { return CanAddStep(workspace.saved_run()); };
+    state.edited_panels = &workspace.script_work().panels();
     state.analyses = workspace.analyses().jobs();
     state.what_if = workspace.comparison().runs();
     if (const auto& failure = workspace.load_failure()) {
@@ -673,8 +634,6 @@ views::AppState AppStateOf(Workspace& workspace, views::UiState& ui, views::UiSt
     Run& run = workspace.saved_run();
     state.is_own_lecture = IsOwnLecture(run.script());
     state.is_example = run.script().is_example;
-    state.example_starts = [&] { return ExampleStarts(run.script()); };
-    state.new_lecture_titles = NewLectureTitles;
     state.recent_work = [&] { return RecentItemsOf(workspace, ui, platform); };
     if (!platform.slide_picture) return state;
     state.slide_picture = [&] { return platform.slide_picture(run, slides_ui); };
@@ -755,6 +714,38 @@ void ReportExport(Workspace& workspace, views::UiState& ui, const std::string& p
         workspace.run().document().MarkNoticeOutdated();
 }
 
+// The script that the export dialog has written last.
+struct LastExportScript {
+    FileToReplace file{};
+};
+
+Result<Done> WriteExportScript(Run& run, views::UiState& ui, const views::ExportRequest& request,
+                               const std::string& path) {
+    const auto text = ExportScriptText(run, ui, request);
+    if (!text.ok()) return Error{text.error()};
+    Result<Done> written = WriteFileAtomically(path, text.value());
+    if (written.ok()) ui.view_state.Of<LastExportScript>() = {CurrentVersionOf(path)};
+    return written;
+}
+
+// Writes the script of a figure that has just been saved, beside it. The user was not asked about
+// this file, so it replaces only the script of the previous export, and else gets an unused name.
+void SaveScriptOfFigure(Workspace& workspace, views::UiState& ui,
+                        const views::ExportRequest& request) {
+    const std::filesystem::path figure_path = request.options.output_path;
+    std::string path = std::filesystem::path(figure_path).replace_extension(".raft").string();
+    if (std::error_code error; std::filesystem::exists(path, error) &&
+                               CurrentVersionOf(path) != ui.view_state.Of<LastExportScript>().file)
+        path = UnusedPath(figure_path.stem().string(), figure_path.parent_path().string());
+    const Result<Done> written = WriteExportScript(workspace.run(), ui, request, path);
+    if (!written.ok()) return workspace.Notify({written.error(), raft::sim::Tone::kBad});
+    workspace.Notify({raft::FormatText(_("Saved as {path}, and its script as {script}"),
+                                       {{"path", ShownPath(figure_path.string())},
+                                        {"script", views::WithoutFolder(path)}}),
+                      raft::sim::Tone::kGood});
+    workspace.run().document().MarkNoticeOutdated();  // The dialog shows it.
+}
+
 void AdvanceExport(Workspace& workspace, views::UiState& ui) {
     if (!ui.export_progress) return;
     const RunningExport& running = ui.view_state.Of<RunningExport>();
@@ -804,8 +795,6 @@ struct Dispatcher {
         if (const auto* const reopen = std::get_if<views::ReopenWork>(&intent);
             reopen != nullptr && reopen->is_in_place)
             (void)workspace.TakePreviousWork();
-        // The overview of the slides shows what Undo has done.
-        if (ui.IsOpen(views::Dialog::kEditSlides)) workspace.run().document().MarkNoticeOutdated();
         // The run itself is wanted, and not a tool that was open above it.
         if (std::holds_alternative<views::ReopenWork>(intent) && FollowOpenRuns(workspace, ui))
             ui.Open(views::Page::kSession);
@@ -902,43 +891,6 @@ struct Dispatcher {
                  .intent = intent});
         return false;
     }
-    // Saves `text`, a script of `work`, if it may. Returns whether it has, and a notice says so.
-    [[nodiscard]] bool Save(Work& work, const std::string& typed_path, const std::string& text,
-                            const views::Intent& intent) const {
-        const std::string path = FullPath(typed_path, ".raft");
-        if (!MayWrite(path, intent, WhyAskBeforeSaving(work, path, text))) return false;
-        // The original of a resumed session may be the file that is about to be replaced.
-        const bool omits_steps = OmitsSteps(OriginalOf(work.run().script()).source_text, text);
-        if (const Result<Done> saved = work.SaveAs(path, text); !saved.ok()) {
-            workspace.Notify({saved.error(), raft::sim::Tone::kBad});
-            return false;
-        }
-        const bool omits_edits = omits_steps && work.run().script().is_edited_in_app &&
-                                 !work.run().lesson().has_origin();
-        if (omits_edits) work.MarkEditsUnsaved();
-        const bool omits_lines = !omits_edits && KeepScriptIfLinesAreLost(workspace, work, text);
-        // Another window that watches the file must see whose text it has.
-        workspace.recent().Flush();
-        const raft::MsgId message =
-            omits_edits   ? _("Saved as {path}. It has this run, but not all your steps. To save "
-                                "those, choose Start over and save again.")
-            : omits_lines ? _("Saved as {path}. After your actions, it lacks some lines of your "
-                              "script. The earlier version is in Recent work.")
-            : omits_steps ? _("Saved as {path}. It has this run, but not all steps of the script.")
-                          : _("Saved as {path}. To show it again, choose Open file.");
-        workspace.Notify(
-            {raft::FormatText(message, {{"path", ShownPath(path)}}), raft::sim::Tone::kGood});
-        return true;
-    }
-    // The same for a file that belongs to no work.
-    [[nodiscard]] bool SaveCopy(const std::string& typed_path, const std::string& text,
-                                const views::Intent& intent) const {
-        const std::string path = FullPath(typed_path, ".raft");
-        if (!MayWrite(path, intent)) return false;
-        const Result<Done> written = WriteFileAtomically(path, text);
-        ReportExport(workspace, ui, path, written);
-        return written.ok();
-    }
 
     void Handle(views::Confirm /*intent*/) const {
         ui.Close(views::Dialog::kConfirmation);
@@ -948,17 +900,30 @@ struct Dispatcher {
         std::visit(Dispatcher{workspace, ui, platform, true}, intent);
     }
     void Handle(const views::SaveScript& save) const {
-        Document& run = workspace.run().document();
+        Work& work = workspace.work();
         // The prompt stays until the run is saved, so that the user can try another name.
         ui.Open(views::Dialog::kSave);
         // A scene's script would lack the history before the scene.
-        if (run.starts_from_cluster_copy()) {
-            return run.ReportError(
+        if (work.run().document().starts_from_cluster_copy()) {
+            return work.run().document().ReportError(
                 _("this replay starts in the middle of a run and cannot be saved; return to the "
                   "run and save that"));
         }
-        const std::string text = workspace.run().CopyForSaving()->document().TextToSave();
-        if (Save(workspace.work(), save.path, text, save)) ui.Close(views::Dialog::kSave);
+        const std::string path = FullPath(save.path, ".raft");
+        const std::string text = ScriptToSave(work.run());
+        if (!MayWrite(path, save, WhyAskBeforeSaving(work, path, text))) return;
+        // The original of a resumed session may be the file that is about to be replaced.
+        const bool omits_steps = OmitsSteps(OriginalOf(work.run().script()).source_text, text);
+        if (const Result<Done> saved = work.SaveAs(path, text); !saved.ok())
+            return workspace.Notify({saved.error(), raft::sim::Tone::kBad});
+        // Another window that watches the file must see whose text it has.
+        workspace.recent().Flush();
+        const raft::MsgId message =
+            omits_steps ? _("Saved as {path}. It has this run, but not all steps of the script.")
+                        : _("Saved as {path}. To show it again, choose Open file.");
+        workspace.Notify(
+            {raft::FormatText(message, {{"path", ShownPath(path)}}), raft::sim::Tone::kGood});
+        ui.Close(views::Dialog::kSave);
     }
     void Handle(const views::HandIn& hand_in) const {
         HandInAs(workspace.saved_run(), ui, hand_in.student_name);
@@ -971,8 +936,10 @@ struct Dispatcher {
         if (!MayWrite(path, save)) return;
         const bool is_pptx = request.is_slide_deck && path.ends_with(".pptx");
         if (!request.options.video && !is_pptx) {
-            if (platform.save_figure)
-                ReportExport(workspace, ui, path, platform.save_figure(shown, ui, request));
+            if (!platform.save_figure) return;
+            const Result<Done> saved = platform.save_figure(shown, ui, request);
+            ReportExport(workspace, ui, path, saved);
+            if (saved.ok() && save.saves_script) SaveScriptOfFigure(workspace, ui, request);
         } else if (platform.start_export) {
             auto job = platform.start_export(shown, ui, request);
             if (!job.ok()) return ReportExport(workspace, ui, path, Error{job.error()});
@@ -989,9 +956,8 @@ struct Dispatcher {
     void Handle(const views::SaveExportScript& save) const {
         const std::string path = FullPath(save.path, "");
         if (!MayWrite(path, save)) return;
-        const auto text = ExportScriptText(workspace.run(), ui, save.request);
         ReportExport(workspace, ui, path,
-                     text.ok() ? WriteFileAtomically(path, text.value()) : Error{text.error()});
+                     WriteExportScript(workspace.run(), ui, save.request, path));
     }
     void Handle(const views::SaveHandout& save) const {
         if (!platform.save_handout) return;
@@ -1044,111 +1010,6 @@ struct Dispatcher {
         workspace.saved_run().document().FinishScript();
         if (!open.starts_playback) workspace.Apply(views::Pause{});
     }
-    void Handle(const views::EditLecture& edit) const {
-        const Result<Done> result = EditLecture(workspace, edit);
-        if (edit.kind != views::EditLecture::Kind::kNew) return ShowEditedLecture(result);
-        // An empty lecture has nothing to show. Its examples come from the sandbox.
-        workspace.Apply(views::NewSandbox{});
-        (void)workspace.TakePreviousWork();
-        ui.toast_text = _("Your lecture was created. Stage its first example here, and choose Menu "
-                          "> Add to a lecture.")
-                            .In(ui.language);
-    }
-    void Handle(const views::AddToLecture& request) const {
-        ShowEditedLecture(AddToLecture(workspace, request));
-    }
-    void ShowEditedLecture(const Result<Done>& result) const {
-        ui.toast_text = result.ok() ? "" : result.error().In(ui.language);
-        if (!result.ok()) return;
-        ui.in_present_mode = true;
-        ui.dialogs = {views::Dialog::kEditSlides};
-    }
-    void Handle(const views::EditStep& edit) const { (void)Edit(edit); }
-    // Returns whether `edit` was carried out. If not, a toast says why.
-    [[nodiscard]] bool Edit(const views::EditStep& edit) const {
-        // The edit may make new work, to which the other drafts and the panels then belong.
-        const std::vector<views::EditedPanel> panels = workspace.saved_work().panels();
-        views::StepDrafts drafts = std::exchange(workspace.script_work().drafts(), {});
-        const auto effects = EditStep(workspace, edit);
-        workspace.FinishWork();  // Canceling the load would discard the typed step.
-        if (effects.ok()) drafts.OnEdit(edit);
-        workspace.script_work().SetDrafts(std::move(drafts));
-        ui.toast_text =
-            (effects.ok() ? DescribeEdit(edit, effects.value()) : effects.error()).In(ui.language);
-        if (!effects.ok()) return false;
-        workspace.script_work().panels() = panels;
-        ui.Close(views::Dialog::kAuthoring);
-        return true;
-    }
-    [[nodiscard]] raft::LocalizedText DescribeEdit(const views::EditStep& edit,
-                                                   const EditEffects& effects) const {
-        if (effects.drops_branches)
-            return _(
-                "The edited script has only this branch. The previous run keeps all branches.");
-        if (effects.answer == AnswerEffect::kDeleted &&
-            workspace.script_work().edit_text(/*redo=*/false).empty())
-            return _(
-                "The question was deleted together with the next step, its answer. Recent work has "
-                "the previous version.");
-        if (effects.answer == AnswerEffect::kDeleted)
-            return _(
-                "The question was deleted together with the next step, its answer. Undo restores "
-                "both.");
-        if (effects.answer == AnswerEffect::kNeedsReview)
-            return _(
-                "The choices have changed. Check that the next step still explains the answer.");
-        if (effects.answer == AnswerEffect::kReplaced)
-            return _(
-                "The next caption explained the old choices, so it now only names the answer. "
-                "Check the rest of that step.");
-        // The overview of the slides shows the result, and has a button for saving.
-        if (ui.IsOpen(views::Dialog::kEditSlides)) return {};
-        // Present mode has no Menu, and the class needs no advice.
-        if (edit.kind != views::EditStep::Kind::kDelete && ui.in_present_mode) return {};
-        if (edit.kind != views::EditStep::Kind::kDelete)
-            return _("To put your steps in a file or a link, choose Menu > Save as a script.");
-        if (edit.commands.empty()) return _("The step was deleted.");
-        if (edit.commands.front().Is<raft::sim::Question>())
-            return _("The question was deleted. If the next step answers it, edit that step too.");
-        return edit.commands.front().Is<raft::sim::Say>() ? _("The caption was deleted.")
-                                                          : _("The note was deleted.");
-    }
-    void Handle(views::ShareScript share) const {
-        // A confirmation repeats `share`, which must not add the step again.
-        if (const auto draft = std::exchange(share.draft, std::nullopt)) {
-            if (!Edit(*draft)) return;
-            FollowWorkspace(workspace, ui);
-        }
-        Run& shared_run = workspace.saved_run();
-        const bool is_link = share.path.empty();
-        auto text = AuthoredScriptText(shared_run, share.title, share.as_lesson,
-                                       is_link ? KeptBranches::kCurrent : KeptBranches::kAll);
-        if (!text.ok()) {
-            ui.toast_text = text.error().In(ui.language);
-            return;
-        }
-        const std::string shared_text =
-            share.only_language ? InOneLanguage(text.value(), *share.only_language) : text.value();
-        if (is_link) return ShareScriptLink(shared_text, 0, LinkMedium::kClipboard, ui);
-        const LoadedScript& script = shared_run.script();
-        const bool copies_lecture =
-            script.kind == RunKind::kLecture && FindScenario(script.path_or_id);
-        // A copy that lacks a language does not become the file of the user's script.
-        const bool is_export = shared_text != text.value() && !copies_lecture;
-        const bool is_saved = is_export
-                                  ? SaveCopy(share.path, shared_text, share)
-                                  : Save(workspace.saved_work(), share.path, shared_text, share);
-        ui.toast_text = workspace.run().document().notice().text.In(ui.language);
-        if (!is_saved) return;
-        ui.Close(views::Dialog::kAuthoring);
-        if (copies_lecture) {
-            // Later edits are meant for the copy, and not for the built-in lecture.
-            workspace.Open(OpenScript(workspace.saved_work().file().path), Placement::kInPlace,
-                           workspace.saved_run().narration().page);
-        } else if (!is_export) {
-            AdoptSavedTitle(workspace, shared_text);
-        }
-    }
     void Handle(const views::SteerWhatIf& request) const {
         KeepWhatIfRunBefore(request, workspace, ui);
         workspace.comparison().Steer(request);
@@ -1165,32 +1026,6 @@ std::optional<views::Confirmation> QuestionBeforeQuit(const Workspace& workspace
     std::vector<raft::LocalizedText>& reasons = question.paragraphs;
     if (ui.export_progress)
         reasons.emplace_back(_("A file is still being exported. Quitting cancels the export."));
-    const bool autosaves = workspace.recent().store() && workspace.save_error().empty();
-    const Work* const edited =
-        workspace.work().has_unsaved_edit()
-            ? &workspace.work()
-            : workspace.recent().FindIf([](const Work& one) { return one.has_unsaved_edit(); });
-    if (edited != nullptr) {
-        question.offers_save = edited == &workspace.work();
-        reasons.push_back(raft::FormatText(
-            question.offers_save
-                ? _("Your changes to the steps of \"{title}\" are not saved as a script.")
-                : _("A version of \"{title}\" that is not on screen has changes that are not saved "
-                    "as a script."),
-            {{"title", edited->run().script().title}}));
-        if (autosaves && edited->is_storable())
-            reasons.emplace_back(_("They stay in Recent work."));
-    }
-    const auto has_draft = [](const Work& one) { return one.has_draft(); };
-    const auto has_unstorable_draft = [](const Work& one) {
-        return one.has_draft() && !one.is_storable();
-    };
-    if (const Work* const work = autosaves ? workspace.recent().FindIf(has_unstorable_draft)
-                                           : workspace.recent().FindIf(has_draft)) {
-        reasons.push_back(raft::FormatText(_("Some text that you have typed for \"{title}\" is not "
-                                             "in a step yet. Quitting discards it."),
-                                           {{"title", work->run().script().title}}));
-    }
     if (!workspace.save_error().empty() && workspace.HasWork()) {
         reasons.push_back(
             raft::FormatText(_("Automatic saving has failed, so your work may be lost: {error}"),

@@ -139,7 +139,7 @@ std::string LinkToSlide(const Run& run, const views::UiState& ui) {
     Link link{.page = views::SlideContentOf(run.narration(), {}).number,
               .language = ui.language,
               .theme = ui.theme};
-    if (FindScenario(script.path_or_id) && !script.is_edited_in_app) {
+    if (FindScenario(script.path_or_id)) {
         link.scenario_id = script.path_or_id;
     } else if (!script.source_text.empty() && script.source_text.size() <= kPackedTextMax) {
         link.embedded_script = script.source_text;

@@ -67,8 +67,7 @@ void Document::Detach() {
     script_ = {.path_or_id = script_.path_or_id,
                .title = script_.title,
                .kind = script_.kind == RunKind::kSandbox ? RunKind::kSandbox : RunKind::kScenario,
-               .script = script_.script,
-               .is_edited_in_app = script_.is_edited_in_app};
+               .script = script_.script};
     playback_.Pause();
     runner_.Abandon(history_.branch());
     notice_ = {};

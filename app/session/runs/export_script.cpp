@@ -254,8 +254,7 @@ std::string RenderLineOf(const views::ExportOptions& options) {
     return raft::sim::Print(raft::sim::RenderCommand{word + RenderFlagsOf(options)}) + "\n";
 }
 
-}  // namespace
-
+// Returns the `name`, `hide` and `fields` lines that apply to the cluster on screen.
 std::string StyleLinesHere(Run& run) {
     std::string text;
     for (const raft::sim::Script::Line* line : LinesInForceHere(run)) {
@@ -267,6 +266,8 @@ std::string StyleLinesHere(Run& run) {
     return text;
 }
 
+// Like `WithExplicitSetup`, with the `given` lines as their author wrote them, since a log of bare
+// terms is drawn differently.
 std::vector<std::string> WithSetupAsWritten(Run& run, std::vector<std::string> replay_lines) {
     for (const raft::sim::Script::Line* line : LinesInForceHere(run)) {
         if (line->command.Is<raft::sim::SetInitialState>())
@@ -274,6 +275,8 @@ std::vector<std::string> WithSetupAsWritten(Run& run, std::vector<std::string> r
     }
     return WithExplicitSetup(run.history(), std::move(replay_lines));
 }
+
+}  // namespace
 
 FigureMoment PanelAt(Run& run, raft::sim::Position position, const std::string& bookmark,
                      raft::Language language) {

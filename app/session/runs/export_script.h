@@ -33,13 +33,6 @@ namespace app::session {
 [[nodiscard]] bool CanDrawMark(const std::vector<views::ViewKind>& shown_views,
                                const raft::sim::Annotation& mark);
 
-// Returns the `name`, `hide` and `fields` lines that apply to the cluster on screen.
-[[nodiscard]] std::string StyleLinesHere(Run& run);
-// Like `WithExplicitSetup`, with the `given` lines as their author wrote them, since a log of bare
-// terms is drawn differently.
-[[nodiscard]] std::vector<std::string> WithSetupAsWritten(Run& run,
-                                                          std::vector<std::string> replay_lines);
-
 // Returns a script that replays the current branch, with the names and hidden parts that the window
 // shows. Its bookmarks, "a", "b" and so on, are `request.moments`, and it ends at the last of them,
 // if there is one. A figure with a path gets a `render` line. Returns an error for a scene, which

@@ -224,7 +224,7 @@ bool LessonPlayer::ProtectsPages() const {
 
 bool LessonPlayer::IsDemonstration() const {
     const LoadedScript& script = document_.script();
-    return script.kind == RunKind::kScenario && !is_scene_ && !script.is_edited_in_app &&
+    return script.kind == RunKind::kScenario && !is_scene_ &&
            FindScenario(script.saved_session ? script.saved_session->scenario_source
                                              : script.path_or_id);
 }

@@ -233,8 +233,7 @@ Effort Run::effort() const {
         return has_actions() ? Effort::kFewClicks : Effort::kNone;
     if (content().has_lesson_work())
         return script().kind == RunKind::kExercise ? Effort::kFewClicks : Effort::kAnswers;
-    const bool is_own = has_actions() || script().is_edited_in_app || IsOwnLecture(script());
-    return is_own ? Effort::kOwnRun : Effort::kNone;
+    return has_actions() || IsOwnLecture(script()) ? Effort::kOwnRun : Effort::kNone;
 }
 
 }  // namespace app::session

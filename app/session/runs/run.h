@@ -106,7 +106,7 @@ class Run {
     [[nodiscard]] bool has_given_answers() const;
     // Whether it has left its start: time has passed, or a page was turned.
     [[nodiscard]] bool has_advanced() const;
-    // What the user would lose with this run. Only its `Work` knows whether an edit is saved.
+    // What the user would lose with this run.
     [[nodiscard]] Effort effort() const;
     // Whether nothing has changed since `MarkAsLinked`, which is called when a link has opened it.
     [[nodiscard]] bool is_unchanged_since_link() const { return linked_revision_ == revision(); }

@@ -318,7 +318,7 @@ std::string_view SourceOf(const LoadedScript& script) {
     const bool is_too_long =
         source.starts_with(kStoryPrefix) &&
         (source.size() >= kLinkLengthMax || script.source_text.size() > kPackedTextMax);
-    return script.is_edited_in_app || is_too_long ? kStoryPrefix : source;
+    return is_too_long ? kStoryPrefix : source;
 }
 
 }  // namespace app::session

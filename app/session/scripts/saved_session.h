@@ -48,8 +48,6 @@ struct SavedSession {
     raft::LocalizedText script_error{};  // Why the script stopped early; empty if it did not.
     std::vector<PendingScript> pending_scripts{};
     Homework homework{};  // Progress in a lesson. For other scenarios, only the current page.
-    // Whether its scenario `HasAuthoredLines`. `ResumeWork` sets it.
-    bool has_authored_steps = false;
     std::string original_link{};  // The text that its file had, as a link; may be empty.
     // Its scenario, if that was left at a page and can go on from there. Each pending script is
     // then the end of it, apart from the first line, which may have begun. `ResumeWork` sets it.

@@ -15,6 +15,7 @@
 #include "raft/base/text.h"
 #include "raft/course/practice.h"
 #include "raft/course/systems_guide.h"
+#include "raft/sim/script/lesson_commands.h"
 #include "raft/sim/script/setup_commands.h"
 #include "raft/sim/script/token_reader.h"
 
@@ -64,6 +65,11 @@ const std::vector<Topic>& Course() {
 bool IsOwnLecture(const LoadedScript& script) {
     return script.kind == RunKind::kLecture && !script.is_example && !script.source_text.empty() &&
            !FindScenario(script.path_or_id);
+}
+
+bool HasSlideTitles(const raft::sim::Script& script) {
+    return std::ranges::any_of(script.lines, &raft::sim::Command::Is<raft::sim::SlideTitle>,
+                               &raft::sim::Script::Line::command);
 }
 
 std::uint64_t TextHashOf(const LoadedScript& script) {
@@ -152,26 +158,7 @@ raft::LocalizedText ValidPrefixText(std::size_t command_count, bool ends_early) 
 
 }  // namespace
 
-ScriptAndPanels SplitOffPanels(std::string_view text) {
-    ScriptAndPanels parts;
-    std::size_t skipped_count = 0;
-    while (!text.empty()) {
-        const std::string_view rest = text;
-        const std::string_view line = raft::TakeUpTo(text, '\n');
-        if (line.starts_with(kPanelPrefix)) {
-            parts.panel_lines.append(line.substr(0, line.find('\r'))).append("\n");
-            skipped_count += 1;
-        } else {
-            parts.script.append(std::exchange(skipped_count, 0), '\n');
-            parts.script.append(rest.substr(0, line.size() + 1));
-        }
-    }
-    return parts;
-}
-
 Result<LoadedScript> LoadScriptText(const std::string& source, std::string_view text) {
-    const ScriptAndPanels parts = SplitOffPanels(text);
-    text = parts.script;
     auto parsed = raft::sim::ParseScript(text);
     auto saved = ParseSavedSession(text);
     const auto* error = std::get_if<raft::sim::SyntaxError>(&parsed);
@@ -207,8 +194,7 @@ Result<LoadedScript> LoadScriptText(const std::string& source, std::string_view 
         .saved_session = std::move(saved.value()),
         .homework = {.lesson_text =
                          is_lesson ? raft::course::NormalizeLineEndings(text) : std::string()},
-        .source_text = keeps_text ? std::string(text) : std::string(),
-        .panel_lines = parts.panel_lines};
+        .source_text = keeps_text ? std::string(text) : std::string()};
 }
 
 OpenedScript OpenScriptText(const std::string& source, std::string_view text) {

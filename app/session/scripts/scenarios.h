@@ -37,9 +37,8 @@ constexpr const char* kDefaultScenario = "first-election";
 
 // A script file of the user's.
 struct UserFile {
-    std::string path{};             // Absolute; empty if there is none.
-    std::uint64_t text_hash = 0;    // `Fnv1a` of the text that was last read or written there.
-    std::uint64_t script_hash = 0;  // The same without its panels.
+    std::string path{};           // Absolute; empty if there is none.
+    std::uint64_t text_hash = 0;  // `Fnv1a` of the text that was last read or written there.
     // That text may have something that the work lacks, although the user has not deleted it.
     bool may_have_more = false;
 
@@ -67,28 +66,19 @@ struct LoadedScript {
     std::optional<SavedSession> saved_session{};
     // For a lesson: its text and the student's earlier progress.
     Homework homework{};
-    // The source text without its panels, unless it is a saved session.
+    // The source text, unless it is a saved session.
     std::string source_text{};
-    std::string panel_lines{};      // As they were read. Only `Work::panels` follows an edit.
-    bool is_edited_in_app = false;  // Steps were added in the window.
-    UserFile user_file{};           // As it was read. Only `Work::file` follows a Save.
+    UserFile user_file{};  // As it was read. Only `Work::file` follows a Save.
 };
 
-// Whether `script` is a lecture whose text the user can change: not built in, nor an example.
+// Whether `script` is a lecture of the user's own: not built in, nor an example.
 [[nodiscard]] bool IsOwnLecture(const LoadedScript& script);
+// Returns whether the script has a `slide` line.
+[[nodiscard]] bool HasSlideTitles(const raft::sim::Script& script);
 // Returns a hash of the script's text. All saved sessions have the same.
 [[nodiscard]] std::uint64_t TextHashOf(const LoadedScript& script);
 // Returns the empty script of the sandbox.
 [[nodiscard]] LoadedScript SandboxScript();
-
-// Begins a comment line that holds one edited panel of the export dialog.
-constexpr std::string_view kPanelPrefix = "# edited-panel: ";
-// The two parts of a file. The panels neither identify the script nor are shared with it.
-struct ScriptAndPanels {
-    std::string script{};  // Its lines keep their numbers.
-    std::string panel_lines{};
-};
-[[nodiscard]] ScriptAndPanels SplitOffPanels(std::string_view text);
 
 // Parses `text`, which is untrusted. A syntax error names `source`, the line and the column.
 [[nodiscard]] Result<LoadedScript> LoadScriptText(const std::string& source, std::string_view text);

@@ -27,11 +27,10 @@ enum class Effort : std::uint8_t {
     kNone,       // It was only watched.
     kFewClicks,  // A side run, an exercise, or a file that was only opened.
     kAnswers,    // An attempt at a lesson.
-    kOwnRun,     // A run with actions, drafts or panels, or a lecture that is also in a file.
-    kUnsavedEdit,
+    kOwnRun,     // A run with actions, or a lecture of the user's own.
 };
 
-// Each effort has a limit of its own, so that no number of runs evicts an answer or an edit.
+// Each effort has a limit of its own, so that no number of runs evicts an answer.
 [[nodiscard]] constexpr std::size_t StoredWorkMax(Effort effort) {
     return effort == Effort::kNone ? 20 : 100;
 }
@@ -41,8 +40,6 @@ struct WorkSummary {
     std::size_t page = 0;  // From 1. If it is 0, the last two fields apply instead.
     std::size_t page_count = 0;
     bool has_slides = false;
-    // How the page begins, if the user has edited the script. Two versions usually differ there.
-    std::string page_text{};
     raft::Micros duration = 0;
     std::string last_actions{};  // As commands.
 };
@@ -69,11 +66,6 @@ struct WorkRecord {
     bool has_unsaved_changes = false;  // Of the run, since it was opened or saved to `file`.
     bool has_written_file = false;  // The text that `file` stands for was saved, and not only read.
     bool is_on_page = false;
-    std::string drafts{};             // See `FormatDrafts`.
-    std::string panel_lines{};        // See `FormatPanels`.
-    std::string saved_panel_lines{};  // Those that it has last taken from a file, or saved.
-
-    [[nodiscard]] bool has_unsaved_panels() const { return panel_lines != saved_panel_lines; }
 };
 
 // Returns the record in the autosave at `path`; nullopt if that is unreadable or has none.

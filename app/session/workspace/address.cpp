@@ -18,8 +18,9 @@ namespace app::session {
 
 namespace {
 
-// Returns the part of an address that names the script with this `SourceOf`. A file, an edited
-// script and the sandbox share one, so that Back never leads to an earlier version of a script.
+// Returns the part of an address that names the script with this `SourceOf`. A file, a script
+// that fits in no link and the sandbox share one, so that Back never leads to an earlier version of
+// a script.
 std::string AddressOfSource(std::string_view script_source, const PackagePlayer* package) {
     std::string source(script_source);
     if (FindScenario(source) || source.starts_with(kPracticePrefix) ||

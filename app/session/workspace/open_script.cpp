@@ -12,7 +12,6 @@
 #include "app/session/scripts/packed_text.h"
 #include "app/session/workspace/run_links.h"
 #include "raft/base/text.h"
-#include "raft/course/narrator.h"
 #include "raft/course/systems_guide.h"
 #include "raft/sim/script/figure_commands.h"
 #include "raft/sim/script/lesson_commands.h"
@@ -30,8 +29,7 @@ OpenedScript OpenScript(const std::string& source) {
         OpenedScript opened = OpenScriptText(source, text.value());
         if (auto* script = std::get_if<LoadedScript>(&opened);
             script != nullptr && !script->saved_session && source.ends_with(".raft")) {
-            script->user_file = {ResolvePath(source), raft::Fnv1a(text.value()),
-                                 raft::Fnv1a(script->source_text)};
+            script->user_file = {ResolvePath(source), raft::Fnv1a(text.value())};
         }
         return opened;
     }
@@ -53,10 +51,10 @@ OpenedScript OpenScript(const std::string& source) {
 }
 
 OpenedScript OpenChosenScript(const std::string& source) {
-    constexpr std::size_t kEditedTextMax = std::size_t{64} << 20U;
+    constexpr std::size_t kAutosavedTextMax = std::size_t{64} << 20U;
     if (source.starts_with(kStoryPrefix) && source.find('&') == source.npos) {
         const auto text =
-            UnpackText(std::string_view(source).substr(kStoryPrefix.size()), kEditedTextMax);
+            UnpackText(std::string_view(source).substr(kStoryPrefix.size()), kAutosavedTextMax);
         if (auto script = ScriptOf({.embedded_script = text.value_or("")}); text && script.ok())
             return std::move(script.value());
     }
@@ -96,15 +94,7 @@ LoadedScript OriginalOf(const LoadedScript& script) {
         }
     }
     if (original == nullptr || original->saved_session) return script;
-    original->is_edited_in_app = script.is_edited_in_app;
     return std::move(*original);
-}
-
-std::size_t LastPageWithin(raft::sim::Script script, std::size_t line_count) {
-    std::erase_if(script.lines, [&](const raft::sim::Script::Line& line) {
-        return static_cast<std::size_t>(line.line_number) > line_count;
-    });
-    return raft::course::Narrator(std::move(script)).CurrentNarration().page_count;
 }
 
 bool HasAuthoredLines(const LoadedScript& script) {
@@ -189,24 +179,21 @@ void ResumeWork(LoadedScript& script, const WorkRecord& record) {
     if (record.kind == kOwnLecture) homework.page = std::max<std::size_t>(homework.page, 1);
     const std::string scenario = script.saved_session->scenario_source;
     ResumeSession(script, /*is_trusted=*/true);
-    script.is_edited_in_app = record.source == kStoryPrefix;
     if (record.source.empty()) script.path_or_id.clear();  // The sandbox has none.
     if (script.saved_session) {
         if (record.kind != kRun || script.path_or_id.empty()) return;
         const LoadedScript original = OriginalOf(script);
-        script.saved_session->has_authored_steps =
-            !RecordsAnswers(original.kind) && HasAuthoredLines(original);
         if (record.is_on_page && !original.saved_session &&
             CanResumePages(original.script, *script.saved_session))
             script.saved_session->narrated_script = original.script;
         return;
     }
-    script.path_or_id = script.is_edited_in_app ? scenario : record.source;
-    if (raft::Fnv1a(script.source_text) != record.file.script_hash) return;
+    script.path_or_id = record.source == kStoryPrefix ? scenario : record.source;
+    if (raft::Fnv1a(script.source_text) != record.file.text_hash) return;
     script.user_file = record.file;
     // The source may be relative to another working directory.
-    if (std::error_code error; !script.is_edited_in_app && !FindScenario(record.source) &&
-                               std::filesystem::exists(record.file.path, error))
+    if (std::error_code error;
+        !FindScenario(record.source) && std::filesystem::exists(record.file.path, error))
         script.path_or_id = record.file.path;
 }
 

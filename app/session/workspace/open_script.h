@@ -1,7 +1,6 @@
 // Opens a script by its name: a file, a link or a built-in id. Resumes saved sessions.
 #pragma once
 
-#include <cstddef>
 #include <string>
 
 #include "app/os/result.h"
@@ -15,14 +14,12 @@ namespace app::session {
 // Like `LoadScript`, but recovers the valid prefix of a damaged script.
 [[nodiscard]] OpenedScript OpenScript(const std::string& source);
 // Like `OpenScript`, for the `path_or_id` of a script that has been open. A built-in scenario takes
-// precedence over a file of that name, and an edited script may be larger than a link.
+// precedence over a file of that name, and an autosaved script may be larger than a link.
 [[nodiscard]] OpenedScript OpenChosenScript(const std::string& source);
 // Returns the script from which a saved session began, if it can be loaded; otherwise `script`.
 [[nodiscard]] LoadedScript OriginalOf(const LoadedScript& script);
-// Returns the number of the last page that begins within the first `line_count` lines of the text.
-[[nodiscard]] std::size_t LastPageWithin(raft::sim::Script script, std::size_t line_count);
-// Returns whether `script` has lines that a history may lack, and that Save must restore: questions
-// and slides and, unless it is built in, captions, notes and whatever else its pages show.
+// Returns whether `script` has lines that a history may lack: questions and slides and, unless it
+// is built in, captions, notes and whatever else its pages show.
 [[nodiscard]] bool HasAuthoredLines(const LoadedScript& script);
 
 // Turns a saved session that was left on a page back into its script, with that page and the

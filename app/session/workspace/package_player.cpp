@@ -17,7 +17,7 @@
 #include "app/os/json_line.h"
 #include "app/session/scripts/link.h"
 #include "app/session/scripts/parse_values.h"
-#include "app/session/workspace/authoring.h"
+#include "app/session/workspace/saving.h"
 #include "raft/base/text.h"
 #include "raft/course/grading.h"
 #include "raft/sim/script/lesson_commands.h"
@@ -56,11 +56,11 @@ std::string NameForAuthor(const LoadedScript& script) {
 Result<views::PackagedScript> PackagedScriptOf(const Run& run) {
     const LoadedScript& script = run.script();
     const bool is_lesson = !script.homework.lesson_text.empty();
-    const bool is_unchanged = is_lesson || (!run.document().modified() && !script.is_edited_in_app);
+    const bool is_unchanged = is_lesson || !run.document().modified();
     if (is_unchanged && FindScenario(script.path_or_id))
         return views::PackagedScript{.id = script.path_or_id};
     Result<std::string> text = is_lesson ? script.homework.lesson_text : script.source_text;
-    if (!is_unchanged || text.value().empty()) text = AuthoredScriptText(run, "", false);
+    if (!is_unchanged || text.value().empty()) text = ScriptToSave(run);
     if (!text.ok()) return Error{text.error()};
     const bool is_file = script.path_or_id.ends_with(".raft") && !IsLink(script.path_or_id);
     return views::PackagedScript{is_file

@@ -28,7 +28,6 @@ Work& RecentWork::Add(std::unique_ptr<Work> work) {
         added = works_.emplace_back(std::move(work)).get();
     } else {
         work->SetOrigin(added->origin_id());
-        work->TakeEditsOf(*added);
         *added = std::move(*work);
     }
     MarkUsed(*added);
@@ -55,8 +54,6 @@ void RecentWork::Trim(const std::vector<Work*>& open) {
     std::vector<Work*> dropped;
     for (const auto& work : works_) {
         if (std::ranges::count(open, work.get()) > 0) continue;
-        // Memory is the only place that has such a draft.
-        if (work->has_draft() && !(store_ && work->is_storable())) continue;
         const bool is_from_scene = work->run().document().starts_from_cluster_copy();
         const bool has_content =
             is_from_scene ? work->effort() != Effort::kNone : work->is_storable();

@@ -12,7 +12,6 @@
 #include "app/session/scripts/json.h"
 #include "app/session/scripts/packed_text.h"
 #include "app/session/scripts/parse_values.h"
-#include "app/session/workspace/authoring.h"
 #include "app/session/workspace/open_script.h"
 #include "imgui.h"
 #include "raft/base/text.h"
@@ -57,7 +56,6 @@ Result<std::string> EmbeddedScriptLink(const std::string& source, const std::str
     const auto builtin = is_file ? std::nullopt : FindScenario(ScenarioIdOf(source));
     auto text = builtin ? Result<std::string>(std::string(*builtin)) : ReadScriptFile(source);
     if (!text.ok()) return text;
-    text = SplitOffPanels(text.value()).script;
     if (const auto script = LoadScriptText(source, text.value()); !script.ok())
         return Error{script.error()};
     if (text.value().size() <= kPackedTextMax) {
@@ -365,6 +363,10 @@ Result<Link> LinkToCurrentState(Run& run) {
     } else if (!run.script().saved_session && IsAddress(source)) {
         link.script_url = source;
         script = run.script();
+    } else if (const LoadedScript original = OriginalOf(run.script()); HasAuthoredLines(original)) {
+        // The recipient lacks the file, and a list of actions would lack its pages.
+        link.embedded_script = original.source_text;
+        if (auto loaded = ScriptOf(link); loaded.ok()) script = std::move(loaded.value());
     }
     if (const auto found = LinkFrom(run, std::move(link), script)) return *found;
     link = {.actions = LinkActionsFrom(ScriptTo(run.history(), run.history().cursor()), {})};
@@ -429,30 +431,7 @@ static void DeliverLink(Link link, LinkMedium medium, views::UiState& ui,
     ui.toast_text = copied_message.In(ui.language);
 }
 
-void ShareScriptLink(const std::string& script, std::size_t page, LinkMedium medium,
-                     views::UiState& ui) {
-    DeliverLink({.embedded_script = script, .page = page}, medium, ui,
-                _("Copied a link that contains the script, with its questions."));
-}
-
-// Returns whether a link to the current state would lose the script's questions: it names only
-// scripts that the recipient can load, and shows no page once the last one has been left.
-static bool LinkWouldLoseQuestions(const Run& run) {
-    const std::string& source = run.script().saved_session
-                                    ? run.script().saved_session->scenario_source
-                                    : run.script().path_or_id;
-    if (LoadBuiltin(source).ok() || IsAddress(source) || !HasQuestions(run)) return false;
-    return !source.starts_with(kStoryPrefix) || !run.lesson().narrator().active();
-}
-
 void ShareLink(Run& run, LinkMedium medium, views::UiState& ui) {
-    if (ui.page != views::Page::kExperiments && LinkWouldLoseQuestions(run)) {
-        const auto script = AuthoredScriptText(run, "", RecordsAnswers(run.script().kind));
-        const std::size_t page = StepCommands(run).empty() ? 0 : run.narration().page;
-        if (script.ok()) return ShareScriptLink(script.value(), page, medium, ui);
-        ui.toast_text = script.error().In(ui.language);
-        return;
-    }
     auto link_result = ui.page == views::Page::kExperiments
                            ? Result<Link>(Link{.experiment_arguments = ui.experiment_arguments})
                            : LinkToCurrentState(run);

@@ -1,7 +1,6 @@
 // From a link to a run, and from a run to a link.
 #pragma once
 
-#include <cstddef>
 #include <cstdint>
 #include <string>
 #include <string_view>
@@ -35,8 +34,5 @@ enum class LinkMedium : std::uint8_t { kClipboard, kQrCode };
 // Puts a link to the current state and display settings on the clipboard or in `UiState::qr_code`.
 // A confirmation or an error goes to `UiState::toast_text`.
 void ShareLink(Run& run, LinkMedium medium, views::UiState& ui);
-// Likewise for a link that contains `script` and opens it at `page`, or at the start if that is 0.
-void ShareScriptLink(const std::string& script, std::size_t page, LinkMedium medium,
-                     views::UiState& ui);
 
 }  // namespace app::session

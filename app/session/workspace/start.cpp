@@ -100,10 +100,4 @@ Result<Workspace> StartWorkspace(const StartOptions& options, const std::string&
     return started;
 }
 
-raft::LocalizedText StartWarning(const StartOptions& options, const Workspace& started) {
-    const Work& work = started.work();
-    if (!options.seed || work.file().path.empty() || !work.has_unsaved_edit()) return {};
-    return _("Your unsaved changes to this file were restored, so --seed was ignored.");
-}
-
 }  // namespace app::session

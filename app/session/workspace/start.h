@@ -29,8 +29,5 @@ struct StartOptions {
 // damaged autosave, it offers the valid prefix.
 [[nodiscard]] Result<Workspace> StartWorkspace(const StartOptions& options,
                                                const std::string& last_path);
-// Returns why `started`, a result of `StartWorkspace`, ignores the seed of `options`, if it does.
-[[nodiscard]] raft::LocalizedText StartWarning(const StartOptions& options,
-                                               const Workspace& started);
 
 }  // namespace app::session

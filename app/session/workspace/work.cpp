@@ -1,4 +1,4 @@
-// The edit history, the file and the versions of one piece of work.
+// The file and the versions of one piece of work.
 
 #include "app/session/workspace/work.h"
 
@@ -9,8 +9,6 @@
 #include "app/os/files.h"
 #include "app/session/runs/run_text.h"
 #include "app/session/scripts/link.h"
-#include "app/session/storage/export_paths.h"
-#include "app/session/storage/work_format.h"
 #include "app/session/workspace/open_script.h"
 #include "raft/base/text.h"
 #include "raft/sim/history/history_script.h"
@@ -21,19 +19,12 @@ namespace app::session {
 
 namespace {
 
-constexpr std::size_t kUndoableEditsMax = 100;
-
 WorkSummary SummaryOfWork(const Run& run) {
-    constexpr std::size_t kPageBytesMax = 60;
     constexpr std::size_t kActionsMax = 3;
     constexpr std::size_t kActionBytesMax = 40;
     const raft::course::Narration narration = run.narration();
-    if (narration.page > 0 && !run.has_actions()) {
-        const std::string text(run.script().is_edited_in_app ? narration.text.english() : "");
-        const std::string start(raft::TruncateUtf8(text, kPageBytesMax));
-        return {narration.page, narration.page_count, run.script().kind == RunKind::kLecture,
-                start == text ? start : start + "…"};
-    }
+    if (narration.page > 0 && !run.has_actions())
+        return {narration.page, narration.page_count, run.script().kind == RunKind::kLecture};
     const raft::sim::HistoryCursor end = EndOfRun(run.history());
     const auto actions = ActionsTo(run.history(), end);
     std::vector<std::string> lines;
@@ -98,42 +89,27 @@ WorkRecord::Kind RecordKindOf(const Run& run) {
     return IsOwnLecture(run.script()) && !run.has_actions() ? kOwnLecture : kRun;
 }
 
-Work::Work(std::unique_ptr<Run> run)
-    : id_(RandomId()), run_(std::move(run)), panels_(ParsePanels(run_->script().panel_lines)) {
+Work::Work(std::unique_ptr<Run> run) : id_(RandomId()), run_(std::move(run)) {
     // A side run has the script of its page, but must not be saved over that one's file.
-    if (run_->lesson().has_origin()) {
-        MarkSaved({});
-    } else if (run_->script().is_edited_in_app) {
-        file_ = run_->script().user_file;
-    } else {
-        MarkSaved(run_->script().user_file);
-    }
+    MarkSaved(run_->lesson().has_origin() ? UserFile() : run_->script().user_file);
 }
 
 Work::Work(std::unique_ptr<Run> run, const WorkRecord& stored)
     : id_(stored.id),
       run_(std::move(run)),
-      panels_(ParsePanels(stored.panel_lines)),
-      known_effort_({run_->content(), std::min(stored.effort, Effort::kOwnRun)}),
-      saved_panels_(ParsePanels(stored.saved_panel_lines)),
+      known_effort_({run_->content(), stored.effort}),
       is_kept_(true),
       version_(stored.version),
       base_version_(stored.version),
       version_content_(run_->content()),
       version_file_(stored.file),
-      version_panels_(panels_),
       loaded_answer_count_(run_->content().answer_count) {
     MarkSaved(stored.file);
     NoteSaveOf(stored);
-    SetDrafts(ParseDrafts(stored.drafts));
-    version_drafts_ = FormatDrafts(drafts_);
     if (stored.has_unsaved_changes) saved_content_.reset();
-    if (stored.effort == Effort::kUnsavedEdit) saved_text_hash_ = 0;
 }
 
 Effort Work::effort() const {
-    if (has_unsaved_edit()) return Effort::kUnsavedEdit;
-    if (has_draft() || has_unsaved_panels()) return Effort::kOwnRun;
     if (has_written_file() && !RecordsAnswers(run_->script().kind)) return Effort::kOwnRun;
     const Effort least = file_.path.empty() ? Effort::kNone : Effort::kFewClicks;
     if (known_effort_ && known_effort_->first == run_->content())
@@ -158,12 +134,9 @@ WorkRecord Work::Record() const {
             .attempt_id = run_->script().homework.session_id,
             .answer_count = run_->content().answer_count,
             .file = file_,
-            .has_unsaved_changes = has_unsaved_run(),
+            .has_unsaved_changes = has_unsaved_changes(),
             .has_written_file = has_written_file(),
-            .is_on_page = run_->lesson().narrator().active(),
-            .drafts = FormatDrafts(drafts_),
-            .panel_lines = FormatPanels(panels_),
-            .saved_panel_lines = FormatPanels(saved_panels_)};
+            .is_on_page = run_->lesson().narrator().active()};
 }
 
 void Work::MarkUsed(std::uint64_t now_ms) {
@@ -188,16 +161,10 @@ void Work::Close() {
     run_->lesson().Detach();
 }
 
-void Work::SetDrafts(views::StepDrafts drafts) {
-    drafts_ = std::move(drafts);
-    drafts_.OnScript(run_->lesson().paged_script());
-}
-
 bool Work::is_blank() const {
     const std::vector<raft::sim::Branch>& branches = run_->history().branches();
-    return run_->script().kind == RunKind::kSandbox && file_.path.empty() && !has_draft() &&
-           panels_.empty() && branches.size() == 1 && branches.front().actions.empty() &&
-           branches.front().bookmarks.empty();
+    return run_->script().kind == RunKind::kSandbox && file_.path.empty() && branches.size() == 1 &&
+           branches.front().actions.empty() && branches.front().bookmarks.empty();
 }
 
 // ---- Changing the run ----
@@ -209,74 +176,25 @@ std::unique_ptr<Run> Work::ExchangeRun(std::unique_ptr<Run> next) {
     is_kept_ = is_kept_ || is_storable();
     if (next->document().id() != run_->document().id())
         loaded_answer_count_ = next->content().answer_count;
-    drafts_.OnScript(next->lesson().paged_script());
     return std::exchange(run_, std::move(next));
 }
 
-void Work::Edit(std::unique_ptr<Run> next, raft::LocalizedText step) {
-    if (edits_.size() == kUndoableEditsMax) edits_.erase(edits_.begin());
-    edits_.push_back({ExchangeRun(std::move(next)), std::move(step)});
-    undone_edits_.clear();
-}
-
 void Work::Reload(std::unique_ptr<Run> next) {
-    if (next->content() == run_->content()) {
-        ExchangeRun(std::move(next));
-    } else {
-        Edit(std::move(next), _("The file was reloaded."));
-        edits_.back().is_reload = true;
-    }
+    ExchangeRun(std::move(next));
     MarkRead();
     is_reloaded_ = true;
 }
 
-void Work::TakeEditsOf(Work& older) {
-    edits_ = std::move(older.edits_);
-    if (older.run_->content() == run_->content()) {
-        undone_edits_ = std::move(older.undone_edits_);
-    } else if (!edits_.empty()) {
-        if (edits_.size() == kUndoableEditsMax) edits_.erase(edits_.begin());
-        edits_.push_back({.run = std::move(older.run_),
-                          .text = _("Another window changed this work."),
-                          .is_reload = true});
-    }
-}
-
 std::unique_ptr<Work> Work::StartOver(std::unique_ptr<Run> next) {
-    const bool had_unsaved_edit = has_unsaved_edit();
     std::unique_ptr<Run> old = ExchangeRun(std::move(next));
-    if (!had_unsaved_edit) MarkSaved(file_);
+    MarkSaved(file_);
     if (!old->has_actions() && !old->content().has_lesson_work()) return nullptr;
-    if (old->has_actions() && run_->content().text_hash != file_.script_hash)
+    if (old->has_actions() && run_->content().text_hash != file_.text_hash)
         NoteThatFileMayHaveMore();
     auto previous = std::make_unique<Work>(std::move(old));
-    previous->panels_ = panels_;
     previous->MarkSaved({});
     previous->Close();
     return previous;
-}
-
-raft::LocalizedText Work::edit_text(bool redo) const {
-    const std::vector<UndoStep>& steps = redo ? undone_edits_ : edits_;
-    // Answers are never taken back, and fit only the text for which they were given.
-    if (steps.empty() || run_->has_given_answers()) return {};
-    return steps.back().text;
-}
-
-void Work::UndoOrRedoEdit(bool redo) {
-    std::vector<UndoStep>& steps = redo ? undone_edits_ : edits_;
-    UndoStep step = std::move(steps.back());
-    steps.pop_back();
-    // The user may have meant an edit of their own, and not what was changed elsewhere.
-    if (step.is_reload && !redo) NoteThatFileMayHaveMore();
-    step.run = ExchangeRun(std::move(step.run));
-    // The edit may be on another page than the one on screen.
-    run_->document().SetNotice(
-        {.text = raft::FormatText(redo ? _("Redone: {step}") : _("Undone: {step}"),
-                                  {{"step", step.text}}),
-         .is_user_response = true});
-    (redo ? edits_ : undone_edits_).push_back(std::move(step));
-    run_->document().Pause();
 }
 
 std::unique_ptr<Run> Work::TakeReplacedExample() {
@@ -303,63 +221,24 @@ void Work::OnReturnFrom(const Run& above) {
 void Work::MarkSaved(UserFile file) {
     file_ = std::move(file);
     saved_content_ = run_->content();
-    saved_text_hash_ = saved_content_->text_hash;
     deferred_reload_.reset();
     is_reloaded_ = false;
     stored_revision_.reset();
-}
-
-void Work::MarkRead() {
-    MarkSaved(run_->script().user_file);
-    const std::vector<views::EditedPanel> read = ParsePanels(run_->script().panel_lines);
-    if (!has_unsaved_panels()) panels_ = read;
-    if (panels_ == read) saved_panels_ = read;
 }
 
 void Work::NoteSaveOf(const WorkRecord& stored) {
     if (stored.has_written_file) written_hash_ = stored.file.text_hash;
 }
 
-void Work::OnFileMoved(std::string path) {
-    file_.path = std::move(path);
-    stored_revision_.reset();
-}
-
-void Work::MarkEditsUnsaved() {
-    saved_content_.reset();
-    saved_text_hash_ = 0;
-}
-
-bool Work::has_unsaved_edit() const {
-    return saved_text_hash_ != run_->content().text_hash;
-}
-
-bool Work::has_unsaved_run() const {
+bool Work::has_unsaved_changes() const {
     return saved_content_ != run_->content() || run_->content().has_lesson_work();
 }
 
-bool Work::LacksPanelsOf(const std::string& file_text) const {
-    const std::string lines = SplitOffPanels(file_text).panel_lines;
-    return !lines.empty() && lines != FormatPanels(saved_panels_) && lines != FormatPanels(panels_);
-}
-
-std::string Work::SuggestedPath() const {
-    if (file_.path.empty()) return run_->document().SuggestedPath(".raft");
-#ifdef __EMSCRIPTEN__  // A browser has only a copy of the file, and saves by downloading another.
-    return FullPath(std::filesystem::path(file_.path).filename().string(), "");
-#else
-    return file_.path;
-#endif
-}
-
 Result<Done> Work::SaveAs(const std::string& path, const std::string& text) {
-    const std::string script = text.ends_with('\n') ? text : text + "\n";
-    const std::string whole_text = script + FormatPanels(panels_);
-    Result<Done> written = WriteFileAtomically(path, whole_text);
+    Result<Done> written = WriteFileAtomically(path, text);
     if (!written.ok()) return written;
-    written_hash_ = raft::Fnv1a(whole_text);
-    saved_panels_ = panels_;
-    MarkSaved({path, written_hash_, raft::Fnv1a(script)});
+    written_hash_ = raft::Fnv1a(text);
+    MarkSaved({path, written_hash_});
     return written;
 }
 
@@ -376,16 +255,11 @@ bool Work::is_storable() const {
 }
 
 bool Work::needs_autosave() const {
-    return (stored_revision_ != run_->revision() || has_typed_since_version()) && is_storable();
+    return stored_revision_ != run_->revision() && is_storable();
 }
 
 bool Work::has_changed_since_version() const {
-    return version_ == 0 || version_content_ != run_->content() || version_file_ != file_ ||
-           has_typed_since_version();
-}
-
-bool Work::has_typed_since_version() const {
-    return version_panels_ != panels_ || version_drafts_ != FormatDrafts(drafts_);
+    return version_ == 0 || version_content_ != run_->content() || version_file_ != file_;
 }
 
 bool Work::IsSupersededBy(const WorkRecord& stored) const {
@@ -394,7 +268,7 @@ bool Work::IsSupersededBy(const WorkRecord& stored) const {
 
 bool Work::depends_on_autosave() const {
     if (!is_open_ || !is_storable()) return false;
-    if (has_unsaved_edit() || has_draft() || has_unsaved_panels() || deferred_reload_) return true;
+    if (deferred_reload_) return true;
     if (RecordKindOf(*run_) == WorkRecord::Kind::kLesson) return false;
     std::error_code error;
     return std::filesystem::exists(file_.path, error) ? has_unsaved_changes()
@@ -412,17 +286,11 @@ void Work::ForgetAutosave() {
 
 WorkWrite Work::BeginAutosave() {
     const bool matches_file = !file_.path.empty() && !has_unsaved_changes();
-    const std::string drafts = FormatDrafts(drafts_);
     // Two windows that have read the same text from the file agree on its version.
-    if (has_changed_since_version()) {
-        const std::string rest = file_.path + drafts + FormatPanels(panels_);
-        version_ = matches_file ? file_.text_hash ^ raft::Fnv1a(rest) : RandomId();
-    }
-    if (drafts != version_drafts_) is_reloaded_ = false;
+    if (has_changed_since_version())
+        version_ = matches_file ? file_.text_hash ^ raft::Fnv1a(file_.path) : RandomId();
     version_content_ = run_->content();
     version_file_ = file_;
-    version_drafts_ = drafts;
-    version_panels_ = panels_;
     stored_revision_ = run_->revision();
     is_kept_ = true;
     const bool is_read_from_file = matches_file && is_reloaded_;

@@ -113,9 +113,7 @@ void Workspace::Show(Work& next, Placement placement) {
 bool Workspace::Push(std::unique_ptr<Run> next) {
     if (next == nullptr) return false;
     LeaveRun();
-    Work& pushed = recent_->Add(std::make_unique<Work>(std::move(next)));
-    if (pushed.run().lesson().has_origin()) pushed.InheritPanels(saved_work());
-    Show(pushed, Placement::kOnTop);
+    Show(recent_->Add(std::make_unique<Work>(std::move(next))), Placement::kOnTop);
     return true;
 }
 
@@ -123,7 +121,7 @@ void Workspace::Return() {
     if (origin() == nullptr) return;
     if (!run().jobs().done()) run().jobs().Cancel();
     LeaveRun();
-    // An edit that is being loaded must not reach the script below.
+    // A reload or a restart that is being loaded must not reach the script below.
     if (opening_ && opening_->destination.change != Destination::Change::kNone && IsScript(&work()))
         opening_.reset();
     Work& closed = work();
@@ -232,7 +230,6 @@ raft::LocalizedText Workspace::KeepWhatIfRun() {
     copy->document().Detach();
     (void)copy->lesson().Do(raft::sim::SwitchBranch{comparison_.Keep(copy->document())});
     Work& kept = recent_->Add(std::make_unique<Work>(std::move(copy)));
-    kept.InheritPanels(work());
     kept.MarkSaved({});
     MarkTopUsed();
     return _("The what-if run is kept in Recent work.");
@@ -242,7 +239,6 @@ void Workspace::KeepAsPrevious(std::unique_ptr<Run> copy) {
     if (copy == nullptr) return;
     copy->document().AssignNewId();
     Work& kept = recent_->Add(std::make_unique<Work>(std::move(copy)));
-    kept.panels() = script_work().panels();
     kept.MarkSaved({});
     kept.Close();
     previous_work_id_ = kept.id();

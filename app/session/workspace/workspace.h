@@ -20,20 +20,19 @@ namespace app::session {
 // Where a script goes in the stack of open runs.
 enum class Placement : std::uint8_t {
     kAlone,    // It replaces all open runs: a file, a link, or a lesson from the start page.
-    kInPlace,  // It replaces the script on screen: a restart, an edit or a new cluster.
+    kInPlace,  // It replaces the script on screen: a restart, a reload or a new cluster.
     kOnTop,    // The open runs stay: a search result, a scenario, or the run of a tool.
 };
 
 // What becomes of a run once it is loaded.
 struct Destination {
-    enum class Change : std::uint8_t { kNone, kEdit, kReload, kStartOver };  // See `Work`.
+    enum class Change : std::uint8_t { kNone, kReload, kStartOver };  // See `Work`.
 
     Placement placement = Placement::kAlone;
     // The work that it continues. If there is none, `change` applies to the script on screen, and
     // without a change the run is new work.
     std::optional<WorkRecord> work{};
     Change change = Change::kNone;
-    raft::LocalizedText edit_text{};  // For `kEdit`: the sentence that Undo shows.
     bool is_paused = false;
 };
 
@@ -95,7 +94,7 @@ class Workspace {
     // Carries out a user intent. One that changes `run()` waits until the jobs of that are done.
     //
     // Undo takes back the last action: in a task by replaying the task without it, and elsewhere
-    // with the document's `UndoStack`. If there is none, it takes back the last edit of `work()`.
+    // with the document's `UndoStack`.
     void Apply(const views::SessionIntent& intent);
     // What Undo and Redo would affect, as a sentence; empty if nothing.
     [[nodiscard]] raft::LocalizedText undo_text() const { return UndoOrRedoText(false); }
@@ -137,8 +136,6 @@ class Workspace {
     void OpenDropped(const std::vector<std::string>& paths);
     // Shows the newest version of recent work. If it is open, returns to it.
     void Reopen(WorkId id, Placement placement = Placement::kAlone);
-    // Replaces the script of `script_work()` by `script`, at `page`. `step` is a sentence for Undo.
-    void Edit(LoadedScript script, std::size_t page, raft::LocalizedText step);
     // The file to watch for `ReloadScript`, if one exists at this path.
     [[nodiscard]] std::string watched_path() const;
     // Call with the contents of that file when it may have changed. Loads them at the same page.
@@ -171,7 +168,7 @@ class Workspace {
     void KeepActions();
     // Autosaves all changes, including the run of an open what-if page, and waits for the writes.
     void Flush();
-    // Whether the user has acted, answered or edited in this window.
+    // Whether the user has acted or answered in this window.
     [[nodiscard]] bool HasWork() const;
     // Why autosave currently fails; empty: it works.
     [[nodiscard]] const raft::LocalizedText& save_error() const { return save_error_; }
@@ -213,10 +210,7 @@ class Workspace {
     // reopens its scenario or, if that is unknown, seeks to the start.
     void Restart();
     void Resize(std::uint32_t voter_count);  // See `views::ResizeCluster`.
-    void OpenSavedVersion();
 
-    // Whether the next Undo (or Redo, if `redo` is set) affects an edit, and not an action.
-    [[nodiscard]] bool StepsThroughEdits(bool redo) const;
     [[nodiscard]] raft::LocalizedText UndoOrRedoText(bool redo) const;
 
     // Its address is stable, because its thread refers to it.

@@ -22,12 +22,8 @@ static bool CanStepWithin(Run& run, bool redo) {
            run.lesson().RejectionReason(raft::sim::Undo{}).empty();
 }
 
-bool Workspace::StepsThroughEdits(bool redo) const {
-    return !work().edit_text(redo).empty() && !CanStepWithin(run(), redo);
-}
-
 raft::LocalizedText Workspace::UndoOrRedoText(bool redo) const {
-    if (!CanStepWithin(run(), redo)) return work().edit_text(redo);
+    if (!CanStepWithin(run(), redo)) return {};
     const UndoStack& steps = run().document().undo_stack();
     return redo ? steps.redo_text() : steps.undo_text();
 }
@@ -58,13 +54,6 @@ struct Workspace::IntentHandler {
         if (const auto* attempt = lesson.narrator().RewoundAttempt(run.history());
             is_redo && attempt != nullptr)
             return run.jobs().ReplayTask(attempt->commands);
-        if (command.Is<raft::sim::Undo, raft::sim::Redo>() &&
-            workspace.StepsThroughEdits(is_redo)) {
-            workspace.LeaveRun();
-            // Undo does not take back a what-if run, which would leave the screen with the edit.
-            if (document.TakeBranchAdded()) workspace.KeepAsPrevious(run.Copy());
-            return workspace.work().UndoOrRedoEdit(is_redo);
-        }
         lesson.FinishWayToSlide();
         if (lesson.narrator().IsRequestedAction(command, run.cluster())) return lesson.NextPage();
         if (auto error = lesson.RejectionReason(command); !error.empty())
@@ -108,9 +97,7 @@ struct Workspace::IntentHandler {
             document.TakeBranchAdded())
             workspace.KeepAsPrevious(run.Copy());
         const auto step = undo_or_redo ? workspace.UndoOrRedoText(is_redo) : raft::LocalizedText();
-        const Content content = run.content();
         run.jobs().Do(command, on_error);
-        if (!undo_or_redo && run.content() != content) workspace.work().ForgetUndoneEdits();
         // The picture does not show what happened to an action that lies ahead, or to a bookmark.
         if (!step.empty() && run.history().position() == position &&
             document.notice().text.empty()) {
@@ -209,7 +196,6 @@ struct Workspace::IntentHandler {
         (void)workspace.StartCluster(raft::sim::MakeCluster{}, /*seed=*/10);
     }
     void operator()(views::ResizeCluster resize) const { workspace.Resize(resize.voter_count); }
-    void operator()(views::OpenSavedVersion /*intent*/) const { workspace.OpenSavedVersion(); }
     void operator()(views::Return /*intent*/) const { workspace.Return(); }
     void operator()(const views::ReopenWork& request) const {
         workspace.Reopen(request.work_id,

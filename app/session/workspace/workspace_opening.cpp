@@ -9,7 +9,6 @@
 #include "app/os/files.h"
 #include "app/session/scripts/input_files.h"
 #include "app/session/scripts/link.h"
-#include "app/session/storage/work_format.h"
 #include "app/session/workspace/open_script.h"
 #include "app/session/workspace/workspace.h"
 #include "raft/base/text.h"
@@ -96,9 +95,6 @@ void Workspace::ShowLoaded(std::unique_ptr<Run> next, const Destination& to) {
         case kNone:
             target->ExchangeRun(std::move(next));
             break;
-        case kEdit:
-            target->Edit(std::move(next), to.edit_text);
-            break;
         case kReload:
             target->Reload(std::move(next));
             break;
@@ -140,36 +136,19 @@ static FileChange JudgeChange(const WorkRecord& work, const UserFile& file,
         if (other.id != work.id) return FileChange::kDeferred;
         is_own_text = true;
     }
-    const bool is_only_read =
-        !work.has_written_file && work.source != kStoryPrefix &&
-        (work.kind == WorkRecord::Kind::kOwnLecture || work.has_unsaved_panels());
+    const bool is_only_read = !work.has_written_file && work.kind == WorkRecord::Kind::kOwnLecture;
     return is_own_text || is_only_read ? FileChange::kReloaded : FileChange::kReplaced;
-}
-
-// Returns whether reloading `work` as `script` would discard what only this window has: an edit
-// that can be redone, or a rewording, which can be continued only while its step has the old text.
-static bool ReloadDiscardsEdits(Work& work, const raft::sim::Script& script) {
-    return !work.edit_text(/*redo=*/true).empty() || !work.drafts().CanContinueIn(script);
 }
 
 std::optional<WorkRecord> Workspace::WorkWithScript(const LoadedScript& script) const {
     const UserFile& file = script.user_file;
-    if (script.is_edited_in_app || (file.path.empty() && !IsOwnLecture(script)))
-        return std::nullopt;
+    if (file.path.empty() && !IsOwnLecture(script)) return std::nullopt;
     const std::uint64_t text_hash = TextHashOf(script);
     const std::vector<WorkRecord> all = ListWithMovedFile(*recent_, file);
-    // Unsaved edits come first, even if the saved version has been looked at since.
-    for (const WorkRecord& record : all) {
-        if (!file.path.empty() && HasText(record, file) && record.effort == Effort::kUnsavedEdit)
-            return record;
-    }
     const auto found = std::ranges::find_if(all, [&](const WorkRecord& record) {
         if (file.path.empty())
             return record.kind == WorkRecord::Kind::kOwnLecture && record.text_hash == text_hash;
         if (HasText(record, file)) return !record.has_unsaved_changes;
-        if (Work* const open = recent_->Find(record.id);
-            open != nullptr && ReloadDiscardsEdits(*open, script.script))
-            return false;
         return record.file.path == file.path &&
                JudgeChange(record, file, all) == FileChange::kReloaded;
     });
@@ -217,21 +196,10 @@ void Workspace::Open(OpenedScript opened, Placement placement, std::size_t page)
         return Load(std::move(script), {placement}, page);
     }
     Destination to{placement, WorkWithScript(script)};
-    const bool has_file = !script.user_file.path.empty() && !script.is_edited_in_app;
-    if (has_file && to.work && to.work->has_unsaved_changes) {
-        Reopen(to.work->id, placement);
-        FinishWork();
-        if (work().id() == to.work->id) {
-            run().document().SetNotice(
-                {.text = _("Your unsaved changes to this file were restored."),
-                 .is_user_response = true});
-            return work().OnFileMoved(script.user_file.path);
-        }
-        to.work.reset();  // Its autosave is damaged, which must not keep the file from opening.
-    }
+    const bool has_file = !script.user_file.path.empty();
     // Reopening a teacher's lesson resumes it.
     if (!FindScenario(script.path_or_id) && script.kind != RunKind::kExercise &&
-        script.homework.session_id == 0 && !script.is_edited_in_app) {
+        script.homework.session_id == 0) {
         if (auto attempt = RestoreAttempt(script)) to.work = std::move(attempt);
     }
     if (has_file && to.work) to.change = Destination::Change::kReload;
@@ -265,22 +233,6 @@ void Workspace::Reopen(WorkId id, Placement placement) {
     Load(std::move(*script), {placement, std::move(record)});
 }
 
-void Workspace::OpenSavedVersion() {
-    OpenedScript opened = OpenScript(script_work().file().path);
-    auto* const script = std::get_if<LoadedScript>(&opened);
-    if (script == nullptr || script->saved_session) return Open(std::move(opened));
-    Load(std::move(*script), {Placement::kInPlace});
-}
-
-void Workspace::Edit(LoadedScript script, std::size_t page, raft::LocalizedText step) {
-    NarrateLaterScripts();
-    Load(std::move(script),
-         {.placement = Placement::kInPlace,
-          .change = Destination::Change::kEdit,
-          .edit_text = std::move(step)},
-         page);
-}
-
 std::string Workspace::watched_path() const {
     if (const std::string& path = script_work().file().path; !path.empty()) return path;
     // A trace is watched too, although Save does not write to it.
@@ -290,13 +242,12 @@ std::string Workspace::watched_path() const {
 }
 
 // Returns the last page if `script` has neither a question nor a task.
-static std::size_t PageOfFirstQuestion(const raft::sim::Script& script) {
+static std::size_t PageOfFirstQuestion(raft::sim::Script script) {
     namespace sim = raft::sim;
     const auto first = std::ranges::find_if(
         script.lines, &sim::Command::Is<sim::Question, sim::Task>, &sim::Script::Line::command);
-    return LastPageWithin(script, first == script.lines.end()
-                                      ? SIZE_MAX
-                                      : static_cast<std::size_t>(first->line_number));
+    if (first != script.lines.end()) script.lines.erase(first + 1, script.lines.end());
+    return raft::course::Narrator(std::move(script)).CurrentNarration().page_count;
 }
 
 FileChange Workspace::ReloadScript(LoadedScript script) {
@@ -309,15 +260,13 @@ FileChange Workspace::ReloadScript(LoadedScript script) {
     WorkRecord record = current.Record();
     // An author who pages through a lesson only skips its questions.
     if (RecordsAnswers(current.run().script().kind)) {
-        record.has_unsaved_changes = current.has_unsaved_edit() ||
-                                     current.run().has_given_answers() ||
-                                     current.run().document().modified();
+        record.has_unsaved_changes =
+            current.run().has_given_answers() || current.run().document().modified();
     }
     const FileChange change = JudgeChange(record, script.user_file, recent_->List());
-    const bool has_changes =
-        change == FileChange::kDeferred || ReloadDiscardsEdits(current, script.script);
     const bool has_what_if = comparison_.runs() != nullptr && comparison_.runs()->has_unkept_run();
-    if (has_changes || has_what_if || (&work() != &current && run().has_actions())) {
+    if (change == FileChange::kDeferred || has_what_if ||
+        (&work() != &current && run().has_actions())) {
         current.deferred_reload() = std::move(script);
         return FileChange::kDeferred;
     }
@@ -331,7 +280,6 @@ FileChange Workspace::ReloadScript(LoadedScript script) {
         // It is now like any closed work whose file has changed.
         kept.MarkSaved(record.file);
         kept.NoteSaveOf(record);
-        if (!current.has_unsaved_panels()) kept.InheritPanels(current);
     }
     std::size_t page = current.run().narration().page;
     // The pages may have moved, and a student who is led past a question forfeits it.
@@ -366,14 +314,14 @@ void Workspace::Resize(std::uint32_t voter_count) {
 static bool HasFileOfScript(const Work& work, const LoadedScript& script) {
     const UserFile& file = work.file();
     if (file.path.empty()) return false;
-    if (script.user_file.path == file.path && script.user_file.script_hash == file.script_hash)
+    if (script.user_file.path == file.path && script.user_file.text_hash == file.text_hash)
         return true;
-    // Save may have respelled the script, or added its title and seed.
+    // Save may have respelled the script.
     const LoadedScript& open = work.run().script();
     const bool has_text = !open.source_text.empty() ||
                           (open.saved_session && !open.saved_session->original_link.empty());
     return has_text && !FindScenario(script.path_or_id) && !work.run().has_actions() &&
-           !work.has_unsaved_run();
+           !work.has_unsaved_changes();
 }
 
 void Workspace::Restart() {
@@ -406,11 +354,10 @@ void Workspace::Restart() {
         script.homework.lesson_text = raft::course::NormalizeLineEndings(script.source_text);
     // The user's own script keeps its identity, and its actions or answers become other work. A
     // file to which actions were saved stays with those.
-    if (script.is_edited_in_app || IsOwnLecture(script) || HasFileOfScript(current, script)) {
+    if (IsOwnLecture(script) || HasFileOfScript(current, script)) {
         to.change = Destination::Change::kStartOver;
     } else if (!old.script().saved_session) {
         script.user_file = {};
-        if (!script.source_text.empty()) script.panel_lines = FormatPanels(current.panels());
     }
     Load(std::move(script), std::move(to));
 }

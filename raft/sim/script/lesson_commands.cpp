@@ -197,7 +197,6 @@ constexpr CommandSpec kSpeakerNoteCommand{
 static Arguments AskArguments(Question& question) {
     return {Required(question.text, kLocalizedArg), OptionalFlag("all", question.is_multi_select),
             OptionalFlag("step", question.is_step),
-            OptionalFlag("unexplained", question.is_unexplained),
             Optional("about", question.subjects, kScreenPartListArg)};
 }
 
@@ -211,7 +210,6 @@ constexpr CommandSpec kAskCommand{
         _("With all, several choices may be right, and the student must select exactly those.\n"
           "With step, the student chooses what the script does next. That is not graded, and a\n"
           "wrong choice allows another try.\n"
-          "With unexplained, the next say is not the explanation of the answer.\n"
           "With about commit, the picture omits the commit marks, unless show names commit."),
     .forms = {Form<AskArguments>()},
 };

@@ -102,15 +102,13 @@ struct SpeakerNote {
     bool operator==(const SpeakerNote&) const = default;
 };
 
-// `ask "TEXT" [all] [step] [unexplained] [about PART ...]`: asks a question. Its `Choice` commands
-// follow.
+// `ask "TEXT" [all] [step] [about PART ...]`: asks a question. Its `Choice` commands follow.
 struct Question {
     LocalizedText text{};
     // Several choices may be right; the student must select exactly those.
     bool is_multi_select = false;
     // The student chooses the script's next step, with any number of tries and without a grade.
     bool is_step = false;
-    bool is_unexplained = false;         // The next text is not its answer.
     std::vector<ScreenPart> subjects{};  // As in `Say`.
 
     static constexpr CommandKind kKind = CommandKind::kLesson;

@@ -14,18 +14,12 @@
 #include "app/export/slide_files.h"
 #include "app/export/slides.h"
 #include "app/os/files.h"
-#include "app/session/runs/run_text.h"
-#include "app/session/runs/time_spec.h"
-#include "app/session/workspace/authoring.h"
+#include "app/session/scripts/one_language.h"
 #include "app/session/workspace/open_script.h"
 #include "raft/base/random.h"
-#include "raft/sim/events/describe.h"
-#include "raft/sim/script/history_commands.h"
 #include "raft/sim/script/server_names.h"
 #include "render/picture/annotations.h"
 #include "tests/app/helpers.h"
-#include "tests/raft/sim/command_generator.h"
-#include "tests/seeds.h"
 #include "tests/translation_checks.h"
 
 namespace app::lecture_editing_test {
@@ -38,13 +32,6 @@ exports::Deck DeckOf(std::string_view text, std::vector<session::NumberRange> st
     auto deck = exports::DrawDeck({{ScriptOf(text), std::move(steps)}}, {});
     REQUIRE_MESSAGE(deck.ok(), (deck.ok() ? std::string() : deck.error().english()));
     return std::move(deck.value());
-}
-
-// Returns the text of an empty lecture to which the run of `script` has been added.
-std::string AsLecture(const std::string& script) {
-    session::Workspace workspace = PlayedToEnd(script);
-    REQUIRE(session::AddToLecture(workspace, {session::NewLectures().size() - 1}).ok());
-    return workspace.run().script().source_text;
 }
 
 bool Has(const std::string& text, std::string_view part) {
@@ -124,108 +111,7 @@ class Lecture {
     std::vector<Example> examples_{};
 };
 
-// Returns the events up to the cursor, without the captions.
-Lines EventsSoFar(raft::sim::History& history) {
-    Lines lines;
-    for (const raft::sim::Event& event :
-         history.Events(history.branch(), history.branches().front().fork_event + 1,
-                        history.cluster().last_event())) {
-        if (!std::holds_alternative<raft::sim::SayEvent>(event.body))
-            lines.push_back(std::to_string(event.at) + " " + raft::sim::Describe(event).text);
-    }
-    return lines;
-}
-
 }  // namespace
-
-TEST_CASE("lecture editing: a random run keeps its events anywhere, and no other slide changes") {
-    using Kind = session::views::EditLecture::Kind;
-    for (const std::size_t index : {0U, 1U}) {
-        const Lines original =
-            SlidesOf(DeckOf(session::FindScenario("lecture-" + std::to_string(index + 1)).value()));
-        for (std::uint64_t seed = 1; seed <= SeedsFromEnvironment().value_or(3); ++seed) {
-            raft::sim::CommandGenerator drawn(2 * seed + index);
-            session::Workspace workspace(ScriptOf("pause-here\n"));
-            const auto type = [&](const std::string& line) {
-                workspace.Apply(session::views::RunCommandText{line});
-                workspace.FinishWork();
-            };
-            for (const std::string& line : drawn.SetUp()) type(line);
-            for (std::int64_t i = drawn.In(10, 30); i > 0; --i)
-                type(drawn.Next(workspace.run().history()));
-            workspace.run().history().Go(session::EndOfRun(workspace.run().history()));
-            const Lines events = EventsSoFar(workspace.run().history());
-
-            REQUIRE(session::AddToLecture(workspace, {index, "Mine"}).ok());
-            const std::size_t count = workspace.run().narration().page_count - original.size();
-            const auto place = static_cast<std::size_t>(drawn.In(1, std::ssize(original)));
-            REQUIRE(
-                session::EditLecture(workspace, {Kind::kMove, original.size() + 1, place}).ok());
-            const std::size_t first = workspace.run().narration().page;
-            CAPTURE(seed);
-            CAPTURE(first);
-            CHECK((first <= place && workspace.run().narration().slide.title.english() == "Mine"));
-            Lines slides = SlidesOf(DeckOf(workspace.run().script().source_text));
-            const auto begin = slides.begin() + static_cast<std::ptrdiff_t>(first - 1);
-            slides.erase(begin, begin + static_cast<std::ptrdiff_t>(count));
-            CHECK((slides == original));
-            workspace.run().GoToPage(first + count - 1);
-            CHECK(EventsSoFar(workspace.run().history()) == events);
-
-            REQUIRE(session::EditLecture(workspace, {Kind::kDelete, first}).ok());
-            CHECK(workspace.run().narration().page_count == original.size());
-            workspace.Apply(raft::sim::Command(raft::sim::Undo{}));
-            CHECK(workspace.run().narration().page == first + count - 1);
-        }
-    }
-}
-
-TEST_CASE("lecture editing: an example that inherits its seed keeps it, and an answer is deleted") {
-    const std::string first = "seed 7\ncluster 3\nslide \"A\"\nsay \"a\"\n";
-    const std::string second =
-        "cluster 5\nrun 400ms\nslide \"B\"\nask \"b\"\nchoice \"1\" right\n"
-        "choice \"2\" wrong\nslide \"C\"\nsay \"answer\"\nsay \"more\"\n";
-    const Lines slides = SlidesOf(DeckOf(first + second));
-    session::Workspace workspace(ScriptOf(first + second));
-    REQUIRE(session::EditLecture(workspace, {session::views::EditLecture::Kind::kMove, 2, 1}).ok());
-    CHECK((SlidesOf(DeckOf(workspace.run().script().source_text)) ==
-           Lines{slides[1], slides[2], slides[3], slides[0]}));
-    REQUIRE(session::EditStep(workspace, {session::views::EditStep::Kind::kDelete}).ok());
-    const std::string& text = workspace.run().script().source_text;
-    CHECK((!Has(text, "ask") && !Has(text, "answer") && Has(text, "more")));
-}
-
-TEST_CASE("lecture editing: dropping a slide changes no other, even one that shares its title") {
-    const std::string text =
-        "cluster 3\nslide \"A\"\nshow ring\nspeaker-note \"n\"\nnote S1 \"up\"\nsay \"a\"\n"
-        "crash S1\nsay \"b\"\nslide \"B\"\npoint \"p\"\nsay \"c\"\npoint \"q\"\nsay \"d\"\n"
-        "slide \"C\"\npoint \"r\"\ncluster 5\nslide \"D\"\nshow logs\nsay \"e\"\n";
-    // A slide's layout depends on its neighbors, so only its words and its cluster are compared.
-    const auto slides_of = [](const session::LoadedScript& script) {
-        Lines slides;
-        session::Run run(script);
-        for (std::size_t page = 1, count = run.GoToPage(1); page <= count; ++page) {
-            run.GoToPage(page);
-            const raft::course::Narration slide = run.narration();
-            slides.push_back(slide.slide.title.english() + slide.text.english());
-            for (const auto& point : slide.slide.bullet_points) slides.back() += point.english();
-            for (const auto* note : session::AnnotationsHere(run)) slides.back() += note->text;
-            slides.back() += run.cluster().servers()[0].up() ? " up" : " down";
-        }
-        return slides;
-    };
-    const Lines slides = slides_of(ScriptOf(text));
-    REQUIRE(slides.size() == 6);
-    for (std::size_t page = 1; page <= slides.size(); ++page) {
-        CAPTURE(page);
-        session::Workspace workspace(ScriptOf(text));
-        workspace.run().GoToPage(page);
-        REQUIRE(session::EditStep(workspace, {session::views::EditStep::Kind::kDelete}).ok());
-        Lines expected = slides;
-        expected.erase(expected.begin() + static_cast<std::ptrdiff_t>(page - 1));
-        CHECK(Joined(slides_of(workspace.run().script())) == Joined(expected));
-    }
-}
 
 TEST_CASE("lecture editing: deleting, moving or copying an example changes no other slide") {
     const bool full = std::getenv("RAFTARIUM_FULL") != nullptr;
@@ -381,41 +267,6 @@ TEST_CASE("lecture editing: a lesson's number stands for its id") {
     CHECK_FALSE(session::LoadScript("").ok());
 }
 
-TEST_CASE("lecture: an added run tells every action, and the steps of its summary") {
-    session::Workspace workspace = PlayedToEnd(
-        "cluster 5\ntimeout S1\nrun 100ms\ncrash S5\nrun 10ms\nrestart S5\nrun 50ms\nput x 1\n"
-        "run 100ms\nisolate S4\nrun 10ms\nheal\nrun 100ms\nput y 2\n");
-    const auto summary = SummaryAfterActions(workspace.run().history());
-    REQUIRE(session::AddToLecture(workspace, {.slide_title = "Mine"}).ok());
-    const std::string text = workspace.run().script().source_text;
-    CAPTURE(text);
-    for (const char* const action :
-         {"S1's election", "S5 crash", "S5 restart", "x=1", "S4 was", "healed", "y=2"})
-        CHECK(Has(text, action));
-    for (const auto& step : summary.steps) CHECK(Has(text, step.text.english()));
-}
-
-TEST_CASE("lecture: an added table of terms shows no commands") {
-    const exports::Deck with_commands = DeckOf(AsLecture("cluster 1\ngiven S1 log [1:noop]\n"));
-    CHECK(Has(exports::SvgOf(with_commands.slides.back().figure), ">no-op<"));
-    for (const std::string lines : {"hide commands\ngiven S1 log [1:noop]\n", "given S1 log [1]\n",
-                                    "given S1 log [1]\nsay \"A table.\"\n"}) {
-        CAPTURE(lines);
-        const exports::Deck deck = DeckOf(AsLecture("cluster 1\n" + lines));
-        CHECK_FALSE(Has(exports::SvgOf(deck.slides.back().figure), ">no-op<"));
-    }
-}
-
-TEST_CASE("lecture: an added run tells a commit before a later partition") {
-    const std::string text = AsLecture(
-        "cluster 5\ntimeout S1\nrun 100ms\nput x 1\nrun 100ms\npartition {S1 S2} {S3 S4 S5}\n"
-        "put x 2 to S1\nrun 20ms\ntimeout S3\nrun 50ms\nput x 3 to S3 as C2\nrun 50ms\nheal\n"
-        "run 200ms\n");
-    CAPTURE(text);
-    REQUIRE(Has(text, "\npartition "));
-    CHECK(text.find("committed x=1") < text.find("\npartition "));
-}
-
 TEST_CASE("lecture: a label is not beside a row between those that it marks") {
     const exports::Deck deck = DeckOf(
         "cluster 5\ntimeout S1\nrun 100ms\nput x 1\nrun 100ms\nslide \"A\"\nshow logs terms\n"
@@ -428,112 +279,18 @@ TEST_CASE("lecture: a label is not beside a row between those that it marks") {
     CHECK((y_of("marked") < y_of("S3") - 1 || y_of("marked") > (y_of("S4") + y_of("S5")) / 2));
 }
 
-TEST_CASE("lecture editing: an added question leaves its neighbors alone, and shows its answer") {
-    using Kind = session::views::EditStep::Kind;
-    const std::string text =
-        "cluster 5\ntimeout S1\nrun 50ms\nput x 1\nrun 200ms\nslide \"A\"\nsay \"a\"\n"
-        "say \"b\"\nsay \"unrelated\"\n";
-    session::Workspace workspace(ScriptOf(text));
-    const auto edit = [&](std::size_t page, Kind kind, const std::string& lines) {
-        session::views::EditStep step{kind};
-        const session::LoadedScript parsed = ScriptOf("cluster 3\n" + lines);
-        for (const auto& line : std::span(parsed.script.lines).subspan(1))
-            step.commands.push_back(line.command);
-        workspace.run().GoToPage(page);
-        REQUIRE(session::EditStep(workspace, step).ok());
-        workspace.FinishWork();
-        return DeckOf(workspace.run().script().source_text);
-    };
-    const exports::Deck deck =
-        edit(2, Kind::kAdd,
-             "ask \"Who?\"\nchoice \"The leader of the term\" right\nchoice \"Nobody\" wrong\n");
+TEST_CASE("lecture editing: a question that ends its example is repeated with its answer") {
+    const std::string start = "cluster 5\nrun 300ms\nslide \"A\"\nsay \"a\"\nsay \"b\"\n";
+    const std::string choices = "choice \"The leader\" right\nchoice \"Nobody\" wrong\n";
+    const std::string end = "say \"unrelated\"\n";
+    const exports::Deck deck = DeckOf(start + "ask \"Who?\"\n" + choices + "cluster 3\n" + end);
     REQUIRE(deck.slides.size() == 4);
     CHECK_FALSE(deck.slides[1].content.choices.at(0).is_marked);
     CHECK(deck.slides[2].content.choices.at(0).is_marked);
     CHECK(deck.slides[3].content.number == 3);
     CHECK(deck.slides[3].content.answered_choices.empty());
-    const Lines before = SlidesOf(DeckOf(text));
-    CHECK((SlidesOf(deck).front() == before.front() && SlidesOf(deck).back() == before.back()));
-    SUBCASE("without an explanation") {}
-    SUBCASE("with an explanation") {
-        const exports::Deck explained = edit(2, Kind::kAdd, "say \"because\"\n");
-        CHECK(explained.slides.at(2).content.answered_choices.at(0).is_marked);
-        CHECK((SlidesOf(explained).back() == before.back()));
-    }
-    CHECK((SlidesOf(edit(2, Kind::kDelete, "")) == Lines{before.front(), before.back()}));
-}
-
-TEST_CASE("lecture editing: new points do not replace the pictures of later slides") {
-    using Kind = session::views::EditStep::Kind;
-    const raft::LocalizedText text("Agenda");
-    for (const Kind kind : {Kind::kAdd, Kind::kReplace}) {
-        session::Workspace workspace(
-            ScriptOf("cluster 3\nslide \"Demo\"\nsay \"a\"\nrun 300ms\nsay \"b\"\nsay \"c\"\n"));
-        workspace.run().GoToPage(1);
-        REQUIRE(session::EditStep(workspace, {kind,
-                                              {raft::sim::SlideTitle{text},
-                                               raft::sim::SlidePoint{text}, raft::sim::Say{text}}})
-                    .ok());
-        workspace.FinishWork();
-        const exports::Deck deck = DeckOf(workspace.run().script().source_text);
-        const auto has_points = [](const auto& slide) {
-            return !slide.content.bullet_points.empty();
-        };
-        CHECK(std::ranges::count_if(deck.slides, has_points) == 1);
-        CHECK(deck.slides.back().content.title == "Demo");
-    }
-}
-
-TEST_CASE("lecture editing: a text slide can be added before, between and after examples") {
-    for (const std::size_t selected : {0U, 1U, 2U}) {
-        session::Workspace workspace(
-            ScriptOf("cluster 3\nslide \"A\"\nsay \"a\"\ncluster 5\nsay \"b\"\n"));
-        REQUIRE(session::EditLecture(workspace,
-                                     {session::views::EditLecture::Kind::kAddSlide, selected})
-                    .ok());
-        workspace.FinishWork();
-        const exports::Deck deck = DeckOf(workspace.run().script().source_text);
-        REQUIRE(deck.slides.size() == 3);
-        for (std::size_t i = 0; i < 3; ++i)
-            CHECK(deck.slides[i].content.bullet_points.empty() == (i != selected));
-    }
-}
-
-TEST_CASE("lecture editing: a slide between two that share points changes neither") {
-    using raft::sim::Say;
-    using raft::sim::SlidePoint;
-    using raft::sim::SlideTitle;
-    const raft::LocalizedText added("Added");
-    const auto check = [](const auto& add_slide) {
-        for (const char* const between :
-             {"", "point \"q\"\n", "cluster 5\n", "cluster 5\npoint \"q\"\n",
-              "point \"q\"\ncluster 5\n", "slide \"B\"\npoint \"q\"\ncluster 5\n"}) {
-            const std::string text =
-                std::string("cluster 3\nslide \"A\"\npoint \"p\"\nsay \"a\"\n") + between +
-                "say \"b\"\n";
-            CAPTURE(text);
-            session::Workspace workspace(ScriptOf(text));
-            workspace.run().GoToPage(1);
-            REQUIRE(add_slide(workspace).ok());
-            workspace.FinishWork();
-            Lines slides = SlidesOf(DeckOf(workspace.run().script().source_text));
-            REQUIRE(slides.size() == 3);
-            slides.erase(slides.begin() +
-                         static_cast<std::ptrdiff_t>(workspace.run().narration().page - 1));
-            CHECK(Joined(slides) == Joined(SlidesOf(DeckOf(text))));
-        }
-    };
-    check([](session::Workspace& workspace) {
-        return session::EditLecture(workspace, {session::views::EditLecture::Kind::kAddSlide, 1});
-    });
-    using Commands = std::vector<raft::sim::Command>;
-    for (const Commands& page :
-         {Commands{SlideTitle{added}, SlidePoint{added}, Say{added}},
-          Commands{SlideTitle{added}, Say{added}}, Commands{SlidePoint{added}, Say{added}}}) {
-        check([&](session::Workspace& workspace) {
-            return session::EditStep(workspace, {session::views::EditStep::Kind::kAdd, page});
-        });
-    }
+    const exports::Deck explained = DeckOf(start + "ask \"Who?\"\n" + choices + end);
+    CHECK(explained.slides.at(2).content.answered_choices.at(0).is_marked);
 }
 
 }  // namespace app::lecture_editing_test

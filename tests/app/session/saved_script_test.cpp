@@ -6,8 +6,8 @@
 
 #include "app/session/runs/export_script.h"
 #include "app/session/runs/run_text.h"
-#include "app/session/workspace/authoring.h"
 #include "app/session/workspace/open_script.h"
+#include "app/session/workspace/saving.h"
 #include "raft/sim/events/describe.h"
 #include "raft/sim/script/command_table.h"
 #include "tests/app/session_fixtures.h"
@@ -107,17 +107,11 @@ TEST_CASE("saved script: with questions, it also has every branch and its seed")
     const std::string script =
         "cluster 3\nask \"Who?\"\nchoice \"S1\" right\nchoice \"S2\" wrong\n";
     session::Workspace workspace = PlayedToEnd(script);
-    const auto text = [&] {
-        return session::AuthoredScriptText(workspace.run(), "", false, session::KeptBranches::kAll)
-            .value();
-    };
-    CHECK(StateOf(PlayedToEnd(Lecture("lecture-1") + text() + "run 1s\n").run().cluster()) ==
-          StateOf(PlayedToEnd(script + "run 1s\n").run().cluster()));
     Type(workspace, {"run 400ms", "crash S1", "run 100ms", "goto 300ms", "crash S2", "run 50ms"});
     REQUIRE(workspace.run().history().branches().size() == 2);
-    CHECK(text().find("choice \"S1\" right") != std::string::npos);
-    CHECK(EndsOf(PlayedToEnd(Lecture("lecture-1") + text()).run().history()) ==
-          EndsOf(workspace.run().history()));
+    CHECK(
+        EndsOf(PlayedToEnd(Lecture("lecture-1") + ScriptToSave(workspace.run())).run().history()) ==
+        EndsOf(workspace.run().history()));
 }
 
 TEST_CASE("saved script: it opens complete, and Step plays one round after the other") {
@@ -167,8 +161,7 @@ TEST_CASE("saved script: a bookmark keeps its title and its caption, also in an 
     const std::string bookmark = "bookmark \"a\" title \"T\" caption \"C\"\n";
     const auto check = [&](const session::Run& run) {
         for (const std::string& text : {run.document().TextToSave(), session::SessionText(run),
-                                        session::ReplayScriptText(run.document(), "title"),
-                                        session::AuthoredScriptText(run, "", false).value()})
+                                        session::ReplayScriptText(run.document(), "title")})
             CHECK_MESSAGE(text.find("\n" + bookmark) != std::string::npos, text);
     };
     const std::string script = "cluster 3\nrun 100ms\n" + bookmark + "run 100ms\n";

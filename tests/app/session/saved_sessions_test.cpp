@@ -9,7 +9,6 @@
 
 #include "app/os/files.h"
 #include "app/session/runs/run_text.h"
-#include "app/session/workspace/authoring.h"
 #include "app/session/workspace/start.h"
 #include "raft/base/random.h"
 #include "tests/app/session_fixtures.h"
@@ -24,11 +23,15 @@ using raft::sim::kMillisecond;
 
 }  // namespace
 
-TEST_CASE("saved sessions: the latest 100 runs are kept, and evict no edit") {
+TEST_CASE("saved sessions: the latest 100 runs are kept, and evict no answer") {
     const TempDir folder;
     session::Workspace workspace = SessionWithHistory();
     workspace.recent().UseStore(folder.last());
-    REQUIRE(EditLecture(workspace, {views::EditLecture::Kind::kNew}).ok());
+    workspace.Narrate();
+    workspace.Open(
+        ScriptOf("# title: My lesson\n# lesson: own\nask \"Who?\"\nchoice \"A\" right\nchoice "
+                 "\"B\" wrong\n"));
+    workspace.Apply(views::GiveAnswer{0});
     for (std::size_t i = 0; i < 103; ++i) {
         workspace.Apply(views::NewSandbox{});
         workspace.Apply(views::RunCommandText{"put run " + std::to_string(i) + "th"});
@@ -43,7 +46,7 @@ TEST_CASE("saved sessions: the latest 100 runs are kept, and evict no edit") {
     REQUIRE(texts.size() == 20 + 100 + 1);
     CHECK(texts[20].find("put run 102th") != std::string::npos);
     CHECK(texts[119].find("put run 3th") != std::string::npos);
-    CHECK(texts[120].find("My lecture") != std::string::npos);
+    CHECK(texts[120].find("My lesson") != std::string::npos);
 
     auto fresh = session::StartWorkspace({.new_session = true}, folder.last());
     REQUIRE(fresh.ok());

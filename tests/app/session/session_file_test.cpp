@@ -23,6 +23,7 @@
 #include "app/session/storage/export_paths.h"
 #include "app/session/workspace/open_script.h"
 #include "app/session/workspace/run_links.h"
+#include "app/session/workspace/saving.h"
 #include "app/session/workspace/start.h"
 #include "raft/sim/events/translator.h"
 #include "tests/app/session_fixtures.h"
@@ -261,9 +262,9 @@ TEST_CASE("session file: the name proposed for a figure is free in every format"
 TEST_CASE("session file: saved as a script, a run is there again, and begins at its beginning") {
     const TempDir folder;
     session::Workspace workspace = SessionWithHistory();
-    CHECK(workspace.work().SuggestedPath().ends_with("-1.raft"));
+    CHECK(ProposedSavePath(workspace.work()).ends_with("-1.raft"));
     SaveRun(workspace, folder.At("mine.raft"));
-    CHECK(workspace.work().SuggestedPath() == folder.At("mine.raft"));
+    CHECK(ProposedSavePath(workspace.work()) == folder.At("mine.raft"));
     session::Workspace again(ScriptOf(folder.Read("mine.raft")));
     CHECK_FALSE(again.run().document().was_resumed());
     CHECK(again.run().history().now() == 0);

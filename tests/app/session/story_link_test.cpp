@@ -106,15 +106,39 @@ TEST_CASE("story link: without a window, a link to a moment is the way there") {
           StateOf(PlayedToEnd("cluster 3\nrun 400ms\ncrash S2\nrun 5ms\n").run().cluster()));
 }
 
+TEST_CASE("story link: a link to the user's own file has its text, its page and the actions") {
+    const std::string steps =
+        "cluster 3\n# Why.\nsay \"One.\"\nrun 1s\nsay \"Two.\"\nrun 1s\nask \"Who?\"\n"
+        "choice \"A\" right\nchoice \"B\" wrong\n";
+    for (const std::string header : {"", "# lesson: own\n", "slide \"T\"\n"}) {
+        for (const bool acts : {false, true}) {
+            INFO(header, acts);
+            session::Workspace workspace(ScriptOf(header + steps));
+            workspace.Narrate();
+            workspace.run().GoToPage(2);
+            if (acts) workspace.Apply(views::RunCommandText{"crash S2"});
+            const session::Link link = session::LinkToCurrentState(workspace.run()).value();
+            CHECK(link.embedded_script == header + steps);
+            CHECK(link.page == 2);
+            const auto linked = session::WorkspaceAt(link, session::ScriptOf(link).value());
+            CHECK(linked.value().run().cluster().servers()[1].up() != acts);
+        }
+    }
+}
+
 TEST_CASE("story link: a link that is too long for a QR code gives an error") {
     views::UiState ui;
     ui.link_base_url = "https://example.org/";
-    std::string script = "cluster 3\n";
-    session::ShareScriptLink(script, 0, session::LinkMedium::kQrCode, ui);
+    std::string script = "cluster 3\nsay \"Look.\"\n";
+    const auto show_qr_code = [&] {
+        session::Run run(ScriptOf(script));
+        session::ShareLink(run, session::LinkMedium::kQrCode, ui);
+    };
+    show_qr_code();
     CHECK(ui.IsOpen(views::Dialog::kQrCode));
     ui.CloseTop();
     while (script.size() < 7000) script += "# " + std::to_string(raft::Fnv1a(script)) + "\n";
-    session::ShareScriptLink(script, 0, session::LinkMedium::kQrCode, ui);
+    show_qr_code();
     CHECK_FALSE(ui.IsOpen(views::Dialog::kQrCode));
     CHECK(ui.toast_text.find("too many for a QR code") != std::string::npos);
 }

@@ -1,6 +1,5 @@
-// Two windows edit, draft, add panels, save, open, return, reload and are killed at random. After
-// each step, every file, every recent item and the screen are compared with a model that knows only
-// lists of words.
+// Two windows act, save, open, return, reload and are killed at random. After each step, every
+// file, every recent item and the screen are compared with a model that knows only sets of words.
 #include <doctest/doctest.h>
 
 #include <array>
@@ -12,8 +11,8 @@
 #include <vector>
 
 #include "app/session/runs/run_text.h"
-#include "app/session/workspace/authoring.h"
 #include "app/session/workspace/open_script.h"
+#include "app/session/workspace/saving.h"
 #include "app/session/workspace/start.h"
 #include "raft/base/random.h"
 #include "tests/app/session_fixtures.h"
@@ -25,46 +24,28 @@ namespace {
 
 using session::WorkId;
 
-// Each edit adds a word such as "w107w": the title of a slide, or the value of a write.
-using Words = std::string;
+// Each action writes a word such as "w107w".
+using Words = std::set<std::string>;
 
 Words WordsIn(const std::string& text) {
     Words words;
     for (std::size_t at = 0; (at = text.find("w1", at)) != std::string::npos; at += 2) {
-        if (text.compare(at + 4, 1, "w") == 0) words += text.substr(at, 5);
+        if (text.compare(at + 4, 1, "w") == 0) words.insert(text.substr(at, 5));
     }
     return words;
 }
 
 Words WordsOf(const session::Run& run) {
-    return WordsIn(IsOwnLecture(run.script()) ? run.script().source_text : SessionText(run));
+    return WordsIn(SessionText(run));
 }
-
-Words PanelsOf(session::Work& work) {
-    Words words;
-    for (const views::EditedPanel& edited : work.panels()) words += edited.panel.caption;
-    return words;
-}
-
-struct FileText {
-    Words words{};
-    Words panels{};
-
-    bool operator==(const FileText&) const = default;
-};
 
 struct Item {
-    bool is_lecture = false;
     Words words{};
     std::string file{};
-    FileText file_text{};  // As it has last read or written it.
-    int change = 0;        // Tells apart two changes that lead to the same words.
-    std::vector<std::vector<raft::sim::Command>> drafts{};  // The steps that they reword.
-    Words panels{};
-    Words saved_panels{};
+    Words file_words{};  // As it has last read or written them.
+    int change = 0;      // Tells apart two changes that lead to the same words.
 
-    [[nodiscard]] bool is_saved() const { return !file.empty() && words == file_text.words; }
-    [[nodiscard]] bool matches_file() const { return is_saved() && panels == saved_panels; }
+    [[nodiscard]] bool is_saved() const { return !file.empty() && words == file_words; }
     bool operator==(const Item&) const = default;
 };
 
@@ -72,7 +53,6 @@ struct Window {
     std::optional<session::Workspace> workspace{};
     WorkId id = 0;  // On screen; 0 for none of the model's items.
     Item item{};
-    std::vector<Words> undo{};  // Only what was edited since it was shown or reloaded.
 };
 
 class Model {
@@ -83,17 +63,16 @@ class Model {
 
     void Step() {
         Window& window = windows_[random_.Below(2)];
-        const std::uint64_t choice = random_.Below(window.id == 0 ? 3 : 22);
+        const std::uint64_t choice = random_.Below(window.id == 0 ? 3 : 17);
         INFO("window ", &window - windows_.data(), ", choice ", choice);
         // A window that is about to be killed has no chance to notice anything.
         if (choice != 7) NoticesOtherWindow(window);
-        if (choice == 13 || choice == 14) DiscardDrafts(window);
         if (choice == 0 || items_.empty()) {
             Create(window);
         } else if (choice < 3) {
             Reopen(window);
         } else if (choice < 7) {
-            Edit(window);
+            Act(window);
         } else if (choice == 7) {
             Start(window);
         } else if (choice == 8) {
@@ -101,18 +80,14 @@ class Model {
             Start(window);
         } else if (choice == 9) {
             window.workspace->Apply(views::Return{});
-        } else if (choice >= 19) {
-            AddPanel(window);
-        } else if (window.item.is_lecture) {
-            if (choice == 10) Undo(window);
-            if (choice == 11 || choice == 12) Save(window);
-            if (choice == 13) OpenFile(window);
-            if (choice == 14) PollFile(window);
-            if (choice == 15 && !window.workspace->work().deferred_reload())
-                window.workspace->Apply(views::Restart{});
-            if (choice == 16) ChangeFileElsewhere(window.item.file);
-            if (choice >= 17) Draft(window);
-            if (choice == 18) Undo(window);
+        } else if (choice < 13) {
+            Save(window);
+        } else if (choice == 13) {
+            OpenFile(window);
+        } else if (choice == 14) {
+            ChangeFileElsewhere(window.item.file);
+        } else {
+            PollFile(window);
         }
         window.workspace->FinishWork();
         window.workspace->Flush();
@@ -138,50 +113,22 @@ class Model {
     void Shows(Window& window, WorkId id) {
         window.id = id;
         window.item = items_.at(id);
-        window.undo.clear();
     }
 
     // A version on screen that no file has becomes an item of its own once it has been replaced.
     void NoticesOtherWindow(Window& window) {
         if (window.id == 0 || items_.at(window.id) == window.item) return;
-        if (window.item.matches_file() && window.item.drafts.empty() &&
-            !window.workspace->work().deferred_reload())
-            return;
+        if (window.item.is_saved() && !window.workspace->work().deferred_reload()) return;
         window.workspace->Flush();
         REQUIRE_FALSE(window.workspace->recent().TakeConflict().empty());
         window.id = window.workspace->work().id();
         REQUIRE(items_.emplace(window.id, window.item).second);
         ids_.push_back(window.id);
     }
-    // Begins to reword the slide on screen.
-    void Draft(Window& window) {
-        const auto step = StepCommands(window.workspace->run());
-        window.workspace->work().drafts().rewordings.push_back(
-            {.old_commands = {raft::sim::Say{}}, .script_commands = step});
-        Item item = window.item;
-        item.drafts.push_back(step);
-        Changes(window, item);
-    }
-    void AddPanel(Window& window) {
-        const Words word = "w" + std::to_string(++word_count_) + "w";
-        window.workspace->work().panels().push_back({.panel = {.caption = word}});
-        Item item = window.item;
-        item.panels += word;
-        Changes(window, item);
-    }
-    void DiscardDrafts(Window& window) {
-        if (window.item.drafts.empty()) return;
-        window.workspace->Apply(views::ReopenWork{window.id});
-        window.workspace->FinishWork();
-        window.workspace->work().drafts() = {};
-        Item item = window.item;
-        item.drafts.clear();
-        Changes(window, item);
-    }
 
     // A change to what another window has changed since makes a copy, and says so.
     void Changes(Window& window, Item item) {
-        item.change = item.matches_file() ? 0 : ++counter_;
+        item.change = item.is_saved() ? 0 : ++counter_;
         const Item& stored = items_.at(window.id);
         const bool conflicts = stored != window.item && stored != item && item != window.item;
         window.workspace->FinishWork();
@@ -192,13 +139,10 @@ class Model {
     }
 
     void Create(Window& window) {
-        const bool is_lecture = random_.Below(3) > 0;
-        if (is_lecture) {
-            REQUIRE(EditLecture(*window.workspace, {views::EditLecture::Kind::kNew}).ok());
-        } else {
-            window.workspace->Apply(ScriptOf("cluster 3").script.lines[0].command);
-        }
-        REQUIRE(items_.emplace(window.workspace->work().id(), Item{is_lecture}).second);
+        window.workspace->Apply(ScriptOf("cluster 3").script.lines[0].command);
+        const std::string word = NewWord();
+        AddWord(window, word);
+        REQUIRE(items_.emplace(window.workspace->work().id(), Item{{word}}).second);
         Shows(window, window.workspace->work().id());
     }
     void Reopen(Window& window) {
@@ -206,69 +150,47 @@ class Model {
         window.workspace->Apply(views::ReopenWork{id});
         Shows(window, id);
     }
-    // A lecture gets a script that was looked up on top of it.
-    static void AddWord(Window& window, const Words& word) {
-        session::Workspace& workspace = *window.workspace;
-        if (!window.item.is_lecture) return workspace.Apply(views::RunCommandText{"put k " + word});
-        workspace.Open(ScriptOf("cluster 1\nsay \"Look.\"\n"), session::Placement::kOnTop);
-        workspace.FinishWork();
-        REQUIRE(AddToLecture(workspace, {.slide_title = word, .work_id = window.id}).ok());
+    std::string NewWord() { return "w" + std::to_string(++word_count_) + "w"; }
+    static void AddWord(Window& window, const std::string& word) {
+        window.workspace->Apply(views::RunCommandText{"put k " + word});
     }
-    void Edit(Window& window) {
-        // Adding to a lecture takes its newest version.
-        if (window.item.is_lecture && items_.at(window.id) != window.item) Shows(window, window.id);
-        if (FollowsFile(window)) {
-            DiscardDrafts(window);  // They might defer the reload.
-            Reloads(window);
-        }
-        const Words word = "w" + std::to_string(++word_count_) + "w";
+    void Act(Window& window) {
+        const std::string word = NewWord();
         AddWord(window, word);
         Item item = window.item;
-        window.undo.push_back(std::exchange(item.words, item.words + word));
-        Changes(window, item);
-    }
-    void Undo(Window& window) {
-        if (window.undo.empty()) return;
-        Item item = window.item;
-        item.words = window.undo.back();
-        window.undo.pop_back();
-        window.workspace->Apply(views::RunCommandText{"undo"});
+        item.words.insert(word);
         Changes(window, item);
     }
     // The user answers No if Save asks.
     void Save(Window& window) {
         session::Work& work = window.workspace->work();
         Item item = window.item;
-        const std::string text = AuthoredScriptText(work.run(), "", false).value();
+        const std::string text = ScriptToSave(work.run());
         if (item.file.empty() || random_.Below(6) == 0) {
             item.file = std::to_string(++counter_) + ".raft";
         } else {
-            REQUIRE(work.SuggestedPath() == folder_.At(item.file));
-            const bool asks = !WhyAskBeforeSaving(work, work.SuggestedPath(), text).empty();
-            const FileText& file = files_.at(item.file);
-            REQUIRE(asks == (file != item.file_text || file.panels != item.saved_panels));
+            REQUIRE(ProposedSavePath(work) == folder_.At(item.file));
+            const bool asks = !WhyAskBeforeSaving(work, folder_.At(item.file), text).empty();
+            REQUIRE(asks == (files_.at(item.file) != item.file_words));
             if (asks) return;
         }
         REQUIRE(work.SaveAs(folder_.At(item.file), text).ok());
-        saved_texts_[item.file] = files_[item.file] = item.file_text = {item.words, item.panels};
-        item.saved_panels = item.panels;
+        saved_texts_[item.file] = files_[item.file] = item.file_words = item.words;
         ever_saved_words_.insert(item.words);
         Changes(window, item);
     }
     void ChangeFileElsewhere(const std::string& file) {
         if (file.empty()) return;
-        const Words word = "w" + std::to_string(++word_count_) + "w";
-        std::string text = folder_.Read(file);
-        text.insert(std::min(text.find("# edited-panel"), text.size()), "say \"" + word + "\"\n");
-        folder_.Write(file, text);
-        files_.at(file).words += word;
+        const std::string word = NewWord();
+        folder_.Write(file, folder_.Read(file) + "put k " + word + "\n");
+        files_.at(file).insert(word);
     }
-    // Opening a file shows its work, also with unsaved edits.
+    // Opening a file shows its work, unless that has unsaved actions.
     void OpenFile(Window& window) {
         const Item& stored = items_.at(window.id);
         const auto has_file = [&](const auto& other) { return other.second.file == stored.file; };
-        if (stored.file.empty() || std::ranges::count_if(items_, has_file) > 1 ||
-            files_.at(stored.file) != stored.file_text)
+        if (!stored.is_saved() || std::ranges::count_if(items_, has_file) > 1 ||
+            files_.at(stored.file) != stored.file_words)
             return;
         window.workspace->Apply(views::OpenScenario{folder_.At(stored.file)});
         Shows(window, window.id);
@@ -277,45 +199,38 @@ class Model {
         Item& item = window.item;
         if (!item.is_saved()) return;
         const auto script = session::LoadScript(window.workspace->watched_path());
-        const bool can_redo = !window.workspace->work().edit_text(/*redo=*/true).empty();
         const session::FileChange change = window.workspace->ReloadScript(script.value());
         const bool is_reloaded =
             change == session::FileChange::kReloaded || change == session::FileChange::kReplaced;
-        REQUIRE(is_reloaded == (FollowsFile(window) && !can_redo));
+        REQUIRE(is_reloaded == FollowsFile(window));
         if (is_reloaded) Reloads(window);
     }
-    // A saved lecture follows its file, unless another item has been saved over that.
+    // A saved run follows its file, unless another item has been saved over that.
     [[nodiscard]] bool FollowsFile(const Window& window) const {
         const Item& item = window.item;
-        return item.is_saved() && files_.at(item.file) != item.file_text &&
+        return item.is_saved() && files_.at(item.file) != item.file_words &&
                std::ranges::none_of(items_, [&](const auto& other) {
                    return other.first != window.id && other.second.file == item.file &&
-                          other.second.file_text == files_.at(item.file);
+                          other.second.file_words == files_.at(item.file);
                });
     }
     void Reloads(Window& window) {
         Item& item = window.item;
         const bool is_newest = items_.at(window.id) == item;
         // What Save has written must stay, since the file may now be an older copy.
-        if (is_newest && saved_texts_[item.file] == item.file_text)
+        if (is_newest && saved_texts_[item.file] == item.file_words)
             required_copies_.insert(item.words);
         replaced_words_[folder_.At(item.file)].insert(item.words);
-        window.undo.clear();
-        item.file_text = files_.at(item.file);
-        item.words = item.file_text.words;
-        if (item.panels == item.saved_panels) item.panels = item.file_text.panels;
-        if (item.panels == item.file_text.panels) item.saved_panels = item.panels;
-        item.change = item.matches_file() ? 0 : ++counter_;
+        item.file_words = files_.at(item.file);
+        item.words = item.file_words;
+        item.change = item.is_saved() ? 0 : ++counter_;
         if (is_newest) items_[window.id] = item;
     }
 
     void Check(const Window& window) {
         REQUIRE(window.workspace->work().id() == window.id);
         REQUIRE(WordsOf(window.workspace->run()) == window.item.words);
-        REQUIRE(window.workspace->work().drafts().rewordings.size() == window.item.drafts.size());
-        REQUIRE(PanelsOf(window.workspace->work()) == window.item.panels);
-        for (const auto& [name, text] : files_)
-            REQUIRE(WordsIn(folder_.Read(name)) == text.words + text.panels);
+        for (const auto& [name, words] : files_) REQUIRE(WordsIn(folder_.Read(name)) == words);
         std::size_t count = 0;
         std::set<Words> missing_copies = required_copies_;
         for (const session::WorkRecord& record : window.workspace->recent().List()) {
@@ -333,9 +248,7 @@ class Model {
             REQUIRE(std::filesystem::path(record.file.path).filename().string() == item.file);
             const session::Workspace third = WindowWith(record.id);
             REQUIRE(WordsOf(third.run()) == item.words);
-            REQUIRE(PanelsOf(third.work()) == item.panels);
-            REQUIRE(third.work().drafts().rewordings.size() == item.drafts.size());
-            REQUIRE(third.work().has_unsaved_edit() == (item.is_lecture && !item.is_saved()));
+            REQUIRE(third.work().has_unsaved_changes() != item.is_saved());
         }
         REQUIRE(count == items_.size());
         REQUIRE(missing_copies.empty());
@@ -346,8 +259,8 @@ class Model {
     std::array<Window, 2> windows_{};
     std::map<WorkId, Item> items_{};
     std::vector<WorkId> ids_{};  // In the order of creation, since their values are random.
-    std::map<std::string, FileText> files_{};
-    std::map<std::string, FileText> saved_texts_{};  // What Save has last written to each file.
+    std::map<std::string, Words> files_{};
+    std::map<std::string, Words> saved_texts_{};  // What Save has last written to each file.
     std::map<std::string, std::set<Words>> replaced_words_{};  // By a reload, for each path.
     std::set<Words> ever_saved_words_{};
     std::set<Words> required_copies_{};

@@ -202,7 +202,7 @@ TEST_CASE("figures: added and removed panels outlast a step and a language, and 
     CHECK(shown.is_slide_deck);
 }
 
-TEST_CASE("figures: the dialog follows the work's panels, and trusts no stored position") {
+TEST_CASE("figures: an edited panel applies whenever the current branch has its moment") {
     HeadlessScreen screen;
     std::vector<EditedPanel> panels;
     screen.app_state.edited_panels = &panels;
@@ -227,21 +227,16 @@ TEST_CASE("figures: the dialog follows the work's panels, and trusts no stored p
     CHECK(panels.empty());
 
     click("###moment-1");
-    const raft::sim::Position real = panels.at(0).panel.position;
-    panels[0].panel.position.steps_at_current_time = 99;
-    panels[0].panel.caption = "Reloaded";
-    panels[0].has_typed_caption = true;
-    play("");
-    CHECK(shown.moments.at(0).caption == "Reloaded");
-    play("run 1ms\n");
-    CHECK(shown.moments.at(0).position.steps_at_current_time == real.steps_at_current_time);
-
-    panels.push_back({.moment_hash = 1});
-    play("");
-    click("###Discard edits of unlisted moments");
-    CHECK(panels.size() == 2);
-    click("###Discard");
-    CHECK(panels.size() == 1);
+    const raft::sim::Position chosen = panels.at(0).panel.position;
+    const auto has_chosen_panel = [&] {
+        return std::ranges::count(shown.moments, chosen, &FigureMoment::position) == 1;
+    };
+    play("run 1ms\ncrash S2\n");
+    CHECK(has_chosen_panel());
+    play("goto 10ms\ncrash S1\nrun 400ms\n");
+    CHECK(shown.moments.size() == 1);
+    play("switch main\ngoto end\n");
+    CHECK(has_chosen_panel());
 }
 
 TEST_CASE("figures: a long list of moments is shown in parts") {

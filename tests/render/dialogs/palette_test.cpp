@@ -67,9 +67,9 @@ TEST_CASE("palette: it opens the mock exam") {
 TEST_CASE("palette: in Chinese, the start of an action's English title is no invalid command") {
     OpenPalette palette("");
     palette.ui.language = kChinese;
-    palette.Type("Add a caption");
+    palette.Type("Add a book");
     palette.Enter();
-    CHECK(palette.ui.IsOpen(Dialog::kAuthoring));
+    CHECK(palette.ui.IsOpen(Dialog::kBookmark));
 }
 
 TEST_CASE("palette: the word screenshot finds the action") {

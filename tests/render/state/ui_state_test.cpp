@@ -55,7 +55,7 @@ TEST_CASE("UI state: Escape closes randomly opened dialogs in reverse order, and
             } else {
                 const auto dialog = static_cast<Dialog>(rng.Below(kDialogCount));
                 // The overview of the slides closes by itself in a run that has none.
-                if (dialog == Dialog::kAllSlides || dialog == Dialog::kEditSlides) continue;
+                if (dialog == Dialog::kAllSlides) continue;
                 // Only the session's page has branches to rename.
                 if (dialog == Dialog::kRenameBranch && page != Page::kSession) continue;
                 ui.Open(dialog);
