@@ -328,7 +328,7 @@ TEST_CASE_FIXTURE(ExportFixture, "export: the command reproduces a clip") {
 }
 
 TEST_CASE_FIXTURE(ExportFixture, "export: a clip shows its progress, and Cancel writes nothing") {
-    for (const char* const choice : {"Clip", "60s", "Save"}) Click(choice);
+    for (const char* const choice : {"Clip", "60s", "1920", "Save"}) Click(choice);
     CHECK(FindFrameText("Exporting:"));
     Click("Cancel");
     CHECK_FALSE(ui.export_progress);

@@ -255,7 +255,7 @@ TEST_CASE("quitting: it asks first if autosave fails") {
 TEST_CASE("quitting: it asks while a clip is being exported, and not afterwards") {
     Window window;
     window.Do("run 1s");
-    for (const char* const label : {"Share", "Exportafigure", "Clip", "60s", "Save"})
+    for (const char* const label : {"Share", "Exportafigure", "Clip", "60s", "1920", "Save"})
         window.Click(label);
     REQUIRE(window.ui.export_progress.has_value());
     session::RequestQuit(window.workspace, window.ui);  // As the window's close button does.
@@ -269,7 +269,7 @@ TEST_CASE("saving: a clip does not replace a file that has appeared during its e
     Window window;
     window.Do("run 1s");
     const std::string path = window.workspace.run().document().SuggestedPath(".gif");
-    for (const char* const label : {"Share", "Exportafigure", "Clip", "60s", "Save"})
+    for (const char* const label : {"Share", "Exportafigure", "Clip", "60s", "1920", "Save"})
         window.Click(label);
     REQUIRE(window.ui.export_progress.has_value());
     REQUIRE(WriteFileAtomically(path, "of another window").ok());
