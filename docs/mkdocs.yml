@@ -43,7 +43,6 @@ nav:
       - A lecture with slides: docs/teaching/lecture.md
       - Your own examples: docs/teaching/own-examples.md
       - Embedding: docs/teaching/embedding.md
-      - From lessons to grades: docs/teaching/assignments.md
       - Accessibility: docs/teaching/accessibility.md
       - Exams: docs/teaching/exams.md
       - Writing a lesson: docs/teaching/writing-lessons.md
@@ -53,7 +52,6 @@ nav:
       - Figures (render): docs/tools/render.md
       - Videos (render): docs/tools/videos.md
       - Slides (slides): docs/tools/slides.md
-      - Grading (grade): docs/tools/grade.md
       - Experiments (experiment): docs/tools/experiment.md
       - Change a rule: docs/tools/change-a-rule.md
       - Fuzzing (fuzz): docs/tools/fuzz.md
@@ -82,7 +80,6 @@ nav:
       - Course: docs/internals/course.md
       - Views and export: docs/internals/views.md
       - Web app: docs/internals/web.md
-      - Packages for students: docs/internals/packages.md
       - Lab tester: docs/internals/lab-tester.md
       - Build and tests: docs/internals/tests.md
       - Releases and the site: docs/internals/releases.md
@@ -95,7 +92,6 @@ nav:
       - 用幻灯片上一堂课: docs/teaching/lecture.zh.md
       - 你自己的例子: docs/teaching/own-examples.zh.md
       - 嵌入: docs/teaching/embedding.zh.md
-      - 从选课到成绩: docs/teaching/assignments.zh.md
       - 无障碍: docs/teaching/accessibility.zh.md
       - 考试: docs/teaching/exams.zh.md
       - 编写课程: docs/teaching/writing-lessons.zh.md

@@ -80,8 +80,8 @@ raftarium_library(render_views
     dialogs/job_dialog.cpp
     dialogs/options_dialog.cpp
     dialogs/palette.cpp
+    dialogs/qr_code_dialog.cpp
     dialogs/settings_dialog.cpp
-    dialogs/share_dialogs.cpp
     pages/experiment_charts.cpp
     pages/experiment_page.cpp
     pages/model_checker_page.cpp

@@ -150,7 +150,7 @@ endforeach()
 
 # Sets `level` to the level of the script's test NAME.
 function(raftarium_script_level name)
-    if(name MATCHES "^app/cli/(conventions|exit_codes|experiment|fuzz|gradebook|output|server_names)$"
+    if(name MATCHES "^app/cli/(conventions|exit_codes|experiment|fuzz|output|server_names)$"
        OR name MATCHES "^lint/(project_layout|absent_texts)$")
         set(level quick)  # These take seconds, and need only a shell.
     elseif(name MATCHES "^lint/(clang_tidy|format|links|shellcheck|translations)$")

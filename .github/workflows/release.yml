@@ -24,6 +24,7 @@ jobs:
       - uses: actions/checkout@v4
       - run: git config --global --add safe.directory "$PWD"
       - uses: mamba-org/setup-micromamba@v2  # app/web/build installs Emscripten with it.
+        if: matrix.target == 'web'
         with:
           init-shell: none
       - run: app/packaging/pack ${{ matrix.target }}

@@ -8,7 +8,6 @@ target_sources(app PRIVATE
     explore.cpp
     export_command.cpp
     fuzz_command.cpp
-    grade.cpp
     link_command.cpp
     list_command.cpp
     render_command.cpp

@@ -45,7 +45,6 @@ Result<int> ExamMain(CommandLine& args);
 Result<int> ExploreMain(CommandLine& args);
 Result<int> ExportMain(CommandLine& args);
 Result<int> FuzzMain(CommandLine& args);
-Result<int> GradeMain(CommandLine& args);
 Result<int> LinkMain(CommandLine& args);
 Result<int> ListMain(CommandLine& args);
 Result<int> RenderMain(CommandLine& args);

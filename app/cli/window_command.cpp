@@ -27,14 +27,13 @@ Subcommands:
   raftarium drive                  read commands from standard input and answer in JSON
   raftarium render FILE -o A.png   export a screenshot, figure or video
   raftarium slides FILE -o A.pdf   export the steps of scenarios as slides
-  raftarium export FILE -o B.html  package lessons for students, or save a plain script
+  raftarium export FILE -o B.raft  write a scenario or a saved session as a plain script
   raftarium link FILE              print a link that contains the script
   raftarium experiment figure-16   measure failover time, latency or throughput over many runs
   raftarium explore                model-check a small cluster
   raftarium fuzz                   check safety and liveness in random runs with faults
   raftarium test LAB_FOLDER        test a solution of the MIT Raft lab with injected faults
   raftarium exam -o exam.pdf       generate an exam for print, Moodle or Canvas
-  raftarium grade FILE...          grade lessons that students have submitted
 
 Each subcommand has its own --help. In place of a file, - means standard input or output.
 

@@ -20,12 +20,10 @@
 #include "app/desktop/monitors.h"
 #include "app/export/figure_files.h"
 #include "app/export/image.h"
-#include "app/export/package_file.h"
 #include "app/export/window_recorder.h"
 #include "app/os/desktop.h"
 #include "app/os/files.h"
 #include "app/os/locale.h"
-#include "app/os/subprocess.h"
 #include "app/os/system.h"
 #include "app/os/terminal.h"
 #include "app/session/loop/main_loop.h"
@@ -580,13 +578,6 @@ session::Platform PlatformOf(GLFWwindow* window, exports::WindowRecorder& record
         return pixels;
     };
     session::Platform platform = exports::DesktopPlatform();
-    platform.save_package = [](session::Workspace& workspace, const views::Package& package) {
-        exports::SavePackage(workspace, package, exports::WebAppPathFor(ExecutablePath()));
-    };
-    platform.why_no_package = [] {
-        const auto page = exports::ReadWebApp(exports::WebAppPathFor(ExecutablePath()));
-        return page.ok() ? raft::LocalizedText() : page.error();
-    };
     platform.record = [framebuffer_size, &recorder](const session::Run& run, views::UiState& ui,
                                                     views::RecordVideo request) {
         if (request.starts) {

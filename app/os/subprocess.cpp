@@ -249,12 +249,6 @@ Subprocess::Subprocess(const Options& options) : handles_(std::make_unique<Handl
     handles_->start_error = handles_->Start(options);
 }
 
-std::string ExecutablePath() {
-    std::array<char, 4096> path{};
-    std::size_t size = path.size();
-    return uv_exepath(path.data(), &size) == 0 ? std::string(path.data(), size) : "raftarium";
-}
-
 Subprocess::~Subprocess() {
     if (!handles_->has_loop) return;
     if (handles_->must_kill) Kill();

@@ -11,9 +11,6 @@
 
 namespace app {
 
-// Returns the path of the running program.
-[[nodiscard]] std::string ExecutablePath();
-
 // A child process and the pipes to it. All I/O happens inside the methods, on the calling thread.
 // Different threads may use different subprocesses at the same time.
 class Subprocess {

@@ -4,7 +4,6 @@
 
 #include <array>
 #include <chrono>
-#include <cstdio>
 #include <cstdlib>
 #include <ctime>
 
@@ -68,19 +67,6 @@ std::string FormatUtc(std::int64_t seconds, const char* format) {
     if (!ToCalendar(seconds, /*local=*/false, parts)) return "";
     std::array<char, 64> text{};
     return {text.data(), std::strftime(text.data(), text.size(), format, &parts)};
-}
-
-std::optional<std::int64_t> ParseUtc(const std::string& text) {
-    std::tm parts{};
-    const int fields =
-        std::sscanf(text.c_str(), "%4d-%2d-%2dT%2d:%2d:%2d", &parts.tm_year, &parts.tm_mon,
-                    &parts.tm_mday, &parts.tm_hour, &parts.tm_min, &parts.tm_sec);
-    if (fields != 6) return std::nullopt;
-    parts.tm_year -= 1900;
-    parts.tm_mon -= 1;
-    const std::int64_t seconds = FromCalendar(parts);
-    // The comparison rejects impossible dates and trailing text.
-    return FormatUtc(seconds) == text ? std::optional(seconds) : std::nullopt;
 }
 
 std::int64_t ToLocalTime(std::int64_t seconds) {

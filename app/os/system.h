@@ -2,7 +2,6 @@
 #pragma once
 
 #include <cstdint>
-#include <optional>
 #include <string>
 
 namespace app {
@@ -31,8 +30,6 @@ enum class UserFolder { kSettings, kState };
 // is out of range. REQUIRES: the result has at most 63 bytes.
 [[nodiscard]] std::string FormatUtc(std::int64_t seconds,
                                     const char* format = "%Y-%m-%dT%H:%M:%SZ");
-// The inverse of `FormatUtc` with its default format; nullopt for any other text.
-[[nodiscard]] std::optional<std::int64_t> ParseUtc(const std::string& text);
 // Adds the offset that the local time zone has at that time.
 [[nodiscard]] std::int64_t ToLocalTime(std::int64_t seconds);
 

@@ -4,10 +4,6 @@
 # The libraries must be linked by @rpath, as those of conda-forge are. The signature is ad hoc: Apple
 # silicon runs no unsigned code, but Gatekeeper still asks the user before the first start.
 set(bundle $ENV{DESTDIR}${CMAKE_INSTALL_PREFIX}/Raftarium.app)
-# The web app, for `raftarium export`. app/packaging/pack sets this variable.
-if(DEFINED ENV{RAFTARIUM_PAGE})
-    file(COPY $ENV{RAFTARIUM_PAGE}/standalone.html DESTINATION ${bundle}/Contents/Resources)
-endif()
 file(GET_RUNTIME_DEPENDENCIES EXECUTABLES ${built} RESOLVED_DEPENDENCIES_VAR libraries
     PRE_EXCLUDE_REGEXES "^/usr/lib/" "^/System/")
 file(MAKE_DIRECTORY ${bundle}/Contents/Frameworks)

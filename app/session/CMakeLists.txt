@@ -36,7 +36,6 @@ raftarium_library(app
     workspace/demo_cluster.cpp
     workspace/learning.cpp
     workspace/open_script.cpp
-    workspace/package_player.cpp
     workspace/recent_work.cpp
     workspace/run_links.cpp
     workspace/saving.cpp

@@ -48,8 +48,6 @@ const runScript = src => new Promise((onload, onerror) => {
 // file therefore also exists as a script, which stores its base64 contents here.
 const canFetch = location.protocol !== 'file:' && origin !== 'null';
 const filesAsText = {};
-// Whether this is standalone.html, which contains the program with the Chinese catalog (pack.py).
-const isStandalone = Boolean(window.inlinedProgram);
 
 function streamOfBase64(text) {
   const letters = atob(text);
@@ -59,7 +57,6 @@ function streamOfBase64(text) {
 }
 
 async function streamOf(name, asked) {
-  if (isStandalone && name === 'program.bin') return streamOfBase64(inlinedProgram);
   if (!canFetch) {
     if (!filesAsText[name]) await runScript(`${name}.js`);
     return streamOfBase64(filesAsText[name]);
@@ -108,7 +105,7 @@ function showProgress(value) {
 // The decompressor is twice as large as this script. As a file of its own, it does not delay the
 // first page.
 async function loadDecompressor() {
-  if (!isStandalone) await runScript('xz.js').catch(() => {});
+  await runScript('xz.js').catch(() => {});
   if (window['xz-decompress']) return;
   reportMissingFile('xz.js');
   throw new Error('xz.js did not load');
@@ -208,7 +205,7 @@ async function showStillPicture(stem, sizes) {
 // visitor may continue elsewhere, and has the program in the cache.
 async function showFirstPage() {
   const name = location.hash ? linkedLesson : 'start';
-  if (!name || !canFetch || isStandalone || location.search === '?view' ||
+  if (!name || !canFetch || location.search === '?view' ||
       navigator.serviceWorker?.controller) return;
   const language = chinese ? 'zh' : 'en';
   // index.html asks for the start page, which saves a round trip.
@@ -231,7 +228,6 @@ async function showFirstPage() {
 
 async function load() {
   splash.textContent = 'Raftarium';
-  splash.hidden = content.hasChildNodes();  // An exported package has its table of contents there.
   fitText();
   window.addEventListener('resize', fitText);
   showFirstPage().catch(() => {});  // The program will show the same.
@@ -240,7 +236,7 @@ async function load() {
   showProgress(progressBar.value);
   if (!await canRun()) return;
   const decompressorLoaded = loadDecompressor();
-  const translations = chinese && !isStandalone ? fetchTranslations(decompressorLoaded) : null;
+  const translations = chinese ? fetchTranslations(decompressorLoaded) : null;
   webgl = requestGpu();  // While the program downloads.
   await decompressorLoaded;
   const parts = programParts();

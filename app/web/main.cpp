@@ -15,7 +15,6 @@
 #include <utility>
 
 #include "app/export/headless_imgui.h"
-#include "app/export/package_file.h"
 #include "app/export/rasterizer.h"
 #include "app/os/files.h"
 #include "app/os/json_line.h"
@@ -27,7 +26,6 @@
 #include "app/session/scripts/parse_values.h"
 #include "app/session/workspace/address.h"
 #include "app/session/workspace/clicker.h"
-#include "app/session/workspace/package_player.h"
 #include "app/session/workspace/run_links.h"
 #include "app/session/workspace/start.h"
 #include "app/web/browser_glyphs.h"
@@ -95,8 +93,6 @@ struct WebApp {
     }
     void Begin();
     [[nodiscard]] HtmlPage& html_page() { return ui.view_state.Of<HtmlPage>(); }
-    // Loads the package that app/web/page.js has left in the file system, if there is one.
-    void LoadPackage();
     // Returns the saved settings or, on the first visit, defaults that match the browser.
     [[nodiscard]] render::views::UiState Remembered();
     void OpenLink(const std::string& link, bool is_revisit);
@@ -124,11 +120,6 @@ struct WebApp {
     bool is_embedded_view = false;  // In a <raftarium-view>.
     // The parts of the HTML page that JavaScript has.
     std::array<std::string, HtmlPage::kPartCount> sent_html{};
-
-    // In an exported package: its player, and the revision of the last report to the page.
-    std::optional<app::session::PackagePlayer> package_player{};
-    std::size_t reported_revision = 0;
-    render::views::Package package_to_save{};  // Waits for standalone.html to download.
 
     std::uint64_t shared_clock = 0;  // That of the progress at the last `merge_progress`.
 
@@ -210,7 +201,6 @@ ImGuiKeyChord ModifiersOf(int modifier_mask) {
 EM_JS(void, TellCursor, (const char* name), { Module.page.cursor(UTF8ToString(name)); });
 EM_JS(void, FillScreen, (int fullscreen), { Module.page.fillScreen(fullscreen); });
 EM_JS(void, TellCopied, (const char* text), { Module.page.copied(UTF8ToString(text)); });
-EM_JS(void, FetchStandalonePage, (), { Module.page.fetchStandalonePage(); });
 EM_JS(bool, HasGpu, (), { return Module.page.hasGpu; });
 // clang-format off
 EM_JS(bool, ShowProjector, (bool wanted, const char* title), {
@@ -296,52 +286,24 @@ render::views::UiState WebApp::Remembered() {
     return remembered;
 }
 
-void WebApp::LoadPackage() {
-    const auto json = app::ReadWholeFile("/tmp/package.json");
-    if (!json.ok()) return;
-    auto player = app::session::PackagePlayer::Load(app::session::ParsePackage(json.value()));
-    if (!player.ok()) {
-        ui.toast_text = player.error().In(ui.language);
-        return;
-    }
-    package_player = std::move(player.value());
-    if (const auto progress = app::ReadWholeFile("/tmp/progress.txt"); progress.ok())
-        package_player->RestoreProgress(progress.value());
-    workspace.NarrateLaterScripts();
-    // A single scenario needs no table of contents.
-    const render::views::PackageSummary& summary = package_player->summary();
-    if (summary.rows.size() == 1 && !summary.score_percent && launch.link.empty())
-        ui.Open(package_player->Open(workspace, summary.rows.front().id) ? Page::kSession
-                                                                         : Page::kStart);
-}
-
 void WebApp::OpenLink(const std::string& link, bool is_revisit) {
     // A view in someone's page shows what its author has chosen.
     app::session::OpenLink(workspace, ui, link,
-                           {.is_for_student = package_player || !launch.Has("embedded"),
+                           {.is_for_student = !launch.Has("embedded"),
                             .is_revisit = is_revisit,
-                            .package = package_player ? &*package_player : nullptr,
                             .downloaded_path = launch.downloaded_path});
 }
 
 void WebApp::Begin() {
-    LoadPackage();
     if (const auto shared = app::ReadWholeFile("/tmp/shared-progress.json"); shared.ok())
         (void)app::session::MergeProgress(ui.progress, shared.value());
     if (!launch.link.empty()) OpenLink(launch.link, launch.Has("revisit"));
-    app::session::Platform platform = app::web::WebPlatform();
-    platform.package_player = package_player ? &*package_player : nullptr;
-    platform.save_package = [this](app::session::Workspace&,
-                                   const render::views::Package& package) {
-        package_to_save = package;
-        FetchStandalonePage();
-    };
     app::session::SetFallbackGlyphs(app::web::MergeBrowserGlyphs);
     if (HasGpu()) UseWebGl();
     gui = std::make_unique<app::session::Gui>(1.0F, HasGpu() ? nullptr : &DrawInSoftware<false>);
     UseBrowsersClipboard();
     loop = std::make_unique<app::session::MainLoop>(BeginFrame, *gui, workspace, ui, settings,
-                                                    std::move(platform));
+                                                    app::web::WebPlatform());
 }
 
 void WebApp::OpenView(const std::string& address, const std::string& suspended_state) {
@@ -627,9 +589,7 @@ EMSCRIPTEN_KEEPALIVE void close_top() {
 
 // Returns the result of `AddressOf`. Valid until another string is returned.
 EMSCRIPTEN_KEEPALIVE const char* address() {
-    const auto& package = web_app->package_player;
-    web_app->returned_string =
-        app::session::AddressOf(web_app->workspace, web_app->ui, package ? &*package : nullptr);
+    web_app->returned_string = app::session::AddressOf(web_app->workspace, web_app->ui);
     return web_app->returned_string.c_str();
 }
 
@@ -815,28 +775,6 @@ EMSCRIPTEN_KEEPALIVE bool needs_keys() {
     const render::views::UiState& ui = web_app->ui;
     return ImGui::GetIO().WantTextInput || ui.menu_popup_opened || ui.pointer_zoom > 1 ||
            !ui.dialogs.empty() || (ui.page != Page::kSession && ui.page != Page::kStart);
-}
-
-// Returns the progress in an exported package as JSON, or "" if it is unchanged since the last
-// call. Valid until another string is returned.
-EMSCRIPTEN_KEEPALIVE const char* take_package_report() {
-    const auto& player = web_app->package_player;
-    if (!player) return "";
-    if (std::exchange(web_app->reported_revision, player->revision()) == player->revision())
-        return "";
-    const render::views::PackageSummary& summary = player->summary();
-    web_app->returned_string = app::ToJsonLine(
-        {{"progress", player->ProgressText()},
-         {"score", summary.score_percent ? app::Json(*summary.score_percent) : app::Json()},
-         {"complete",
-          std::ranges::all_of(summary.rows, &render::views::PackageSummary::Row::is_complete)}});
-    return web_app->returned_string.c_str();
-}
-
-// Finishes the export for students, now that standalone.html has been downloaded to `path`.
-EMSCRIPTEN_KEEPALIVE void save_package(const char* path) {
-    app::exports::SavePackage(web_app->workspace, web_app->package_to_save, path);
-    web_app->loop->Wake();
 }
 
 // Opens a file that JavaScript has written to the virtual file system.

@@ -2,7 +2,7 @@
 
 Usage: pack.py BUILD PAGE NAME=LICENSE_FILE...
 
-BUILD contains raftarium.js, raftarium.wasm, source_digest.txt and assets/. PAGE is the output folder.
+BUILD contains raftarium.js, raftarium.wasm and assets/. PAGE is the output folder.
 The other arguments are the licenses of the libraries and fonts that CMake has found.
 """
 import base64
@@ -52,7 +52,7 @@ def script():
     source = b"\n".join((b"'use strict';", (build / "raftarium.js").read_bytes(),
                          b"document.head.appendChild(document.createElement('style')).textContent = %s;"
                          % json.dumps(style_sheet("late.css").decode()).encode(),
-                         our_script("storage", "package", "projector", "html", "page")))
+                         our_script("storage", "projector", "html", "page")))
     return minify(source)
 
 
@@ -63,9 +63,9 @@ def compress(data):
     return lzma.compress(data, check=lzma.CHECK_CRC32, filters=[how])
 
 
-def program(catalog):
+def program():
     """Returns program.bin: the number of parts, their lengths and the parts, xz-compressed."""
-    parts = [script(), catalog, (build / "raftarium.wasm").read_bytes()]
+    parts = [script(), language_name(), (build / "raftarium.wasm").read_bytes()]
     table = struct.pack(f"<{1 + len(parts)}I", len(parts), *map(len, parts))
     return compress(table + b"".join(parts))
 
@@ -79,7 +79,7 @@ def language_name():
 def chinese():
     """Returns the Chinese catalog without the messages that only the desktop program uses."""
     patterns = ("raft/**/*", "render/**/*", "app/session/**/*", "app/web/*",
-                "app/os/files.*", "app/export/figure.*", "app/export/package_file.*",
+                "app/os/files.*", "app/export/figure.*",
                 "app/export/slides.*", "app/export/exam_drawing.*", "app/export/exam_source.*",
                 "app/export/exam_generation.*", "app/export/own_questions.*")
     used = sorted(path for pattern in patterns for path in root.glob(pattern)
@@ -106,40 +106,10 @@ def index_page():
         b'<link rel="stylesheet" href="page.css">', b"<style>%s</style>" % style_sheet("page.css"))
 
 
-def standalone(files, whole_program):
-    """Returns the whole app as one page. app/export/package_file.cpp fills in its element "package"."""
-    inlined, step = base64.b64encode(whole_program), 100_000
-    # The browser runs each piece when it arrives, which moves the progress bar.
-    pieces = b"".join(b"<script>inlinedProgram += '%s'; bar.value = %d;</script>\n"
-                      % (inlined[at:at + step], at) for at in range(0, len(inlined), step))
-    loader = b"'use strict';" + files["xz.js"] + b"\n" + files["load.js"]
-    assert not re.search(rb"</script|<!--", loader + files["LICENSES.txt"], re.I)
-    scripts = (b"<!-- Sources: %s -->\n"
-               b'<script id="package" type="application/json"></script>\n'
-               b"<script>var inlinedProgram = '', bar = document.querySelector('progress');\n"
-               b"bar.hidden = false; bar.max = %d;</script>\n%s<script>%s</script>"
-               % ((build / "source_digest.txt").read_bytes(), len(inlined), pieces, loader))
-    html = files["index.html"].replace(
-        b"icon.svg", b"data:image/svg+xml;base64," + base64.b64encode(files["icon.svg"]))
-    for pattern, replacement in (
-            (rb" *if \(origin.*\n", b""),
-            (rb"(?s)<p>Raftarium's load\.js.*?</p>",
-             "<p>This file is incomplete, or scripts are blocked here. Download it, and open it in a "
-             'browser.<br><span lang="zh-CN">此文件不完整，或此处禁止运行脚本。请下载后用浏览器打开。'
-             "</span></p>".encode()),
-            (rb'<script src="load\.js"></script>', scripts)):
-        before, after = re.split(pattern, html)
-        html = before + replacement + after
-    # An exported page is passed on by itself, so it needs its own copy of the licenses.
-    notices = b'<script id="licenses" type="text/plain">\n%s</script>\n' % files["LICENSES.txt"]
-    return html.replace(b"</body>", notices + b"</body>")
-
-
 lessons = sorted(root.glob("assets/scenarios/lesson-*.raft"))
-catalog = chinese()
 # The names avoid .xz and .gz, which some servers decompress or reject.
-files = {"program.bin": program(language_name()), "index.html": index_page(),
-         "chinese.bin": compress(blank_tables(catalog))}
+files = {"program.bin": program(), "index.html": index_page(),
+         "chinese.bin": compress(blank_tables(chinese()))}
 for name in "embed.js", "example.html":
     files[name] = (sources / name).read_bytes()
 files["xz.js"] = (xz_package / "dist/package/xz-decompress.min.js").read_bytes()
@@ -147,9 +117,7 @@ for name in "load", "offline":
     files[name + ".js"] = minify(our_script(name))
 files["icon.svg"] = (root / "app/packaging/raftarium.svg").read_bytes()
 files["LICENSES.txt"] = licenses.collect(root, emscripten, xz_package, license_files).encode()
-# The catalog repeats the program's English messages, so it is half as large in the same stream.
-files["standalone.html"] = standalone(files, program(catalog))
-for name in "program.bin", "chinese.bin", "standalone.html":
+for name in "program.bin", "chinese.bin":
     files[name + ".js"] = b"filesAsText['%s'] = '%s';\n" % (name.encode(), base64.b64encode(files[name]))
 digest = hashlib.sha256(b"".join(files.values())).hexdigest()[:12]
 files["offline.js"] = files["offline.js"].replace(b"@VERSION@", digest.encode())

@@ -6,8 +6,6 @@ const textInput = document.querySelector('textarea');
 const embedded = window.parent !== window;
 // Whether this page belongs to a <raftarium-view>, which opens the link (embed.js).
 const hosted = embedded && location.search === '?view';
-// The package that this page was exported with, as JSON, or "".
-const packageText = document.getElementById('package')?.textContent ?? '';
 const tellParent = news => window.parent.postMessage({raftarium: news}, '*');
 
 // The Emscripten module. Until it runs, a proxy discards the input for it.
@@ -63,7 +61,6 @@ function draw({keepsHtml = false} = {}) {
   updateAddress();
   if (program._has_new_progress()) shareProgress();
   persistFiles();
-  saveProgress();
   deliverDownloads();
   announce();
   if (seconds === 0) wake();
@@ -457,8 +454,7 @@ canvas.addEventListener('touchend', event => event.cancelable && event.preventDe
 // top of another run, so that Back returns as Escape does. The state of an entry has its `index`,
 // `isOwn` if the program has written its address, and the `tool` that covers what the address names.
 
-const isScorm = Boolean(packageText) && JSON.parse(packageText).scorm;
-const keepsHistory = !embedded && !isScorm;
+const keepsHistory = !embedded;
 let entryIndex = history.state?.index ?? 0;
 let firstEntryIndex = entryIndex;  // The last entry that was opened by its address.
 let shownAddress = null;  // The program's address for this entry; null while a link is being opened.
@@ -467,7 +463,7 @@ let shownAddress = null;  // The program's address for this entry; null while a 
 function currentLink() {
   const src = new URLSearchParams(location.hash.slice(1)).get('src');
   const {href} = Object.assign(document.createElement('a'), {href: src});
-  return isScorm ? '' : location.hash.replace(/([#&]src=)[^&]+/, `$1${encodeURIComponent(href)}`);
+  return location.hash.replace(/([#&]src=)[^&]+/, `$1${encodeURIComponent(href)}`);
 }
 const scriptUrlOf = link => new URLSearchParams(link.slice(1)).get('src');
 const fetchedUrl = scriptUrlOf(currentLink());
@@ -501,7 +497,7 @@ function updateAddress() {
 }
 
 window.addEventListener('popstate', ({state}) => {
-  if (isScorm || state?.index === entryIndex) return;
+  if (state?.index === entryIndex) return;
   if (state?.index < entryIndex && isRunning && program._has_overlay()) {
     program._close_top();
     wake();
@@ -530,12 +526,11 @@ if (keepsHistory && !history.state) history.replaceState({index: 0}, '');
 
 const kProgressKey = 'raftarium progress';
 const kSharedProgress = '/tmp/shared-progress.json';
-const sharesProgress = !embedded && !packageText;
 
 // If the browser refuses, the tab still saves its own progress with its files.
 function tryStorage(use) {
   try {
-    return sharesProgress ? use(localStorage) : null;
+    return embedded ? null : use(localStorage);
   } catch {
     return null;
   }
@@ -623,19 +618,6 @@ function persistFiles() {
     store?.close();
     reportStorageFailure();
   });
-}
-
-let progressStore = null;  // In an exported package; see package.js.
-
-// Passes the package and the student's earlier progress to the program.
-function openPackage(FS) {
-  FS.writeFile('/tmp/package.json', packageText);
-  FS.writeFile('/tmp/progress.txt', progressStore.read());
-}
-
-function saveProgress() {
-  const report = progressStore && read('take_package_report');
-  if (report) progressStore.write(JSON.parse(report));
 }
 
 // Saves when the page is hidden, since it may never be shown again.
@@ -889,18 +871,6 @@ const page = {
     chooser.onchange = () => openFiles([...chooser.files]);
     chooser.click();
   },
-  async fetchStandalonePage() {
-    const path = '/tmp/standalone.html';
-    try {
-      const bytes = await new Response(await streamOf('standalone.html')).arrayBuffer();
-      program.FS.writeFile(path, new Uint8Array(bytes));
-    } catch {
-      return notify('The export needs standalone.html, which failed to load. Check your connection.',
-                    '导出需要 standalone.html，但它加载失败。请检查网络连接。');
-    }
-    call('save_package', path);
-    wake();
-  },
   cursor(name) { canvas.style.cursor = name; },
   copied: copy,
   beginRecording() {
@@ -932,7 +902,7 @@ function download(name, blob) {
 
 const kFetched = '/tmp/fetched.raft';
 // In a sandbox, even reading `navigator.serviceWorker` throws.
-const offline = origin.startsWith('http') && !isStandalone ? navigator.serviceWorker : undefined;
+const offline = origin.startsWith('http') ? navigator.serviceWorker : undefined;
 
 // Activates a version that was downloaded during the last visit, before any old code runs.
 async function takeNewVersion() {
@@ -968,7 +938,6 @@ function prepare({FS, ENV}, script) {
   FS.mkdir(kDownloads);
   FS.chdir(kDownloads);
   if (script) FS.writeFile(kFetched, script);
-  if (packageText) openPackage(FS);
   if (sharedProgress()) FS.writeFile(kSharedProgress, sharedProgress());
   mirrorFiles(FS);
 }
@@ -989,9 +958,7 @@ function drawFirstFrame(module) {
                 (likes('color-scheme: dark') ? 'dark ' : '') +
                 (matchMedia('(pointer: coarse)').matches ? 'touch ' : '') +
                 (likes('reduced-motion: reduce') ? 'still' : '');
-  const own = hosted ? new URL('index.html', location).href : location.href.split('#')[0];
-  // The address of a package is on the student's disk or behind a login.
-  const base = packageText ? '' : own;
+  const base = hosted ? new URL('index.html', location).href : location.href.split('#')[0];
   module.callMain([base, currentLink(), kFetched, circumstances, earlierWorkIds()]);
   if (keepsHistory) module._reopen_tool(history.state?.tool ?? 0);
   // The first frame decides the layout, and thereby the size of the canvas.
@@ -1016,26 +983,23 @@ function run(module) {
   wake();
   resolveRunning();
   performance.mark('running');
-  if (progressStore instanceof ScormProgress) revealFrame();
   if (embedded) tellParent({ready: true});
   if (!embedded) offline?.register('offline.js').catch(() => {});
 }
 
 async function start(nextPart, requestedTranslations) {
-  // In standalone.html, this is the whole Chinese catalog; elsewhere, only the language's name.
+  // This catalog has only the name of the Chinese language.
   const catalog = nextPart();
   const compiled = nextPart().then(WebAssembly.compile);
   await takeNewVersion();
-  const reading = embedded || packageText ? null : FileStore.read(takeChangedFile).catch(() => null);
+  const reading = embedded ? null : FileStore.read(takeChangedFile).catch(() => null);
   const script = fetchedUrl && await fetch(fetchedUrl)
       .then(answer => answer.ok ? answer.text() : '').catch(() => '');
   await compiled;
   if (reading) await awaitStore(reading);
   // A returning visitor has all files cached, and may have chosen another language.
   const known = store?.files.size > 0 || sharedProgress() !== '';
-  translations = isStandalone ? catalog : requestedTranslations ?? (known ? fetchTranslations() : null);
-  if (isScorm) progressStore = new ScormProgress(await PlatformPage.find(packageText));
-  else if (packageText) progressStore = new BrowserProgress(packageText);
+  translations = requestedTranslations ?? (known ? fetchTranslations() : null);
   const module = await instantiate(await compiled, script);
   installTranslations(module, await translations ?? await catalog);
   drawFirstFrame(module);

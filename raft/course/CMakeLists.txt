@@ -1,4 +1,4 @@
-# Lessons, exercises and grading.
+# Lessons, exercises, the glossary and the search.
 raftarium_library(raft_course
     advice.cpp
     animation_pace.cpp
@@ -8,7 +8,6 @@ raftarium_library(raft_course
     exercise_scheduler.cpp
     faq.cpp
     glossary.cpp
-    grading.cpp
     homework.cpp
     narrator.cpp
     page_track.cpp

@@ -16,8 +16,6 @@ namespace {
 
 constexpr std::string_view kHomeworkPrefix = "# homework: ";
 constexpr std::string_view kSideRunSuffix = " freely";
-constexpr std::string_view kNamePrefix = "# name: ";
-constexpr std::string_view kSubmittedAtPrefix = "# handed-in: ";
 constexpr std::string_view kRestartCountPrefix = "# restarts: ";
 constexpr std::string_view kAnswerPrefix = "# answered: ";
 constexpr std::string_view kTaskCommandPrefix = "# did: ";
@@ -25,20 +23,12 @@ constexpr std::string_view kPendingCommandPrefix = "# here: ";
 constexpr std::string_view kAttemptPrefix = "# attempt: ";
 constexpr std::string_view kAttemptCommandPrefix = "# tried: ";
 constexpr std::string_view kLessonLinePrefix = "# text:";
-constexpr std::string_view kChecksumPrefix = "# sum: ";
 
 std::string Hex(std::uint64_t number) {
     std::array<char, 16> digits{};
     const auto end = std::to_chars(digits.data(), digits.data() + digits.size(), number, 16).ptr;
     const std::string text(digits.data(), end);
     return std::string(digits.size() - text.size(), '0') + text;
-}
-
-// Ignores carriage returns, so that CRLF conversion does not change the checksum.
-std::uint64_t HomeworkChecksum(std::string_view text) {
-    std::uint64_t checksum = kFnvOffsetBasis;
-    while (!text.empty()) checksum = Fnv1a(TakeUpTo(text, '\r'), checksum);
-    return checksum;
 }
 
 void ParseSessionIdAndPage(std::string_view text, Homework& homework) {
@@ -65,11 +55,17 @@ void ParseAnswerRecord(std::string_view text, Homework& homework) {
 
 }  // namespace
 
-// A line has the lesson's checksum, the session id, the number of answers and that of restarts.
+const AnswerRecord* FirstAnswerTo(const AnswerRecord& item, std::span<const AnswerRecord> answers) {
+    const auto found = std::ranges::find_if(
+        answers, [&](const AnswerRecord& answer) { return answer.IsSameItem(item); });
+    return found == answers.end() ? nullptr : &*found;
+}
+
+// A line has the lesson's hash, the session id, the number of answers and that of restarts.
 std::size_t CountRestarts(const Homework& homework, std::size_t answer_count,
                           std::vector<std::string>& attempt_lines) {
     constexpr std::size_t kLessonsMax = 500;
-    const std::string prefix = Hex(HomeworkChecksum(homework.lesson_text)) + " ";
+    const std::string prefix = Hex(Fnv1a(homework.lesson_text)) + " ";
     const std::string session_id = Hex(homework.session_id);
     const auto line = std::ranges::find_if(
         attempt_lines, [&](const std::string& each) { return each.starts_with(prefix); });
@@ -111,8 +107,6 @@ void AppendHomework(std::string& text, const Homework& homework) {
     };
     add(kHomeworkPrefix, Hex(homework.session_id) + " " + std::to_string(homework.page) +
                              std::string(homework.in_side_run ? kSideRunSuffix : ""));
-    if (!homework.student_name.empty()) add(kNamePrefix, homework.student_name);
-    if (!homework.submitted_at.empty()) add(kSubmittedAtPrefix, homework.submitted_at);
     if (homework.restart_count > 0)
         add(kRestartCountPrefix, std::to_string(homework.restart_count));
     for (const AnswerRecord& answer : homework.answers) {
@@ -136,8 +130,6 @@ void AppendHomework(std::string& text, const Homework& homework) {
         add(kLessonLinePrefix, (end > 0 ? " " : "") + std::string(lesson.substr(0, end)));
         lesson.remove_prefix(end + 1);
     }
-    const std::string checksum = Hex(HomeworkChecksum(text));
-    text.append(kChecksumPrefix).append(checksum).append("\n");
 }
 
 bool ParseHomeworkLine(std::string_view line, Homework& homework) {
@@ -164,48 +156,12 @@ bool ParseHomeworkLine(std::string_view line, Homework& homework) {
         ParseAnswerRecord(line, homework);
     } else if (consume(kHomeworkPrefix)) {
         ParseSessionIdAndPage(line, homework);
-    } else if (consume(kNamePrefix)) {
-        homework.student_name = line;
-    } else if (consume(kSubmittedAtPrefix)) {
-        homework.submitted_at = line;
     } else if (consume(kRestartCountPrefix)) {
         homework.restart_count = sim::ParseExactNumber<std::size_t>(line).value_or(0);
     } else {
         return false;
     }
     return true;
-}
-
-bool HasValidChecksum(std::string_view text) {
-    const std::size_t at = text.rfind("\n" + std::string(kChecksumPrefix));
-    if (at == std::string_view::npos) return false;
-    const std::string_view checksum = text.substr(at + 1 + kChecksumPrefix.size(), 16);
-    return checksum == Hex(HomeworkChecksum(text.substr(0, at + 1)));
-}
-
-std::string UndoMailWrapping(const std::string& text) {
-    const std::string mail = NormalizeLineEndings(text);
-    const std::size_t begin = mail.find(kSessionFileHeader);
-    const std::size_t homework_begin = mail.find("\n" + std::string(kHomeworkPrefix));
-    if (begin == std::string::npos || homework_begin == std::string::npos || HasValidChecksum(text))
-        return text;
-    std::string unwrapped;
-    bool in_quotes = false;
-    for (std::size_t at = begin; at + 1 < mail.size(); ++at) {
-        // Mail wraps long lines at a space, which may be kept. Before the homework, only quoted
-        // texts are that long; within it, every line starts with '#'.
-        const bool is_newline = mail[at] == '\n';
-        const bool is_wrap =
-            is_newline && mail[at + 1] != '#' && (at >= homework_begin || in_quotes);
-        if (mail[at] == '"') in_quotes = !in_quotes;
-        if (is_newline && !is_wrap) in_quotes = false;
-        if (!is_wrap) {
-            unwrapped += mail[at];
-        } else if (mail[at + 1] != '\n' && unwrapped.back() != ' ') {
-            unwrapped += ' ';
-        }
-    }
-    return HasValidChecksum(unwrapped) ? unwrapped : text;
 }
 
 }  // namespace raft::course

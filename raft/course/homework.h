@@ -3,8 +3,6 @@
 // They are stored as comments after the session's branches:
 //
 //     # homework: 5f3a9c0b12de4477 12     session id, and the student's current page
-//     # name: Zhang Wei                   only in a submitted file
-//     # handed-in: 2026-12-23T08:18:29Z   submission time, by the student's clock
 //     # restarts: 2                       only if the student has started the lesson over
 //     # answered: 31 right 1 Who leads?   script line, result, choice (from 0), prompt
 //     # answered: 52 right - Crash S1.    a task, followed by its commands:
@@ -13,12 +11,12 @@
 //     # attempt: 70 1                     a task's script line, and the number of actions in:
 //     # tried: crash S2
 //     # text: say "One."                  the lesson itself, line by line
-//     # sum: 0123456789abcdef             checksum of everything above
 #pragma once
 
 #include <cstddef>
 #include <cstdint>
 #include <optional>
+#include <span>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -41,8 +39,7 @@ struct AnswerRecord {
     // several could be selected: the first one that was wrongly selected or missed, if any.
     std::optional<std::size_t> choice_index{};
     bool is_correct = false;  // The answer was correct, or the student completed the task.
-    // For a completed task: script lines from the creation of the cluster to the completion, with
-    // `pause-here` marking the start of the task.
+    // For a completed task: script lines from its start to its completion.
     std::vector<std::string> commands{};
 
     // Returns whether both records are about the same question or task.
@@ -53,7 +50,12 @@ struct AnswerRecord {
     }
 };
 
-// The student's latest attempt at a task. It is not graded, but can be restored after a rewind.
+// Returns the first of `answers` that is about `item`, or null.
+[[nodiscard]] const AnswerRecord* FirstAnswerTo(const AnswerRecord& item,
+                                                std::span<const AnswerRecord> answers);
+
+// The student's latest attempt at a task. It does not count for the score, but can be restored
+// after a rewind.
 struct TaskAttempt {
     std::size_t script_line_index = 0;    // As in `AnswerRecord`.
     std::size_t action_count = 0;         // Among `commands`. The others let time pass.
@@ -69,8 +71,6 @@ struct Homework {
     std::vector<AnswerRecord> answers{};
     std::vector<std::string> pending_commands{};  // Commands given so far in the current task.
     std::vector<TaskAttempt> task_attempts{};     // At most one for each task.
-    std::string student_name{};                   // The student's name, if submitted.
-    std::string submitted_at{};                   // Submission time; empty if unknown.
     std::size_t restart_count = 0;                // See `CountRestarts`.
 };
 
@@ -87,14 +87,9 @@ struct Homework {
 // Removes carriage returns and ensures a final newline.
 [[nodiscard]] std::string NormalizeLineEndings(std::string_view text);
 
-// Appends `homework` to the session file `text`, followed by a checksum of the whole file.
+// Appends `homework` to the session file `text`.
 void AppendHomework(std::string& text, const Homework& homework);
 // Parses one line of a session file into `homework`. Returns false if it is not a homework line.
 bool ParseHomeworkLine(std::string_view line, Homework& homework);
-// Returns whether the checksum matches. It is not cryptographic and does not prevent forgery.
-[[nodiscard]] bool HasValidChecksum(std::string_view text);
-// Recovers a session file from an email body by removing leading text and undoing line wrapping.
-// Returns `text` unchanged if its checksum is already valid or the result's is not.
-[[nodiscard]] std::string UndoMailWrapping(const std::string& text);
 
 }  // namespace raft::course

@@ -190,7 +190,6 @@ struct Narration {
     std::string next_lesson_id{};        // Its id; empty after the last lesson.
     // At the end of a lesson whose answers choose rules: the rules of the student's Raft.
     std::optional<BugSet> chosen_bugs{};
-    bool is_homework = false;  // The script is not built in, so it can be submitted at its end.
 
     // Whether there is a page to show, or the way back from a side run.
     [[nodiscard]] bool is_shown() const { return state != State::kInactive || in_side_run; }

@@ -8,7 +8,6 @@
 
 #include "raft/base/text.h"
 #include "raft/course/choices.h"
-#include "raft/course/grading.h"
 #include "raft/course/quiz.h"
 #include "raft/course/requested_action.h"
 #include "raft/course/script_pages.h"
@@ -1440,7 +1439,7 @@ void Narrator::CheckTaskDone(const sim::History& history) {
     current_page().is_finished = true;
     state_ = Waiting{};
     RecordAttempt(std::nullopt, true,
-                  sim::ScriptTo(history, history.cursor(), {current_page().cursor.position}));
+                  sim::ScriptTo(history, history.cursor(), {}, current_page().cursor.position));
 }
 
 void Narrator::FailTask(const sim::History& history) {
@@ -1484,13 +1483,6 @@ bool Narrator::AwaitsFirstAttempt(const Page& page) const {
            FirstAnswerTo({page.end_line, page.message_id, page.prompt}, answers_) == nullptr;
 }
 
-std::vector<sim::Choice> Narrator::ChoicesOf(const AnswerRecord& record) const {
-    for (const Page& page : pages_) {
-        if (record.IsSameItem({page.end_line, page.message_id, page.prompt})) return page.choices;
-    }
-    return {};
-}
-
 void Narrator::RecordAttempt(std::optional<std::size_t> choice, bool is_correct,
                              std::vector<std::string> commands) {
     if (current_page().is_step || RecordOfCurrentPage() != nullptr) return;
@@ -1500,12 +1492,7 @@ void Narrator::RecordAttempt(std::optional<std::size_t> choice, bool is_correct,
 
 std::vector<std::string> Narrator::SavedSolution() const {
     const AnswerRecord* const saved_record = RecordOfCurrentPage();
-    if (saved_record == nullptr) return {};
-    const auto task_start = std::find(saved_record->commands.begin(), saved_record->commands.end(),
-                                      sim::Print(sim::PauseHere{}));
-    return task_start == saved_record->commands.end()
-               ? std::vector<std::string>()
-               : std::vector<std::string>(task_start + 1, saved_record->commands.end());
+    return saved_record != nullptr ? saved_record->commands : std::vector<std::string>();
 }
 
 std::size_t Narrator::TaskActionCount(const sim::History& history) const {

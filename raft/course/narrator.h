@@ -182,9 +182,6 @@ class Narrator {
     [[nodiscard]] const sim::HistoryCursor* PreviousPageCursor() const;
     // Returns the first attempt at each question and task, in the order of answering.
     [[nodiscard]] const std::vector<AnswerRecord>& answers() const { return answers_; }
-    // Returns the choices that the `choice_index` of `record` refers to. There are none for a task,
-    // and for a question that has not been reached.
-    [[nodiscard]] std::vector<sim::Choice> ChoicesOf(const AnswerRecord& record) const;
     // Replaces the records, such as those made while fast-forwarding to a saved page.
     void SetAnswers(std::vector<AnswerRecord> answers) { answers_ = std::move(answers); }
     // Returns the rules of the student's own Raft, with the rules broken that their answers break.

@@ -16,7 +16,7 @@ enum class RunKind : std::uint8_t {
     kInset,           // A cluster that is part of a page: the start page or the what-if page.
 };
 
-// Whether the student's answers are recorded, so that the run can be resumed and handed in.
+// Whether the student's answers are recorded, so that the run can be resumed and scored.
 [[nodiscard]] constexpr bool RecordsAnswers(RunKind kind) {
     return kind == RunKind::kCourseLesson || kind == RunKind::kOtherLesson ||
            kind == RunKind::kExercise;

@@ -224,14 +224,6 @@ std::vector<ActionSpec> HistoryActions() {
                        if (view.app_state.narration.task_is_rewound) return MsgId();
                        return view.app_state.redo_text.empty() ? _("Nothing to redo.") : MsgId();
                    });
-    ActionSpec hand_in =
-        DialogAction(_("Hand in this lesson"), _("Save your answers as a file for your teacher."),
-                     {}, Dialog::kHandIn, Action::kHandIn);
-    hand_in.disabled_reason = [](const View& view) {
-        if (view.ReportsScore()) return _("Your score is sent to the learning platform.");
-        return RecordsAnswers(view.app_state.narration.kind) ? MsgId()
-                                                             : _("Only a lesson can be handed in.");
-    };
     return {
         WithId(Action::kUndo, std::move(undo)),
         WithId(Action::kRedo, std::move(redo)),
@@ -253,7 +245,6 @@ std::vector<ActionSpec> HistoryActions() {
                   DialogAction(_("Save as a script"),
                                _("Save the run with all its branches as a script file."),
                                {kCtrl | ImGuiKey_S}, Dialog::kSave, Action::kSave)),
-        hand_in,
         WithId(Action::kCopyLink,
                MakeAction(_("Copy link"), _("Copy a URL that opens this moment."), {},
                           PostsIntent(CopyLink{}),
@@ -288,19 +279,9 @@ std::vector<ActionSpec> QrCodeActions() {
                                                {}, show, disabled_reason))};
 }
 
-std::vector<ActionSpec> PackageActions() {
-    ActionSpec spec = DialogAction(_("Export for students"),
-                                   _("Save lessons as one HTML file or as a SCORM package."), {},
-                                   Dialog::kPackage, Action::kExportPackage);
-    spec.disabled_reason = [](const View& view) {
-        return view.app_state.package == nullptr ? MsgId()
-                                                 : _("Not available in an exported package.");
-    };
-    ActionSpec handout =
-        DialogAction(_("Export an exam…"), _("Save exam questions and their answer key."), {},
-                     Dialog::kHandout, Action::kHandout);
-    handout.disabled_reason = spec.disabled_reason;
-    return {spec, handout};
+std::vector<ActionSpec> HandoutActions() {
+    return {DialogAction(_("Export an exam…"), _("Save exam questions and their answer key."), {},
+                         Dialog::kHandout, Action::kHandout)};
 }
 
 void RequestScreenshot(UiState& ui, bool is_copied) {
@@ -577,8 +558,8 @@ std::vector<ActionSpec> AppearanceActions() {
         // Presentation remotes send one of these two keys.
         Switch(_("Blank the screen"), _("Show a black screen until the next key or click."),
                &UiState::is_screen_blank, {ImGuiKey_B, ImGuiKey_Period}),
-        WithId(Action::kFullScreen, Switch(_("Full screen"), _("Fill the whole screen."),
-                                           &UiState::fullscreen, {Global(ImGuiKey_F11)})),
+        Switch(_("Full screen"), _("Fill the whole screen."), &UiState::fullscreen,
+               {Global(ImGuiKey_F11)}),
         SwapScreensAction(),
     };
 }
@@ -661,7 +642,7 @@ std::vector<ActionSpec> AllActions() {
     add(ActionGroup::kViews, ActionScope::kSandbox, ViewActions());
     add(ActionGroup::kAppearance, ActionScope::kEverywhere, AppearanceActions());
     add(ActionGroup::kProgram, ActionScope::kEverywhere, ScreenshotActions());
-    add(ActionGroup::kProgram, ActionScope::kEverywhere, PackageActions());
+    add(ActionGroup::kProgram, ActionScope::kEverywhere, HandoutActions());
     add(ActionGroup::kProgram, ActionScope::kEverywhere, ProgramActions());
     return all_specs;
 }

@@ -46,10 +46,6 @@ void PickChoice(const View& view, std::size_t choice_index) {
     view.Do(*choice.option_command);
 }
 
-bool IsToBeHandedIn(const View& view) {
-    return view.app_state.narration.is_homework && view.ui.hand_in_confirmation.empty();
-}
-
 void AdvanceNarration(const View& view) {
     view.ui.toast_text.clear();
     if (view.InLesson()) view.ui.selected_target = {};  // The selection belonged to the task.
@@ -65,8 +61,6 @@ void AdvanceNarration(const View& view) {
         // A bare view shows one lesson only.
     } else if (narration.chosen_bugs) {
         view.PostIntent(ShowRules{*narration.chosen_bugs});
-    } else if (IsToBeHandedIn(view)) {
-        view.ui.Open(Dialog::kHandIn);
     } else if (narration.next_lesson_id.empty()) {
         view.ui.Open(Page::kStart);
     } else {

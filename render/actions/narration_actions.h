@@ -16,8 +16,6 @@ inline constexpr int kNoDigit = -1;
 // Returns the digit key for each choice, in increasing order: the number that it names (as in "3"
 // or "S3") if that order allows it, and else its position. Choices beyond 9 get `kNoDigit`.
 [[nodiscard]] std::vector<int> DigitsFor(const std::vector<Narration::Choice>& choices);
-// Returns whether the lesson is homework that has not been handed in yet.
-[[nodiscard]] bool IsToBeHandedIn(const View& view);
 // Closes the run on screen, and shows the one from which it was opened; see `ReturnLabel`.
 void ReturnToOrigin(const View& view);
 

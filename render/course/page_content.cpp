@@ -34,7 +34,7 @@ const Scenario* SkippedLesson(const View& view) {
     const auto& scenarios = view.app_state.scenarios;
     const auto open_lesson =
         std::ranges::find(scenarios, view.app_state.script_path_or_id, &Scenario::id);
-    if (open_lesson == scenarios.end() || view.app_state.package != nullptr) return nullptr;
+    if (open_lesson == scenarios.end()) return nullptr;
     const auto next = std::ranges::find_if(open_lesson + 1, scenarios.end(), &Scenario::InCourse);
     const bool is_skipped =
         next != scenarios.end() && next->id != view.app_state.narration.next_lesson_id;
@@ -47,10 +47,6 @@ void ShowAllPanels(const View& view) {
 
 void OpenPalette(const View& view) {
     view.ui.Open(Dialog::kPalette);
-}
-
-void OpenHandIn(const View& view) {
-    view.ui.Open(Dialog::kHandIn);
 }
 
 void FollowCommandLink(const View& view, const std::string& command) {
@@ -222,7 +218,7 @@ class PageWriter {
                     {{"source", CitationText(narration_.paper_section, view_.ui.language)}}),
                 theme_.text_muted, kMinorFontScale);
         }
-        if (!narration_.rule_id.empty() && view_.app_state.package == nullptr)
+        if (!narration_.rule_id.empty())
             AddLink(texts, _("See it among the rules"),
                     Posting(ShowRules{.rule_id = narration_.rule_id}), !texts.empty());
         Add(texts,
@@ -254,7 +250,6 @@ class PageWriter {
         // A wider screen has the result above the illustration.
         if ((room_.is_narrow || room_.scrolls) && view_.shows_controls)
             Add(texts, ResultText(view_), theme_.text_muted, kMinorFontScale, FontKind::kRegular);
-        Add(texts, view_.ui.hand_in_confirmation, theme_.success, kMinorFontScale);
     }
 
     void AddSolvedTaskTexts(std::vector<PageText>& texts) const {
@@ -374,7 +369,6 @@ class PageWriter {
             case State::kEnded:
                 if (narration_.is_scene) return BackLabel();
                 if (narration_.chosen_bugs) return view_.Say(_("Test your Raft"));
-                if (IsToBeHandedIn(view_)) return view_.Say(_("Hand in"));
                 if (narration_.next_lesson_id.empty()) return view_.Say(_("Back to the course"));
                 if (SkippedLesson(view_) != nullptr) return view_.Say(_("Next core lesson"));
                 return view_.Say(IsExercise() ? _("Next exercise") : _("Next lesson"));
@@ -435,9 +429,9 @@ class PageWriter {
             const std::string& source = view_.app_state.script_path_or_id;
             link("###tell-more", _("More like this"),
                  OpenScenario{source.substr(0, source.find(':', kPracticePrefix.size()))});
-        } else if (narration_.state == State::kEnded && !narration_.chosen_bugs &&
-                   !IsToBeHandedIn(view_) && !view_.ReportsScore()) {
-            AddLinksAtLessonEnd(links, narrow);
+        } else if (narration_.state == State::kEnded && !narration_.chosen_bugs) {
+            if (const Scenario* const skipped = SkippedLesson(view_))
+                link("###tell-optional", _("Optional lesson"), OpenScenario{skipped->id});
         }
         return links;
     }
@@ -453,17 +447,6 @@ class PageWriter {
         } else {
             link("###tell-clock", room_.names_keys ? _("Play (Space)") : _("Play"), Play{});
         }
-    }
-
-    void AddLinksAtLessonEnd(std::vector<PageLink>& links, bool narrow) const {
-        const bool is_in_course = !narration_.is_homework && view_.app_state.package == nullptr;
-        if (const Scenario* const skipped = SkippedLesson(view_)) {
-            links.push_back({"###tell-optional", _("Optional lesson"), OpenScenario{skipped->id}});
-            if (narrow) return;
-        }
-        // Most readers of the built-in course have no teacher.
-        const MsgId label = is_in_course ? _("In a class? Hand in") : _("Hand in");
-        if (!is_in_course || !narrow) links.push_back({"###tell-hand-in", label, {}, OpenHandIn});
     }
 
     const View& view_;

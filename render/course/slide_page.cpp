@@ -177,19 +177,6 @@ SlideOnScreen FitSlideBelowControls(const View& view, const Rect& area) {
     return FitSlideInto({{area.min.x, slide.origin.y + overlap}, area.max});
 }
 
-// Tells a student, who reads the lecture alone, how to go on.
-void DrawNextSlideHint(const View& view, const Rect& area) {
-    const TextStyle style{view.theme.text_muted, view.theme.font_size.body, FontKind::kRegular,
-                          Align::kCenter};
-    const char* const hint = view.Say(_("For the next slide, press →, or click or tap down here."));
-    Vec2 at{area.center().x, area.max.y - 3 * style.size};
-    for (const std::string_view line :
-         WrapLines(FontOf(view.fonts, style.font), style.size, hint, 0.9F * area.width())) {
-        WindowCanvas(view).Text(at, line, style);
-        at.y += style.size;
-    }
-}
-
 // Returns whether the pointer or a tap asks for the controls in `bar`. Call it once per frame.
 bool FollowPointerAtControls(const View& view, const Rect& bar) {
     const Vec2 pointer = FromImgui(ImGui::GetIO().MousePos);
@@ -257,8 +244,7 @@ void DrawSlideControls(const View& view, Vec2 screen, bool has_cluster) {
     }
     // A lecturer who prepares a class looks for the other links on the title slide. On a touch
     // screen they would never go away.
-    const bool is_preparing =
-        view.ui.shows_title_slide && !view.ui.is_touch_input && view.app_state.package == nullptr;
+    const bool is_preparing = view.ui.shows_title_slide && !view.ui.is_touch_input;
     if (!is_shown && !is_preparing) return EndPanel();
     if (link("###slides-search", _("Search"))) Perform(view, Action::kPalette);
     if (link("###slides-all", _("All slides"))) Perform(view, Action::kAllSlides);
@@ -501,8 +487,6 @@ void DrawSlidePage(const View& view, Vec2 screen) {
     BeginPanel("###slide", area, view.theme.panel_fill);
     const SlideOnScreen on_screen = FitSlideBelowControls(view, area);
     const SlideLayout layout = DrawSlideOnScreen(view, slide, on_screen);
-    if (view.ui.shows_title_slide && view.shows_controls && view.app_state.package != nullptr)
-        DrawNextSlideHint(view, area);
     const Rect picture_box = on_screen(layout.picture_box);
     const Rect overlay_area = on_screen(
         Rect{{layout.picture_box.min.x, layout.picture_box.min.y - kExampleLabelHeight / 2},

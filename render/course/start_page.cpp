@@ -520,53 +520,8 @@ void DescribeHelpAndTools(Form& form) {
     form.EndFold();
 }
 
-// ---- The contents of an exported package, in place of the course ----
-
-void DescribePackagePart(Form& form, const PackageSummary::Row& part) {
-    FormRow row{.title = NumberedTitle(part.lesson_number, part.title.In(form.view.ui.language)),
-                .id = part.id};
-    if (part.item_count > 0) {
-        row.tag = raft::FormatText(
-            part.is_complete() ? _("{right} of {all} right") : _("{attempted} of {all} answered"),
-            {{"right", part.right_count},
-             {"attempted", part.attempted_count},
-             {"all", part.item_count}});
-        if (part.is_complete()) row.icon = Icon::kCheck;
-    }
-    if (form.Row(row)) OpenAndClose(form.view, {part.id});
-}
-
-void DescribePackage(Form& form, const PackageSummary& package) {
-    form.Heading(package.Title(), HeadingLevel::kTitle);
-    if (package.score_percent) {
-        form.Paragraph(
-            raft::FormatText(_("Your score: {n}%"), {{"n", std::lround(*package.score_percent)}}));
-        form.Note(
-            package.reports_score
-                ? _("Only your first answer to each question counts, even if you start over. The "
-                    "score goes to your teacher as evidence of practice.")
-                : _("Only your first answer to each question counts, even if you start over. At "
-                    "the end of a lesson, Hand in saves a file for your teacher."));
-        if (package.reports_score) {
-            form.Note(
-                _("Close this activity before you continue on another device or in another "
-                  "browser. A page that stays open can overwrite your newer answers."));
-        }
-    }
-    const auto next = std::ranges::find(package.rows, false, &PackageSummary::Row::is_complete);
-    const bool has_begun =
-        std::ranges::any_of(package.rows, [](const auto& row) { return row.attempted_count > 0; });
-    if (next != package.rows.end() &&
-        (form.Button(has_begun ? _("Continue the course") : _("Start the course"),
-                     {.is_primary = true, .share = 1, .id = "lesson"}) ||
-         form.Entered()))
-        OpenAndClose(form.view, {has_begun ? next->id : package.rows.front().id});
-    for (const PackageSummary::Row& part : package.rows) DescribePackagePart(form, part);
-}
-
 void DescribeStartPage(Form& form) {
     const View& view = form.view;
-    if (view.app_state.package != nullptr) return DescribePackage(form, *view.app_state.package);
     // A fixed margin, so that nothing moves when a fold opens.
     const float scale = view.theme.scale;
     form.DrawnArea(Clamp((form.room().y - 440 * scale) * 0.3F, 0.0F, 120 * scale));
@@ -679,8 +634,8 @@ void DrawStartPage(const View& view, const Rect& area) {
     ShowForm(view, {"course", list_area, 510}, DescribeStartPage);
     if (demo_area.height() > 0) DrawDemo(view, page.demo_ui, demo_area);
     // A presentation remote has no other key than Page Down.
-    if (ImGui::IsKeyPressed(ImGuiKey_PageDown, false) && view.app_state.package == nullptr &&
-        view.ui.dialogs.empty() && !ImGui::GetIO().WantTextInput)
+    if (ImGui::IsKeyPressed(ImGuiKey_PageDown, false) && view.ui.dialogs.empty() &&
+        !ImGui::GetIO().WantTextInput)
         TakeCourseStep(view);
 }
 

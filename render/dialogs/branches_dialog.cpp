@@ -25,7 +25,6 @@ constexpr float kRowHeight = 28;
 struct BranchState {
     std::array<char, 61> name{};  // The branch name being typed; NUL-terminated.
     std::string prompt_text{};    // The bookmark name, script path or lecture title being typed.
-    std::string student_name{};   // Remembered for the next lesson.
 };
 
 // ---- The list of branches and bookmarks ----
@@ -290,61 +289,34 @@ void DrawBranchList(const View& view, Vec2 screen) {
     EndDialog();
 }
 
-// ---- One-line text prompts ----
+// ---- A new bookmark ----
 
-namespace {
+void OpenBookmarkDialog(const View& view) {
+    view.ViewState<BranchState>().prompt_text = TimeText(view.cluster.now());
+    view.ui.Open(Dialog::kBookmark);
+}
 
-struct Prompt {
-    MsgId title{};
-    MsgId field_label{};
-    MsgId button_label = _("Save");
-    bool is_name = false;  // It is short, and has at most `kNameLengthMax` characters.
-};
-
-// Shows a dialog with a field for `text`. Returns true, and closes it, once the text is confirmed.
-bool AskForLine(const View& view, const Prompt& prompt, std::string& text) {
+void DrawBookmarkDialog(const View& view, Vec2 /*screen*/) {
     using raft::sim::kNameLengthMax;
-    const Dialog dialog = view.ui.dialogs.back();
+    std::string& name = view.ViewState<BranchState>().prompt_text;
     bool is_confirmed = false;
     const auto describe = [&](Form& form) {
-        const auto is_too_long = [&] {
-            return prompt.is_name && raft::Utf8Chars(text).size() > kNameLengthMax;
-        };
-        form.Field(prompt.field_label, text,
+        const auto is_too_long = [&] { return raft::Utf8Chars(name).size() > kNameLengthMax; };
+        form.Field(_("Name"), name,
                    {.width = -1, .has_error = is_too_long(), .takes_focus = form.is_new()});
         if (is_too_long()) {
             form.Paragraph(raft::FormatText(_("A name can have at most {n} characters."),
                                             {{"n", kNameLengthMax}}),
                            {.ink = Ink::kBad, .is_small = true, .is_announced = true});
         }
-        const bool is_valid = !raft::Trim(text).empty() && !is_too_long();
-        form.Actions({{"###save", prompt.button_label, [&] { is_confirmed = true; }, is_valid}});
+        const bool is_valid = !raft::Trim(name).empty() && !is_too_long();
+        form.Actions({{"###save", _("Save"), [&] { is_confirmed = true; }, is_valid}});
         if (form.Entered() && is_valid) is_confirmed = true;
     };
-    ShowDialog(
-        view,
-        {.id = "###line-sheet", .title = prompt.title, .width = prompt.is_name ? 340.0F : 620.0F},
-        describe);
-    if (is_confirmed) view.ui.Close(dialog);
-    return is_confirmed;
-}
-
-}  // namespace
-
-void DrawPrompt(const View& view, Vec2 /*screen*/) {
-    BranchState& state = view.ViewState<BranchState>();
-    std::string& text = state.prompt_text;
-    if (view.ui.top_dialog() == Dialog::kBookmark) {
-        if (AskForLine(view,
-                       {.title = _("Add a bookmark"), .field_label = _("Name"), .is_name = true},
-                       text))
-            view.Do(raft::sim::SetBookmark{text});
-    } else {
-        const MsgId request = _("Enter your name or student ID");
-        if (AskForLine(view, {.title = request, .field_label = request, .is_name = true},
-                       state.student_name))
-            view.PostIntent(HandIn{state.student_name});
-    }
+    ShowDialog(view, {.id = "###line-sheet", .title = _("Add a bookmark"), .width = 340}, describe);
+    if (!is_confirmed) return;
+    view.ui.Close(Dialog::kBookmark);
+    view.Do(raft::sim::SetBookmark{name});
 }
 
 // ---- Questions ----
@@ -390,11 +362,6 @@ void DrawConfirmation(const View& view, Vec2 /*screen*/) {
         {"###confirm", question.button_label, confirm},
         {Form::kCancelId, _("Cancel"), [&] { view.ui.Close(Dialog::kConfirmation); }}};
     DrawModalQuestion(view, question.title, question.paragraphs, buttons);
-}
-
-void OpenBookmarkDialog(const View& view) {
-    view.ViewState<BranchState>().prompt_text = TimeText(view.cluster.now());
-    view.ui.Open(Dialog::kBookmark);
 }
 
 }  // namespace render::views

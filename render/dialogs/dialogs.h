@@ -13,14 +13,13 @@ namespace render::views {
 void DrawEvidence(const View& view, Vec2 screen);
 void DrawJobDialog(const View& view, Vec2 screen);
 void DrawBranchList(const View& view, Vec2 screen);
-// Asks for one line of text. REQUIRES: the top dialog is `kBookmark` or `kHandIn`.
-void DrawPrompt(const View& view, Vec2 screen);
 // REQUIRES: `AppState::damaged_file_error` is set.
 void DrawDamagedFileDialog(const View& view, Vec2 screen);
 // Asks the question in `UiState::confirmation`.
 void DrawConfirmation(const View& view, Vec2 screen);
 // Opens the prompt for a bookmark's name, prefilled with the current time.
 void OpenBookmarkDialog(const View& view);
+void DrawBookmarkDialog(const View& view, Vec2 screen);
 void DrawOpenDialog(const View& view, Vec2 screen);
 // Opens the dialog that saves a script, prefilled with the run's file or else an unused one.
 void OpenSaveDialog(const View& view);
@@ -34,9 +33,6 @@ void DrawExportDialog(const View& view, Vec2 screen);
 void OpenExportDialog(const View& view);
 // The same for a figure of the logs, as wide as a page if `is_page_width`, or else as a column.
 void OpenExportDialogForLogs(const View& view, bool is_page_width);
-// The dialog that exports lessons for students. Opening it adds the open script to its list.
-void OpenPackageDialog(const View& view);
-void DrawPackageDialog(const View& view, Vec2 screen);
 // The dialog that saves exam questions and their key. This opens it with the list of topics.
 void OpenHandoutDialog(const View& view);
 void DrawHandoutDialog(const View& view, Vec2 screen);

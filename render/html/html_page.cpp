@@ -112,10 +112,7 @@ void AnnounceEvents(const View& view) {
 // ---- Screens that are drawn ----
 
 std::string PageTitle(const View& view) {
-    const AppState& app_state = view.app_state;
-    if (view.ui.page == Page::kStart)
-        return app_state.package != nullptr ? view.translator.Say(app_state.package->Title())
-                                            : view.Say(_("See how Raft works"));
+    if (view.ui.page == Page::kStart) return view.Say(_("See how Raft works"));
     if (view.ui.page == Page::kScenarios) return view.Say(_("Scenarios"));
     const std::string title = TopBarTitle(view);
     return title.empty() ? view.Say(_("Sandbox")) : title;

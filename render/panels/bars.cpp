@@ -305,11 +305,6 @@ TopBarContent TopBarContentOf(const View& view) {
     if (ShowsLesson(view)) {
         bar.page = narration.is_scene ? narration.lesson_page : narration.page;
         bar.page_count = narration.is_scene ? narration.lesson_page_count : narration.page_count;
-        // A learning platform's frame can be small.
-        if (view.ReportsScore() && !ui.fullscreen)
-            bar.buttons.push_back({"###full-screen", kFullScreen, kMedium});
-        if (narration.is_homework && DisabledReason(view, SpecOf(kHandIn)).empty())
-            bar.buttons.push_back({"###hand-in", kHandIn, kMedium, view.Say(_("Hand in"))});
     } else if (ui.page == Page::kSession) {
         bar.buttons = {{"###present", kPresent, kMedium}, {"###share", kShare, kWide}};
     }
@@ -634,7 +629,7 @@ std::vector<TopMenuGroup> MainMenuGroups(const View& view) {
     std::vector<TopMenuGroup> groups{navigation,
                                      {{kRestart, kRedo, kLegend, kPalette, kHelp, kSettings}},
                                      {{kRecentWork, kOpen, kSave, kShare}},
-                                     {{kPresent, kExportPackage, kHandout}, _("For teachers")}};
+                                     {{kPresent, kHandout}, _("For teachers")}};
 #ifndef __EMSCRIPTEN__
     groups.push_back({{kQuit}});
 #endif

@@ -410,17 +410,13 @@ DialogFunctions FunctionsOf(Dialog dialog) {
         case Dialog::kRenameBranch:
             return {DrawBranchList};
         case Dialog::kBookmark:
-            return {DrawPrompt, OpenBookmarkDialog};
+            return {DrawBookmarkDialog, OpenBookmarkDialog};
         case Dialog::kSave:
             return {DrawSaveDialog, OpenSaveDialog};
         case Dialog::kBrowse:
             return {DrawBrowseDialog};
-        case Dialog::kHandIn:
-            return {DrawPrompt};
         case Dialog::kExport:
             return {DrawExportDialog, OpenExportDialog};
-        case Dialog::kPackage:
-            return {DrawPackageDialog, OpenPackageDialog};
         case Dialog::kHandout:
             return {DrawHandoutDialog, OpenHandoutDialog};
         case Dialog::kQrCode:

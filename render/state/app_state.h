@@ -88,33 +88,6 @@ struct FigurePreview {
     std::vector<raft::LocalizedText> warnings{};
 };
 
-// A student's progress in the `Package` that this program was exported with.
-struct PackageSummary {
-    struct Row {
-        std::string id{};
-        raft::LocalizedText title{};
-        std::string lesson_number{};  // Empty for a scenario.
-        // Of questions and tasks; 0 for a scenario.
-        std::size_t item_count = 0;
-        std::size_t attempted_count = 0;
-        std::size_t right_count = 0;
-
-        [[nodiscard]] bool is_complete() const { return attempted_count == item_count; }
-    };
-
-    std::string title{};  // As in `Package`.
-    // The score goes to a learning platform. Otherwise, students hand in a file for each lesson.
-    bool reports_score = false;
-    std::vector<Row> rows{};
-    std::optional<double> score_percent{};  // nullopt if there is no question or task.
-
-    // Returns `title` or, if that is empty, the title of the only script or a general one.
-    [[nodiscard]] raft::LocalizedText Title() const {
-        if (!title.empty()) return raft::LocalizedText(title);
-        return rows.size() == 1 ? rows.front().title : raft::LocalizedText(_("Raft lessons"));
-    }
-};
-
 // The scrubber of a lesson's page.
 struct ScrubberState {
     const raft::course::PageTrack* track = nullptr;  // Null if the page has none.
@@ -184,11 +157,6 @@ struct AppState {
         nullptr;  // Those of the work. Null without a workspace.
     // Returns the work of all windows, the most recently used first.
     std::function<std::vector<RecentItem>()> recent_work = [] { return std::vector<RecentItem>(); };
-    // Returns why no package can be saved, or an empty text. May be empty itself.
-    std::function<raft::LocalizedText()> why_no_package{};
-    // Returns the open script as a part of a package, or nullopt if it cannot be one.
-    std::function<std::optional<PackagedScript>()> packaged_script = [] { return std::nullopt; };
-    const PackageSummary* package = nullptr;  // Null unless this is an exported package.
     bool can_copy_links = true;    // The address of the web app is known, even if that is a file.
     bool has_web_address = false;  // Links begin with the address of a web server.
     bool is_own_lecture = false;   // The script is a lecture, and not a built-in one.

@@ -342,14 +342,6 @@ struct SaveScript {
 // Carries out the intent of `UiState::confirmation`.
 struct Confirm {};
 
-// Saves the student's work in this lesson as a file for the teacher, under the student's
-// `student_name`.
-struct HandIn {
-    std::string student_name{};
-
-    bool operator==(const HandIn&) const = default;
-};
-
 // A point on the current branch that a figure shows as a panel.
 struct FigureMoment {
     raft::sim::Position position{};
@@ -439,30 +431,6 @@ struct CopyLink {};
 // Shows that URL as a QR code.
 struct ShowQrCode {};
 
-// One lesson or scenario of a `Package`.
-struct PackagedScript {
-    std::string id{};    // The id of a built-in script, or a file name without a folder.
-    std::string text{};  // Empty if it is built in.
-
-    bool operator==(const PackagedScript&) const = default;
-};
-
-// The scripts that a teacher gives to students, together with the web app.
-struct Package {
-    std::string title{};  // Empty for the default; see `PackageSummary::Title`.
-    std::vector<PackagedScript> scripts{};
-    bool is_scorm = false;  // It reports to a learning platform. Otherwise it is one HTML file.
-
-    bool operator==(const Package&) const = default;
-};
-
-// Saves a package as a file.
-struct ExportPackage {
-    Package package{};
-
-    bool operator==(const ExportPackage&) const = default;
-};
-
 // Opens a tool's script on top of the run on screen, in such a way that a link to it contains the
 // script.
 struct OpenState {
@@ -491,10 +459,9 @@ struct SteerWhatIf {
     bool operator==(const SteerWhatIf&) const = default;
 };
 
-using AppIntent =
-    std::variant<SaveScript, Confirm, HandIn, SaveExport, CopyFigure, SaveExportScript, SaveHandout,
-                 PrintSheet, CancelExport, ShowExportFolder, RecordVideo, CopyLink, ShowQrCode,
-                 ExportPackage, OpenState, ActOnDemo, SteerWhatIf>;
+using AppIntent = std::variant<SaveScript, Confirm, SaveExport, CopyFigure, SaveExportScript,
+                               SaveHandout, PrintSheet, CancelExport, ShowExportFolder, RecordVideo,
+                               CopyLink, ShowQrCode, OpenState, ActOnDemo, SteerWhatIf>;
 
 // ---- Any intent ----
 

@@ -76,9 +76,7 @@ enum class Dialog : std::uint8_t {
     kRecentWork,
     kSave,
     kBrowse,  // Chooses the path for the dialog below it.
-    kHandIn,
     kExport,
-    kPackage,
     kHandout,
     kQrCode,
     kAllSlides,
@@ -336,9 +334,7 @@ struct UiState {
     std::optional<std::string>
         compare_right_branch{};         // If set, the what-if page shows this branch.
     std::string compare_left_branch{};  // The branch beside it; empty for the current one.
-    raft::LocalizedText
-        hand_in_confirmation{};      // Says where the lesson was saved; empty if it was not.
-    std::string last_export_path{};  // The file that was exported last, or empty.
+    std::string last_export_path{};     // The file that was exported last, or empty.
     // While a clip or a PowerPoint file is being exported, the fraction that is done. Set by the
     // app.
     std::optional<float> export_progress{};

@@ -78,10 +78,6 @@ struct View : UiContext {
     [[nodiscard]] bool AcceptsActions() const {
         return StudentHasControl() || app_state.narration.allows_side_run;
     }
-    // Returns whether a learning platform gets the student's score, so that nothing is handed in.
-    [[nodiscard]] bool ReportsScore() const {
-        return app_state.package != nullptr && app_state.package->reports_score;
-    }
     // Returns whether the page asks a question, whose answer no view may give away.
     [[nodiscard]] bool IsQuestionOpen() const {
         const Narration& narration = app_state.narration;

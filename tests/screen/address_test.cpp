@@ -36,7 +36,6 @@ struct Tab {
     session::Workspace workspace{session::LoadBuiltin(session::kDefaultScenario).value()};
     views::UiState ui{.reduced_motion = true};
     InputDriver driver{workspace, ui};
-    const session::PackagePlayer* package = nullptr;
 
     void Settle() {
         workspace.FinishWork();
@@ -45,15 +44,14 @@ struct Tab {
         driver.DrawFrame(0);
     }
     void Open(const std::string& link, bool is_revisit = false) {
-        session::OpenLink(workspace, ui, link,
-                          {.is_for_student = true, .is_revisit = is_revisit, .package = package});
+        session::OpenLink(workspace, ui, link, {.is_for_student = true, .is_revisit = is_revisit});
         Settle();
     }
     void Do(const views::SessionIntent& intent) {
         workspace.Apply(intent);
         Settle();
     }
-    [[nodiscard]] std::string Address() const { return session::AddressOf(workspace, ui, package); }
+    [[nodiscard]] std::string Address() const { return session::AddressOf(workspace, ui); }
     [[nodiscard]] const auto& Answers() const {
         return workspace.saved_run().lesson().narrator().answers();
     }
@@ -186,17 +184,6 @@ TEST_CASE("address: a lesson from a file survives a revisit, and an Undo too man
     for (const char* const command : {"crash S1", "undo", "undo"})
         tab.Do(views::RunCommandText{command});
     CHECK(tab.workspace.saved_run().narration().page == 12);
-}
-
-TEST_CASE("address: in a package, a built-in lesson is an assignment too") {
-    const auto player = session::PackagePlayer::Load({.scripts = {{.id = kLessonId}}});
-    Tab tab;
-    tab.package = &player.value();
-    for (const char* const link : {"#1&page=end", "#1&at=9s&page=9"}) {
-        tab.Open(link);
-        CHECK(tab.workspace.saved_run().narration().state == State::kQuestion);
-        CHECK(tab.Answers().empty());
-    }
 }
 
 }  // namespace app::address_test

@@ -181,8 +181,8 @@ TEST_CASE("gallery: the dialogs and pages fit a phone") {
     exports::OffscreenRenderer screen(phone);
     for (const raft::Language language : {raft::Language::kEnglish, kChinese}) {
         for (const char* const name :
-             {"actions", "bookmark", "evidence", "figure", "handout", "help", "legend", "package",
-              "settings", "scenarios", "rules", "model-checker", "experiments"})
+             {"actions", "bookmark", "evidence", "figure", "handout", "help", "legend", "settings",
+              "scenarios", "rules", "model-checker", "experiments"})
             DrawAll(screen, {phone, render::ThemeKind::kLight, language}, name);
     }
 }

@@ -652,10 +652,10 @@ TEST_CASE(
         program.Search("Change a rule");
         program.PlayCounterexample();
         program.Do(views::NarratorRequest{});
-        address = session::AddressOf(*program.workspace, program.ui, nullptr);
+        address = session::AddressOf(*program.workspace, program.ui);
         content = ContentOf(program.run());
         program.Press(ImGuiKey_Escape);
-        rules = session::AddressOf(*program.workspace, program.ui, nullptr);
+        rules = session::AddressOf(*program.workspace, program.ui);
     }
     CHECK(rules == "#open=rules&change=always-truncate");
     Program program;
@@ -663,9 +663,9 @@ TEST_CASE(
                       {.is_for_student = true, .is_revisit = true});
     program.Settle();
     CHECK(ContentOf(program.run()) == content);
-    CHECK(session::AddressOf(*program.workspace, program.ui, nullptr) == address);
+    CHECK(session::AddressOf(*program.workspace, program.ui) == address);
     program.Press(ImGuiKey_Escape);
-    CHECK(session::AddressOf(*program.workspace, program.ui, nullptr) == rules);
+    CHECK(session::AddressOf(*program.workspace, program.ui) == rules);
 }
 
 // ---- One's own lecture ----

@@ -7,7 +7,6 @@
 #include "app/export/headless_imgui.h"
 #include "app/session/loop/main_loop.h"
 #include "app/session/scripts/link.h"
-#include "app/session/workspace/package_player.h"
 #include "app/session/workspace/run_links.h"
 #include "tests/screen/frame_text.h"
 
@@ -45,7 +44,7 @@ session::SoftwareRenderer Reader(std::string& text) {
 
 // A lecture in the presenter view of 1280x720, with a projector of 1920x1080.
 struct TwoScreens {
-    explicit TwoScreens(session::PackagePlayer* player = nullptr) : package(player) {
+    TwoScreens() {
         workspace.Narrate();
         Draw();
         Press(ImGuiKey_V);
@@ -82,13 +81,6 @@ struct TwoScreens {
         return class_text.find(text) != std::string::npos;
     }
 
-    [[nodiscard]] session::Platform MakePlatform() const {
-        session::Platform platform = exports::DesktopPlatform();
-        platform.package_player = package;
-        return platform;
-    }
-
-    session::PackagePlayer* package;
     render::Vec2 main_window_size{1280, 720};
     std::string lecturer_text{};
     std::string class_text{};
@@ -96,8 +88,8 @@ struct TwoScreens {
     views::UiState ui{};
     session::SettingsFile settings{""};
     session::Gui gui{1, Reader(lecturer_text)};
-    session::MainLoop loop{
-        [this] { return BeginFrame(); }, gui, workspace, ui, settings, MakePlatform()};
+    session::MainLoop loop{[this] { return BeginFrame(); }, gui, workspace, ui, settings,
+                           exports::DesktopPlatform()};
     session::Projector projector{Reader(class_text)};
 };
 
@@ -252,12 +244,6 @@ TEST_CASE("presenter view: the class sees no labels of playback controls") {
     REQUIRE(screens.ui.in_present_mode);
     CHECK(screens.LecturerSees("Smallstep"));
     CHECK_FALSE(screens.ClassSees("Smallstep"));
-}
-
-TEST_CASE("a lecture in a package says how to go to the next slide") {
-    auto player = session::PackagePlayer::Load({.scripts = {{"talk.raft", kTalk}}});
-    CHECK(TwoScreens(&player.value()).LecturerSees("Forthenextslide"));
-    CHECK_FALSE(TwoScreens().LecturerSees("Forthenextslide"));
 }
 
 }  // namespace app::presenter_view_test

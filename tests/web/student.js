@@ -57,7 +57,7 @@ function finishLesson(solutions) {
     }
   };
   for (let presses = 0; presses < 300; ++presses) {
-    if (find('Next lesson|Next core lesson|Test your Raft|Hand in')) {
+    if (find('Next lesson|Next core lesson|Test your Raft')) {
       return /Right at the first attempt: \d+ of \d+/
           .exec(document.querySelector('main').textContent)?.[0] ?? '';
     }

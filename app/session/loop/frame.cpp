@@ -40,7 +40,6 @@
 #include "app/session/workspace/demo_cluster.h"
 #include "app/session/workspace/learning.h"
 #include "app/session/workspace/open_script.h"
-#include "app/session/workspace/package_player.h"
 #include "app/session/workspace/run_links.h"
 #include "app/session/workspace/saving.h"
 #include "imgui.h"
@@ -219,7 +218,6 @@ void ResetForScript(Workspace& workspace, views::UiState& ui) {
     }
     ui.recorded_answer_count = run.lesson().narrator().answers().size();
     ui.session_view_state = {};
-    ui.hand_in_confirmation = {};
     ui.Close(views::Dialog::kDefinition);
     workspace.analyses().ForgetHistory();
     const bool uses_student_names = run.script().use_student_names;
@@ -297,18 +295,6 @@ void KeepWhatIfRun(Workspace& workspace, views::UiState& ui) {
         ui.toast_text = sentence.In(ui.language);
 }
 
-void HandInAs(const Run& run, views::UiState& ui, const std::string& name) {
-    const auto path = WriteSubmission(run, name);
-    const raft::LocalizedText message =
-        path.ok()
-            ? raft::FormatText(_("Your work was saved as {path}. Send this file to your teacher."),
-                               {{"path", raft::LocalizedText(path.value())}})
-            : path.error();
-    if (path.ok()) ui.hand_in_confirmation = message;
-    const bool lesson_ended = run.narration().state == raft::course::Narration::State::kEnded;
-    if (!path.ok() || !lesson_ended) ui.toast_text = message.In(ui.language);
-}
-
 Json JsonOf(const Run& run, const raft::course::Target& target) {
     const raft::sim::Cluster& cluster = run.cluster();
     if (const auto* server = views::ServerAt(cluster, target)) return ServerJson(cluster, *server);
@@ -334,23 +320,6 @@ std::vector<views::JsonField> FieldsOf(const Json& json) {
         fields.push_back({name, value.is_string() ? value.get<std::string>() : ToJsonLine(value)});
     }
     return fields;
-}
-
-// Returns the session's narration. In a package, a lesson leads to the package's next part.
-raft::course::Narration NarrationOf(const Run& run, const views::PackageSummary* package) {
-    raft::course::Narration narration = run.narration();
-    if (package == nullptr) return narration;
-    const auto& rows = package->rows;
-    const auto row =
-        std::ranges::find(rows, run.script().path_or_id, &views::PackageSummary::Row::id);
-    narration.next_lesson_id = rows.end() - row > 1 ? (row + 1)->id : "";
-    // Without a platform, a lesson earns a grade only if it is handed in, even a built-in one.
-    narration.is_homework =
-        !package->reports_score && row != rows.end() && RecordsAnswers(narration.kind);
-    // The teaser describes the next lesson of the whole course.
-    if (narration.next_lesson_id != LessonAfter(Scenarios(), narration.lesson_number))
-        narration.next_lesson_teaser = {};
-    return narration;
 }
 
 raft::LocalizedText SummaryText(const WorkRecord& record) {
@@ -451,8 +420,6 @@ std::vector<views::RecentItem> RecentItemsOf(const Workspace& workspace, views::
 views::AppState AppStateOf(Run& run, const views::UiState& ui, const Platform& platform) {
     Document& document = run.document();
     const bool paced = document.uses_auto_pacing() && !run.lesson().narrator().active();
-    const views::PackageSummary* const package =
-        platform.package_player != nullptr ? &platform.package_player->summary() : nullptr;
     PageScrubber& scrubber = run.lesson().UpdatedScrubber();
     const bool is_rewound = scrubber.is_rewound();
     return {
@@ -470,12 +437,6 @@ views::AppState AppStateOf(Run& run, const views::UiState& ui, const Platform& p
         },
         .panel_at = [&](auto at, const auto& name) { return PanelAt(run, at, name, ui.language); },
         .summary_figure = [&] { return SummaryFigureOf(run, ui.language); },
-        .why_no_package = platform.why_no_package,
-        .packaged_script = [&run]() -> std::optional<views::PackagedScript> {
-            const auto script = PackagedScriptOf(run);
-            return script.ok() ? std::optional(script.value()) : std::nullopt;
-        },
-        .package = package,
         .can_copy_links = !LinkBaseUrl(ui).empty(),
         .has_web_address = LinkBaseUrl(ui).starts_with("http"),
         .can_write_pdf = platform.can_write_pdf,
@@ -492,7 +453,7 @@ views::AppState AppStateOf(Run& run, const views::UiState& ui, const Platform& p
         .speed = paced ? TypicalAutoSpeed(run.cluster()) : run.speed(),
         .at_end = document.at_end(),
         .notice = document.notice(),
-        .narration = NarrationOf(run, package),
+        .narration = run.narration(),
         .scrubber = scrubber.StateAt(run.history().position()),
         .scenarios = Scenarios(),
         .topics = Course(),
@@ -827,9 +788,6 @@ struct Dispatcher {
     }
 
     void Open(const views::OpenScenario& open) const {
-        const PackagePlayer* const package = platform.package_player;
-        const Placement placement = open.is_on_top ? Placement::kOnTop : Placement::kAlone;
-        if (package != nullptr && package->Open(workspace, open.path, placement)) return;
         if (open.resume_page > 1 && FindScenario(open.path)) {
             OpenLink(workspace, ui,
                      FormatLink({.scenario_id = open.path, .page = open.resume_page}),
@@ -838,10 +796,7 @@ struct Dispatcher {
             OpenLink(workspace, ui, FormatLink({.scenario_id = open.path}),
                      {.is_for_student = true, .is_on_top = open.is_on_top});
         } else if (IsLink(open.path)) {
-            OpenLink(workspace, ui, open.path,
-                     {.is_for_student = package != nullptr,
-                      .is_on_top = open.is_on_top,
-                      .package = package});
+            OpenLink(workspace, ui, open.path, {.is_on_top = open.is_on_top});
         } else {
             workspace.Apply(open);
         }
@@ -925,9 +880,6 @@ struct Dispatcher {
             {raft::FormatText(message, {{"path", ShownPath(path)}}), raft::sim::Tone::kGood});
         ui.Close(views::Dialog::kSave);
     }
-    void Handle(const views::HandIn& hand_in) const {
-        HandInAs(workspace.saved_run(), ui, hand_in.student_name);
-    }
     void Handle(const views::SaveExport& save) const {
         views::ExportRequest request = save.request;
         std::string& path = request.options.output_path;
@@ -997,9 +949,6 @@ struct Dispatcher {
     }
     void Handle(views::ShowQrCode /*intent*/) const {
         ShareLink(workspace.saved_run(), LinkMedium::kQrCode, ui);
-    }
-    void Handle(const views::ExportPackage& request) const {
-        if (platform.save_package) platform.save_package(workspace, request.package);
     }
     void Handle(const views::OpenState& open) const {
         auto script = ScriptOf(Link{.embedded_script = open.script_text});
@@ -1123,7 +1072,6 @@ void RunFrame(Workspace& workspace, views::UiState& ui, const render::UiFonts& f
     visible.document().SetAnimatesSteps(platform.animates_steps && !ui.reduced_motion);
     if (is_covered) visible.lesson().FinishStep();
     workspace.Advance(is_covered || opens_table ? 0 : elapsed);
-    if (platform.package_player != nullptr) platform.package_player->Update(workspace.saved_run());
     FollowWorkspace(workspace, ui);
     ShowProfileNotice(workspace.run(), ui);
     ExpireNotice(workspace.run().document(), ui, elapsed);

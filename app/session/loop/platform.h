@@ -13,7 +13,6 @@ namespace app::session {
 
 namespace views = render::views;
 
-class PackagePlayer;
 class Run;
 class Workspace;
 
@@ -50,12 +49,6 @@ struct Platform {
     std::function<std::shared_ptr<const views::SlideContent>(Run&, views::UiState&,
                                                              std::size_t number)>
         slide_at{};
-    // Saves lessons for students.
-    std::function<void(Workspace&, const views::Package&)> save_package{};
-    // See `AppState::why_no_package`.
-    std::function<raft::LocalizedText()> why_no_package{};
-    // The package that this copy of the web app was exported with, or null. Not owned.
-    PackagePlayer* package_player = nullptr;
     // Opens the directory that contains `file` in the file manager.
     std::function<void(const std::string& file)> show_folder_of{};
     // Opens a file picker, where paths cannot be typed.

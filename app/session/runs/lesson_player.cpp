@@ -203,7 +203,6 @@ raft::course::Narration LessonPlayer::narration() const {
         if (is_slide) narration.slide.title = SideRunTitle(document_.history(), *start);
     }
     if (!RecordsAnswers(script.kind)) return narration;
-    narration.is_homework = !FindScenario(script.path_or_id) && script.kind != RunKind::kExercise;
     if (script.kind == RunKind::kExercise) {
         narration.next_lesson_id = kPracticePrefix;
         return narration;

@@ -3,16 +3,10 @@
 #include "app/session/runs/run_text.h"
 
 #include <algorithm>
-#include <ctime>
-#include <filesystem>
 #include <map>
-#include <system_error>
 #include <utility>
 #include <variant>
 
-#include "app/os/files.h"
-#include "app/os/system.h"
-#include "app/session/storage/export_paths.h"
 #include "raft/base/text.h"
 #include "raft/sim/cluster/print.h"
 #include "raft/sim/events/fact_log.h"
@@ -23,17 +17,12 @@
 
 namespace app::session {
 
-namespace files = std::filesystem;
-
-std::string SessionText(const Run& run, const SessionHeader& header) {
+std::string SessionText(const Run& run, const std::string& source) {
     // Autosave calls this every second, so the run is copied only if necessary.
     const auto copy =
         run.document().undo_stack().NextUndone(run.history()) ? run.CopyForSaving() : nullptr;
     const Document& document = copy ? copy->document() : run.document();
     const raft::sim::History& history = document.history();
-    Homework homework = run.lesson().homework();
-    homework.student_name = header.student_name;
-    homework.submitted_at = header.submitted_at;
     std::vector<PendingLines> pending;
     for (raft::sim::BranchId id = 0; id < history.branches().size(); ++id) {
         const auto& branch = history.branches()[id];
@@ -41,59 +30,7 @@ std::string SessionText(const Run& run, const SessionHeader& header) {
             pending.push_back({branch.name, document.runner().RemainingLines(history, id)});
     }
     return WriteSession(run.script(), run.document().modified(), raft::sim::ScriptForTree(history),
-                        pending, homework, run.document().script_error(), header.source);
-}
-
-namespace {
-
-// Replaces characters that some file systems forbid, and limits the length.
-std::string AllowedInFileName(const std::string& name) {
-    constexpr std::size_t kBytesMax = 80;
-    std::string sanitized;
-    for (const char c : name) {
-        const bool is_forbidden = static_cast<unsigned char>(c) < ' ' || c == '\x7F' ||
-                                  std::string_view("/\\:*?\"<>|").find(c) != std::string_view::npos;
-        if (raft::IsUtf8LeadByte(c) && sanitized.size() >= kBytesMax) break;
-        sanitized += is_forbidden ? '-' : c;
-    }
-    return std::string(raft::Trim(sanitized, " ."));
-}
-
-// The start of a submission's file name: "lesson-10", or the stem of the teacher's file.
-std::string NameOfLesson(const LoadedScript& script) {
-    if (FindScenario(script.path_or_id)) return "lesson-" + script.lesson_number;
-    if (script.kind == RunKind::kExercise) return "practice";
-    const std::string stem = AllowedInFileName(files::path(script.path_or_id).stem().string());
-    return stem.empty() ? "lesson" : stem;
-}
-
-// Whether `path` is a submission of that homework, and has not been edited.
-bool HoldsHomework(const std::string& path, std::uint64_t homework_id) {
-    const auto text = ReadScriptFile(path);
-    // The checksum ignores what follows the end, as mail programs add text there.
-    if (!text.ok() || !raft::course::HasValidChecksum(text.value()) ||
-        !text.value().ends_with("\n# end\n"))
-        return false;
-    const auto saved = ParsePartialSession(text.value());
-    return saved && saved->homework.session_id == homework_id;
-}
-
-}  // namespace
-
-Result<std::string> WriteSubmission(const Run& run, const std::string& name) {
-    const std::uint64_t homework_id = run.lesson().homework().session_id;
-    if (homework_id == 0) return Error{_("only a lesson can be handed in")};
-    const std::string stem = NameOfLesson(run.script()) + "-" + AllowedInFileName(name);
-    std::string path = FullPath(stem, ".raft");
-    std::error_code error;
-    // Overwrite an earlier submission of the same homework, but never another file.
-    for (int copy_number = 2; files::exists(path, error) && !HoldsHomework(path, homework_id);
-         ++copy_number) {
-        path = FullPath(stem + "-" + std::to_string(copy_number), ".raft");
-    }
-    const auto written =
-        WriteFileAtomically(path, SessionText(run, {name, FormatUtc(std::time(nullptr))}));
-    return written.ok() ? Result<std::string>(path) : Error{written.error()};
+                        pending, run.lesson().homework(), run.document().script_error(), source);
 }
 
 raft::sim::HistoryCursor EndOfRun(const raft::sim::History& history) {

@@ -1,25 +1,17 @@
-// A run as text: a saved session, a submission, or a plain script.
+// A run as text: a saved session or a plain script.
 #pragma once
 
 #include <string>
 #include <vector>
 
-#include "app/os/result.h"
 #include "app/session/runs/run.h"
 #include "raft/sim/events/summary.h"
 
 namespace app::session {
 
-struct SessionHeader {
-    std::string student_name{};  // This and the timestamp are for a submission.
-    std::string submitted_at{};
-    std::string source{};  // Unless empty, it replaces the script's own as the scenario.
-};
 // Serializes all branches, the unexecuted script lines of each, and the progress in a lesson.
-[[nodiscard]] std::string SessionText(const Run& run, const SessionHeader& header = {});
-
-// Writes the student's work on a lesson as a submission for `raftarium grade`. Returns its path.
-[[nodiscard]] Result<std::string> WriteSubmission(const Run& run, const std::string& name);
+// Unless `source` is empty, it replaces the script's own as the scenario.
+[[nodiscard]] std::string SessionText(const Run& run, const std::string& source = "");
 
 // Returns the end of the current branch, or the cursor if the rest of the branch was undone.
 [[nodiscard]] raft::sim::HistoryCursor EndOfRun(const raft::sim::History& history);

@@ -68,7 +68,7 @@ std::string ScenarioOf(const LoadedScript& script) {
     if (script.saved_session) return script.saved_session->scenario_source;
     std::error_code error;
     if (!std::filesystem::exists(script.path_or_id, error)) return script.path_or_id;
-    // A lesson is saved in full, and a submission should not reveal the student's paths.
+    // A lesson is saved in full, so it needs no path.
     if (RecordsAnswers(script.kind))
         return std::filesystem::path(script.path_or_id).filename().string();
     return ResolvePath(script.path_or_id);

@@ -215,7 +215,7 @@ OpenedScript OpenScriptText(const std::string& source, std::string_view text) {
         .error = loaded.error(),
         .valid_prefix = {.path_or_id = source,
                          .title = metadata.title,
-                         // Part of a lesson cannot be graded.
+                         // Part of a lesson cannot be scored.
                          .kind = RunKindOf(Scenario(), *script),
                          .use_student_names = metadata.use_student_names,
                          .script = std::move(*script),

@@ -87,11 +87,11 @@ Result<Done> CheckSafeToOverwrite(const std::string& path,
     }
     const bool is_saved_session = raft::HasSubstring(old_head, raft::course::kSessionFileHeader);
     const auto saved = is_saved_session ? SavedSessionIn(path) : std::nullopt;
-    const bool may_hold_homework = !saved || saved->homework.session_id != 0;
+    const bool may_hold_progress = !saved || saved->homework.session_id != 0;
     if (is_saved_session &&
-        (may_hold_homework || !bytes.starts_with(raft::course::kSessionFileHeader))) {
+        (may_hold_progress || !bytes.starts_with(raft::course::kSessionFileHeader))) {
         return refuse(
-            _("{path} contains a saved session or homework and was not overwritten; choose another "
+            _("{path} contains a saved session and was not overwritten; choose another "
               "name, such as {example}"));
     }
     const bool same_extension =

@@ -11,7 +11,6 @@
 #include "app/session/workspace/learning.h"
 #include "app/session/workspace/run_links.h"
 #include "raft/base/text.h"
-#include "raft/course/grading.h"
 #include "raft/course/systems_guide.h"
 
 namespace app::session {
@@ -21,11 +20,10 @@ namespace {
 // Returns the part of an address that names the script with this `SourceOf`. A file, a script
 // that fits in no link and the sandbox share one, so that Back never leads to an earlier version of
 // a script.
-std::string AddressOfSource(std::string_view script_source, const PackagePlayer* package) {
+std::string AddressOfSource(std::string_view script_source) {
     std::string source(script_source);
     if (FindScenario(source) || source.starts_with(kPracticePrefix) ||
-        source.starts_with(raft::course::kProfileScenarioPrefix) ||
-        (package != nullptr && package->Find(source) != nullptr))
+        source.starts_with(raft::course::kProfileScenarioPrefix))
         return FormatLink({.scenario_id = source});
     if (source.starts_with(kStoryPrefix) && source != kStoryPrefix) return source;
     if (source.starts_with("http") && IsLink(source)) return FormatLink({.script_url = source});
@@ -33,8 +31,6 @@ std::string AddressOfSource(std::string_view script_source, const PackagePlayer*
 }
 
 Result<LoadedScript> LinkedScript(const Link& link, const LinkContext& context) {
-    if (context.package != nullptr && context.package->Find(link.scenario_id) != nullptr)
-        return *context.package->Find(link.scenario_id);
     if (link.script_url.empty() || context.downloaded_path.empty()) return ScriptOf(link);
     if (const auto text = ReadWholeFile(context.downloaded_path); text.ok())
         return LoadScriptText(link.script_url, text.value());
@@ -50,9 +46,9 @@ bool ReturnToTarget(Workspace& workspace, const Link& link, const LoadedScript& 
     if (link.HasTargetPosition() || link.in_side_run || context.is_on_top ||
         workspace.pending_jobs() != nullptr)
         return false;
-    const std::string address = AddressOfSource(SourceOf(script), context.package);
+    const std::string address = AddressOfSource(SourceOf(script));
     const auto is_wanted = [&](std::string_view source) {
-        return AddressOfSource(source, context.package) == address;
+        return AddressOfSource(source) == address;
     };
     const bool is_open = is_wanted(SourceOf(workspace.saved_run().script()));
     if (is_open && CurrentStop(workspace.saved_run()).page > 0) {
@@ -118,9 +114,7 @@ Result<Done> OpenTarget(Workspace& workspace, views::UiState& ui, Link link,
     Destination destination{context.is_on_top ? Placement::kOnTop : Placement::kAlone};
     if (!context.is_for_student) return FollowLink(workspace, link, std::move(script), destination);
     const bool is_lesson = !script.homework.lesson_text.empty();
-    const bool is_packaged =
-        context.package != nullptr && context.package->Find(link.scenario_id) != nullptr;
-    if (is_lesson && (is_packaged || !link.script_url.empty() || !link.embedded_script.empty())) {
+    if (is_lesson && (!link.script_url.empty() || !link.embedded_script.empty())) {
         if (link.HasTargetPosition() || link.in_side_run) {
             ui.toast_text =
                 raft::LocalizedText(
@@ -133,7 +127,7 @@ Result<Done> OpenTarget(Workspace& workspace, views::UiState& ui, Link link,
         NoteJump(ui);
         return Done{};
     }
-    if (is_lesson && !is_packaged) {
+    if (is_lesson) {
         destination.work = workspace.RestoreAttempt(script);
         AddFirstAnswers(script.homework, ui.progress);
     }
@@ -187,8 +181,7 @@ void OpenLink(Workspace& workspace, views::UiState& ui, const std::string& text,
     ApplyLinkAppearance(link.value(), ui);
 }
 
-std::string AddressOf(const Workspace& workspace, const views::UiState& ui,
-                      const PackagePlayer* package) {
+std::string AddressOf(const Workspace& workspace, const views::UiState& ui) {
     if (ui.run_id != workspace.run().document().id()) return "";
     const views::Page addressed = AddressedPage(ui);
     if (addressed == views::Page::kStart) return "#";
@@ -201,7 +194,7 @@ std::string AddressOf(const Workspace& workspace, const views::UiState& ui,
         workspace.run().script().kind == RunKind::kCounterexample &&
         std::ranges::count(ui.origins, views::Page::kRules, &views::Origin::page) > 0;
     const Run& run = is_run_of_rules ? workspace.run() : workspace.saved_run();
-    std::string address = AddressOfSource(SourceOf(run.script()), package);
+    std::string address = AddressOfSource(SourceOf(run.script()));
     if (is_run_of_rules)
         address = address.starts_with(kStoryPrefix) ? address + "&" + rules.substr(1) : rules;
     const std::size_t page = CurrentStop(run).page;

@@ -3,7 +3,6 @@
 
 #include <string>
 
-#include "app/session/workspace/package_player.h"
 #include "app/session/workspace/workspace.h"
 #include "render/state/ui_state.h"
 
@@ -15,13 +14,12 @@ bool FollowOpenRuns(const Workspace& workspace, views::UiState& ui);
 
 struct LinkContext {
     // The link leads to a place in the user's own work: a lesson keeps their answers, and an open
-    // run stays open. An assignment (a lesson of a package or a teacher) is not opened beyond its
+    // run stays open. An assignment (a teacher's own lesson) is not opened beyond its
     // first unanswered question, whose answer the next page would reveal.
     bool is_for_student = false;
     bool is_revisit = false;  // The link is a result of `AddressOf`, as after Back or a reload.
     bool is_on_top = false;   // As in `views::OpenScenario`.
-    const PackagePlayer* package = nullptr;  // Its lessons take precedence. Not owned.
-    std::string downloaded_path{};           // Where the script of a `src` link is, if anywhere.
+    std::string downloaded_path{};  // Where the script of a `src` link is, if anywhere.
 };
 
 // Shows the target of the link `text`; "#" is the start page. On failure, puts the error in
@@ -32,7 +30,6 @@ void OpenLink(Workspace& workspace, views::UiState& ui, const std::string& text,
 // Returns the link, from its "#", to the page and script on screen. It has none of the user's
 // answers or actions. Returns "" while a script is being opened, and in a bare view. A tool
 // without an address has that of the page below it.
-[[nodiscard]] std::string AddressOf(const Workspace& workspace, const views::UiState& ui,
-                                    const PackagePlayer* package);
+[[nodiscard]] std::string AddressOf(const Workspace& workspace, const views::UiState& ui);
 
 }  // namespace app::session

@@ -21,7 +21,7 @@ namespace app::session {
 
 OpenedScript OpenScript(const std::string& source) {
     std::error_code error;
-    // A folder such as "1" may hold the submissions or the slides of that lesson.
+    // A folder such as "1" may hold the slides of that lesson.
     if (std::filesystem::exists(source, error) &&
         !(std::filesystem::is_directory(source, error) && ScenarioIdOf(source) != source)) {
         const auto text = ReadScriptFile(source);

@@ -387,7 +387,7 @@ static void ShowAsQrCode(const std::string& link, views::UiState& ui) {
                               qrcodegen_VERSION_MIN, qrcodegen_VERSION_MAX, qrcodegen_Mask_AUTO,
                               true)) {
         ui.toast_text = raft::FormatText(_("The link has {n} characters, too many for a QR code. "
-                                           "Use Copy link or Export for students instead."),
+                                           "Use Copy link instead."),
                                          {{"n", link.size()}})
                             .In(ui.language);
         return;

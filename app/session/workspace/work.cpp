@@ -67,7 +67,7 @@ std::string AutosaveText(const Run& run) {
                               !script.path_or_id.starts_with(kStoryPrefix);
     const auto link = [&] { return FormatLink({.embedded_script = script.source_text}); };
     if (is_from_file && (IsOwnLecture(script) || run.lesson().homework().page > 0))
-        return SessionText(run, {.source = link()});
+        return SessionText(run, link());
     std::string text = SessionText(run);
     // The script of a trace is generated, and can be megabytes long.
     const bool is_trace = run.cluster().is_read_only() && !run.lesson().narrator().active() &&

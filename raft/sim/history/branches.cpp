@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <cmath>
-#include <limits>
 #include <string>
 #include <utility>
 
@@ -386,8 +385,6 @@ void History::MarkEnd() {
 
 void History::SimulateUntil(Micros t) {
     Cluster& cluster = current_.cluster;
-    // Idle time counts too, because callers advance through it in slices.
-    if (t > now() && cluster.NextDue().value_or(t + 1) > t) CountSteps(1);
     for (auto due = cluster.NextDue(); due.has_value() && *due <= t; due = cluster.NextDue()) {
         if (!CheckMemoryBudget(true)) return MarkEnd();
         if (CancelNextIfFailing()) continue;
@@ -836,11 +833,6 @@ Status History::CheckCommandWork(std::uint64_t earlier_clusters_work) const {
           "or smaller ones, or start over with a command such as \"cluster 5\""));
 }
 
-void History::CountSteps(std::uint64_t steps) const {
-    if (limits_.remaining_steps != nullptr)
-        *limits_.remaining_steps -= std::min(steps, *limits_.remaining_steps);
-}
-
 std::size_t History::CountNewEvents() {
     const std::vector<Event>& events = current_.cluster.events();
     std::size_t bytes = 0;
@@ -902,9 +894,6 @@ bool History::CheckMemoryBudget(bool is_simulating) {
     // Replaying the past always gets at least a quarter of the budget.
     const bool fits_budget =
         event_bytes_ < (is_simulating ? bytes_left : std::max(bytes_left, limits_.max_bytes / 4));
-    // If there is a step budget, exceeding the memory limit exhausts it.
-    if (is_simulating || !fits_budget)
-        CountSteps(fits_budget ? 1 : std::numeric_limits<std::uint64_t>::max());
     backlog_exceeded_ = is_simulating && BacklogExceeds(kBacklogBytesMax);
     if (fits_budget && !(is_simulating && is_budget_exhausted())) return true;
     failure_ = backlog_exceeded_ ? BacklogTooLarge() : TooMuchToHold();

@@ -508,7 +508,6 @@ History::Replay History::StartReplay(BranchId branch, const IsBefore& is_before)
     }
     if (nearest == nullptr) nearest = &branches_.front().checkpoints.front();
     total_work_ += WorkOfCopying(nearest->unshared_bytes);
-    CountSteps(std::min(limits_.events_per_checkpoint, branches_[branch].end_event));
     // The cursor may be nearer.
     const BranchId owner = OwnerOf(cursor());
     const std::vector<BranchId> path = PathTo(branch);

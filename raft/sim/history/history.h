@@ -116,9 +116,6 @@ struct HistoryLimits {
     std::uint64_t max_replay_work = 500'000;
     std::uint64_t max_back_command_work = 4'000'000;  // Of one `back` command.
     std::uint64_t max_command_work = 4'000'000;       // See `History::command_work`.
-    // Remaining simulation steps, shared by all histories that hold this pointer. A seek costs up
-    // to `events_per_checkpoint` steps. Null means unlimited.
-    std::shared_ptr<std::uint64_t> remaining_steps{};
 };
 
 // The work after which a loop of seeks or script lines returns, so that a frame can be drawn.
@@ -296,11 +293,10 @@ class History {
     [[nodiscard]] std::uint64_t command_work() const { return command_work_; }
     // Returns an error if `command_work()` plus `earlier_clusters_work` exceeds its limit.
     [[nodiscard]] Status CheckCommandWork(std::uint64_t earlier_clusters_work = 0) const;
-    // Whether the memory or step budget is exhausted, or the cluster's backlog has been found to
+    // Whether the memory budget is exhausted, or the cluster's backlog has been found to
     // exceed `kBacklogBytesMax`. Simulating further then fails; see `TakeFailure`.
     [[nodiscard]] bool is_budget_exhausted() const {
-        return backlog_exceeded_ || retained_bytes_ >= limits_.max_bytes ||
-               (limits_.remaining_steps != nullptr && *limits_.remaining_steps == 0);
+        return backlog_exceeded_ || retained_bytes_ >= limits_.max_bytes;
     }
 
   private:
@@ -388,7 +384,6 @@ class History {
     std::uint64_t CountCommand(const Cluster& cluster, EventId last_event,
                                const Position& start_position, const Status& status);
     void CountCommandWork(std::uint64_t work);
-    void CountSteps(std::uint64_t steps) const;  // Deducts from the shared step budget.
     // Accounts for the events since the last call. Returns false and sets `failure_` if they exceed
     // the budget or if `is_simulating` (about to simulate new events) and the history is full.
     bool CheckMemoryBudget(bool is_simulating);

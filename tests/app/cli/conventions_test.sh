@@ -20,9 +20,9 @@ while read -r flag expected; do
     done
     [ "$found" = " $expected" ] || fail "$flag is a flag of:$found"
 done <<'END'
---output   exam experiment explore export fuzz grade link list render run slides test
+--output   exam experiment explore export fuzz link list render run slides test
 --out-dir  fuzz render slides test
---json     experiment explore fuzz grade link list run test
+--json     experiment explore fuzz link list run test
 --jobs     experiment explore fuzz test
 --shard    experiment explore fuzz test
 --seeds    experiment fuzz test
@@ -55,7 +55,6 @@ runs.csv      experiment failover runs 2
 explore.raft  explore --break vote-for-all
 trace.txt     run a.log
 exam.json     exam --seed 1 --count 1
-grades.csv    grade a.raft --lesson lesson-06-consistency-check
 fuzz.raft     fuzz --seeds 1..50 --jobs 1 --break vote-for-all
 END
 
@@ -86,7 +85,6 @@ cat a.raft | r export -; r export a.raft -o -
 cat a.raft | r render - -o - --figure logs | wc -c; r render a.raft -o - --figure logs | wc -c
 cat a.raft | r explore - --steps 1 --json; r explore a.raft --steps 1 --json
 cat a.log | r export - | grep -c .; r export a.log | grep -c .
-cat a.raft | r grade - --lesson lesson-06-consistency-check --json | grep -o '"notes.*'; r grade a.raft --lesson lesson-06-consistency-check --json | grep -o '"notes.*'
 r fuzz --seed 3 --json; r fuzz --seeds 3..3 --json
 r experiment failover --seed 2 --csv; r experiment failover runs 2 --csv | grep -v ',,1,'
 r experiment failover --seeds 1..4 --jobs 1 --csv; r experiment failover runs 4 --jobs 2 --csv

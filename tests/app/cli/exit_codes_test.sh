@@ -68,8 +68,6 @@ expect 0 run "$folder/tree.raft"
 printf '# raftarium session\n# title: x\nrun 10ms\n# branch: main\n# then: crash S1\n# end\n' >"$folder/kept.raft"
 expect 0 export "$folder/kept.raft" -o "$folder/kept-way.raft"
 grep -q crash "$folder/kept-way.raft" && { echo "what was still to come was exported"; failures=1; }
-expect 2 grade
-expect 2 grade "$folder/good.raft" --lesson lesson-06-consistency-check --csv --json
 expect 2 run "$folder/none.raft"
 expect 2 run
 expect 2 --no-such-flag

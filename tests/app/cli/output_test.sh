@@ -6,7 +6,6 @@
 # privileged_test.sh covers full disks and device nodes.
 set -uo pipefail
 . tests/app/program.sh
-. tests/app/cli/hand_in.sh
 . tests/app/cli/keeps.sh
 cd "$folder" || exit 1
 printf 'run 1ms\n' >script.raft
@@ -60,7 +59,7 @@ done
 
 # ---- A subcommand that fails leaves every file as it was ----
 
-mkdir kept kept/empty kept/pictures && cd kept || exit 1
+mkdir kept kept/empty && cd kept || exit 1
 printf 'cluster 3\nsay "One."\nrun 1ms\n' >a.raft
 printf 'cluster 3\nsay "One."\nrun 1ms\nexpect leader\n' >fails.raft
 printf 'cluster 3\nrnu 1ms\n' >typo.raft
@@ -68,8 +67,6 @@ printf '%s\n' '# lesson: X' 'cluster 3' 'run 1ms' 'ask "Who leads?"' 'choice "S1
     'choice "S2" wrong' 'choice "S3" wrong' >hw.raft
 echo '{"at": 1, "server": "S1", "term": 1, "role": "leader"}' >a.log
 echo '{"at": 2, "server": "S1", "term": "two"}' | cat a.log - >damaged.log
-echo picture >pictures/a.png
-hand_in in.raft Alice hw.raft 'right 0'
 # A row has the subcommand, its output, an input that the output could replace, arguments that
 # succeed, and then the exit status and the arguments of each failure.
 tested=" test "  # It needs Go, and is in tests/app/lab_tester/lab/flags_test.sh.
@@ -99,7 +96,6 @@ experiment;e.csv;;failover runs 1;2 failovr
 explore;e.raft;a.raft;a.raft --for leader;2 missing.raft;2 fails.raft;2 --for nonsense
 export;e.raft;a.raft;a.raft;2 missing.raft;2 typo.raft;2 fails.raft
 fuzz;f.raft;;--seeds 1..50 --jobs 1 --break vote-for-all;2 --break nothing
-grade;g.csv;in.raft;in.raft --lesson hw.raft;2 missing --lesson hw.raft;2 in.raft missing --lesson hw.raft;2 empty --lesson hw.raft;2 pictures --lesson hw.raft;2 in.raft --lesson lesson-06-consistency-check
 link;l.txt;a.raft;a.raft;2 missing.raft;2 typo.raft
 list;l.txt;;election;1 xyzzy
 render;r.svg;a.raft;a.raft --figure logs;2 missing.raft;2 a.raft --select S9;1 fails.raft --figure logs

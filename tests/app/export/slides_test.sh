@@ -39,8 +39,6 @@ grep -q ">Candidate<" low/*.svg && grep -q ">voted for S2<" low/*.svg || fail "a
 mkdir 1  # A folder does not hide the lesson of that number.
 "$program" slides 1:2 --out-dir 1 >/dev/null || fail "slides rejects a lesson's number"
 "$program" link 1 >/dev/null || fail "link rejects a lesson's number"
-"$program" grade 1 --lesson 1 >said 2>&1
-grep -q 'no file or scenario' said && fail "grade rejects a lesson's number"
 
 # ---- Errors ----
 

@@ -47,18 +47,13 @@ TEST_CASE("os: a locked file is taken until its owner is destroyed") {
     CHECK(InstanceLock(folder.last()).is_first_instance());
 }
 
-TEST_CASE("os: timestamps are parsed strictly") {
+TEST_CASE("os: a timestamp is formatted as in ISO 8601") {
     CHECK(FormatUtc(1'798'013'909) == "2026-12-23T08:18:29Z");
-    CHECK(ParseUtc("2026-12-23T08:18:29Z") == 1'798'013'909);
-    CHECK(ParseUtc("2040-02-29T00:00:00Z") == 2'214'086'400);
-    for (const char* text : {"", "2026-02-30T08:18:29Z", "2026-12-23T08:18:29",
-                             "2026-12-23T24:00:00Z", "2026-12-23T08:18:29Z and more"}) {
-        CHECK_FALSE(ParseUtc(text).has_value());
-    }
 }
 
 TEST_CASE("os: a subprocess exchanges lines through pipes, and can be killed") {
-    const auto program = std::filesystem::path(ExecutablePath()).replace_filename("raftarium");
+    const std::filesystem::path test_program = doctest::getContextOptions()->binary_name.c_str();
+    const std::filesystem::path program = test_program.parent_path() / "raftarium";
     Subprocess child({.arguments = {program.string(), "drive"},
                       .stdin_fd = Subprocess::kPipe,
                       .stdout_fd = Subprocess::kPipe,

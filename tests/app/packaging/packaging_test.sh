@@ -9,10 +9,7 @@ require help2man dpkg-deb desktop-file-validate
 require_static "$program"
 
 mkdir "$folder/web-app" && touch "$folder/web-app/index.html"
-echo '<script id="package" type="application/json"></script>' |
-    cat "$(dirname "$program")/source_digest.txt" - >"$folder/web-app/standalone.html"
-RAFTARIUM_PAGE=$folder/web-app app/packaging/pack linux "$(dirname "$program")" "$folder/first" >/dev/null ||
-    fail "packing failed"
+app/packaging/pack linux "$(dirname "$program")" "$folder/first" >/dev/null || fail "packing failed"
 ! app/packaging/pack web "$folder/web-app" "$folder/first" >/dev/null 2>&1 ||
     fail "a web app without its licenses was packed"
 touch "$folder/web-app/LICENSES.txt"
@@ -29,7 +26,6 @@ cd "$folder" || exit 1
 tar -xzf first/*.tar.gz
 cmp raftarium-*/bin/raftarium "$program" || fail "the archive lacks the program"
 grep -q 'needs glibc 2\.[0-9]* or newer' raftarium-*/README.txt || fail "the archive does not say how to begin"
-"$(echo raftarium-*)/bin/raftarium" export 1 -o lesson.html || fail "the archive lacks the web app"
 
 # ---- The Debian package: the same files under /usr, and Debian's metadata ----
 

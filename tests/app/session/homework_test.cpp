@@ -1,7 +1,4 @@
-// Tests lessons as homework: resuming, submitting and grading.
-//
-// Answers and progress must be recoverable from the file alone, and a suspicious file must be
-// flagged. Simulates students who answer correctly, answer wrongly and cheat.
+// Tests the progress in a lesson: its answers and position must be recoverable from the file alone.
 #include "raft/course/homework.h"
 
 #include <doctest/doctest.h>
@@ -11,7 +8,6 @@
 #include <utility>
 #include <vector>
 
-#include "app/cli/grade.h"
 #include "app/session/runs/run_text.h"
 #include "app/session/scripts/link.h"
 #include "app/session/storage/settings.h"
@@ -82,23 +78,9 @@ session::Workspace Read(std::size_t answer, const std::vector<std::string>& way)
     return workspace;
 }
 
-const std::vector<std::string> kWay{"timeout S1"};
-
-cli::ClassGrades GradeClass(const std::vector<std::string>& files,
-                            const std::string& lesson = kLesson) {
-    const auto grades = cli::GradeFiles(session::LoadScriptText("hw.raft", lesson).value(), files);
-    REQUIRE(grades.ok());
-    return grades.value();
-}
-
-std::vector<raft::course::GradedSubmission> Grade(const std::vector<std::string>& files) {
-    return GradeClass(files).submissions;
-}
-
-std::string NotesOn(const raft::course::GradedSubmission& graded) {
-    std::string text;
-    for (const raft::LocalizedText& note : graded.teacher_warnings) text += note.english() + "\n";
-    return text;
+// Returns the progress that the saved session of `workspace` holds.
+raft::course::Homework SavedProgress(const session::Workspace& workspace) {
+    return session::ParsePartialSession(session::SessionText(workspace.saved_run()))->homework;
 }
 
 }  // namespace
@@ -221,70 +203,20 @@ TEST_CASE("homework: leaving a lesson for the sandbox saves both the run and the
     CHECK(opened.value().saved_run().lesson().homework().answers.size() == 1);
 }
 
-TEST_CASE("homework: first answers and own actions count, and shown solutions are marked") {
-    const TempDir folder;
-    folder.Write("a.raft", session::SessionText(Read(1, kWay).run(), {"张伟"}));
-    folder.Write("b.raft", session::SessionText(
-                               Read(0, {"pause S3", "timeout S1", "resume S3"}).run(), {"=B"}));
-    folder.Write("c.raft", session::SessionText(Read(1, {}).run(), {"Li, Na"}));
-    folder.Write("d.raft", session::SessionText(Told().run(), {"D"}));
-    const std::vector<raft::course::GradedSubmission> all = Grade({folder.At("")});
-    REQUIRE(all.size() == 4);
-    const auto marks = [&](std::size_t i) {
-        REQUIRE(all[i].items.size() == 2);
-        CHECK_MESSAGE(all[i].teacher_warnings.empty(), NotesOn(all[i]));
-        return std::pair(all[i].items[0].mark, all[i].items[1].mark);
+TEST_CASE("homework: first answers and own actions count, and shown solutions do not") {
+    const auto first_attempts = [](const session::Workspace& workspace) {
+        const raft::course::Homework saved = SavedProgress(workspace);
+        REQUIRE(saved.answers.size() == 2);
+        return std::pair(saved.answers[0].is_correct, saved.answers[1].is_correct);
     };
-    CHECK(marks(0) == std::pair(raft::course::Mark::kRight, raft::course::Mark::kRight));
-    CHECK(marks(1) == std::pair(raft::course::Mark::kWrong, raft::course::Mark::kRight));
-    CHECK(marks(2) == std::pair(raft::course::Mark::kRight, raft::course::Mark::kShown));
-    CHECK(marks(3) == std::pair(raft::course::Mark::kOpen, raft::course::Mark::kOpen));
-    CHECK(all[0].student_name == "张伟");
-    CHECK(all[0].task_time > 0);
-    const cli::ClassGrades grades = GradeClass({folder.At("")});
-    CHECK(cli::GradesAsCsv(grades, 5) ==
-          "\xEF\xBB\xBFStudent,ID,SIS User ID,SIS Login ID,Section,Back from a crash\n"
-          "张伟,,张伟,张伟,,5.00\n'=B,,'=B,'=B,,2.50\n"
-          "\"Li, Na\",,\"Li, Na\",\"Li, Na\",,2.50\nD,,D,D,,0.00\n");
-    const std::string report = cli::GradesAsText(grades, 100, Language::kEnglish);
-    CHECK(report.substr(report.find("Class summary")) ==
-          R"(Class summary (students: 4, mean score: 50.00 of 100)
-1. S1 will be back soon. Who leads then?
-      1  open
-      1  wrong: S1
-      2  right
-2. Make S1 the leader again.
-      1  open
-      1  shown
-      2  done
-)");
-}
-
-TEST_CASE("homework: the score counts the first answer to each item of the lesson") {
-    using raft::course::AnswerRecord;
-    using raft::course::LessonScore;
-    const std::vector<AnswerRecord> items{{1}, {2}, {3}, {4}};
-    const auto right = [](std::size_t line) {
-        return AnswerRecord{.script_line_index = line, .is_correct = true};
-    };
-    const std::vector<AnswerRecord> answers{right(1), right(1), {2}, right(2), right(9)};
-    CHECK(LessonScore(items, answers) == 0.25);
-    CHECK(LessonScore({}, answers) == 0);
-}
-
-TEST_CASE("homework: a task that its actions do not complete earns nothing") {
-    const cli::ClassGrades grades = GradeClass({});
-    const session::Workspace workspace = Read(1, kWay);
-    raft::course::Homework homework = workspace.saved_run().lesson().homework();
-    homework.answers.at(1).commands.clear();
-    raft::course::GradedSubmission graded;
-    GradeHomework(workspace.saved_run().script().script, grades.lesson_items, grades.choices,
-                  homework, graded);
-    CHECK(graded.score == 0.5);
+    CHECK(first_attempts(Read(1, {"timeout S1"})) == std::pair(true, true));
+    CHECK(first_attempts(Read(0, {"pause S3", "timeout S1", "resume S3"})) ==
+          std::pair(false, true));
+    CHECK(first_attempts(Read(1, {})) == std::pair(true, false));
+    CHECK(SavedProgress(Told()).answers.empty());
 }
 
 TEST_CASE("homework: every way of starting over is counted, and resuming is not") {
-    const TempDir folder;
     views::UiState ui;
     session::Workspace workspace = Told();
     const auto restarts = [&] {
@@ -320,93 +252,6 @@ TEST_CASE("homework: every way of starting over is counted, and resuming is not"
     CHECK(answer() == 4);
     ui = {};  // The student continues on another computer.
     CHECK(open(session::SessionText(workspace.saved_run())) == 4);
-    folder.Write("a.raft", session::SessionText(workspace.saved_run(), {"A"}));
-    CHECK(NotesOn(Grade({folder.At("a.raft")}).at(0)) == "started over (restarts: 4)\n");
-}
-
-TEST_CASE("homework: resubmitting overwrites the student's own file and no other") {
-    const TempDir folder;
-    const auto before = std::filesystem::current_path();
-    std::filesystem::current_path(folder.At(""));
-    session::Workspace workspace = Told();
-    const auto hand_in = [](const session::Workspace& own, const std::string& name) {
-        const auto path = session::WriteSubmission(own.saved_run(), name);
-        return path.ok() ? std::filesystem::path(path.value()).filename().string() : "";
-    };
-    CHECK(hand_in(workspace, "Zhang Wei") == "hw-Zhang Wei.raft");
-    ReadOn(workspace, State::kEnded);
-    CHECK(hand_in(workspace, "Zhang Wei") == "hw-Zhang Wei.raft");
-    CHECK(hand_in(Told(), "Zhang Wei") == "hw-Zhang Wei-2.raft");
-    CHECK(hand_in(workspace, "../张/伟") == "hw--张-伟.raft");
-    CHECK_FALSE(session::WriteSubmission(SessionWithHistory().run(), {"A"}).ok());
-    CHECK(Grade({"."}).size() == 3);
-    const std::string text = folder.Read(hand_in(workspace, "Ann"));
-    for (const std::size_t at : {text.find('\n') + 1, text.size()}) {
-        folder.Write("hw-Ann.raft", std::string(text).insert(at, "# To the teacher\n"));
-        CHECK(hand_in(workspace, "Ann") == "hw-Ann-2.raft");
-    }
-    std::filesystem::current_path(before);
-}
-
-TEST_CASE("homework: a suspicious file is flagged, and the others are graded") {
-    const TempDir folder;
-    const std::string good = session::SessionText(Read(0, {"pause S3", "timeout S1"}).run(), {"A"});
-    const auto changed = [&](const std::string& from, const std::string& to) {
-        std::string text = good;
-        REQUIRE(text.find(from) != std::string::npos);
-        return text.replace(text.rfind(from), from.size(), to);
-    };
-    std::string mailed = good;
-    for (std::size_t at = 0; (at = mailed.find('\n', at)) != std::string::npos; at += 2) {
-        mailed.insert(at, "\r");
-    }
-    folder.Write("good.raft", mailed);
-    folder.Write("copy.raft", session::SessionText(Told().run(), {"B"}));
-    folder.Write("copy-2.raft", folder.Read("copy.raft"));
-    folder.Write("answer.raft", changed(" wrong 0 ", " right 1 "));
-    folder.Write("way.raft", changed("# did: timeout S1", "# did: timeout S2"));
-    folder.Write("cut.raft", good.substr(0, good.size() / 2));
-    folder.Write("empty.raft", "");
-    folder.Write("foreign.raft", "crash S1\n");
-    folder.Write("lesson.raft", kLesson);
-    folder.Write("other.raft",
-                 session::SessionText(Told(std::string(kLesson) + "say \"More.\"\n").run(), {"C"}));
-    const auto check = [&](const char* name, const char* says) {
-        INFO(name);
-        const auto all = Grade({folder.At("good.raft"), folder.At("copy.raft"), folder.At(name)});
-        REQUIRE(all.size() == 3);
-        CHECK_MESSAGE(all[0].teacher_warnings.empty(), NotesOn(all[0]));
-        CHECK(all[0].items[1].mark == raft::course::Mark::kRight);
-        CHECK_MESSAGE(NotesOn(all[2]).find(says) != std::string::npos, NotesOn(all[2]));
-    };
-    check("copy-2.raft", "same session as ");
-    check("answer.raft", "modified after submission");
-    check("way.raft", "does not complete “Make S1 the leader again.”");
-    check("cut.raft", "not a submission");
-    check("empty.raft", "is empty");
-    check("foreign.raft", "not a submission");
-    check("lesson.raft", "not a submission");
-    check("other.raft", "another version of the lesson");
-}
-
-TEST_CASE("homework: identical unusual timings are flagged, identical obvious solutions are not") {
-    const TempDir folder;
-    const auto done = [](const char* moment) {
-        return session::SessionText(Read(0, {"pause S3", std::string("run ") + moment, "resume S3",
-                                             std::string("run ") + moment, "timeout S1"})
-                                        .run(),
-                                    {"A"});
-    };
-    const auto notes = [&](const std::string& one, const std::string& other) {
-        folder.Write("a.raft", one);
-        folder.Write("b.raft", other);
-        return NotesOn(Grade({folder.At("a.raft"), folder.At("b.raft")})[1]);
-    };
-    CHECK(notes(done("1.237ms"), done("1.237ms")).find("same times") != std::string::npos);
-    CHECK(notes(done("1.237ms"), done("1.238ms")).empty());
-    CHECK(notes(session::SessionText(Read(1, kWay).run(), {"A"}),
-                session::SessionText(Read(1, kWay).run(), {"B"}))
-              .empty());
 }
 
 TEST_CASE("homework: an edited lesson is reloaded in place, unless the student has answered") {
@@ -471,22 +316,16 @@ TEST_CASE("homework: a built-in lesson whose text has changed starts from its fi
     CHECK(after.saved_run().lesson().narrator().answers().empty());
 }
 
-TEST_CASE("homework: answers to generated questions are graded") {
+TEST_CASE("homework: answers to generated questions are saved") {
     const std::string lesson =
         "# lesson: X\nseed 7\ncluster 3\nbe S2\ntimeout S1\nrun until leader S1\ndone\n"
         "say \"That was all.\"\n";
     session::Workspace workspace = Told(lesson);
     ReadOn(workspace, State::kEnded);
-    const std::string text = session::SessionText(workspace.saved_run());
-    const TempDir folder;
-    folder.Write("a.raft", text);
-    const cli::ClassGrades grades = GradeClass({folder.At("a.raft")}, lesson);
-    CHECK(grades.choices.at(0).size() >= 2);
-    const auto& all = grades.submissions;
-    CHECK(NotesOn(all.at(0)) == "no score: the file has neither a name nor an ID\n");
-    REQUIRE(all.size() == 1);
-    REQUIRE(all[0].items.size() >= 2);
-    for (const auto& item : all[0].items) CHECK(item.mark != raft::course::Mark::kOpen);
+    const auto& answers = workspace.saved_run().lesson().narrator().answers();
+    const raft::course::Homework saved = SavedProgress(workspace);
+    REQUIRE(answers.size() >= 2);
+    for (const auto& answer : answers) CHECK(FirstAnswerTo(answer, saved.answers) != nullptr);
 }
 
 }  // namespace app::homework_test

@@ -13,7 +13,6 @@
 #include "app/session/workspace/open_script.h"
 #include "raft/base/random.h"
 #include "raft/base/text.h"
-#include "raft/course/grading.h"
 #include "raft/course/practice.h"
 #include "raft/sim/events/rules.h"
 #include "raft/sim/script/lesson_commands.h"
@@ -377,7 +376,7 @@ TEST_CASE("lessons: doing nothing earns no credit in any task") {
             Want(workspace, Navigation::kRetry);
         }
         const auto& answers = workspace.run().lesson().narrator().answers();
-        CHECK(raft::course::LessonScore(answers, answers) == 0);
+        CHECK(std::ranges::none_of(answers, &raft::course::AnswerRecord::is_correct));
     }
     CHECK(task_count > 30);
 }
@@ -643,7 +642,7 @@ TEST_CASE("lessons: a skipped task earns nothing, even if it is solved afterward
     PlayFor(workspace, 10 * kSecond);
     REQUIRE(workspace.saved_run().narration().state == State::kTaskDone);
     const auto& answers = workspace.saved_run().lesson().narrator().answers();
-    CHECK(raft::course::LessonScore(answers, answers) == 0);
+    CHECK(std::ranges::none_of(answers, &raft::course::AnswerRecord::is_correct));
 }
 
 TEST_CASE("lessons: a task restarts if its opportunity has passed") {

@@ -6,8 +6,6 @@
 #include <string>
 #include <variant>
 
-#include "raft/course/grading.h"
-
 namespace raft::course::narrator_test {
 
 namespace {
@@ -97,14 +95,13 @@ TEST_CASE("narrator: a question with several right choices needs exactly those")
     CHECK(watcher.narrator.CurrentNarration().judged_answer.verdict == Verdict::kShown);
 }
 
-TEST_CASE("narrator: a missed choice is graded as wrong") {
+TEST_CASE("narrator: a missed choice is recorded as wrong") {
     Student student(kWhoCanWin);
     student.Select({0});
     const auto& answered = student.narrator.answers();
-    GradedSubmission graded;
-    GradeHomework(student.script, answered, {student.narrator.ChoicesOf(answered.front())},
-                  {.answers = answered}, graded);
-    CHECK(graded.Count(false, Mark::kWrong) == 1);
+    REQUIRE(answered.size() == 1);
+    CHECK_FALSE(answered.front().is_correct);
+    CHECK(answered.front().choice_index.has_value());
 }
 
 TEST_CASE("narrator: the right step is confirmed after a wrong one, unless it was only shown") {

@@ -184,18 +184,6 @@ TEST_CASE("what if: two branches play from their fork, each with its own later a
     CHECK(screen.app_state.what_if == nullptr);
 }
 
-TEST_CASE("what if: playback stops when a branch reaches its limit") {
-    HeadlessScreen screen;
-    const auto steps = std::make_shared<std::uint64_t>(1'000'000);
-    screen.history = raft::sim::History(raft::sim::Cluster(), {.remaining_steps = steps});
-    screen.Play("run 100ms\ngoto 50ms\nbranch other\npause S2\nrun 50ms\n");
-    raft::sim::WhatIfRun runs(screen.history, 0, 1);
-    *steps = 0;
-    for (int frame = 0; frame < 100; ++frame) runs.Advance(1);
-    CHECK_FALSE(runs.playing());
-    CHECK(runs.out_of_memory());
-}
-
 TEST_CASE("what if: the verdict names an old leader that has stepped down") {
     HeadlessScreen screen;
     screen.fonts = app::session::LoadFonts(1);

@@ -85,16 +85,6 @@ TEST_CASE("history limits: a command that exceeds the memory limit is rolled bac
     CHECK(history.Do(Crash{NodeId{1}, {}}).ok());
 }
 
-TEST_CASE("history limits: a step budget is shared by all histories that hold it") {
-    const HistoryLimits limits{.remaining_steps = std::make_shared<std::uint64_t>(1000)};
-    History history(Cluster(), limits);
-    REQUIRE(history.Do(RunFor{kSecond}).ok());
-    CHECK_FALSE(history.is_budget_exhausted());
-    CHECK(!history.Do(RunFor{3600 * kSecond}).ok());
-    CHECK(history.is_budget_exhausted());
-    CHECK(History(Cluster(), limits).is_budget_exhausted());
-}
-
 TEST_CASE("history limits: a long run grows only by one shared copy of the log") {
     const HistoryLimits limits{.events_per_checkpoint = 1024,
                                .max_checkpoints = 8,
