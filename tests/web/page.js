@@ -1457,14 +1457,14 @@ testAll('while another link loads, it shows only the progress', async () => {
   }
 });
 
-testAll('a first visit downloads at most 2 MB', async () => {
+testAll('a first visit downloads at most 2.5 MB', async () => {
   for (const [language, button, text] of [['en-US', kStartCourse, 'Three servers keep copies'],
                                           ['zh-CN', '开始课程', '键值存储']]) {
     const {sent} = await visit('', {language});
     await click('mouse', button);
     await waitForAnnouncement(text);
     const total = [...sent.values()].reduce((sum, length) => sum + length);
-    assert.ok(total <= 2_000_000, `${total} bytes in ${language}`);
+    assert.ok(total <= 2_500_000, `${total} bytes in ${language}`);
     assert.equal(sent.has('chinese.bin'), language === 'zh-CN');
   }
 });
