@@ -44,7 +44,6 @@ nav:
       - Your own examples: docs/teaching/own-examples.md
       - Embedding: docs/teaching/embedding.md
       - Accessibility: docs/teaching/accessibility.md
-      - Exams: docs/teaching/exams.md
       - Writing a lesson: docs/teaching/writing-lessons.md
   - Tools:
       - Scripts (run): docs/tools/run.md
@@ -93,7 +92,6 @@ nav:
       - 你自己的例子: docs/teaching/own-examples.zh.md
       - 嵌入: docs/teaching/embedding.zh.md
       - 无障碍: docs/teaching/accessibility.zh.md
-      - 考试: docs/teaching/exams.zh.md
       - 编写课程: docs/teaching/writing-lessons.zh.md
       - 真实系统: docs/real-systems.zh.md
       - 测试你自己的 Raft: docs/your-raft/README.zh.md

@@ -5,7 +5,6 @@ raftarium_library(render_views
     state/drawn_form.cpp
     state/export_options.cpp
     state/form.cpp
-    state/handout.cpp
     state/html_form.cpp
     state/html_writer.cpp
     state/intent.cpp
@@ -75,7 +74,6 @@ raftarium_library(render_views
     dialogs/evidence_dialog.cpp
     dialogs/export_dialog.cpp
     dialogs/file_dialogs.cpp
-    dialogs/handout_dialog.cpp
     dialogs/help_dialog.cpp
     dialogs/job_dialog.cpp
     dialogs/options_dialog.cpp

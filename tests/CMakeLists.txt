@@ -141,6 +141,10 @@ if(WIN32 OR APPLE)
     return()
 endif()
 
+# Prints mock exams, which scripts solve independently.
+add_executable(dump_exams exam/dump_exams.cpp)
+target_link_libraries(dump_exams PRIVATE raft_course nlohmann_json::nlohmann_json)
+
 # For the tests of the real window: one locates text on the screen, the other sends random input.
 add_executable(locate_text screen/locate_text.cpp)
 add_executable(monkey screen/monkey.cpp screen/input_driver.cpp)
@@ -177,6 +181,8 @@ function(raftarium_script_needs name)
         list(APPEND needs target:locate_text)
     elseif(name MATCHES "^app/lab_tester/")
         list(APPEND needs conda:go)
+    elseif(name STREQUAL "exam/questions")
+        list(APPEND needs target:dump_exams)
     elseif(name STREQUAL "determinism/compilers")
         set(needs target:dump_runs asan:dump_runs)
     elseif(name STREQUAL "web/runs")

@@ -3,7 +3,6 @@ target_sources(app PRIVATE
     command_line.cpp
     common_flags.cpp
     drive_command.cpp
-    exam_command.cpp
     experiment.cpp
     explore.cpp
     export_command.cpp

@@ -18,9 +18,9 @@ struct SubcommandSpec {
 };
 
 constexpr SubcommandSpec kSubcommands[] = {
-    {"drive", DriveMain},   {"exam", ExamMain}, {"experiment", nullptr}, {"explore", ExploreMain},
-    {"export", ExportMain}, {"fuzz", FuzzMain}, {"link", LinkMain},      {"list", ListMain},
-    {"render", RenderMain}, {"run", RunMain},   {"slides", SlidesMain},  {"test", TestMain},
+    {"drive", DriveMain}, {"experiment", nullptr}, {"explore", ExploreMain}, {"export", ExportMain},
+    {"fuzz", FuzzMain},   {"link", LinkMain},      {"list", ListMain},       {"render", RenderMain},
+    {"run", RunMain},     {"slides", SlidesMain},  {"test", TestMain},
 };
 
 }  // namespace

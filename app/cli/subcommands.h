@@ -41,7 +41,6 @@ Result<int> RunSubcommand(CommandLine& args, const WindowRunner& run_window);
 Result<int> WindowMain(CommandLine& args, const WindowRunner& run_window);
 Result<int> ExperimentMain(CommandLine& args, const WindowRunner& run_window);
 Result<int> DriveMain(CommandLine& args);
-Result<int> ExamMain(CommandLine& args);
 Result<int> ExploreMain(CommandLine& args);
 Result<int> ExportMain(CommandLine& args);
 Result<int> FuzzMain(CommandLine& args);

@@ -33,7 +33,6 @@ Subcommands:
   raftarium explore                model-check a small cluster
   raftarium fuzz                   check safety and liveness in random runs with faults
   raftarium test LAB_FOLDER        test a solution of the MIT Raft lab with injected faults
-  raftarium exam -o exam.pdf       generate an exam for print, Moodle or Canvas
 
 Each subcommand has its own --help. In place of a file, - means standard input or output.
 

@@ -1,18 +1,11 @@
-# Screenshots, figures and videos. The web app needs only the layout of figures and slides, the
-# rasterizer and handouts as Markdown.
+# Screenshots, figures and videos. The web app needs only the layout of figures and slides, and
+# the rasterizer.
 target_sources(app PRIVATE
-    exam_drawing.cpp
-    exam_generation.cpp
-    exam_source.cpp
     export_setup.cpp
     figure.cpp
     headless_imgui.cpp
-    markdown_text.cpp
-    own_questions.cpp
-    slides.cpp
-    zip_archive.cpp)
+    slides.cpp)
 raftarium_hot_sources(app rasterizer.cpp)
-target_link_libraries(app PRIVATE PkgConfig::minizip)
 if(EMSCRIPTEN)
     # The rest of the web app is optimized for size.
     set_source_files_properties(rasterizer.cpp TARGET_DIRECTORY app PROPERTIES COMPILE_OPTIONS -O2)
@@ -20,16 +13,17 @@ else()
     target_sources(app PRIVATE
         cairo_canvas.cpp
         event_player.cpp
-        exam_files.cpp
-        exam_formats.cpp
         ffmpeg_encoder.cpp
         figure_files.cpp
+        markdown_text.cpp
         offscreen.cpp
         output_files.cpp
         slide_files.cpp
         video.cpp
         video_timeline.cpp
-        window_recorder.cpp)
+        window_recorder.cpp
+        zip_archive.cpp)
     raftarium_hot_sources(app gif_encoder.cpp image.cpp video_palette.cpp)
-    target_link_libraries(app PRIVATE GIF::GIF PkgConfig::cairo PkgConfig::freetype PkgConfig::libpng)
+    target_link_libraries(app PRIVATE GIF::GIF PkgConfig::cairo PkgConfig::freetype PkgConfig::libpng
+        PkgConfig::minizip)
 endif()

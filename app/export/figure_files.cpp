@@ -10,7 +10,6 @@
 #include <vector>
 
 #include "app/export/cairo_canvas.h"
-#include "app/export/exam_files.h"
 #include "app/export/export_setup.h"
 #include "app/export/slide_files.h"
 #include "app/export/video.h"
@@ -174,7 +173,6 @@ session::Platform DesktopPlatform() {
     return {.preview_figure = PreviewFigureOrSlides,
             .save_figure = SaveFigureOrSlides,
             .start_export = StartClipOrPptx,
-            .save_handout = SaveHandoutFiles,
             .can_write_pdf = true,
             .can_copy_images = CanCopyImages(),
             .slide_picture = PresentedPicture,

@@ -6,7 +6,6 @@
 #include <array>
 #include <cstdio>
 
-#include "app/export/video_encoder.h"
 #include "app/os/files.h"
 
 namespace app::exports {
@@ -80,42 +79,6 @@ std::optional<RgbaImage> DecodePng(std::string_view png) {
     if (png_image_finish_read(&header, nullptr, image.samples.data(), 0, nullptr) == 0)
         return std::nullopt;
     return image;
-}
-
-std::string ReducePngColors(const std::string& png, std::size_t colors_max) {
-    const std::optional<RgbaImage> decoded = DecodePng(png);
-    if (!decoded) return png;
-    const std::vector<std::uint8_t>& samples = decoded->samples;
-    Image image{decoded->size};
-    for (std::size_t i = 0; i < samples.size(); i += 4)
-        image.pixels.push_back(Rgb{samples[i]} << 16U | Rgb{samples[i + 1]} << 8U | samples[i + 2]);
-
-    ColorCounts counts;
-    CountColors(image, counts);
-    VideoPalette palette(counts, colors_max);
-    std::vector<png_byte> color_map;
-    for (const Rgb color : palette.colors()) {
-        for (const unsigned shift : {16U, 8U, 0U})
-            color_map.push_back(static_cast<png_byte>(color >> shift));
-    }
-    std::vector<png_byte> indices;
-    indices.reserve(image.pixels.size());
-    for (const Rgb color : image.pixels) indices.push_back(palette.Nearest(color));
-
-    png_image header{};
-    header.version = PNG_IMAGE_VERSION;
-    header.width = static_cast<png_uint_32>(image.size.width);
-    header.height = static_cast<png_uint_32>(image.size.height);
-    header.format = PNG_FORMAT_RGB_COLORMAP;
-    header.colormap_entries = static_cast<png_uint_32>(palette.colors().size());
-    // Writing fails if the result is larger than the original.
-    std::string reduced(png.size(), '\0');
-    png_alloc_size_t size = reduced.size();
-    if (png_image_write_to_memory(&header, reduced.data(), &size, 0, indices.data(), 0,
-                                  color_map.data()) == 0)
-        return png;
-    reduced.resize(size);
-    return reduced;
 }
 
 Result<Done> WritePng(const Image& image, const std::string& path) {

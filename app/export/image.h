@@ -51,9 +51,6 @@ struct RgbaImage {
 // times faster than the default and barely larger for drawings. `comment_text`, if not null, is
 // stored as a comment of at most 63 bytes.
 [[nodiscard]] Result<std::string> EncodePng(const Image& image, const char* comment_text = nullptr);
-// Returns the opaque PNG file `png` with a palette of at most `colors_max` (1 to 255) colors and
-// without metadata. If libpng fails, returns `png` unchanged.
-[[nodiscard]] std::string ReducePngColors(const std::string& png, std::size_t colors_max);
 // Encodes `image` and writes it atomically.
 [[nodiscard]] Result<Done> WritePng(const Image& image, const std::string& path);
 

@@ -45,8 +45,8 @@ void CountColors(const Image& image, ColorCounts& counts);
 // A palette chosen from a histogram, and the mapping of any color to it.
 class VideoPalette {
   public:
-    // REQUIRES: `counts` is not empty, and `colors_max` is from 1 to 255.
-    explicit VideoPalette(const ColorCounts& counts, std::size_t colors_max = 255);
+    // REQUIRES: `counts` is not empty.
+    explicit VideoPalette(const ColorCounts& counts);
 
     [[nodiscard]] const std::vector<Rgb>& colors() const { return colors_; }
     // Returns the index of the nearest color in `colors()`.

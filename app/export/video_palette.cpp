@@ -21,8 +21,9 @@ int DistanceOf(Rgb a, Rgb b) {
     return 3 * red * red + 6 * green * green + blue * blue;
 }
 
-// Returns at most `colors_max` colors that represent the histogram.
-std::vector<Rgb> ChooseColors(const ColorCounts& counts, std::size_t colors_max) {
+// Returns at most 255 colors that represent the histogram.
+std::vector<Rgb> ChooseColors(const ColorCounts& counts) {
+    constexpr std::size_t kColorsMax = 255;
     std::vector<Rgb> palette;
     std::vector<std::pair<std::uint64_t, Rgb>> colors_by_count;
     std::uint64_t pixel_count = 0;
@@ -36,7 +37,7 @@ std::vector<Rgb> ChooseColors(const ColorCounts& counts, std::size_t colors_max)
     constexpr std::uint64_t kBackgroundShare = 1000;  // A background covers 1 pixel in this many.
     for (const int distance_min : {0, 3000, 600, 100, 1}) {
         for (const auto& [count, color] : colors_by_count) {
-            if (palette.size() == colors_max) return palette;
+            if (palette.size() == kColorsMax) return palette;
             if (distance_min == 0 && count < pixel_count / kBackgroundShare) break;
             const bool has_similar_color =
                 std::any_of(palette.begin(), palette.end(), [&, wanted = color](Rgb entry) {
@@ -61,8 +62,8 @@ void CountColors(const Image& image, ColorCounts& counts) {
 }
 
 // The cache starts with a valid entry, that of black, in every slot.
-VideoPalette::VideoPalette(const ColorCounts& counts, std::size_t colors_max)
-    : colors_(ChooseColors(counts, colors_max)), cache_(std::size_t{1} << kCacheBits, Search(0)) {}
+VideoPalette::VideoPalette(const ColorCounts& counts)
+    : colors_(ChooseColors(counts)), cache_(std::size_t{1} << kCacheBits, Search(0)) {}
 
 std::uint8_t VideoPalette::Search(Rgb color) const {
     const auto nearest = std::ranges::min_element(

@@ -2,10 +2,8 @@
 
 #include "app/export/zip_archive.h"
 
-#include <minizip/zip.h>
-#ifndef __EMSCRIPTEN__
 #include <minizip/unzip.h>
-#endif
+#include <minizip/zip.h>
 
 #include <algorithm>
 #include <array>
@@ -79,7 +77,6 @@ std::string EncodeZip(std::span<const ZipEntry> entries) {
     return std::move(output.bytes);
 }
 
-#ifndef __EMSCRIPTEN__
 std::optional<std::vector<ZipEntry>> DecodeZip(std::string bytes) {
     ZipBuffer input{std::move(bytes)};
     zlib_filefunc_def io = CallbacksFor(input);
@@ -104,6 +101,5 @@ std::optional<std::vector<ZipEntry>> DecodeZip(std::string bytes) {
     if (status != UNZ_END_OF_LIST_OF_FILE) return std::nullopt;
     return entries;
 }
-#endif
 
 }  // namespace app::exports

@@ -17,10 +17,8 @@ struct ZipEntry {
 // REQUIRES: there are fewer than 65,535 entries, and less than 2 GiB in all.
 [[nodiscard]] std::string EncodeZip(std::span<const ZipEntry> entries);
 
-#ifndef __EMSCRIPTEN__
 // Returns the files of the archive `bytes` in order, or nullopt if it is damaged. REQUIRES: the
 // archive is trusted, since the size of its contents is not limited.
 [[nodiscard]] std::optional<std::vector<ZipEntry>> DecodeZip(std::string bytes);
-#endif
 
 }  // namespace app::exports

@@ -27,7 +27,6 @@ endforeach()
 set(licenses
     "Dear ImGui=${imgui_SOURCE_DIR}/LICENSE.txt"
     "zlib=${zlib_SOURCE_DIR}/LICENSE"
-    "minizip=${zlib_SOURCE_DIR}/contrib/minizip/zip.h"
     "QR Code generator=${qrcodegen_SOURCE_DIR}/c/qrcodegen.h"
     "nlohmann-json=${nlohmann_json_SOURCE_DIR}/LICENSE.MIT"
     "utfcpp=${utfcpp_SOURCE_DIR}/LICENSE")

@@ -1,4 +1,4 @@
-// Saves figures, handouts and videos in the web build. The browser rasterizes the SVG to produce a
+// Saves figures and videos in the web build. The browser rasterizes the SVG to produce a
 // PNG, and records the canvas as WebM.
 
 #include "app/web/web_platform.h"
@@ -9,7 +9,6 @@
 #include <string>
 #include <utility>
 
-#include "app/export/exam_generation.h"
 #include "app/export/export_setup.h"
 #include "app/export/figure.h"
 #include "app/export/slides.h"
@@ -72,17 +71,6 @@ Result<Done> DownloadFigure(session::Run& run, const views::UiState& window_ui,
     return Done{};
 }
 
-// The browser chooses another name for a download if the file exists.
-Result<std::string> DownloadHandout(const views::Handout& handout,
-                                    const session::MayWritePath& /*may_write*/) {
-    const auto archive = exports::EncodeHandoutZip(handout);
-    if (!archive.ok()) return Error{archive.error()};
-    const std::string path = handout.stem + ".zip";
-    const auto written = WriteFileAtomically(path, archive.value());
-    if (!written.ok()) return Error{written.error()};
-    return views::WithoutFolder(path);
-}
-
 Result<Done> DownloadScreenshot(views::PixelSize /*size*/, const std::string& path) {
     SaveCanvas(path.c_str());
     return Done{};
@@ -107,7 +95,6 @@ void RecordCanvas(const session::Run& run, views::UiState& ui, views::RecordVide
 session::Platform WebPlatform() {
     return {.preview_figure = exports::PreviewFigure,
             .save_figure = DownloadFigure,
-            .save_handout = DownloadHandout,
             .save_screenshot = DownloadScreenshot,
             .can_copy_images = true,
             .slide_picture = exports::PresentedPicture,

@@ -1,10 +1,9 @@
-// Assembles the variants of an exam from distinct questions.
+// Draws the questions of a mock exam, and scores the answers.
 
 #include "raft/course/exam.h"
 
 #include <algorithm>
-#include <map>
-#include <utility>
+#include <numeric>
 
 #include "raft/base/check.h"
 #include "raft/base/random.h"
@@ -14,102 +13,38 @@ namespace raft::course {
 
 namespace {
 
-// Returns whether level 1 of this topic has too few servers or terms to defeat the shortcuts.
-bool NeedsSecondLevel(Exercise topic) {
-    using enum Exercise;
-    return topic == kWhoseTimer || topic == kWhoCanWin || topic == kWhatSurvives ||
-           topic == kWhoMustAgree || topic == kIsItDone || topic == kWhoAnswersOld;
-}
-
 bool Covers(const std::vector<std::string>& lesson_numbers, const std::string& number) {
     return lesson_numbers.empty() || number.empty() ||
            std::ranges::count(lesson_numbers, number) > 0;
 }
 
-std::string ConclusionOf(const Question& question) {
-    std::string conclusion;
-    for (const Question::Choice& choice : question.choices) {
-        if (choice.is_correct) conclusion += choice.text.english();
+// Returns the seed of a question whose case is `rule_case`, modulo the number of cases.
+std::uint64_t DrawSeed(Rng& rng, Exercise topic, std::size_t rule_case) {
+    constexpr std::size_t kExerciseSeeds = 1'000'000;  // Short enough to type.
+    while (true) {
+        const std::uint64_t seed = rng.Below(kExerciseSeeds);
+        if (RuleCaseOf(topic, seed) == rule_case % RowOf(topic).rule_case_count) return seed;
     }
-    return conclusion;
 }
 
-// Draws the questions of one exam in order.
-class QuestionPicker {
-  public:
-    explicit QuestionPicker(const Exam& exam) : exam_(exam), rng_(exam.plan.seed) {}
-
-    // Returns the next question of the exam's last variant, or nullopt if none is found.
-    std::optional<Question> Next(Exercise topic) {
-        constexpr int kAttempts = 300;
-        constexpr int kRepeatsBeforeSharing = 5;
-        constexpr int kAttemptsBeforeAnyCase = 100;
-        const std::size_t variant = exam_.variants.size() - 1;
-        const std::size_t index = exam_.variants.back().size();
-        const std::size_t level =
-            std::max<std::size_t>(exam_.plan.difficulty_level, NeedsSecondLevel(topic) ? 2 : 1);
-        if (variant == 0) first_cases_.push_back(DrawCase(topic));
-        const std::size_t rule_case = first_cases_[index] + variant;
-        int repeats = 0;
-        for (int attempt = 0; attempt < kAttempts; ++attempt) {
-            const std::size_t shift = attempt < kAttemptsBeforeAnyCase ? 0 : rng_.Below(60);
-            Question question = MakeQuestion(topic, DrawSeed(topic, rule_case + shift), level);
-            if (question.choices.empty() ||
-                !Covers(exam_.plan.lesson_numbers, question.lesson_number))
-                continue;
-            const std::string text =
-                question.text.english() + question.figure.description.english();
-            const auto earlier = last_variant_by_question_.find(text);
-            const bool is_used = earlier != last_variant_by_question_.end();
-            if (is_used && earlier->second == variant) continue;
-            if (variant > 0 && attempt < kAttemptsBeforeAnyCase &&
-                ConclusionOf(question) == ConclusionOf(exam_.variants[variant - 1][index]))
-                continue;
-            if (is_used && ++repeats <= kRepeatsBeforeSharing) continue;
-            last_variant_by_question_[text] = variant;
+// The case is drawn first, so that one which rarely has a multiple-choice form is as likely as the
+// others.
+Question DrawQuestion(Rng& rng, Exercise topic, const std::vector<std::string>& lesson_numbers) {
+    constexpr int kAttempts = 300;
+    constexpr int kAttemptsBeforeAnyCase = 100;
+    std::vector<std::size_t> cases(RowOf(topic).rule_case_count);
+    std::iota(cases.begin(), cases.end(), std::size_t{0});
+    rng.Shuffle(cases);
+    for (int attempt = 0;; ++attempt) {
+        RAFT_CHECK(attempt < kAttempts);
+        const std::size_t shift = attempt < kAttemptsBeforeAnyCase ? 0 : rng.Below(60);
+        Question question = MakeQuestion(topic, DrawSeed(rng, topic, cases.back() + shift));
+        if (!question.choices.empty() && Covers(lesson_numbers, question.lesson_number))
             return question;
-        }
-        return std::nullopt;
     }
-
-  private:
-    // Deals the topic's cases like cards, so that their order reveals nothing.
-    std::size_t DrawCase(Exercise topic) {
-        std::vector<std::size_t>& cases = undealt_cases_[topic];
-        if (cases.empty()) {
-            for (std::size_t i = 0; i < RowOf(topic).rule_case_count; ++i) cases.push_back(i);
-            rng_.Shuffle(cases);
-        }
-        const std::size_t rule_case = cases.back();
-        cases.pop_back();
-        return rule_case;
-    }
-
-    // Returns the seed of a question whose case is `rule_case`, modulo the number of cases.
-    std::uint64_t DrawSeed(Exercise topic, std::size_t rule_case) {
-        constexpr std::size_t kExerciseSeeds = 1'000'000;  // Short enough to type.
-        while (true) {
-            const std::uint64_t seed = rng_.Below(kExerciseSeeds);
-            if (RuleCaseOf(topic, seed) == rule_case % RowOf(topic).rule_case_count) return seed;
-        }
-    }
-
-    const Exam& exam_;
-    Rng rng_;
-    std::map<Exercise, std::vector<std::size_t>> undealt_cases_{};
-    std::vector<std::size_t> first_cases_{};  // Of the questions of the first variant.
-    // Maps the text and figure of each question so far to the last variant that has it.
-    std::map<std::string, std::size_t> last_variant_by_question_{};
-};
+}
 
 }  // namespace
-
-std::vector<ExamTopic> AllExamTopics() {
-    std::vector<ExamTopic> topics;
-    topics.reserve(kExamTopics.size());
-    for (const Exercise exercise : kExamTopics) topics.push_back({exercise});
-    return topics;
-}
 
 LocalizedText ExamInstructions(bool has_figure) {
     const MsgId assumptions =
@@ -121,48 +56,24 @@ LocalizedText ExamInstructions(bool has_figure) {
                                 "[1 1 3] stands for three entries with the terms 1, 1 and 3."));
 }
 
-std::optional<Exam> MakeExam(const ExamPlan& plan, const ExamProgress& progress) {
-    Exam exam{.plan = plan};
-    QuestionPicker picker(exam);
-    for (std::size_t variant = 0; variant < plan.variant_count; ++variant) {
-        std::vector<Question>& questions = exam.variants.emplace_back();
-        for (std::size_t i = 0; i < plan.generated_count; ++i) {
-            if (!progress(variant * plan.question_count() + i)) return std::nullopt;
-            const ExamTopic& topic = plan.topics[i % plan.topics.size()];
-            auto question = picker.Next(topic.exercise);
-            if (!question) return std::nullopt;
-            question->points = topic.points;
-            questions.push_back(*std::move(question));
-        }
-        questions.insert(questions.end(), plan.own_questions.begin(), plan.own_questions.end());
+std::vector<Exercise> ExamTopicsOn(const std::vector<std::string>& lesson_numbers) {
+    std::vector<Exercise> topics;
+    for (const Exercise topic : kExamTopics) {
+        if (Covers(lesson_numbers, RowOf(topic).lesson_number)) topics.push_back(topic);
     }
-    bool has_figure = false;
-    for (const std::vector<Question>& questions : exam.variants) {
-        for (const Question& question : questions) has_figure |= !question.figure.rows.empty();
-    }
-    exam.instructions = ExamInstructions(has_figure).In(plan.language);
-    return exam;
-}
-
-std::vector<ExamTopic> ExamTopicsOn(const std::vector<std::string>& lesson_numbers) {
-    std::vector<ExamTopic> topics = AllExamTopics();
-    std::erase_if(topics, [&](const ExamTopic& topic) {
-        return !Covers(lesson_numbers, RowOf(topic.exercise).lesson_number);
-    });
     return topics;
 }
 
 MockExam MakeMockExam(std::uint64_t seed, const std::vector<std::string>& lesson_numbers) {
-    ExamPlan plan{
-        .topics = ExamTopicsOn(lesson_numbers), .seed = seed, .lesson_numbers = lesson_numbers};
-    plan.generated_count = plan.topics.size();
-    Rng(seed).Shuffle(plan.topics);
-    std::optional<Exam> exam = MakeExam(plan, [](std::size_t /*done*/) { return true; });
-    RAFT_CHECK(exam.has_value());  // Each topic is used once, so none runs out of questions.
-    MockExam mock{.seed = seed, .questions = std::move(exam->variants.front())};
-    for (const Question& question : mock.questions)
-        mock.selected_choices.emplace_back(question.choices.size());
-    return mock;
+    std::vector<Exercise> topics = ExamTopicsOn(lesson_numbers);
+    Rng(seed).Shuffle(topics);
+    Rng rng(seed);
+    MockExam exam{.seed = seed};
+    for (const Exercise topic : topics) {
+        exam.questions.push_back(DrawQuestion(rng, topic, lesson_numbers));
+        exam.selected_choices.emplace_back(exam.questions.back().choices.size());
+    }
+    return exam;
 }
 
 void MockExam::Toggle(std::size_t choice) {

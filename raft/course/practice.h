@@ -13,10 +13,6 @@
 #include "raft/base/i18n.h"
 #include "raft/course/question.h"
 
-namespace raft::verify {
-class RuleSearch;
-}
-
 namespace raft::course {
 
 // The kinds of exercise.
@@ -56,7 +52,7 @@ struct ExerciseSpec {
 [[nodiscard]] std::optional<Exercise> FindExercise(std::string_view id);
 
 // Returns a question that has an interactive form. It has a multiple-choice form too, unless it is
-// a task or would be ambiguous or too easy on paper. Deterministic on all platforms.
+// a task or that form would be ambiguous or too easy. Deterministic on all platforms.
 // REQUIRES: 1 <= level <= kLevelCount.
 [[nodiscard]] Question MakeQuestion(Exercise exercise, std::uint64_t seed, std::size_t level = 2);
 
@@ -66,10 +62,5 @@ struct ExerciseSpec {
 // Generates the exercise whose `Question::scenario_id` is `id`. The seed and the level
 // are optional, and default to 1 and 2. Returns nullopt for any other id.
 [[nodiscard]] std::optional<Question> FindQuestion(std::string_view id);
-
-// Returns a script that asks "What goes wrong?" about the changes of `search`. It opens as a
-// question whose answer plays the run, and `exam` takes it as a lecturer's own question.
-// REQUIRES: `search` is done, and has at least one bug.
-[[nodiscard]] std::string QuestionScriptOf(const verify::RuleSearch& search);
 
 }  // namespace raft::course

@@ -10,7 +10,6 @@
 
 #include "raft/base/i18n.h"
 #include "raft/protocol/types.h"
-#include "raft/sim/cluster/command.h"
 
 namespace raft::course {
 
@@ -20,20 +19,17 @@ inline constexpr const char* kNoValue = "–";
 // The figure of a question: one row per server, with some of its variables and its log.
 struct ServerTable {
     struct LogCell {
-        Term term = 0;          // 0 is a hole or a compacted entry, in a lecturer's own question.
+        Term term = 0;
         std::string command{};  // Such as "x=4"; empty if the question does not depend on it.
     };
     struct Row {
-        std::string server{};                 // "S3", or the name that a script gives it.
+        std::string server{};                 // "S3".
         std::vector<LocalizedText> values{};  // One per column.
-        std::vector<LogCell> log{};           // Starts at `first_index`.
+        std::vector<LogCell> log{};
     };
 
     std::vector<LocalizedText> columns{};  // Headings, such as "currentTerm".
-    bool starts_with_role = false;  // The first column holds the role, which needs no heading.
-    std::vector<Row> rows{};        // Empty if the question has no figure.
-    Index first_index = 1;
-    LocalizedText description{};  // The same information as text, for screen readers.
+    std::vector<Row> rows{};               // Empty if the question has no figure.
 };
 
 // A question has an interactive form, a multiple-choice form, or both. In that case they share the
@@ -70,10 +66,6 @@ struct Question {
     // "Select all that apply"; otherwise exactly one is correct.
     bool allows_multiple_selection = false;
     LocalizedText explanation{};
-    // A run that creates its own cluster, or none. A printed key has a panel for each of its `say`
-    // commands, and `explanation` refers to those as (1), (2) and so on.
-    std::vector<sim::Command> key_run{};
-    std::size_t points = 1;  // For the right answer in an exam.
     // The question hardly depends on its situation, so a lesson asks it once per `explanation`.
     bool is_situation_independent = false;
 };

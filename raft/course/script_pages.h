@@ -24,10 +24,6 @@ namespace raft::course {
 // Returns whether the first page after `line` has a text on the same cluster. Only such a text can
 // explain the question that ends at `line`.
 [[nodiscard]] bool ExplainedNext(const sim::Script& script, std::size_t line);
-// Returns whether a question in a script of this kind may make no sense without the earlier pages.
-[[nodiscard]] constexpr bool QuestionsNeedContext(RunKind kind) {
-    return RecordsAnswers(kind) || kind == RunKind::kLecture;
-}
 // Returns when the last scheduled (`at`) command of a task's cluster has taken effect. The task
 // cannot be completed after that.
 [[nodiscard]] std::optional<Micros> TaskDeadline(const sim::Script& script, std::size_t task_line);

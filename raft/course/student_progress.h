@@ -62,7 +62,7 @@ struct StudentProgress {
         // By the hash of the question, which another release may not generate from `seed`.
         std::map<std::uint64_t, Selection> selections{};
         std::optional<std::size_t> score{};         // Set once it is submitted.
-        std::vector<std::string> lesson_numbers{};  // As in `ExamPlan`.
+        std::vector<std::string> lesson_numbers{};  // As in `MakeMockExam`.
     };
 
     // Oldest first. Beyond `kAttemptsMax`, the oldest exercises are dropped before any lesson.

@@ -279,11 +279,6 @@ std::vector<ActionSpec> QrCodeActions() {
                                                {}, show, disabled_reason))};
 }
 
-std::vector<ActionSpec> HandoutActions() {
-    return {DialogAction(_("Export an exam…"), _("Save exam questions and their answer key."), {},
-                         Dialog::kHandout, Action::kHandout)};
-}
-
 void RequestScreenshot(UiState& ui, bool is_copied) {
     for (const Dialog menu : {Dialog::kPalette, Dialog::kMainMenu, Dialog::kToolsMenu,
                               Dialog::kShareMenu, Dialog::kSpeedMenu})
@@ -642,7 +637,6 @@ std::vector<ActionSpec> AllActions() {
     add(ActionGroup::kViews, ActionScope::kSandbox, ViewActions());
     add(ActionGroup::kAppearance, ActionScope::kEverywhere, AppearanceActions());
     add(ActionGroup::kProgram, ActionScope::kEverywhere, ScreenshotActions());
-    add(ActionGroup::kProgram, ActionScope::kEverywhere, HandoutActions());
     add(ActionGroup::kProgram, ActionScope::kEverywhere, ProgramActions());
     return all_specs;
 }

@@ -68,7 +68,6 @@ enum class Action : std::uint8_t {
     kExport,
     kCopyLink,
     kQrCode,
-    kHandout,
     kRecord,
     kStopRecording,
     kRules,

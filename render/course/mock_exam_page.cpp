@@ -26,8 +26,7 @@ using raft::course::ServerTable;
 // ---- The exam in the student's progress ----
 
 std::uint64_t HashOfQuestion(const Question& question) {
-    std::uint64_t hash =
-        raft::Fnv1a(question.text.english() + question.figure.description.english());
+    std::uint64_t hash = raft::Fnv1a(question.text.english() + question.script);
     for (const Question::Choice& choice : question.choices)
         hash = raft::Fnv1a(choice.text.english(), hash);
     return hash;
@@ -100,8 +99,7 @@ void DescribeColumns(Form& form, const ServerTable& table, bool has_logs, bool h
         log_length = std::max(log_length, has_logs ? row.log.size() : 0);
     std::vector<FormText> headings{""};
     if (has_values) headings.insert(headings.end(), table.columns.begin(), table.columns.end());
-    for (std::size_t i = 0; i < log_length; ++i)
-        headings.emplace_back(std::to_string(table.first_index + i));
+    for (std::size_t i = 0; i < log_length; ++i) headings.emplace_back(std::to_string(i + 1));
     if (headings.size() == 1) return;
     std::vector<std::vector<TableCell>> rows;
     for (const ServerTable::Row& row : table.rows) {

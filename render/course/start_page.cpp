@@ -511,8 +511,6 @@ void DescribeHelpAndTools(Form& form) {
     if (form.Row(
             {.title = _("State editor"), .tag = _("type your own logs"), .icon = Icon::kPencil}))
         Perform(view, Action::kStateEditor);
-    if (form.Row({.title = _("Export an exam…"), .icon = Icon::kDisk}))
-        Perform(view, Action::kHandout);
     if (form.Row({.title = _("Open file…"), .icon = Icon::kLog})) Perform(view, Action::kOpen);
     if (view.app_state.open_documentation &&
         form.Row({.title = _("Documentation"), .icon = Icon::kInfo}))

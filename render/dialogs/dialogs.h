@@ -33,9 +33,6 @@ void DrawExportDialog(const View& view, Vec2 screen);
 void OpenExportDialog(const View& view);
 // The same for a figure of the logs, as wide as a page if `is_page_width`, or else as a column.
 void OpenExportDialogForLogs(const View& view, bool is_page_width);
-// The dialog that saves exam questions and their key. This opens it with the list of topics.
-void OpenHandoutDialog(const View& view);
-void DrawHandoutDialog(const View& view, Vec2 screen);
 void DrawQrCodeDialog(const View& view, Vec2 screen);
 void DrawPalette(const View& view, Vec2 screen);
 void DrawOptionsDialog(const View& view, Vec2 screen);

@@ -10,7 +10,6 @@
 #include <vector>
 
 #include "raft/base/text.h"
-#include "raft/course/practice.h"
 #include "raft/sim/events/rules.h"
 #include "raft/sim/script/bug_table.h"
 #include "raft/sim/script/protocol_commands.h"
@@ -472,8 +471,6 @@ void DescribeVerdictButtons(Form& form, const raft::verify::RuleSearch* search) 
             state.is_large = !state.is_large;
         if (state.is_large) return;
         if (form.Button(_("Use in sandbox"))) UseRulesInSandbox(view);
-        if (form.Button(_("Export an exam…"), {.is_enabled = is_done}))
-            view.PostIntent(ShowHandout{raft::course::QuestionScriptOf(*search)});
         if (form.Button(_("Restore Raft"))) {
             view.ui.changed_rules = {};
             state.combines = false;

@@ -942,8 +942,6 @@ class StateEditorPage {
         AddRunButton(form,
                      parsed().broken_rules.empty() ? _("Run", "a state") : _("Show", "a drawing"));
         if (has_key() && form.Button(_("Copy the key"))) CopyKey();
-        if (form.Button(_("Export an exam…"), {.is_enabled = ready()}))
-            view_.PostIntent(ShowHandout{sim::QuestionScriptOfTable(parsed())});
         if (form.Button(_("Export a figure"), {.is_enabled = ready()})) ExportFigure();
         if (form.Button(_("Copy link"), {.is_enabled = ready()})) CopyTableLink();
     }

@@ -629,7 +629,7 @@ std::vector<TopMenuGroup> MainMenuGroups(const View& view) {
     std::vector<TopMenuGroup> groups{navigation,
                                      {{kRestart, kRedo, kLegend, kPalette, kHelp, kSettings}},
                                      {{kRecentWork, kOpen, kSave, kShare}},
-                                     {{kPresent, kHandout}, _("For teachers")}};
+                                     {{kPresent}, _("For teachers")}};
 #ifndef __EMSCRIPTEN__
     groups.push_back({{kQuit}});
 #endif

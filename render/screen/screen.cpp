@@ -417,8 +417,6 @@ DialogFunctions FunctionsOf(Dialog dialog) {
             return {DrawBrowseDialog};
         case Dialog::kExport:
             return {DrawExportDialog, OpenExportDialog};
-        case Dialog::kHandout:
-            return {DrawHandoutDialog, OpenHandoutDialog};
         case Dialog::kQrCode:
             return {DrawQrCodeDialog};
         case Dialog::kAllSlides:

@@ -19,7 +19,6 @@
 #include "raft/sim/cluster/time.h"
 #include "raft/sim/script/figure_commands.h"
 #include "render/state/export_options.h"
-#include "render/state/handout.h"
 
 namespace raft::verify {
 class ExperimentRunner;
@@ -317,18 +316,11 @@ struct ShowRules {
     bool operator==(const ShowRules&) const = default;
 };
 
-// Opens the dialog that saves questions and their key.
-struct ShowHandout {
-    std::string script_text{};  // Has the questions. If it is empty, the user chooses topics.
-
-    bool operator==(const ShowHandout&) const = default;
-};
-
 struct ToggleTheme {};  // Cycles through light, dark and projector.
 
 using UiIntent = std::variant<Select, AskWhy, ShowWhyNot, ShowBranches, CompareBranches, Explain,
                               OpenModelChecker, ShowExperiment, ShowRules, EditDisk,
-                              ReconstructCluster, ShowHandout, ToggleTheme>;
+                              ReconstructCluster, ToggleTheme>;
 
 // ---- Intents for the app itself: exports and two pages (app/session/loop/frame.cpp) ----
 
@@ -401,12 +393,6 @@ struct SaveExportScript {
 
     bool operator==(const SaveExportScript&) const = default;
 };
-// Writes the files of a handout. A notice reports the result.
-struct SaveHandout {
-    Handout handout{};
-
-    bool operator==(const SaveHandout&) const = default;
-};
 // Prints the page of rules. Where the app cannot print, it saves `html` as a file.
 struct PrintSheet {
     std::string html{};
@@ -460,8 +446,8 @@ struct SteerWhatIf {
 };
 
 using AppIntent = std::variant<SaveScript, Confirm, SaveExport, CopyFigure, SaveExportScript,
-                               SaveHandout, PrintSheet, CancelExport, ShowExportFolder, RecordVideo,
-                               CopyLink, ShowQrCode, OpenState, ActOnDemo, SteerWhatIf>;
+                               PrintSheet, CancelExport, ShowExportFolder, RecordVideo, CopyLink,
+                               ShowQrCode, OpenState, ActOnDemo, SteerWhatIf>;
 
 // ---- Any intent ----
 

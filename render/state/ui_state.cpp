@@ -158,10 +158,6 @@ struct UiIntentHandler {
         ui.requested_rule_id = show.rule_id;
         ui.Open(Page::kRules);
     }
-    void operator()(const ShowHandout& show) const {
-        ui.requested_handout_script = show.script_text;
-        ui.Open(Dialog::kHandout);
-    }
     void operator()(const EditDisk& edit) const {
         ui.edited_disk_slot = edit.server_slot;
         ui.Open(Page::kDiskEditor);

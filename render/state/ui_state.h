@@ -77,7 +77,6 @@ enum class Dialog : std::uint8_t {
     kSave,
     kBrowse,  // Chooses the path for the dialog below it.
     kExport,
-    kHandout,
     kQrCode,
     kAllSlides,
     kDefinition,
@@ -325,9 +324,6 @@ struct UiState {
     bool reconstructs_cluster = false;   // Requests that the state editor do so.
     std::string_view rule_handler_id{};  // Requests that the Rules panel show this handler.
     std::string model_checker_query{};   // The query that the model checker should run next.
-
-    // Requests that the handout dialog start over with this script; see `ShowHandout`.
-    std::optional<std::string> requested_handout_script{};
 
     std::vector<std::string> command_history{};  // Commands run from the palette, oldest first.
 

@@ -69,7 +69,6 @@ void AddSheets(std::vector<GalleryPage>& pages) {
     add("open", "first-election", dialog(views::Dialog::kOpen));
     add("share", "first-election", dialog(views::Dialog::kShareMenu));
     add("settings", "first-election", dialog(views::Dialog::kSettings));
-    add("handout", "first-election", dialog(views::Dialog::kHandout));
     add("help", "first-election", dialog(views::Dialog::kHelp));
     add("legend", "leader-crash", dialog(views::Dialog::kLegend));
     add("scenarios", "first-election",

@@ -181,7 +181,7 @@ TEST_CASE("gallery: the dialogs and pages fit a phone") {
     exports::OffscreenRenderer screen(phone);
     for (const raft::Language language : {raft::Language::kEnglish, kChinese}) {
         for (const char* const name :
-             {"actions", "bookmark", "evidence", "figure", "handout", "help", "legend", "settings",
+             {"actions", "bookmark", "evidence", "figure", "help", "legend", "settings",
               "scenarios", "rules", "model-checker", "experiments"})
             DrawAll(screen, {phone, render::ThemeKind::kLight, language}, name);
     }

@@ -4,12 +4,9 @@
 #include <cstdlib>
 #include <string>
 
-#include "app/export/exam_drawing.h"
 #include "app/export/offscreen.h"
-#include "app/export/own_questions.h"
 #include "app/session/workspace/open_script.h"
 #include "raft/base/text.h"
-#include "raft/course/practice.h"
 #include "raft/sim/script/bug_table.h"
 #include "raft/verify/fuzz/rule_search.h"
 #include "tests/screen/frame_text.h"
@@ -246,57 +243,6 @@ TEST_CASE("rules page: the lesson your-raft ends on it, with the rules of the st
     CHECK(fixture.ui.changed_rules == workspace.saved_run().narration().chosen_bugs);
     CHECK(FindFrameText("Unsafe:"));
     CHECK(FindFrameText("forthisfailure"));
-}
-
-TEST_CASE("rules page: the figure of a key shows the logs only if they have entries") {
-    for (const std::string write : {"", "put x 1\n"}) {
-        const auto loaded = session::LoadScriptText(
-            "key", "cluster 3\nrun until leader\n" + write + "run 200ms\nsay \"Done.\"\n");
-        raft::course::Question question;
-        for (const auto& line : loaded.value().script.lines)
-            question.key_run.push_back(line.command);
-        const auto figure = exports::DrawKeyFigure(question, raft::Language::kEnglish).value();
-        CHECK(raft::HasSubstring(figure.value().alt_text, "log entries") == !write.empty());
-    }
-}
-
-TEST_CASE("rules page: the saved question is one that exam accepts, with the run as its key") {
-    for (const Bug bug : {Bug::kCountOldTerms, Bug::kCommitUnanimously, Bug::kSendOneEntry}) {
-        raft::verify::RuleSearchOptions options{{.stops_at_stall = true}, /*extended_steps_max=*/0};
-        options.bugs.Set(bug, true);
-        if (bug == Bug::kSendOneEntry) options.steps_max = 1000;
-        raft::verify::RuleSearch search(options);
-        search.Finish();
-        const auto loaded = session::LoadScriptText("q", raft::course::QuestionScriptOf(search));
-        REQUIRE(loaded.ok());
-        const auto questions =
-            exports::ReadOwnQuestions(loaded.value().script, raft::Language::kEnglish);
-        REQUIRE(questions.ok());
-        const raft::course::Question& question = questions.value().at(0);
-        CHECK(question.choices.at(static_cast<std::size_t>(search.verdict())).is_correct);
-        CHECK((question.explanation.english().find("In correct Raft") != std::string::npos) ==
-              (bug != Bug::kSendOneEntry));
-        const auto figure = exports::DrawKeyFigure(question, raft::Language::kEnglish).value();
-        REQUIRE(figure.has_value() == (bug != Bug::kSendOneEntry));
-        if (!figure) continue;
-        // The figure has a panel for each step of the text, and no more.
-        const std::size_t step_count = search.run()->counterexample.outline.size();
-        for (const std::size_t n : {std::size_t{1}, step_count, step_count + 1}) {
-            CHECK(raft::HasSubstring(figure->alt_text, "(" + std::to_string(n) + ") ") ==
-                  (n <= step_count));
-        }
-    }
-}
-
-TEST_CASE("rules page: the rings of a key share one banner") {
-    const auto loaded = session::LoadScriptText(
-        "key", "cluster 3\nbreak forget-vote\nsay \"a\"\nrun until leader\nsay \"b\"\n");
-    raft::course::Question question;
-    for (const auto& line : loaded.value().script.lines) question.key_run.push_back(line.command);
-    const std::string svg =
-        exports::SvgOf(exports::DrawKeyFigure(question, raft::Language::kEnglish).value().value());
-    REQUIRE(raft::HasSubstring(svg, "The changed rule:"));
-    CHECK(svg.find("The changed rule:") == svg.rfind("The changed rule:"));
 }
 
 }  // namespace app::rules_page_test

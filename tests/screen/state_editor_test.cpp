@@ -295,22 +295,6 @@ TEST_CASE("state editor: the answer key lists the winners, can be copied, and pl
     CHECK(fixture.workspace.run().cluster().servers()[0].node().log().last().term == 3);
 }
 
-TEST_CASE("state editor: a handout asks about the table as it was typed") {
-    EditorFixture fixture;
-    fixture.Open();
-    fixture.Paste("P1 1 2\nP2 1\nP3 1\n");
-    fixture.driver.Click(FindFrameText("Exportanexam").value());
-    // The dialog takes the script in its first frame.
-    for (int i = 0; i < 4 && !fixture.ui.IsOpen(views::Dialog::kHandout); ++i)
-        fixture.driver.DrawFrame(0);
-    CHECK(fixture.ui.requested_handout_script.value_or("").ends_with(
-        "given S3 log [1:noop] draw-only\nreconstruct\n"));
-    fixture.Settle();
-    CHECK(fixture.ui.IsOpen(views::Dialog::kHandout));
-    fixture.Press(ImGuiKey_Escape);
-    CHECK(fixture.ui.page == views::Page::kStateEditor);
-}
-
 TEST_CASE("state editor: two rows that need a third server get it with one click") {
     EditorFixture fixture;
     fixture.Open();

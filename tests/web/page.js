@@ -377,7 +377,7 @@ testAll("the sandbox's text view appears with the focus, acts, and announces err
 
 testAll('forms: Tab reaches every control, and each has a name', async () => {
   await visit(kMoment, {size: null, still: true});
-  for (const words of ['settings', 'export a figure', 'export an exam', 'model checker']) {
+  for (const words of ['settings', 'export a figure', 'model checker']) {
     await palette(words);
     await waitInPage(words, () => dialog.open || hasLayout('page'));
     const faults = await run(() => [...(dialog.open ? dialog : content).querySelectorAll('button, input')]
@@ -1248,7 +1248,7 @@ async function at(text, ...keys) {
 testAll('the web app has the full licenses', async () => {
   const licenses = readFileSync(`${folder}/LICENSES.txt`, 'utf8');
   const sections = licenses.split(/^======== /m);
-  for (const component of ['Raftarium', 'Dear ImGui', 'zlib', 'minizip', 'QR Code generator',
+  for (const component of ['Raftarium', 'Dear ImGui', 'zlib', 'QR Code generator',
                            'nlohmann-json', 'utfcpp', 'Inter', 'JetBrains Mono', 'Emscripten', 'musl',
                            'libc++', 'libc++abi', 'compiler-rt', 'xz-decompress']) {
     assert.match(sections.find(one => one.startsWith(`${component}\n`)) ?? '', /warrant/i, component);

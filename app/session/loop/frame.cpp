@@ -671,8 +671,7 @@ void ReportExport(Workspace& workspace, views::UiState& ui, const std::string& p
     workspace.Notify({raft::FormatText(_("Saved as {path}"), {{"path", ShownPath(path)}}),
                       raft::sim::Tone::kGood});
     // The dialog shows the result, which then needs no toast.
-    if (ui.IsOpen(views::Dialog::kExport) || ui.IsOpen(views::Dialog::kHandout))
-        workspace.run().document().MarkNoticeOutdated();
+    if (ui.IsOpen(views::Dialog::kExport)) workspace.run().document().MarkNoticeOutdated();
 }
 
 // The script that the export dialog has written last.
@@ -833,8 +832,7 @@ struct Dispatcher {
         if (question.empty()) return true;
         FileToReplace& asked_about = ui.view_state.Of<FileToReplace>();
         const FileToReplace current = CurrentVersionOf(path);
-        // One answer covers all the files of a handout.
-        if (is_confirmed && (asked_about.path != path || asked_about == current)) return true;
+        if (is_confirmed && asked_about == current) return true;
         asked_about = current;
         const raft::MsgId text = is_confirmed
                                      ? _("{path} was changed elsewhere while this question was "
@@ -910,19 +908,6 @@ struct Dispatcher {
         if (!MayWrite(path, save)) return;
         ReportExport(workspace, ui, path,
                      WriteExportScript(workspace.run(), ui, save.request, path));
-    }
-    void Handle(const views::SaveHandout& save) const {
-        if (!platform.save_handout) return;
-        views::Handout handout = save.handout;
-        handout.stem = FullPath(handout.stem, "");
-        ui.last_export_path.clear();
-        const auto path = platform.save_handout(handout, [&](const std::string& file) {
-            return MayWrite(file, save,
-                            _("{path} already exists. Saving replaces it, and any other "
-                              "files of an exam with the same name."));
-        });
-        if (!path.ok()) return ReportExport(workspace, ui, "", Error{path.error()});
-        if (!path.value().empty()) ReportExport(workspace, ui, path.value(), Done{});
     }
     void Handle(const views::PrintSheet& sheet) const {
         if (platform.print) return platform.print();

@@ -20,9 +20,6 @@ class Workspace;
 // file has been written. Destroying it earlier cancels the export.
 using SlowExport = std::function<Result<float>()>;
 
-// Returns whether the file at `path` may be written now. If not, the user is told or asked.
-using MayWritePath = std::function<bool(const std::string& path)>;
-
 // The layers above app/session/ fill this in. An empty function means that the service is
 // unavailable. A result that is not returned is reported as the run's notice.
 struct Platform {
@@ -34,9 +31,6 @@ struct Platform {
     // Plans a clip or a PowerPoint file, which the result then draws and saves.
     std::function<Result<SlowExport>(Run&, const views::UiState&, const views::ExportRequest&)>
         start_export{};
-    // Saves a handout, unless one of its files may not be written. Returns the path to show to the
-    // user, or "" in that case.
-    std::function<Result<std::string>(const views::Handout&, const MayWritePath&)> save_handout{};
     // Saves the frame that has just been drawn, of this size, as a PNG file at this path.
     std::function<Result<Done>(views::PixelSize, const std::string& path)> save_screenshot{};
     bool can_write_pdf = false;

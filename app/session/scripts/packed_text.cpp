@@ -48,12 +48,6 @@ std::vector<Bytef> DecodeBase64Url(std::string_view text) {
 
 }  // namespace
 
-std::string EncodeBase64(std::string_view bytes) {
-    std::string text = EncodeBase64Url(bytes);
-    for (char& c : text) c = c == '-' ? '+' : c == '_' ? '/' : c;
-    return text.append((4 - text.size() % 4) % 4, '=');
-}
-
 std::string PackText(std::string_view text) {
     const auto length = static_cast<uLong>(text.size());
     uLongf size = compressBound(length);

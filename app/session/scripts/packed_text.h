@@ -24,7 +24,4 @@ inline constexpr std::size_t kPackedTextMax = 64'000;
 [[nodiscard]] std::optional<std::string> UnpackText(std::string_view packed,
                                                     std::size_t size_max = kPackedTextMax);
 
-// Returns `bytes` in standard base64 with padding (RFC 4648 §4), which links do not use.
-[[nodiscard]] std::string EncodeBase64(std::string_view bytes);
-
 }  // namespace app::session

@@ -22,7 +22,7 @@ struct ExerciseParams {
     std::size_t outcome_selector = 0;
     // A shortcut is a way to answer without the tested rule, such as "the longest log wins".
     // Shortcuts must fail in most questions, but not in all, or they would rule out a choice.
-    // tests/app/export/exam_shortcuts.py measures them.
+    // tests/exam/try_shortcuts.py measures them.
     bool allows_shortcuts = false;
     std::size_t level = 1;   // 1 to kLevelCount: more servers, more terms, longer logs.
     std::uint64_t seed = 0;  // For the choices that only the multiple-choice form has.

@@ -116,6 +116,8 @@ void AppendSentence(LocalizedText& text, const LocalizedText& sentence) {
                                    {{"first", text}, {"second", sentence}});
 }
 
+namespace {
+
 LocalizedText HeadingOf(Column column) {
     if (column == Column::kRole) return _("state", "heading above Leader or Crashed");
     if (column == Column::kCurrentTerm) return LocalizedText("currentTerm");
@@ -140,43 +142,13 @@ LocalizedText CellOf(const sim::Server& server, Column column) {
     RAFT_CHECK(false);
 }
 
-namespace {
-
 std::string CommandInFigure(const Entry& entry) {
     const Configuration* const configuration = entry.configuration();
     if (configuration == nullptr) return sim::PrintEntryContent(entry);
     return configuration->joint() ? "C_old,new" : "C_old";
 }
 
-// "S1: currentTerm 3, log [1 1 3]."
-LocalizedText DescribeRow(const ServerTable& table, const ServerTable::Row& row) {
-    LocalizedText values;
-    for (std::size_t i = 0; i < row.values.size(); ++i) {
-        if (row.values[i].english() == kNoValue) continue;
-        const LocalizedText value =
-            Localize(_("{name} {value}, ", "a variable of a server"),
-                     {{"name", table.columns[i]}, {"value", row.values[i]}});
-        values = InEachLanguage(
-            [&](Language language) { return values.In(language) + value.In(language); });
-    }
-    std::string log;
-    for (const ServerTable::LogCell& cell : row.log) {
-        log += (log.empty() ? "" : " ") + (cell.term == 0 ? "_" : std::to_string(cell.term));
-        if (!cell.command.empty()) log += " (" + cell.command + ")";
-    }
-    return Localize(_("{S}: {values}log [{log}]."),
-                    {{"S", row.server}, {"values", values}, {"log", log}});
-}
-
 }  // namespace
-
-LocalizedText DescribeTable(const ServerTable& table) {
-    LocalizedText text;
-    if (table.first_index > 1)
-        text = Localize(_("The logs are shown from index {i}."), {{"i", table.first_index}});
-    for (const ServerTable::Row& row : table.rows) AppendSentence(text, DescribeRow(table, row));
-    return text;
-}
 
 void QuestionWriter::Ask(const MsgId& sentence, DraftArgs args) {
     AppendSentence(question_.text, Localize(sentence, args));
@@ -189,7 +161,6 @@ void QuestionWriter::Explain(const MsgId& sentence, DraftArgs args) {
 ServerTable& QuestionWriter::Show(const std::vector<NodeId>& servers,
                                   std::initializer_list<Column> columns, bool with_commands) {
     ServerTable& table = question_.figure;
-    table.starts_with_role = !std::empty(columns) && *columns.begin() == Column::kRole;
     for (const Column column : columns) table.columns.push_back(HeadingOf(column));
     for (const NodeId id : servers) {
         ServerTable::Row& row = table.rows.emplace_back();
@@ -208,7 +179,6 @@ std::optional<Question> QuestionWriter::Finish() {
     if (question_.choices.empty()) return Question{.script = draft_.text()};
     question_.script = draft_.text();
     if (question_.allows_multiple_selection) Ask(_("Select all that apply."));
-    question_.figure.description = DescribeTable(question_.figure);
     const auto correct_count = static_cast<std::size_t>(
         std::ranges::count(question_.choices, true, &Question::Choice::is_correct));
     RAFT_CHECK(correct_count == 1 || (question_.allows_multiple_selection && correct_count > 1));

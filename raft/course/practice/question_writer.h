@@ -32,10 +32,6 @@ struct TextChoice {
 
 // A column of a question's figure.
 enum class Column : std::uint8_t { kRole, kCurrentTerm, kVotedFor, kCommitIndex };
-[[nodiscard]] LocalizedText HeadingOf(Column column);
-[[nodiscard]] LocalizedText CellOf(const sim::Server& server, Column column);
-// Returns the text for `ServerTable::description`.
-[[nodiscard]] LocalizedText DescribeTable(const ServerTable& table);
 // Appends `sentence` to `text`, with a space in the languages that need one.
 void AppendSentence(LocalizedText& text, const LocalizedText& sentence);
 
@@ -65,9 +61,10 @@ class QuestionWriter {
     // Starts the figure, with a row for the current state of each of `servers`.
     ServerTable& Show(const std::vector<NodeId>& servers, std::initializer_list<Column> columns,
                       bool with_commands = false);
-    // Replaces the offered choices, if they would give the answer away or be unclear on paper.
+    // Replaces the offered choices, if they would give the answer away or be unclear without the
+    // cluster.
     void ReplaceChoices(std::vector<Question::Choice> choices);
-    // Leaves only the interactive form, if the question would be ambiguous or too easy on paper.
+    // Leaves only the interactive form, if the other would be ambiguous or too easy.
     void OmitMultipleChoice() { question_.choices.clear(); }
 
     // Returns the question, or nullopt if the draft is invalid. REQUIRES: is called once.

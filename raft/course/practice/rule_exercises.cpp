@@ -5,7 +5,6 @@
 
 #include "raft/course/practice.h"
 #include "raft/course/practice/exercise_generators.h"
-#include "raft/course/scenario.h"
 #include "raft/sim/cluster/print.h"
 #include "raft/sim/script/bug_table.h"
 #include "raft/sim/script/lesson_commands.h"
@@ -42,7 +41,7 @@ verify::Commands InFewPages(const verify::Commands& run) {
 
 // The key gives the verdict, then `reason`, and then the run if there is one.
 Question WriteRuleQuestion(const BugSet& bugs, const verify::RuleAnswer& answer,
-                           const LocalizedText& reason, bool has_key_in_script) {
+                           const LocalizedText& reason) {
     const verify::FailingRun* const run = answer.run;
     const std::vector<Bug> changes = bugs.List();
     Question question{.text = changes.size() == 1
@@ -76,21 +75,15 @@ Question WriteRuleQuestion(const BugSet& bugs, const verify::RuleAnswer& answer,
         question.choices.push_back({.text = kVerdictChoices[i], .is_correct = is_correct});
         question.script +=
             "choice " + phrase(kVerdictChoices[i]) + (is_correct ? " right" : " wrong");
-        // Whoever is right is offered the run, unless the script is for a class.
-        if (run != nullptr && (!is_correct || has_key_in_script))
-            question.script += " shows \"the key\"";
-        if (is_correct && has_key_in_script)
-            question.script += " says " + phrase(question.explanation);
+        if (run != nullptr && !is_correct) question.script += " shows \"the key\"";
         question.script += "\n";
     }
     question.script += "say " + phrase(reason) + "\n";
     if (run == nullptr) return question;
     question.script += "scene \"the key\"\n";
-    question.key_run = run->counterexample.AllCommands(verify::Captions::kPerOutlineStep);
     question.script += "show ring logs links votes terms commit\n";
-    // The script of a handout keeps every step, for the figure of its key.
     for (const sim::Command& command :
-         has_key_in_script ? question.key_run : InFewPages(question.key_run))
+         InFewPages(run->counterexample.AllCommands(verify::Captions::kPerOutlineStep)))
         question.script += sim::Print(command) + "\n";
     return question;
 }
@@ -100,14 +93,14 @@ Question WriteRuleQuestion(const BugSet& bugs, const verify::RuleAnswer& answer,
 std::optional<Question> QuestionAboutBug(Bug bug, const BugSet& bugs) {
     const RuleVerdict verdict = verify::VerdictOfReason(bug);
     if (verdict == RuleVerdict::kNoProblemFound)
-        return WriteRuleQuestion(bugs, {}, sim::NotesOf(bug).reason, false);
+        return WriteRuleQuestion(bugs, {}, sim::NotesOf(bug).reason);
     verify::RuleSearch search(
         {{.bugs = bugs, .steps_max = 150'000, .stops_at_stall = verdict == RuleVerdict::kCanStall},
          /*extended_steps_max=*/0});
     search.Finish();
     if (search.verdict() != verdict) return std::nullopt;
     const verify::RuleAnswer answer = search.Answers().front();
-    return WriteRuleQuestion(bugs, answer, answer.reason, false);
+    return WriteRuleQuestion(bugs, answer, answer.reason);
 }
 
 }  // namespace
@@ -121,25 +114,10 @@ std::optional<Question> AskWhatGoesWrong(Rng& rng, ExerciseParams params) {
     if (!verify::FeaturesOfRules(bugs).ExtensionsBeyond({}).empty() ||
         verify::VerdictOfReason(bug) != verdict)
         return std::nullopt;
-    // An exam draws the same change many times.
+    // The search is slow, and the same change is drawn many times.
     static std::map<Bug, std::optional<Question>> questions;
     if (!questions.contains(bug)) questions[bug] = QuestionAboutBug(bug, bugs);
     return questions[bug];
 }
 
 }  // namespace raft::course::practice
-
-namespace raft::course {
-
-std::string QuestionScriptOf(const verify::RuleSearch& search) {
-    const verify::RuleAnswer answer = search.Answers().front();
-    LocalizedText reason;
-    for (const LocalizedText& paragraph : answer.Reasons())
-        reason = sim::JoinSentences(reason, paragraph);
-    // Without a run, the key says how far the search can be trusted.
-    if (answer.run == nullptr) reason = sim::JoinSentences(reason, search.Coverage());
-    return HeaderComments("title", RowOf(Exercise::kWhatGoesWrong).title) +
-           practice::WriteRuleQuestion(search.options().bugs, answer, reason, true).script;
-}
-
-}  // namespace raft::course

@@ -263,13 +263,6 @@ static std::string ScriptHeadOfTable(const ParsedTable& parsed, std::string_view
     return script;
 }
 
-std::string QuestionScriptOfTable(const ParsedTable& parsed) {
-    std::string script = ScriptHeadOfTable(parsed, "");
-    for (const GivenServer& given : parsed.entered)
-        script += Print(SetInitialState{given, true}) + "\n";
-    return script + Print(AskReconstruct{}) + "\n";
-}
-
 std::string ScriptOfTable(const ParsedTable& parsed, bool optimized) {
     const bool has_extensions = optimized && parsed.broken_rules.empty();
     std::string script =

@@ -73,10 +73,6 @@ struct ParsedTable {
 // with `optimized` also use no-op entries and fast backoff. REQUIRES: `parsed` has no errors.
 [[nodiscard]] std::string ScriptOfTable(const ParsedTable& parsed, bool optimized = false);
 
-// Returns a script that draws the table with only the values that were typed, and asks for its
-// answer key. REQUIRES: `parsed` has no errors.
-[[nodiscard]] std::string QuestionScriptOfTable(const ParsedTable& parsed);
-
 // Returns the text of a log cell: "1 1:mov 2:x=1".
 [[nodiscard]] std::string LogCellText(const Log& log);
 // Parses the log cell of `row`, in which a bare term is a no-op, and appends to `errors`.

@@ -20,13 +20,13 @@ while read -r flag expected; do
     done
     [ "$found" = " $expected" ] || fail "$flag is a flag of:$found"
 done <<'END'
---output   exam experiment explore export fuzz link list render run slides test
+--output   experiment explore export fuzz link list render run slides test
 --out-dir  fuzz render slides test
 --json     experiment explore fuzz link list run test
 --jobs     experiment explore fuzz test
 --shard    experiment explore fuzz test
 --seeds    experiment fuzz test
---seed     drive exam experiment explore export fuzz render run test
+--seed     drive experiment explore export fuzz render run test
 --like     drive experiment explore export fuzz render run
 --set      drive experiment explore export fuzz render run
 END
@@ -40,7 +40,7 @@ while read -r file arguments; do
     "$program" "${words[@]}" -o - >printed 2>/dev/null
     cmp -s printed "$file" || fail "$arguments -o - differs"
     [ ! -e ./- ] || fail "$arguments -o - created ./-"
-    [[ ${words[0]} =~ ^(exam|export|render|slides)$ ]] && continue
+    [[ ${words[0]} =~ ^(export|render|slides)$ ]] && continue
     "$program" "${words[@]}" --json >json
     # Python 3.13.5 closes a named file before it reads the lines.
     [ -s json ] && python3 -m json.tool --json-lines <json >/dev/null || fail "$arguments --json"
@@ -54,7 +54,6 @@ slides.pdf    slides a.raft
 runs.csv      experiment failover runs 2
 explore.raft  explore --break vote-for-all
 trace.txt     run a.log
-exam.json     exam --seed 1 --count 1
 fuzz.raft     fuzz --seeds 1..50 --jobs 1 --break vote-for-all
 END
 

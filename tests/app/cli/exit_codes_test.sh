@@ -90,10 +90,6 @@ for output in render.png render.svg slides.pdf export.raft; do
     expect 0 "${output%.*}" "$folder/paused.raft" -o "$folder/$output"
     [ "$(grep -c 'does not cover' "$folder/err")" = 1 ] || { echo "$output: not one notice"; failures=1; }
 done
-# The notice is also given for a cluster that a later one replaces.
-printf '%s\n' 'ask "Who leads?"' 'choice "S1" right' 'choice "S2" wrong' 'cluster 3' >>"$folder/paused.raft"
-expect 0 exam "$folder/paused.raft" --count 0 -o "$folder/paused.json"
-[ "$(grep -c 'does not cover' "$folder/err")" = 1 ] || { echo "exam: not one notice"; failures=1; }
 
 # An export overwrites only a file of the same kind, and never its input.
 cp "$folder/good.raft" "$folder/read.raft"

@@ -63,8 +63,6 @@ mkdir kept kept/empty && cd kept || exit 1
 printf 'cluster 3\nsay "One."\nrun 1ms\n' >a.raft
 printf 'cluster 3\nsay "One."\nrun 1ms\nexpect leader\n' >fails.raft
 printf 'cluster 3\nrnu 1ms\n' >typo.raft
-printf '%s\n' '# lesson: X' 'cluster 3' 'run 1ms' 'ask "Who leads?"' 'choice "S1" right' \
-    'choice "S2" wrong' 'choice "S3" wrong' >hw.raft
 echo '{"at": 1, "server": "S1", "term": 1, "role": "leader"}' >a.log
 echo '{"at": 2, "server": "S1", "term": "two"}' | cat a.log - >damaged.log
 # A row has the subcommand, its output, an input that the output could replace, arguments that
@@ -91,7 +89,6 @@ while IFS=';' read -r -u 3 command output input good failing; do
     "$program" "$command" "${words[@]}" -o "$output" >/dev/null 2>&1
     grep -q "an earlier result" "$output" && fail "$command $good: $output was not replaced"
 done 3<<'END'
-exam;e.json;hw.raft;hw.raft --count 0 --overwrite;2 missing.raft --overwrite;2 fails.raft --overwrite
 experiment;e.csv;;failover runs 1;2 failovr
 explore;e.raft;a.raft;a.raft --for leader;2 missing.raft;2 fails.raft;2 --for nonsense
 export;e.raft;a.raft;a.raft;2 missing.raft;2 typo.raft;2 fails.raft

@@ -40,8 +40,6 @@ with 'slide "About S1"' 'note P1 "Ask S3"' 'speaker-note "Point at S2"' 'say "S1
 cat deck/marp.md deck/*.svg >deck.txt
 has deck.txt 'About P1' 'P1 wins' 'Point at P2' 'Can P2 win' 'Ask P3'
 has_no_ids deck/marp.md
-"$program" exam talk.raft -o exam.json >/dev/null
-has exam.json 'Can P2 win' 'P3 can'
 
 "$program" render named.raft --figure logs -o selected.svg --select P2 >/dev/null ||
     fail "--select rejects a name"
