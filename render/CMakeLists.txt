@@ -85,7 +85,6 @@ raftarium_library(render_views
     pages/model_checker_page.cpp
     pages/rules_page.cpp
     pages/state_editor_page.cpp
-    pages/what_if_page.cpp
     html/actions_html.cpp
     html/html_page.cpp
     html/narration_html.cpp

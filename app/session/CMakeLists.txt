@@ -18,7 +18,6 @@ raftarium_library(app
     storage/work_format.cpp
     storage/work_store.cpp
     runs/analyses.cpp
-    runs/comparison.cpp
     runs/document.cpp
     runs/document_steps.cpp
     runs/drive.cpp

@@ -347,7 +347,6 @@ void WebApp::OpenView(const std::string& address, const std::string& suspended_s
 
 std::string WebApp::SuspendView() {
     workspace.FinishWork();
-    workspace.KeepWhatIfRun();
     app::Json state{{"start-page", view_start.page},
                     {"start-us", view_start.at},
                     {"start-moves", view_start.move_count},
@@ -547,8 +546,8 @@ static bool ShowsPopup() {
     return !popups.empty() && popups.back().Window != nullptr && popups.back().Window->Active;
 }
 
-// The tools without an address that a reload opens again. What if and the disk editor are not among
-// them, because they work on a moment of the run that is not saved.
+// The tools without an address that a reload opens again. The disk editor is not among them,
+// because it works on a moment of the run that is not saved.
 static constexpr Page kReopenedTools[] = {Page::kScenarios, Page::kModelChecker, Page::kExperiments,
                                           Page::kStateEditor};
 // Returns a number for the one of them that is on screen, or 0.

@@ -11,7 +11,6 @@
 #include "raft/course/quiz.h"
 #include "raft/course/requested_action.h"
 #include "raft/course/script_pages.h"
-#include "raft/course/what_if_title.h"
 #include "raft/sim/history/history_script.h"
 #include "raft/sim/history/recorded_lines.h"
 #include "raft/sim/script/command_table.h"
@@ -1282,13 +1281,11 @@ bool Narrator::StopForSideRun(Run run) {
     return true;
 }
 
-void Narrator::LeavePage(Run run, bool is_compared) {
+void Narrator::LeavePage(Run run, bool starts_branch) {
     auto& [history, runner] = run;
     runner = sim::ScriptRunner();
-    // The first branch is what happens without the user's actions, for a fair comparison.
-    if (is_compared) BranchOff(history, std::string(kUnchangedBranchPrefix));
+    if (starts_branch) BranchOff(history, "what-if-");
     if (history.cluster().has_held_timers()) static_cast<void>(history.Do(sim::ReleaseTimers{}));
-    if (is_compared) BranchOff(history, "what-if-");
     state_ = LeftPage{history.position(), ShownPageIndex()};
 }
 

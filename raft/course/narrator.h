@@ -148,9 +148,8 @@ class Narrator {
     // this narrator and its run. Returns false if there is no page, or this is a side run.
     bool StopForSideRun(Run run);
     // Call on that copy. Drops the script, and lets the user run the cluster from its present
-    // state, with all timers running. With `is_compared`, a branch keeps the run without their
-    // actions.
-    void LeavePage(Run run, bool is_compared);
+    // state, with all timers running. With `starts_branch`, their run is a new branch.
+    void LeavePage(Run run, bool starts_branch);
     // Attaches the current page to the history's current position and discards the later pages.
     void AnchorToCurrentState(Run run);
     // Must be called before and after each user command that changes the cluster.

@@ -13,7 +13,7 @@ enum class RunKind : std::uint8_t {
     kOtherLesson,     // A lesson outside the course's sequence, such as a teacher's.
     kExercise,        // A generated question.
     kCounterexample,  // The steps that the model checker has found.
-    kInset,           // A cluster that is part of a page: the start page or the what-if page.
+    kInset,           // The cluster on the start page.
 };
 
 // Whether the student's answers are recorded, so that the run can be resumed and scored.

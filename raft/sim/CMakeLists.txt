@@ -29,7 +29,6 @@ raftarium_library(raft_sim
     events/state_moments.cpp
     events/summary.cpp
     events/translator.cpp
-    events/what_if_run.cpp
     events/why_not.cpp
     events/why_not_client.cpp
     events/why_not_commit.cpp

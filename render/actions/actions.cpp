@@ -6,8 +6,6 @@
 #include <initializer_list>
 #include <utility>
 
-#include "raft/course/script_pages.h"
-#include "raft/course/what_if_title.h"
 #include "raft/sim/events/rules.h"
 #include "raft/sim/script/history_commands.h"
 #include "raft/sim/script/profiles.h"
@@ -328,29 +326,6 @@ std::vector<ActionSpec> RecordingActions() {
 // ---- Tools ----
 
 std::vector<ActionSpec> ToolActions() {
-    ActionSpec what_if =
-        PageAction(_("What if…?"), _("Change one action and compare the two runs side by side."),
-                   {ImGuiKey_W}, Page::kWhatIf, Action::kWhatIf);
-    what_if.disabled_reason = [](const View& view) {
-        return Unless(
-            !view.OnSlide() || raft::course::ShowsCurrentCluster(view.app_state.narration.slide),
-            _("Go to a slide that shows a cluster first."));
-    };
-    // A side run already has its action, and is compared with the run that lacks it.
-    what_if.handler = [toggle = what_if.handler](const View& view) {
-        const sim::History& history = view.app_state.history;
-        const sim::Branch& branch = history.branches()[history.branch()];
-        std::string unchanged;
-        for (const sim::Branch& other : history.branches()) {
-            if (other.name.starts_with(raft::course::kUnchangedBranchPrefix))
-                unchanged = other.name;
-        }
-        if (!view.app_state.narration.has_left_page() || !view.InLesson() || unchanged.empty() ||
-            branch.actions.empty() || view.ui.page == Page::kWhatIf)
-            return toggle(view);
-        view.PostIntent(Pause{});
-        view.PostIntent(CompareBranches{unchanged, branch.name});
-    };
     ActionSpec rules = PageAction(
         _("Change a rule"),
         _("All of Figure 2 on one page. Print it, or change a rule and find out what goes wrong."),
@@ -366,7 +341,6 @@ std::vector<ActionSpec> ToolActions() {
         PageAction(_("State editor"),
                    _("Type or paste a table of logs, to run it, draw it or get its answer key."),
                    {}, Page::kStateEditor, Action::kStateEditor),
-        what_if,
         WithScope(ActionScope::kSandbox,
                   PageAction(_("Model checker"),
                              _("Search all runs within given bounds for a state or a violation."),
@@ -580,8 +554,7 @@ std::vector<ActionSpec> ProgramActions() {
     ActionSpec legend = DialogAction(_("Legend"), _("Explain the symbols of the cluster picture."),
                                      {}, Dialog::kLegend, Action::kLegend);
     legend.disabled_reason = [](const View& view) {
-        return Unless(view.ui.page == Page::kSession || view.ui.page == Page::kWhatIf,
-                      _("Not available on this page."));
+        return Unless(view.ui.page == Page::kSession, _("Not available on this page."));
     };
     return {
         WithId(Action::kSandbox,
@@ -690,8 +663,7 @@ MsgId DisabledReason(const View& view, const ActionSpec& spec) {
         if (spec.group != ActionGroup::kCluster)
             return _("Act on the cluster first, to start a run of your own.");
     }
-    const bool runs_cluster = spec.id == Action::kPlay || spec.id == Action::kModelChecker ||
-                              (spec.id == Action::kWhatIf && view.ui.page != Page::kWhatIf);
+    const bool runs_cluster = spec.id == Action::kPlay || spec.id == Action::kModelChecker;
     if ((spec.group == ActionGroup::kCluster && view.cluster.is_read_only()) ||
         (runs_cluster && view.cluster.is_draw_only()))
         return view.cluster.WhyReadOnly();
@@ -710,11 +682,9 @@ void Perform(const View& view, const ActionSpec& spec) {
     const MsgId reason = DisabledReason(view, spec);
     view.ui.toast_text = reason.empty() ? "" : view.Say(reason);
     if (!reason.empty()) return;
-    // These groups act on the cluster or its panels, which a page would hide. The what-if page
-    // has a cluster of its own.
-    const bool acts_on_page = view.ui.page == Page::kWhatIf && spec.group == ActionGroup::kCluster;
+    // These groups act on the cluster or its panels, which a page would hide.
     if (spec.group < ActionGroup::kAppearance && spec.group != ActionGroup::kTools &&
-        view.ui.page != Page::kSession && !acts_on_page)
+        view.ui.page != Page::kSession)
         view.ui.Open(Page::kSession);
     spec.handler(view);
 }
@@ -760,7 +730,7 @@ std::string ShortcutLabel(Action action, Language language) {
 }
 
 bool CanStartOver(const UiState& ui) {
-    if (ui.dialogs.empty()) return ui.page == Page::kSession || ui.page == Page::kWhatIf;
+    if (ui.dialogs.empty()) return ui.page == Page::kSession;
     return ui.top_dialog() == Dialog::kAllSlides;
 }
 
@@ -793,14 +763,14 @@ bool LeavesTextAlone(const KeyChord& chord) {
     return (chord.keys & kCtrl) != 0 || (key >= ImGuiKey_F1 && key <= ImGuiKey_F12);
 }
 
-// Returns whether the shortcut of `spec` works although a page or a dialog covers the run.
+// Returns whether the shortcut of `spec` works although a dialog covers the run.
 bool WorksWhileCovered(const View& view, const ActionSpec& spec) {
     const UiState& ui = view.ui;
     if (spec.toggles_dialog && IsOn(ui, spec)) return true;
     if (IsJobActive(view)) return false;
     // Start over also reloads a file that has changed.
     return (spec.id == Action::kSave || spec.id == Action::kRestart) && CanStartOver(ui) &&
-           (ui.page == Page::kWhatIf || !ui.dialogs.empty());
+           !ui.dialogs.empty();
 }
 
 void HandleActions(const View& view) {
@@ -1019,23 +989,6 @@ void HandleKeys(const View& view) {
         // On a slide, the toast holds the number that is being typed.
         if (!view.OnSlide()) view.ui.toast_text.clear();
         view.PostIntent(Select{{TargetKind::kServer, slot, 0}});
-    }
-}
-
-void HandleWhatIfKeys(const View& view) {
-    if (view.ui.menu_popup_opened || !view.ui.dialogs.empty()) return;
-    for (Slot slot = 0; slot < 9 && slot < view.cluster.servers().size(); ++slot) {
-        if (!IsDigitPressed(view.ui, static_cast<int>(slot) + 1)) continue;
-        view.ui.toast_text.clear();
-        view.ui.selected_target = {TargetKind::kServer, slot, 0};
-    }
-    for (const ActionSpec& spec : Actions()) {
-        const bool is_available =
-            spec.group == ActionGroup::kCluster || spec.group == ActionGroup::kAppearance;
-        const auto pressed = [&](const KeyChord& chord) {
-            return !chord.is_global && IsPressed(chord) && IsEnabled(view.ui, chord);
-        };
-        if (is_available && std::ranges::any_of(spec.chords, pressed)) return Perform(view, spec);
     }
 }
 

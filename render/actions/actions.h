@@ -72,7 +72,6 @@ enum class Action : std::uint8_t {
     kStopRecording,
     kRules,
     kStateEditor,
-    kWhatIf,
     kModelChecker,
     kExperiments,
     kPresent,
@@ -183,8 +182,6 @@ void RunTypedLine(const View& view, std::string_view line);
 // closes one thing at a time. In a dialog, only `is_global` shortcuts and the dialog's own work. In
 // a text field, only `is_global` shortcuts with Ctrl or a function key work.
 void HandleKeys(const View& view);
-// Handles the additional keys of the what-if page: digits, and cluster and appearance actions.
-void HandleWhatIfKeys(const View& view);
 
 // Returns whether the page and the dialogs on screen leave the shortcut of Start over enabled.
 [[nodiscard]] bool CanStartOver(const UiState& ui);

@@ -140,7 +140,7 @@ MsgId WhyNoRunningLeader(const sim::Cluster& cluster) {
 
 // Whether the screen has the panels, and with them `DrawWaitingChanges`.
 bool ShowsWaitingChanges(const View& view) {
-    return !view.InLesson() && !view.ui.slide && view.ui.page != Page::kWhatIf;
+    return !view.InLesson() && !view.ui.slide;
 }
 
 MsgId WhyNoCrash(const View& view) {
@@ -447,9 +447,8 @@ void DoClusterCommand(const View& view, sim::Command command) {
     }
     view.Do(command);
     const bool needs_time = EffectOf(command) == sim::CommandEffect::kRequest;
-    // Lessons and the what-if page resume by themselves.
-    if (!needs_time || view.app_state.playing || view.InLesson() || view.ui.page == Page::kWhatIf)
-        return;
+    // Lessons resume by themselves.
+    if (!needs_time || view.app_state.playing || view.InLesson()) return;
     view.ui.toast_text = view.Say(view.cluster.leader() && !waits && !is_at_once
                                       ? _("Sent. Press Play or Step to continue.")
                                       : _("Press Play or Step to continue."));

@@ -44,12 +44,6 @@ Intent ReadQuestion(const View& view, sim::TokenReader& reader, std::string_view
         return ShowWhyNot{sim::ReadGoal(reader)};
     }
     if (word == "why") return AskWhy{sim::ReadEvent(reader, history)};
-    if (word == "compare") {
-        const auto [left_branch, right_branch] = sim::ReadBranchPair(reader, history);
-        const auto& branches = history.branches();
-        return CompareBranches{left_branch == history.branch() ? "" : branches[left_branch].name,
-                               branches[right_branch].name};
-    }
     if (word == "experiment") return ShowExperiment{verify::ReadPlan(reader).Text()};
     if (word == "reconstruct") {
         reader.TakeEnd();

@@ -203,7 +203,7 @@ void ExitSlides(const View& view) {
 
 // Draws a bar of links over the top edge, but only while the pointer is there: the class should
 // not see it.
-void DrawSlideControls(const View& view, Vec2 screen, bool has_cluster) {
+void DrawSlideControls(const View& view, Vec2 screen) {
     const Theme& theme = view.theme;
     const TextStyle style{theme.accent, theme.font_size.small, FontKind::kSemiBold};
     const Rect bar{{}, {screen.x, SlideControlsHeight(theme)}};
@@ -257,10 +257,6 @@ void DrawSlideControls(const View& view, Vec2 screen, bool has_cluster) {
         Perform(view, Action::kQrCode);
     if (view.app_state.can_write_pdf && link("###slides-export", _("Export")))
         Perform(view, Action::kExport);
-    // This link comes last, so that the others stay in place from slide to slide.
-    if (has_cluster && !view.cluster.is_draw_only() && !view.app_state.narration.is_open_question &&
-        !IsPhoneWidth(screen.x, theme.scale) && link("###slides-what-if", _("What if…?")))
-        Perform(view, Action::kWhatIf);
     EndPanel();
 }
 
@@ -518,7 +514,7 @@ void DrawSlidePage(const View& view, Vec2 screen) {
     // On a phone, the controls take the whole margin.
     const float toast_top = IsReadOnPhone(view) ? SlideControlsHeight(view.theme) : area.min.y;
     DrawToast(view, {{area.min.x, toast_top}, area.max}, /*at_top=*/true);
-    DrawSlideControls(view, screen, /*has_cluster=*/has_views || !slide.picture.hit_areas.empty());
+    DrawSlideControls(view, screen);
 }
 
 void OpenSlideOverview(const View& view) {

@@ -183,7 +183,7 @@ void DrawBranch(const View& view, const BranchPlace& place, float width) {
     BranchRow row(view, width);
     row.left += static_cast<float>(std::min(place.depth, kIndentDepthMax)) * kIndent * theme.scale;
     const bool renaming = ui.IsOpen(Dialog::kRenameBranch) && is_current;
-    if (!renaming && row.RowButton("###switch", 2)) {
+    if (!renaming && row.RowButton("###switch", is_current ? 2 : 1)) {
         if (!is_current) view.Do(raft::sim::SwitchBranch{branch.name});
         ui.Close(Dialog::kBranches);
     }
@@ -195,15 +195,10 @@ void DrawBranch(const View& view, const BranchPlace& place, float width) {
         !IsRepeatedClick()) {
         view.Do(raft::sim::PruneBranch{branch.name});
     }
-    if (is_current) {
-        if (row.DrawIconButton("###rename", Icon::kPencil, view.Say(_("Rename this branch")))) {
-            SetFieldText(state.name, branch.name);
-            ui.Open(Dialog::kRenameBranch);
-        }
-    } else if (row.DrawIconButton("###compare", Icon::kCompare,
-                                  view.Say(_("Compare with the current branch")))) {
-        view.PostIntent(CompareBranches{.right_branch = branch.name});
-        ui.Close(Dialog::kBranches);
+    if (is_current &&
+        row.DrawIconButton("###rename", Icon::kPencil, view.Say(_("Rename this branch")))) {
+        SetFieldText(state.name, branch.name);
+        ui.Open(Dialog::kRenameBranch);
     }
     row.DrawLeadingIcon(Icon::kBranch, is_current ? theme.accent : theme.text_muted);
     if (renaming) {

@@ -9,7 +9,6 @@ namespace render::views {
 // Each is called only while its page is open. `area` is the window below the top bar.
 void DrawRulesPage(const View& view, const Rect& area);
 void DrawStateEditor(const View& view, const Rect& area);  // Also as the editor of the disks.
-void DrawWhatIf(const View& view, const Rect& area);
 void DrawModelCheckerPage(const View& view, const Rect& area);
 void DrawExperimentPage(const View& view, const Rect& area);
 

@@ -227,8 +227,6 @@ MsgId ToolTitle(Page page) {
             return _("Change a rule");
         case Page::kModelChecker:
             return _("Model checker");
-        case Page::kWhatIf:
-            return _("What if…?");
         case Page::kExperiments:
             return _("Experiments");
         case Page::kStateEditor:
@@ -648,7 +646,7 @@ std::vector<TopMenuGroup> TopMenuGroups(const View& view) {
     using enum Action;
     if (view.ui.top_dialog() == Dialog::kMainMenu) return MainMenuGroups(view);
     if (view.ui.top_dialog() == Dialog::kToolsMenu)
-        return {TopMenuGroup{{kRules, kStateEditor, kWhatIf, kModelChecker, kExperiments}}};
+        return {TopMenuGroup{{kRules, kStateEditor, kModelChecker, kExperiments}}};
     TopMenuGroup copies{{kCopyLink}};
     if (view.app_state.can_copy_images) copies.actions.push_back(kCopyImage);
     const bool is_recording = view.ui.recording_state == Recording::kOn;

@@ -64,7 +64,6 @@ void DrawPresenterButtons(const UiContext& context, UiState& ui, const Rect& row
     };
     const KeyButton buttons[] = {{_("Previous", "slide"), ImGuiKey_PageUp},
                                  {_("Next", "slide"), ImGuiKey_PageDown},
-                                 {_("What if…?"), ImGuiKey_W},
                                  {_("All slides"), ImGuiKey_G},
                                  {_("Blank", "the screen"), ImGuiKey_B}};
     const float gap = context.theme.spacing.medium;

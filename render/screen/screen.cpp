@@ -448,8 +448,6 @@ DrawView PageFunctionOf(Page page) {
             return DrawScenariosPage;
         case Page::kModelChecker:
             return DrawModelCheckerPage;
-        case Page::kWhatIf:
-            return DrawWhatIf;
         case Page::kExperiments:
             return DrawExperimentPage;
         case Page::kStateEditor:
@@ -503,11 +501,7 @@ void DrawDialogs(const View& view, Vec2 screen) {
     const bool is_asking = view.ui.top_dialog() == Dialog::kConfirmation;
     if (view.app_state.damaged_file_error != nullptr && !is_asking)
         return DrawDamagedFileDialog(view, screen);
-    if (const auto top = view.ui.top_dialog(); top) {
-        const auto draw = FunctionsOf(*top).draw;
-        // The what-if page draws the options itself, for its second run.
-        if (top != Dialog::kOptions || view.ui.page != Page::kWhatIf) draw(view, screen);
-    }
+    if (const auto top = view.ui.top_dialog()) FunctionsOf(*top).draw(view, screen);
     if (!is_asking) DrawJobDialog(view, screen);
 }
 
@@ -528,8 +522,8 @@ void BeginInput(UiState& ui) {
     if (ImGui::IsAnyMouseDown()) ui.is_touch_input = io.MouseSource == ImGuiMouseSource_TouchScreen;
     if (ImGui::IsKeyPressed(ImGuiKey_Tab)) ui.is_touch_input = false;
     // The palette and the context menu have their own use for Tab, and these pages for the arrows.
-    const bool takes_arrows = ui.page == Page::kMockExam || ui.page == Page::kWhatIf ||
-                              ui.page == Page::kStateEditor || ui.page == Page::kDiskEditor;
+    const bool takes_arrows =
+        ui.page == Page::kMockExam || ui.page == Page::kStateEditor || ui.page == Page::kDiskEditor;
     ui.keyboard_focus.BeginFrame(ui.top_dialog() != Dialog::kPalette && !ui.menu_popup_opened,
                                  !takes_arrows || !ui.dialogs.empty());
 }

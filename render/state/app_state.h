@@ -23,7 +23,6 @@ class PageTrack;
 
 namespace raft::sim {
 class BranchMilestones;
-class WhatIfRun;
 struct Annotation;
 }  // namespace raft::sim
 
@@ -212,8 +211,6 @@ struct AppState {
     JobStatus job_status{};
     std::optional<float> job_progress{};  // `Job::progress` of that job.
     AnalysisJobs analyses{};
-    // The runs of the what-if page, or null. Not const, like `history`.
-    raft::sim::WhatIfRun* what_if = nullptr;
     // All scenarios by name, and their topics in teaching order.
     std::span<const Scenario> scenarios{};
     std::span<const Topic> topics{};

@@ -215,7 +215,6 @@ class Form {
     // Whether the form was not shown in the previous frame. False in a second description.
     [[nodiscard]] bool is_new() const { return is_new_; }
 
-    static constexpr float kSplitWidthMin = 580;
     static constexpr std::size_t kFieldBytesMax = 4000;
     static constexpr const char* kCancelId = "###cancel";
 
@@ -232,6 +231,8 @@ class Form {
     [[nodiscard]] std::vector<float> PartWidths(std::vector<float> widths) const;
 
   private:
+    static constexpr float kSplitWidthMin = 580;
+
     const bool is_new_;
     ImGuiStorage key_counts_{};
 };

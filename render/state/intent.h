@@ -263,14 +263,7 @@ struct ShowWhyNot {
     bool operator==(const ShowWhyNot&) const = default;
 };
 
-// Open the list of branches, or the what-if page with two named branches.
-struct ShowBranches {};
-struct CompareBranches {
-    std::string left_branch{};  // Empty means the current branch.
-    std::string right_branch{};
-
-    bool operator==(const CompareBranches&) const = default;
-};
+struct ShowBranches {};  // Opens the list of branches.
 
 // Opens the command palette with `palette_text`, such as "help crash".
 struct Explain {
@@ -318,9 +311,8 @@ struct ShowRules {
 
 struct ToggleTheme {};  // Cycles through light, dark and projector.
 
-using UiIntent = std::variant<Select, AskWhy, ShowWhyNot, ShowBranches, CompareBranches, Explain,
-                              OpenModelChecker, ShowExperiment, ShowRules, EditDisk,
-                              ReconstructCluster, ToggleTheme>;
+using UiIntent = std::variant<Select, AskWhy, ShowWhyNot, ShowBranches, Explain, OpenModelChecker,
+                              ShowExperiment, ShowRules, EditDisk, ReconstructCluster, ToggleTheme>;
 
 // ---- Intents for the app itself: exports and two pages (app/session/loop/frame.cpp) ----
 
@@ -434,20 +426,9 @@ struct ActOnDemo {
     bool operator==(const ActOnDemo&) const = default;
 };
 
-// Controls `AppState::what_if`; see the methods of `WhatIfRun`.
-struct SteerWhatIf {
-    enum class Kind : std::uint8_t { kBack, kForward, kPlayOrPause, kSeek, kDo };
-    Kind kind = Kind::kDo;
-    std::vector<std::uint64_t> stop_event_ids{};  // For `kBack` and `kForward`: event ids.
-    std::int64_t at_us = 0;                       // For `kSeek`.
-    raft::sim::Command command{};                 // For `kDo`.
-
-    bool operator==(const SteerWhatIf&) const = default;
-};
-
 using AppIntent = std::variant<SaveScript, Confirm, SaveExport, CopyFigure, SaveExportScript,
                                PrintSheet, CancelExport, ShowExportFolder, RecordVideo, CopyLink,
-                               ShowQrCode, OpenState, ActOnDemo, SteerWhatIf>;
+                               ShowQrCode, OpenState, ActOnDemo>;
 
 // ---- Any intent ----
 

@@ -132,11 +132,6 @@ struct UiIntentHandler {
         ui.in_present_mode = false;
     }
     void operator()(ShowBranches /*intent*/) const { ui.Open(Dialog::kBranches); }
-    void operator()(const CompareBranches& branches) const {
-        ui.compare_left_branch = branches.left_branch;
-        ui.compare_right_branch = branches.right_branch;
-        ui.Open(Page::kWhatIf);
-    }
     void operator()(const Explain& explain) const {
         ui.palette_initial_text = explain.palette_text;
         ui.Open(Dialog::kPalette);

@@ -45,7 +45,6 @@ enum class Page : std::uint8_t {
     kRules,
     kScenarios,
     kModelChecker,
-    kWhatIf,
     kExperiments,
     kStateEditor,
     kDiskEditor  // The state editor, showing the disks of the session's cluster.
@@ -327,10 +326,7 @@ struct UiState {
 
     std::vector<std::string> command_history{};  // Commands run from the palette, oldest first.
 
-    std::optional<std::string>
-        compare_right_branch{};         // If set, the what-if page shows this branch.
-    std::string compare_left_branch{};  // The branch beside it; empty for the current one.
-    std::string last_export_path{};     // The file that was exported last, or empty.
+    std::string last_export_path{};  // The file that was exported last, or empty.
     // While a clip or a PowerPoint file is being exported, the fraction that is done. Set by the
     // app.
     std::optional<float> export_progress{};

@@ -194,8 +194,6 @@ MsgId ReturnLabel(const View& view) {
             return _("Back to the exam");
         case Page::kRules:
             return _("Back to the rules");
-        case Page::kWhatIf:
-            return _("Back to the comparison");
         case Page::kExperiments:
             return _("Back to the experiment");
         case Page::kStateEditor:

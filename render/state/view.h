@@ -28,7 +28,7 @@ namespace render::views {
 using raft::sim::Knowledge;
 
 // References to everything that a view needs for one frame. `cluster` is normally the history's
-// current cluster, but comparisons substitute a copy.
+// current cluster, but a picture of another moment substitutes a copy.
 struct View : UiContext {
     const raft::sim::Cluster& cluster;
     const AppState& app_state;

@@ -172,9 +172,6 @@ void DrawHistorySign(Pen& pen, Icon icon) {
                              {0.8F, -0.45F},
                              {-0.3F, 0.65F},
                              {-0.85F, 0.85F}});
-        case Icon::kCompare:
-            pen.Box({-0.95F, -0.7F}, {-0.15F, 0.7F});
-            return pen.Box({0.15F, -0.7F}, {0.95F, 0.7F});
         case Icon::kBin:
             pen.Path({{-0.6F, -0.45F}, {-0.45F, 0.9F}, {0.45F, 0.9F}, {0.6F, -0.45F}});
             pen.Line({-0.9F, -0.5F}, {0.9F, -0.5F});

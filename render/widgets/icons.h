@@ -33,7 +33,6 @@ enum class Icon : std::uint8_t {
     kUndo,
     kStar,
     kPencil,
-    kCompare,
     kBin,
     kPlus,
     kMinus,

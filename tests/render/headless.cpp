@@ -53,8 +53,6 @@ std::vector<Intent> HeadlessScreen::Frame() {
     ImGui::NewFrame();
     const Theme theme = MakeTheme(ui.theme, ui.scale);
     ApplyStyle(theme);
-    comparison.Advance(history, ui);
-    app_state.what_if = comparison.runs();
     analyses.Advance(ui);
     app_state.analyses = analyses.jobs();
     std::vector<Intent> intents = DrawScreen({theme, fonts}, app_state, ui);
@@ -63,9 +61,7 @@ std::vector<Intent> HeadlessScreen::Frame() {
     std::erase_if(intents, [&](const Intent& intent) {
         const auto* const request = std::get_if<AnalysisIntent>(&intent);
         if (request != nullptr) analyses.Apply(*request);
-        const auto* const steering = intent.As<SteerWhatIf>();
-        if (steering != nullptr) comparison.Steer(*steering);
-        return request != nullptr || steering != nullptr;
+        return request != nullptr;
     });
     app_state.analyses = analyses.jobs();
     ApplyUiIntents(ui, intents);

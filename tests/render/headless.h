@@ -6,7 +6,6 @@
 #include <vector>
 
 #include "app/session/runs/analyses.h"
-#include "app/session/runs/comparison.h"
 #include "imgui.h"
 #include "raft/sim/events/step_caption.h"
 #include "render/picture/ring_layout.h"
@@ -37,7 +36,6 @@ class HeadlessScreen {
     UiState ui{};
     UiFonts fonts{};  // Empty for ImGui's default font, which is faster to load.
     app::session::Analyses analyses{};
-    app::session::Comparison comparison{};
 
     // Runs the commands in `script`, one per line, and adds their events to `recent_events`. Sets
     // the focus.
@@ -45,8 +43,7 @@ class HeadlessScreen {
     // Sets `step` and the focus as if the user had just taken a step of this size.
     void TellStep(raft::sim::StepSize size = raft::sim::StepSize::kRound);
 
-    // Draws one frame and returns the intents that it produced, except those for `analyses` and
-    // `comparison`.
+    // Draws one frame and returns the intents that it produced, except those for `analyses`.
     std::vector<Intent> Frame();
 
     // Calls `draw` with a `View`, so that it can draw onto any canvas, such as a `RecordingCanvas`.

@@ -326,12 +326,7 @@ TEST_CASE("acting: a what-if stays in Present mode, and the slide returns as it 
             CHECK_FALSE(Window::Sees(old_text));
         window.Press(ImGuiKey_PageDown);
     }
-    window.Press(ImGuiKey_W);
-    CHECK(Window::Sees("Withoutyouraction"));
     CHECK(Window::Sees("WhatifS1crashes?"));
-    for (const char* const name : {"unchanged-1", "what-if-1", "main"})
-        CHECK_FALSE(Window::Sees(name));
-    window.Press(ImGuiKey_Escape);
     window.Press(ImGuiKey_PageUp);
     CHECK_FALSE(window.workspace.run().cluster().leader().has_value());
     window.Press(ImGuiKey_Escape);

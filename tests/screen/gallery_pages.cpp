@@ -82,12 +82,6 @@ void AddSheets(std::vector<GalleryPage>& pages) {
     add("save", "leader-crash", dialog(views::Dialog::kSave));
     add("figure", "leader-crash", dialog(views::Dialog::kExport));
     add("bookmark", "leader-crash", dialog(views::Dialog::kBookmark));
-    add("compare", "leader-crash", [](session::Workspace& workspace, UiState& ui) {
-        Do(workspace, "goto 100ms");
-        Do(workspace, "crash S2");
-        Do(workspace, "run 300ms");
-        views::ApplyToUiState(ui, views::CompareBranches{.right_branch = "main"});
-    });
     const auto evidence = [](raft::Property property) {
         return [=](session::Workspace&, UiState& ui) {
             ui.evidence_property = property;

@@ -209,20 +209,6 @@ TEST_CASE("gestures: a longer election timeout from Options delays the failover"
     CHECK(box.workspace.saved_run().cluster().leader());
 }
 
-TEST_CASE("gestures: on the what-if page, Options changes only the second run") {
-    Sandbox box;
-    box.Press(ImGuiKey_W);
-    box.Row("Options");
-    box.Row("Limitedbandwidth");
-    box.Press(ImGuiKey_Escape);
-    CHECK(box.ui.page == views::Page::kWhatIf);
-    CHECK(box.workspace.saved_run().cluster().options().bandwidth == 0);
-    box.Press(ImGuiKey_Escape);
-    box.Type("switch what-if");
-    box.Type("goto end");
-    CHECK(box.workspace.saved_run().cluster().options().bandwidth != 0);
-}
-
 TEST_CASE("gestures: Menu > Open file opens a script from the sandbox") {
     namespace files = std::filesystem;
     const files::path before = files::current_path();

@@ -440,7 +440,7 @@ TEST_CASE("HTML: an exam has a table, and its score lists the topics to review")
 TEST_CASE("HTML: every page has a title, a way back or a tab, and controls of its own") {
     using enum views::Page;
     for (const views::Page page :
-         {kMockExam, kRules, kScenarios, kModelChecker, kWhatIf, kExperiments, kStateEditor}) {
+         {kMockExam, kRules, kScenarios, kModelChecker, kExperiments, kStateEditor}) {
         CAPTURE(static_cast<int>(page));
         Reader reader = Sandbox("cluster 3\nrun 10ms\n");
         reader.ui.Open(page);

@@ -426,18 +426,6 @@ TEST_CASE("places: Start over keeps the tab and the pause") {
     }
 }
 
-TEST_CASE("places: a what-if on a slide is work of its own, and the lecture stays a lecture") {
-    Program program;
-    program.folder.Write("own.raft", "cluster 3\nrun 1s\nslide \"One\"\nsay \"First.\"\n");
-    program.Do(views::OpenScenario{"own.raft"});
-    for (const ImGuiKey key : {ImGuiKey_W, ImGuiKey_2, ImGuiKey_C}) program.Press(key);
-    REQUIRE(program.ui.page == Page::kWhatIf);
-    program.Start();
-    CHECK(IsOwnLecture(program.run().script()));
-    program.Do(views::ReopenWork{program.workspace->recent().List().at(1).id});
-    CHECK(program.run().history().Find("what-if"));
-}
-
 TEST_CASE("places: an unfinished lesson resumes after another, and a finished one starts over") {
     const std::string id = "lesson-01-leader-election";
     for (const bool is_finished : {false, true}) {

@@ -16,6 +16,7 @@
 #include "app/session/workspace/start.h"
 #include "raft/base/text.h"
 #include "raft/sim/script/fault_commands.h"
+#include "raft/sim/script/history_commands.h"
 #include "render/state/html_state.h"
 #include "tests/app/session_fixtures.h"
 #include "tests/screen/frame_text.h"
@@ -353,26 +354,6 @@ TEST_CASE("saving: actions that only delay a script's lines need no question") {
     CHECK(window.FileHas("a.raft", "crash S2"));
 }
 
-TEST_CASE("saving: Redo keeps a what-if run that was made after Undo") {
-    Window window;
-    for (const char* const line : {"run 1s", "pause S1", "undo", "run 1s"}) window.Do(line);
-    for (const ImGuiKey key : {ImGuiKey_W, ImGuiKey_2, ImGuiKey_C}) window.Press(key);
-    window.Do("redo");
-    CHECK(window.workspace.run().history().now() == raft::sim::kSecond);
-    CHECK(window.CountWorkWith("crash S2") == 1);
-}
-
-TEST_CASE("saving: a reload waits for an open what-if run") {
-    Window window;
-    window.folder.Write("a.raft", "cluster 3\nrun 1s\n");
-    window.workspace.Apply(views::OpenScenario{"a.raft"});
-    window.Settle();
-    for (const ImGuiKey key : {ImGuiKey_W, ImGuiKey_2, ImGuiKey_C}) window.Press(key);
-    window.folder.Write("a.raft", "cluster 3\nrun 2s\n");
-    CHECK(window.workspace.ReloadScript(session::LoadScript("a.raft").value()) ==
-          session::FileChange::kDeferred);
-}
-
 TEST_CASE("saving: a reload does not lead a student past the open question") {
     Window window;
     const std::string head = "# lesson: own\ncluster 3\n";
@@ -540,8 +521,8 @@ TEST_CASE("saving: a failure shows on every screen") {
         window.ui.in_present_mode = !window.ui.in_present_mode;
         check(window);
     }
-    for (const Page page : {Page::kStart, Page::kMockExam, Page::kWhatIf, Page::kExperiments,
-                            Page::kRules, Page::kStateEditor, Page::kDiskEditor}) {
+    for (const Page page : {Page::kStart, Page::kMockExam, Page::kExperiments, Page::kRules,
+                            Page::kStateEditor, Page::kDiskEditor}) {
         CAPTURE(static_cast<int>(page));
         Window window;
         window.ui.Open(page);
@@ -573,15 +554,6 @@ TEST_CASE("saving: an undone action is in no export, and can still be redone") {
     window.Press(ImGuiKey_Escape);
     window.Do("redo");
     CHECK_FALSE(window.workspace.run().cluster().servers()[1].up());
-}
-
-TEST_CASE("saving: Ctrl+S on the what-if page saves its run too") {
-    Window window;
-    window.Do("run 1s");
-    for (const ImGuiKey key : {ImGuiKey_W, ImGuiKey_2, ImGuiKey_C}) window.Press(key);
-    REQUIRE(window.ui.page == Page::kWhatIf);
-    window.Save("b");
-    CHECK(window.FileHas("b.raft", "crash S2"));
 }
 
 TEST_CASE("saving: a lecture that is changed in a text editor is reloaded at the same slide") {
@@ -705,13 +677,15 @@ TEST_CASE("saving: a new sandbox is blank until its first action") {
     CHECK_FALSE(window.workspace.work().is_blank());
 }
 
-TEST_CASE("saving: an undone action is not replayed, although a what-if run needs it") {
+TEST_CASE("saving: an undone action is not replayed, although a later branch needs it") {
     Window window;
     for (const char* const line : {"cluster 3", "run 1s"}) window.Do(line);
-    for (const ImGuiKey key :
-         {ImGuiKey_P, ImGuiKey_RightArrow, ImGuiKey_W, ImGuiKey_C, ImGuiKey_Escape})
-        window.Press(key);
-    REQUIRE(window.workspace.run().history().branches().size() == 2);
+    for (const ImGuiKey key : {ImGuiKey_P, ImGuiKey_RightArrow}) window.Press(key);
+    // The branch is not on the undo stack.
+    raft::sim::History& history = window.workspace.run().history();
+    const raft::sim::HistoryCursor cursor = history.cursor();
+    REQUIRE(history.Do(raft::sim::MakeBranch{"later"}).ok());
+    history.Go(cursor);
     REQUIRE_FALSE(window.workspace.run().cluster().requests().empty());
     for (const char* const line : {"undo", "run 1s"}) window.Do(line);
     CHECK(window.workspace.run().cluster().requests().empty());
@@ -803,47 +777,6 @@ TEST_CASE("saving: a file that was moved, as a download is, continues its work")
         window.Settle();
         CHECK((window.workspace.work().id() == id) == can_be_examined);
     }
-}
-
-TEST_CASE("saving: Ctrl+R on the what-if page reloads the file, and offers the what-if run back") {
-    Window window;
-    window.Open("cluster 3\nrun 1s\n");
-    for (const ImGuiKey key : {ImGuiKey_W, ImGuiKey_2, ImGuiKey_C}) window.Press(key);
-    window.folder.Write("a.raft", "cluster 5\n");
-    REQUIRE(window.Reload() == session::FileChange::kDeferred);
-    window.driver.PressWith(ImGuiKey_LeftCtrl, ImGuiKey_R);
-    window.Settle();
-    CHECK(window.workspace.run().cluster().servers().size() == 5);
-    window.Click("Reopenthepreviousrun");
-    CHECK(raft::HasSubstring(SessionText(window.workspace.run()), "crash S2"));
-}
-
-TEST_CASE("saving: Back on the what-if page keeps the later actions") {
-    Window window;
-    window.Open("cluster 5\nrun 1s\n");
-    for (const ImGuiKey key : {ImGuiKey_W, ImGuiKey_2, ImGuiKey_C, ImGuiKey_RightArrow, ImGuiKey_3,
-                               ImGuiKey_C, ImGuiKey_LeftArrow, ImGuiKey_LeftArrow})
-        window.Press(key);
-    const auto action_count = [&] {
-        return window.workspace.comparison().runs()->actions().size();
-    };
-    REQUIRE(action_count() == 1);
-    SUBCASE("stepping forward") {
-        for (int i = 0; i < 2; ++i) window.Press(ImGuiKey_RightArrow);
-        CHECK(action_count() == 2);
-    }
-    SUBCASE("playing") {
-        window.Press(ImGuiKey_Space);
-        CHECK(action_count() == 2);
-    }
-    SUBCASE("undoing the first action") {
-        window.Press(ImGuiKey_LeftArrow);
-        CHECK(action_count() == 0);
-    }
-    SUBCASE("closing the page at once") {}
-    window.ui.Open(Page::kSession);
-    window.Settle();
-    CHECK(window.CountWorkWith("crash S3") == 1);
 }
 
 TEST_CASE("saving: a run that Options has replaced is offered back when that closes") {

@@ -276,25 +276,6 @@ void FollowWorkspace(Workspace& workspace, views::UiState& ui) {
     FollowSideRun(workspace, ui);
 }
 
-// Undoing the first action of a what-if run must not discard the later ones with it.
-void KeepWhatIfRunBefore(const views::SteerWhatIf& steer, Workspace& workspace,
-                         views::UiState& ui) {
-    const raft::sim::WhatIfRun* const runs = workspace.comparison().runs();
-    if (steer.kind != views::SteerWhatIf::Kind::kBack || runs == nullptr || runs->can_step_back())
-        return;
-    if (runs->has_actions_ahead() || runs->actions().size() > 1)
-        ui.toast_text = workspace.KeepWhatIfRun().In(ui.language);
-}
-
-// Keeps the run of the what-if page, which has been closed, and says where to find it.
-void KeepWhatIfRun(Workspace& workspace, views::UiState& ui) {
-    const raft::LocalizedText sentence = workspace.KeepWhatIfRun();
-    // A lesson does not show its branches.
-    const bool is_lecture = workspace.run().script().kind == RunKind::kLecture;
-    if (!sentence.empty() && (is_lecture || !workspace.run().lesson().InLesson()))
-        ui.toast_text = sentence.In(ui.language);
-}
-
 Json JsonOf(const Run& run, const raft::course::Target& target) {
     const raft::sim::Cluster& cluster = run.cluster();
     if (const auto* server = views::ServerAt(cluster, target)) return ServerJson(cluster, *server);
@@ -582,7 +563,6 @@ views::AppState AppStateOf(Workspace& workspace, views::UiState& ui, views::UiSt
     };
     state.edited_panels = &workspace.script_work().panels();
     state.analyses = workspace.analyses().jobs();
-    state.what_if = workspace.comparison().runs();
     if (const auto& failure = workspace.load_failure()) {
         state.damaged_file_error = &failure->error;
         state.readable_part_description = &failure->valid_prefix_text;
@@ -745,7 +725,6 @@ struct Dispatcher {
             return Open(ForStudent(*request, ui));
         workspace.Apply(intent);
         if (std::holds_alternative<views::Restart>(intent)) {
-            if (ui.page == views::Page::kWhatIf) ui.Open(views::Page::kSession);
             // The user's tab stays, instead of the one that the script opens with.
             const views::ViewKind tab = ui.dock_view;
             FollowWorkspace(workspace, ui);
@@ -944,10 +923,6 @@ struct Dispatcher {
         workspace.saved_run().document().FinishScript();
         if (!open.starts_playback) workspace.Apply(views::Pause{});
     }
-    void Handle(const views::SteerWhatIf& request) const {
-        KeepWhatIfRunBefore(request, workspace, ui);
-        workspace.comparison().Steer(request);
-    }
     void Handle(const views::ActOnDemo& act) const { DemoOf(ui)->Act(act.command); }
 };
 
@@ -1064,8 +1039,6 @@ void RunFrame(Workspace& workspace, views::UiState& ui, const render::UiFonts& f
     if (opens_table &&
         workspace.saved_run().document().runner().finished(workspace.saved_run().history()))
         views::ApplyToUiState(ui, views::ReconstructCluster{});
-    if (ui.page != views::Page::kWhatIf || ui.compare_right_branch) KeepWhatIfRun(workspace, ui);
-    workspace.comparison().Advance(workspace.run().history(), ui);
     workspace.analyses().Advance(ui);
     AdvanceExport(workspace, ui);
     const render::Theme theme = views::ThemeFor(ui, render::FromImgui(ImGui::GetIO().DisplaySize));

@@ -39,8 +39,7 @@ views::UiState CopyWithoutViewState(views::UiState& ui) {
 
 // While the lecturer uses any other page, the class sees the run behind it.
 bool IsPageProjected(views::UiState& ui) {
-    return ui.page == views::Page::kSession || ui.page == views::Page::kWhatIf ||
-           views::ShowsLargeAnswer(ui);
+    return ui.page == views::Page::kSession || views::ShowsLargeAnswer(ui);
 }
 
 // Returns the speaker notes of the current page, and the right answers if it is a question. If

@@ -41,7 +41,7 @@ void Document::Reset(LoadedScript script, bool same_id) {
         raft::sim::History(initial_cluster_ ? *initial_cluster_ : raft::sim::Cluster(), limits_);
     runner_ = raft::sim::ScriptRunner(script_.script);
     ClearEventsAndUndo();
-    modified_ = has_added_branch_ = user_controls_timers_ = was_resumed_ = false;
+    modified_ = user_controls_timers_ = was_resumed_ = false;
     notice_ = {};
     script_problem_.reset();
     last_command_.clear();
@@ -399,16 +399,6 @@ void Document::OnNewCluster(const Command& command) {
     last_command_ = raft::sim::Print(command);
     notice_ = {};
     was_resumed_ = false;
-    modified_ = true;
-    Sync();
-}
-
-void Document::OnBranchAdded(raft::sim::BranchId branch) {
-    // The branch already has the script's later actions.
-    runner_.Follow(history_, std::nullopt);
-    runner_.Abandon(branch);
-    has_added_branch_ = true;
-    change_count_ += 1;
     modified_ = true;
     Sync();
 }

@@ -141,10 +141,6 @@ class Document {
     void ReleaseScriptTimers(bool after_action);
     // Like `OnCommand`, for a command that created a new cluster: it becomes the whole script.
     void OnNewCluster(const raft::sim::Command& command);
-    // Call when the user's what-if run was added to the history as `branch`.
-    void OnBranchAdded(raft::sim::BranchId branch);
-    // Returns whether that has happened since the last call.
-    [[nodiscard]] bool TakeBranchAdded() { return std::exchange(has_added_branch_, false); }
     // Call when this run is shown again, instead of `side_run`.
     void OnReturnFrom(const Document& side_run);
     // Call when the history was swapped for that of another cluster.
@@ -307,7 +303,6 @@ class Document {
     std::uint64_t text_hash_ = 0;
     std::uint64_t change_count_ = 0;
     bool modified_ = false;
-    bool has_added_branch_ = false;
     bool user_controls_timers_ = false;
     bool was_resumed_ = false;
     raft::sim::Notice notice_{};

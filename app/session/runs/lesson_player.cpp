@@ -285,7 +285,7 @@ void LessonPlayer::CopyFrom(const LessonPlayer& other) {
 
 void LessonPlayer::LeavePage() {
     WithNarrator(
-        [&] { narrator_.LeavePage(narrator_context(), /*is_compared=*/!IsDemonstration()); });
+        [&] { narrator_.LeavePage(narrator_context(), /*starts_branch=*/!IsDemonstration()); });
     document_.SetNotice({});
 }
 

@@ -6,8 +6,6 @@
 #include <span>
 
 #include "app/session/scripts/link.h"
-#include "raft/sim/events/what_if_run.h"
-#include "raft/sim/script/history_commands.h"
 #include "raft/sim/script/setup_commands.h"
 
 namespace app::session {
@@ -55,9 +53,7 @@ bool Workspace::IsOpen(const Work& wanted) const {
 
 void Workspace::LeaveRun() {
     run().lesson().FinishStep();
-    KeepWhatIfRun();
     recent_->RestoreLostAutosaves();
-    comparison_.Discard();
     deferred_intents_.clear();
 }
 
@@ -217,24 +213,6 @@ void Workspace::Notify(const raft::sim::Notice& notice) const {
 
 // ---- Saving ----
 
-raft::LocalizedText Workspace::KeepWhatIfRun() {
-    const raft::sim::WhatIfRun* const what_if = comparison_.runs();
-    if (what_if == nullptr || !what_if->has_unkept_run() || !what_if->Matches(run().history()))
-        return {};
-    if (run().script().kind != RunKind::kLecture || run().script().saved_session ||
-        !IsScript(&work())) {
-        return raft::FormatText(_("The what-if run is kept as the branch {name}."),
-                                {{"name", comparison_.Keep(run().document())}});
-    }
-    auto copy = std::make_unique<Run>(run().document().CopyForSideRun(), /*narrates=*/true);
-    copy->document().Detach();
-    (void)copy->lesson().Do(raft::sim::SwitchBranch{comparison_.Keep(copy->document())});
-    Work& kept = recent_->Add(std::make_unique<Work>(std::move(copy)));
-    kept.MarkSaved({});
-    MarkTopUsed();
-    return _("The what-if run is kept in Recent work.");
-}
-
 void Workspace::KeepAsPrevious(std::unique_ptr<Run> copy) {
     if (copy == nullptr) return;
     copy->document().AssignNewId();
@@ -254,17 +232,14 @@ void Workspace::KeepActions() {
 void Workspace::Flush() {
     run().lesson().FinishStep();
     KeepAsPrevious(work().TakeReplacedExample());
-    KeepWhatIfRun();
     recent_->Flush();
 }
 
 bool Workspace::HasWork() const {
-    const raft::sim::WhatIfRun* const what_if = comparison_.runs();
     return recent_->FindIf([](const Work& one) {
         return one.effort() != Effort::kNone &&
                (one.has_unsaved_changes() || one.run().has_actions());
-    }) != nullptr ||
-           (what_if != nullptr && what_if->has_unkept_run());
+    }) != nullptr;
 }
 
 }  // namespace app::session

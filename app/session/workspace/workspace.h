@@ -11,7 +11,6 @@
 #include <vector>
 
 #include "app/session/runs/analyses.h"
-#include "app/session/runs/comparison.h"
 #include "app/session/workspace/recent_work.h"
 #include "render/state/intent.h"
 
@@ -87,7 +86,6 @@ class Workspace {
     [[nodiscard]] const Run* OpenRunBelow(const Run& above) const;  // Null at the bottom.
     [[nodiscard]] bool IsOpen(std::size_t run_id) const;
     [[nodiscard]] Analyses& analyses() { return analyses_; }
-    [[nodiscard]] Comparison& comparison() { return comparison_; }
 
     // ---- Intents and time ----
 
@@ -155,18 +153,13 @@ class Workspace {
 
     // ---- Saving ----
 
-    // Adds the run of the what-if page to the history of `run()` as a branch, if it is not there
-    // yet. On a slide, that is a closed copy of `run()`, so the lecture stays as written. Returns a
-    // sentence that says where it is; empty if nothing was added. Every change of `run()` does this
-    // first.
-    raft::LocalizedText KeepWhatIfRun();
     // Adds `copy`, a run whose actions are leaving the screen, to the recent work, and offers it
     // back. Does nothing if it is null.
     void KeepAsPrevious(std::unique_ptr<Run> copy);
     // Call before `script_work()` starts again from a text that lacks the user's actions and
     // bookmarks. If it has any, keeps a copy in that way.
     void KeepActions();
-    // Autosaves all changes, including the run of an open what-if page, and waits for the writes.
+    // Autosaves all changes, and waits for the writes.
     void Flush();
     // Whether the user has acted or answered in this window.
     [[nodiscard]] bool HasWork() const;
@@ -192,8 +185,7 @@ class Workspace {
     // Returns until `wanted` is on screen, if it is open.
     void ReturnTo(const Work& wanted);
     void ReturnToScript() { ReturnTo(script_work()); }
-    // Call before `run()` leaves the screen. Keeps its version and its what-if run, and drops what
-    // was waiting.
+    // Call before `run()` leaves the screen. Keeps its version, and drops what was waiting.
     void LeaveRun();
     void MarkTopUsed();
 
@@ -218,7 +210,6 @@ class Workspace {
     std::vector<Work*> stack_{};  // From the bottom; never empty.
     std::optional<Opening> opening_{};
     WorkId previous_work_id_ = 0;
-    Comparison comparison_{};
     Analyses analyses_{};
     std::deque<views::SessionIntent> deferred_intents_{};
     std::optional<DamagedScript> load_failure_{};

@@ -92,10 +92,6 @@ struct Workspace::IntentHandler {
         if (!undo_or_redo && !replaces_undone &&
             KindOf(command) != raft::sim::CommandKind::kQuestion)
             lesson.DiscardUndoneFuture();
-        // Redo then returns to an earlier copy of the run, which may lack a what-if run.
-        if (is_redo && document.undo_stack().IsRedoDiscarded(run.history()) &&
-            document.TakeBranchAdded())
-            workspace.KeepAsPrevious(run.Copy());
         const auto step = undo_or_redo ? workspace.UndoOrRedoText(is_redo) : raft::LocalizedText();
         run.jobs().Do(command, on_error);
         // The picture does not show what happened to an action that lies ahead, or to a bookmark.
@@ -256,7 +252,6 @@ static bool IsOneOf(const views::SessionIntent& intent) {
 
 void Workspace::Apply(const views::SessionIntent& intent) {
     run().lesson().FinishStep();
-    KeepWhatIfRun();
     KeepAsPrevious(work().TakeReplacedExample());
     if (!IsOneOf<views::ScrubPage>(intent)) run().lesson().EndScrubbing();
     // These leave the run, or decide what becomes of its jobs.
@@ -278,7 +273,6 @@ bool Workspace::AnswerByClick(const raft::course::Target& target) {
 
 raft::sim::Status Workspace::Do(const raft::sim::Command& command) {
     run().lesson().FinishStep();
-    KeepWhatIfRun();
     return command.Is<raft::sim::MakeCluster>() ? StartCluster(command)
                                                 : run().lesson().Do(command);
 }

@@ -264,9 +264,7 @@ FileChange Workspace::ReloadScript(LoadedScript script) {
             current.run().has_given_answers() || current.run().document().modified();
     }
     const FileChange change = JudgeChange(record, script.user_file, recent_->List());
-    const bool has_what_if = comparison_.runs() != nullptr && comparison_.runs()->has_unkept_run();
-    if (change == FileChange::kDeferred || has_what_if ||
-        (&work() != &current && run().has_actions())) {
+    if (change == FileChange::kDeferred || (&work() != &current && run().has_actions())) {
         current.deferred_reload() = std::move(script);
         return FileChange::kDeferred;
     }

@@ -23,15 +23,6 @@ constexpr CommandSpec kBranchesQuery{
     .query_usage = "branches",
 };
 
-constexpr CommandSpec kCompareQuery{
-    .keyword = "compare",
-    .category = CommandCategory::kQuery,
-    .summary = _("Shows where two branches diverge and how they differ."),
-    .example = "compare main what-if",
-    .details = _("With one name, compares that branch with the current one."),
-    .query_usage = "compare NAME [NAME]",
-};
-
 constexpr CommandSpec kExploreQuery{
     .keyword = "explore",
     .category = CommandCategory::kQuery,
@@ -106,6 +97,15 @@ constexpr CommandSpec kHelpQuery{
     .query_usage = "help [WORD]",
 };
 
+constexpr CommandSpec kCompareQuery{
+    .keyword = "compare",
+    .category = CommandCategory::kDriveQuery,
+    .summary = _("Shows where two branches diverge and how they differ."),
+    .example = "compare main what-if",
+    .details = _("With one name, compares that branch with the current one."),
+    .query_usage = "compare NAME [NAME]",
+};
+
 constexpr CommandSpec kStateQuery{
     .keyword = "state",
     .category = CommandCategory::kDriveQuery,
@@ -127,8 +127,8 @@ constexpr CommandSpec kEventsQuery{
 };
 
 std::vector<CommandSpec> QuerySpecs() {
-    return {kBranchesQuery,   kCompareQuery, kExploreQuery, kWhyQuery,   kReconstructQuery,
-            kExperimentQuery, kHelpQuery,    kStateQuery,   kEventsQuery};
+    return {kBranchesQuery, kExploreQuery, kWhyQuery,   kReconstructQuery, kExperimentQuery,
+            kHelpQuery,     kCompareQuery, kStateQuery, kEventsQuery};
 }
 
 // Returns the elements of `spec.forms` that are in use.

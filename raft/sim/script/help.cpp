@@ -210,7 +210,7 @@ namespace {
 using Words = std::vector<std::string>;
 
 // Returns the words that can follow a query, which has no parser to supply them.
-Words WordsAfterQuery(const Words& earlier_words, const ParseContext& context) {
+Words WordsAfterQuery(const Words& earlier_words) {
     Words words;
     if (EqualsIgnoreCase(earlier_words.front(), "help") && earlier_words.size() == 1) {
         for (const CommandSpec& spec : CommandSpecs()) words.emplace_back(spec.keyword);
@@ -222,9 +222,6 @@ Words WordsAfterQuery(const Words& earlier_words, const ParseContext& context) {
         EqualsIgnoreCase(earlier_words[1], "like")) {
         for (std::string& name : ProfileNames()) words.push_back(std::move(name));
     }
-    if (EqualsIgnoreCase(earlier_words.front(), "compare") && earlier_words.size() <= 2) {
-        for (const std::string& branch : context.branches) words.push_back(QuoteIfNeeded(branch));
-    }
     return words;
 }
 
@@ -234,7 +231,7 @@ Words NextWords(const std::string& head, const Words& earlier_words, const Parse
         earlier_words.empty() ? nullptr : FindCommand(earlier_words.front());
     if (spec != nullptr && !WhyNotInteractive(*spec).empty()) return {};
     if (spec != nullptr && spec->is_query() && !EqualsIgnoreCase(spec->keyword, "why"))
-        return WordsAfterQuery(earlier_words, context);
+        return WordsAfterQuery(earlier_words);
     Words words;
     const std::string line = head + TokenReader::kCursor;
     TokenReader reader(line, context, &words);

@@ -4,7 +4,6 @@
 #include <string>
 
 #include "app/session/workspace/open_script.h"
-#include "raft/sim/events/what_if_run.h"
 #include "raft/sim/script/fault_commands.h"
 #include "raft/sim/script/lesson_commands.h"
 #include "raft/sim/script/manual_commands.h"
@@ -111,40 +110,6 @@ TEST_CASE("staging: the end of a scenario releases the timers") {
     }
     CHECK_FALSE(workspace.saved_run().cluster().has_held_timers());
     CHECK_FALSE(workspace.saved_run().document().modified());
-}
-
-TEST_CASE("staging: a what-if election takes a normal time, and both runs have running timers") {
-    session::Workspace workspace = PlayedToEnd(kStaged);
-    sim::WhatIfRun runs(workspace.saved_run().history());
-    REQUIRE(runs.Do(sim::Crash{raft::NodeId{1}}).ok());
-    runs.PlayOrPause();
-    while (runs.playing()) runs.Advance(0.25F);
-    CHECK(runs.alternative_cluster().now() <=
-          workspace.saved_run().cluster().now() + raft::kSecond);
-    CHECK(runs.alternative_cluster().leader().has_value());
-    CHECK_FALSE(runs.original_history().cluster().has_held_timers());
-    CHECK(runs.original_history().cluster().highest_term() == 1);
-    CHECK(workspace.saved_run().cluster().has_held_timers());
-}
-
-TEST_CASE("staging: an earlier what-if has running timers, unless the story needs them held") {
-    for (const bool needs_held_timers : {false, true}) {
-        session::Workspace workspace = PlayedToEnd(
-            std::string(kStaged) + (needs_held_timers ? "crash S1\n" : "put x 1\n") + "run 2s\n");
-        workspace.saved_run().history().SeekToTime(200 * raft::kMillisecond);
-        sim::WhatIfRun runs(workspace.saved_run().history());
-        // The second time, the first action has been taken back.
-        for (int i = 0; i < 2; ++i) {
-            REQUIRE(runs.Do(sim::Isolate{raft::NodeId{1}}).ok());
-            runs.RunUntil(raft::kSecond);
-            CHECK((runs.alternative_cluster().highest_term() > 1) != needs_held_timers);
-            runs.RunUntil(3 * raft::kSecond);
-            const sim::Cluster& original = runs.original_history().cluster();
-            CHECK(original.highest_term() == 1);
-            CHECK(original.requests().empty() == needs_held_timers);
-            runs.Back({});
-        }
-    }
 }
 
 }  // namespace app::staging_test

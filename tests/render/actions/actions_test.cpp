@@ -163,10 +163,9 @@ TEST_CASE("actions: the palette finds each action, and its keys do the same") {
 }
 
 TEST_CASE("actions: without single-key shortcuts, no character key has an effect or is named") {
-    for (const Page page : {Page::kSession, Page::kWhatIf}) {
+    {
         ActionFixture fixture;
         fixture.ui.uses_single_key_shortcuts = false;
-        fixture.ui.Open(page);
         fixture.Frame();
         const Effect nothing = fixture.After({});
         const Target selection = fixture.ui.selected_target;

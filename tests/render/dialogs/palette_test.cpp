@@ -143,17 +143,11 @@ TEST_CASE("palette: Enter on a line that begins with a keyword never opens a sea
 
 TEST_CASE("palette: a query opens the view that answers it") {
     {
-        OpenPalette palette("compare main");
-        CHECK(palette.ShowsText("how they differ"));
-        CHECK(palette.Enter() == Intents{CompareBranches{"", "main"}});
-        palette.Frame();
-        CHECK(palette.ShowsText("The branches diverge at"));
-        CHECK(palette.ui.command_history == std::vector<std::string>{"compare main"});
-    }
-    {
         OpenPalette palette("branches");
+        CHECK(palette.ShowsText("Lists all branches"));
         CHECK(palette.Enter() == Intents{ShowBranches{}});
         CHECK(palette.ui.IsOpen(Dialog::kBranches));
+        CHECK(palette.ui.command_history == std::vector<std::string>{"branches"});
     }
     {
         OpenPalette palette("");
@@ -162,7 +156,7 @@ TEST_CASE("palette: a query opens the view that answers it") {
         CHECK(palette.Enter() == Intents{AskWhy{last}});
     }
     CHECK(OpenPalette("why 99999").ShowsText("no event 99999 on this branch"));
-    CHECK(OpenPalette("compare nobody").ShowsText("no branch named nobody"));
+    CHECK(OpenPalette("compare main").ShowsText("only in raftarium drive"));
 }
 
 TEST_CASE("palette: help explains a command, and Enter inserts it") {

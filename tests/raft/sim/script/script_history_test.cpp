@@ -197,8 +197,6 @@ TEST_CASE("completion: step units, positions, branch names and bookmarks") {
     CHECK(Complete("switch \"wh", names) == Lines{"switch \"what if\""});
     CHECK(Complete("switch \"what i", names) == Lines{"switch \"what if\""});
     CHECK(Complete("switch main ", names).empty());
-    CHECK(Complete("compare main w", names).empty());
-    CHECK(Complete("compare main ma", names) == Lines{"compare main main", "compare main Main-2"});
     CHECK(Complete("goto \"", names) == Lines{"goto \"split vote\"", "goto \"say \\\"x\\\"\""});
     CHECK(Complete("goto \"split v", names) == Lines{"goto \"split vote\""});
     CHECK(Complete("unmark ", names).size() == 2);
