@@ -63,8 +63,6 @@ raftarium_library(raft_sim
     script/trace_commands.cpp
     script/why_not_command.cpp
     table/state_table.cpp
-    table/table_comments.cpp
-    table/table_markup.cpp
     table/table_paste.cpp
     verdicts/cluster_verdicts.cpp
     verdicts/election_verdicts.cpp

@@ -90,7 +90,7 @@ struct EditorDraft {
     sim::StateTable table{};
     // Before the last paste, removal, load or clearing.
     std::optional<sim::StateTable> undo_table{};
-    std::optional<sim::PasteReport> paste_report{};  // Until the next of those, or Run.
+    std::optional<sim::PasteResult> last_paste{};  // Until the next of those, or Run.
     std::optional<sim::StateTable> last_parsed_table{};
     sim::ParsedTable parsed{};
 };
@@ -274,7 +274,7 @@ class StateEditorPage {
     // Replaces the whole table, in a way that Undo reverses.
     void Replace(sim::StateTable table) {
         if (table != table_) draft_.undo_table = std::exchange(table_, std::move(table));
-        draft_.paste_report.reset();
+        draft_.last_paste.reset();
         EditorCell focus = state_.focus.value_or(EditorCell());
         focus.row = std::min(focus.row, table_.rows.size() - 1);
         ReloadFields(focus);
@@ -407,7 +407,7 @@ class StateEditorPage {
     void Run() {
         Parse();
         if (!ready()) return;
-        draft_.paste_report.reset();
+        draft_.last_paste.reset();
         if (edits_disks_) {
             Close();
             for (const sim::Command& command : state_.edit_commands) view_.Do(command);
@@ -471,13 +471,11 @@ class StateEditorPage {
     // The text of a single cell is left to its field.
     void Paste() {
         const char* const text = ImGui::GetClipboardText();
-        if (text == nullptr) return;
-        sim::StateTable pasted_table = table_;
-        const EditorCell cell = state_.focus.value_or(EditorCell());
-        auto report = sim::PasteIntoTable(pasted_table, cell.row, cell.column, text);
-        if (!report) return;
-        Replace(std::move(pasted_table));
-        draft_.paste_report = std::move(report);
+        if (text == nullptr || !sim::IsPastedTable(text)) return;
+        sim::PasteResult paste = sim::ReadPastedTable(text);
+        // This reloads the fields, so that a refused text does not go into the one in focus.
+        Replace(paste.table.value_or(table_));
+        draft_.last_paste = std::move(paste);
     }
 
     // ---- The pictures of the logs ----
@@ -766,11 +764,16 @@ class StateEditorPage {
     // ---- Below the table ----
 
     void AddPasteReport(Form& form) const {
-        if (!draft_.paste_report) return;
-        const sim::PasteReport& report = *draft_.paste_report;
-        form.Paragraph(report.summary,
-                       {.ink = report.has_failed ? Ink::kBad : Ink::kMuted, .is_announced = true});
-        for (const raft::LocalizedText& warning : report.warnings) form.Paragraph(warning);
+        if (!draft_.last_paste) return;
+        const sim::PasteResult& paste = *draft_.last_paste;
+        form.Paragraph(paste.message,
+                       {.ink = paste.table ? Ink::kMuted : Ink::kBad, .is_announced = true});
+        if (paste.table) return;
+        form.Paragraph(
+            _("Write one server in each row: a name, such as S1, (a) or leader, and then terms or "
+              "term:command, separated by spaces, tabs, commas or bars. For example:"));
+        for (const std::string_view line : raft::SplitAt(sim::kPastedTableExample, '\n'))
+            form.Paragraph(std::string(line), {.is_code = true});
     }
 
     void AddErrors(Form& form) const {

@@ -193,7 +193,7 @@ TEST_CASE("state editor: bad input is explained, and survives Escape") {
 TEST_CASE("state editor: a pasted impossible state is drawn, exported and linked, but never run") {
     EditorFixture fixture;
     fixture.Open();
-    fixture.Paste("index 10 11 12\n(a) 1:add 3:mov 2:add\n(b) 1:add _ 2:add\n");
+    fixture.Paste("First index: 10\n(a) 1:add 3:mov 2:add\n(b) 1:add _ 2:add\n");
     CHECK(FindFrameText("On(a),term2atindex12followsterm3"));
     CHECK(FindFrameText("(b)hasaholeatindex11"));
     fixture.Click("Exportafigure");
@@ -231,14 +231,16 @@ TEST_CASE("state editor: a pasted impossible state is drawn, exported and linked
     }
 }
 
-TEST_CASE("state editor: what a paste leaves out is named, and Undo restores the table") {
+TEST_CASE(
+    "state editor: a refused paste shows its line and the form, and Undo restores the table") {
     EditorFixture fixture;
     fixture.Open();
-    fixture.Paste("Figure 7\nServer\tLog\tNotes\nP1\t1 1 4\tslow\nP2\t1\n");
-    for (const char* const text : {"Figure7", "doesnotlooklikeaserver", "Notes", "takesoneeach"})
-        CHECK_MESSAGE(FindFrameText(text), std::string(text));
+    fixture.Paste("P1\t1 1 4\nP2\t1\n");
+    CHECK(FindFrameText("replacedthetable"));
     fixture.Paste("Index\tS1\tS2\n1\t7\t7\n2\t8\t9\n");
-    CHECK(FindFrameText("Nothingwaspasted"));
+    for (const char* const text :
+         {"Nothingwaspasted", "line2,“177”", "oneserverineachrow", "leader112:x=1"})
+        CHECK_MESSAGE(FindFrameText(text), std::string(text));
     CHECK(FindFrameText("breaksnoneoftherules"));  // The text did not go into the field either.
     CHECK(FindFrameText("P2"));
     fixture.Click("Undo");
@@ -252,7 +254,7 @@ TEST_CASE("state editor: Answer key gives a reason or a story, for the table as 
     fixture.Paste("P1 2\nP2 2\nP3 3\n");
     fixture.Click("AnswerkeyRun");  // The button, not the sentence that mentions it.
     CHECK(FindFrameText("Reachable"));
-    fixture.Paste("server|log|term\nP1|2|3\nP2|2|3\nP3|3|3\n");
+    fixture.Paste("P1 2, Term 3\nP2 2, Term 3\nP3 3, Term 3\n");
     CHECK_FALSE(FindFrameText("Reachable"));
     fixture.Click("AnswerkeyRun");
     for (int i = 0; i < 4; ++i) fixture.Settle();
@@ -319,7 +321,7 @@ TEST_CASE("state editor: a table runs as Figure 2 unless optimized, and Home ret
     for (const bool optimized : {false, true}) {
         EditorFixture fixture;
         fixture.Open();
-        fixture.Paste("index 10 11 12 13\nleader 3 3 5 6\n(a) 3\n(b) 3 3 4\n");
+        fixture.Paste("First index: 10\nleader 3 3 5 6\n(a) 3\n(b) 3 3 4\n");
         fixture.Click("Moreoptions");
         if (optimized) fixture.Click("Optimizations");
         fixture.Click("Run");

@@ -1,35 +1,35 @@
 // Reads a table that is pasted into the state editor.
 #pragma once
 
-#include <cstddef>
 #include <optional>
 #include <string_view>
-#include <vector>
 
 #include "raft/base/i18n.h"
 #include "raft/sim/table/state_table.h"
 
 namespace raft::sim {
 
-// What a paste did, in complete sentences.
-struct PasteReport {
-    LocalizedText summary{};  // The number of rows and the columns, or why nothing was pasted.
-    // Each names the lines, columns or cells that were left out for one reason, or that can be read
-    // in two ways.
-    std::vector<LocalizedText> warnings{};
-    bool has_failed = false;  // Nothing was pasted. There are no warnings then.
+// A text that `ReadPastedTable` accepts, to show to the user.
+inline constexpr const char* kPastedTableExample = "leader 1 1 2:x=1\nS2 1 1\nS3 1";
+
+struct PasteResult {
+    std::optional<StateTable> table{};  // Nullopt if the text was refused.
+    // Complete sentences: how many rows were read, or else which line is at fault, and why.
+    LocalizedText message{};
 };
 
-// Pastes `text` at a cell. If it is only the text of one cell, returns nullopt and changes nothing.
+// Whether `text` is meant as a whole table, and not as one cell: it has several lines, or tabs.
+[[nodiscard]] bool IsPastedTable(std::string_view text);
+
+// Reads one server from each line: a name, and then its entries, separated by spaces, tabs, commas
+// or bars. A server that is named after a role, such as "leader", has that role. A blank line ends
+// the table.
 //
-// Each line is a server: an optional name, then its entries. Cells are separated by spaces, tabs
-// (a spreadsheet or slide), commas or semicolons (CSV), bars (Markdown) or & (LaTeX). A heading
-// names the columns, or gives the indexes. A role in a name, as in "S1 (leader)", sets the role.
-// A comment is left out, and entries such as "2.1" or "x(T2)" are converted.
+// This also reads the tables that the editor copies with an answer key. There, a colon ends a name,
+// which may then have several words; a log is followed by its server's other cells, as in
+// "S1: [1 2], Term 3, Vote S1, Commit 1, Leader"; and a line may say "First index: 10".
 //
-// Logs that have a heading, or that begin in row 0 and have several rows, replace the whole table.
-// Other columns change only their own cells. A cell's text is not checked: `ParseTable` does that.
-[[nodiscard]] std::optional<PasteReport> PasteIntoTable(StateTable& table, std::size_t row,
-                                                        TableColumn column, std::string_view text);
+// `ParseTable` finds no errors in a table that is accepted, but its state may break rules of Raft.
+[[nodiscard]] PasteResult ReadPastedTable(std::string_view text);
 
 }  // namespace raft::sim

@@ -8,6 +8,7 @@
 #include <string>
 #include <vector>
 
+#include "raft/base/text.h"
 #include "raft/sim/history/history.h"
 #include "raft/sim/history/script_runner.h"
 #include "raft/sim/script/setup_commands.h"
@@ -25,17 +26,21 @@ constexpr const char* kFigure7 =
     "(d) 1 1 1 4 4 5 5 6 6 6 7 7\n(e) 1 1 1 4 4 4 4\n(f) 1 1 1 2 2 2 3 3 3 3 3\n";
 
 StateTable Pasted(const std::string& text) {
-    StateTable table;
-    REQUIRE(PasteIntoTable(table, 0, TableColumn::kLog, text));
-    return table;
+    return ReadPastedTable(text).table.value();
 }
 
 // Each line is "log|term|vote|commit|role", of S1, S2 and so on.
 StateTable Rows(const std::vector<std::string>& lines) {
-    std::string text = "name|log|term|vote|commit|role\n";
-    for (std::size_t i = 0; i < lines.size(); ++i)
-        text += "S" + std::to_string(i + 1) + "|" + lines[i] + "\n";
-    return Pasted(text);
+    StateTable table{.rows = {}};
+    for (std::string_view line : lines) {
+        TableRow& row = table.rows.emplace_back();
+        row[TableColumn::kName] = "S" + std::to_string(table.rows.size());
+        for (std::size_t i = 1; i < kTableColumnCount; ++i)
+            row.cells.at(i) = Trim(TakeUpTo(line, '|'));
+        if (line == "leader") row.role = Role::kLeader;
+        if (line == "candidate") row.role = Role::kCandidate;
+    }
+    return table;
 }
 
 std::string Reasons(const std::vector<BrokenRule>& broken) {
@@ -133,8 +138,7 @@ TEST_CASE("state table: names continue a series, and a candidate begins its elec
 }
 
 TEST_CASE("state table: labeled logs begin at the first index, and can be loaded again") {
-    StateTable table =
-        Pasted("index\t10\t11\t12\nA\t1 add\t2 mov a, b\t2:x:=3\nB\t1\t2\t\nC\t\t\t\n");
+    StateTable table = Pasted("First index: 10\nA 1:add 2:\"mov a, b\" 2:x:=3\nB 1 2\nC\n");
     REQUIRE(table.rows.size() == 3);
     CHECK(table.first_index == "10");
     Cluster cluster = ClusterOf(table);
