@@ -1,6 +1,5 @@
 // `raftarium slides`: exports the steps of one or more scripts as a deck of slides.
 
-#include <filesystem>
 #include <functional>
 #include <optional>
 #include <string>
@@ -13,7 +12,6 @@
 #include "app/export/slide_files.h"
 #include "app/os/files.h"
 #include "app/os/terminal.h"
-#include "app/session/storage/export_paths.h"
 #include "app/session/workspace/open_script.h"
 #include "render/state/view_kinds.h"
 
@@ -31,14 +29,12 @@ slide with a figure, a short caption and speaker notes. It needs no display.
 Usage:
   raftarium slides FILE[:STEPS][:VIEWS]... -o OUT.pdf [OPTIONS]
   raftarium slides FILE[:STEPS][:VIEWS]... -o OUT.pptx [OPTIONS]
-  raftarium slides FILE[:STEPS][:VIEWS]... --out-dir DIR [OPTIONS]
 
 FILE is a script, a link, the name of a scenario, or - for standard input. Its steps are its texts,
 questions and tasks, or else its bookmarks. STEPS selects some of them, such as 2..5 or 1,4..6.
 VIEWS is like --figure, for this FILE only.
 
-A PowerPoint file needs pandoc. --out-dir writes SVG files, and Markdown for Marp, reveal.js and
-Quarto. After an error or Ctrl+C, no file has been written or replaced.
+A PowerPoint file needs pandoc. After an error or Ctrl+C, no file has been written or replaced.
 
 {options}
 
@@ -47,14 +43,13 @@ Exit status: 0 success, 2 a script failed, or a usage or I/O error.
 Examples:
   $ raftarium slides lecture-1 -o lecture-1.pdf
   $ raftarium slides figure-8 -o figure-8.pdf
-  $ raftarium slides split-vote replication:2..4 figure-8:logs --title Raft --out-dir lecture
+  $ raftarium slides split-vote replication:2..4 figure-8:logs --title Raft -o lecture.pdf
 )"),
     .operands_max = Usage::kUnlimited,
     .missing_operand_error = _("slides needs a script: raftarium slides FILE -o OUT.pdf")};
 
 struct SlidesOptions {
     std::string output_path{};
-    std::string output_dir{};
     bool include_notes = false;
     std::vector<views::ViewKind> views{};
     exports::DeckOptions deck{};
@@ -64,20 +59,17 @@ struct SlidesOptions {
 
 EarlyExit ParseSlidesOptions(CommandLine& args, SlidesOptions& options) {
     AddOutputFlag(args, options.output_path, _("File to write: .pdf or .pptx; -o - writes PDF"));
-    args.Add("--out-dir", "DIR", options.output_dir, _("Directory for SVG and Markdown files"));
     args.Add("--title", "TEXT", options.deck.title, _("Begin with a slide that has this title"));
     args.Add("--notes", options.include_notes,
              _("In a PDF, put the speaker notes beside each slide, for pdfpc or Pympress"));
     AddViewFlags(args, options.views, options.deck.hidden_parts);
     if (auto early_exit = args.Parse(kSlidesUsage)) return early_exit;
-    if (auto error = args.Conflict("--output", "--out-dir")) return *error;
     options.deck.language = args.language();
     const bool is_pdf =
         options.output_path.ends_with(".pdf") || options.output_path == kStandardOutput;
-    if (!is_pdf && !options.pptx() && options.output_dir.empty())
-        return Error{_("choose the output: -o OUT.pdf, -o OUT.pptx or --out-dir DIR")};
+    if (!is_pdf && !options.pptx()) return Error{_("choose the output: -o OUT.pdf or -o OUT.pptx")};
     if (options.include_notes && !is_pdf)
-        return Error{_("--notes applies only to a PDF; the other formats always have notes")};
+        return Error{_("--notes applies only to a PDF; a PowerPoint file always has notes")};
     return std::nullopt;
 }
 
@@ -120,21 +112,10 @@ Result<Done> CheckSlidesOutput(const SlidesOptions& options,
 
 // Returns the exit status. Until this point there is no file, so Ctrl+C can simply end the program.
 Result<int> WriteDeck(const exports::Deck& deck, const SlidesOptions& options,
-                      const std::vector<std::string>& inputs,
                       const std::function<void()>& update_progress) {
     const TerminationSignals signals;
     Result<Done> written = Done{};
-    if (options.output_path.empty()) {
-        const auto files = exports::MarkdownFiles(deck, options.output_dir);
-        for (const exports::OutputFile& file : files) {
-            const std::string example =
-                "new" + std::filesystem::path(file.path).extension().string();
-            const auto safe = session::CheckSafeToOverwrite(file.path, inputs, example, file.bytes);
-            if (!safe.ok()) return Error{safe.error()};
-        }
-        if (signals.received()) return kExitInterrupted;
-        written = exports::WriteFilesTogether(files);
-    } else if (options.pptx()) {
+    if (options.pptx()) {
         exports::PptxExport job(deck);
         while (!signals.received() && !job.Step()) update_progress();
         if (signals.received()) return kExitInterrupted;
@@ -177,9 +158,8 @@ Result<int> SlidesMain(CommandLine& args) {
     };
     const auto deck = exports::DrawDeck(parts, options.deck);
     if (!deck.ok()) return Error{deck.error()};
-    const raft::FormatArg path(
-        "path", options.output_path.empty() ? options.output_dir : options.output_path);
-    auto status = WriteDeck(deck.value(), options, inputs,
+    const raft::FormatArg path("path", options.output_path);
+    auto status = WriteDeck(deck.value(), options,
                             [&] { show(raft::FormatText(_("Writing {path}…"), {path})); });
     progress.Clear();
     if (!status.ok() || status.value() != 0) return status;

@@ -15,7 +15,6 @@ else()
         event_player.cpp
         ffmpeg_encoder.cpp
         figure_files.cpp
-        markdown_text.cpp
         offscreen.cpp
         output_files.cpp
         slide_files.cpp

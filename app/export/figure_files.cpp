@@ -91,23 +91,14 @@ static views::FigurePreview PreviewFigureOrSlides(session::Run& run,
     return {DrawDeckOverview(deck.value()).drawing};
 }
 
-static Result<std::vector<OutputFile>> SlideFilesOf(session::Run& run,
-                                                    const views::UiState& window_ui,
-                                                    const views::ExportRequest& request) {
-    const std::string& path = request.options.output_path;
-    const auto deck = DrawDeckOf(run, window_ui, request.moments);
-    if (!deck.ok()) return Error{deck.error()};
-    if (path.ends_with(".pdf"))
-        return std::vector<OutputFile>{{path, EncodePdf(DrawDeckPages(deck.value(), false))}};
-    return MarkdownFiles(deck.value(), path);
-}
-
 static Result<Done> SaveFigureOrSlides(session::Run& run, const views::UiState& window_ui,
                                        const views::ExportRequest& request) {
     const std::string& path = request.options.output_path;
     if (request.is_slide_deck) {
-        const auto files = SlideFilesOf(run, window_ui, request);
-        return files.ok() ? WriteFilesTogether(files.value()) : Error{files.error()};
+        const auto deck = DrawDeckOf(run, window_ui, request.moments);
+        if (!deck.ok()) return Error{deck.error()};
+        const OutputFile files[] = {{path, EncodePdf(DrawDeckPages(deck.value(), false))}};
+        return WriteFilesTogether(files);
     }
     const auto figure = DrawRequestedFigure(run, window_ui, request);
     if (!figure.ok()) return Error{figure.error()};

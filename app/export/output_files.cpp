@@ -5,13 +5,9 @@
 #include <filesystem>
 #include <fstream>
 #include <random>
-#include <sstream>
-#include <string_view>
 #include <system_error>
-#include <utility>
 
 #include "app/os/files.h"
-#include "raft/base/text.h"
 
 namespace app::exports {
 
@@ -103,50 +99,14 @@ class FileTransaction {
     std::vector<fs::path> created_folders_{};  // Those created, outermost first.
 };
 
-std::string ManifestLine(const fs::path& path, std::string_view bytes) {
-    return std::to_string(raft::Fnv1a(bytes)) + " " + path.filename().string();
-}
-
-// Adds to `stale_paths` the unchanged files of the earlier manifest that `manifest` does not list.
-void FindStaleFiles(const OutputFile& manifest, std::vector<fs::path>& stale_paths) {
-    std::error_code error;
-    if (!fs::is_regular_file(manifest.path, error)) return;
-    std::ifstream earlier(manifest.path, std::ios::binary);
-    for (std::string line; std::getline(earlier, line);) {
-        const std::string name = line.substr(line.find(' ') + 1);
-        const fs::path path = fs::path(manifest.path).parent_path() / name;
-        if (raft::HasSubstring(manifest.bytes, " " + name + "\n") ||
-            !fs::is_regular_file(fs::symlink_status(path, error)))
-            continue;
-        std::ostringstream bytes;
-        bytes << std::ifstream(path, std::ios::binary).rdbuf();
-        // A line has no directory, so a forged manifest cannot reach beyond its folder.
-        if (line == ManifestLine(path, bytes.str())) stale_paths.push_back(path);
-    }
-}
-
 }  // namespace
-
-OutputFile ManifestOf(std::span<const OutputFile> files, std::string path) {
-    OutputFile manifest{
-        std::move(path),
-        "# The files that Raftarium exported here. The next export replaces them.\n", true};
-    for (const OutputFile& file : files)
-        manifest.bytes += ManifestLine(file.path, file.bytes) + "\n";
-    return manifest;
-}
 
 Result<Done> WriteFilesTogether(std::span<const OutputFile> files) {
     FileTransaction transaction;
-    std::vector<fs::path> stale_paths;
     for (const OutputFile& file : files) {
         if (auto staged = transaction.Stage(file); !staged.ok()) return staged;
-        if (file.is_manifest) FindStaleFiles(file, stale_paths);
     }
-    if (auto committed = transaction.Commit(); !committed.ok()) return committed;
-    std::error_code ignored;  // The export is complete even if an old file stays.
-    for (const fs::path& path : stale_paths) fs::remove(path, ignored);
-    return Done{};
+    return transaction.Commit();
 }
 
 std::optional<Error> CheckIncompleteOutput(const std::string& path) {

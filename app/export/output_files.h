@@ -13,13 +13,7 @@ namespace app::exports {
 struct OutputFile {
     std::string path{};
     std::string bytes{};
-    bool is_manifest = false;  // It comes from `ManifestOf`.
 };
-
-// Returns a file at `path` that lists `files`, which are in the same folder, with their checksums.
-// Once `WriteFilesTogether` has replaced an earlier manifest, it removes the files that only the
-// earlier one lists, unless they have been changed since.
-[[nodiscard]] OutputFile ManifestOf(std::span<const OutputFile> files, std::string path);
 
 // Writes all files or none, and creates their folders. After an error, every existing file is
 // unchanged and no new file or folder remains. If a path occurs twice, the later file wins. The

@@ -1,17 +1,15 @@
-// The Markdown dialects of Marp, reveal.js and Quarto, and PowerPoint files through pandoc. Each
-// format gets a style that puts the title, the figure and the caption where the PDF has them.
+// Writes the Markdown and the layouts from which pandoc makes a PowerPoint file. The layouts put
+// the title, the figure and the caption where the PDF has them.
 
 #include "app/export/slide_files.h"
 
 #include <algorithm>
 #include <cmath>
 #include <cstdio>
-#include <filesystem>
 #include <numeric>
 #include <utility>
 
 #include "app/export/figure_files.h"
-#include "app/export/markdown_text.h"
 #include "app/export/zip_archive.h"
 #include "app/os/subprocess.h"
 #include "raft/base/text.h"
@@ -30,30 +28,27 @@ using views::SlideBoxes;
 
 // ---- Markdown ----
 
-// Like `MarkdownText`, for the alternative text of an image. Marp takes some of its words for
-// options, such as "bg" and "w:100".
-std::string ImageText(std::string_view text) {
-    constexpr std::string_view kMarpOptions =
-        " auto bg blur brightness contain contrast cover drop-shadow fit grayscale h height "
-        "hue-rotate invert left opacity right saturate sepia vertical w width ";
-    std::string normalized_text;  // Marp splits words at any Unicode space.
-    for (const auto& [code_point, bytes] : raft::Utf8Chars(text)) {
-        const bool is_space = code_point == 0xA0 || code_point == 0x1680 ||
-                              (code_point >= 0x2000 && code_point <= 0x200A) ||
-                              code_point == 0x2028 || code_point == 0x2029 ||
-                              code_point == 0x202F || code_point == 0x205F ||
-                              code_point == 0x3000 || code_point == 0xFEFF;
-        normalized_text += is_space ? " " : bytes;
-    }
-    const std::string markdown = raft::ReplaceAll(MarkdownText(normalized_text), "\"", "&quot;");
+// Returns `text` on one line, with a backslash before each character in `special`.
+std::string WithBackslashes(std::string_view text, std::string_view special) {
     std::string escaped;
-    for (const std::string_view word : raft::SplitWords(markdown)) {
-        const std::string name = " " + std::string(word.substr(0, word.find(':'))) + " ";
-        if (!escaped.empty()) escaped += ' ';
-        if (raft::HasSubstring(kMarpOptions, name)) escaped += kWordJoiner;
-        escaped += word;
+    for (const char c : render::PrintableText(text)) {
+        if (special.find(c) != std::string_view::npos) escaped += '\\';
+        escaped += c;
     }
     return escaped;
+}
+
+// Returns `text` on one line, escaped so that pandoc shows it literally.
+std::string MarkdownText(std::string_view text) {
+    constexpr std::string_view kInlineSpecials = "\\`*_{}[]>#|~$^@&";
+    const std::string line(raft::Trim(render::PrintableText(text)));
+    // Further characters are special in the first word, where they could start a list ("(a)",
+    // "1.") or a block (":::").
+    const std::size_t first_word_end = std::min(line.find(' '), line.size());
+    const std::string escaped =
+        WithBackslashes(line.substr(0, first_word_end), std::string(kInlineSpecials) + "().:+-=%") +
+        WithBackslashes(line.substr(first_word_end), kInlineSpecials);
+    return raft::ReplaceAll(escaped, "<", "&lt;");
 }
 
 // A string in double quotes for YAML, in which U+2028 and U+2029 can be line breaks.
@@ -62,17 +57,9 @@ std::string YamlString(std::string_view text) {
     return '"' + raft::ReplaceAll(line, "\xE2\x80\xA9", " ") + '"';
 }
 
-// A string in double quotes for an attribute or an image's title. Pandoc decodes character
-// references in it, and Quarto expands shortcodes and inline code.
+// A string in double quotes for an image's title. Pandoc decodes character references in it.
 std::string PandocString(std::string_view text) {
-    return '"' + WithBackslashes(WithoutShortcodes(text), "\\\"&`{}<") + '"';
-}
-
-// One paragraph of the notes in an HTML comment. Marp reads a comment as YAML, and takes it for
-// directives if it has a key such as "footer". The bullet becomes part of any key.
-std::string MarpNote(std::string_view text) {
-    const std::string line = raft::ReplaceAll(render::PrintableText(text), "-->", "→");
-    return "• " + raft::ReplaceAll(line, "--!>", "→");
+    return '"' + WithBackslashes(text, "\\\"&") + '"';
 }
 
 std::string MarkdownParagraphs(const std::vector<std::string>& paragraphs) {
@@ -83,66 +70,26 @@ std::string MarkdownParagraphs(const std::vector<std::string>& paragraphs) {
     return text;
 }
 
-// Puts the subscripts of names such as C_old between `open` and `close`. `markdown` is escaped.
-std::string WithSubscripts(std::string markdown, std::string_view open, std::string_view close) {
+// Marks the subscripts of names such as C_old. `markdown` is escaped.
+std::string WithSubscripts(std::string markdown) {
     for (const std::string_view name : render::kSubscriptedNames) {
-        markdown =
-            raft::ReplaceAll(std::move(markdown), MarkdownText(name),
-                             std::string("C").append(open).append(name.substr(2)).append(close));
+        markdown = raft::ReplaceAll(std::move(markdown), MarkdownText(name),
+                                    "C~" + std::string(name.substr(2)) + "~");
     }
     return markdown;
 }
 
-std::string CommonMarkSubscripts(std::string markdown) {
-    return WithSubscripts(std::move(markdown), "<sub>", "</sub>");
-}
-
-std::string PandocSubscripts(std::string markdown) {
-    return WithSubscripts(std::move(markdown), "~", "~");
-}
-
-// Returns "slide-07.svg" for `deck.slides[index]`, with the slide's number in the whole deck.
-std::string SlideImageName(const Deck& deck, std::size_t index, const char* extension) {
+// Returns "slide-07.png" for `deck.slides[index]`, with the slide's number in the whole deck.
+std::string SlideImageName(const Deck& deck, std::size_t index) {
     const std::size_t first_number = deck.title.empty() ? 1 : 2;
     std::string number = std::to_string(first_number + index);
     const std::size_t digits = first_number + deck.slides.size() > 100 ? 3 : 2;
-    return "slide-" + std::string(digits - number.size(), '0') + number + extension;
+    return "slide-" + std::string(digits - number.size(), '0') + number + ".png";
 }
 
 std::string LanguageTagOf(const Deck& deck) {
     const std::string code(raft::CodeOf(deck.language));
     return code == "zh" ? "zh-CN" : code;
-}
-
-// The CSS rules for slides that match `selector`, which are 1280 by 720 pixels.
-std::string SlideCss(const std::string& selector) {
-    const auto pixels = [](float length) {
-        return std::to_string(static_cast<int>(length)) + "px";
-    };
-    const std::string sides = " " + pixels(kSlideTitleBox.min.x);
-    const auto& [figure, caption] = kShortCaptionBoxes;
-    const auto rule = [&](const char* inner, const std::string& declarations) {
-        return selector + inner + " { " + declarations + "; }\n";
-    };
-    // The children have the padding, because reveal.js removes that of a slide when it prints.
-    return rule("",
-                "display: block; align-content: start; height: 720px; padding: 0; "
-                "text-align: left") +
-           rule(" h2", "margin: 0; padding: " + pixels(kSlideTitleBox.min.y) + sides +
-                           " 0; font-size: 35px; line-height: " +
-                           pixels(figure.min.y - kSlideTitleBox.min.y) +
-                           "; text-transform: none; white-space: nowrap") +
-           rule(" p", "margin: 0; padding: 0" + sides +
-                          "; font-size: 27px; line-height: " + pixels(kSlideCaptionSize)) +
-           rule(" p img", "display: block; margin: 0 0 " + pixels(caption.min.y - figure.max.y) +
-                              "; width: " + pixels(figure.width()) +
-                              "; height: auto; max-width: none; max-height: none") +
-           rule(" ul",
-                "display: flex; flex-direction: column; justify-content: space-evenly; "
-                "box-sizing: border-box; margin: 0; padding: 0" +
-                    sides +
-                    " 0 88px; height: " + pixels(kLongCaptionBoxes.caption.min.y - figure.min.y) +
-                    "; font-size: 29px; line-height: 36px");
 }
 
 // The caption. On a text slide, which has no figure to hold them, the choices of a question follow.
@@ -168,106 +115,15 @@ std::string MarkdownPoints(const Slide& slide) {
     return text + "\n";
 }
 
-// The visible part of a slide in CommonMark.
-std::string CommonMarkSlide(const Deck& deck, std::size_t index) {
-    const Slide& slide = deck.slides[index];
-    const std::string body = slide.content.bullet_points.empty()
-                                 ? "![" + ImageText(slide.figure.alt_text) + "](" +
-                                       SlideImageName(deck, index, ".svg") + ")\n\n"
-                                 : CommonMarkSubscripts(MarkdownPoints(slide));
-    return "## " + CommonMarkSubscripts(MarkdownText(slide.content.title)) + "\n\n" + body +
-           CommonMarkSubscripts(MarkdownCaption(slide));
-}
-
-std::string MarpMarkdown(const Deck& deck) {
-    std::string text =
-        "---\nmarp: true\nlang: " + LanguageTagOf(deck) + "\ntitle: " +
-        YamlString(deck.title.empty() ? deck.slides.front().content.title : deck.title) +
-        "\npaginate: true\n---\n\n<style>\n" + SlideCss("section.raftarium") +
-        "section::after { top: 36px; right: 48px; bottom: auto; font-size: 18px; }\n"
-        "</style>\n\n";
-    if (!deck.title.empty())
-        text += "<!-- _paginate: false -->\n\n# " + MarkdownText(deck.title) + "\n\n---\n\n";
-    for (std::size_t i = 0; i < deck.slides.size(); ++i) {
-        text += std::string(i > 0 ? "\n---\n\n" : "") + "<!-- _class: raftarium -->\n\n" +
-                CommonMarkSlide(deck, i) + "<!--";
-        for (const std::string& paragraph : deck.slides[i].speaker_notes)
-            text += "\n" + MarpNote(paragraph) + "\n";
-        text += "-->\n";
-    }
-    return text;
-}
-
-std::string RevealMarkdown(const Deck& deck) {
-    std::string text = deck.title.empty() ? "" : "# " + MarkdownText(deck.title) + "\n\n";
-    for (std::size_t i = 0; i < deck.slides.size(); ++i) {
-        text += std::string(text.empty() ? "" : "---\n\n") +
-                "<!-- .slide: class=\"raftarium\" -->\n\n" + CommonMarkSlide(deck, i) + "Note:\n" +
-                MarkdownParagraphs(deck.slides[i].speaker_notes);
-    }
-    return text;
-}
-
-std::string RevealPage(const Deck& deck) {
-    return "<!doctype html>\n<html lang=\"" + LanguageTagOf(deck) + R"(">
-<!-- Shows reveal.md. Run `npm install reveal.js@6` here, and open it through a web server. -->
-<meta charset="utf-8">
-<title>Raft</title>
-<link rel="stylesheet" href="node_modules/reveal.js/dist/reveal.css">
-<link rel="stylesheet" href="node_modules/reveal.js/dist/theme/white.css">
-<style>
-.reveal h1 { font-size: 63px; text-transform: none; }
-)" + SlideCss(".reveal .slides section.raftarium") +
-           R"(</style>
-<div class="reveal"><div class="slides"><section data-markdown="reveal.md"></section></div></div>
-<script src="node_modules/reveal.js/dist/reveal.js"></script>
-<script src="node_modules/reveal.js/dist/plugin/markdown.js"></script>
-<script src="node_modules/reveal.js/dist/plugin/notes.js"></script>
-<script>
-Reveal.initialize({width: 1280, height: 720, margin: 0, transition: "none", hash: true,
-                   controls: false, slideNumber: true, plugins: [RevealMarkdown, RevealNotes]});
-</script>
-</html>
-)";
-}
-
-// The start of a YAML header for pandoc or Quarto, whose values are Markdown.
+// The YAML header, whose values are Markdown.
 std::string PandocHeader(const Deck& deck) {
     return "---\nlang: " + LanguageTagOf(deck) + "\n" +
-           (deck.title.empty() ? "" : "title: " + YamlString(MarkdownText(deck.title)) + "\n");
+           (deck.title.empty() ? "" : "title: " + YamlString(MarkdownText(deck.title)) + "\n") +
+           "---\n\n";
 }
 
 std::string PandocNotes(const Slide& slide) {
     return "::: notes\n" + MarkdownParagraphs(slide.speaker_notes) + ":::\n\n";
-}
-
-std::string QuartoMarkdown(const Deck& deck) {
-    std::string text = PandocHeader(deck) + R"(format:
-  revealjs:
-    width: 1280
-    height: 720
-    margin: 0
-    auto-stretch: false
-    slide-number: true
-    include-in-header:
-      text: |
-        <style>
-        .reveal #title-slide h1 { font-size: 63px; }
-        )";
-    for (const char c : SlideCss(".reveal .slides section.raftarium"))
-        text += c == '\n' ? std::string("\n        ") : std::string(1, c);
-    text += "</style>\n---\n\n";
-    for (std::size_t i = 0; i < deck.slides.size(); ++i) {
-        const Slide& slide = deck.slides[i];
-        const std::string body = slide.content.bullet_points.empty()
-                                     ? "![](" + SlideImageName(deck, i, ".svg") +
-                                           "){fig-alt=" + PandocString(slide.figure.alt_text) +
-                                           "}\n\n"
-                                     : PandocSubscripts(MarkdownPoints(slide));
-        text += "## " + PandocSubscripts(MarkdownText(slide.content.title)) + " {.raftarium}\n\n" +
-                body + PandocSubscripts(MarkdownCaption(slide)) + PandocNotes(slide);
-    }
-    return text;
 }
 
 // ---- PowerPoint ----
@@ -337,32 +193,9 @@ std::string PptxLayout(bool has_two_columns) {
 // from pptx/ in the data directory if they exist there, so one layout can be replaced without
 // editing a ZIP archive.
 std::vector<OutputFile> PandocInput(const Deck& deck, const TemporaryFolder& folder) {
-    std::vector<OutputFile> files{
-        {folder.PathOf("pptx/ppt/slideLayouts/slideLayout8.xml"), PptxLayout(false)},
-        {folder.PathOf("pptx/ppt/slideLayouts/slideLayout4.xml"), PptxLayout(true)}};
-    std::string text = PandocHeader(deck) + "---\n\n";
-    for (std::size_t i = 0; i < deck.slides.size(); ++i) {
-        const Slide& slide = deck.slides[i];
-        std::string body = PandocSubscripts(MarkdownPoints(slide));
-        if (slide.content.bullet_points.empty()) {
-            const std::string image = SlideImageName(deck, i, ".png");
-            // Alt text would become visible.
-            body = "![](" + image + " " + PandocString(slide.figure.alt_text) + ")\n\n";
-        }
-        // Without a paragraph, pandoc would choose another layout.
-        const std::string caption =
-            slide.content.caption.empty() ? "&nbsp;\n\n" : PandocSubscripts(MarkdownCaption(slide));
-        text += "## " + PandocSubscripts(MarkdownText(slide.content.title)) + "\n\n";
-        if (slide.content.has_long_caption || !slide.content.bullet_points.empty()) {
-            text.append(":::: columns\n::: column\n").append(body).append(":::\n::: column\n");
-            text.append(caption).append(":::\n::::\n\n");
-        } else {
-            text.append(caption).append(body);
-        }
-        text += PandocNotes(slide);
-    }
-    files.push_back({folder.PathOf("deck.md"), text});
-    return files;
+    return {{folder.PathOf("pptx/ppt/slideLayouts/slideLayout8.xml"), PptxLayout(false)},
+            {folder.PathOf("pptx/ppt/slideLayouts/slideLayout4.xml"), PptxLayout(true)},
+            {folder.PathOf("deck.md"), PandocMarkdown(deck)}};
 }
 
 // One cell of a table. `properties` are the attributes of its text.
@@ -446,8 +279,7 @@ void FinishPptxSlide(const Deck& deck, std::size_t index, std::string& xml) {
     }
     // Pandoc appends two line breaks and the file's name to the alternative text.
     for (const char* const line_break : {"\n\n", "&#10;&#10;", "&#xA;&#xA;"})
-        xml =
-            raft::ReplaceAll(std::move(xml), line_break + SlideImageName(deck, index, ".png"), "");
+        xml = raft::ReplaceAll(std::move(xml), line_break + SlideImageName(deck, index), "");
 }
 
 // Returns nullopt if `bytes` is not a ZIP archive.
@@ -469,6 +301,31 @@ Error PandocError(const std::string& why) {
 }
 
 }  // namespace
+
+std::string PandocMarkdown(const Deck& deck) {
+    std::string text = PandocHeader(deck);
+    for (std::size_t i = 0; i < deck.slides.size(); ++i) {
+        const Slide& slide = deck.slides[i];
+        std::string body = WithSubscripts(MarkdownPoints(slide));
+        if (slide.content.bullet_points.empty()) {
+            const std::string image = SlideImageName(deck, i);
+            // Alt text would become visible.
+            body = "![](" + image + " " + PandocString(slide.figure.alt_text) + ")\n\n";
+        }
+        // Without a paragraph, pandoc would choose another layout.
+        const std::string caption =
+            slide.content.caption.empty() ? "&nbsp;\n\n" : WithSubscripts(MarkdownCaption(slide));
+        text += "## " + WithSubscripts(MarkdownText(slide.content.title)) + "\n\n";
+        if (slide.content.has_long_caption || !slide.content.bullet_points.empty()) {
+            text.append(":::: columns\n::: column\n").append(body).append(":::\n::: column\n");
+            text.append(caption).append(":::\n::::\n\n");
+        } else {
+            text.append(caption).append(body);
+        }
+        text += PandocNotes(slide);
+    }
+    return text;
+}
 
 Result<Done> CheckPandoc() {
     Subprocess pandoc({.arguments = {"pandoc", "--version"}, .stdout_fd = Subprocess::kPipe});
@@ -513,8 +370,8 @@ void PptxExport::DrawNextFigure() {
     if (!deck_.slides[index].content.bullet_points.empty()) return;
     Figure figure = deck_.slides[index].figure;
     figure.width_mm = 170;  // About 2,000 pixels; pandoc scales it to the placeholder.
-    input_files_.push_back({folder_.PathOf(SlideImageName(deck_, index, ".png")),
-                            EncodeFigure(figure, FigureFormat::kPng)});
+    input_files_.push_back(
+        {folder_.PathOf(SlideImageName(deck_, index)), EncodeFigure(figure, FigureFormat::kPng)});
 }
 
 void PptxExport::StartPandoc() {
@@ -540,20 +397,6 @@ Result<std::string> PptxExport::ReadOutput() {
     }
     const std::string& errors = pandoc_->stderr_buffer();
     return PandocError(errors.substr(0, errors.find('\n')));
-}
-
-std::vector<OutputFile> MarkdownFiles(const Deck& deck, const std::string& folder) {
-    std::vector<OutputFile> files{{"marp.md", MarpMarkdown(deck)},
-                                  {"quarto.qmd", QuartoMarkdown(deck)},
-                                  {"reveal.md", RevealMarkdown(deck)},
-                                  {"reveal.html", RevealPage(deck)}};
-    for (std::size_t i = 0; i < deck.slides.size(); ++i) {
-        if (deck.slides[i].content.bullet_points.empty())
-            files.push_back({SlideImageName(deck, i, ".svg"), SvgOf(deck.slides[i].figure)});
-    }
-    files.push_back(ManifestOf(files, ".raftarium-slides"));
-    for (OutputFile& file : files) file.path = (std::filesystem::path(folder) / file.path).string();
-    return files;
 }
 
 }  // namespace app::exports

@@ -1,4 +1,4 @@
-// Encodes a deck of slides as PDF, as PowerPoint, or as a folder of SVG and Markdown files.
+// Encodes a deck of slides as a PowerPoint file.
 #pragma once
 
 #include <optional>
@@ -14,6 +14,9 @@ namespace app::exports {
 
 // Returns an error that says what to install, unless a pandoc that `PptxExport` can use is in PATH.
 [[nodiscard]] Result<Done> CheckPandoc();
+
+// Returns the text from which pandoc makes the slides. It refers to each figure as slide-NN.png.
+[[nodiscard]] std::string PandocMarkdown(const Deck& deck);
 
 // Makes a PowerPoint file, which pandoc writes. Titles, captions and notes are editable text, and
 // figures are PNG images. A slice draws one figure, or waits briefly for pandoc. The destructor
@@ -41,9 +44,5 @@ class PptxExport final : public raft::Job {
     std::optional<Subprocess> pandoc_{};
     std::optional<Result<std::string>> result_{};
 };
-
-// Returns the files for `folder`: slide-NN.svg for each figure, marp.md, quarto.qmd, and reveal.md
-// with the page reveal.html that shows it. The last is their manifest.
-[[nodiscard]] std::vector<OutputFile> MarkdownFiles(const Deck& deck, const std::string& folder);
 
 }  // namespace app::exports

@@ -49,7 +49,7 @@ struct ExportFormat {
 };
 constexpr ExportFormat kFigureFormats[] = {{".pdf", "PDF"}, {".svg", "SVG"}, {".png", "PNG"}};
 constexpr ExportFormat kClipFormats[] = {{".gif", "GIF"}, {".mp4", "MP4"}};
-constexpr ExportFormat kSlideFormats[] = {{".pdf", "PDF"}, {".pptx", "PPTX"}, {"", "Markdown"}};
+constexpr ExportFormat kSlideFormats[] = {{".pdf", "PDF"}, {".pptx", "PPTX"}};
 
 // What the panels of a figure show.
 struct FigureChoices {
@@ -829,7 +829,7 @@ class ExportSheet {
                 form_.Note(_("The steps are the panels of the summary, as you have edited them."));
             form_.Note(
                 _("Each step or bookmark becomes a slide; the preview shows up to four. PPTX "
-                  "needs pandoc. Markdown is a folder for Marp, reveal.js and Quarto."));
+                  "needs pandoc."));
         } else if (view_.app_state.can_write_pdf) {
             form_.Switch(_("Serif font"), ui_.figure_uses_serif);
         }
@@ -1076,7 +1076,7 @@ class ExportSheet {
             form_.Paragraph(
                 view_.app_state.can_export_clips
                     ? _("A figure shows the servers, and not this slide. For the slide, choose "
-                        "Slides; its Markdown format saves each picture as SVG.")
+                        "Slides.")
                     : _("A figure shows the servers, and not this slide. The desktop program "
                         "exports slides."),
                 {.is_small = true});

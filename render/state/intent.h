@@ -356,8 +356,7 @@ struct ExportRequest {
     std::vector<raft::NodeId> hidden_servers{};  // and hides these.
     // Instead of the run: an experiment's charts, as ".svg", ".pdf" or ".csv".
     std::shared_ptr<const raft::verify::ExperimentRunner> experiment{};
-    // Or a deck with one slide per step, as ".pdf", ".pptx" or, without an extension, as a folder
-    // of SVG and Markdown files. Needs `AppState::can_write_pdf`.
+    // Or a deck with one slide per step, as ".pdf" or ".pptx". Needs `AppState::can_write_pdf`.
     bool is_slide_deck = false;
 
     bool operator==(const ExportRequest&) const = default;

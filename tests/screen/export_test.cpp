@@ -194,12 +194,15 @@ TEST_CASE_FIXTURE(ExportFixture,
 TEST_CASE_FIXTURE(ExportFixture,
                   "export: slides have the edited panels, with marks that are not red") {
     views::ExportRequest request{
-        .options = {.output_path = "deck"},
+        .options = {.output_path = "deck.pdf"},
         .moments = session::SummaryFigureOf(workspace.run(), ui.language).moments,
         .is_slide_deck = true};
     request.moments.at(0).caption = "My own words.";
     REQUIRE(exports::DesktopPlatform().save_figure(workspace.run(), ui, request).ok());
-    CHECK(Has(folder.Read("deck/marp.md").value(), "My own words."));
+    const auto preview = exports::DesktopPlatform().preview_figure(workspace.run(), ui, request);
+    const exports::Figure overview{
+        std::const_pointer_cast<render::DisplayList>(preview.display_list)};
+    CHECK(Has(exports::SvgOf(overview), "My own words."));
     const auto color_of_note = [&](bool is_summary) {
         const auto deck =
             exports::DrawDeck({{.script = ScriptOf(kPartition), .is_summary = is_summary}}, {});
@@ -501,7 +504,7 @@ TEST_CASE_FIXTURE(ExportFixture, "export: a PowerPoint file shows its progress, 
     std::filesystem::permissions("pandoc", std::filesystem::perms::owner_all);
     const std::string path = Environment("PATH");
     setenv("PATH", (".:" + path).c_str(), 1);
-    for (const char* const choice : {"Slides", "PPTXMarkdown", "Save"}) {
+    for (const char* const choice : {"Slides", "PPTXEachstep", "Save"}) {
         Click(choice);
         Settle();  // A frame in which the preview enlarges the font atlas cannot be read.
     }

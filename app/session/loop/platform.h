@@ -23,7 +23,7 @@ using SlowExport = std::function<Result<float>()>;
 // The layers above app/session/ fill this in. An empty function means that the service is
 // unavailable. A result that is not returned is reported as the run's notice.
 struct Platform {
-    // Draws and saves a figure, or slides as PDF or Markdown.
+    // Draws and saves a figure, or slides as PDF.
     std::function<views::FigurePreview(Run&, const views::UiState&, const views::ExportRequest&)>
         preview_figure{};
     std::function<Result<Done>(Run&, const views::UiState&, const views::ExportRequest&)>

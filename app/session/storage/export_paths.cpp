@@ -62,7 +62,7 @@ std::string UnusedPath(const std::string& title, const std::string& folder,
             return files::exists(path + ending, error);
         };
         // The export dialog uses the name proposed for ".svg" for any format.
-        constexpr const char* kExportExtensions[] = {".pdf", ".png", ".gif", ".mp4", ".pptx", ""};
+        constexpr const char* kExportExtensions[] = {".pdf", ".png", ".gif", ".mp4", ".pptx"};
         const bool taken = exists(extension) || exists(".raft") ||
                            (extension == ".svg" && std::ranges::any_of(kExportExtensions, exists));
         if (!taken) return path + extension;

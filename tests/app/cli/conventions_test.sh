@@ -21,7 +21,7 @@ while read -r flag expected; do
     [ "$found" = " $expected" ] || fail "$flag is a flag of:$found"
 done <<'END'
 --output   experiment explore export fuzz link list render run slides test
---out-dir  fuzz render slides test
+--out-dir  fuzz render test
 --json     experiment explore fuzz link list run test
 --jobs     experiment explore fuzz test
 --shard    experiment explore fuzz test

@@ -36,10 +36,17 @@ has drive.txt '"error":"P1 ' '"answer":"[^"]*P2' '"id":"S2","name":"P2"'
 
 with 'slide "About S1"' 'note P1 "Ask S3"' 'speaker-note "Point at S2"' 'say "S1 wins."' \
     'ask "Can S2 win?"' 'choice "S2 can" right' 'choice "S3 can" wrong' >talk.raft
-"$program" slides talk.raft --out-dir deck >/dev/null
-cat deck/marp.md deck/*.svg >deck.txt
+# A stand-in for pandoc, which keeps the text of the slides.
+cat >pandoc <<'END'
+#!/bin/sh
+[ "$1" = --version ] && echo pandoc 3.1 && exit
+for input; do :; done
+cp "$input" "$DECK_TEXT"
+END
+chmod +x pandoc
+PATH=$folder:$PATH DECK_TEXT=$folder/deck.txt "$program" slides talk.raft -o deck.pptx >/dev/null 2>&1
 has deck.txt 'About P1' 'P1 wins' 'Point at P2' 'Can P2 win' 'Ask P3'
-has_no_ids deck/marp.md
+has_no_ids deck.txt
 
 "$program" render named.raft --figure logs -o selected.svg --select P2 >/dev/null ||
     fail "--select rejects a name"

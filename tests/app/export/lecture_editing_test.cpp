@@ -4,7 +4,6 @@
 #include <algorithm>
 #include <cstddef>
 #include <cstdlib>
-#include <filesystem>
 #include <numeric>
 #include <string>
 #include <string_view>
@@ -235,30 +234,6 @@ TEST_CASE("lecture editing: a copy in one language has the same slides in that l
         CHECK(ScriptOf(copy).script.lines.size() ==
               ScriptOf(scenario.script_text).script.lines.size());
     }
-}
-
-TEST_CASE("lecture editing: an export into a folder removes its own earlier files and no others") {
-    const exports::TemporaryFolder folder;
-    const auto write = [&](const std::string& text) {
-        REQUIRE(
-            exports::WriteFilesTogether(MarkdownFiles(DeckOf(text), folder.PathOf("deck"))).ok());
-    };
-    const auto exists = [&](const std::string& name) {
-        return std::filesystem::exists(folder.PathOf(name));
-    };
-    write("say \"a\"\nsay \"b\"\nsay \"c\"\n");
-    const std::string figure = folder.Read("deck/slide-02.svg").value();
-    for (const char* const name : {"deck/slide-03.svg", "deck/slide-09.svg", "slide-02.svg"})
-        REQUIRE(WriteFileAtomically(folder.PathOf(name), figure + " ").ok());
-    // A manifest that someone else has written names a file outside the folder.
-    const std::string forged = exports::ManifestOf({{{"slide-02.svg", figure + " "}}}, "").bytes;
-    const std::string manifest = folder.Read("deck/.raftarium-slides").value() +
-                                 forged.substr(0, forged.rfind(' ')) + " ../slide-02.svg\n";
-    REQUIRE(WriteFileAtomically(folder.PathOf("deck/.raftarium-slides"), manifest).ok());
-    write("say \"a\"\n");
-    CHECK(exists("deck/slide-01.svg"));
-    CHECK_FALSE(exists("deck/slide-02.svg"));
-    CHECK((exists("deck/slide-03.svg") && exists("deck/slide-09.svg") && exists("slide-02.svg")));
 }
 
 TEST_CASE("lecture editing: a lesson's number stands for its id") {

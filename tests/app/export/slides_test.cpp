@@ -9,6 +9,7 @@
 #include <cstdlib>
 #include <filesystem>
 #include <map>
+#include <memory>
 #include <set>
 #include <string>
 #include <tuple>
@@ -285,12 +286,11 @@ TEST_CASE("slides: the steps of a summary are not labeled as rewound") {
     for (const auto& slide : deck.slides) CHECK(slide.content.example.Label().empty());
 }
 
-TEST_CASE("slides: Markdown marks the answer to a question on a text slide") {
+TEST_CASE("slides: pandoc's input marks the answer to a question on a text slide") {
     const auto deck =
         DeckOf({ScriptOf("slide \"Q\"\npoint \"p\"\nask \"Who?\"\nchoice \"Leader\" right\nchoice "
                          "\"Nobody\" wrong\n")});
-    std::string all;
-    for (const auto& file : exports::MarkdownFiles(deck, "deck")) all += file.bytes;
+    const std::string all = exports::PandocMarkdown(deck);
     REQUIRE(all.find("✓") != all.npos);
     for (auto at = all.find("✓"); at != all.npos; at = all.find("✓", at + 1))
         CHECK(all.substr(0, at).ends_with("Leader "));
@@ -308,11 +308,10 @@ TEST_CASE("slides: titles, text slides and speaker notes reach every format") {
     CHECK(deck.slides[0].speaker_notes == Lines{"Text.", "Aside"});
     CHECK(deck.slides[1].content.bullet_points.empty());
     CHECK(Has(exports::SvgOf(exports::DrawDeckPages(deck, false).at(1)), ">a*b<"));
-    for (const exports::OutputFile& file : exports::MarkdownFiles(deck, "")) {
-        CHECK(file.path != "slide-02.svg");
-        if (file.path.ends_with("md"))
-            CHECK((Has(file.bytes, "\n- **Rule**") && Has(file.bytes, "## Two")));
-    }
+    const std::string markdown = exports::PandocMarkdown(deck);
+    CHECK_FALSE(Has(markdown, "slide-02.png"));
+    for (const char* const text : {"\n- **Rule**", "## Two", "slide-03.png", "Aside"})
+        CHECK_MESSAGE(Has(markdown, text), std::string(text));
 }
 
 TEST_CASE("slides: each slide of the lectures has its own title, and all its text") {
@@ -395,12 +394,7 @@ TEST_CASE("slides: the names of configurations have subscripts in every format")
     const std::string page = exports::SvgOf(exports::DrawDeckPages(deck, false).back());
     for (const char* const text : {">new<", ">old,new<", ">, C<", ">old<", ">and C_x<"})
         CHECK_MESSAGE(Has(page, text), std::string(text));
-    for (const exports::OutputFile& file : exports::MarkdownFiles(deck, "")) {
-        if (!file.path.ends_with("md")) continue;
-        CHECK(Has(file.bytes, file.path == "quarto.qmd"
-                                  ? "C~old,new~, C~old~ and C\\_x"
-                                  : "C<sub>old,new</sub>, C<sub>old</sub> and C\\_x"));
-    }
+    CHECK(Has(exports::PandocMarkdown(deck), "C~old,new~, C~old~ and C\\_x"));
 }
 
 TEST_CASE("slides: the legend explains only marks that are drawn") {
@@ -468,36 +462,24 @@ TEST_CASE("slides: a lesson with an injected bug says so") {
 
 TEST_CASE("slides: a script's text cannot become markup") {
     const auto deck = DeckOf({ScriptOf("cluster 3\nsay \"(a)  x_y <b> --> $x$\"\nsay \"---\"\n")});
-    for (const exports::OutputFile& file : exports::MarkdownFiles(deck, "")) {
-        if (!file.path.ends_with("md")) continue;
-        CAPTURE(file.path);
-        CHECK(Has(file.bytes, "\n\\(a\\) &ensp;x\\_y &lt;b\\> -\\-\\> \\$x\\$\n"));
-        CHECK(Has(file.bytes, "\n\\-\\-\\-\n"));
-        CHECK_FALSE(Has(file.bytes, "<b> -->"));
-    }
+    const std::string markdown = exports::PandocMarkdown(deck);
+    CHECK(Has(markdown, "\n\\(a\\) &ensp;x\\_y &lt;b\\> --\\> \\$x\\$\n"));
+    CHECK(Has(markdown, "\n\\-\\-\\-\n"));
+    CHECK_FALSE(Has(markdown, "<b> -->"));
 }
 
-TEST_CASE("slides: no text acts as a directive, image option or shortcode, or breaks a file") {
+TEST_CASE("slides: no text breaks a file") {
     // U+FFFF, U+FDD0, a control character and an invalid byte.
     const std::string invalid = "\xEF\xBF\xBF\xEF\xB7\x90\x01\xFF";
-    const std::string text =
-        "footer: bg w:9 b58fc729- {{< env HOME >}} &#xFFFF; </script --!> " + invalid;
+    const std::string text = "a &#xFFFF; " + invalid;
     exports::Deck deck = DeckOf({ScriptOf("cluster 3\nnote S1 \"a\xEF\xBF\xBF\"\nsay \"x\"\n")});
     exports::Slide& slide = deck.slides.at(0);
     deck.title = slide.content.title = slide.figure.alt_text = text;
     slide.content.caption = slide.speaker_notes = {text};
-    for (const exports::OutputFile& file : exports::MarkdownFiles(deck, "")) {
-        CAPTURE(file.path);
+    for (const std::string& file : {exports::PandocMarkdown(deck), exports::SvgOf(slide.figure)}) {
         for (const raft::Utf8Char& one : raft::Utf8Chars(invalid))
-            CHECK_FALSE(Has(file.bytes, one.bytes));
-        CHECK_FALSE(Has(file.bytes, "\nfooter: "));
-        if (file.path == "marp.md") CHECK(Has(file.bytes, "![footer\\: \u2060bg \u2060w:9 "));
-        if (file.path == "reveal.md") CHECK_FALSE(Has(file.bytes, "</script"));
-        if (file.path != "quarto.qmd") continue;
-        std::string unescaped = file.bytes;
-        std::erase(unescaped, '\\');
-        CHECK_FALSE((Has(unescaped, "{{") || Has(unescaped, "}}") || Has(unescaped, "b58fc729-")));
-        CHECK_FALSE(Has(file.bytes, " &#xFFFF;"));
+            CHECK_FALSE(Has(file, one.bytes));
+        CHECK_FALSE(Has(file, " &#xFFFF;"));
     }
     const std::string pdf = exports::EncodePdf(exports::DrawDeckPages(deck, true));
     CHECK(Has(pdf, "%%EOF"));
@@ -517,23 +499,25 @@ TEST_CASE("slides: an image does not depend on those that were encoded before it
 
 TEST_CASE("slides: the export dialog saves a scenario's steps, or the bookmarks of a run") {
     const exports::TemporaryFolder folder;
+    // Returns the dialog's preview of the saved slides, as SVG.
     const auto save = [&](session::Workspace& workspace, const std::string& name) {
-        for (const std::string& path : {folder.PathOf(name + ".pdf"), folder.PathOf(name)}) {
-            const views::ExportRequest request{.options = {.output_path = path},
-                                               .is_slide_deck = true};
-            CHECK(exports::DesktopPlatform().save_figure(workspace.run(), {}, request).ok());
-        }
-        CHECK(folder.Read(name + ".pdf").value().starts_with("%PDF"));
-        return folder.Read(name + "/marp.md").value();
+        const views::ExportRequest request{.options = {.output_path = folder.PathOf(name)},
+                                           .is_slide_deck = true};
+        const session::Platform platform = exports::DesktopPlatform();
+        CHECK(platform.save_figure(workspace.run(), {}, request).ok());
+        CHECK(folder.Read(name).value().starts_with("%PDF"));
+        const auto preview = platform.preview_figure(workspace.run(), {}, request);
+        return exports::SvgOf({std::const_pointer_cast<render::DisplayList>(preview.display_list)});
     };
     session::Workspace scenario(session::LoadBuiltin("split-vote").value());
-    CHECK(Has(save(scenario, "scenario"), "slide-04.svg"));
+    CHECK(save(scenario, "scenario.pdf") ==
+          exports::SvgOf({exports::DrawDeckOverview(DeckOf(Builtin("split-vote"))).drawing}));
     session::Workspace sandbox = PlayedToEnd("cluster 3\nrun 1s\n");
     for (const char* line : {"bookmark \"before\"", "crash S1", "run 1s", "bookmark \"after\""})
         REQUIRE(sandbox.Do(ScriptOf(line).script.lines.back().command).ok());
-    const std::string markdown = save(sandbox, "sandbox");
-    CHECK(Has(markdown, "slide-01.svg)\n\nbefore\n"));
-    CHECK(Has(markdown, "slide-02.svg)\n\nafter\n"));
+    const std::string preview = save(sandbox, "sandbox.pdf");
+    CHECK(Has(preview, ">after<"));
+    CHECK(preview.find(">before<") < preview.find(">after<"));
 }
 
 TEST_CASE("slides: files are written together or not at all") {

@@ -10,7 +10,7 @@ cd "$folder" || exit 1
 mkdir tmp bin
 export TMPDIR=$folder/tmp
 
-# ---- PDF and Markdown ----
+# ---- PDF ----
 
 "$program" slides split-vote:2..3 figure-8:1,8:logs --title "Raft 入门" --lang zh -o a.pdf >said
 grep -q 5 said || fail "the number of slides is wrong: $(cat said)"
@@ -23,21 +23,17 @@ page a.pdf 5 | grep '五份日志' >/dev/null && fail "slide 5 has the caption o
 "$program" slides split-vote:4 --notes -o notes.pdf >/dev/null
 page notes.pdf 1 | grep 'ARaftclusterof4servers' >/dev/null || fail "--notes adds no notes"
 
-"$program" slides split-vote:1..2 --out-dir new/deck >/dev/null
-[ "$(cd new/deck && echo ./*)" = \
-    "./marp.md ./quarto.qmd ./reveal.html ./reveal.md ./slide-01.svg ./slide-02.svg" ] ||
-    fail "the folder has other files: $(ls -A new/deck)"
-xmllint --noout new/deck/*.svg || fail "a slide is not XML"
-env -u LC_ALL -u LC_MESSAGES LANG=zh_CN.UTF-8 "$program" slides split-vote:1 --out-dir zh >/dev/null
-grep -q '^lang: zh' zh/marp.md || fail "the deck does not follow the system locale"
+env -u LC_ALL -u LC_MESSAGES LANG=zh_CN.UTF-8 "$program" slides figure-8:1 -o zh.pdf >/dev/null
+page zh.pdf 1 | grep '五份日志完全相同' >/dev/null || fail "the deck does not follow the system locale"
 
 "$program" export lecture-1 --lang en | grep ' zh "' >/dev/null && fail "export --lang keeps other languages"
 "$program" export lecture-1 | grep ' zh "' >/dev/null || fail "export drops the translations"
 # The ring of a slide is low, and still has room for roles and votes.
-"$program" slides lecture-1:14 --out-dir low >/dev/null
-grep -q ">Candidate<" low/*.svg && grep -q ">voted for S2<" low/*.svg || fail "a slide has lost its labels"
+"$program" slides lecture-1:14 -o low.pdf >/dev/null
+pdftotext -raw low.pdf low.txt
+grep -q Candidate low.txt && grep -q 'voted for S2' low.txt || fail "a slide has lost its labels"
 mkdir 1  # A folder does not hide the lesson of that number.
-"$program" slides 1:2 --out-dir 1 >/dev/null || fail "slides rejects a lesson's number"
+"$program" slides 1:2 -o 1.pdf >/dev/null || fail "slides rejects a lesson's number"
 "$program" link 1 >/dev/null || fail "link rejects a lesson's number"
 
 # ---- Errors ----
@@ -46,8 +42,8 @@ printf '%s\n' 'cluster 3' 'say "One."' 'render "a.svg"' 'render "a.png --size 32
     'expect leader S1' 'render "b.svg"' >fails.raft
 echo old >old.pdf
 echo old >old.pptx
+mkdir -p new/deck
 echo old >new/deck/a.svg
-mkdir new/deck/slide-03.svg
 snapshot() { find . ! -name said | sort && find . -type f ! -name said -exec cksum {} + | sort; }
 
 # A stand-in for pandoc, which fails, or signals the program and waits.
@@ -71,13 +67,13 @@ while IFS='|' read -r status message environment arguments; do
 done <<'END'
 2|choose the output||slides split-vote
 2|choose the output||slides split-vote -o a.key
-2|--notes applies only||slides split-vote --notes --out-dir x
+2|choose the output||slides split-vote -o new/deck
+2|--notes applies only||slides split-vote --notes -o old.pptx
 2|--size||slides split-vote --size 800x600 -o old.pdf
 2|no step 9; choose steps from 1 to 4||slides split-vote:2..9 -o old.pdf
 2|no step 0||slides split-vote:0 -o old.pdf
 2|expected steps||slides split-vote:2-3 -o old.pdf
-2|fails.raft: line 5||slides split-vote:1 fails.raft --out-dir x/y
-2|slide-03.svg||slides figure-8:1..3 --out-dir new/deck
+2|fails.raft: line 5||slides split-vote:1 fails.raft -o old.pdf
 2|need pandoc 2.15|PATH=/nowhere|slides split-vote:1 -o old.pptx
 2|need pandoc 2.15|VERSION=2.9.2|slides split-vote:1 -o old.pptx
 2|out of memory||slides split-vote:1 -o old.pptx
