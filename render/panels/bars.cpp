@@ -609,11 +609,10 @@ struct TopMenuState {
 // Rows of a menu. A line separates the groups.
 struct TopMenuGroup {
     std::vector<Action> actions{};
-    MsgId heading{};
     bool replaces_bar = false;  // It is needed only while the bar is too narrow for its actions.
 };
 
-// What a student uses comes first. Any other action is in the palette.
+// Any other action is in the palette.
 std::vector<TopMenuGroup> MainMenuGroups(const View& view) {
     using enum Action;
     TopMenuGroup navigation{.replaces_bar = true};
@@ -624,10 +623,10 @@ std::vector<TopMenuGroup> MainMenuGroups(const View& view) {
                 navigation.actions.push_back(button.action);
         }
     }
-    std::vector<TopMenuGroup> groups{navigation,
-                                     {{kRestart, kRedo, kLegend, kPalette, kHelp, kSettings}},
-                                     {{kRecentWork, kOpen, kSave, kShare}},
-                                     {{kPresent}, _("For teachers")}};
+    std::vector<TopMenuGroup> groups{
+        navigation,
+        {{kRestart, kRedo, kPresent, kLegend, kPalette, kHelp, kSettings}},
+        {{kRecentWork, kOpen, kSave, kShare}}};
 #ifndef __EMSCRIPTEN__
     groups.push_back({{kQuit}});
 #endif
@@ -682,7 +681,6 @@ void ShowTopMenuAsForm(const View& view) {
     std::optional<Action> chosen_action;
     ShowDialog(view, dialog, [&](Form& form) {
         for (const TopMenuGroup& group : TopMenuGroups(view)) {
-            if (!group.heading.empty()) form.Heading(group.heading);
             for (const Action action : group.actions) {
                 const MenuRow row = TopMenuRow(view, action);
                 // Only the browser knows how wide an HTML bar is, so it hides the rows by their id.
@@ -939,8 +937,6 @@ void DrawTopMenu(const View& view, Vec2 screen) {
     for (const Action action : actions) {
         size.y += MenuRowHeight(view, TopMenuRow(view, action), size.x - 2 * margin);
     }
-    const float heading_height = 22 * theme.scale;
-    for (const auto& group : groups) size.y += group.heading.empty() ? 0 : heading_height;
     Vec2 corner{screen.x - margin - size.x, ui.layout.top_bar.max.y + theme.spacing.tight};
     if (menu == Dialog::kToolsMenu && bar_state.shows_navigation)
         corner.x = std::min(corner.x, bar_state.tools_x);
@@ -960,14 +956,7 @@ void DrawTopMenu(const View& view, Vec2 screen) {
     const float width = ImGui::GetContentRegionAvail().x;
     for (std::size_t i = 0; i < actions.size(); ++i) {
         for (const auto& group : groups) {
-            if (i == 0 || group.actions.front() != actions[i]) continue;
-            DrawMenuSeparator(view, width);
-            if (group.heading.empty()) continue;
-            WindowCanvas(view).Text(
-                FromImgui(ImGui::GetCursorScreenPos()) + Vec2{margin, heading_height / 2},
-                view.Say(group.heading),
-                {theme.text_muted, theme.font_size.tiny, FontKind::kSemiBold});
-            ImGui::Dummy({width, heading_height});
+            if (i > 0 && group.actions.front() == actions[i]) DrawMenuSeparator(view, width);
         }
         if (DrawDialogRow(view, TopMenuRow(view, actions[i]), i == selected_row))
             chosen_action = actions[i];
