@@ -6,7 +6,6 @@
 #            the item sets. The rule assigns the integer 0, whatever the outcome's type and default.
 # Seen:      SCORE has the default 1, and is set only for a wrong answer. After the conversion it is
 #            first set to 0, so no answer scores. FEEDBACK, an identifier, is set to an integer.
-# For us:    the items of app/export/exam_formats.cpp start from SCORE 0, and always set FEEDBACK.
 #
 # Needs npm and python3.
 set -euo pipefail

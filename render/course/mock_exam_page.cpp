@@ -25,8 +25,16 @@ using raft::course::ServerTable;
 
 // ---- The exam in the student's progress ----
 
+// Hashes only English texts, because the web app may not have loaded the translations.
 std::uint64_t HashOfQuestion(const Question& question) {
-    std::uint64_t hash = raft::Fnv1a(question.text.english() + question.script);
+    std::uint64_t hash = raft::Fnv1a(question.text.english());
+    for (const ServerTable::Row& row : question.figure.rows) {
+        hash = raft::Fnv1a(row.server, hash);
+        for (const raft::LocalizedText& value : row.values)
+            hash = raft::Fnv1a(value.english(), hash);
+        for (const ServerTable::LogCell& cell : row.log)
+            hash = raft::Fnv1a(std::to_string(cell.term) + cell.command, hash);
+    }
     for (const Question::Choice& choice : question.choices)
         hash = raft::Fnv1a(choice.text.english(), hash);
     return hash;

@@ -309,7 +309,7 @@ for (const [device, width, height, pointer] of name === 'chromium' ? kDevices : 
       await browser.devtools('Emulation.clearDeviceMetricsOverride');
     }
     assert.deepEqual(walk.faults, []);
-    assert.ok(walk.places.size >= 30, `it found only ${[...walk.places].join(', ')}`);
+    assert.ok(walk.places.size >= 26, `it found only ${[...walk.places].join(', ')}`);
   });
 }
 

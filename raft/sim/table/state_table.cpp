@@ -242,8 +242,8 @@ ParsedTable ParseTable(const StateTable& table) {
     return parsed;
 }
 
-// Returns the lines of a script that come before `given`. `settings` are some of them.
-static std::string ScriptHeadOfTable(const ParsedTable& parsed, std::string_view settings) {
+// Returns the lines of a script that come before `given`.
+static std::string ScriptHeadOfTable(const ParsedTable& parsed, bool has_extensions) {
     constexpr MsgId kTitle = _("Custom state");
     std::string script = std::string("# title: ") + kTitle.english() + "\n";
     for (std::size_t i = 1; i < Languages().size(); ++i) {
@@ -252,7 +252,7 @@ static std::string ScriptHeadOfTable(const ParsedTable& parsed, std::string_view
     }
     const auto add = [&](const Command& command) { script += Print(command) + "\n"; };
     add(MakeCluster{{.voter_count = static_cast<std::uint32_t>(parsed.servers.size())}});
-    script += settings;
+    if (has_extensions) script += "set noop on\nset backoff fast\n";
     for (const GivenServer& given : parsed.servers) {
         const std::string& name = parsed.names[Number(given.server) - 1];
         if (name != PrintServer(given.server)) add(NameServer{given.server, LocalizedText(name)});
@@ -265,8 +265,7 @@ static std::string ScriptHeadOfTable(const ParsedTable& parsed, std::string_view
 
 std::string ScriptOfTable(const ParsedTable& parsed, bool optimized) {
     const bool has_extensions = optimized && parsed.broken_rules.empty();
-    std::string script =
-        ScriptHeadOfTable(parsed, has_extensions ? "set noop on\nset backoff fast\n" : "");
+    std::string script = ScriptHeadOfTable(parsed, has_extensions);
     std::string timeout_lines;
     for (GivenServer given : parsed.servers) {
         // A given candidate would never send its vote requests.

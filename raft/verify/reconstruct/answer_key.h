@@ -15,7 +15,6 @@
 
 namespace raft::verify {
 
-inline constexpr MsgId kElectionQuestion = _("Who can win an election now?");
 inline constexpr MsgId kEntryQuestion = _("Which entries are safe, open or doomed?");
 
 // What happens if a server asks all others for their votes, in a term that is new to them.

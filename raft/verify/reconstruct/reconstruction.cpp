@@ -469,7 +469,7 @@ LocalizedText Reconstruction::caveat() const {
 }
 
 std::vector<KeySection> Reconstruction::Sections() const {
-    std::vector<KeySection> sections{{kHistoryQuestion}};
+    std::vector<KeySection> sections{{_("Can this state occur?")}};
     const auto add = [&](KeySection::Paragraph paragraph) {
         if (!paragraph.text.empty()) sections.back().paragraphs.push_back(std::move(paragraph));
     };
@@ -491,7 +491,7 @@ std::vector<KeySection> Reconstruction::Sections() const {
     add({.text = Assumptions(), .is_assumption = true});
     if (!done()) return sections;
     add({caveat()});
-    sections.push_back({kElectionQuestion});
+    sections.push_back({_("Who can win an election now?")});
     for (const LocalizedText& paragraph : elections_.paragraphs) add({paragraph});
     sections.push_back({kEntryQuestion});
     for (const LocalizedText& paragraph : entries_.paragraphs) add({paragraph});

@@ -29,8 +29,6 @@ enum class TableOrigin : std::uint8_t {
 
 [[nodiscard]] TableOrigin OriginOf(const sim::Cluster& cluster);
 
-inline constexpr MsgId kHistoryQuestion = _("Can this state occur?");
-
 // One question of an answer key, with its worked answer. The pointers are into the job.
 struct KeySection {
     struct Paragraph {
