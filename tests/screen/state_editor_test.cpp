@@ -239,7 +239,7 @@ TEST_CASE(
     CHECK(FindFrameText("replacedthetable"));
     fixture.Paste("Index\tS1\tS2\n1\t7\t7\n2\t8\t9\n");
     for (const char* const text :
-         {"Nothingwaspasted", "line2,“177”", "oneserverineachrow", "leader112:x=1"})
+         {"Nothingwaspasted", "line1,", "IndexS1S2", "oneserverineachrow", "leader112:x=1"})
         CHECK_MESSAGE(FindFrameText(text), std::string(text));
     CHECK(FindFrameText("breaksnoneoftherules"));  // The text did not go into the field either.
     CHECK(FindFrameText("P2"));

@@ -110,6 +110,8 @@ LocalizedText AddPastedLine(std::string_view line, StateTable& table) {
     std::span<const std::string> words = all_words;
     const std::string name = TakeServerName(words);
     if (name.empty()) return _("It does not begin with the name of a server.");
+    if (IsLabel(name, _("index")) || IsLabel(name, _("Server")))
+        return _("It is a heading. Leave it out.");
     if (IsLabel(name, _("First index"))) {
         table.first_index = Join(words, " ");
         return {};

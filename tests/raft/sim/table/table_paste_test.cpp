@@ -84,7 +84,8 @@ TEST_CASE("paste: a refusal names the line at fault and the reason") {
     CheckRefused("S1 1\n1:add 2", "line 2, “1:add 2”", "name of a server");
     CheckRefused("S1 1\n| |", "line 2", "name of a server");
     CheckRefused("First index: 10", "line 1", "name of a server");
-    CheckRefused("Server\tLog\nS1\t1", "line 1, “Server Log”", "“Log” is not an entry");
+    CheckRefused("Server\tLog\nS1\t1", "line 1, “Server Log”", "heading");
+    CheckRefused("index\t1\t2\nS1\t1\t1", "line 1, “index 1 2”", "heading");
     CheckRefused("S1 1\nS2 T1 2.1", "line 2", "“T1” is not an entry");
     CheckRefused("S1 1 // slow\nS2 1", "line 1", "“//” is not an entry");
     CheckRefused("S1 & 1 \\\\\nS2 & 1", "line 1", "“&” is not an entry");
