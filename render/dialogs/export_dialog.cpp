@@ -90,6 +90,12 @@ std::vector<const raft::sim::HistoryAction*> ActionsOfBranch(const raft::sim::Hi
                      {history.branch(), history.branches()[history.branch()].end_position});
 }
 
+// Whether `action` only changes what is displayed, as a caption does.
+bool IsOnlyDisplayed(const raft::sim::HistoryAction& action) {
+    return KindOf(action.command) == raft::sim::CommandKind::kLesson ||
+           EffectOf(action.command) >= raft::sim::CommandEffect::kNarration;
+}
+
 // Hashes all that determines the state at `position`: the setup and the earlier actions.
 std::uint64_t MomentHash(const raft::sim::History& history, raft::sim::Position position) {
     std::string text;
@@ -103,7 +109,8 @@ std::uint64_t MomentHash(const raft::sim::History& history, raft::sim::Position 
     }
     for (const raft::sim::HistoryAction* action : ActionsOfBranch(history)) {
         if (action->position >= position) break;
-        text += Print(action->command);
+        // The script may be reloaded with a reworded caption.
+        if (!IsOnlyDisplayed(*action)) text += Print(action->command);
         add_time(action->position);
     }
     add_time(position);

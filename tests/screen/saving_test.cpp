@@ -654,6 +654,23 @@ TEST_CASE("saving: edited panels last while the run is open, and Save leaves the
     CHECK_FALSE(window.FileHas("a.raft", "Mine"));
 }
 
+TEST_CASE("saving: edited panels outlast a reload that rewords a caption") {
+    Window window;
+    const std::string text = "cluster 3\nsay \"Typo\"\nrun 1s\nsay \"Two\"\n";
+    window.Open(text);
+    window.NextPage();
+    window.OpenDialog(Dialog::kExport);
+    window.Click("Summary");
+    window.driver.Click(FindFrameText("Remove").value() + render::Vec2{-40, 4});
+    window.driver.Type("Mine");
+    window.ui.dialogs.clear();
+    window.folder.Write("a.raft", raft::ReplaceAll(text, "Typo", "One"));
+    REQUIRE(window.Reload() == session::FileChange::kReloaded);
+    window.Settle();
+    window.OpenDialog(Dialog::kExport);
+    CHECK(FindFrameText("Mine"));
+}
+
 TEST_CASE("saving: damaged records are harmless") {
     CHECK_FALSE(
         session::ParseRecord("{\"a\":" + std::string(99, '[') + std::string(99, ']') + "}"));
