@@ -1143,6 +1143,10 @@ class ExportSheet {
 
     [[nodiscard]] bool has_name() const { return !WithoutFolder(stem()).empty(); }
 
+    [[nodiscard]] std::string script_path() const {
+        return view_.app_state.export_script_path(stem());
+    }
+
     [[nodiscard]] ExportRequest RequestWithPath() const {
         ExportRequest request = Request();
         request.options.output_path = stem() + extension();
@@ -1158,13 +1162,12 @@ class ExportSheet {
                                                : "Markdown",
                        IncludingText(WithoutFolder(request.options.output_path), request.options));
         if (view_.app_state.choose_file) return;  // The web app has no shell.
-        form_.Copyable(_("Command", "of a shell"),
-                       RenderCommandOf(request.options, stem() + ".raft"));
+        form_.Copyable(_("Command", "of a shell"), RenderCommandOf(request.options, script_path()));
         if (form_.Button(_("Save script"),
                          {.is_link = true,
                           .is_enabled = has_name(),
                           .tooltip = _("Save the script that this command reads.")})) {
-            view_.PostIntent(SaveExportScript{request, stem() + ".raft"});
+            view_.PostIntent(SaveExportScript{request, script_path()});
             dialog_.saved_request = Request();
         }
     }
@@ -1204,7 +1207,7 @@ class ExportSheet {
             form_.Button(_("Save"), {.is_primary = can_save, .is_enabled = can_save});
         if ((is_pressed || form_.Entered()) && can_save) {
             const bool is_edited_figure = !is_clip() && !is_slides() && HasEditedPanels(range_);
-            view_.PostIntent(SaveExport{RequestWithPath(), /*saves_script=*/is_edited_figure});
+            view_.PostIntent(SaveExport{RequestWithPath(), is_edited_figure ? script_path() : ""});
             dialog_.saved_request = Request();
         }
     }

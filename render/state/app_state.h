@@ -137,6 +137,10 @@ struct AppState {
     // empty, that is an unused path in it.
     std::function<std::string(const std::string& extension, const std::string& folder)>
         default_save_path = [](const std::string&, const std::string&) { return std::string(); };
+    // Returns the path for the script of an export, given the export's path without its extension.
+    // It is unused, or has the script of the previous export, unchanged.
+    std::function<std::string(const std::string& stem)> export_script_path =
+        [](const std::string& stem) { return stem + ".raft"; };
     // Renders a figure, or the first slides of a deck. REQUIRES: the request is not for a clip.
     std::function<FigurePreview(const ExportRequest&)> render_figure = [](const ExportRequest&) {
         return FigurePreview();

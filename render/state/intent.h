@@ -366,8 +366,8 @@ struct ExportRequest {
 // file takes many frames; see `UiState::export_progress`.
 struct SaveExport {
     ExportRequest request{};
-    bool saves_script =
-        false;  // Also writes the figure's script, which has the edits of its panels.
+    // Unless it is empty, the figure's script is written there, as by `SaveExportScript`.
+    std::string script_path{};
 
     bool operator==(const SaveExport&) const = default;
 };
@@ -380,7 +380,7 @@ struct CopyFigure {
 // Writes the script from which `request` is drawn.
 struct SaveExportScript {
     ExportRequest request{};
-    std::string path{};
+    std::string path{};  // From `AppState::export_script_path`.
 
     bool operator==(const SaveExportScript&) const = default;
 };

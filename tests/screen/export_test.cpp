@@ -259,7 +259,9 @@ TEST_CASE_FIXTURE(ExportFixture, "export: an edited figure is saved with its scr
     REQUIRE(WriteFileAtomically("mine.raft", "# By hand\n").ok());
     retitle_and_save("Third");
     CHECK(folder.Read("mine.raft").value() == "# By hand\n");
-    CHECK(Has(folder.Read("raftarium-mine-1.raft").value(), "Third"));
+    CHECK(Has(folder.Read("mine-2.raft").value(), "Third"));
+    Click("CopySavescript");
+    CHECK(std::string(ImGui::GetClipboardText()).starts_with("raftarium render mine-2.raft "));
 }
 
 TEST_CASE_FIXTURE(ExportFixture, "export: the command reproduces titles and servers") {

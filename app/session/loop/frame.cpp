@@ -542,6 +542,36 @@ void CheckTitleSlide(Workspace& workspace, views::UiState& ui) {
                            !narration.can_go_back && !narration.in_side_run;
 }
 
+// The version of a file that may be replaced. That permission holds for no later version.
+struct FileToReplace {
+    std::string path{};
+    std::filesystem::file_time_type written_at{};
+    std::uintmax_t size = 0;
+    bool operator==(const FileToReplace&) const = default;
+};
+
+FileToReplace CurrentVersionOf(const std::string& path) {
+    std::error_code error;
+    return {path, std::filesystem::last_write_time(path, error),
+            std::filesystem::file_size(path, error)};
+}
+
+// The script that the export dialog has written last.
+struct LastExportScript {
+    FileToReplace file{};
+};
+
+// See `AppState::export_script_path`.
+std::string ExportScriptPath(const std::string& stem, views::UiState& ui) {
+    std::string path = FullPath(stem + ".raft", "");
+    const FileToReplace& last = ui.view_state.Of<LastExportScript>().file;
+    std::error_code error;
+    for (int number = 2; std::filesystem::exists(path, error) && CurrentVersionOf(path) != last;
+         ++number)
+        path = FullPath(stem + "-" + std::to_string(number) + ".raft", "");
+    return path;
+}
+
 // Builds the views' interface to `workspace`. The slides are laid out for `slides_ui`.
 views::AppState AppStateOf(Workspace& workspace, views::UiState& ui, views::UiState& slides_ui,
                            const Platform& platform) {
@@ -560,6 +590,9 @@ views::AppState AppStateOf(Workspace& workspace, views::UiState& ui, views::UiSt
             return UnusedPath(workspace.run().script().title.english(), folder, extension);
         return extension == ".raft" ? ProposedSavePath(workspace.work())
                                     : workspace.run().document().SuggestedPath(extension);
+    };
+    state.export_script_path = [&ui](const std::string& stem) {
+        return ExportScriptPath(stem, ui);
     };
     state.edited_panels = &workspace.script_work().panels();
     state.analyses = workspace.analyses().jobs();
@@ -613,20 +646,6 @@ std::optional<views::AppState> AdvanceDemo(views::UiState& ui, const Platform& p
     return state;
 }
 
-// The version of a file that may be replaced. That permission holds for no later version.
-struct FileToReplace {
-    std::string path{};
-    std::filesystem::file_time_type written_at{};
-    std::uintmax_t size = 0;
-    bool operator==(const FileToReplace&) const = default;
-};
-
-FileToReplace CurrentVersionOf(const std::string& path) {
-    std::error_code error;
-    return {path, std::filesystem::last_write_time(path, error),
-            std::filesystem::file_size(path, error)};
-}
-
 // The file that is being exported, while `UiState::export_progress` is set.
 struct RunningExport {
     SlowExport advance{};
@@ -654,11 +673,6 @@ void ReportExport(Workspace& workspace, views::UiState& ui, const std::string& p
     if (ui.IsOpen(views::Dialog::kExport)) workspace.run().document().MarkNoticeOutdated();
 }
 
-// The script that the export dialog has written last.
-struct LastExportScript {
-    FileToReplace file{};
-};
-
 Result<Done> WriteExportScript(Run& run, views::UiState& ui, const views::ExportRequest& request,
                                const std::string& path) {
     const auto text = ExportScriptText(run, ui, request);
@@ -668,19 +682,13 @@ Result<Done> WriteExportScript(Run& run, views::UiState& ui, const views::Export
     return written;
 }
 
-// Writes the script of a figure that has just been saved, beside it. The user was not asked about
-// this file, so it replaces only the script of the previous export, and else gets an unused name.
+// Writes the script of a figure that has just been saved, and names both files.
 void SaveScriptOfFigure(Workspace& workspace, views::UiState& ui,
-                        const views::ExportRequest& request) {
-    const std::filesystem::path figure_path = request.options.output_path;
-    std::string path = std::filesystem::path(figure_path).replace_extension(".raft").string();
-    if (std::error_code error; std::filesystem::exists(path, error) &&
-                               CurrentVersionOf(path) != ui.view_state.Of<LastExportScript>().file)
-        path = UnusedPath(figure_path.stem().string(), figure_path.parent_path().string());
+                        const views::ExportRequest& request, const std::string& path) {
     const Result<Done> written = WriteExportScript(workspace.run(), ui, request, path);
     if (!written.ok()) return workspace.Notify({written.error(), raft::sim::Tone::kBad});
     workspace.Notify({raft::FormatText(_("Saved as {path}, and its script as {script}"),
-                                       {{"path", ShownPath(figure_path.string())},
+                                       {{"path", ShownPath(request.options.output_path)},
                                         {"script", views::WithoutFolder(path)}}),
                       raft::sim::Tone::kGood});
     workspace.run().document().MarkNoticeOutdated();  // The dialog shows it.
@@ -868,7 +876,8 @@ struct Dispatcher {
             if (!platform.save_figure) return;
             const Result<Done> saved = platform.save_figure(shown, ui, request);
             ReportExport(workspace, ui, path, saved);
-            if (saved.ok() && save.saves_script) SaveScriptOfFigure(workspace, ui, request);
+            if (saved.ok() && !save.script_path.empty())
+                SaveScriptOfFigure(workspace, ui, request, save.script_path);
         } else if (platform.start_export) {
             auto job = platform.start_export(shown, ui, request);
             if (!job.ok()) return ReportExport(workspace, ui, path, Error{job.error()});
@@ -883,8 +892,8 @@ struct Dispatcher {
         ui.toast_text = message.In(ui.language);
     }
     void Handle(const views::SaveExportScript& save) const {
-        const std::string path = FullPath(save.path, "");
-        if (!MayWrite(path, save)) return;
+        const std::string& path = save.path;
+        if (!MayWrite(path, save, /*question=*/{})) return;
         ReportExport(workspace, ui, path,
                      WriteExportScript(workspace.run(), ui, save.request, path));
     }
