@@ -24,7 +24,7 @@ constexpr float kRowHeight = 28;
 
 struct BranchState {
     std::array<char, 61> name{};  // The branch name being typed; NUL-terminated.
-    std::string prompt_text{};    // The bookmark name, script path or lecture title being typed.
+    std::string bookmark_name{};  // That of a new bookmark.
 };
 
 // ---- The list of branches and bookmarks ----
@@ -287,13 +287,13 @@ void DrawBranchList(const View& view, Vec2 screen) {
 // ---- A new bookmark ----
 
 void OpenBookmarkDialog(const View& view) {
-    view.ViewState<BranchState>().prompt_text = TimeText(view.cluster.now());
+    view.ViewState<BranchState>().bookmark_name = TimeText(view.cluster.now());
     view.ui.Open(Dialog::kBookmark);
 }
 
 void DrawBookmarkDialog(const View& view, Vec2 /*screen*/) {
     using raft::sim::kNameLengthMax;
-    std::string& name = view.ViewState<BranchState>().prompt_text;
+    std::string& name = view.ViewState<BranchState>().bookmark_name;
     bool is_confirmed = false;
     const auto describe = [&](Form& form) {
         const auto is_too_long = [&] { return raft::Utf8Chars(name).size() > kNameLengthMax; };

@@ -84,8 +84,7 @@ void RunFrame(Workspace& workspace, views::UiState& ui, const render::UiFonts& f
               const Platform& platform, raft::sim::Micros elapsed);
 
 // Returns what the user would lose by quitting now, as a question; nullopt if nothing. A run that
-// autosave keeps needs none, since the next start resumes it. Edited steps do, because their author
-// expects them in a file.
+// autosave keeps needs none, since the next start resumes it.
 [[nodiscard]] std::optional<views::Confirmation> QuestionBeforeQuit(const Workspace& workspace,
                                                                     const views::UiState& ui);
 // Asks that question or, if there is none, sets `Workspace::quit_requested`.

@@ -103,7 +103,7 @@ TEST_CASE("saved script: one that has been played only in part is saved again in
     CheckGives(folder.Read("second.raft"), BranchesAndEvents(workspace.run().history()));
 }
 
-TEST_CASE("saved script: with questions, it also has every branch and its seed") {
+TEST_CASE("saved script: a changed script with questions has every branch and its seed") {
     const std::string script =
         "cluster 3\nask \"Who?\"\nchoice \"S1\" right\nchoice \"S2\" wrong\n";
     session::Workspace workspace = PlayedToEnd(script);
