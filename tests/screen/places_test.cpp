@@ -847,6 +847,19 @@ TEST_CASE("own script: its question hides the rules, and a link needs the site's
     CHECK(std::string(ImGui::GetClipboardText()).starts_with("https://example.org/#story="));
 }
 
+TEST_CASE("own lesson: its link has the script and the page, but no actions") {
+    Program program;
+    const std::string text = "# lesson: own\ncluster 3\nsay \"One.\"\n";
+    program.folder.Write("own.raft", text);
+    program.Do(views::OpenScenario{"own.raft"});
+    program.Do(views::RunCommandText{"crash S2"});
+    program.ui.link_base_url = "https://example.org/";
+    program.Search("Copy link");
+    const session::Link link = session::ParseLink(ImGui::GetClipboardText()).value();
+    CHECK((link.embedded_script == text && link.page == 1 && link.actions.empty()));
+    CHECK(program.ui.toast_text.ends_with("with its questions."));
+}
+
 TEST_CASE("scenarios: typing searches at once, and an exact title opens that scenario") {
     Program program;
     program.Click("Scenarios");

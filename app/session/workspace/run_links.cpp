@@ -444,6 +444,11 @@ void ShareLink(Run& run, LinkMedium medium, views::UiState& ui) {
         link.main_view = ui.stage_view;
     if (ui.page == views::Page::kExperiments)
         return DeliverLink(link, medium, ui, _("Copied a link to this experiment."));
+    // A link to a teacher's lesson opens without actions; see `LinkContext::is_for_student`.
+    if (RecordsAnswers(run.script().kind) && !link.embedded_script.empty()) {
+        return DeliverLink({.embedded_script = link.embedded_script, .page = link.page}, medium, ui,
+                           _("Copied a link that contains the script, with its questions."));
+    }
     DeliverLink(link, medium, ui,
                 raft::FormatText(_("Copied a link that opens this run, paused at {time}."),
                                  {{"time", raft::sim::TimeText(run.cluster().now())}}));
