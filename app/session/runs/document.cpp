@@ -30,7 +30,7 @@ static std::size_t NextDocumentId() {
 
 Document::Document(raft::sim::HistoryLimits limits,
                    std::shared_ptr<const raft::sim::Cluster> initial_cluster)
-    : limits_(std::move(limits)), initial_cluster_(std::move(initial_cluster)) {}
+    : limits_(limits), initial_cluster_(std::move(initial_cluster)) {}
 
 void Document::Reset(LoadedScript script, bool same_id) {
     if (!same_id) id_ = NextDocumentId();

@@ -19,7 +19,7 @@ Run::Run(Document document, bool narrates) : document_(std::move(document)) {
 }
 
 Run::Run(LoadedScript script, raft::sim::HistoryLimits limits)
-    : Run(Document(std::move(limits), nullptr), false) {
+    : Run(Document(limits, nullptr), false) {
     Begin(std::move(script));
     if (document_.script().saved_session) jobs_.Finish();
 }

@@ -11,7 +11,7 @@
 namespace app::session {
 
 Workspace::Workspace(LoadedScript script, raft::sim::HistoryLimits limits) {
-    auto first = std::make_unique<Run>(std::move(script), std::move(limits));
+    auto first = std::make_unique<Run>(std::move(script), limits);
     stack_.push_back(&recent_->Add(std::make_unique<Work>(std::move(first))));
     work().Open();
 }

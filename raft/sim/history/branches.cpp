@@ -289,7 +289,7 @@ std::uint64_t WorkOf(const Event& event) {
 
 }  // namespace
 
-History::History(Cluster start, HistoryLimits limits) : limits_(std::move(limits)) {
+History::History(Cluster start, HistoryLimits limits) : limits_(limits) {
     current_.cluster = std::move(start);
     current_.cluster.SetRecording(true);
     Restart(0);
