@@ -26,13 +26,14 @@
 #include "app/os/locale.h"
 #include "app/os/system.h"
 #include "app/os/terminal.h"
-#include "app/session/loop/main_loop.h"
 #include "app/session/scripts/scenarios.h"
 #include "app/session/storage/settings.h"
 #include "app/session/workspace/open_script.h"
 #include "app/session/workspace/run_links.h"
 #include "app/session/workspace/start.h"
 #include "app/session/workspace/workspace.h"
+#include "app/shell/file_intents.h"
+#include "app/shell/main_loop.h"
 #include "imgui.h"
 #include "imgui_impl_glfw.h"
 #include "raft/sim/cluster/print.h"
@@ -149,7 +150,7 @@ Result<Window> OpenWindow(const cli::WindowOptions& options, views::UiState& ui)
 
 // On some systems window coordinates are pixels, and the program must apply the content scale.
 // Other systems apply it themselves.
-session::Surface SurfaceOf(GLFWwindow* window) {
+shell::Surface SurfaceOf(GLFWwindow* window) {
     float content_scale = 1;
     glfwGetWindowContentScale(window, &content_scale, nullptr);
     int width = 0;
@@ -167,40 +168,39 @@ session::Surface SurfaceOf(GLFWwindow* window) {
 
 // The window's user pointer is the `MainLoop`.
 void Wake(GLFWwindow* window) {
-    if (auto* loop = static_cast<session::MainLoop*>(glfwGetWindowUserPointer(window)))
-        loop->Wake();
+    if (auto* loop = static_cast<shell::MainLoop*>(glfwGetWindowUserPointer(window))) loop->Wake();
 }
 
 // Wakes the loop and reports the input to its `InputSequencer`.
-void NotifyInput(GLFWwindow* window, void (session::InputSequencer::*notify)()) {
-    auto* loop = static_cast<session::MainLoop*>(glfwGetWindowUserPointer(window));
+void NotifyInput(GLFWwindow* window, void (shell::InputSequencer::*notify)()) {
+    auto* loop = static_cast<shell::MainLoop*>(glfwGetWindowUserPointer(window));
     if (loop == nullptr) return;
     loop->Wake();
     (loop->input_sequencer().*notify)();
 }
 
 void TakeDropped(GLFWwindow* window, int count, const char** paths) {
-    auto* loop = static_cast<session::MainLoop*>(glfwGetWindowUserPointer(window));
+    auto* loop = static_cast<shell::MainLoop*>(glfwGetWindowUserPointer(window));
     for (int i = 0; loop != nullptr && i < count; ++i) loop->QueueDroppedFile(paths[i]);
 }
 
 void NotifyKey(GLFWwindow* window, int action) {
-    NotifyInput(window, action == GLFW_PRESS    ? &session::InputSequencer::BeforePress
-                        : action == GLFW_REPEAT ? &session::InputSequencer::OnKeyRepeat
-                                                : &session::InputSequencer::BeforeRelease);
+    NotifyInput(window, action == GLFW_PRESS    ? &shell::InputSequencer::BeforePress
+                        : action == GLFW_REPEAT ? &shell::InputSequencer::OnKeyRepeat
+                                                : &shell::InputSequencer::BeforeRelease);
 }
 
 // REQUIRES: called before ImGui installs its callbacks, which chain to these.
 void ListenForInput(GLFWwindow* window) {
     glfwSetCursorPosCallback(window, [](GLFWwindow* w, double, double) {
-        NotifyInput(w, &session::InputSequencer::OnPointerMoved);
+        NotifyInput(w, &shell::InputSequencer::OnPointerMoved);
     });
     glfwSetCursorEnterCallback(window, [](GLFWwindow* w, int) { Wake(w); });
     glfwSetMouseButtonCallback(window, [](GLFWwindow* w, int, int, int) {
-        NotifyInput(w, &session::InputSequencer::BeforePress);
+        NotifyInput(w, &shell::InputSequencer::BeforePress);
     });
     glfwSetScrollCallback(window, [](GLFWwindow* w, double, double) {
-        NotifyInput(w, &session::InputSequencer::OnPointerMoved);
+        NotifyInput(w, &shell::InputSequencer::OnPointerMoved);
     });
     glfwSetKeyCallback(window,
                        [](GLFWwindow* w, int, int, int action, int) { NotifyKey(w, action); });
@@ -268,7 +268,7 @@ class WindowPlacer {
             IsMinimized(main_window_))
             return;
         ui_.is_window_maximized = is_maximized();
-        const session::Surface surface = SurfaceOf(main_window_);
+        const shell::Surface surface = SurfaceOf(main_window_);
         if (!ui_.is_window_maximized) ui_.window_size = surface.size * (1 / surface.density);
     }
 
@@ -366,7 +366,7 @@ int KeyInLayout(int key, int scancode) {
 // context is current between calls.
 class ProjectorWindow {
   public:
-    ProjectorWindow(GLFWwindow* main_window, session::MainLoop& loop, views::UiState& ui)
+    ProjectorWindow(GLFWwindow* main_window, shell::MainLoop& loop, views::UiState& ui)
         : main_window_(main_window), loop_(loop), ui_(ui) {}
     ~ProjectorWindow() { Close(); }
     ProjectorWindow(const ProjectorWindow&) = delete;
@@ -458,20 +458,20 @@ class ProjectorWindow {
 
     void End(const raft::MsgId& message) {
         Close();
-        session::EndPresenterView(ui_, message);
+        shell::EndPresenterView(ui_, message);
     }
 
     GLFWwindow* main_window_;
-    session::MainLoop& loop_;
+    shell::MainLoop& loop_;
     views::UiState& ui_;
     GLFWwindow* window_ = nullptr;
-    std::optional<session::Projector> projector_{};  // Set while the window is open.
+    std::optional<shell::Projector> projector_{};  // Set while the window is open.
     bool fills_monitor_ = false;
     int frames_until_placed_ = 0;
 };
 
 // Returns the time until the next frame is due, which may have passed; nullopt: only after input.
-std::optional<Micros> TimeUntilFrame(const session::MainLoop& loop, bool is_visible) {
+std::optional<Micros> TimeUntilFrame(const shell::MainLoop& loop, bool is_visible) {
     // Frames also advance the simulation and exports, so a minimized window still has some.
     if (loop.is_animating())
         return raft::sim::kSecond / (is_visible ? 60 : 10) - loop.time_since_frame();
@@ -567,17 +567,17 @@ class ScriptReloader {
     session::WorkId work_id_ = 0;
     std::string message_{};  // About the previous change.
     FileWatcher watcher_{};
-    session::Stopwatch clock_{};
+    shell::Stopwatch clock_{};
 };
 
 // Returns the desktop's services, including screenshots and recordings of `window`.
-session::Platform PlatformOf(GLFWwindow* window, exports::WindowRecorder& recorder) {
+shell::Platform PlatformOf(GLFWwindow* window, exports::WindowRecorder& recorder) {
     const auto framebuffer_size = [window] {
         exports::PixelSize pixels;
         glfwGetFramebufferSize(window, &pixels.width, &pixels.height);
         return pixels;
     };
-    session::Platform platform = exports::DesktopPlatform();
+    shell::Platform platform = exports::DesktopPlatform();
     platform.record = [framebuffer_size, &recorder](const session::Run& run, views::UiState& ui,
                                                     views::RecordVideo request) {
         if (request.starts) {
@@ -585,27 +585,27 @@ session::Platform PlatformOf(GLFWwindow* window, exports::WindowRecorder& record
             const char* const extension = format == exports::VideoFormat::kGif ? ".gif" : ".mp4";
             recorder.Start(format, framebuffer_size(), run.document().SuggestedPath(extension));
         } else {
-            recorder.Stop(session::Stopwatch::Now());
+            recorder.Stop(shell::Stopwatch::Now());
         }
         recorder.Follow(ui);
     };
     platform.save_screenshot = [](exports::PixelSize size, const std::string& path) {
         const exports::Image image =
-            exports::ImageOfFrame(size, session::ReadFramebuffer(size.width, size.height));
+            exports::ImageOfFrame(size, shell::ReadFramebuffer(size.width, size.height));
         if (!path.empty()) return exports::WritePng(image, path);
         const Result<std::string> png = exports::EncodePng(image);
         return png.ok() ? CopyImage(png.value()) : Error{png.error()};
     };
     platform.capture_frame = [framebuffer_size, &recorder] {
-        const Micros now = session::Stopwatch::Now();
+        const Micros now = shell::Stopwatch::Now();
         if (!recorder.WantsFrame(now)) return;
         const exports::PixelSize pixels = framebuffer_size();
-        recorder.AddFrame(now, pixels, session::ReadFramebuffer(pixels.width, pixels.height));
+        recorder.AddFrame(now, pixels, shell::ReadFramebuffer(pixels.width, pixels.height));
     };
     return platform;
 }
 
-void RunLoop(GLFWwindow* window, session::MainLoop& loop, session::Workspace& workspace,
+void RunLoop(GLFWwindow* window, shell::MainLoop& loop, session::Workspace& workspace,
              views::UiState& ui, session::SettingsFile& settings, exports::WindowRecorder& recorder,
              const TerminationSignals& signals, WindowPlacer& placer) {
     bool has_had_size = false;
@@ -615,7 +615,7 @@ void RunLoop(GLFWwindow* window, session::MainLoop& loop, session::Workspace& wo
     while (!workspace.quit_requested() && !signals.received()) {
         if (glfwWindowShouldClose(window) == GLFW_TRUE) {
             glfwSetWindowShouldClose(window, GLFW_FALSE);
-            session::RequestQuit(workspace, ui);
+            shell::RequestQuit(workspace, ui);
             if (workspace.quit_requested()) break;
             if (IsMinimized(window)) glfwRestoreWindow(window);
             loop.Wake();
@@ -699,7 +699,7 @@ static int RunWindow(const cli::WindowOptions& options) {
     const auto window = OpenWindow(options, ui);
     if (!window.ok()) return fail(window.error());
     GLFWwindow* const glfw_window = window.value().get();
-    session::Gui gui(session::ScaleOf(SurfaceOf(glfw_window)) * ui.user_ui_scale);
+    shell::Gui gui(shell::ScaleOf(SurfaceOf(glfw_window)) * ui.user_ui_scale);
     ListenForInput(glfw_window);
     if (!gui.ok() || !ImGui_ImplGlfw_InitForOpenGL(glfw_window, true)) {
         return fail(NoOpenGl().message);
@@ -712,8 +712,8 @@ static int RunWindow(const cli::WindowOptions& options) {
         return SurfaceOf(glfw_window);
     };
     exports::WindowRecorder recorder;
-    session::MainLoop loop(begin_frame, gui, workspace.value(), ui, settings,
-                           PlatformOf(glfw_window, recorder));
+    shell::MainLoop loop(begin_frame, gui, workspace.value(), ui, settings,
+                         PlatformOf(glfw_window, recorder));
     WindowPlacer placer(glfw_window, ui, options.size.has_value());
     RunLoop(glfw_window, loop, workspace.value(), ui, settings, recorder, signals, placer);
     ImGui_ImplGlfw_Shutdown();

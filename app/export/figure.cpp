@@ -12,8 +12,8 @@
 #include <utility>
 
 #include "app/export/headless_imgui.h"
-#include "app/session/loop/frame.h"
 #include "app/session/scripts/assets.h"
+#include "app/shell/frame.h"
 #include "imgui.h"
 #include "raft/sim/cluster/print.h"
 #include "raft/sim/events/summary.h"
@@ -750,8 +750,7 @@ class FigureLayout {
             drawing = std::make_unique<render::DisplayList>(metrics_);
             panel = initial_panel;
             imgui_.Frame([&] {
-                session::RunFigureView(*shot.run, ui_, ContextFor(*drawing), panel, draw,
-                                       {{}, size});
+                shell::RunFigureView(*shot.run, ui_, ContextFor(*drawing), panel, draw, {{}, size});
             });
         }
         return drawing;
@@ -1142,12 +1141,12 @@ Result<FigureSteps> DrawFigureSteps(const std::vector<FigureStep>& steps, const 
     // All steps share one time axis, except in the sequence diagram, which follows the step.
     session::ResolvedTimeRange range;
     if (std::ranges::count(options.views, views::ViewById("diagram")) == 0) range.to = last_time;
-    const session::ImguiContextScope scope;
+    const shell::ImguiContextScope scope;
     auto drawn =
         state->layout.emplace(shots, state->ui, state->options, range, true).DrawSteps(logs_size);
     if (!drawn.ok()) return drawn;
     drawn.value().draw_other_state = [state](session::Run& run) {
-        const session::ImguiContextScope inner_scope;
+        const shell::ImguiContextScope inner_scope;
         return state->layout->DrawOtherState(run);
     };
     return drawn;

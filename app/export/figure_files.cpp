@@ -114,13 +114,13 @@ static raft::Budget ExportBudget() {
     return {.should_yield = [deadline] { return std::chrono::steady_clock::now() >= deadline; }};
 }
 
-static Result<session::SlowExport> StartPptx(session::Run& run, const views::UiState& window_ui,
-                                             const views::ExportRequest& request) {
+static Result<shell::SlowExport> StartPptx(session::Run& run, const views::UiState& window_ui,
+                                           const views::ExportRequest& request) {
     if (const auto found = CheckPandoc(); !found.ok()) return Error{found.error()};
     auto deck = DrawDeckOf(run, window_ui, request.moments);
     if (!deck.ok()) return Error{deck.error()};
     const auto job = std::make_shared<PptxExport>(std::move(deck.value()));
-    return session::SlowExport([job, path = request.options.output_path]() -> Result<float> {
+    return shell::SlowExport([job, path = request.options.output_path]() -> Result<float> {
         if (!job->Step(ExportBudget())) return job->progress().value_or(0);
         if (!job->result().ok()) return Error{job->result().error()};
         const OutputFile files[] = {{path, job->result().value()}};
@@ -130,8 +130,8 @@ static Result<session::SlowExport> StartPptx(session::Run& run, const views::UiS
     });
 }
 
-static Result<session::SlowExport> StartClip(session::Run& window, const views::UiState& window_ui,
-                                             const views::ExportRequest& request) {
+static Result<shell::SlowExport> StartClip(session::Run& window, const views::UiState& window_ui,
+                                           const views::ExportRequest& request) {
     struct Clip {
         session::Workspace replay;
         std::unique_ptr<VideoExport> job{};  // Refers to `replay`.
@@ -145,7 +145,7 @@ static Result<session::SlowExport> StartClip(session::Run& window, const views::
     if (!job.ok()) return Error{job.error()};
     clip->job = std::move(job.value());
     clip->job->OmitCompanions();
-    return session::SlowExport([clip]() -> Result<float> {
+    return shell::SlowExport([clip]() -> Result<float> {
         if (!clip->job->Step(ExportBudget()))
             return std::min(clip->job->progress().value_or(0), 0.99F);
         if (const auto& error = clip->job->error()) return *error;
@@ -153,14 +153,13 @@ static Result<session::SlowExport> StartClip(session::Run& window, const views::
     });
 }
 
-static Result<session::SlowExport> StartClipOrPptx(session::Run& run,
-                                                   const views::UiState& window_ui,
-                                                   const views::ExportRequest& request) {
+static Result<shell::SlowExport> StartClipOrPptx(session::Run& run, const views::UiState& window_ui,
+                                                 const views::ExportRequest& request) {
     return request.options.video ? StartClip(run, window_ui, request)
                                  : StartPptx(run, window_ui, request);
 }
 
-session::Platform DesktopPlatform() {
+shell::Platform DesktopPlatform() {
     return {.preview_figure = PreviewFigureOrSlides,
             .save_figure = SaveFigureOrSlides,
             .start_export = StartClipOrPptx,

@@ -5,7 +5,7 @@
 #include <string>
 
 #include "app/export/figure.h"
-#include "app/session/loop/platform.h"
+#include "app/shell/platform.h"
 
 namespace app::exports {
 
@@ -22,6 +22,6 @@ enum class FigureFormat { kSvg, kSvgOfPaths, kPdf, kPng, kCsv };
 
 // Returns the desktop's services that need no window: figures, clips, slides and the file
 // manager.
-[[nodiscard]] session::Platform DesktopPlatform();
+[[nodiscard]] shell::Platform DesktopPlatform();
 
 }  // namespace app::exports

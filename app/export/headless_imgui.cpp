@@ -2,7 +2,7 @@
 
 #include "app/export/headless_imgui.h"
 
-#include "app/session/loop/frame.h"
+#include "app/shell/gui.h"
 #include "render/widgets/imgui_canvas.h"
 
 namespace app::exports {
@@ -36,7 +36,7 @@ HeadlessImgui::HeadlessImgui(render::Vec2 size, bool serif, float scale)
     io.DisplaySize = render::ToImgui(size);
     io.BackendFlags |= ImGuiBackendFlags_RendererHasTextures;
     io.Fonts->TexDesiredFormat = ImTextureFormat_Alpha8;
-    fonts_ = session::LoadFonts(scale, serif);
+    fonts_ = shell::LoadFonts(scale, serif);
 }
 
 HeadlessImgui::~HeadlessImgui() {

@@ -18,7 +18,7 @@ void AcknowledgeTextures();
 // the destructor, the previous one is restored.
 class HeadlessImgui {
   public:
-    // `size` is in pixels. `serif` and `scale` are passed to `session::LoadFonts`.
+    // `size` is in pixels. `serif` and `scale` are passed to `shell::LoadFonts`.
     HeadlessImgui(render::Vec2 size, bool serif, float scale = 1);
     ~HeadlessImgui();
     HeadlessImgui(const HeadlessImgui&) = delete;

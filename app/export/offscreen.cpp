@@ -3,7 +3,7 @@
 #include "app/export/offscreen.h"
 
 #include "app/export/figure_files.h"
-#include "app/session/loop/frame.h"
+#include "app/shell/frame.h"
 #include "imgui.h"
 #include "render/state/layout.h"
 
@@ -25,7 +25,7 @@ OffscreenRenderer::OffscreenRenderer(PixelSize size)
 
 void OffscreenRenderer::Frame(session::Workspace& workspace, views::UiState& ui, float seconds) {
     ui.scale = scale_ * ui.user_ui_scale;
-    imgui_.Frame([&] { session::RunFrame(workspace, ui, imgui_.fonts(), platform_, 0); }, seconds);
+    imgui_.Frame([&] { shell::RunFrame(workspace, ui, imgui_.fonts(), platform_, 0); }, seconds);
 }
 
 const Image& OffscreenRenderer::Rasterize() {

@@ -6,8 +6,8 @@
 #include "app/export/headless_imgui.h"
 #include "app/export/image.h"
 #include "app/export/rasterizer.h"
-#include "app/session/loop/platform.h"
 #include "app/session/workspace/workspace.h"
+#include "app/shell/platform.h"
 #include "render/state/ui_state.h"
 
 namespace app::exports {
@@ -35,7 +35,7 @@ class OffscreenRenderer {
     float scale_;  // The UI scale that suits the size.
     HeadlessImgui imgui_;
     Rasterizer rasterizer_;
-    session::Platform platform_;
+    shell::Platform platform_;
 };
 
 // Returns a screenshot of the session in its current state. No time passes.

@@ -13,9 +13,9 @@
 #include <variant>
 
 #include "app/export/headless_imgui.h"
-#include "app/session/loop/frame.h"
 #include "app/session/runs/export_script.h"
 #include "app/session/runs/time_spec.h"
+#include "app/shell/frame.h"
 #include "raft/base/text.h"
 #include "raft/course/script_pages.h"
 #include "raft/sim/cluster/print.h"
@@ -1456,13 +1456,13 @@ Figure DrawDeckOverview(const Deck& deck) {
 }
 
 std::shared_ptr<const views::SlidePicture> PresentedPicture(session::Run& run, views::UiState& ui) {
-    const session::ImguiContextScope scope;
+    const shell::ImguiContextScope scope;
     return SlideShowOf(run, ui).PictureOf(run);
 }
 
 std::shared_ptr<const views::SlideContent> PresentedSlide(session::Run& run, views::UiState& ui,
                                                           std::size_t number) {
-    const session::ImguiContextScope scope;
+    const shell::ImguiContextScope scope;
     return SlideShowOf(run, ui).SlideAt(number);
 }
 

@@ -7,7 +7,7 @@
 #include <utility>
 #include <vector>
 
-#include "app/session/loop/frame.h"
+#include "app/shell/frame.h"
 #include "raft/base/text.h"
 #include "raft/sim/events/translator.h"
 #include "raft/sim/script/server_names.h"
@@ -296,11 +296,10 @@ bool VideoTimeline::UpdateCaption(views::UiState& ui) {
         const auto next = captions_.upper_bound(workspace_->saved_run().history().now());
         caption = next == captions_.begin() ? "" : std::prev(next)->second;
     } else if (TellsLastStop()) {
-        caption = session::CaptionOf(workspace_->run(), ui, last_stop_->told.step.text);
+        caption = shell::CaptionOf(workspace_->run(), ui, last_stop_->told.step.text);
     } else {
         last_stop_.reset();
-        caption =
-            pauses_for_captions_ && !finished_ ? "" : session::CaptionOf(workspace_->run(), ui);
+        caption = pauses_for_captions_ && !finished_ ? "" : shell::CaptionOf(workspace_->run(), ui);
     }
     return caption != previous_caption;
 }
@@ -375,7 +374,7 @@ bool VideoTimeline::IsPastEnd() const {
 }
 
 std::string VideoTimeline::Caption(views::UiState& ui) const {
-    if (!narrated_) return session::CaptionOf(workspace_->run(), ui);
+    if (!narrated_) return shell::CaptionOf(workspace_->run(), ui);
     const raft::course::Narration narration = workspace_->run().narration();
     const auto names = OwnNamesOf(workspace_->run().cluster(), ui.language);
     return narration.state == PageState::kAnimating ? "" : TextOfPage(narration, ui, &names);

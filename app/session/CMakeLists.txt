@@ -1,4 +1,4 @@
-# The runs, their workspace and the main loop, shared by the desktop and the web app.
+# Scripts, runs, autosaves and links, shared by the desktop and the web app.
 #
 # The folders above this one add their sources to the same library. They include the same large
 # headers, so compiling them as one unit takes a third less time.
@@ -42,13 +42,10 @@ raftarium_library(app
     workspace/work.cpp
     workspace/workspace.cpp
     workspace/workspace_intents.cpp
-    workspace/workspace_opening.cpp
-    loop/frame.cpp
-    loop/main_loop.cpp
-    loop/projector.cpp)
+    workspace/workspace_opening.cpp)
 target_link_libraries(app
     PUBLIC app_os raft_json_trace render_views nlohmann_json::nlohmann_json
-    PRIVATE imgui_backends qrcodegen PkgConfig::zlib)
+    PRIVATE PkgConfig::zlib)
 
 set(RAFTARIUM_SITE_URL "" CACHE STRING "Address of the published web app, which shared links open")
 if(NOT RAFTARIUM_SITE_URL MATCHES "^(https?://[^# \"]+)?$")

@@ -4,7 +4,7 @@
 
 namespace app::web {
 
-// A `MergeGlyphs` function (app/session/loop/frame.h) that supplies the browser's glyphs.
+// A `MergeGlyphs` function (app/shell/gui.h) that supplies the browser's glyphs.
 void MergeBrowserGlyphs(float em_ratio, bool bold);
 
 }  // namespace app::web

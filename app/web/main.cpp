@@ -19,7 +19,6 @@
 #include "app/os/files.h"
 #include "app/os/json_line.h"
 #include "app/os/locale.h"
-#include "app/session/loop/main_loop.h"
 #include "app/session/runs/drive.h"
 #include "app/session/runs/run_text.h"
 #include "app/session/scripts/link.h"
@@ -28,6 +27,8 @@
 #include "app/session/workspace/clicker.h"
 #include "app/session/workspace/run_links.h"
 #include "app/session/workspace/start.h"
+#include "app/shell/file_intents.h"
+#include "app/shell/main_loop.h"
 #include "app/web/browser_glyphs.h"
 #include "app/web/web_platform.h"
 #include "imgui.h"
@@ -107,14 +108,14 @@ struct WebApp {
     app::session::SettingsFile settings{app::session::SettingsPath()};
     render::views::UiState ui{};
     app::session::Workspace workspace;
-    std::unique_ptr<app::session::Gui> gui{};
-    std::unique_ptr<app::session::MainLoop> loop{};
+    std::unique_ptr<app::shell::Gui> gui{};
+    std::unique_ptr<app::shell::MainLoop> loop{};
     std::optional<app::exports::Rasterizer> rasterizer{};  // Without a GPU: what the canvas shows.
     // While the projector's window is open. It is always drawn in software.
-    std::optional<app::session::Projector> projector{};
+    std::optional<app::shell::Projector> projector{};
     std::optional<app::exports::Rasterizer> projector_rasterizer{};
-    app::session::Surface surface{{1280, 720}, {1280, 720}, 1};
-    app::session::Stopwatch clock{};
+    app::shell::Surface surface{{1280, 720}, {1280, 720}, 1};
+    app::shell::Stopwatch clock{};
     std::string clipboard{};
     std::string returned_string{};  // Backs the strings returned to JavaScript.
     bool is_embedded_view = false;  // In a <raftarium-view>.
@@ -131,9 +132,9 @@ struct WebApp {
 
 WebApp* web_app = nullptr;
 
-app::session::Surface BeginFrame() {
+app::shell::Surface BeginFrame() {
     ImGuiIO& io = ImGui::GetIO();
-    const app::session::Surface& surface = web_app->surface;
+    const app::shell::Surface& surface = web_app->surface;
     io.DisplaySize = render::ToImgui(surface.size);
     io.DisplayFramebufferScale = {surface.framebuffer_size.x / surface.size.x,
                                   surface.framebuffer_size.y / surface.size.y};
@@ -239,7 +240,7 @@ void FollowPresenterView() {
     web_app->projector_rasterizer.reset();
     ImGui::GetIO().ClearInputKeys();  // Their release may go to the other window.
     if (!ShowProjector(is_wanted, _("Raftarium: projector").In(ui.language)))
-        return app::session::EndPresenterView(ui, {});
+        return app::shell::EndPresenterView(ui, {});
     if (!is_wanted) return;
     web_app->projector.emplace(&DrawInSoftware<true>);
     ui.toast_text =
@@ -298,12 +299,12 @@ void WebApp::Begin() {
     if (const auto shared = app::ReadWholeFile("/tmp/shared-progress.json"); shared.ok())
         (void)app::session::MergeProgress(ui.progress, shared.value());
     if (!launch.link.empty()) OpenLink(launch.link, launch.Has("revisit"));
-    app::session::SetFallbackGlyphs(app::web::MergeBrowserGlyphs);
+    app::shell::SetFallbackGlyphs(app::web::MergeBrowserGlyphs);
     if (HasGpu()) UseWebGl();
-    gui = std::make_unique<app::session::Gui>(1.0F, HasGpu() ? nullptr : &DrawInSoftware<false>);
+    gui = std::make_unique<app::shell::Gui>(1.0F, HasGpu() ? nullptr : &DrawInSoftware<false>);
     UseBrowsersClipboard();
-    loop = std::make_unique<app::session::MainLoop>(BeginFrame, *gui, workspace, ui, settings,
-                                                    app::web::WebPlatform());
+    loop = std::make_unique<app::shell::MainLoop>(BeginFrame, *gui, workspace, ui, settings,
+                                                  app::web::WebPlatform());
 }
 
 void WebApp::OpenView(const std::string& address, const std::string& suspended_state) {
@@ -428,15 +429,14 @@ EMSCRIPTEN_KEEPALIVE void draw_projector(float pixels_wide, float pixels_tall) {
 // The user has closed the projector's window.
 EMSCRIPTEN_KEEPALIVE void projector_closed() {
     web_app->projector.reset();
-    app::session::EndPresenterView(
+    app::shell::EndPresenterView(
         web_app->ui, raft::_("The projector's window has closed. Press {key} to open it again."));
     web_app->loop->Wake();
 }
 
 // Returns the result of `LinkToSlide`. Valid until another string is returned.
 EMSCRIPTEN_KEEPALIVE const char* link_to_slide() {
-    web_app->returned_string =
-        app::session::LinkToSlide(web_app->workspace.saved_run(), web_app->ui);
+    web_app->returned_string = app::shell::LinkToSlide(web_app->workspace.saved_run(), web_app->ui);
     return web_app->returned_string.c_str();
 }
 
@@ -486,7 +486,7 @@ EMSCRIPTEN_KEEPALIVE void zoom_by(float factor) {
 // Returns whether ImGui wants text input, which must come from an HTML text field.
 EMSCRIPTEN_KEEPALIVE int key(const char* key, const char* code, int down, int repeat,
                              int modifier_mask) {
-    app::session::InputSequencer& sequencer = web_app->loop->input_sequencer();
+    app::shell::InputSequencer& sequencer = web_app->loop->input_sequencer();
     web_app->loop->Wake();
     down == 0     ? sequencer.BeforeRelease()
     : repeat != 0 ? sequencer.OnKeyRepeat()
@@ -668,7 +668,7 @@ EMSCRIPTEN_KEEPALIVE void set_storage_fails(bool fails) {
 
 // Whether the browser should ask before it closes the page.
 EMSCRIPTEN_KEEPALIVE bool asks_before_quit() {
-    return app::session::QuestionBeforeQuit(web_app->workspace, web_app->ui).has_value();
+    return app::shell::QuestionBeforeQuit(web_app->workspace, web_app->ui).has_value();
 }
 
 // Sets the clipboard text. Called before the frame in which ImGui sees the paste keys.

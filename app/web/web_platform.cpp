@@ -92,7 +92,7 @@ void RecordCanvas(const session::Run& run, views::UiState& ui, views::RecordVide
 
 }  // namespace
 
-session::Platform WebPlatform() {
+shell::Platform WebPlatform() {
     return {.preview_figure = exports::PreviewFigure,
             .save_figure = DownloadFigure,
             .save_screenshot = DownloadScreenshot,

@@ -113,7 +113,7 @@ struct RecentItem {
 
 struct EditedPanel;
 
-// The input of all views for one frame. Built in app/session/loop/frame.cpp.
+// The input of all views for one frame. Built in app/shell/view_input.cpp.
 struct AppState {
     // Not const because queries about the past may re-simulate it. Views never change what
     // happened.

@@ -314,7 +314,7 @@ struct ToggleTheme {};  // Cycles through light, dark and projector.
 using UiIntent = std::variant<Select, AskWhy, ShowWhyNot, ShowBranches, Explain, OpenModelChecker,
                               ShowExperiment, ShowRules, EditDisk, ReconstructCluster, ToggleTheme>;
 
-// ---- Intents for the app itself: exports and two pages (app/session/loop/frame.cpp) ----
+// ---- Intents for the app itself: exports and two pages (app/shell/dispatch.cpp) ----
 
 // Saves the run with all its branches as a script at `path`. A notice reports the result.
 struct SaveScript {

@@ -8,9 +8,9 @@
 #include <cstdint>
 #include <string>
 
-#include "app/session/loop/frame.h"
 #include "app/session/scripts/scenarios.h"
 #include "app/session/workspace/workspace.h"
+#include "app/shell/frame.h"
 #include "imgui.h"
 #include "render/state/view_kinds.h"
 #include "tests/null_backend.h"
@@ -34,7 +34,7 @@ void Frames(benchmark::State& state, const char* script, render::views::UiState 
     std::uint64_t messages = 0;
     for (auto _ : state) {
         ImGui::NewFrame();
-        app::session::RunFrame(workspace, ui, {}, {}, 16'667);
+        app::shell::RunFrame(workspace, ui, {}, {}, 16'667);
         ImGui::Render();
         NullBackend::AcknowledgeTextures();
         messages += workspace.run().cluster().network().size();
@@ -91,7 +91,7 @@ void FramesAfter(benchmark::State& state, IntentOf intent_of) {
     render::views::UiState ui;
     const auto draw_frame = [&] {
         ImGui::NewFrame();
-        app::session::RunFrame(workspace, ui, {}, {}, 16'667);
+        app::shell::RunFrame(workspace, ui, {}, {}, 16'667);
         ImGui::Render();
         NullBackend::AcknowledgeTextures();
     };

@@ -7,10 +7,10 @@
 #include <ctime>
 #include <string>
 
-#include "app/session/loop/frame.h"
 #include "app/session/scripts/scenarios.h"
 #include "app/session/workspace/open_script.h"
 #include "app/session/workspace/workspace.h"
+#include "app/shell/frame.h"
 #include "imgui.h"
 #include "render/state/html_state.h"
 #include "tests/null_backend.h"
@@ -40,7 +40,7 @@ void DragAgainstPlay(benchmark::State& state, const char* lesson_id, bool writes
             const std::clock_t start = std::clock();
             if (fraction < 1) workspace.Apply(render::views::ScrubPage{fraction});
             ImGui::NewFrame();
-            app::session::RunFrame(workspace, ui, {}, {}, 16'667);
+            app::shell::RunFrame(workspace, ui, {}, {}, 16'667);
             ImGui::Render();
             NullBackend::AcknowledgeTextures();
             cost.cpu_micros += static_cast<double>(std::clock() - start) * 1e6 / CLOCKS_PER_SEC;

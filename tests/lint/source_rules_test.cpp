@@ -43,6 +43,8 @@ constexpr Ban kBans[] = {
     {"render/", "std::clamp",  "undefined if the bounds cross in a small window; use Clamp"},
     {"render/", "imported_trace", "a view asks what the cluster knows and permits, not its origin"},
     {"app/lab_tester/",   "\"app/session/",   "the tester does not depend on the open document"},
+    {"app/session/",    "imgui",            "only app/shell and above use Dear ImGui"},
+    {"app/session/",    "ImGui",            "only app/shell and above use Dear ImGui"},
     {"app/web/",        "\"app/cli/",       "only the desktop program has a command line"},
     {"render/widgets/", "\"raft/protocol/", "widgets use only raft/base"},
     {"render/widgets/", "\"raft/sim/",      "widgets use only raft/base"},
@@ -82,7 +84,7 @@ constexpr std::string_view kLayers[] = {"raft/base/",           "raft/protocol/"
                                         "render/screen/",       "app/os/",
                                         "app/session/scripts/", "app/session/storage/",
                                         "app/session/runs/",    "app/session/workspace/",
-                                        "app/session/loop/",    "app/export/",
+                                        "app/shell/",           "app/export/",
                                         "app/lab_tester/",      "app/cli/",
                                         "app/desktop/",         "app/web/"};
 

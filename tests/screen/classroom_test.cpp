@@ -4,10 +4,10 @@
 #include <filesystem>
 #include <string>
 
-#include "app/session/loop/frame.h"
 #include "app/session/runs/run_text.h"
 #include "app/session/scripts/scenarios.h"
 #include "app/session/workspace/open_script.h"
+#include "app/shell/frame.h"
 #include "tests/app/session_fixtures.h"
 #include "tests/screen/frame_text.h"
 #include "tests/screen/input_driver.h"
@@ -94,7 +94,7 @@ TEST_CASE("classroom: a file path appears in the toast, never in the caption") {
     const auto check = [&] {
         room.Wait(2);
         CHECK(Reads("zq.raft"));
-        CHECK(session::CaptionOf(room.workspace.saved_run(), room.ui).find("zq.raft") ==
+        CHECK(shell::CaptionOf(room.workspace.saved_run(), room.ui).find("zq.raft") ==
               std::string::npos);
     };
     room.workspace.Apply(views::OpenScenario{path});  // It does not exist yet.

@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <string>
 
-#include "app/session/loop/frame.h"
+#include "app/shell/frame.h"
 #include "raft/base/text.h"
 #include "render/state/layout.h"
 
@@ -42,7 +42,7 @@ void InputDriver::Frame(raft::sim::Micros real, float seconds) {
     ui_.scale = views::SuggestedScale({io.DisplaySize.x, io.DisplaySize.y}) * ui_.user_ui_scale;
     io.DeltaTime = std::max({seconds, static_cast<float>(real) / 1e6F, 1e-5F});
     ImGui::NewFrame();
-    session::RunFrame(workspace_, ui_, {}, platform_, real);
+    shell::RunFrame(workspace_, ui_, {}, platform_, real);
     ImGui::Render();
     NullBackend::AcknowledgeTextures();
 }

@@ -1,6 +1,6 @@
 // Simulated mouse and keyboard input for the application without its window.
 //
-// Input takes the same path as the window's callbacks, through app/session/loop/main_loop.h. The
+// Input takes the same path as the window's callbacks, through app/shell/main_loop.h. The
 // test decides how many frames pass between inputs; zero frames simulates an arbitrarily slow
 // machine.
 #pragma once
@@ -8,8 +8,8 @@
 #include <string_view>
 
 #include "app/export/figure_files.h"
-#include "app/session/loop/main_loop.h"
 #include "app/session/workspace/workspace.h"
+#include "app/shell/main_loop.h"
 #include "imgui.h"
 #include "render/state/ui_state.h"
 #include "render/widgets/geometry.h"
@@ -44,9 +44,9 @@ class InputDriver {
 
     session::Workspace& workspace_;
     views::UiState& ui_;
-    session::Platform platform_ = exports::DesktopPlatform();
+    shell::Platform platform_ = exports::DesktopPlatform();
     NullBackend screen_;
-    session::InputSequencer order_;
+    shell::InputSequencer order_;
 };
 
 }  // namespace app

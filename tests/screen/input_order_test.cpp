@@ -1,7 +1,7 @@
 // Tests that typed input reaches its intended target at any frame rate.
 //
 // All input is sent before the first frame, and its effect is read from the session's script.
-#include "app/session/loop/main_loop.h"
+#include "app/shell/main_loop.h"
 
 #include <doctest/doctest.h>
 

@@ -5,9 +5,9 @@
 
 #include "app/export/figure_files.h"
 #include "app/export/headless_imgui.h"
-#include "app/session/loop/main_loop.h"
 #include "app/session/scripts/link.h"
 #include "app/session/workspace/run_links.h"
+#include "app/shell/main_loop.h"
 #include "tests/screen/frame_text.h"
 
 namespace app::presenter_view_test {
@@ -33,7 +33,7 @@ say "The end."
 )";
 
 // Returns a renderer that stores the text of each frame, without spaces, in `text`.
-session::SoftwareRenderer Reader(std::string& text) {
+shell::SoftwareRenderer Reader(std::string& text) {
     return [&text](int /*width*/, int /*height*/) {
         exports::AcknowledgeTextures();
         text.clear();
@@ -50,7 +50,7 @@ struct TwoScreens {
         Press(ImGuiKey_V);
     }
 
-    [[nodiscard]] session::Surface BeginFrame() const {
+    [[nodiscard]] shell::Surface BeginFrame() const {
         ImGui::GetIO().DisplaySize = render::ToImgui(main_window_size);
         return {main_window_size, main_window_size};
     }
@@ -87,10 +87,10 @@ struct TwoScreens {
     session::Workspace workspace{session::LoadScriptText("talk.raft", kTalk).value()};
     views::UiState ui{};
     session::SettingsFile settings{""};
-    session::Gui gui{1, Reader(lecturer_text)};
-    session::MainLoop loop{[this] { return BeginFrame(); }, gui, workspace, ui, settings,
-                           exports::DesktopPlatform()};
-    session::Projector projector{Reader(class_text)};
+    shell::Gui gui{1, Reader(lecturer_text)};
+    shell::MainLoop loop{[this] { return BeginFrame(); }, gui, workspace, ui, settings,
+                         exports::DesktopPlatform()};
+    shell::Projector projector{Reader(class_text)};
 };
 
 }  // namespace
@@ -187,7 +187,7 @@ TEST_CASE("presenter view: the link with which the projector goes on alone opens
     screens.Press(ImGuiKey_End);
     screens.ui.theme = render::ThemeKind::kDark;
     const session::Link link =
-        session::ParseLink(session::LinkToSlide(screens.workspace.saved_run(), screens.ui)).value();
+        session::ParseLink(shell::LinkToSlide(screens.workspace.saved_run(), screens.ui)).value();
     CHECK(link.theme == render::ThemeKind::kDark);
     const auto opened = session::WorkspaceAt(link, session::ScriptOf(link).value());
     CHECK(opened.value().saved_run().narration().slide.title.english() == "Charlie");

@@ -14,6 +14,7 @@
 #include "app/session/workspace/open_script.h"
 #include "app/session/workspace/saving.h"
 #include "app/session/workspace/start.h"
+#include "app/shell/file_intents.h"
 #include "raft/base/text.h"
 #include "raft/sim/script/fault_commands.h"
 #include "raft/sim/script/history_commands.h"
@@ -259,7 +260,7 @@ TEST_CASE("quitting: it asks while a clip is being exported, and not afterwards"
     for (const char* const label : {"Share", "Exportafigure", "Clip", "60s", "1920", "Save"})
         window.Click(label);
     REQUIRE(window.ui.export_progress.has_value());
-    session::RequestQuit(window.workspace, window.ui);  // As the window's close button does.
+    shell::RequestQuit(window.workspace, window.ui);  // As the window's close button does.
     CHECK(window.asks());
     while (window.ui.export_progress) window.driver.DrawFrame(0);
     CHECK_FALSE(window.asks());

@@ -7,8 +7,8 @@
 
 #include "app/cli/render_command.h"
 #include "app/export/export_setup.h"
-#include "app/session/loop/frame.h"
 #include "app/session/workspace/open_script.h"
+#include "app/shell/frame.h"
 #include "render/screen/screen.h"
 #include "render/state/view_kinds.h"
 #include "tests/null_backend.h"
@@ -28,10 +28,10 @@ std::vector<DrawnWord> WordsOf(session::Workspace& workspace, std::vector<const 
     views::UiState ui = exports::UiStateFor(options, workspace.run().script());
     ui.scale = ui.user_ui_scale;
     const NullBackend screen(1280, 720);
-    const render::UiFonts fonts = session::LoadFonts(1);
+    const render::UiFonts fonts = shell::LoadFonts(1);
     for (int i = 0; i < 3; ++i) {
         ImGui::NewFrame();
-        session::RunFrame(workspace, ui, fonts, {}, 0);
+        shell::RunFrame(workspace, ui, fonts, {}, 0);
         ImGui::Render();
         NullBackend::AcknowledgeTextures();
     }

@@ -1,7 +1,6 @@
 // From a link to a run, and from a run to a link.
 #pragma once
 
-#include <cstdint>
 #include <string>
 #include <string_view>
 
@@ -27,12 +26,5 @@ Result<Done> FollowLink(Workspace& workspace, const Link& link, LoadedScript scr
                                                      const std::string& base);
 // Applies the link's language, theme, main view, layout, base URL and experiment to `ui`.
 void ApplyLinkAppearance(const Link& link, views::UiState& ui);
-
-// Returns the address with which shared links begin; empty if there is none.
-[[nodiscard]] std::string LinkBaseUrl(const views::UiState& ui);
-enum class LinkMedium : std::uint8_t { kClipboard, kQrCode };
-// Puts a link to the current state and display settings on the clipboard or in `UiState::qr_code`.
-// A confirmation or an error goes to `UiState::toast_text`.
-void ShareLink(Run& run, LinkMedium medium, views::UiState& ui);
 
 }  // namespace app::session

@@ -3,7 +3,7 @@
 // Zooming must keep the point under the pointer fixed, stay on screen and converge. Full screen
 // must choose the monitor that the window is on.
 #include "app/desktop/monitors.h"
-#include "app/session/loop/main_loop.h"
+#include "app/shell/main_loop.h"
 
 #include <doctest/doctest.h>
 
@@ -19,7 +19,7 @@ TEST_CASE("zoom: what is under the pointer stays under it, so clicks stay right"
     constexpr std::array<float, 4> kFactors{1, 1.5F, 2, 3};
     for (const float zoom : kFactors) {
         for (const render::Vec2 pointer : kPointers) {
-            const render::Rect part = session::ZoomedRegion(size, pointer, zoom);
+            const render::Rect part = shell::ZoomedRegion(size, pointer, zoom);
             CHECK(part.min.x >= 0);
             CHECK(part.max.x <= size.x + 0.01F);
             CHECK(part.max.y <= size.y + 0.01F);
@@ -30,11 +30,11 @@ TEST_CASE("zoom: what is under the pointer stays under it, so clicks stay right"
         }
     }
     // ImGui reports a missing pointer as a position far off screen.
-    CHECK(session::ZoomedRegion(size, {-1e9F, -1e9F}, 2).min.x == 0);
+    CHECK(shell::ZoomedRegion(size, {-1e9F, -1e9F}, 2).min.x == 0);
 }
 
 TEST_CASE("zoom: it animates and converges, or jumps with reduced motion") {
-    session::Zoom zoom;
+    shell::Zoom zoom;
     CHECK(zoom.font_density() == 1);
     zoom.AnimateTowards(2, 0.016F, false);
     CHECK(zoom.factor() > 1);
@@ -51,7 +51,7 @@ TEST_CASE("zoom: it animates and converges, or jumps with reduced motion") {
 
 TEST_CASE("zoom: an enlarged frame fills the same framebuffer") {
     ImDrawData data;
-    session::ApplyZoom(data, session::ZoomedRegion({1280, 720}, {900, 20}, 3), {2560, 1440});
+    shell::ApplyZoom(data, shell::ZoomedRegion({1280, 720}, {900, 20}, 3), {2560, 1440});
     CHECK(static_cast<int>(data.DisplaySize.x * data.FramebufferScale.x) == 2560);
     CHECK(static_cast<int>(data.DisplaySize.y * data.FramebufferScale.y) == 1440);
     CHECK(data.DisplayPos.x == doctest::Approx(600));

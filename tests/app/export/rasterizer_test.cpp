@@ -10,10 +10,10 @@
 
 #include "app/export/headless_imgui.h"
 #include "app/export/offscreen.h"
-#include "app/session/loop/frame.h"
-#include "app/session/loop/main_loop.h"
 #include "app/session/scripts/scenarios.h"
 #include "app/session/workspace/open_script.h"
+#include "app/shell/frame.h"
+#include "app/shell/main_loop.h"
 #include "imgui.h"
 #include "tests/translation_checks.h"
 
@@ -108,7 +108,7 @@ TEST_CASE("rasterizer: shapes and clip rectangles follow the origin and scale of
         list.AddRectFilled({20, 20}, {90, 60}, IM_COL32_WHITE);
         list.PopClipRect();
     });
-    session::ApplyZoom(*ImGui::GetDrawData(), {{10, 15}, {60, 50}}, {100, 105});
+    shell::ApplyZoom(*ImGui::GetDrawData(), {{10, 15}, {60, 50}}, {100, 105});
     exports::Rasterizer rasterizer({100, 105});
     rasterizer.Draw(*ImGui::GetDrawData());
     const exports::Image& image = rasterizer.image();
@@ -172,7 +172,7 @@ TEST_CASE("rasterizer: on a dense screen, partial redraws of the start page equa
     exports::Rasterizer partial(kSize);
     int changed_frames = 0;
     int redrawn = 0;
-    session::Gui gui(1, [&](int width, int height) {
+    shell::Gui gui(1, [&](int width, int height) {
         exports::AcknowledgeTextures();
         partial.Draw(*ImGui::GetDrawData());
         exports::Rasterizer complete({width, height});
@@ -191,7 +191,7 @@ TEST_CASE("rasterizer: on a dense screen, partial redraws of the start page equa
         // Adds many glyphs to the atlas.
         if (i == kFrames / 2) ui.language = kChinese;
         gui.NewFrame();
-        session::RunFrame(workspace, ui, gui.fonts(), {}, 200 * raft::sim::kMillisecond);
+        shell::RunFrame(workspace, ui, gui.fonts(), {}, 200 * raft::sim::kMillisecond);
         ImGui::Render();
         gui.Draw(kSize.width, kSize.height);
     }

@@ -503,7 +503,7 @@ TEST_CASE("slides: the export dialog saves a scenario's steps, or the bookmarks 
     const auto save = [&](session::Workspace& workspace, const std::string& name) {
         const views::ExportRequest request{.options = {.output_path = folder.PathOf(name)},
                                            .is_slide_deck = true};
-        const session::Platform platform = exports::DesktopPlatform();
+        const shell::Platform platform = exports::DesktopPlatform();
         CHECK(platform.save_figure(workspace.run(), {}, request).ok());
         CHECK(folder.Read(name).value().starts_with("%PDF"));
         const auto preview = platform.preview_figure(workspace.run(), {}, request);

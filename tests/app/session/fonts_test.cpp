@@ -11,8 +11,8 @@
 #include <string_view>
 #include <vector>
 
-#include "app/session/loop/frame.h"
 #include "app/session/scripts/assets.h"
+#include "app/shell/frame.h"
 #include "imgui.h"
 #include "raft/base/data_file.h"
 #include "raft/base/text.h"
@@ -33,7 +33,7 @@ class FontsInMemory {
         io.IniFilename = nullptr;
         io.DisplaySize = {100, 100};
         io.BackendFlags |= ImGuiBackendFlags_RendererHasTextures;
-        fonts = session::LoadFonts(1, serif);
+        fonts = shell::LoadFonts(1, serif);
         ImGui::NewFrame();
     }
     ~FontsInMemory() {

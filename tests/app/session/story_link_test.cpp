@@ -6,12 +6,13 @@
 #include <map>
 #include <utility>
 
-#include "app/session/loop/frame.h"
 #include "app/session/runs/drive.h"
 #include "app/session/scripts/link.h"
 #include "app/session/scripts/packed_text.h"
 #include "app/session/workspace/open_script.h"
 #include "app/session/workspace/run_links.h"
+#include "app/shell/frame.h"
+#include "app/shell/share_link.h"
 #include "raft/base/random.h"
 #include "raft/base/text.h"
 #include "raft/sim/events/why_not.h"
@@ -132,7 +133,7 @@ TEST_CASE("story link: a link that is too long for a QR code gives an error") {
     std::string script = "cluster 3\nsay \"Look.\"\n";
     const auto show_qr_code = [&] {
         session::Run run(ScriptOf(script));
-        session::ShareLink(run, session::LinkMedium::kQrCode, ui);
+        shell::ShareLink(run, shell::LinkMedium::kQrCode, ui);
     };
     show_qr_code();
     CHECK(ui.IsOpen(views::Dialog::kQrCode));

@@ -10,7 +10,7 @@
 #include <string>
 #include <vector>
 
-#include "app/session/loop/frame.h"
+#include "app/shell/frame.h"
 #include "render/picture/annotations.h"
 #include "render/picture/cluster_display.h"
 #include "render/picture/diagram_scene.h"
@@ -285,7 +285,7 @@ void CheckDiagram(HeadlessScreen& screen, const Medium& medium, const Rect& area
 // Returns the counts by number of servers.
 std::array<Counts, 10> CheckRandomStates(const Medium& medium) {
     HeadlessScreen screen(medium.window);
-    screen.fonts = app::session::LoadFonts(1);
+    screen.fonts = app::shell::LoadFonts(1);
     screen.ui.theme = medium.theme;
     std::array<Counts, 10> counts{};
     for (std::uint64_t seed = 0; seed < std::max<std::uint64_t>(Scaled(120), 10); ++seed) {

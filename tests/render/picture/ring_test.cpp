@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "app/session/loop/frame.h"
+#include "app/shell/frame.h"
 #include "raft/sim/script/script.h"
 #include "render/picture/annotations.h"
 #include "render/picture/cluster_display.h"
@@ -147,7 +147,7 @@ void CheckReadable(HeadlessScreen& screen) {
 
 TEST_CASE("ring and logs: all text is readable in an election, a commit and a partition") {
     HeadlessScreen screen;
-    screen.fonts = app::session::LoadFonts(1);
+    screen.fonts = app::shell::LoadFonts(1);
     for (const int servers : {3, 5, 7, 9}) {
         screen.Play("cluster " + std::to_string(servers) + "\nset latency 10ms\n");
         for (const char* scene : {"timeout S1\nrun 5ms\n", "run 100ms\nput x 1 to S1\nrun 25ms\n",

@@ -8,11 +8,10 @@
 #include <string>
 #include <utility>
 
-#include "app/session/loop/frame.h"
-#include "app/session/workspace/workspace.h"
+#include "app/shell/frame.h"
 #include "render/screen/presenter_view.h"
 
-namespace app::session {
+namespace app::shell {
 
 // The contents of the projector's window. See `MainLoop::DrawProjector`.
 class Projector {
@@ -50,4 +49,4 @@ void EndPresenterView(views::UiState& ui, const raft::MsgId& message);
 // Returns "" if no link can name the script.
 [[nodiscard]] std::string LinkToSlide(const Run& run, const views::UiState& ui);
 
-}  // namespace app::session
+}  // namespace app::shell

@@ -6,15 +6,14 @@
 #include <string>
 #include <utility>
 
-#include "app/session/loop/frame.h"
-#include "app/session/loop/projector.h"
 #include "app/session/storage/settings.h"
-#include "app/session/workspace/workspace.h"
+#include "app/shell/frame.h"
+#include "app/shell/projector.h"
 #include "render/widgets/geometry.h"
 
 struct ImDrawData;
 
-namespace app::session {
+namespace app::shell {
 
 // ---- Input ordering ----
 
@@ -109,7 +108,7 @@ class MainLoop {
     using BeginFrame = std::function<Surface()>;
     // REQUIRES: all references outlive this object.
     MainLoop(BeginFrame begin_frame, Gui& gui, Workspace& workspace, views::UiState& ui,
-             SettingsFile& settings, Platform platform);
+             session::SettingsFile& settings, Platform platform);
 
     // Whether something is animating, so that the next frame is due at the next screen refresh.
     [[nodiscard]] bool is_animating() const;
@@ -146,7 +145,7 @@ class MainLoop {
     Gui& gui_;
     Workspace& workspace_;
     views::UiState& ui_;
-    SettingsFile& settings_;
+    session::SettingsFile& settings_;
     Platform platform_;
     Stopwatch stopwatch_{};
     Stopwatch save_stopwatch_{};  // Time since the last call of `Save`.
@@ -164,4 +163,4 @@ class MainLoop {
     unsigned next_event_id_ = 0;  // ImGui's earlier input events are in these coordinates.
 };
 
-}  // namespace app::session
+}  // namespace app::shell

@@ -1,20 +1,14 @@
-// Renders one frame of a workspace with Dear ImGui, on any OpenGL context or in software.
+// `Gui`: a Dear ImGui context with the program's fonts, drawn with OpenGL or in software.
 #pragma once
 
 #include <cstdint>
 #include <functional>
-#include <optional>
-#include <string>
 #include <vector>
 
-#include "app/session/loop/platform.h"
-#include "app/session/workspace/workspace.h"
-#include "render/panels/panels.h"
-#include "render/state/ui_state.h"
+#include "imgui.h"
 #include "render/widgets/theme.h"
-#include "render/widgets/widgets.h"
 
-namespace app::session {
+namespace app::shell {
 
 // Merges the glyphs that the most recently added ImGui font lacks into it. `share` is the em size
 // divided by that font's line height; `strong` selects bold.
@@ -77,30 +71,4 @@ class Gui {
 // first. REQUIRES: a `Gui` that draws with OpenGL exists.
 [[nodiscard]] std::vector<std::uint8_t> ReadFramebuffer(int width, int height);
 
-// Advances the workspace by `elapsed`, the wall-clock time since the last frame, steps its
-// analyses, builds the whole UI and applies the intents. Call it between ImGui's `NewFrame` and
-// `Render`.
-void RunFrame(Workspace& workspace, views::UiState& ui, const render::UiFonts& fonts,
-              const Platform& platform, raft::sim::Micros elapsed);
-
-// Returns what the user would lose by quitting now, as a question; nullopt if nothing. A run that
-// autosave keeps needs none, since the next start resumes it.
-[[nodiscard]] std::optional<views::Confirmation> QuestionBeforeQuit(const Workspace& workspace,
-                                                                    const views::UiState& ui);
-// Asks that question or, if there is none, sets `Workspace::quit_requested`.
-void RequestQuit(Workspace& workspace, views::UiState& ui);
-
-// Like `RunFrame`, but builds the screen without its controls, and changes nothing in the
-// workspace. It uses the slides that `RunFrame` has laid out and kept in `lecturer_ui`.
-void DrawForAudience(Workspace& workspace, views::UiState& ui, views::UiState& lecturer_ui,
-                     const render::UiFonts& fonts, const Platform& platform);
-
-// Returns the caption that the next frame would show. Needs no ImGui context.
-[[nodiscard]] std::string CaptionOf(Run& run, views::UiState& ui,
-                                    const raft::LocalizedText& step = {});
-
-// Like `RunFrame`, but builds a single view for a figure, and no time passes.
-void RunFigureView(Run& run, views::UiState& ui, const render::UiContext& ui_context,
-                   views::FigurePanel& panel, views::DrawView draw, const render::Rect& area);
-
-}  // namespace app::session
+}  // namespace app::shell

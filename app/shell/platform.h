@@ -6,21 +6,23 @@
 #include <string>
 
 #include "app/os/result.h"
+#include "app/session/workspace/workspace.h"
 #include "render/state/app_state.h"
 #include "render/state/ui_state.h"
 
-namespace app::session {
+namespace app::shell {
 
 namespace views = render::views;
 
-class Run;
-class Workspace;
+using session::Document;
+using session::Run;
+using session::Workspace;
 
 // Each call does a little more of the work. Returns the fraction that is done, which is 1 once the
 // file has been written. Destroying it earlier cancels the export.
 using SlowExport = std::function<Result<float>()>;
 
-// The layers above app/session/ fill this in. An empty function means that the service is
+// The layers above app/shell/ fill this in. An empty function means that the service is
 // unavailable. A result that is not returned is reported as the run's notice.
 struct Platform {
     // Draws and saves a figure, or slides as PDF.
@@ -59,4 +61,4 @@ struct Platform {
     std::function<void()> capture_frame{};
 };
 
-}  // namespace app::session
+}  // namespace app::shell

@@ -1,6 +1,6 @@
 // Draws the projector's picture, and gathers the next slide and the notes for the presenter view.
 
-#include "app/session/loop/projector.h"
+#include "app/shell/projector.h"
 
 #include <algorithm>
 #include <ctime>
@@ -16,7 +16,7 @@
 #include "render/actions/actions.h"
 #include "render/pages/pages.h"
 
-namespace app::session {
+namespace app::shell {
 
 namespace {
 
@@ -134,20 +134,21 @@ void EndPresenterView(views::UiState& ui, const raft::MsgId& message) {
 }
 
 std::string LinkToSlide(const Run& run, const views::UiState& ui) {
-    const LoadedScript& script = run.script();
-    Link link{.page = views::SlideContentOf(run.narration(), {}).number,
-              .language = ui.language,
-              .theme = ui.theme};
-    if (FindScenario(script.path_or_id)) {
+    const session::LoadedScript& script = run.script();
+    session::Link link{.page = views::SlideContentOf(run.narration(), {}).number,
+                       .language = ui.language,
+                       .theme = ui.theme};
+    if (session::FindScenario(script.path_or_id)) {
         link.scenario_id = script.path_or_id;
-    } else if (!script.source_text.empty() && script.source_text.size() <= kPackedTextMax) {
+    } else if (!script.source_text.empty() &&
+               script.source_text.size() <= session::kPackedTextMax) {
         link.embedded_script = script.source_text;
     } else if (script.path_or_id.starts_with("http")) {
         link.script_url = script.path_or_id;
     } else {
         return "";
     }
-    return FormatLink(link);
+    return session::FormatLink(link);
 }
 
-}  // namespace app::session
+}  // namespace app::shell

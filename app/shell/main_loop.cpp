@@ -1,6 +1,6 @@
 // Implements input ordering, zoom and frame scheduling for the main loop.
 
-#include "app/session/loop/main_loop.h"
+#include "app/shell/main_loop.h"
 
 #include <algorithm>
 #include <chrono>
@@ -12,7 +12,7 @@
 #include "imgui_internal.h"
 #include "render/state/layout.h"
 
-namespace app::session {
+namespace app::shell {
 
 // ---- Input ----
 
@@ -150,7 +150,7 @@ Micros Stopwatch::SinceLap() const {
 }
 
 MainLoop::MainLoop(BeginFrame begin_frame, Gui& gui, Workspace& workspace, views::UiState& ui,
-                   SettingsFile& settings, Platform platform)
+                   session::SettingsFile& settings, Platform platform)
     : begin_frame_(std::move(begin_frame)),
       gui_(gui),
       workspace_(workspace),
@@ -241,7 +241,7 @@ void MainLoop::Frame(Micros elapsed, float seconds) {
     window_ = shows_presenter_view ? layout.window : render::Rect{{}, surface_.size};
     next_event_id_ = MovePointerEvents(next_event_id_, window_.min);
     gui_.NewFrame();
-    ui_.today = Today();
+    ui_.today = session::Today();
     if (shows_presenter_view) {
         if (!lecture_stopwatch_) lecture_stopwatch_.emplace();
         if (RunPresenterFrame(workspace_, ui_, gui_.fonts(), platform_, elapsed, layout,
@@ -310,4 +310,4 @@ void MainLoop::DrawProjector(Projector& projector, render::Vec2 size) {
     projector.gui().Draw(static_cast<int>(size.x), static_cast<int>(size.y));
 }
 
-}  // namespace app::session
+}  // namespace app::shell

@@ -1,0 +1,150 @@
+// Sorts intents by their group, and carries out the app's own.
+
+#include "app/shell/dispatch.h"
+
+#include <utility>
+#include <variant>
+
+#include "app/session/scripts/link.h"
+#include "app/session/workspace/address.h"
+#include "app/session/workspace/learning.h"
+#include "app/shell/file_intents.h"
+#include "app/shell/follow_workspace.h"
+#include "app/shell/share_link.h"
+#include "app/shell/view_input.h"
+
+namespace app::shell {
+
+namespace {
+
+struct Dispatcher {
+    Workspace& workspace;
+    views::UiState& ui;
+    const Platform& platform;
+    bool is_confirmed = false;  // The user has answered a `views::Confirmation` for the intent.
+
+    void operator()(const views::SessionIntent& intent) const {
+        if (std::holds_alternative<views::Quit>(intent) && !is_confirmed)
+            return RequestQuit(workspace, ui);
+        if (PassesTitleSlide(intent)) return;
+        if (const auto* const request = std::get_if<views::OpenScenario>(&intent))
+            return Open(session::ForStudent(*request, ui));
+        workspace.Apply(intent);
+        if (std::holds_alternative<views::Restart>(intent)) {
+            // The user's tab stays, instead of the one that the script opens with.
+            const views::ViewKind tab = ui.dock_view;
+            FollowWorkspace(workspace, ui);
+            ui.dock_view = tab;
+        }
+        // Accepting the offer of the previous run must not lead to another offer.
+        if (const auto* const reopen = std::get_if<views::ReopenWork>(&intent);
+            reopen != nullptr && reopen->is_in_place)
+            (void)workspace.TakePreviousWork();
+        // The run itself is wanted, and not a tool that was open above it.
+        if (std::holds_alternative<views::ReopenWork>(intent) && FollowOpenRuns(workspace, ui))
+            ui.Open(views::Page::kSession);
+    }
+    void operator()(const views::AnalysisIntent& intent) const {
+        workspace.analyses().Apply(intent);
+    }
+    void operator()(const views::UiIntent& intent) const {
+        const auto* const select = std::get_if<views::Select>(&intent);
+        if (select != nullptr && workspace.AnswerByClick(select->target)) return;
+        views::ApplyToUiState(ui, intent);
+    }
+    void operator()(const views::AppIntent& intent) const {
+        workspace.run().lesson().FinishStep();
+        std::visit([this](const auto& alternative) { Handle(alternative); }, intent);
+    }
+
+    // Returns whether `open` continues a lesson of the course that was begun, and never finished.
+    [[nodiscard]] bool ResumesLesson(const views::OpenScenario& open) const {
+        if (!open.script_text.empty() || !session::FindScenario(open.path) ||
+            ui.progress.completed_ids.contains(open.path))
+            return false;
+        auto lesson = session::LoadBuiltin(open.path);
+        if (!lesson.ok() || lesson.value().kind != session::RunKind::kCourseLesson) return false;
+        const auto attempt = workspace.RestoreAttempt(lesson.value());
+        if (!attempt || lesson.value().homework.page <= 1) return false;
+        // Returning to an attempt that is still open would close the runs above it.
+        const session::Work* const work = workspace.recent().Find(attempt->id);
+        return !open.is_on_top || work == nullptr || !workspace.IsOpen(work->run().document().id());
+    }
+
+    void Open(const views::OpenScenario& open) const {
+        if (open.resume_page > 1 && session::FindScenario(open.path)) {
+            OpenLink(workspace, ui,
+                     session::FormatLink({.scenario_id = open.path, .page = open.resume_page}),
+                     {.is_for_student = true});
+        } else if (ResumesLesson(open)) {
+            OpenLink(workspace, ui, session::FormatLink({.scenario_id = open.path}),
+                     {.is_for_student = true, .is_on_top = open.is_on_top});
+        } else if (session::IsLink(open.path)) {
+            OpenLink(workspace, ui, open.path, {.is_on_top = open.is_on_top});
+        } else {
+            workspace.Apply(open);
+        }
+    }
+
+    // Shows or hides the title slide, which is not a page of the script. Returns whether that is
+    // all that `intent` does.
+    [[nodiscard]] bool PassesTitleSlide(const views::SessionIntent& intent) const {
+        using Kind = views::NarratorRequest::Kind;
+        if (const auto* const jump = std::get_if<views::GoToSlide>(&intent))
+            ui.shows_title_slide = jump->number == 0;
+        const auto* const request = std::get_if<views::NarratorRequest>(&intent);
+        if (request == nullptr) return false;
+        if (request->kind == Kind::kBack && !workspace.saved_run().narration().can_go_back)
+            ui.shows_title_slide = true;
+        return request->kind == Kind::kNext && std::exchange(ui.shows_title_slide, false);
+    }
+
+    void Handle(views::Confirm /*intent*/) const {
+        ui.Close(views::Dialog::kConfirmation);
+        // Another question may replace this one while the intent is in use.
+        const views::Confirmation answered = ui.confirmation;
+        const views::AnyIntent& intent = answered.intent;
+        std::visit(Dispatcher{workspace, ui, platform, true}, intent);
+    }
+    template <class FileIntent>
+    void Handle(const FileIntent& intent) const {
+        FileWriter{workspace, ui, platform, is_confirmed}.Handle(intent);
+    }
+    void Handle(const views::CopyFigure& copy) const {
+        const Result<Done> copied = platform.save_figure(workspace.run(), ui, copy.request);
+        const raft::LocalizedText message =
+            copied.ok() ? _("The image was copied.") : copied.error();
+        ui.toast_text = message.In(ui.language);
+    }
+    void Handle(views::ShowExportFolder /*intent*/) const {
+        if (platform.show_folder_of) platform.show_folder_of(ui.last_export_path);
+    }
+    void Handle(views::RecordVideo request) const {
+        if (platform.record) platform.record(workspace.saved_run(), ui, request);
+    }
+    void Handle(views::CopyLink /*intent*/) const {
+        ShareLink(workspace.saved_run(), LinkMedium::kClipboard, ui);
+    }
+    void Handle(views::ShowQrCode /*intent*/) const {
+        ShareLink(workspace.saved_run(), LinkMedium::kQrCode, ui);
+    }
+    void Handle(const views::OpenState& open) const {
+        auto script = ScriptOf(session::Link{.embedded_script = open.script_text});
+        if (!script.ok()) return workspace.run().document().ReportError(script.error());
+        workspace.Open(std::move(script.value()), session::Placement::kOnTop);
+        workspace.FinishWork();
+        if (open.is_story) return;
+        workspace.saved_run().document().FinishScript();
+        if (!open.starts_playback) workspace.Apply(views::Pause{});
+    }
+    void Handle(const views::ActOnDemo& act) const { DemoOf(ui)->Act(act.command); }
+};
+
+}  // namespace
+
+void Dispatch(const views::AnyIntent& intent, Workspace& workspace, views::UiState& ui,
+              const Platform& platform) {
+    std::visit(Dispatcher{workspace, ui, platform}, intent);
+}
+
+}  // namespace app::shell

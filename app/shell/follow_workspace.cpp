@@ -1,0 +1,198 @@
+// Introduces a script that has just been opened, and times the notices about it.
+
+#include "app/shell/follow_workspace.h"
+
+#include <algorithm>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "app/session/scripts/link.h"
+#include "app/session/workspace/address.h"
+#include "app/session/workspace/learning.h"
+#include "raft/base/text.h"
+#include "raft/sim/script/profiles.h"
+#include "render/actions/actions.h"
+#include "render/state/view_kinds.h"
+
+namespace app::shell {
+
+namespace {
+
+// Says that a lesson was resumed.
+void ShowOpeningToast(const Workspace& workspace, views::UiState& ui) {
+    const Document& document = workspace.saved_run().document();
+    // The start page has its own message for this.
+    if (RecordsAnswers(document.script().kind) && document.was_resumed() &&
+        !IsCoursePage(ui.page)) {
+        const std::string key = views::ShortcutLabel(views::SpecOf(views::Action::kRestart), ui);
+        ui.toast_text =
+            raft::FormatText(
+                ui.is_touch_input || key.empty()
+                    ? _("Resumed where you left off.")
+                    : _("Resumed where you left off. Press {key} to restart the lesson."),
+                {{"key", key}})
+                .In(ui.language);
+    }
+}
+
+struct ShownWork {
+    const session::Work* work = nullptr;  // Only compared. Its id changes after a conflict.
+};
+
+// Offers work that has just been replaced.
+void ShowWorkToast(Workspace& workspace, views::UiState& ui) {
+    const session::Work& work = workspace.script_work();
+    ShownWork& shown = ui.view_state.Of<ShownWork>();
+    const bool is_new = std::exchange(shown.work, &work) != &work;
+    // Options stays open when it replaces the run, so the offer waits until it closes.
+    const session::WorkId previous_id =
+        ui.IsOpen(views::Dialog::kOptions) ? 0 : workspace.TakePreviousWork();
+    if (is_new || previous_id != 0) {
+        // The button was for the work that has left the screen.
+        if (std::exchange(ui.toast_button, {}).toast_text == ui.toast_text) ui.toast_text.clear();
+    }
+    if (ui.slide || ui.page != views::Page::kSession || !ui.dialogs.empty()) return;
+    const session::Work* const previous = workspace.recent().Find(previous_id);
+    // A class should not see it, unless the lecture has been started over.
+    const bool is_unrelated =
+        previous != nullptr &&
+        SourceOf(previous->run().script()) != SourceOf(work.run().script()) &&
+        (work.file().path.empty() || previous->file().path != work.file().path);
+    if (previous_id == 0 || (ui.in_present_mode && is_unrelated)) return;
+    const raft::LocalizedText sentence =
+        is_unrelated
+            ? raft::FormatText(_("Your previous run, \"{title}\", is kept in Recent work."),
+                               {{"title", previous->run().script().title}})
+            : _("Your previous run is kept in Recent work.");
+    // The message about a reload has already said where it is.
+    if (!raft::HasSubstring(ui.toast_text, raft::LocalizedText(_("Recent work")).In(ui.language)))
+        ui.toast_text += (ui.toast_text.empty() ? "" : " ") + sentence.In(ui.language);
+    ui.toast_button = {ui.toast_text, _("Reopen the previous run"),
+                       views::ReopenWork{previous_id, /*is_in_place=*/true}};
+}
+
+struct ShownProfileNotices {
+    std::vector<raft::LocalizedText> texts{};
+};
+
+struct ShownNotice {
+    raft::LocalizedText text{};
+    views::Page page{};
+    raft::sim::Micros age = 0;
+};
+
+// A story with one title for all its steps, such as a reconstructed history, is read with buttons.
+bool OpensInPresentMode(const session::LoadedScript& script) {
+    const auto is_title = [](const raft::sim::Script::Line& line) {
+        return line.command.Is<raft::sim::SlideTitle>();
+    };
+    return script.kind == session::RunKind::kLecture &&
+           std::ranges::count_if(script.script.lines, is_title) > 1;
+}
+
+// Discards what `ui` knows about the previous script. Applies the new one's pupil names.
+void ResetForScript(Workspace& workspace, views::UiState& ui) {
+    const Run& run = workspace.saved_run();
+    // The first script was opened by default, and the selection is then the caller's.
+    if (std::exchange(ui.preferences_session_id, workspace.script_id()) != 0) {
+        ui.selected_target = {};
+        ui.why_event_id.reset();
+        ui.Close(views::Dialog::kBrowse);
+    }
+    ui.recorded_answer_count = run.lesson().narrator().answers().size();
+    ui.session_view_state = {};
+    ui.Close(views::Dialog::kDefinition);
+    workspace.analyses().ForgetHistory();
+    const bool uses_student_names = run.script().use_student_names;
+    if (uses_student_names ? !ui.uses_classroom_names : ui.classroom_names_from_scenario)
+        ui.uses_classroom_names = ui.classroom_names_from_scenario = uses_student_names;
+}
+
+// Shows a script that has just been opened as it asks to be shown, and marks a scenario as done.
+void IntroduceScript(const Workspace& workspace, views::UiState& ui, bool opened_by_user) {
+    const session::LoadedScript& script = workspace.saved_run().script();
+    const bool is_lesson = RecordsAnswers(script.kind);
+    if (opened_by_user && !is_lesson && script.kind != session::RunKind::kLecture &&
+        session::FindScenario(script.path_or_id) &&
+        ui.progress.completed_ids.insert(script.path_or_id).second)
+        ui.progress.Tick();
+    const bool is_presented = OpensInPresentMode(script);
+    ui.shows_title_slide = is_presented && !ui.is_screenshot;
+    if (ui.slide) return;
+    if (is_presented && ui.page == views::Page::kSession) ui.in_present_mode = true;
+    // Below a tool, as after a reload of the web app, the presentation waits for the return.
+    for (views::Origin& origin : ui.origins) {
+        if (is_presented && origin.run_id == ui.run_id && origin.page == views::Page::kSession)
+            origin.in_present_mode = true;
+    }
+    // A lesson selects the default tab, so that the sandbox looks the same afterwards.
+    const std::string& view_id = script.dock_view_id;
+    if (const auto view = views::FindViewById(is_lesson && view_id.empty() ? "logs" : view_id);
+        view && *view != ui.stage_view) {
+        ui.dock_view = *view;
+    }
+    ShowOpeningToast(workspace, ui);
+}
+
+// A presentation resumes with the slide as written, whatever was tried among the panels.
+void FollowSideRun(Workspace& workspace, views::UiState& ui) {
+    const raft::course::Narration narration = workspace.saved_run().narration();
+    ui.shows_all_panels = ui.shows_all_panels && narration.in_side_run;
+    if (!narration.has_left_page() || narration.slide.title.empty() || ui.slide) return;
+    if (!std::exchange(ui.shows_all_panels, !ui.in_present_mode) || !ui.in_present_mode) return;
+    workspace.Apply(views::Return{});
+    FollowOpenRuns(workspace, ui);
+    ui.in_present_mode = true;
+}
+
+}  // namespace
+
+void FollowWorkspace(Workspace& workspace, views::UiState& ui) {
+    const bool has_returned = FollowOpenRuns(workspace, ui);
+    if (const std::size_t previous_id = ui.preferences_session_id;
+        previous_id != workspace.script_id()) {
+        ResetForScript(workspace, ui);
+        if (!has_returned) IntroduceScript(workspace, ui, /*opened_by_user=*/previous_id != 0);
+    }
+    ShowWorkToast(workspace, ui);
+    NoteRestarts(workspace.saved_run(), ui);
+    NoteProgress(workspace, ui);
+    FollowSideRun(workspace, ui);
+}
+
+void ShowProfileNotice(const Run& run, views::UiState& ui) {
+    if (ui.page != views::Page::kSession || ui.slide || run.lesson().InLesson()) return;
+    const raft::LocalizedText notice = ProfileNotice(run.cluster().simulation());
+    auto& shown = ui.session_view_state.Of<ShownProfileNotices>().texts;
+    if (notice.empty() || std::count(shown.begin(), shown.end(), notice) > 0) return;
+    shown.push_back(notice);
+    ui.toast_text = notice.In(ui.language);
+}
+
+void ExpireNotice(Document& document, views::UiState& ui, raft::sim::Micros elapsed) {
+    constexpr raft::sim::Micros kShownTime = 8 * raft::sim::kSecond;
+    const raft::sim::Notice& notice = document.notice();
+    auto& shown = ui.view_state.Of<ShownNotice>();
+    if (!notice.may_contain_path || notice.is_outdated) {
+        shown = {};
+    } else if (shown.text != notice.text) {
+        shown = {notice.text, ui.page};
+    } else {
+        if (ui.in_present_mode && ui.toast_text.empty() && ui.dialogs.empty() &&
+            notice.tone != raft::sim::Tone::kBad)
+            shown.age += elapsed;
+        if (shown.page != ui.page || shown.age > kShownTime) document.MarkNoticeOutdated();
+    }
+}
+
+void CheckTitleSlide(Workspace& workspace, views::UiState& ui) {
+    if (!ui.shows_title_slide) return;
+    const raft::course::Narration narration = workspace.run().narration();
+    ui.shows_title_slide = ui.in_present_mode &&
+                           workspace.saved_run().script().kind == session::RunKind::kLecture &&
+                           !workspace.saved_run().script().title.empty() && narration.page == 1 &&
+                           !narration.can_go_back && !narration.in_side_run;
+}
+
+}  // namespace app::shell

@@ -1,0 +1,112 @@
+// Advances the workspace, draws the screen, and dispatches its intents.
+
+#include "app/shell/frame.h"
+
+#include <algorithm>
+#include <optional>
+#include <vector>
+
+#include "app/shell/dispatch.h"
+#include "app/shell/file_intents.h"
+#include "app/shell/follow_workspace.h"
+#include "app/shell/view_input.h"
+#include "imgui.h"
+#include "render/picture/annotations.h"
+#include "render/screen/screen.h"
+
+namespace app::shell {
+
+void RunFrame(Workspace& workspace, views::UiState& ui, const render::UiFonts& fonts,
+              const Platform& platform, raft::sim::Micros elapsed) {
+    // Once time passes, the cluster forgets which fields its `given` commands have omitted.
+    const auto& lines = workspace.saved_run().script().script.lines;
+    const bool opens_table = ui.preferences_session_id < workspace.script_id() && !lines.empty() &&
+                             lines.back().command.Is<raft::sim::AskReconstruct>();
+    const bool is_covered = ui.page != views::Page::kSession || ui.is_screen_blank;
+    Run& visible = workspace.run();
+    visible.document().SetLessonPace(visible.lesson().has_left_page() && !ui.shows_all_panels &&
+                                     HasLessonLayout(visible.script().kind));
+    // The dialog offers, and exports, the whole branch.
+    if (ui.IsOpen(views::Dialog::kExport)) visible.lesson().DiscardUndoneFuture();
+    visible.document().SetAnimatesSteps(platform.animates_steps && !ui.reduced_motion);
+    if (is_covered) visible.lesson().FinishStep();
+    workspace.Advance(is_covered || opens_table ? 0 : elapsed);
+    FollowWorkspace(workspace, ui);
+    ShowProfileNotice(workspace.run(), ui);
+    ExpireNotice(workspace.run().document(), ui, elapsed);
+    CheckTitleSlide(workspace, ui);
+    if (opens_table &&
+        workspace.saved_run().document().runner().finished(workspace.saved_run().history()))
+        views::ApplyToUiState(ui, views::ReconstructCluster{});
+    workspace.analyses().Advance(ui);
+    AdvanceExport(workspace, ui);
+    const render::Theme theme = views::ThemeFor(ui, render::FromImgui(ImGui::GetIO().DisplaySize));
+    render::ApplyStyle(theme);
+    views::AppState app_state = AppStateOf(workspace, ui, ui, platform);
+    const std::optional<views::AppState> demo = AdvanceDemo(ui, platform, elapsed);
+    if (demo) app_state.start_page_demo = &*demo;
+    auto intents = views::DrawScreen({theme, fonts}, app_state, ui);
+    if (ui.recording_state == views::Recording::kOn && platform.capture_frame) {
+        const auto capture = [](const ImDrawList* /*list*/, const ImDrawCmd* command) {
+            static_cast<const Platform*>(command->UserCallbackData)->capture_frame();
+        };
+        ImGui::GetForegroundDrawList()->AddCallback(capture, const_cast<Platform*>(&platform));
+    }
+    if (views::DrawRecordingIndicator({theme, fonts}, ui))
+        intents.emplace_back(views::RecordVideo{.starts = false});
+    // The commands of one frame come from one gesture, such as a drag across several links. A long
+    // command defers the rest to later frames.
+    session::UndoStack& undo_stack = workspace.run().document().undo_stack();
+    if (workspace.pending_jobs() == nullptr) undo_stack.EndGesture();
+    if (std::ranges::count_if(intents, &views::Intent::Is<raft::sim::Command>) > 1)
+        undo_stack.BeginGesture();
+    if (!intents.empty()) ForgetRecentItems(ui);
+    // Intents are applied after drawing, so that each frame shows a consistent state.
+    for (const views::AnyIntent& intent : intents) Dispatch(intent, workspace, ui, platform);
+    CheckTitleSlide(workspace, ui);
+}
+
+void DrawForAudience(Workspace& workspace, views::UiState& ui, views::UiState& lecturer_ui,
+                     const render::UiFonts& fonts, const Platform& platform) {
+    const render::Theme theme = views::ThemeFor(ui, render::FromImgui(ImGui::GetIO().DisplaySize));
+    render::ApplyStyle(theme);
+    views::AppState app_state = AppStateOf(workspace, ui, lecturer_ui, platform);
+    if (app_state.notice.is_user_response) app_state.notice = {};
+    static_cast<void>(views::DrawScreen({.theme = theme, .fonts = fonts, .shows_controls = false},
+                                        app_state, ui));
+}
+
+std::string CaptionOf(Run& run, views::UiState& ui, const raft::LocalizedText& step) {
+    const Platform empty_platform;
+    views::AppState app_state = AppStateOf(run, ui, empty_platform);
+    AddStep(run, ui, app_state);
+    AddFigureCommands(run, ui, app_state);
+    const render::Theme theme = render::MakeTheme(ui.theme);
+    const render::UiFonts fonts;
+    std::vector<views::Intent> intents;
+    return views::VideoCaptionText({{.theme = theme, .fonts = fonts, .shows_controls = !ui.slide},
+                                    app_state.history.cluster(),
+                                    app_state,
+                                    raft::sim::Translator(ui.language, ui.uses_classroom_names,
+                                                          &app_state.figure_settings->server_names),
+                                    ui,
+                                    intents},
+                                   step);
+}
+
+void RunFigureView(Run& run, views::UiState& ui, const render::UiContext& ui_context,
+                   views::FigurePanel& panel, views::DrawView draw, const render::Rect& area) {
+    render::ApplyStyle(ui_context.theme);
+    const Platform empty_platform;
+    views::AppState app_state = AppStateOf(run, ui, empty_platform);
+    const session::Activity activity = run.lesson().activity();
+    if (panel.is_slide && activity == session::Activity::kInSideRun) {
+        AddStep(run, ui, app_state);
+    } else if (!panel.hides_focus) {
+        AddMoment(run, app_state);
+    }
+    if (panel.is_slide && activity != session::Activity::kFree) AddEarlierCluster(run, app_state);
+    views::DrawViewForFigure(ui_context, app_state, ui, panel, draw, area);
+}
+
+}  // namespace app::shell

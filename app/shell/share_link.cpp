@@ -1,0 +1,97 @@
+// Adds the display settings to a link, and checks that it fits its medium.
+
+#include "app/shell/share_link.h"
+
+#include <qrcodegen.h>
+#include <vector>
+
+#include "app/session/scripts/packed_text.h"
+#include "app/session/workspace/run_links.h"
+#include "imgui.h"
+#include "raft/base/text.h"
+#include "raft/sim/events/translator.h"
+
+namespace app::shell {
+
+std::string LinkBaseUrl(const views::UiState& ui) {
+    return ui.link_base_url.empty() ? session::SiteUrl() : ui.link_base_url;
+}
+
+// Opens `Dialog::kQrCode`, or else puts an error in `UiState::toast_text`.
+static void ShowAsQrCode(const std::string& link, views::UiState& ui) {
+    std::vector<std::uint8_t> code(qrcodegen_BUFFER_LEN_MAX);
+    std::vector<std::uint8_t> scratch(qrcodegen_BUFFER_LEN_MAX);
+    // A screen is not damaged, and the least error correction gives the largest modules.
+    if (!qrcodegen_encodeText(link.c_str(), scratch.data(), code.data(), qrcodegen_Ecc_LOW,
+                              qrcodegen_VERSION_MIN, qrcodegen_VERSION_MAX, qrcodegen_Mask_AUTO,
+                              true)) {
+        ui.toast_text = raft::FormatText(_("The link has {n} characters, too many for a QR code. "
+                                           "Use Copy link instead."),
+                                         {{"n", link.size()}})
+                            .In(ui.language);
+        return;
+    }
+    const int width = qrcodegen_getSize(code.data());
+    ui.qr_code = views::QrCode{.width = static_cast<std::size_t>(width)};
+    for (int i = 0; i < width * width; ++i)
+        ui.qr_code.is_dark.push_back(qrcodegen_getModule(code.data(), i % width, i / width));
+    ui.Open(views::Dialog::kQrCode);
+}
+
+// Shows or copies `link`, with the display settings. Puts `copied_message`, or an error, in
+// `UiState::toast_text`.
+static void DeliverLink(session::Link link, LinkMedium medium, views::UiState& ui,
+                        const raft::LocalizedText& copied_message) {
+    link.base_url = LinkBaseUrl(ui);
+    if (link.base_url.empty()) {
+        ui.toast_text = views::kNoSiteAddress.In(ui.language);
+        return;
+    }
+    link.language = ui.language;
+    link.theme = ui.theme;
+    const std::string text = session::FormatLink(link);
+    if (link.embedded_script.size() > session::kPackedTextMax) {
+        ui.toast_text =
+            raft::FormatText(
+                _("a link holds at most {most} bytes of script; save the script as a file instead"),
+                {{"most", session::kPackedTextMax}})
+                .In(ui.language);
+        return;
+    }
+    if (text.size() > session::kLinkLengthMax) {
+        ui.toast_text = raft::FormatText(_("the link would have {n} characters, but the limit is "
+                                           "{most}; save the run as a script instead"),
+                                         {{"n", text.size()}, {"most", session::kLinkLengthMax}})
+                            .In(ui.language);
+        return;
+    }
+    if (medium == LinkMedium::kQrCode) return ShowAsQrCode(text, ui);
+    ImGui::SetClipboardText(text.c_str());
+    ui.toast_text = copied_message.In(ui.language);
+}
+
+void ShareLink(Run& run, LinkMedium medium, views::UiState& ui) {
+    auto link_result =
+        ui.page == views::Page::kExperiments
+            ? Result<session::Link>(session::Link{.experiment_arguments = ui.experiment_arguments})
+            : LinkToCurrentState(run);
+    if (!link_result.ok()) {
+        ui.toast_text = link_result.error().In(ui.language);
+        return;
+    }
+    session::Link& link = link_result.value();
+    if (!HasLessonLayout(run.script().kind) && ui.page != views::Page::kExperiments)
+        link.main_view = ui.stage_view;
+    if (ui.page == views::Page::kExperiments)
+        return DeliverLink(link, medium, ui, _("Copied a link to this experiment."));
+    // A link to a teacher's lesson opens without actions; see `LinkContext::is_for_student`.
+    if (RecordsAnswers(run.script().kind) && !link.embedded_script.empty()) {
+        return DeliverLink({.embedded_script = link.embedded_script, .page = link.page}, medium, ui,
+                           _("Copied a link that contains the script, with its questions."));
+    }
+    DeliverLink(link, medium, ui,
+                raft::FormatText(_("Copied a link that opens this run, paused at {time}."),
+                                 {{"time", raft::sim::TimeText(run.cluster().now())}}));
+}
+
+}  // namespace app::shell

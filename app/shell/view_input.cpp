@@ -1,0 +1,364 @@
+// Copies what the views show out of a run and its workspace.
+
+#include "app/shell/view_input.h"
+
+#include <algorithm>
+#include <cmath>
+#include <filesystem>
+#include <map>
+#include <memory>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "app/os/system.h"
+#include "app/session/runs/export_script.h"
+#include "app/session/runs/time_spec.h"
+#include "app/session/scripts/json.h"
+#include "app/session/storage/export_paths.h"
+#include "app/session/workspace/learning.h"
+#include "app/session/workspace/saving.h"
+#include "app/shell/file_intents.h"
+#include "app/shell/share_link.h"
+#include "imgui.h"
+#include "raft/base/text.h"
+#include "raft/sim/script/fault_commands.h"
+#include "render/picture/annotations.h"
+#include "render/picture/cluster_display.h"
+#include "render/state/view.h"
+
+namespace app::shell {
+
+namespace {
+
+Json JsonOf(const Run& run, const raft::course::Target& target) {
+    const raft::sim::Cluster& cluster = run.cluster();
+    if (const auto* server = views::ServerAt(cluster, target))
+        return session::ServerJson(cluster, *server);
+    if (const auto* flight = views::FlightAt(cluster, target)) return session::FlightJson(*flight);
+    if (target.kind == raft::course::TargetKind::kEvent) {
+        const raft::sim::Event* event = run.document().recent_events().Find(target.id);
+        return event == nullptr ? Json() : session::EventJson(*event);
+    }
+    if (target.kind != raft::course::TargetKind::kEntry) return {};
+    const auto* server =
+        views::ServerAt(cluster, {raft::course::TargetKind::kServer, target.id, 0});
+    if (server == nullptr) return {};
+    const raft::Log& log = server->node().log();
+    const bool in_log =
+        target.secondary_id >= log.first_index() && target.secondary_id <= log.last_index();
+    return in_log ? session::EntryJson(target.secondary_id, log.At(target.secondary_id)) : Json();
+}
+
+std::vector<views::JsonField> FieldsOf(const Json& json) {
+    std::vector<views::JsonField> fields;
+    for (const auto& [name, value] : json.items()) {
+        if (value.is_object()) continue;
+        fields.push_back({name, value.is_string() ? value.get<std::string>() : ToJsonLine(value)});
+    }
+    return fields;
+}
+
+raft::LocalizedText SummaryText(const session::WorkRecord& record) {
+    const session::WorkSummary& summary = record.summary;
+    if (summary.page > 0) {
+        return raft::FormatText(
+            summary.has_slides ? _("Slide {n} of {all}") : _("Page {n} of {all}"),
+            {{"n", summary.page}, {"all", summary.page_count}});
+    }
+    // A side run has the title of its lesson or lecture, but none of its pages.
+    const bool is_side_run = record.kind == session::WorkRecord::Kind::kSideRun ||
+                             record.kind == session::WorkRecord::Kind::kSideRunOfSlide;
+    return raft::FormatText(
+        summary.last_actions.empty() ? _("A run of {time}")
+        : is_side_run ? _("Your own run from one of its pages, ending with: {commands}")
+                      : _("A run of {time}, ending with: {commands}"),
+        {{"time", raft::sim::TimeText(summary.duration)}, {"commands", summary.last_actions}});
+}
+
+// The hashes of users' files. A file is read again only once it has been modified.
+class FileHashes {
+  public:
+    [[nodiscard]] bool HasChanged(const session::UserFile& file) {
+        std::error_code error;
+        if (!std::filesystem::is_regular_file(file.path, error)) return false;
+        if (std::filesystem::is_empty(file.path, error)) return true;
+        const auto modified_at = std::filesystem::last_write_time(file.path, error);
+        auto& [hashed_at, hash] = by_path_[file.path];
+        if (std::exchange(hashed_at, modified_at) != modified_at) {
+            const auto text = session::ReadScriptFile(file.path);
+            hash = text.ok() ? raft::Fnv1a(text.value()) : 0;
+        }
+        return hash != 0 && hash != file.text_hash;
+    }
+
+  private:
+    std::map<std::string, std::pair<std::filesystem::file_time_type, std::uint64_t>> by_path_{};
+};
+
+// The list of recent work, which is read again each second for the changes of other windows.
+struct RecentItems {
+    std::optional<double> read_at_seconds{};
+    std::vector<views::RecentItem> items{};
+};
+
+// If `file` is gone, makes `item` say so and count as work without a file.
+void NoteMissingFile(const session::UserFile& file, views::RecentItem& item) {
+    std::error_code error;
+    if (file.path.empty() || std::filesystem::exists(file.path, error) || error) return;
+    item.summary = raft::FormatText(_("{summary} · {file} is missing"),
+                                    {{"summary", item.summary}, {"file", item.file_name}});
+    item.file_name.clear();
+}
+
+// Returns whether the file of `record` has changed, and one of `all` is a later version from there.
+// Work with unsaved changes is never superseded, nor is work over which another title was saved.
+bool HasNewerVersion(const session::WorkRecord& record, const std::vector<session::WorkRecord>& all,
+                     FileHashes& hashes) {
+    if (record.has_unsaved_changes || !hashes.HasChanged(record.file)) return false;
+    return std::ranges::any_of(all, [&](const session::WorkRecord& other) {
+        const bool is_version = other.file.path == record.file.path && other.kind == record.kind &&
+                                other.title.english() == record.title.english();
+        return is_version &&
+               (!hashes.HasChanged(other.file) || other.used_at_ms > record.used_at_ms);
+    });
+}
+
+std::vector<views::RecentItem> RecentItemsOf(const Workspace& workspace, views::UiState& ui,
+                                             const Platform& platform) {
+    RecentItems& cache = ui.view_state.Of<RecentItems>();
+    if (cache.read_at_seconds && ImGui::GetTime() < *cache.read_at_seconds + 1) return cache.items;
+    cache = {ImGui::GetTime()};
+    FileHashes& hashes = ui.view_state.Of<FileHashes>();
+    const std::vector<session::WorkRecord> records = workspace.recent().List();
+    for (const session::WorkRecord& record : records) {
+        const std::int64_t used_at =
+            ToLocalTime(static_cast<std::int64_t>(record.used_at_ms / 1000));
+        cache.items.push_back(
+            {.work_id = record.id,
+             .title = record.title,
+             .summary = SummaryText(record),
+             .used_at =
+                 FormatUtc(used_at, used_at / 86'400 == session::Today() ? "%H:%M" : "%Y-%m-%d"),
+             .file_name = views::WithoutFolder(record.file.path),
+             .differs_from_file =
+                 record.kind != session::WorkRecord::Kind::kLesson && record.has_unsaved_changes,
+             .has_file_changed = hashes.HasChanged(record.file),
+             .is_lecture = record.kind == session::WorkRecord::Kind::kOwnLecture,
+             .is_superseded = HasNewerVersion(record, records, hashes),
+             .is_only_watched = record.effort == session::Effort::kNone,
+             .is_on_screen = record.id == workspace.work().id()});
+        // A browser has only temporary copies of the user's files.
+        if (!platform.choose_file) NoteMissingFile(record.file, cache.items.back());
+    }
+    return cache.items;
+}
+
+// Returns whether highlighting all changes since `earlier` would bury the subject of a page. An
+// election together with new entries changes nearly everything, and a violation has its own marks.
+bool HasTooManyChanges(const raft::sim::Cluster& earlier, const raft::sim::Cluster& cluster) {
+    if (cluster.violations().size() > earlier.violations().size()) return true;
+    const auto last_entry = [](const raft::sim::Server& server) {
+        return server.node().log().last();
+    };
+    return cluster.highest_term() > earlier.highest_term() &&
+           !std::ranges::equal(earlier.servers(), cluster.servers(), {}, last_entry, last_entry);
+}
+
+// What the views take from the figure commands of the script that was shown last.
+struct ScriptFigure {
+    std::size_t document_id = 0;
+    raft::Language language{};
+    std::size_t line_count = 0;  // See `SettingsLineCount`.
+    bool has_left_page = false;
+    views::FigureSettings settings{};
+    bool has_annotations = false;
+};
+
+}  // namespace
+
+views::AppState AppStateOf(Run& run, const views::UiState& ui, const Platform& platform) {
+    Document& document = run.document();
+    const bool paced = document.uses_auto_pacing() && !run.lesson().narrator().active();
+    session::PageScrubber& scrubber = run.lesson().UpdatedScrubber();
+    const bool is_rewound = scrubber.is_rewound();
+    return {
+        .history = is_rewound ? scrubber.history() : run.history(),
+        .recent_events = is_rewound ? scrubber.recent_events() : document.recent_events(),
+        .milestones = is_rewound ? nullptr : &document.feed().milestones(),
+        .find_event = [&](raft::sim::EventId id) { return document.Find(id); },
+        .choose_file = platform.choose_file,
+        .open_documentation = platform.open_documentation,
+        .json_fields_of =
+            [&run](const raft::course::Target& target) { return FieldsOf(JsonOf(run, target)); },
+        .render_figure = [&](const views::ExportRequest& request) -> views::FigurePreview {
+            if (!platform.preview_figure) return {};
+            return platform.preview_figure(run, ui, request);
+        },
+        .panel_at = [&](auto at, const auto& name) { return PanelAt(run, at, name, ui.language); },
+        .summary_figure = [&] { return SummaryFigureOf(run, ui.language); },
+        .can_copy_links = !LinkBaseUrl(ui).empty(),
+        .has_web_address = LinkBaseUrl(ui).starts_with("http"),
+        .can_write_pdf = platform.can_write_pdf,
+        .can_export_clips = platform.start_export != nullptr,
+        .can_copy_images = platform.can_copy_images,
+        .can_show_folders = platform.show_folder_of != nullptr,
+        .title = run.script().title,
+        .script_path_or_id = run.script().path_or_id,
+        .is_modified = document.modified(),
+        .is_restored_session = document.was_resumed(),
+        .script_error = document.script_error(),
+        .playing = run.playing(),
+        .auto_speed = document.auto_speed(),
+        .speed = paced ? TypicalAutoSpeed(run.cluster()) : run.speed(),
+        .at_end = document.at_end(),
+        .notice = document.notice(),
+        .narration = run.narration(),
+        .scrubber = scrubber.StateAt(run.history().position()),
+        .scenarios = session::Scenarios(),
+        .topics = session::Course(),
+    };
+}
+
+void AddMoment(Run& run, views::AppState& app_state) {
+    if (app_state.scrubber.is_rewound) return;
+    app_state.focused_event = run.document().FocusedEvent(!run.playing());
+}
+
+void AddStep(Run& run, const views::UiState& ui, views::AppState& app_state) {
+    const session::Activity activity = run.lesson().activity();
+    const bool is_narrated = run.lesson().narrator().active();
+    if ((ui.slide && !ui.slide->is_interactive) || activity == session::Activity::kOnPage ||
+        activity == session::Activity::kInScene || app_state.scrubber.is_rewound ||
+        (is_narrated && run.playing()))
+        return AddMoment(run, app_state);
+    Document& document = run.document();
+    const Document::ToldStep step = document.StepToTell();
+    app_state.step_size = step.size;
+    app_state.step = step.caption;
+    app_state.is_animating_step = step.is_past;
+    // A page keeps its mark until the user steps. At a fixed speed, the caption lags behind.
+    const bool follows_step = is_narrated ? document.has_stepped_here() || document.is_stepping()
+                                          : !run.playing() || document.is_paced();
+    if (!follows_step) return AddMoment(run, app_state);
+    app_state.focused_event = document.EventOfStep();
+}
+
+void AddEarlierCluster(Run& run, views::AppState& app_state) {
+    if (app_state.scrubber.is_rewound) return;
+    Document& document = run.document();
+    const session::Activity activity = run.lesson().activity();
+    if (activity == session::Activity::kOnPage || activity == session::Activity::kInScene) {
+        const auto* const cursor = run.lesson().narrator().PreviousPageCursor();
+        const auto* const earlier = cursor != nullptr ? document.ClusterAt(*cursor) : nullptr;
+        if (earlier != nullptr && !HasTooManyChanges(*earlier, run.cluster()))
+            app_state.earlier_cluster = earlier;
+        return;
+    }
+    // A highlight that does not wait to be read would only flicker.
+    const bool is_video = document.ignores_script_pauses();
+    const bool shows_round = document.is_paced() && (app_state.step != nullptr || is_video);
+    if (run.playing() && !shows_round) return;
+    // Dragging the timeline passes many steps, and must stay smooth.
+    app_state.earlier_cluster =
+        document.ClusterBeforeStep(run.playing() || !ImGui::IsAnyItemActive());
+}
+
+void AddFigureCommands(Run& run, views::UiState& ui, views::AppState& app_state) {
+    ScriptFigure& figure = ui.view_state.Of<ScriptFigure>();
+    const std::size_t line_count = SettingsLineCount(run);
+    if (figure.document_id != run.document().id() || figure.language != ui.language ||
+        figure.line_count != line_count || figure.has_left_page != run.lesson().has_left_page()) {
+        const raft::sim::Script& script = run.lesson().paged_script();
+        figure = {run.document().id(),
+                  ui.language,
+                  line_count,
+                  run.lesson().has_left_page(),
+                  FigureSettingsHere(run, ui.language),
+                  std::ranges::any_of(script.lines, [](const raft::sim::Script::Line& line) {
+                      return line.command.Is<raft::sim::Annotation>();
+                  })};
+    }
+    app_state.figure_settings = &figure.settings;
+    // The notes are about the page, and may be false earlier.
+    if (!figure.has_annotations || app_state.scrubber.is_rewound) return;
+    for (const raft::sim::Script::Line* line : AnnotationsHere(run))
+        app_state.annotations.push_back(line->command.As<raft::sim::Annotation>());
+}
+
+views::AppState AppStateOf(Workspace& workspace, views::UiState& ui, views::UiState& slides_ui,
+                           const Platform& platform) {
+    views::AppState state = AppStateOf(workspace.run(), ui, platform);
+    AddStep(workspace.run(), ui, state);
+    AddEarlierCluster(workspace.run(), state);
+    AddFigureCommands(workspace.run(), ui, state);
+    state.save_error = workspace.save_error();
+    state.undo_text = workspace.undo_text();
+    state.redo_text = workspace.redo_text();
+    if (const Run* const origin = workspace.origin()) state.origin_kind = origin->script().kind;
+    state.sandbox_work_id =
+        workspace.recent().FindBySource([](std::string_view source) { return source.empty(); });
+    state.default_save_path = [&](const std::string& extension, const std::string& folder) {
+        if (!folder.empty())
+            return session::UnusedPath(workspace.run().script().title.english(), folder, extension);
+        return extension == ".raft" ? ProposedSavePath(workspace.work())
+                                    : workspace.run().document().SuggestedPath(extension);
+    };
+    state.export_script_path = [&ui](const std::string& stem) {
+        return ExportScriptPath(stem, ui);
+    };
+    state.edited_panels = &workspace.script_work().panels();
+    state.analyses = workspace.analyses().jobs();
+    if (const auto& failure = workspace.load_failure()) {
+        state.damaged_file_error = &failure->error;
+        state.readable_part_description = &failure->valid_prefix_text;
+    }
+    if (const session::JobQueue* const jobs = workspace.pending_jobs()) {
+        state.job_cluster = &jobs->document().cluster();
+        state.job_status = jobs->status();
+        state.job_progress = jobs->progress();
+    }
+    Run& run = workspace.saved_run();
+    state.is_own_lecture = IsOwnLecture(run.script());
+    state.is_example = run.script().is_example;
+    state.recent_work = [&] { return RecentItemsOf(workspace, ui, platform); };
+    if (!platform.slide_picture) return state;
+    state.slide_picture = [&] { return platform.slide_picture(run, slides_ui); };
+    state.slide_at = [&](std::size_t number) { return platform.slide_at(run, slides_ui, number); };
+    return state;
+}
+
+void ForgetRecentItems(views::UiState& ui) {
+    ui.view_state.Of<RecentItems>() = {};
+}
+
+std::shared_ptr<session::DemoCluster>& DemoOf(views::UiState& ui) {
+    return ui.view_state.Of<std::shared_ptr<session::DemoCluster>>();
+}
+
+std::optional<views::AppState> AdvanceDemo(views::UiState& ui, const Platform& platform,
+                                           raft::sim::Micros elapsed) {
+    std::shared_ptr<session::DemoCluster>& demo = DemoOf(ui);
+    if (ui.page != views::Page::kStart) {
+        demo.reset();
+        return std::nullopt;
+    }
+    if (demo == nullptr) demo = std::make_shared<session::DemoCluster>();
+    const ImGuiIO& io = ImGui::GetIO();
+    const bool had_input =
+        ImGui::IsAnyMouseDown() || std::abs(io.MouseDelta.x) + std::abs(io.MouseDelta.y) > 0;
+    demo->Advance(elapsed, had_input, ui.reduced_motion);
+    views::AppState state = AppStateOf(demo->workspace().run(), ui, platform);
+    // The views then draw it as for a lesson's task: large, and with short menus. Those offer the
+    // commands of a solution besides the basic ones.
+    state.narration = {.state = raft::course::Narration::State::kTask,
+                       .solution = {raft::sim::Isolate{}},
+                       .kind = session::RunKind::kInset};
+    // An answered client leaves before the next election, whose votes need its room on a phone.
+    state.narration.previous_page_time = state.history.now() - 100 * raft::kMillisecond;
+    // The sentences and cards for events use terms that a newcomer has not met yet.
+    state.notice = {demo->Caption()};
+    return state;
+}
+
+}  // namespace app::shell
