@@ -5,13 +5,11 @@
 #include <algorithm>
 #include <cstdlib>
 #include <filesystem>
-#include <set>
 
 #include "app/os/files.h"
 #include "app/os/terminal.h"
 #include "app/session/storage/export_paths.h"
 #include "app/session/workspace/open_script.h"
-#include "raft/sim/history/script_runner.h"
 #include "raft/sim/script/bug_table.h"
 #include "raft/sim/script/message_commands.h"
 #include "raft/sim/script/profiles.h"
@@ -316,25 +314,6 @@ void AddBreakFlag(CommandLine& args, raft::BugSet& bugs) {
                                        {{"names", raft::LocalizedText(list)}}),
               .repeatable = true,
               .store_value = store});
-}
-
-void ReportProfileNotices(const raft::sim::Script& script, raft::Language language) {
-    using Stop = raft::sim::ScriptRunner::Stop;
-    const auto uses_profile = [](const raft::sim::Script::Line& line) {
-        return line.command.Is<raft::sim::UseProfile>();
-    };
-    if (std::ranges::none_of(script.lines, uses_profile)) return;
-    raft::sim::History history;
-    raft::sim::ScriptRunner runner(script);
-    std::set<std::string> reported;
-    for (bool has_ended = false; !has_ended; history.ClearEvents()) {
-        const Stop stop = runner.RunSlice(history, /*stop_at_narration=*/true);
-        has_ended = stop == Stop::kFinished || stop == Stop::kProblem;
-        if (!has_ended && stop != Stop::kAboutToJump) continue;
-        const raft::LocalizedText notice = ProfileNotice(history.cluster().simulation());
-        if (!notice.empty() && reported.insert(notice.english()).second)
-            ReportError(notice, language);
-    }
 }
 
 // ---- Dividing work ----

@@ -129,9 +129,6 @@ struct ScriptFlags {
 // Adds --break, which injects a bug and may be repeated.
 void AddBreakFlag(CommandLine& args, raft::BugSet& bugs);
 
-// Runs `script` if it uses a profile, and warns of each different `ProfileNotice` of its clusters.
-void ReportProfileNotices(const raft::sim::Script& script, raft::Language language);
-
 // ---- Dividing work ----
 
 // Adds --jobs and --shard.

@@ -112,7 +112,7 @@ Result<ExploreStart> StartAfterFile(const ExploreOptions& options) {
     auto loaded = options.script_flags.Load(options.file, options.language);
     if (!loaded.ok()) return Error{loaded.error()};
     session::Run run(std::move(loaded.value()));
-    if (!run.script().saved_session) run.document().FinishScript();
+    run.document().FinishScript();
     if (run.document().script_problem()) {
         return Error{raft::FormatText(
             _("{file}: {sentence}"),

@@ -576,8 +576,7 @@ Result<bool> WriteVideo(session::Workspace& workspace, const views::UiState& ui,
         return line.command.template Is<raft::sim::Say>();
     });
     exports::VideoOptions video = *options.video;
-    video.narrated =
-        video.narrated || (options.narrated_by_default && has_texts && !script.saved_session);
+    video.narrated = video.narrated || (options.narrated_by_default && has_texts);
     if (video.narrated && HasLessonLayout(script.kind) && !options.main_view_only &&
         (options.dock_view || options.main_view))
         return Error{
@@ -639,7 +638,7 @@ Result<int> RenderOne(session::LoadedScript script, const RenderOptions& options
         if (!seek_result.ok()) return Error{seek_result.error()};
         // The script's latest text describes an earlier instant.
         if (!run.document().script_problem()) run.document().MarkNoticeOutdated();
-    } else if (!run.script().saved_session) {
+    } else {
         run.document().FinishScript();
     }
     const auto server_count = run.cluster().servers().size();

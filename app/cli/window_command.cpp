@@ -27,7 +27,7 @@ Subcommands:
   raftarium drive                  read commands from standard input and answer in JSON
   raftarium render FILE -o A.png   export a screenshot, figure or video
   raftarium slides FILE -o A.pdf   export the steps of scenarios as slides
-  raftarium export FILE -o B.raft  write a scenario or a saved session as a plain script
+  raftarium export NAME -o B.raft  copy a built-in script, as a start for your own
   raftarium link FILE              print a link that contains the script
   raftarium experiment figure-16   measure failover time, latency or throughput over many runs
   raftarium explore                model-check a small cluster
@@ -55,7 +55,7 @@ Result<int> WindowMain(CommandLine& args, const WindowRunner& run_window) {
     WindowOptions options;
     session::StartOptions& start = options.start;
     bool print_version = false;
-    args.Add("--new", start.new_session, _("Start a new session instead of resuming the last one"));
+    args.Add("--new", start.new_session, _("Resume neither the last run nor a lesson"));
     args.Add("--at", DurationSyntax("300ms"), start.start_time,
              _("Skip to this time, such as 300ms"));
     args.Add("--speed", SpeedSyntax(), start.speed,

@@ -28,7 +28,6 @@
 #include "app/os/terminal.h"
 #include "app/session/scripts/scenarios.h"
 #include "app/session/storage/settings.h"
-#include "app/session/workspace/open_script.h"
 #include "app/session/workspace/run_links.h"
 #include "app/session/workspace/start.h"
 #include "app/session/workspace/workspace.h"
@@ -487,85 +486,46 @@ void WaitForEvents(std::optional<Micros> timeout) {
     glfwWaitEventsTimeout(static_cast<double>(*timeout) / 1e6);
 }
 
-// Returns "talk.raft – Raftarium", after an asterisk if no file has the user's changes.
-std::string WindowTitleOf(const session::Work& work, const views::UiState& ui, bool is_unsaved) {
+// Returns "talk.raft – Raftarium".
+std::string WindowTitleOf(const session::Workspace& workspace, const views::UiState& ui) {
     if (ui.page == views::Page::kStart) return "Raftarium";
-    std::string name = views::WithoutFolder(work.file().path);
-    if (name.empty()) name = work.run().script().title.In(ui.language);
+    std::string name = views::WithoutFolder(workspace.watched_path());
+    if (name.empty()) name = workspace.open_script().run->script().title.In(ui.language);
     if (name.empty()) name = _("Sandbox").In(ui.language);
-    return (is_unsaved && !work.is_blank() ? "*" : "") + name + " – Raftarium";
+    return name + " – Raftarium";
 }
 
-// Reloads the open script when its file changes. If the new version does not load, shows the error
-// and keeps the old one.
+// Reloads the open script when its file changes.
 class ScriptReloader {
   public:
     ScriptReloader(session::Workspace& workspace, views::UiState& ui)
         : workspace_(workspace), ui_(ui) {}
 
     // Whether there is a file to poll every `FileWatcher::kPollInterval`.
-    [[nodiscard]] bool watches_file() const {
-        std::error_code error;
-        return std::filesystem::is_regular_file(workspace_.watched_path(), error);
-    }
+    [[nodiscard]] bool watches_file() const { return !workspace_.watched_path().empty(); }
     // Polls the file. Returns true if a redraw is needed.
     bool PollFile() {
         if (!CanReloadNow()) return false;
-        const std::string path = workspace_.watched_path();
-        const session::Work& work = workspace_.script_work();
-        // The file may have changed while its work was not on screen.
-        const bool is_reopened = std::exchange(work_id_, work.id()) != work.id() &&
-                                 !work.file().path.empty() && watches_file();
-        if (!watcher_.Changed(path, clock_.Lap()) && !is_reopened) return false;
-        if (ui_.toast_text == message_) ui_.toast_text.clear();
-        auto loaded = session::LoadScript(path);
-        message_ = (loaded.ok() ? Reload(path, loaded.value()) : loaded.error()).In(ui_.language);
-        if (!message_.empty()) ui_.toast_text = message_;
+        // The file may have changed while another script was on top. Ids grow with each opening.
+        const bool has_returned = workspace_.script_id() < script_id_;
+        script_id_ = workspace_.script_id();
+        const std::string& path = workspace_.watched_path();
+        if (!watcher_.Changed(path, clock_.Lap()) && !has_returned) return false;
+        if (std::error_code error; std::filesystem::exists(path, error)) workspace_.ReloadFile();
         return true;
     }
 
   private:
     // A reload would take the place of whatever is being loaded, and change what a dialog or a tool
-    // is about. Its shortcut does not work there either.
+    // is about.
     [[nodiscard]] bool CanReloadNow() const {
-        return workspace_.pending_jobs() == nullptr && views::CanStartOver(ui_);
-    }
-
-    // Returns what the user should be told, if anything.
-    raft::LocalizedText Reload(const std::string& path, const session::LoadedScript& script) {
-        const session::FileChange change = workspace_.ReloadScript(script);
-        if (change == session::FileChange::kDeferred) {
-            return raft::FormatText(
-                _("{file} has changed. Press {keys} to reload it; your version stays in Recent "
-                  "work."),
-                {{"file", path},
-                 {"keys", views::ShortcutLabel(views::Action::kRestart, ui_.language)}});
-        }
-        if (change == session::FileChange::kNone) return {};
-        raft::LocalizedText problem = DescribeProblem(path, script);
-        if (change != session::FileChange::kReplaced) return problem;
-        return raft::sim::JoinSentences(
-            raft::FormatText(_("{file} has changed, and was reloaded. The "
-                               "previous version is in Recent work."),
-                             {{"file", path}}),
-            problem);
-    }
-
-    // Empty unless `script` is a lesson with a line that fails.
-    static raft::LocalizedText DescribeProblem(const std::string& path,
-                                               const session::LoadedScript& script) {
-        if (!RecordsAnswers(script.kind)) return {};
-        auto problem = raft::sim::CheckScript(script.script, raft::sim::kQuickCheckEvents);
-        if (!problem) problem = raft::sim::CheckScenes(script.script, raft::sim::kQuickCheckEvents);
-        if (!problem) return {};
-        return raft::FormatText(_("{file}: {sentence}"),
-                                {{"file", path}, {"sentence", problem->message}});
+        return workspace_.pending_jobs() == nullptr && ui_.page == views::Page::kSession &&
+               (ui_.dialogs.empty() || ui_.top_dialog() == views::Dialog::kAllSlides);
     }
 
     session::Workspace& workspace_;
     views::UiState& ui_;
-    session::WorkId work_id_ = 0;
-    std::string message_{};  // About the previous change.
+    std::size_t script_id_ = 0;
     FileWatcher watcher_{};
     shell::Stopwatch clock_{};
 };
@@ -626,11 +586,9 @@ void RunLoop(GLFWwindow* window, shell::MainLoop& loop, session::Workspace& work
             return has_had_size ? TimeUntilFrame(loop, is_visible) : std::nullopt;
         };
         std::optional<Micros> timeout = time_until_frame();
-        const bool is_unsaved = workspace.script_work().depends_on_autosave();
-        const std::string title = WindowTitleOf(workspace.script_work(), ui, is_unsaved);
+        const std::string title = WindowTitleOf(workspace, ui);
         if (title != glfwGetWindowTitle(window)) glfwSetWindowTitle(window, title.c_str());
-        // Another window may replace the autosave while this one is idle.
-        if (reloader.watches_file() || is_unsaved)
+        if (reloader.watches_file())
             timeout =
                 std::min(timeout.value_or(FileWatcher::kPollInterval), FileWatcher::kPollInterval);
         WaitForEvents(timeout);
@@ -673,24 +631,20 @@ static int RunWindow(const cli::WindowOptions& options) {
     IgnoreBrokenPipes();
     const TerminationSignals signals(glfwPostEmptyEvent);
     const InstanceLock lock(UserFilePath(UserFolder::kState, "window.lock"));
-    // A second window starts a new session.
+    views::UiState ui;
+    session::SettingsFile settings(session::SettingsPath());
+    if (!settings.Load(ui)) ui.language = LanguageOfLocale();
+    // A second window does not show what the first one does.
     session::StartOptions start = options.start;
-    start.new_session = start.new_session || !lock.is_first_instance();
-    auto workspace = session::StartWorkspace(start, session::LastSessionPath());
+    start.new_session = start.new_session || (start.file.empty() && !lock.is_first_instance());
+    auto workspace = session::StartWorkspace(start, ui, session::AutosaveFolder());
     const raft::Language output_language = options.language.value_or(LanguageOfLocale());
     const auto fail = [&](const raft::LocalizedText& message) {
         AlertIfUnseen(message.In(output_language));
         return ReportError(message, output_language);
     };
     if (!workspace.ok()) return fail(workspace.error());
-    // With --new, a lesson also restarts from its first page.
-    if (options.start.new_session && workspace.value().run().lesson().homework().page > 0) {
-        workspace.value().Apply(views::Restart{});
-    }
 
-    views::UiState ui;
-    session::SettingsFile settings(session::SettingsPath());
-    if (!settings.Load(ui)) ui.language = LanguageOfLocale();
     // Show the start page unless a file was given.
     if (ui.show_start_page_at_launch && options.start.file.empty()) ui.Open(views::Page::kStart);
     if (options.start.link) session::ApplyLinkAppearance(*options.start.link, ui);
@@ -704,9 +658,6 @@ static int RunWindow(const cli::WindowOptions& options) {
     if (!gui.ok() || !ImGui_ImplGlfw_InitForOpenGL(glfw_window, true)) {
         return fail(NoOpenGl().message);
     }
-    // A start time concerns only the first script.
-    workspace.value().NarrateLaterScripts();
-    if (!options.start.start_time && !options.start.link) workspace.value().Narrate();
     const auto begin_frame = [glfw_window] {
         ImGui_ImplGlfw_NewFrame();
         return SurfaceOf(glfw_window);

@@ -152,7 +152,7 @@ Result<Runs> RunsAt(const session::LoadedScript& script,
         const bool seeks_back = has_one_cluster && !time.is_absolute();
         if (seeks_back && !finished) {
             finished.emplace(script, limits);
-            if (!script.saved_session) finished->document().FinishScript();
+            finished->document().FinishScript();
         }
         session::Run& run = *runs.emplace_back(
             seeks_back ? finished->Copy() : std::make_unique<session::Run>(script, limits));

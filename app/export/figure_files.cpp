@@ -77,7 +77,6 @@ static Result<Deck> DrawDeckOf(session::Run& run, const views::UiState& window_u
         part.script = std::move(replay.value());
         part.script.title = open_script.title;
     }
-    part.script.homework = {};  // The student's answers would change the steps.
     part.script.use_student_names = window_ui.uses_classroom_names;
     return DrawDeck({part}, {.language = window_ui.language});
 }

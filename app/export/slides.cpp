@@ -1151,7 +1151,6 @@ struct PartPlan {
 };
 
 Result<PartPlan> PlanPart(DeckPart part) {
-    part.script.saved_session.reset();  // A saved session is then narrated like any other script.
     RemoveInvitations(part.script);
     const auto list = ListSteps(part);
     if (!list.ok()) return Error{list.error()};
@@ -1215,9 +1214,6 @@ class SlideShow {
         : part_{run.script()},
           options_{.language = ui.language, .theme = ui.theme},
           slide_text_(ui.theme) {
-        part_.script.script = run.lesson().paged_script();
-        part_.script.saved_session.reset();
-        part_.script.homework = {};
         part_.script.use_student_names = ui.uses_classroom_names;
     }
 
@@ -1225,7 +1221,7 @@ class SlideShow {
         using Line = raft::sim::Script::Line;
         return ui.language == options_.language && ui.theme == options_.theme &&
                ui.uses_classroom_names == part_.script.use_student_names &&
-               std::ranges::equal(run.lesson().paged_script().lines, part_.script.script.lines, {},
+               std::ranges::equal(run.script().script.lines, part_.script.script.lines, {},
                                   &Line::text, &Line::text);
     }
 

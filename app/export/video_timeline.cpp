@@ -49,15 +49,14 @@ EventPlayer::End GoToFirstMoment(session::Run& run, const VideoOptions& video,
     const Micros from = range.from.value_or(0);
     const auto& event_time_spec =
         video.range_end && !video.range_end->is_absolute() ? video.range_end : video.range_start;
-    // A saved session is already at its end, so its past is replayed.
-    EventPlayer::End end{.time = run.cluster().now()};
+    EventPlayer::End end;
     if (event_time_spec && !event_time_spec->is_absolute()) {
-        // So is the branch that contains a named event. `RangeOf` has checked that it occurs.
+        // The branch that contains a named event is replayed. `RangeOf` has checked that it occurs.
         (void)session::GoToTime(run, *event_time_spec);
         end.time = run.history().branches()[run.history().branch()].end_position.at;
         if (event_time_spec == video.range_end && event_time_spec->offset == 0)
             end.position = run.history().position();
-    } else if (!run.script().saved_session) {
+    } else {
         run.document().SkipTo(from);
         return {.time = range.to};
     }

@@ -10,13 +10,11 @@ raftarium_library(app
     scripts/one_language.cpp
     scripts/packed_text.cpp
     scripts/parse_values.cpp
-    scripts/saved_session.cpp
     scripts/scenarios.cpp
+    storage/autosaves.cpp
     storage/background_save.cpp
     storage/export_paths.cpp
     storage/settings.cpp
-    storage/work_format.cpp
-    storage/work_store.cpp
     runs/analyses.cpp
     runs/document.cpp
     runs/document_steps.cpp
@@ -34,12 +32,10 @@ raftarium_library(app
     workspace/clicker.cpp
     workspace/demo_cluster.cpp
     workspace/learning.cpp
+    workspace/open_run.cpp
     workspace/open_script.cpp
-    workspace/recent_work.cpp
     workspace/run_links.cpp
-    workspace/saving.cpp
     workspace/start.cpp
-    workspace/work.cpp
     workspace/workspace.cpp
     workspace/workspace_intents.cpp
     workspace/workspace_opening.cpp)

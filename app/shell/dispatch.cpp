@@ -35,13 +35,12 @@ struct Dispatcher {
             const views::ViewKind tab = ui.dock_view;
             FollowWorkspace(workspace, ui);
             ui.dock_view = tab;
+            session::NoteStartOver(ui);
         }
-        // Accepting the offer of the previous run must not lead to another offer.
-        if (const auto* const reopen = std::get_if<views::ReopenWork>(&intent);
-            reopen != nullptr && reopen->is_in_place)
-            (void)workspace.TakePreviousWork();
         // The run itself is wanted, and not a tool that was open above it.
-        if (std::holds_alternative<views::ReopenWork>(intent) && FollowOpenRuns(workspace, ui))
+        if ((std::holds_alternative<views::ResumeRun>(intent) ||
+             std::holds_alternative<views::OpenSandbox>(intent)) &&
+            FollowOpenRuns(workspace, ui))
             ui.Open(views::Page::kSession);
     }
     void operator()(const views::AnalysisIntent& intent) const {
@@ -57,32 +56,11 @@ struct Dispatcher {
         std::visit([this](const auto& alternative) { Handle(alternative); }, intent);
     }
 
-    // Returns whether `open` continues a lesson of the course that was begun, and never finished.
-    [[nodiscard]] bool ResumesLesson(const views::OpenScenario& open) const {
-        if (!open.script_text.empty() || !session::FindScenario(open.path) ||
-            ui.progress.completed_ids.contains(open.path))
-            return false;
-        auto lesson = session::LoadBuiltin(open.path);
-        if (!lesson.ok() || lesson.value().kind != session::RunKind::kCourseLesson) return false;
-        const auto attempt = workspace.RestoreAttempt(lesson.value());
-        if (!attempt || lesson.value().homework.page <= 1) return false;
-        // Returning to an attempt that is still open would close the runs above it.
-        const session::Work* const work = workspace.recent().Find(attempt->id);
-        return !open.is_on_top || work == nullptr || !workspace.IsOpen(work->run().document().id());
-    }
-
     void Open(const views::OpenScenario& open) const {
-        if (open.resume_page > 1 && session::FindScenario(open.path)) {
-            OpenLink(workspace, ui,
-                     session::FormatLink({.scenario_id = open.path, .page = open.resume_page}),
-                     {.is_for_student = true});
-        } else if (ResumesLesson(open)) {
-            OpenLink(workspace, ui, session::FormatLink({.scenario_id = open.path}),
-                     {.is_for_student = true, .is_on_top = open.is_on_top});
-        } else if (session::IsLink(open.path)) {
+        if (session::IsLink(open.path)) {
             OpenLink(workspace, ui, open.path, {.is_on_top = open.is_on_top});
         } else {
-            workspace.Apply(open);
+            workspace.Open(open, ui.progress);
         }
     }
 

@@ -10,8 +10,6 @@
 #include "app/os/files.h"
 #include "app/session/runs/export_script.h"
 #include "app/session/storage/export_paths.h"
-#include "app/session/workspace/open_script.h"
-#include "app/session/workspace/saving.h"
 #include "raft/base/text.h"
 #include "render/state/view.h"
 
@@ -119,29 +117,23 @@ bool FileWriter::MayWrite(const std::string& path, const views::Intent& intent,
 }
 
 void FileWriter::Handle(const views::SaveScript& save) const {
-    session::Work& work = workspace.work();
     // The prompt stays until the run is saved, so that the user can try another name.
     ui.Open(views::Dialog::kSave);
-    // A scene's script would lack the history before the scene.
-    if (work.run().document().starts_from_cluster_copy()) {
-        return work.run().document().ReportError(
-            _("this replay starts in the middle of a run and cannot be saved; return to the "
-              "run and save that"));
-    }
     const std::string path = session::FullPath(save.path, ".raft");
-    const std::string text = ScriptToSave(work.run());
-    if (!MayWrite(path, save, WhyAskBeforeSaving(work, path, text))) return;
-    // The original of a resumed session may be the file that is about to be replaced.
-    const bool omits_steps = session::OmitsSteps(OriginalOf(work.run().script()).source_text, text);
-    if (const Result<Done> saved = work.SaveAs(path, text); !saved.ok())
+    const session::FileOwner owner = OwnerOf(path, workspace.top());
+    if (owner == session::FileOwner::kPerson) {
+        return workspace.Notify(
+            {raft::FormatText(_("Save does not replace {path}, which was written or edited "
+                                "elsewhere. Choose another name."),
+                              {{"path", ShownPath(path)}}),
+             raft::sim::Tone::kBad});
+    }
+    if (!MayWrite(path, save, owner == session::FileOwner::kThisRun ? raft::MsgId() : kFileExists))
+        return;
+    if (const Result<Done> saved = workspace.SaveAs(path); !saved.ok())
         return workspace.Notify({saved.error(), raft::sim::Tone::kBad});
-    // Another window that watches the file must see whose text it has.
-    workspace.recent().Flush();
-    const raft::MsgId message =
-        omits_steps ? _("Saved as {path}. It has this run, but not all steps of the script.")
-                    : _("Saved as {path}. To show it again, choose Open file.");
-    workspace.Notify(
-        {raft::FormatText(message, {{"path", ShownPath(path)}}), raft::sim::Tone::kGood});
+    workspace.Notify({raft::FormatText(_("Saved as {path}"), {{"path", ShownPath(path)}}),
+                      raft::sim::Tone::kGood});
     ui.Close(views::Dialog::kSave);
 }
 
@@ -229,7 +221,9 @@ std::optional<views::Confirmation> QuestionBeforeQuit(const Workspace& workspace
     std::vector<raft::LocalizedText>& reasons = question.paragraphs;
     if (ui.export_progress)
         reasons.emplace_back(_("A file is still being exported. Quitting cancels the export."));
-    if (!workspace.save_error().empty() && workspace.HasWork()) {
+    const bool has_acted = workspace.autosaves().has_kept_any();
+    if (!workspace.save_error().empty() && (has_acted || !ui.progress.attempts.empty())) {
+        question.offers_save = has_acted;
         reasons.push_back(
             raft::FormatText(_("Automatic saving has failed, so your work may be lost: {error}"),
                              {{"error", workspace.save_error()}}));

@@ -7,7 +7,6 @@
 #include <utility>
 #include <vector>
 
-#include "app/session/scripts/link.h"
 #include "app/session/workspace/address.h"
 #include "app/session/workspace/learning.h"
 #include "raft/base/text.h"
@@ -34,42 +33,6 @@ void ShowOpeningToast(const Workspace& workspace, views::UiState& ui) {
                 {{"key", key}})
                 .In(ui.language);
     }
-}
-
-struct ShownWork {
-    const session::Work* work = nullptr;  // Only compared. Its id changes after a conflict.
-};
-
-// Offers work that has just been replaced.
-void ShowWorkToast(Workspace& workspace, views::UiState& ui) {
-    const session::Work& work = workspace.script_work();
-    ShownWork& shown = ui.view_state.Of<ShownWork>();
-    const bool is_new = std::exchange(shown.work, &work) != &work;
-    // Options stays open when it replaces the run, so the offer waits until it closes.
-    const session::WorkId previous_id =
-        ui.IsOpen(views::Dialog::kOptions) ? 0 : workspace.TakePreviousWork();
-    if (is_new || previous_id != 0) {
-        // The button was for the work that has left the screen.
-        if (std::exchange(ui.toast_button, {}).toast_text == ui.toast_text) ui.toast_text.clear();
-    }
-    if (ui.slide || ui.page != views::Page::kSession || !ui.dialogs.empty()) return;
-    const session::Work* const previous = workspace.recent().Find(previous_id);
-    // A class should not see it, unless the lecture has been started over.
-    const bool is_unrelated =
-        previous != nullptr &&
-        SourceOf(previous->run().script()) != SourceOf(work.run().script()) &&
-        (work.file().path.empty() || previous->file().path != work.file().path);
-    if (previous_id == 0 || (ui.in_present_mode && is_unrelated)) return;
-    const raft::LocalizedText sentence =
-        is_unrelated
-            ? raft::FormatText(_("Your previous run, \"{title}\", is kept in Recent work."),
-                               {{"title", previous->run().script().title}})
-            : _("Your previous run is kept in Recent work.");
-    // The message about a reload has already said where it is.
-    if (!raft::HasSubstring(ui.toast_text, raft::LocalizedText(_("Recent work")).In(ui.language)))
-        ui.toast_text += (ui.toast_text.empty() ? "" : " ") + sentence.In(ui.language);
-    ui.toast_button = {ui.toast_text, _("Reopen the previous run"),
-                       views::ReopenWork{previous_id, /*is_in_place=*/true}};
 }
 
 struct ShownProfileNotices {
@@ -153,10 +116,10 @@ void FollowWorkspace(Workspace& workspace, views::UiState& ui) {
     if (const std::size_t previous_id = ui.preferences_session_id;
         previous_id != workspace.script_id()) {
         ResetForScript(workspace, ui);
-        if (!has_returned) IntroduceScript(workspace, ui, /*opened_by_user=*/previous_id != 0);
+        // An author who saves the file stays in the same mode and tab.
+        if (!has_returned && !workspace.open_script().is_reloaded)
+            IntroduceScript(workspace, ui, /*opened_by_user=*/previous_id != 0);
     }
-    ShowWorkToast(workspace, ui);
-    NoteRestarts(workspace.saved_run(), ui);
     NoteProgress(workspace, ui);
     FollowSideRun(workspace, ui);
 }

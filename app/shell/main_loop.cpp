@@ -8,6 +8,7 @@
 
 #include "app/os/files.h"
 #include "app/session/workspace/learning.h"
+#include "app/session/workspace/start.h"
 #include "imgui.h"
 #include "imgui_internal.h"
 #include "render/state/layout.h"
@@ -187,7 +188,7 @@ std::optional<double> MainLoop::seconds_until_frame() const {
     constexpr double kRecorderPollSeconds = 0.25;
     if (ui_.recording_state != views::Recording::kOff) return kRecorderPollSeconds;
     if (ImGui::GetIO().WantTextInput) return kCursorBlinkSeconds;
-    if (workspace_.recent().has_unsaved_changes() || settings_.has_unsaved_changes(ui_)) {
+    if (workspace_.has_unsaved_changes() || settings_.has_unsaved_changes(ui_)) {
         return workspace_.save_error().empty() ? kSaveDelaySeconds : kSaveRetrySeconds;
     }
     constexpr double kClockSeconds = 0.5;
@@ -196,14 +197,21 @@ std::optional<double> MainLoop::seconds_until_frame() const {
     return std::nullopt;
 }
 
+void MainLoop::NoteLastShown() {
+    // The run behind the start page may be one that the user has never seen.
+    if (ui_.page == views::Page::kSession && workspace_.pending_jobs() == nullptr &&
+        !workspace_.load_failure())
+        ui_.last_shown = LastShownOf(workspace_);
+}
+
 void MainLoop::Save() {
     const Micros elapsed = save_stopwatch_.Lap();
-    workspace_.recent().SaveIfDue(elapsed);
+    workspace_.AutosaveIfDue(elapsed);
+    NoteLastShown();
     settings_.SaveIfDue(ui_, elapsed);
-    raft::LocalizedText notice = workspace_.recent().TakeConflict();
-    if (notice.empty()) notice = settings_.TakeNotice();
+    const raft::LocalizedText notice = settings_.TakeNotice();
     if (!notice.empty()) ui_.toast_text = notice.In(ui_.language);
-    raft::LocalizedText save_error = workspace_.recent().save_error();
+    raft::LocalizedText save_error = workspace_.autosaves().error();
     if (save_error.empty()) save_error = settings_.last_error();
     if (save_error.empty()) save_error = storage_error_;
     // Redraw to show the message.
@@ -213,6 +221,7 @@ void MainLoop::Save() {
 
 void MainLoop::Flush() {
     workspace_.Flush();
+    NoteLastShown();
     settings_.Flush(ui_);
 }
 
@@ -222,7 +231,7 @@ void MainLoop::Frame(Micros elapsed, float seconds) {
     if (workspace_.quit_requested()) return;
     if (!dropped_paths_.empty()) {
         ui_.Open(views::Page::kSession);
-        workspace_.OpenDropped(std::exchange(dropped_paths_, {}));
+        workspace_.OpenDropped(std::exchange(dropped_paths_, {}), ui_.progress);
     }
     if (const Surface surface = begin_frame_(); surface.size.x > 0 && surface.size.y > 0) {
         surface_ = surface;

@@ -101,7 +101,7 @@ class Stopwatch {
 };
 
 // The platform-independent part of the main loop. It decides when a frame is needed, draws it, and
-// autosaves the session and the settings. The platform waits for input and calls it.
+// autosaves the runs and the settings. The platform waits for input and calls it.
 class MainLoop {
   public:
     // Passes pending input to ImGui and returns the current surface.
@@ -138,6 +138,7 @@ class MainLoop {
   private:
     // Opens dropped files and builds one frame without drawing it. Does nothing after a quit.
     void Frame(raft::sim::Micros elapsed, float seconds);
+    void NoteLastShown();
     // Saves the frame that has just been drawn, and says where.
     void SaveScreenshot(views::PixelSize size);
 

@@ -47,7 +47,7 @@ bool IsPageProjected(views::UiState& ui) {
 std::vector<std::string> PresenterNotes(const Run& run, bool is_moving, raft::Language language) {
     using raft::sim::Choice;
     const raft::course::Narrator& narrator = run.lesson().narrator();
-    const auto& lines = run.lesson().paged_script().lines;
+    const auto& lines = run.script().script.lines;
     std::size_t first_line = narrator.page_start_line();
     std::size_t end_line = narrator.page_end_line();
     if (is_moving) {

@@ -4,8 +4,7 @@
 
 #include <algorithm>
 #include <cmath>
-#include <filesystem>
-#include <map>
+#include <functional>
 #include <memory>
 #include <string>
 #include <utility>
@@ -17,7 +16,6 @@
 #include "app/session/scripts/json.h"
 #include "app/session/storage/export_paths.h"
 #include "app/session/workspace/learning.h"
-#include "app/session/workspace/saving.h"
 #include "app/shell/file_intents.h"
 #include "app/shell/share_link.h"
 #include "imgui.h"
@@ -59,97 +57,42 @@ std::vector<views::JsonField> FieldsOf(const Json& json) {
     return fields;
 }
 
-raft::LocalizedText SummaryText(const session::WorkRecord& record) {
-    const session::WorkSummary& summary = record.summary;
-    if (summary.page > 0) {
-        return raft::FormatText(
-            summary.has_slides ? _("Slide {n} of {all}") : _("Page {n} of {all}"),
-            {{"n", summary.page}, {"all", summary.page_count}});
-    }
-    // A side run has the title of its lesson or lecture, but none of its pages.
-    const bool is_side_run = record.kind == session::WorkRecord::Kind::kSideRun ||
-                             record.kind == session::WorkRecord::Kind::kSideRunOfSlide;
-    return raft::FormatText(
-        summary.last_actions.empty() ? _("A run of {time}")
-        : is_side_run ? _("Your own run from one of its pages, ending with: {commands}")
-                      : _("A run of {time}, ending with: {commands}"),
-        {{"time", raft::sim::TimeText(summary.duration)}, {"commands", summary.last_actions}});
-}
-
-// The hashes of users' files. A file is read again only once it has been modified.
-class FileHashes {
-  public:
-    [[nodiscard]] bool HasChanged(const session::UserFile& file) {
-        std::error_code error;
-        if (!std::filesystem::is_regular_file(file.path, error)) return false;
-        if (std::filesystem::is_empty(file.path, error)) return true;
-        const auto modified_at = std::filesystem::last_write_time(file.path, error);
-        auto& [hashed_at, hash] = by_path_[file.path];
-        if (std::exchange(hashed_at, modified_at) != modified_at) {
-            const auto text = session::ReadScriptFile(file.path);
-            hash = text.ok() ? raft::Fnv1a(text.value()) : 0;
-        }
-        return hash != 0 && hash != file.text_hash;
-    }
-
-  private:
-    std::map<std::string, std::pair<std::filesystem::file_time_type, std::uint64_t>> by_path_{};
-};
-
 // The list of recent work, which is read again each second for the changes of other windows.
 struct RecentItems {
     std::optional<double> read_at_seconds{};
     std::vector<views::RecentItem> items{};
 };
 
-// If `file` is gone, makes `item` say so and count as work without a file.
-void NoteMissingFile(const session::UserFile& file, views::RecentItem& item) {
-    std::error_code error;
-    if (file.path.empty() || std::filesystem::exists(file.path, error) || error) return;
-    item.summary = raft::FormatText(_("{summary} · {file} is missing"),
-                                    {{"summary", item.summary}, {"file", item.file_name}});
-    item.file_name.clear();
+views::RecentItem ItemOf(const session::AutosaveRecord& record) {
+    if (record.saved_at_ms == 0) return {.autosave_id = record.id, .title = _("A damaged run")};
+    const std::int64_t saved_at = ToLocalTime(static_cast<std::int64_t>(record.saved_at_ms / 1000));
+    views::RecentItem item{
+        .autosave_id = record.id,
+        .title = record.last_actions,
+        .details = {record.origin_title,
+                    raft::FormatText(_("A run of {time}"),
+                                     {{"time", raft::sim::TimeText(record.duration)}})},
+        .saved_at =
+            FormatUtc(saved_at, saved_at / 86'400 == session::Today() ? "%H:%M" : "%Y-%m-%d"),
+        .is_from_course = record.is_from_course};
+    if (!record.file.path.empty()) {
+        item.title = raft::LocalizedText(views::WithoutFolder(record.file.path));
+        item.details.front() = record.last_actions;
+    }
+    if (item.title.empty()) item.title = std::exchange(item.details.back(), {});
+    if (record.duration == 0) item.details.pop_back();
+    std::erase_if(item.details, std::mem_fn(&raft::LocalizedText::empty));
+    return item;
 }
 
-// Returns whether the file of `record` has changed, and one of `all` is a later version from there.
-// Work with unsaved changes is never superseded, nor is work over which another title was saved.
-bool HasNewerVersion(const session::WorkRecord& record, const std::vector<session::WorkRecord>& all,
-                     FileHashes& hashes) {
-    if (record.has_unsaved_changes || !hashes.HasChanged(record.file)) return false;
-    return std::ranges::any_of(all, [&](const session::WorkRecord& other) {
-        const bool is_version = other.file.path == record.file.path && other.kind == record.kind &&
-                                other.title.english() == record.title.english();
-        return is_version &&
-               (!hashes.HasChanged(other.file) || other.used_at_ms > record.used_at_ms);
-    });
-}
-
-std::vector<views::RecentItem> RecentItemsOf(const Workspace& workspace, views::UiState& ui,
-                                             const Platform& platform) {
+std::vector<views::RecentItem> RecentItemsOf(const Workspace& workspace, views::UiState& ui) {
     RecentItems& cache = ui.view_state.Of<RecentItems>();
     if (cache.read_at_seconds && ImGui::GetTime() < *cache.read_at_seconds + 1) return cache.items;
     cache = {ImGui::GetTime()};
-    FileHashes& hashes = ui.view_state.Of<FileHashes>();
-    const std::vector<session::WorkRecord> records = workspace.recent().List();
-    for (const session::WorkRecord& record : records) {
-        const std::int64_t used_at =
-            ToLocalTime(static_cast<std::int64_t>(record.used_at_ms / 1000));
-        cache.items.push_back(
-            {.work_id = record.id,
-             .title = record.title,
-             .summary = SummaryText(record),
-             .used_at =
-                 FormatUtc(used_at, used_at / 86'400 == session::Today() ? "%H:%M" : "%Y-%m-%d"),
-             .file_name = views::WithoutFolder(record.file.path),
-             .differs_from_file =
-                 record.kind != session::WorkRecord::Kind::kLesson && record.has_unsaved_changes,
-             .has_file_changed = hashes.HasChanged(record.file),
-             .is_lecture = record.kind == session::WorkRecord::Kind::kOwnLecture,
-             .is_superseded = HasNewerVersion(record, records, hashes),
-             .is_only_watched = record.effort == session::Effort::kNone,
-             .is_on_screen = record.id == workspace.work().id()});
-        // A browser has only temporary copies of the user's files.
-        if (!platform.choose_file) NoteMissingFile(record.file, cache.items.back());
+    for (const session::AutosaveRecord& record : workspace.autosaves().List()) {
+        cache.items.push_back(ItemOf(record));
+        cache.items.back().is_on_screen =
+            record.id == workspace.top().autosave.id && HasAutosave(workspace.top());
     }
     return cache.items;
 }
@@ -207,7 +150,8 @@ views::AppState AppStateOf(Run& run, const views::UiState& ui, const Platform& p
         .script_path_or_id = run.script().path_or_id,
         .is_modified = document.modified(),
         .is_restored_session = document.was_resumed(),
-        .script_error = document.script_error(),
+        .script_error =
+            document.script_problem() ? document.script_problem()->message : raft::LocalizedText(),
         .playing = run.playing(),
         .auto_speed = document.auto_speed(),
         .speed = paced ? TypicalAutoSpeed(run.cluster()) : run.speed(),
@@ -269,7 +213,7 @@ void AddFigureCommands(Run& run, views::UiState& ui, views::AppState& app_state)
     const std::size_t line_count = SettingsLineCount(run);
     if (figure.document_id != run.document().id() || figure.language != ui.language ||
         figure.line_count != line_count || figure.has_left_page != run.lesson().has_left_page()) {
-        const raft::sim::Script& script = run.lesson().paged_script();
+        const raft::sim::Script& script = run.script().script;
         figure = {run.document().id(),
                   ui.language,
                   line_count,
@@ -296,18 +240,17 @@ views::AppState AppStateOf(Workspace& workspace, views::UiState& ui, views::UiSt
     state.undo_text = workspace.undo_text();
     state.redo_text = workspace.redo_text();
     if (const Run* const origin = workspace.origin()) state.origin_kind = origin->script().kind;
-    state.sandbox_work_id =
-        workspace.recent().FindBySource([](std::string_view source) { return source.empty(); });
     state.default_save_path = [&](const std::string& extension, const std::string& folder) {
         if (!folder.empty())
             return session::UnusedPath(workspace.run().script().title.english(), folder, extension);
-        return extension == ".raft" ? ProposedSavePath(workspace.work())
+        return extension == ".raft" ? ProposedSavePath(workspace.top())
                                     : workspace.run().document().SuggestedPath(extension);
     };
+    state.expand_home = session::WithHomeExpanded;
     state.export_script_path = [&ui](const std::string& stem) {
         return ExportScriptPath(stem, ui);
     };
-    state.edited_panels = &workspace.script_work().panels();
+    state.edited_panels = &workspace.panels();
     state.analyses = workspace.analyses().jobs();
     if (const auto& failure = workspace.load_failure()) {
         state.damaged_file_error = &failure->error;
@@ -319,9 +262,8 @@ views::AppState AppStateOf(Workspace& workspace, views::UiState& ui, views::UiSt
         state.job_progress = jobs->progress();
     }
     Run& run = workspace.saved_run();
-    state.is_own_lecture = IsOwnLecture(run.script());
     state.is_example = run.script().is_example;
-    state.recent_work = [&] { return RecentItemsOf(workspace, ui, platform); };
+    state.recent_work = [&] { return RecentItemsOf(workspace, ui); };
     if (!platform.slide_picture) return state;
     state.slide_picture = [&] { return platform.slide_picture(run, slides_ui); };
     state.slide_at = [&](std::size_t number) { return platform.slide_at(run, slides_ui, number); };

@@ -7,11 +7,9 @@
 #include <algorithm>
 #include <array>
 #include <cstdlib>
-#include <filesystem>
 #include <memory>
 #include <optional>
 #include <string>
-#include <system_error>
 #include <utility>
 
 #include "app/export/headless_imgui.h"
@@ -20,9 +18,7 @@
 #include "app/os/json_line.h"
 #include "app/os/locale.h"
 #include "app/session/runs/drive.h"
-#include "app/session/runs/run_text.h"
 #include "app/session/scripts/link.h"
-#include "app/session/scripts/parse_values.h"
 #include "app/session/workspace/address.h"
 #include "app/session/workspace/clicker.h"
 #include "app/session/workspace/run_links.h"
@@ -52,28 +48,21 @@ struct LaunchRequest {
     // What the browser reports: "dark", "still" (reduced motion), "touch" (a touch screen),
     // "embedded" (in a frame), "revisit" (see `LinkContext::is_revisit`).
     std::string circumstances{};
-    // The result of `work_ids` before a reload. If it is empty, the last work of any tab is
-    // resumed.
-    std::string work_ids{};
+    // The result of `last_shown` before a reload. If it is empty, that of any tab applies.
+    std::string last_shown{};
 
     [[nodiscard]] bool Has(const char* word) const {
         return circumstances.find(word) != std::string::npos;
     }
 };
 
-// Returns the autosaved session, unless a link is about to replace it.
-app::session::Workspace FirstWorkspace(const LaunchRequest& request) {
-    app::session::StartOptions options{.new_session =
-                                           !request.link.empty() && !request.Has("revisit")};
-    if (!request.work_ids.empty()) {
-        options.earlier_ids.emplace();
-        for (const std::string_view word : raft::SplitAt(request.work_ids, ' '))
-            options.earlier_ids->push_back(
-                app::session::ParseExactNumber<app::session::WorkId>(word).value_or(0));
-    }
-    auto workspace =
-        std::move(app::session::StartWorkspace(options, app::session::LastSessionPath()).value());
-    workspace.Narrate();
+// Resumes what was shown last, unless a link is about to replace it.
+app::session::Workspace FirstWorkspace(const LaunchRequest& request, render::views::UiState& ui) {
+    if (!request.last_shown.empty()) ui.last_shown = request.last_shown;
+    const bool is_replaced = !request.link.empty() && !request.Has("revisit");
+    auto workspace = std::move(app::session::StartWorkspace({.new_session = is_replaced}, ui,
+                                                            app::session::AutosaveFolder())
+                                   .value());
     if (!request.link.empty()) workspace.FinishWork();
     return workspace;
 }
@@ -84,7 +73,7 @@ using render::views::Page;
 // The whole application state. It lives as long as the page.
 struct WebApp {
     explicit WebApp(const LaunchRequest& request)
-        : launch(request), ui(Remembered()), workspace(FirstWorkspace(request)) {
+        : launch(request), ui(Remembered()), workspace(FirstWorkspace(request, ui)) {
         ui.link_base_url = request.base_url;
         if (ui.show_start_page_at_launch && request.link.empty()) ui.Open(Page::kStart);
         // A tool that an address opens was opened from no run, so it leads back to the start page.
@@ -124,10 +113,9 @@ struct WebApp {
 
     std::uint64_t shared_clock = 0;  // That of the progress at the last `merge_progress`.
 
-    // In a <raftarium-view>: its link, where that link starts, and the document that it opened.
+    // In a <raftarium-view>: its link, and where that link starts.
     app::session::Link view_link{};
     app::session::ClickerStop view_start{};
-    std::size_t view_document_id = 0;
 };
 
 WebApp* web_app = nullptr;
@@ -280,7 +268,10 @@ void UseBrowsersClipboard() {
 render::views::UiState WebApp::Remembered() {
     render::views::UiState remembered;
     remembered.is_touch_input = launch.Has("touch");
-    if (settings.Load(remembered)) return remembered;
+    const bool has_settings = settings.Load(remembered);
+    if (const auto shared = app::ReadWholeFile("/tmp/shared-progress.json"); shared.ok())
+        (void)app::session::MergeProgress(remembered.progress, shared.value());
+    if (has_settings) return remembered;
     remembered.language = app::LanguageOfLocale();
     if (launch.Has("dark")) remembered.theme = render::ThemeKind::kDark;
     remembered.reduced_motion = launch.Has("still");
@@ -296,9 +287,12 @@ void WebApp::OpenLink(const std::string& link, bool is_revisit) {
 }
 
 void WebApp::Begin() {
-    if (const auto shared = app::ReadWholeFile("/tmp/shared-progress.json"); shared.ok())
-        (void)app::session::MergeProgress(ui.progress, shared.value());
-    if (!launch.link.empty()) OpenLink(launch.link, launch.Has("revisit"));
+    // The address of a run in which the user has acted names only the script where it began.
+    const auto link = app::session::ParseLink(launch.link);
+    const bool is_resumed = (workspace.run().script().is_resumed || workspace.load_failure()) &&
+                            link.ok() &&
+                            link.value().opened_page.value_or(Page::kSession) == Page::kSession;
+    if (!launch.link.empty() && !is_resumed) OpenLink(launch.link, launch.Has("revisit"));
     app::shell::SetFallbackGlyphs(app::web::MergeBrowserGlyphs);
     if (HasGpu()) UseWebGl();
     gui = std::make_unique<app::shell::Gui>(1.0F, HasGpu() ? nullptr : &DrawInSoftware<false>);
@@ -313,35 +307,28 @@ void WebApp::OpenView(const std::string& address, const std::string& suspended_s
     is_embedded_view = true;
     const auto link = app::session::ParseLink(address);
     view_link = link.ok() ? link.value() : app::session::Link();
-    LaunchRequest request = launch;
-    request.link = address;
-    // An instance that draws the still images opens one view after another.
-    std::error_code error;
-    const std::filesystem::path last_path = app::session::LastSessionPath();
-    std::filesystem::remove_all(last_path.parent_path(), error);
-    std::filesystem::create_directories(last_path.parent_path(), error);
-    if (resumes && state.contains("session")) {
-        // Without a link, the autosaved session is opened.
-        if (app::WriteFileAtomically(last_path, state.value("session", "")).ok()) request.link = "";
-    } else if (resumes && link.ok() && state["page"] != state["start-page"]) {
-        app::session::Link resumed_link = view_link;
-        resumed_link.page = state.value("page", std::size_t{1});
-        resumed_link.time.reset();
-        request.link = app::session::FormatLink(resumed_link);
-    }
     ui = Remembered();
-    ui.link_base_url = request.base_url;
-    workspace = FirstWorkspace(request);
-    if (!request.link.empty()) OpenLink(request.link, false);
+    ui.link_base_url = launch.base_url;
+    workspace = std::move(
+        app::session::StartWorkspace({.new_session = true}, ui, app::session::AutosaveFolder())
+            .value());
+    if (resumes) (void)app::session::ApplySettings(state.value("settings", ""), ui);
+    if (resumes && state.contains("link")) {
+        app::session::OpenLink(workspace, ui, state.value("link", ""),
+                               {.is_for_student = !ui.progress.attempts.empty(),
+                                .downloaded_path = launch.downloaded_path});
+    } else if (!address.empty()) {
+        OpenLink(address, false);
+    }
     workspace.FinishWork();
     if (address.empty() && !resumes) ui.Open(Page::kStart);
-    view_document_id = request.link.empty() ? 0 : workspace.script_id();
     view_start = app::session::CurrentStop(workspace.saved_run());
     if (!resumes) return;
     view_start = {state.value("start-page", std::size_t{0}),
                   state.value("start-us", raft::sim::Micros{0}),
                   state.value("start-moves", std::uint64_t{0})};
     if (link.ok()) app::session::ApplyLinkAppearance(view_link, ui);
+    // A link has its own language and theme, which the reader may have changed since.
     (void)app::session::ApplySettings(state.value("settings", ""), ui);
     if (state.value("start-open", false)) ui.Open(Page::kStart);
 }
@@ -353,16 +340,8 @@ std::string WebApp::SuspendView() {
                     {"start-moves", view_start.move_count},
                     {"start-open", IsCoursePage(ui.page)},
                     {"settings", app::session::SettingsText(ui)}};
-    // A saved session keeps the narration only of lessons and built-in scenarios, so a view that
-    // has only been read is reopened from its link.
-    const raft::course::Narrator& narrator = workspace.saved_run().lesson().narrator();
-    if (workspace.script_id() == view_document_id &&
-        app::session::CurrentStop(workspace.saved_run()).page > 0 && narrator.answers().empty() &&
-        !workspace.saved_run().document().modified()) {
-        state["page"] = app::session::CurrentStop(workspace.saved_run()).page;
-    } else {
-        state["session"] = app::session::SessionText(workspace.saved_run());
-    }
+    if (const auto link = LinkToCurrentState(workspace.saved_run()); link.ok())
+        state["link"] = FormatLink(link.value());
     return app::ToJsonLine(state);
 }
 
@@ -645,18 +624,10 @@ EMSCRIPTEN_KEEPALIVE void save_now() {
     web_app->loop->Flush();
 }
 
-// Another tab has changed a stored file. An idle or hidden tab has no frame in which to notice.
-EMSCRIPTEN_KEEPALIVE void restore_lost_autosaves() {
-    web_app->workspace.recent().RestoreLostAutosaves();
-}
-
-// Returns `RecentWork::ids` and a final 0, separated by spaces. Valid until another string is
-// returned.
-EMSCRIPTEN_KEEPALIVE const char* work_ids() {
-    std::string& text = web_app->returned_string;
-    text.clear();
-    for (const auto id : web_app->workspace.recent().ids()) text += std::to_string(id) + " ";
-    return text.append("0").c_str();
+// Returns `UiState::last_shown`. Valid until another string is returned.
+EMSCRIPTEN_KEEPALIVE const char* last_shown() {
+    web_app->returned_string = web_app->ui.last_shown;
+    return web_app->returned_string.c_str();
 }
 
 // Whether the browser's database currently fails to keep the program's files.

@@ -511,7 +511,10 @@ window.addEventListener('popstate', ({state}) => {
   if (!state && keepsHistory) history.replaceState({index: entryIndex}, '');
   firstEntryIndex = returns ? firstEntryIndex : entryIndex;
   const link = currentLink();
-  if (![null, fetchedUrl].includes(scriptUrlOf(link))) return location.reload();
+  if (![null, fetchedUrl].includes(scriptUrlOf(link))) {
+    if (state) history.replaceState({...state, isOwn: false}, '');  // The link decides what is shown.
+    return location.reload();
+  }
   shownAddress = null;
   returns ? program._close_top() : call('open_link', link || '#', state?.isOwn ? 1 : 0);
   if (keepsHistory && !returns && state?.tool) call('reopen_tool', state.tool);
@@ -568,11 +571,14 @@ function reportStorageFailure() {
          '浏览器存储没有响应，新的进度不会保存。之前保存的内容不受影响，可以打开新标签页再试。');
 }
 
-// The ids of this tab's work, which a reload must show again whatever other tabs have done since.
-const kWorkKey = 'raftarium work';
-const earlierWorkIds = () =>
-    tryStorage(() => sessionStorage.getItem(kWorkKey)) ?? (store?.hasOtherTabs ? '0' : '');
-const rememberWorkIds = () => tryStorage(() => sessionStorage.setItem(kWorkKey, read('work_ids')));
+// What this tab shows, which a reload must show again whatever other tabs have done since. A new tab
+// does not show what an open one does.
+const kLastShownKey = 'raftarium last shown';
+const lastShown = () =>
+    tryStorage(() => sessionStorage.getItem(kLastShownKey)) ?? (store?.hasOtherTabs ? '0' : '');
+const rememberLastShown = () => tryStorage(() => sessionStorage.setItem(kLastShownKey, read('last_shown') || '0'));
+// The path and the text of the script that the user has opened last, since a reload empties /tmp.
+const kOpenedScriptKey = 'raftarium opened script';
 
 // Gives the program the stored files, and from now on follows its changes and those of other tabs.
 function mirrorFiles(FS) {
@@ -582,36 +588,18 @@ function mirrorFiles(FS) {
     if (contents) FS.writeFile(path, contents);
     else if (FS.analyzePath(path).exists) unlink(path);
   };
-  for (const [path, {contents}] of store?.files ?? []) mirrorFile(path, contents);
+  for (const [path, contents] of store?.files ?? []) mirrorFile(path, contents);
   const note = path => path.startsWith(kHome) && changedPaths.add(path);
   // The program saves a file by renaming a temporary one.
   FS.rename = (from, to) => { rename(from, to); note(to); };
   FS.unlink = path => { unlink(path); note(path); };
 }
 
-let isRestoreQueued = false;
-
-// Takes a file that another tab has changed. If that replaces the version which this tab shows, the
-// program stores it again at once, because the browser may discard an idle tab without warning.
-function takeChangedFile(path, contents) {
-  if (!store) return;
-  mirrorFile?.(path, contents);
-  if (isRestoreQueued) return;
-  isRestoreQueued = true;
-  queueMicrotask(() => {  // After the other files of the same change.
-    isRestoreQueued = false;
-    if (!isRunning) return;
-    program._restore_lost_autosaves();
-    if (changedPaths.size > 0) wake();
-    persistFiles();
-  });
-}
-
 function persistFiles() {
   if (changedPaths.size === 0 || !store) return;
   const paths = [...changedPaths];
   changedPaths.clear();
-  rememberWorkIds();
+  rememberLastShown();
   const {FS} = program;
   const contentsOf = path => FS.analyzePath(path).exists ? FS.readFile(path) : null;
   store.write(paths, contentsOf).then(() => setStorageFails(false), () => {
@@ -627,7 +615,7 @@ function leave() {
     for (let i = 0; i < 2 && drawsFrames && !canvas.hidden; ++i) program._draw_only();
     if (program._has_new_progress()) shareProgress();
     program._save_now();
-    if (store) rememberWorkIds();
+    if (store) rememberLastShown();
   }
   persistFiles();
   store?.close();
@@ -662,14 +650,7 @@ function deliverDownloads() {
   }
 }
 
-// The program takes a new text at a known path for a change of that file. Uploads with the same
-// name may be unrelated, so each text gets a folder of its own, named by its FNV-1a hash.
-function folderOfScript(bytes) {
-  const hash = bytes.reduce((sum, byte) => Math.imul(sum ^ byte, 0x01000193), 0x811c9dc5);
-  return `/tmp/${(hash >>> 0).toString(16)}`;
-}
-
-// Opens a script or a JSON trace. A trace stays in memory until the next files are opened.
+// Opens a script or a JSON trace. They stay in memory until the next files are opened.
 let opened = [];
 async function openFiles(files) {
   await running;
@@ -677,14 +658,14 @@ async function openFiles(files) {
     // An unreadable file becomes an empty one, which the program then reports.
     return new Uint8Array(await file.arrayBuffer().catch(() => 0));
   }));
-  for (const path of opened) if (!path.endsWith('.raft')) program.FS.unlink(path);
+  for (const path of opened) program.FS.unlink(path);
   opened = [];
   files.forEach((file, i) => {
     const name = file.name.replaceAll('/', '-');
-    const folder = name.endsWith('.raft') ? folderOfScript(all[i]) : '/tmp';
-    const prefix = opened.includes(`${folder}/${name}`) ? `${i + 1}-` : '';
-    const path = `${folder}/${prefix}${name}`;
-    program.FS.mkdirTree(folder);
+    const prefix = opened.includes(`/tmp/${name}`) ? `${i + 1}-` : '';
+    const path = `/tmp/${prefix}${name}`;
+    if (name.endsWith('.raft'))
+      tryStorage(() => sessionStorage.setItem(kOpenedScriptKey, JSON.stringify([path, new TextDecoder().decode(all[i])])));
     program.FS.writeFile(path, all[i], {canOwn: true});
     opened.push(path);
     call('dropped', path);
@@ -940,6 +921,8 @@ function prepare({FS, ENV}, script) {
   if (script) FS.writeFile(kFetched, script);
   if (sharedProgress()) FS.writeFile(kSharedProgress, sharedProgress());
   mirrorFiles(FS);
+  const openedScript = tryStorage(() => JSON.parse(sessionStorage.getItem(kOpenedScriptKey)));
+  if (openedScript) mirrorFile(...openedScript);
 }
 
 function instantiate(compiled, script) {
@@ -959,7 +942,7 @@ function drawFirstFrame(module) {
                 (matchMedia('(pointer: coarse)').matches ? 'touch ' : '') +
                 (likes('reduced-motion: reduce') ? 'still' : '');
   const base = hosted ? new URL('index.html', location).href : location.href.split('#')[0];
-  module.callMain([base, currentLink(), kFetched, circumstances, earlierWorkIds()]);
+  module.callMain([base, currentLink(), kFetched, circumstances, lastShown()]);
   if (keepsHistory) module._reopen_tool(history.state?.tool ?? 0);
   // The first frame decides the layout, and thereby the size of the canvas.
   for (let i = 0; i < 2; ++i) {
@@ -992,7 +975,7 @@ async function start(nextPart, requestedTranslations) {
   const catalog = nextPart();
   const compiled = nextPart().then(WebAssembly.compile);
   await takeNewVersion();
-  const reading = embedded ? null : FileStore.read(takeChangedFile).catch(() => null);
+  const reading = embedded ? null : FileStore.read((path, contents) => store && mirrorFile?.(path, contents)).catch(() => null);
   const script = fetchedUrl && await fetch(fetchedUrl)
       .then(answer => answer.ok ? answer.text() : '').catch(() => '');
   await compiled;

@@ -8,7 +8,6 @@ raftarium_library(raft_course
     exercise_scheduler.cpp
     faq.cpp
     glossary.cpp
-    homework.cpp
     narrator.cpp
     page_track.cpp
     practice.cpp

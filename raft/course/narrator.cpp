@@ -46,11 +46,7 @@ constexpr std::size_t kArrivalsMax = 10'000;
 
 // ---- Finding pages ----
 
-Narrator::Narrator(sim::Script script, std::vector<AnswerRecord> saved_answers,
-                   std::vector<TaskAttempt> saved_attempts)
-    : script_(std::move(script)),
-      answers_(std::move(saved_answers)),
-      task_attempts_(std::move(saved_attempts)) {
+Narrator::Narrator(sim::Script script) : script_(std::move(script)) {
     for (std::size_t i = 0; i < script_.lines.size(); ++i) {
         const sim::Script::Line& line = script_.lines[i];
         const bool is_text_page = SayIn(line) != nullptr && !AskedNext(script_, i + 1);

@@ -18,7 +18,7 @@
 
 #include "raft/course/advice.h"
 #include "raft/course/animation_pace.h"
-#include "raft/course/homework.h"
+#include "raft/course/answer_record.h"
 #include "raft/course/narration.h"
 #include "raft/protocol/bugs.h"
 #include "raft/sim/cluster/command.h"
@@ -30,6 +30,14 @@
 
 namespace raft::course {
 
+// The student's latest attempt at a task. It does not count for the score, but can be restored
+// after a rewind.
+struct TaskAttempt {
+    std::size_t script_line_index = 0;    // As in `AnswerRecord`.
+    std::size_t action_count = 0;         // Among `commands`. The others let time pass.
+    std::vector<std::string> commands{};  // From the start of the task.
+};
+
 // The state machine of a lesson. It owns the pages; the caller owns the history and script runner.
 class Narrator {
   public:
@@ -38,9 +46,7 @@ class Narrator {
 
     // Creates an inactive narrator.
     Narrator() = default;
-    // `saved_answers` and `saved_attempts` are from an earlier visit.
-    explicit Narrator(sim::Script script, std::vector<AnswerRecord> saved_answers = {},
-                      std::vector<TaskAttempt> saved_attempts = {});
+    explicit Narrator(sim::Script script);
 
     // Returns whether the script has pages and this is no side run. Otherwise the user controls
     // time.
@@ -181,7 +187,7 @@ class Narrator {
     [[nodiscard]] const sim::HistoryCursor* PreviousPageCursor() const;
     // Returns the first attempt at each question and task, in the order of answering.
     [[nodiscard]] const std::vector<AnswerRecord>& answers() const { return answers_; }
-    // Replaces the records, such as those made while fast-forwarding to a saved page.
+    // Replaces the records by those of an earlier visit.
     void SetAnswers(std::vector<AnswerRecord> answers) { answers_ = std::move(answers); }
     // Returns the rules of the student's own Raft, with the rules broken that their answers break.
     // Returns nullopt if no question so far chooses a rule.
@@ -190,11 +196,10 @@ class Narrator {
     [[nodiscard]] std::vector<std::string> SavedSolution() const;
     // Returns the commands given so far in the current task, which may have solved it.
     [[nodiscard]] std::vector<std::string> TaskCommandsSoFar(const sim::History& history) const;
-    // Call after each action of the user, before `AfterAct`. In an open task, it updates
-    // `task_attempts`, unless the commands so far only repeat the beginning of the kept attempt
+    // Call after each action of the user, before `AfterAct`. In an open task, it keeps the
+    // attempt, unless the commands so far only repeat the beginning of the kept attempt
     // or of the `SavedSolution`.
     void KeepTaskAttempt(const sim::History& history);
-    [[nodiscard]] const std::vector<TaskAttempt>& task_attempts() const { return task_attempts_; }
     // Returns the latest attempt at the open task if `history` lacks some of its actions, as after
     // Back, Undo, Reset or the author's solution. Otherwise returns null.
     [[nodiscard]] const TaskAttempt* RewoundAttempt(const sim::History& history) const;

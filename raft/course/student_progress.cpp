@@ -52,11 +52,17 @@ void StudentProgress::Record(std::string subject, std::uint64_t text_hash, Answe
     NormalizeAttempts(attempts);
 }
 
+void StudentProgress::MergePlace(std::uint64_t text_hash, const Place& place) {
+    places[text_hash] = std::max(places[text_hash], place);
+    if (places.size() > kPlacesMax)
+        places.erase(std::ranges::min_element(places, {}, &decltype(places)::value_type::second));
+}
+
 void StudentProgress::Merge(const StudentProgress& other) {
     attempts.insert(attempts.end(), other.attempts.begin(), other.attempts.end());
     NormalizeAttempts(attempts);
     completed_ids.insert(other.completed_ids.begin(), other.completed_ids.end());
-    place = std::max(place, other.place);
+    for (const auto& [text_hash, place] : other.places) MergePlace(text_hash, place);
     clock = std::max(clock, other.clock);
     const auto order =
         std::tie(exam.time, exam.seed) <=> std::tie(other.exam.time, other.exam.seed);
@@ -65,6 +71,27 @@ void StudentProgress::Merge(const StudentProgress& other) {
     exam.score = std::max(exam.score, other.exam.score);
     for (const auto& [question_hash, selection] : other.exam.selections)
         exam.selections[question_hash] = std::max(exam.selections[question_hash], selection);
+}
+
+StudentProgress::Place StudentProgress::PlaceInCourse() const {
+    Place latest;
+    for (const auto& [text_hash, place] : places) {
+        if (!place.lesson_id.empty()) latest = std::max(latest, place);
+    }
+    return latest;
+}
+
+std::size_t StudentProgress::PageOf(std::uint64_t text_hash) const {
+    const auto place = places.find(text_hash);
+    return place == places.end() ? 0 : place->second.page;
+}
+
+std::vector<AnswerRecord> StudentProgress::AnswersTo(std::uint64_t text_hash) const {
+    std::vector<AnswerRecord> answers;
+    for (const FirstAttempt& attempt : attempts) {
+        if (attempt.text_hash == text_hash) answers.push_back(attempt.answer);
+    }
+    return answers;
 }
 
 Tally StudentProgress::TallyOf(std::string_view subject) const {

@@ -14,7 +14,7 @@
 #include <string_view>
 #include <vector>
 
-#include "raft/course/homework.h"
+#include "raft/course/answer_record.h"
 
 namespace raft::course {
 
@@ -40,12 +40,15 @@ struct Tally {
 
 struct StudentProgress {
     static constexpr std::size_t kAttemptsMax = 1000;
+    static constexpr std::size_t kPlacesMax = 200;
 
     // The page of a lesson that the student has turned to last.
     struct Place {
         std::uint64_t time = 0;
-        std::string lesson_id{};  // Empty if that lesson was finished.
-        std::size_t page = 0;
+        // The id of a lesson of the course. Empty for any other, and for one that the student has
+        // only looked up from another lesson.
+        std::string lesson_id{};
+        std::size_t page = 0;  // From 1; 0 if the lesson was finished.
 
         auto operator<=>(const Place&) const = default;
     };
@@ -68,7 +71,8 @@ struct StudentProgress {
     // Oldest first. Beyond `kAttemptsMax`, the oldest exercises are dropped before any lesson.
     std::vector<FirstAttempt> attempts{};
     std::set<std::string> completed_ids{};  // Of finished lessons and opened scenarios.
-    Place place{};
+    // By the `FirstAttempt::text_hash` of the lesson. Beyond `kPlacesMax`, the oldest are dropped.
+    std::map<std::uint64_t, Place> places{};
     Exam exam{};
     std::uint64_t clock = 0;  // At least every `time` above.
 
@@ -77,7 +81,15 @@ struct StudentProgress {
     // Keeps an earlier attempt at the same item, unless that only skipped it.
     void Record(std::string subject, std::uint64_t text_hash, AnswerRecord answer,
                 std::string taught_in_lesson = {});
+    // Keeps a later place in the same lesson.
+    void MergePlace(std::uint64_t text_hash, const Place& place);
     void Merge(const StudentProgress& other);
+    // Returns the latest place that has a `lesson_id`, where the course continues.
+    [[nodiscard]] Place PlaceInCourse() const;
+    // Returns the page at which a lesson was left unfinished, or 0.
+    [[nodiscard]] std::size_t PageOf(std::uint64_t text_hash) const;
+    // Returns the first attempts at the questions and tasks of a lesson.
+    [[nodiscard]] std::vector<AnswerRecord> AnswersTo(std::uint64_t text_hash) const;
     // Counts the attempts at the version of a lesson that was answered last, or the last ten at a
     // kind of exercise.
     [[nodiscard]] Tally TallyOf(std::string_view subject) const;

@@ -535,15 +535,9 @@ std::vector<ActionSpec> AppearanceActions() {
 
 // ---- Application ----
 
-// Returns to the sandbox. If a scenario, lesson or file is open, and the user has not left a
-// sandbox run for it, starts a new cluster.
 void GoToSandbox(const View& view) {
     view.ui.Open(Page::kSession);
-    if (const std::uint64_t id = view.app_state.sandbox_work_id; id != 0)
-        return view.PostIntent(ReopenWork{id});
-    if (view.app_state.script_path_or_id.empty()) return;
-    view.PostIntent(NewSandbox{});
-    view.PostIntent(Play{});
+    view.PostIntent(OpenSandbox{});
 }
 
 void GoToCourse(const View& view) {
@@ -571,10 +565,10 @@ std::vector<ActionSpec> ProgramActions() {
         DialogAction(_("Command palette"),
                      _("Search the course and all actions, or type a command."),
                      {Global(kCtrl | ImGuiKey_K), '/'}, Dialog::kPalette, Action::kPalette),
-        DialogAction(_("Open file…"), _("Open a script, a saved session or a JSON trace."),
+        DialogAction(_("Open file…"), _("Open a script, a saved run or a JSON trace."),
                      {Global(kCtrl | ImGuiKey_O)}, Dialog::kOpen, Action::kOpen),
-        DialogAction(_("Recent work"), _("Reopen a run, a lecture or a lesson that was closed."),
-                     {}, Dialog::kRecentWork, Action::kRecentWork),
+        DialogAction(_("Recent work"), _("Resume a run in which you have acted."), {},
+                     Dialog::kRecentWork, Action::kRecentWork),
         DialogAction(_("Share"), _("Links, screenshots, figures and videos."), {},
                      Dialog::kShareMenu, Action::kShare),
         DialogAction(_("Menu"), _("Help, files and settings."), {}, Dialog::kMainMenu,
@@ -585,8 +579,9 @@ std::vector<ActionSpec> ProgramActions() {
                      {'?', Global(ImGuiKey_F1)}, Dialog::kHelp, Action::kHelp),
         legend,
 #ifndef __EMSCRIPTEN__
-        WithId(Action::kQuit, MakeAction(_("Quit"), _("The session is saved automatically."),
-                                         {Global(kCtrl | ImGuiKey_Q)}, PostsIntent(Quit{}))),
+        WithId(Action::kQuit,
+               MakeAction(_("Quit"), _("Your runs and your progress are saved automatically."),
+                          {Global(kCtrl | ImGuiKey_Q)}, PostsIntent(Quit{}))),
 #endif
     };
 }
@@ -729,11 +724,6 @@ std::string ShortcutLabel(Action action, Language language) {
     return ShortcutLabel(SpecOf(action), language);
 }
 
-bool CanStartOver(const UiState& ui) {
-    if (ui.dialogs.empty()) return ui.page == Page::kSession;
-    return ui.top_dialog() == Dialog::kAllSlides;
-}
-
 namespace {
 
 // Returns whether `chord` works with the user's settings. A single-key shortcut is one that types a
@@ -768,9 +758,7 @@ bool WorksWhileCovered(const View& view, const ActionSpec& spec) {
     const UiState& ui = view.ui;
     if (spec.toggles_dialog && IsOn(ui, spec)) return true;
     if (IsJobActive(view)) return false;
-    // Start over also reloads a file that has changed.
-    return (spec.id == Action::kSave || spec.id == Action::kRestart) && CanStartOver(ui) &&
-           !ui.dialogs.empty();
+    return spec.id == Action::kSave && ui.top_dialog() == Dialog::kAllSlides;
 }
 
 void HandleActions(const View& view) {

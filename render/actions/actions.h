@@ -183,7 +183,4 @@ void RunTypedLine(const View& view, std::string_view line);
 // a text field, only `is_global` shortcuts with Ctrl or a function key work.
 void HandleKeys(const View& view);
 
-// Returns whether the page and the dialogs on screen leave the shortcut of Start over enabled.
-[[nodiscard]] bool CanStartOver(const UiState& ui);
-
 }  // namespace render::views

@@ -330,38 +330,34 @@ void DescribeExercises(Form& form) {
 
 // ---- Recent work ----
 
-void DescribeRecentItem(Form& form, const RecentItem& item, const FormText& tag) {
+void DescribeRecentItem(Form& form, const RecentItem& item) {
     const View& view = form.view;
-    const std::string text = DescriptionOf(view, item);
+    std::vector<std::string> details;
+    details.reserve(item.details.size());
+    for (const raft::LocalizedText& detail : item.details)
+        details.push_back(view.translator.Say(detail));
     if (!form.Row({.title = view.translator.Say(item.title),
-                   .text = text,
-                   .tag = tag,
+                   .text = raft::Join(details, " · "),
+                   .tag = item.is_on_screen ? FormText(_("Currently open")) : item.saved_at,
                    .is_current = item.is_on_screen,
-                   .id = std::to_string(item.work_id)}))
+                   .id = std::to_string(item.autosave_id)}))
         return;
-    view.PostIntent(ReopenWork{item.work_id});
+    view.PostIntent(ResumeRun{item.autosave_id});
     view.ui.Open(Page::kSession);
-    view.ui.in_present_mode = item.is_lecture;
+    view.ui.in_present_mode = false;
 }
 
 void DescribeRecentWork(Form& form) {
     const std::vector<RecentItem> items = form.view.app_state.recent_work();
-    const auto describe = [&](bool is_only_watched) {
+    if (items.empty())
+        form.Paragraph(_("The runs in which you act will be listed here."), {Ink::kMuted});
+    for (const bool is_from_course : {false, true}) {
+        if (std::ranges::count(items, is_from_course, &RecentItem::is_from_course) == 0) continue;
+        form.Heading(is_from_course ? _("From lessons and slides") : _("Sandbox"));
         for (const RecentItem& item : items) {
-            if (item.is_only_watched == is_only_watched)
-                DescribeRecentItem(
-                    form, item, item.is_on_screen ? FormText(_("Currently open")) : item.used_at);
+            if (item.is_from_course == is_from_course) DescribeRecentItem(form, item);
         }
-    };
-    const auto watched_count = std::ranges::count_if(items, &RecentItem::is_only_watched);
-    if (watched_count == std::ssize(items))
-        form.Paragraph(_("Your runs, lectures and answers will be listed here."), {Ink::kMuted});
-    describe(false);
-    if (watched_count == 0 ||
-        !form.BeginFold({.title = _("Only watched"), .tag = std::to_string(watched_count)}))
-        return;
-    describe(true);
-    form.EndFold();
+    }
 }
 
 // ---- The introduction and the course outline ----
@@ -370,17 +366,17 @@ void DescribeRecentWork(Form& form) {
 struct CourseStep {
     MsgId label{};
     const Scenario* lesson = nullptr;  // Null if the list of scenarios lacks it.
-    OpenScenario request{};
+    std::size_t page = 0;              // Where it was left unfinished, or 0.
 };
 
 // Returns the unfinished lesson, or else the first that is not done, preferring the core path, or
 // else the lesson that follows the course.
 CourseStep NextCourseStep(const View& view) {
-    const auto& place = view.ui.progress.place;
+    const auto place = view.ui.progress.PlaceInCourse();
     const auto& scenarios = view.app_state.scenarios;
     const auto unfinished_lesson = std::ranges::find(scenarios, place.lesson_id, &Scenario::id);
     if (unfinished_lesson != scenarios.end() && place.page > 1)
-        return {_("Continue the course"), &*unfinished_lesson, {place.lesson_id, place.page}};
+        return {_("Continue the course"), &*unfinished_lesson, place.page};
     const auto first_unfinished = [&](bool core_label) {
         return std::ranges::find_if(scenarios, [&](const Scenario& scenario) {
             return scenario.InCourse() && scenario.is_core == core_label && !IsDone(view, scenario);
@@ -393,7 +389,7 @@ CourseStep NextCourseStep(const View& view) {
     const bool has_begun = std::ranges::any_of(scenarios, [&](const Scenario& scenario) {
         return scenario.InCourse() && IsDone(view, scenario);
     });
-    return {has_begun ? _("Continue the course") : _("Start the course"), &*next, {next->id}};
+    return {has_begun ? _("Continue the course") : _("Start the course"), &*next};
 }
 
 struct StartPage {
@@ -403,23 +399,16 @@ struct StartPage {
 };
 
 void TakeCourseStep(const View& view) {
-    const OpenScenario request = NextCourseStep(view).request;
-    // Reopening the lesson that is already open would discard its answers.
-    if (view.app_state.script_path_or_id != request.path ||
-        request.resume_page > view.app_state.narration.page)
-        view.PostIntent(request);
+    const CourseStep step = NextCourseStep(view);
+    // Reopening the lesson that is already open would start its task again.
+    if (step.lesson != nullptr && (view.app_state.script_path_or_id != step.lesson->id ||
+                                   step.page > view.app_state.narration.page))
+        view.PostIntent(OpenScenario{step.lesson->id});
     view.ui.Open(Page::kSession);
 }
 
-// Adds the scenarios of `topic`, after the user's own lectures if it is that of the lectures.
 void DescribeTopic(Form& form, const Topic& topic) {
     const View& view = form.view;
-    const bool has_lectures = topic.code_letter == 'L';
-    for (const RecentItem& item :
-         has_lectures ? view.app_state.recent_work() : std::vector<RecentItem>()) {
-        if (item.is_lecture && !item.is_superseded)
-            DescribeRecentItem(form, item, _("Yours", "a lecture"));
-    }
     for (const std::size_t i : topic.scenario_indexes)
         DescribeScenario(form, view.app_state.scenarios[i]);
 }
@@ -432,8 +421,7 @@ void DescribeIntroduction(Form& form) {
     const CourseStep step = NextCourseStep(view);
     if (form.Button(step.label, {.is_primary = true, .share = 1, .id = "lesson"}))
         TakeCourseStep(view);
-    if (step.lesson != nullptr &&
-        (step.lesson->lesson_number != "0" || step.request.resume_page > 1)) {
+    if (step.lesson != nullptr && (step.lesson->lesson_number != "0" || step.page > 1)) {
         form.Note(raft::FormatText(_("Up next: {lesson}"),
                                    {{"lesson", TitleRowOf(view, *step.lesson).title}}));
     }
@@ -444,8 +432,9 @@ void DescribeIntroduction(Form& form) {
     const auto lectures = std::ranges::find(app_state.topics, 'L', &Topic::code_letter);
     if (lists_lectures && lectures != app_state.topics.end()) DescribeTopic(form, *lectures);
     form.DrawnArea(view.theme.spacing.medium);
-    const bool has_work = app_state.is_restored_session || app_state.is_modified ||
-                          app_state.is_own_lecture || app_state.narration.page > 1;
+    const bool is_lecture = app_state.narration.kind == RunKind::kLecture && !app_state.is_example;
+    const bool has_work = app_state.is_restored_session || app_state.is_modified || is_lecture ||
+                          app_state.narration.page > 1;
     // A counterexample is a tool's result, and not the user's work, but may lead back to a lecture.
     const bool is_only_result = app_state.narration.kind == RunKind::kCounterexample &&
                                 app_state.origin_kind != RunKind::kLecture;
@@ -454,15 +443,13 @@ void DescribeIntroduction(Form& form) {
         app_state.narration.state == Narration::State::kEnded &&
         view.ui.progress.completed_ids.contains(app_state.script_path_or_id);
     if (has_work && !is_only_result && !is_finished_lesson &&
-        app_state.script_path_or_id != step.request.path &&
+        (step.lesson == nullptr || app_state.script_path_or_id != step.lesson->id) &&
         form.Row({.title = raft::FormatText(_("Resume: {title}"), {{"title", app_state.title}}),
                   .icon = Icon::kPlay,
                   .id = "resume"})) {
         view.ui.Open(Page::kSession);
         // The panels would give the answer to a slide's question away.
-        const bool is_on_slide = app_state.narration.kind == RunKind::kLecture &&
-                                 !app_state.is_example && !app_state.narration.has_left_page();
-        if (app_state.is_own_lecture || is_on_slide) view.ui.in_present_mode = true;
+        if (is_lecture && !app_state.narration.has_left_page()) view.ui.in_present_mode = true;
     }
 }
 

@@ -353,9 +353,16 @@ void DrawConfirmation(const View& view, Vec2 /*screen*/) {
     const auto confirm = [&] {
         if (!IsRepeatedClick()) view.PostIntent(Confirm{});
     };
-    const std::vector<DialogButton> buttons{
+    std::vector<DialogButton> buttons{
         {"###confirm", question.button_label, confirm},
         {Form::kCancelId, _("Cancel"), [&] { view.ui.Close(Dialog::kConfirmation); }}};
+    const auto save = [&] {
+        view.ui.Close(Dialog::kConfirmation);
+        view.ui.Open(Page::kSession);
+        view.ui.requested_dialog = Dialog::kSave;
+    };
+    if (question.offers_save)
+        buttons.insert(buttons.begin() + 1, {"###save-run", _("Save as a script"), save});
     DrawModalQuestion(view, question.title, question.paragraphs, buttons);
 }
 

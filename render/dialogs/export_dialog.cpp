@@ -124,7 +124,7 @@ bool HasMomentOf(const raft::sim::History& history, const EditedPanel& edited) {
            MomentHash(history, position) == edited.moment_hash;
 }
 
-// Returns the edited panels of the work on screen.
+// Returns the edited panels of the script on screen.
 std::vector<EditedPanel>& EditedPanelsOf(const View& view) {
     std::vector<EditedPanel>* const panels = view.app_state.edited_panels;
     return panels != nullptr ? *panels : view.SessionViewState<std::vector<EditedPanel>>();
@@ -149,11 +149,11 @@ struct OfferedMoment {
     Micros story_start = at;  // For the end of an election: when the first one in a row began.
     std::optional<FigureMoment> panel{};  // Set when it is first chosen, and kept if it is dropped.
     std::optional<PanelWording> wording{};  // Unset for a bookmark or a step of the summary.
-    std::optional<EditedPanel> edit{};      // A copy of its record in the work.
+    std::optional<EditedPanel> edit{};      // A copy of its record in the workspace.
     UneditedPanel unedited{};               // Valid if it has one.
 };
 
-// Changes with the work, the cursor, the contents of its branch, the language and the annotations
+// Changes with the script, the cursor, the contents of its branch, the language and the annotations
 // on screen.
 auto RunVersionOf(const View& view) {
     const raft::sim::History& history = view.app_state.history;
@@ -385,7 +385,7 @@ OfferedMoment& ListPanel(const View& view, ExportRange& range, const FigureMomen
     return *moment;
 }
 
-// Records in the work that the user has edited the panel of `moment`, which was `before`.
+// Records that the user has edited the panel of `moment`, which was `before`.
 void NotePanelEdit(const View& view, bool is_summary, const UneditedPanel& before,
                    OfferedMoment& moment) {
     if (!moment.edit) moment.unedited = before;

@@ -29,9 +29,8 @@ struct FolderBrowser {
     raft::LocalizedText error{};      // Why the listing failed; empty on success.
     int frames_in_folder = 0;
 
-    // The app expands "~/" when it saves.
-    [[nodiscard]] std::string path() const {
-        return typed_path.starts_with("~/") ? typed_path : (folder / typed_path).string();
+    [[nodiscard]] std::string path(const View& view) const {
+        return (folder / view.app_state.expand_home(typed_path)).string();
     }
 };
 
@@ -99,10 +98,10 @@ bool DescribeFolder(Form& form, FolderBrowser& browser) {
 }
 
 // Returns whether `typed_path` names a folder, which it then enters.
-bool EnterTypedFolder(FolderBrowser& browser) {
+bool EnterTypedFolder(const View& view, FolderBrowser& browser) {
     std::error_code error;
-    if (browser.typed_path.empty() || !files::is_directory(browser.path(), error)) return false;
-    browser = {.folder = browser.path(), .extension = browser.extension};
+    if (browser.typed_path.empty() || !files::is_directory(browser.path(view), error)) return false;
+    browser = {.folder = browser.path(view), .extension = browser.extension};
     return true;
 }
 
@@ -115,11 +114,11 @@ void DescribeOpenDialog(Form& form) {
                 .takes_focus = browser.frames_in_folder == 0 && !view.ui.is_touch_input,
                 .id = "path"});
     if (!DescribeFolder(form, browser) && (browser.typed_path.empty() || !form.Entered())) return;
-    if (EnterTypedFolder(browser)) return;
+    if (EnterTypedFolder(view, browser)) return;
     // What is not a file of this folder may be a scenario's id, or a link.
     std::error_code error;
-    view.PostIntent(OpenScenario{
-        files::is_regular_file(browser.path(), error) ? browser.path() : browser.typed_path});
+    const std::string path = browser.path(view);
+    view.PostIntent(OpenScenario{files::is_regular_file(path, error) ? path : browser.typed_path});
     if (view.ui.page == Page::kScenarios) view.ui.CloseTop();
     view.ui.Open(Page::kSession);
 }
@@ -139,7 +138,7 @@ bool AskForPath(const View& view, const MsgId& title, const MsgId& button_label,
         const bool has_name = !WithoutFolder(raft::Trim(browser.typed_path)).empty();
         form.Actions({{"###save", button_label, [&] { is_confirmed = true; }, has_name}});
         if (is_confirmed || form.Entered())
-            is_confirmed = !(has_folders && EnterTypedFolder(browser)) && has_name;
+            is_confirmed = !(has_folders && EnterTypedFolder(view, browser)) && has_name;
     });
     return is_confirmed;
 }
@@ -159,7 +158,7 @@ void OpenSaveDialog(const View& view) {
 void DrawSaveDialog(const View& view, Vec2 /*screen*/) {
     FolderBrowser& browser = view.ViewState<FileDialogs>().save;
     if (AskForPath(view, _("Save as a script"), _("Save"), browser))
-        view.PostIntent(SaveScript{browser.path()});
+        view.PostIntent(SaveScript{browser.path(view)});
 }
 
 void BrowseButton(Form& form, std::string& path, const std::string& extension) {
@@ -167,7 +166,7 @@ void BrowseButton(Form& form, std::string& path, const std::string& extension) {
     FileDialogs& dialogs = view.ViewState<FileDialogs>();
     if (std::exchange(dialogs.has_chosen, false)) {
         const bool is_stem = !path.ends_with(extension);
-        path = dialogs.browse.path();
+        path = dialogs.browse.path(view);
         if (is_stem && path.ends_with(extension)) path.resize(path.size() - extension.size());
     }
     if (view.app_state.choose_file || !form.Button(_("Browse…"))) return;

@@ -11,7 +11,7 @@ namespace {
 
 std::string TitleOfWork(const View& view) {
     const raft::LocalizedText& description = view.app_state.job_status.description;
-    return view.translator.Say(description.empty() ? raft::LocalizedText(_("Restoring the session"))
+    return view.translator.Say(description.empty() ? raft::LocalizedText(_("Resuming your run"))
                                                    : description);
 }
 

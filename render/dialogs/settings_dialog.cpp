@@ -55,7 +55,7 @@ void DescribeSettings(Form& form) {
         form.Note(_("Text and pictures grow only as far as the window has room."));
     form.Group(_("On startup"));
     form.OneOf(_("Start page"), ui.show_start_page_at_launch, true);
-    form.OneOf(_("Last session"), ui.show_start_page_at_launch, false);
+    form.OneOf(_("Where I left off"), ui.show_start_page_at_launch, false);
     form.Group({});
     form.Switch(_("Reduced motion"), ui.reduced_motion, {.has_own_line = true});
     form.Switch(_("Single-key shortcuts"), ui.uses_single_key_shortcuts, {.has_own_line = true});

@@ -192,18 +192,8 @@ std::string RootClasses(const View& view) {
            (view.ViewState<HtmlPageState>().shows_text_view ? " shows-text" : "");
 }
 
-constexpr std::string_view kToastOfferKey = "toast-button";
-
 void WriteToast(const View& view, HtmlWriter& html) {
-    const ToastButton* const offer = ToastButtonOf(view);
-    if (offer == nullptr) return AddAnnounced(view, html, "p", ToastText(view), "toast");
-    html.Open("p", {{"class", "toast"}});
-    AddAnnounced(view, html, "span", ToastText(view));
-    if (html.Button(kToastOfferKey, view.Say(offer->label))) {
-        view.PostIntent(offer->intent);
-        view.ui.toast_text.clear();
-    }
-    html.Close();
+    AddAnnounced(view, html, "p", ToastText(view), "toast");
 }
 
 }  // namespace
@@ -217,8 +207,7 @@ void BeginHtmlPage(const View& view) {
     bool& has_input = view.ViewState<HtmlPageState>().has_input;
     has_input = !page.input.key.empty() && page.input.key != kScrubberKey;
     // The answer to the previous input must be announced again if this one gets it too.
-    if (has_input && page.input.key != kToastOfferKey)
-        std::erase(page.texts, std::exchange(ui.toast_text, {}));
+    if (has_input) std::erase(page.texts, std::exchange(ui.toast_text, {}));
     page.previous_texts = std::exchange(page.texts, {});
     page.forms.clear();
     page.parts[HtmlPage::kDialog].clear();

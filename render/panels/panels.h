@@ -106,7 +106,5 @@ inline constexpr MsgId kHiddenStepNote = _("This step is hidden with the caption
 void DrawToast(const View& view, const Rect& area, bool at_top = false);
 // Returns the text that `DrawToast` shows, or "".
 [[nodiscard]] std::string ToastText(const View& view);
-// Returns the toast's button, or null if it has none.
-[[nodiscard]] const ToastButton* ToastButtonOf(const View& view);
 
 }  // namespace render::views

@@ -30,18 +30,6 @@ void ExpireToast(const View& view) {
     view.ui.needs_another_frame = true;
 }
 
-// The button has a window of its own, so that a click on it reaches nothing below.
-bool IsOfferPressed(const Rect& button) {
-    ImGui::SetNextWindowPos(ToImgui(button.min));
-    ImGui::SetNextWindowSize(ToImgui(button.max - button.min));
-    ImGui::Begin("###toast", nullptr,
-                 ImGuiWindowFlags_NoDecoration | ImGuiWindowFlags_NoBackground |
-                     ImGuiWindowFlags_NoMove | ImGuiWindowFlags_NoFocusOnAppearing);
-    const bool is_pressed = InvisibleButtonAt("###toast-button", button);
-    ImGui::End();
-    return is_pressed;
-}
-
 // Returns whether `box` overlaps the top dialog, whose window has the focus.
 bool CoversDialog(const View& view, const Rect& box) {
     const ImGuiWindow* const window = ImGui::GetCurrentContext()->NavWindow;
@@ -65,18 +53,9 @@ std::string ToastText(const View& view) {
     return shows_notice ? view.translator.Say(notice.text) : "";
 }
 
-const ToastButton* ToastButtonOf(const View& view) {
-    const std::string& text = view.ui.toast_button.toast_text;
-    const bool is_shown =
-        !text.empty() && text == ToastText(view) && view.shows_controls && view.ui.dialogs.empty();
-    return is_shown ? &view.ui.toast_button : nullptr;
-}
-
 void DrawToast(const View& view, const Rect& area, bool at_top) {
     if (HtmlLayoutOf(view) != HtmlLayout::kDrawn) return;
-    const ToastButton* const offer = ToastButtonOf(view);
-    const bool is_clicked = ImGui::IsMouseClicked(ImGuiMouseButton_Left);
-    if (is_clicked && offer == nullptr) view.ui.toast_text.clear();
+    if (ImGui::IsMouseClicked(ImGuiMouseButton_Left)) view.ui.toast_text.clear();
     ExpireToast(view);
     const std::string text = ToastText(view);
     if (text.empty()) return;
@@ -93,13 +72,6 @@ void DrawToast(const View& view, const Rect& area, bool at_top) {
     for (const std::string_view line : lines)
         half_size.x =
             std::max(half_size.x, canvas.MeasureText(line, style).x / 2 + theme.spacing.medium);
-    const char* const label = offer != nullptr ? view.Say(offer->label) : "";
-    const Vec2 button_size{canvas.MeasureText(label, style).x + 2 * theme.spacing.medium,
-                           2.2F * style.size};
-    if (offer != nullptr) {
-        half_size = {std::max(half_size.x, button_size.x / 2 + theme.spacing.medium),
-                     half_size.y + (button_size.y + style.size / 2) / 2};
-    }
     const float inset = theme.spacing.small + half_size.y;
     Vec2 at{area.center().x, at_top ? area.min.y + inset : area.max.y - inset};
     if (is_in_margin) at = area.min + half_size;
@@ -110,15 +82,6 @@ void DrawToast(const View& view, const Rect& area, bool at_top) {
         canvas.Text(at, line, style);
         at.y += style.size;
     }
-    if (offer == nullptr) return;
-    at.x -= button_size.x / 2;
-    const Rect button{at, at + button_size};
-    canvas.StrokeRect(button, theme.corner_radius, {style.color, theme.thin_stroke});
-    canvas.Text(button.center(), label, style);
-    const bool is_pressed = IsOfferPressed(button);
-    if (is_pressed) view.PostIntent(offer->intent);
-    if (is_pressed || (is_clicked && !button.Contains(FromImgui(ImGui::GetMousePos()))))
-        view.ui.toast_text.clear();
 }
 
 }  // namespace render::views

@@ -62,7 +62,7 @@ struct JsonField {
     std::string value{};
 };
 
-// Describes a job that the user waits for. An empty `description` means replaying a saved session.
+// Describes a job that the user waits for. An empty `description` means replaying an autosave.
 struct JobStatus {
     raft::LocalizedText description{};
     raft::sim::Micros target_time = 0;  // The virtual time to simulate up to; 0 if unknown.
@@ -98,16 +98,11 @@ struct ScrubberState {
 
 // A row of the list of recent work.
 struct RecentItem {
-    std::uint64_t work_id = 0;  // For `ReopenWork`.
-    raft::LocalizedText title{};
-    raft::LocalizedText summary{};
-    std::string used_at{};    // The time if it was today, or else the date.
-    std::string file_name{};  // Empty if it has no file.
-    bool differs_from_file = false;
-    bool has_file_changed = false;  // Since this work was read from it or saved to it.
-    bool is_lecture = false;        // One of the user's own.
-    bool is_superseded = false;     // Another item is a later version, from the same file.
-    bool is_only_watched = false;
+    std::uint64_t autosave_id = 0;
+    raft::LocalizedText title{};  // The name of its file, or else what has happened.
+    std::vector<raft::LocalizedText> details{};
+    std::string saved_at{};       // The time if it was today, or else the date.
+    bool is_from_course = false;  // It began in a lesson or on a slide.
     bool is_on_screen = false;
 };
 
@@ -137,6 +132,10 @@ struct AppState {
     // empty, that is an unused path in it.
     std::function<std::string(const std::string& extension, const std::string& folder)>
         default_save_path = [](const std::string&, const std::string&) { return std::string(); };
+    // Replaces a leading "~" by the home directory.
+    std::string (*expand_home)(const std::string& path) = [](const std::string& path) {
+        return path;
+    };
     // Returns the path for the script of an export, given the export's path without its extension.
     // It is unused, or has the script of the previous export, unchanged.
     std::function<std::string(const std::string& stem)> export_script_path =
@@ -157,12 +156,11 @@ struct AppState {
         return nullptr;
     };
     std::vector<EditedPanel>* edited_panels =
-        nullptr;  // Those of the work. Null without a workspace.
-    // Returns the work of all windows, the most recently used first.
+        nullptr;  // Those of the script. Null without a workspace.
+    // Returns the autosaved runs of all windows, the newest first.
     std::function<std::vector<RecentItem>()> recent_work = [] { return std::vector<RecentItem>(); };
     bool can_copy_links = true;    // The address of the web app is known, even if that is a file.
     bool has_web_address = false;  // Links begin with the address of a web server.
-    bool is_own_lecture = false;   // The script is a lecture, and not a built-in one.
     bool is_example = false;       // As in `Scenario`.
     bool can_write_pdf = true;
     bool can_export_clips = true;
@@ -174,7 +172,7 @@ struct AppState {
     const FigureSettings* figure_settings = nullptr;
     std::vector<const raft::sim::Annotation*> annotations{};  // Its notes for this position.
     bool is_modified = false;          // The user has issued a command since it was opened.
-    bool is_restored_session = false;  // The session was restored from disk.
+    bool is_restored_session = false;  // It was opened where the user had left it.
     raft::LocalizedText save_error{};  // Why saving currently fails; empty if it works.
     // The error at which the script stopped before its end; empty if there was none.
     raft::LocalizedText script_error{};
@@ -205,7 +203,6 @@ struct AppState {
     raft::LocalizedText undo_text{};
     raft::LocalizedText redo_text{};
     std::optional<RunKind> origin_kind{};  // Of the run that `Return` leads to, if there is one.
-    std::uint64_t sandbox_work_id = 0;     // Of the latest sandbox of this window; 0 if none.
     // The error in a damaged file and a description of its readable part. Null unless the user has
     // yet to decide whether to open it.
     const raft::LocalizedText* damaged_file_error = nullptr;

@@ -131,9 +131,8 @@ struct SetSpeed {
 };
 
 struct OpenScenario {
-    std::string path{};           // A file path or a scenario id.
-    std::size_t resume_page = 0;  // The lesson step to resume at; 0 for the first.
-    std::string script_text{};    // If not empty, the script itself; `path` is then only its name.
+    std::string path{};         // A file path or a scenario id.
+    std::string script_text{};  // If not empty, the script itself; `path` is then only its name.
     int script_line = 0;     // If not 0, opens a built-in script at the page that shows this line.
     bool is_on_top = false;  // The run on screen stays open below it, for `Return`.
 
@@ -143,8 +142,8 @@ struct OpenScenario {
 // Restarts the current scenario from the beginning.
 struct Restart {};
 
-// Replaces the script on screen, even a lesson, with the default cluster.
-struct NewSandbox {};
+// Shows the latest sandbox of this window or, if it has had none, plays the default cluster.
+struct OpenSandbox {};
 
 // Replaces the script on screen with a sandbox of this size, which has the same seed and options.
 struct ResizeCluster {
@@ -157,12 +156,11 @@ struct ResizeCluster {
 // none.
 struct Return {};
 
-// Shows recent work as it was left.
-struct ReopenWork {
-    std::uint64_t work_id = 0;  // From `AppState`.
-    bool is_in_place = false;   // It replaces only the script on screen, and not all open runs.
+// Shows a run from the list of recent work, as it was left.
+struct ResumeRun {
+    std::uint64_t autosave_id = 0;  // From a `RecentItem`.
 
-    bool operator==(const ReopenWork&) const = default;
+    bool operator==(const ResumeRun&) const = default;
 };
 
 // Stops the running job and keeps its results so far.
@@ -214,7 +212,7 @@ struct Quit {};
 using SessionIntent =
     std::variant<raft::sim::Command, RunCommandText, Play, Pause, StepForward, StepBack, StepToNext,
                  GoToTime, GoToEvent, ResolveDamagedFile, SetAutoSpeed, SetSpeed, OpenScenario,
-                 Restart, NewSandbox, ResizeCluster, Return, ReopenWork, CancelJob, NarratorRequest,
+                 Restart, OpenSandbox, ResizeCluster, Return, ResumeRun, CancelJob, NarratorRequest,
                  GoToSlide, GiveAnswer, WatchRun, ScrubPage, Quit>;
 
 // ---- Intents for the analyses (app/session/runs/analyses.cpp) ----

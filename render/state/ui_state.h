@@ -152,13 +152,7 @@ struct Confirmation {
     std::vector<raft::LocalizedText> paragraphs{};
     raft::MsgId button_label{};  // Of the button that posts `Confirm`.
     Intent intent{};
-};
-
-// A button that the toast has for as long as its text is `toast_text`.
-struct ToastButton {
-    std::string toast_text{};
-    raft::MsgId label{};
-    Intent intent{};
+    bool offers_save = false;  // A further button opens the Save dialog instead.
 };
 
 // Why there is no link or QR code, if `UiState::link_base_url` and its default are empty.
@@ -204,7 +198,7 @@ struct UiState {
     bool show_start_page_at_launch = true;  // Open the start page when launched without a file.
 
     raft::course::StudentProgress progress{};
-    std::vector<std::string> lesson_attempt_lines{};  // See `raft::course::CountRestarts`.
+    std::string last_shown{};  // What the next start resumes; see app/session/workspace/start.h.
     // The state editor's table: its first index, then the cells and the role of each row. Empty if
     // it is the initial example.
     std::vector<std::string> state_editor_cells{};
@@ -274,7 +268,6 @@ struct UiState {
     std::uint32_t today = 0;  // Days since 1970, which seed the mock exam. Set by the app.
     std::string palette_initial_text{};  // The text with which the palette opens.
     std::string toast_text{};  // A brief message, such as why a key did nothing; empty if none.
-    ToastButton toast_button{};
     bool needs_another_frame = false;              // Set by `DrawScreen` to request another frame.
     float tooltip_seconds_left = kTooltipSeconds;  // Tooltips are hidden at 0.
 

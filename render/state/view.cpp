@@ -242,20 +242,6 @@ std::string NumberedTitle(std::string_view lesson_id, std::string title) {
     return numbered ? std::string(lesson_id) + ". " + title : std::move(title);
 }
 
-std::string DescriptionOf(const View& view, const RecentItem& item) {
-    std::string text = view.translator.Say(item.summary);
-    if (item.has_file_changed) {
-        text += " · " + view.translator.Say(_("{file} now holds another version"),
-                                            {{"file", item.file_name}});
-    } else if (!item.file_name.empty()) {
-        text +=
-            " · " + (item.differs_from_file ? view.translator.Say(_("{file}, with unsaved changes"),
-                                                                  {{"file", item.file_name}})
-                                            : item.file_name);
-    }
-    return text;
-}
-
 void OpenWhyNot(const View& view, const raft::sim::Goal& goal) {
     if (view.InLesson()) return;
     view.ui.why_not_goal = goal;

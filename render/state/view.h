@@ -207,8 +207,6 @@ void PressReturnButton(const View& view);
 
 // Returns "4. Log replication" for a numbered lesson, and otherwise just `title`.
 [[nodiscard]] std::string NumberedTitle(std::string_view lesson_id, std::string title);
-// Returns the summary of `item`, and how it differs from its file.
-[[nodiscard]] std::string DescriptionOf(const View& view, const RecentItem& item);
 
 // Opens the "why not?" card for `goal`. Does nothing in a lesson, where it would give away the
 // answers.

@@ -83,8 +83,8 @@ inline Lines EventsOf(const session::Workspace& workspace) {
     return lines;
 }
 
-inline void SaveRun(const session::Workspace& workspace, const std::string& path) {
-    REQUIRE(workspace.work().SaveAs(path, workspace.run().document().TextToSave()).ok());
+inline void SaveRun(session::Workspace& workspace, const std::string& path) {
+    REQUIRE(workspace.SaveAs(path).ok());
 }
 
 // Returns the summary of a run up to its cursor, for a reader who has been told each action.

@@ -1,4 +1,4 @@
-// Fixtures for tests of saved sessions: a temporary directory and a non-trivial session.
+// Fixtures for tests of saving: a temporary directory and a non-trivial run.
 #pragma once
 
 #include <filesystem>
@@ -31,7 +31,7 @@ class TempDir {
     [[nodiscard]] std::string At(const std::string& name) const {
         return (path_ / name).make_preferred().string();
     }
-    [[nodiscard]] std::string last() const { return At("last.raft"); }
+    [[nodiscard]] std::string autosave_folder() const { return At("runs"); }
 
     void Write(const std::string& name, const std::string& text) const {
         std::ofstream(At(name), std::ios::binary) << text;
@@ -46,11 +46,13 @@ class TempDir {
     std::filesystem::path path_{};
 };
 
-// Returns the texts of the autosaves in `folder`, the most recently used first.
+// Returns the texts of the autosaves in `folder`, the newest first.
 inline Lines AutosavesIn(const TempDir& folder) {
-    const session::WorkStore store(folder.last());
+    session::Autosaves autosaves;
+    autosaves.UseFolder(folder.autosave_folder());
     Lines texts;
-    for (const auto& record : store.List()) texts.push_back(folder.Read(store.PathOf(record.id)));
+    for (const auto& record : autosaves.List())
+        texts.push_back(autosaves.Read(record.id).value().text);
     return texts;
 }
 

@@ -1,4 +1,4 @@
-// Benchmarks serializing a session of 10,000 commands, and a session left running under load.
+// Benchmarks saving a run of 10,000 commands, and a session left running under load.
 //
 // The latter reports memory use after one hour and the slowest of 100 seeks. RAFTARIUM_HOURS=8 runs
 // it for longer.
@@ -18,7 +18,7 @@ namespace views = render::views;
 
 namespace {
 
-void SessionTextOf(benchmark::State& state) {
+void SavedRunTextOf(benchmark::State& state) {
     auto loaded = session::LoadScriptText("bench.raft", "seed 3\nrun 1ms\n");
     session::Workspace workspace(std::move(loaded.value()));
     for (std::int64_t i = 0; i < state.range(0); ++i) {
@@ -26,11 +26,11 @@ void SessionTextOf(benchmark::State& state) {
         workspace.Apply(views::RunCommandText{"run 1ms"});
     }
     for (auto _ : state) {
-        const std::string text = session::SessionText(workspace.run());
+        const std::string text = session::SavedRunText(workspace.run());
         benchmark::DoNotOptimize(text.data());
     }
 }
-BENCHMARK(SessionTextOf)->Arg(100)->Arg(10'000)->Unit(benchmark::kMillisecond);
+BENCHMARK(SavedRunTextOf)->Arg(100)->Arg(10'000)->Unit(benchmark::kMillisecond);
 
 double Megabytes() {
     const struct mallinfo2 info = mallinfo2();

@@ -149,7 +149,7 @@ TEST_CASE("address: the answer to a question that it has skipped is not called t
     const auto choices = tab.workspace.saved_run().narration().judged_answer.choices;
     REQUIRE_FALSE(choices.empty());
     CHECK(std::ranges::none_of(choices, &raft::course::Narration::Choice::was_chosen));
-    CHECK(tab.ui.progress.place.lesson_id.empty());
+    CHECK(tab.ui.progress.PlaceInCourse().lesson_id.empty());
     tab.Open("#lesson-07-log-repair&page=4");
     tab.Do(views::GiveAnswer{2});
     CHECK(tab.workspace.saved_run().narration().judged_answer.choices.at(2).was_chosen);
@@ -159,7 +159,7 @@ TEST_CASE("address: an answer on the page that it names moves the student's plac
     Tab tab;
     tab.Open("#" + kLessonId + "&page=10");
     tab.Do(views::GiveAnswer{0});
-    CHECK(tab.ui.progress.place.lesson_id == kLessonId);
+    CHECK(tab.ui.progress.PlaceInCourse().lesson_id == kLessonId);
 }
 
 TEST_CASE("address: it stops at the first of the questions to a played server") {

@@ -89,8 +89,7 @@ TEST_CASE("classroom: a file path appears in the toast, never in the caption") {
     Classroom room("first-election", 0);
     room.ui.in_present_mode = true;
     const TempDir folder;
-    const std::string path =
-        (std::filesystem::path(folder.last()).parent_path() / "zq.raft").string();
+    const std::string path = folder.At("zq.raft");
     const auto check = [&] {
         room.Wait(2);
         CHECK(Reads("zq.raft"));
@@ -127,13 +126,14 @@ TEST_CASE("classroom: a demonstration's text is as large as a lesson's") {
     }
 }
 
-TEST_CASE("classroom: one click returns from a lesson to the sandbox run") {
+TEST_CASE("classroom: the sandbox is as it was left for a lesson, with its Undo") {
     Classroom room("first-election", 1);
     for (const char* line : {"cluster 3", "crash S2"})
         room.workspace.Apply(views::RunCommandText{line});
     room.workspace.Apply(views::OpenScenario{"lesson-01-leader-election"});
     room.Wait(3);
-    room.driver.Click(FindFrameText("Reopenthepreviousrun").value());
+    CHECK(room.ui.toast_text.empty());
+    room.workspace.Apply(views::OpenSandbox{});
     room.Wait(3);
     CHECK(room.workspace.undo_text().english() == "S2 was made to crash.");
 }

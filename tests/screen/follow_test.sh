@@ -1,38 +1,38 @@
 #!/bin/bash
 # Tests live reloading of a lesson file in the real window.
 #
-# However an editor saves the file, the lesson must reload at the same text. An invalid file changes
-# nothing, and existing answers are kept until Ctrl+R. State is read from the autosaved session.
+# However an editor saves the file, the lesson must reload at the same page. An invalid file changes
+# nothing. The page and the answered questions are read from the settings.
 set -uo pipefail
 program=$1
 . "$(dirname "$0")/window.sh"
 echo '{"start-page": false}' >"$settings"
 lesson=$folder/lesson.raft
+# write PAGE : prints a lesson whose only question, "Question PAGE", is on that page. An answer turns
+# the page, so the question of the next version is where the lesson reloads.
 write() {
-    printf '%s\n' '# title: Mine' '# lesson: X' 'cluster 3' 'run until leader' 'say "One."' \
-        'run 100ms' "ask \"$1\"" 'choice "a" right' 'choice "b" wrong' 'say "Three."'
+    printf '%s\n' '# title: Mine' '# lesson: X' 'cluster 3'
+    printf 'say "Page %s."\nrun 1ms\n' $(seq $(($1 - 1)))
+    printf '%s\n' "ask \"Question $1\"" 'choice "a" right' 'choice "b" wrong' 'say "The end."'
 }
-# shows QUESTION : the lesson is at its second text, and contains this question.
-shows() { kept '^# homework: [0-9a-f]+ 2$' && kept "^# text: ask \"$1\"$"; }
+has_answer() { grep -q "\"Question $1\"" "$settings"; }
+# can_answer PAGE : the key of a choice, which turns no other page, answers that question.
+can_answer() { xdotool key 2 && has_answer "$1"; }
 
-write first >"$lesson"
+write 2 >"$lesson"
 open_window "$lesson"
 say space
-wait_for "the question" shows first
-write second >"$lesson"
-wait_for "a file that was rewritten" shows second
-write third >"$folder/new" && mv "$folder/new" "$lesson"
-wait_for "a file that took its place" shows third
-write wrong | sed 's/^choice/chioce/' >"$lesson"
+wait_for "the question" can_answer 2
+write 3 >"$lesson"
+wait_for "a file that was rewritten" can_answer 3
+write 4 >"$folder/new" && mv "$folder/new" "$lesson"
+wait_for "a file that took its place" can_answer 4
+{ write 5; echo 'sya "A typo."'; } >"$lesson"
 settle
 picture wrong-line
-shows third || fail "a wrong line has changed the lesson"
 say 2
-wait_for "the answer" kept '^# answered: .* wrong 1 third$'
-write fourth >"$lesson"
 settle
-kept '^# answered: .* wrong 1 third$' || fail "an answer was taken away"
-say ctrl+r
-wait_for "the new lesson, as it was asked for" kept '^# text: ask "fourth"$'
-kept '^# answered: .*third$' && fail "the new lesson has an old answer"
-exit 0
+shows_page 5 lesson.raft && ! has_answer 5 || fail "a wrong line has changed the lesson"
+write 5 >"$lesson"
+wait_for "the corrected file" can_answer 5
+has_answer 2 || fail "an answer was taken away"

@@ -39,7 +39,7 @@ struct InputFixture {
     // Returns the commands in the session's script, one per line.
     std::string Kept() const {
         std::string lines;
-        std::istringstream text(session::SessionText(workspace.run()));
+        std::istringstream text(session::SavedRunText(workspace.run()));
         for (std::string line; std::getline(text, line);) {
             if (!line.empty() && line[0] != '#') lines += line + "\n";
         }

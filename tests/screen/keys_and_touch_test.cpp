@@ -436,7 +436,7 @@ TEST_CASE("glossary: a term opens its definition and its lesson, and the way bac
         student.workspace.FinishWork();
         student.Look();
         CHECK(student.now().lesson_number == "4");
-        CHECK(student.ui.progress.place.lesson_id == "lesson-11-no-op-entry");
+        CHECK(student.ui.progress.PlaceInCourse().lesson_id == "lesson-11-no-op-entry");
         student.Use("###return");
         CHECK(student.now().lesson_number == "11");
         CHECK(student.now().page == before.page);
@@ -467,7 +467,7 @@ TEST_CASE("glossary: the tap or key that closes a definition does not turn the p
 
 TEST_CASE("glossary: the caption and the rules of the sandbox have terms too") {
     Student student(Device::kKeys, "lesson-01-leader-election");
-    student.workspace.Apply(views::NewSandbox{});
+    student.workspace.Apply(views::OpenSandbox{});
     student.Look();
     student.ui.dock_view = views::ViewById("rules");
     student.Look();

@@ -2,7 +2,7 @@
 # Tests that SIGKILL loses at most the last second of work.
 #
 # Enters distinct commands by keyboard and kills the program at a random time, possibly during
-# startup. The saved session must be valid and be resumed by the next start. RAFTARIUM_KILLS sets
+# startup. The autosave must be valid and be resumed by the next start. RAFTARIUM_KILLS sets
 # the number of kills (default 6).
 set -uo pipefail
 program=$1
@@ -12,37 +12,33 @@ echo '{"start-page": false}' >"$settings"
 kills=${RAFTARIUM_KILLS:-6}
 
 now() { echo "${EPOCHREALTIME/[.,]/}"; }
-acts() { [ ! -e "$saved" ] && echo 0 || grep -c '^put x ' "$saved"; }
+acts() { grep -c '^put x ' "$(saved)"; }
 # moment MAX : prints a random time below MAX milliseconds, in seconds.
 moment() { local ms=$((RANDOM % $1)); printf '%d.%03d' $((ms / 1000)) $((ms % 1000)); }
 start() {
     "$program" --size $size "$@" 2>>"$folder/err" &
     window=$!
 }
-# is_stored FILE : whether the autosave of the work in FILE has at least the commands of FILE.
-is_stored() {
-    local id
-    id=$(sed -n 's/^# work: {"id":\([0-9]*\).*/\1/p' "$1")
-    (($(grep -c '^put x ' "${saved%/*}/work/$id.raft") >= $(grep -c '^put x ' "$1")))
-}
 check() {
-    tail -n 1 "$saved" | grep -x '# end' >/dev/null || fail "kill $kill: the file is not whole"
-    "$program" run "$saved" >/dev/null 2>"$folder/why" || fail "kill $kill: $(cat "$folder/why")"
-    grep '^put x ' "$saved" | cut -d' ' -f1-3 >"$folder/now"
+    tail -n +3 "$(saved)" | mark_as_saved | cmp -s - <(tail -n +2 "$(saved)") ||
+        fail "kill $kill: the file is not whole"
+    "$program" run "$(saved)" >/dev/null 2>"$folder/why" || fail "kill $kill: $(cat "$folder/why")"
+    grep '^put x ' "$(saved)" | cut -d' ' -f1-3 >"$folder/now"
     head -n "$(wc -l <"$folder/before")" "$folder/now" | cmp -s - "$folder/before" ||
-        fail "kill $kill: the session has lost what it held before"
+        fail "kill $kill: the run has lost what it held before"
 }
 
 : >"$folder/before"
 for kill in $(seq "$kills"); do
-    # Start a new session occasionally, so that sessions stay short.
+    # Start a new run occasionally, so that runs stay short.
     fresh=
     if ((kill % 25 == 1)); then
-        fresh=--new
-        [ -e "$saved" ] && cp "$saved" "$folder/last"
+        fresh='#open=sandbox'
+        last=$(saved)
+        cat "$last" >"$folder/last"
         : >"$folder/before"
     fi
-    start $fresh
+    start ${fresh:+"$fresh"}
     if ((kill % 3 == 0)); then
         # Kill it during startup.
         sleep "$(moment 900)"
@@ -54,12 +50,11 @@ for kill in $(seq "$kills"); do
     until xdotool search --name 'Raftarium$' windowfocus 2>/dev/null; do sleep 0.05; done
     # Wait until the program accepts input.
     known=$(wc -l <"$folder/before")
-    until (($(acts) > known)) && { [ -z "$fresh" ] || ! cmp -s "$saved" "$folder/last"; }; do
+    until (($(acts) > known)) && { [ -z "$fresh" ] || [ "$(saved)" != "$last" ]; }; do
         xdotool key p
         sleep 0.1
     done
-    [ -z "$fresh" ] || [ ! -e "$folder/last" ] || is_stored "$folder/last" ||
-        fail "kill $kill: the session before is lost"
+    cmp -s "$last" "$folder/last" || fail "kill $kill: the run before is lost"
     # Wait for the autosave, then count the commands that follow.
     sleep 1
     first=$(acts)
@@ -81,7 +76,7 @@ for kill in $(seq "$kills"); do
     check
     (($(acts) >= old)) ||
         fail "kill $kill: $(acts) acts are kept, and $old were older than a second: done at
-${times[*]}, killed at $killed, saved at $(stat -c %.6Y "$saved")"
+${times[*]}, killed at $killed, saved at $(stat -c %.6Y "$(saved)")"
     cp "$folder/now" "$folder/before"
 done
-echo "$kills kills, $(acts) acts in the last session, $(find "${saved%/*}" -type f | wc -l) files left"
+echo "$kills kills, $(acts) acts in the last run, $(find "$runs" -type f | wc -l) files left"

@@ -95,18 +95,6 @@ struct Student {
 
 }  // namespace
 
-TEST_CASE("learning: the screen counts the restarts of a lesson") {
-    Student student("lesson-06-consistency-check");
-    for (std::size_t restart_count = 0; restart_count < 2; ++restart_count) {
-        while (student.workspace.saved_run().lesson().narrator().answers().empty())
-            student.workspace.Apply(views::NarratorRequest{});
-        student.Wait(0);
-        CHECK(student.workspace.saved_run().lesson().homework().restart_count == restart_count);
-        student.workspace.Apply(views::Restart{});
-        student.workspace.FinishWork();
-    }
-}
-
 TEST_CASE("learning: a wrong answer is marked beside its choices") {
     Student student("lesson-01-leader-election");
     student.ReadUpTo("How many of the five");
@@ -243,12 +231,12 @@ TEST_CASE("learning: the next exercise keeps the way back to the exam") {
 
 TEST_CASE("learning: a lesson outside the course does not move the student's place") {
     Student student("your-raft");
-    student.ui.progress.place = {1, "lesson-01-leader-election", 3};
+    student.ui.progress.MergePlace(1, {1, "lesson-01-leader-election", 3});
     student.Wait(100);
     student.workspace.Apply(views::NarratorRequest{});
     student.Wait(100);
     REQUIRE(student.now().page > 1);
-    CHECK(student.ui.progress.place.lesson_id == "lesson-01-leader-election");
+    CHECK(student.ui.progress.PlaceInCourse().lesson_id == "lesson-01-leader-election");
 }
 
 TEST_CASE("learning: an author's scenario says when its text is about another run") {
@@ -256,7 +244,7 @@ TEST_CASE("learning: an author's scenario says when its text is about another ru
     student.workspace.Apply(views::NarratorRequest{});
     student.Wait(100);
     CHECK_FALSE(Student::Sees("You have changed this run"));
-    student.workspace.Apply(views::RunCommandText{"crash S3"});
+    student.workspace.Apply(views::RunCommandText{"set latency 7ms"});
     student.Wait(1);
     CHECK(Student::Sees("You have changed this run"));
     student.workspace.Apply(views::RunCommandText{"undo"});

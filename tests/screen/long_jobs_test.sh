@@ -11,7 +11,7 @@ echo '{"start-page": false}' >"$settings"
 printf 'cluster 9\nload 100000/s\nrun 3600s\nsay "At last."\n' >"$folder/late.raft"
 printf '# lesson: 90\n# title: Late\ncluster 9\nload 100000/s\ngoto 3600s\nsay "At last."\n' \
     >"$folder/lesson.raft"
-printf '# raftarium session\ncluster 9\nload 100000/s\nrun 3600s\n# end\n' >"$folder/kept.raft"
+printf '# open: complete\ncluster 9\nload 100000/s\nrun 3600s\n' >"$folder/kept.raft"
 
 gone() { ! kill -0 "$1" 2>/dev/null; }
 # ends_by SIGNAL WHAT : the first signal ends the program.
@@ -51,8 +51,7 @@ done
 
 echo 'say "x"' >"$folder/small.raft"
 for call in "run $folder/late.raft" "render $folder/late.raft -o $folder/a.png" \
-    "render $folder/late.raft -o $folder/a.gif" "export $folder/late.raft -o $folder/b.raft" \
-    "export $folder/kept.raft -o $folder/b.raft" "fuzz --seeds 1..99999999"; do
+    "render $folder/late.raft -o $folder/a.gif" "fuzz --seeds 1..99999999"; do
     before=$(ls -A -I out "$folder")
     # `timeout` starts the program with default signal handling, as an interactive shell does.
     # shellcheck disable=SC2086  # Several words.

@@ -29,6 +29,7 @@
 #include "app/session/runs/run_text.h"
 #include "app/session/scripts/scenarios.h"
 #include "app/session/workspace/open_script.h"
+#include "app/session/workspace/start.h"
 #include "imgui_internal.h"
 #include "raft/base/random.h"
 #include "raft/course/practice.h"
@@ -362,59 +363,40 @@ void Trial::Do(const Input& input) {
 
 // As at the next start of the program.
 void Trial::OpenAgain() {
-    if (reads_) {
-        auto kept =
-            session::OpenScriptText("last.raft", session::SessionText(workspace_.saved_run()));
-        if (std::holds_alternative<Error>(kept)) Fail(std::get<Error>(kept).message.english());
-        workspace_ = session::Workspace(session::LoadScript(session::kDefaultScenario).value());
-        workspace_.Open(std::move(kept));
-        return workspace_.Narrate();
+    if (reads_ && !HasAutosave(workspace_.open_script())) {
+        ui_.last_shown = LastShownOf(workspace_);
+        workspace_ = std::move(session::StartWorkspace({}, ui_, "").value());
+        return;
     }
-    auto kept = session::LoadScriptText("last.raft", session::SessionText(workspace_.saved_run()));
-    if (!kept.ok()) Fail("the session cannot be opened again: " + kept.error().english());
-    workspace_ = session::Workspace(std::move(kept.value()));
-    if (workspace_.saved_run().document().script_problem())
-        Fail("the session cannot be played again: " +
-             workspace_.saved_run().document().script_problem()->message.english());
+    auto kept = session::OpenAutosave(
+        {.text = "\n" + SavedRunText(workspace_.run(), session::SavedPosition::kCursor)}, "run");
+    auto* const script = std::get_if<session::LoadedScript>(&kept);
+    if (script == nullptr) return Fail("the run cannot be opened again");
+    workspace_ = session::Workspace(std::move(*script));
+    if (reads_) workspace_.NarrateLaterScripts();
+    if (const auto& problem = workspace_.run().document().script_problem())
+        Fail("the run cannot be played again: " + problem->message.english());
 }
-
-namespace {
-
-std::string AnswersOf(const session::Workspace& workspace) {
-    std::string all;
-    for (const raft::course::AnswerRecord& one :
-         workspace.saved_run().lesson().homework().answers) {
-        all += std::to_string(one.script_line_index) + "." +
-               std::to_string(one.subject_message_id) + (one.is_correct ? " right " : " wrong ") +
-               (one.choice_index ? std::to_string(*one.choice_index) : "-") + "; ";
-    }
-    return all;
-}
-
-}  // namespace
 
 void Trial::GoOnAfterClosing() {
-    using State = raft::course::Narration::State;
     DrawFrames(6);  // Let pending input take effect first.
-    if (!workspace_.saved_run().has_advanced() || workspace_.pending_jobs() != nullptr) return;
-    const raft::course::Narration told = workspace_.saved_run().narration();
-    const std::string answers = AnswersOf(workspace_);
-    // A scene, an animation or a verdict resumes at the preceding text. A demonstration in which
-    // the user has acted resumes in the sandbox.
-    const bool reads =
-        RecordsAnswers(told.kind) || workspace_.saved_run().lesson().homework().page > 0;
-    const bool same = reads && workspace_.origin() == nullptr && told.state != State::kAnimating &&
-                      told.state != State::kInactive && told.feedback.empty();
+    if (workspace_.pending_jobs() != nullptr) return;
+    const session::Run& run = *workspace_.open_script().run;
+    const bool is_lesson = RecordsAnswers(run.script().kind);
+    const std::size_t page = HasAutosave(workspace_.open_script()) ? 0
+                             : is_lesson ? ui_.progress.PageOf(TextHashOf(run.script()))
+                                         : run.narration().page;
+    const std::vector<raft::course::AnswerRecord> answers = run.lesson().narrator().answers();
     OpenAgain();
     while (workspace_.pending_jobs() != nullptr) DrawFrames(1);
     if (workspace_.load_failure()) Fail("damaged: " + workspace_.load_failure()->error.english());
-    const std::string now = AnswersOf(workspace_);
-    if (now != answers) Fail("answers were " + answers + "and are " + now);
-    const raft::course::Narration again = workspace_.saved_run().narration();
-    if (same && (again.page != told.page || again.state != told.state)) {
-        Fail("text " + std::to_string(told.page) + ", state " +
-             std::to_string(static_cast<int>(told.state)) + " became " +
-             std::to_string(again.page) + ", " + std::to_string(static_cast<int>(again.state)));
+    if (!reads_ || page < 2) return;
+    if (const std::size_t again = workspace_.run().narration().page; again != page)
+        Fail("page " + std::to_string(page) + " became " + std::to_string(again));
+    for (const raft::course::AnswerRecord& answer : answers) {
+        if (is_lesson && answer.choice_index &&
+            FirstAnswerTo(answer, workspace_.run().lesson().narrator().answers()) == nullptr)
+            Fail("the answer to \"" + answer.prompt.english() + "\" is lost");
     }
 }
 
@@ -480,7 +462,7 @@ void Trial::Rest() {
     constexpr int kPictures = 20;
     DrawFrames(kPictures);
     const double each = static_cast<double>(std::clock() - before) / CLOCKS_PER_SEC / kPictures;
-    if (session::SessionText(workspace_.saved_run()).find("put monkey 1") == std::string::npos) {
+    if (SavedRunText(workspace_.run()).find("put monkey 1") == std::string::npos) {
         Fail("a command after Restart is not kept");
     }
     if (each > 0.1) Fail("a picture takes " + std::to_string(each) + " s");

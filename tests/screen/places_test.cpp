@@ -1,9 +1,8 @@
-// Tests that whatever is opened from somewhere returns there, also after a restart of the program.
+// Tests that whatever is opened from somewhere returns there.
 #include <doctest/doctest.h>
 
 #include <algorithm>
 #include <cmath>
-#include <cstdlib>
 #include <memory>
 #include <optional>
 #include <string>
@@ -36,24 +35,21 @@ class Program {
   public:
     Program() {
         std::filesystem::current_path(folder.At(""));
-        setenv("XDG_STATE_HOME", folder.At("").c_str(), 1);
         Start();
     }
-    ~Program() {
-        setenv("XDG_STATE_HOME", previous_state_folder_.c_str(), 1);
-        std::filesystem::current_path(previous_folder_);
-    }
+    ~Program() { std::filesystem::current_path(previous_folder_); }
     Program(const Program&) = delete;
     Program& operator=(const Program&) = delete;
 
     // Quits, if it is running, and starts again.
     void Start() {
         if (workspace) workspace->Flush();
+        ui = {.reduced_motion = true,
+              .progress = ui.progress,
+              .last_shown = workspace ? LastShownOf(*workspace) : ""};
         driver.reset();
         workspace.emplace(
-            std::move(session::StartWorkspace({}, session::LastSessionPath()).value()));
-        workspace->Narrate();
-        ui = {.reduced_motion = true};
+            std::move(session::StartWorkspace({}, ui, folder.autosave_folder()).value()));
         driver.emplace(*workspace, ui);
         Settle();
     }
@@ -63,7 +59,7 @@ class Program {
             while (run().narration().state == State::kAnimating) run().lesson().NextPage();
             driver->DrawFrame(0);
         }
-        workspace->recent().Flush();
+        workspace->Flush();
     }
     void Do(const views::SessionIntent& intent) {
         workspace->Apply(intent);
@@ -105,8 +101,6 @@ class Program {
 
   private:
     std::filesystem::path previous_folder_ = std::filesystem::current_path();
-    std::string previous_state_folder_ =
-        std::getenv("XDG_STATE_HOME") != nullptr ? std::getenv("XDG_STATE_HOME") : "";
 };
 
 // Returns all that the user could lose in a run: the page, the answers, the branches and the
@@ -129,7 +123,7 @@ std::string LookOf(const views::UiState& ui) {
            (ui.shows_title_slide ? ", title slide" : "");
 }
 
-// Opens, acts, returns, saves and restarts at random, and remembers what each return must show.
+// Opens, acts and returns at random, and remembers what each return must show.
 class Wanderer {
   public:
     explicit Wanderer(std::uint64_t seed) : rng_(seed) {
@@ -145,12 +139,10 @@ class Wanderer {
     }
 
     void Step() {
-        const std::uint64_t what = rng_.Below(20);
+        const std::uint64_t what = rng_.Below(18);
         if (what < 4) return LookUp();
         if (what < 7) return OpenTool();
         if (what < 12) return Act();
-        if (what < 13) return Save();
-        if (what < 14) return Restart();
         Return();
     }
     void Return() {
@@ -168,7 +160,6 @@ class Wanderer {
     [[nodiscard]] bool is_at_bottom() const { return origins_.empty(); }
 
     int return_count = 0;
-    int restart_count = 0;
 
   private:
     struct Place {
@@ -232,31 +223,6 @@ class Wanderer {
                                 before.is_presented});
     }
 
-    void Save() {
-        if (!origins_.empty() || !IsOwnLecture(program_.run().script())) return;
-        program_.Do(views::GoToSlide{program_.run().narration().page});
-        program_.driver->PressWith(ImGuiKey_LeftCtrl, ImGuiKey_S);
-        program_.Settle();
-        program_.Press(ImGuiKey_Enter);
-        REQUIRE(ui_.dialogs.empty());
-        REQUIRE(program_.folder.Read("own.raft") == program_.run().script().source_text);
-    }
-
-    // A restart forgets the tools and the runs that have only been looked at, but not the run that
-    // all others were opened from.
-    void Restart() {
-        const session::Run* bottom = &program_.run();
-        while (const auto* const below = program_.workspace->OpenRunBelow(*bottom)) bottom = below;
-        // A lesson resumes before the response to an answer.
-        if (!bottom->narration().feedback.empty()) return;
-        const std::string expected = ContentOf(*bottom);
-        program_.Start();
-        while (program_.workspace->origin() != nullptr) program_.Do(views::Return{});
-        REQUIRE(ContentOf(program_.run()) == expected);
-        origins_.clear();
-        restart_count += 1;
-    }
-
     raft::Rng rng_;
     Program program_;
     views::UiState& ui_ = program_.ui;
@@ -265,9 +231,8 @@ class Wanderer {
 
 }  // namespace
 
-TEST_CASE("places: at random, each return and each restart comes back to the same place") {
+TEST_CASE("places: at random, each return comes back to the same place") {
     int return_count = 0;
-    int restart_count = 0;
     for (std::uint64_t seed = 1; seed <= SeedsFromEnvironment().value_or(8); ++seed) {
         CAPTURE(seed);
         Wanderer wanderer(seed);
@@ -277,31 +242,43 @@ TEST_CASE("places: at random, each return and each restart comes back to the sam
         }
         while (!wanderer.is_at_bottom()) wanderer.Return();
         return_count += wanderer.return_count;
-        restart_count += wanderer.restart_count;
     }
     CHECK(return_count > 40);
-    CHECK(restart_count > 5);
 }
 
-TEST_CASE("places: Start over offers the previous run, and Recent work has it after a restart") {
+TEST_CASE("places: Start over is silent, and Recent work has the run, also after a restart") {
     Program program;
     for (const char* line : {"cluster 3", "run 1s", "crash S2"})
         program.Do(views::RunCommandText{line});
     const std::string state = StateOf(program.run().cluster());
     program.Do(views::Restart{});
     REQUIRE(StateOf(program.run().cluster()) != state);
-    program.Click("Reopen the previous run");
-    CHECK(StateOf(program.run().cluster()) == state);
+    CHECK(program.ui.toast_text.empty());
 
     program.Do(views::OpenScenario{"leader-crash"});
     program.Do(views::NarratorRequest{});
     program.Start();
-    for (const char* label : {"Menu", "Recent work", "crash S2"}) program.Click(label);
+    for (const char* label : {"Menu", "Recent work", "S2 was made"}) program.Click(label);
     CHECK(StateOf(program.run().cluster()) == state);
     program.Do(views::Restart{});
     program.Do(views::RunCommandText{"run 2s"});
     REQUIRE(program.run().cluster().servers().size() == 3);
     CHECK(program.run().cluster().servers()[1].up());
+}
+
+TEST_CASE("places: no sandbox leads back to another") {
+    for (const views::SessionIntent& intent : std::vector<views::SessionIntent>{
+             views::OpenSandbox{}, views::ResizeCluster{3}, views::RunCommandText{"cluster 3"}}) {
+        Program program;
+        program.Do(views::OpenSandbox{});
+        program.Do(views::RunCommandText{"crash S2"});
+        program.Do(views::OpenScenario{.path = "leader-crash", .is_on_top = true});
+        REQUIRE(FindFrameText("Backtothesandbox"));
+        program.Do(intent);
+        CHECK(program.run().script().kind == RunKind::kSandbox);
+        CHECK_FALSE(FindFrameText("Backtothesandbox"));
+        CHECK(program.workspace->autosaves().List().size() == 1);
+    }
 }
 
 // Clicks the label of the protocol, and scrolls the dialog until it shows `text`.
@@ -334,7 +311,7 @@ TEST_CASE("options: each extension links to its lesson, which returns to the san
         {"Client sessions", "lesson-15-client-sessions"},
         {"Client retries", "lesson-15-client-sessions"}};
     Program program;
-    program.Do(views::NewSandbox{});
+    program.Do(views::OpenSandbox{});
     program.Do(views::RunCommandText{"crash S2"});
     const std::string state = StateOf(program.run().cluster());
     for (const auto& lesson : lessons) {
@@ -356,7 +333,7 @@ TEST_CASE("options: each extension links to its lesson, which returns to the san
 
 TEST_CASE("options: retries turn sessions on, which can then be turned off") {
     Program program;
-    program.Do(views::NewSandbox{});
+    program.Do(views::OpenSandbox{});
     const auto options = [&] { return program.run().cluster().options(); };
     ClickOption(program, "Client retries");
     CHECK((options().clients_retry && options().clients_use_sessions));
@@ -368,7 +345,7 @@ TEST_CASE("options: retries turn sessions on, which can then be turned off") {
 
 TEST_CASE("options: the profiles are behind one entry, and the first returns to Figure 2") {
     Program program;
-    program.Do(views::NewSandbox{});
+    program.Do(views::OpenSandbox{});
     ShowOption(program, "Imitate a real system");
     CHECK_FALSE(FindFrameText("etcd"));
     program.Click("Imitate a real system");
@@ -389,7 +366,7 @@ TEST_CASE("options: Start over and a new size keep them, also after a restart of
           Lines{"cluster 3 extended", "set noop off"}}) {
         INFO(Joined(settings));
         Program program;
-        program.Do(views::NewSandbox{});
+        program.Do(views::OpenSandbox{});
         for (const std::string& line : settings) program.Do(views::RunCommandText{line});
         const raft::sim::ClusterOptions options = program.run().cluster().options();
         REQUIRE(options != raft::sim::ClusterOptions());
@@ -414,7 +391,7 @@ TEST_CASE("options: Start over and a new size keep them, also after a restart of
 TEST_CASE("places: Start over keeps the tab and the pause") {
     for (const bool plays : {false, true}) {
         Program program;
-        program.Do(views::NewSandbox{});
+        program.Do(views::OpenSandbox{});
         program.Do(views::RunCommandText{"run 400ms"});
         program.Do(plays ? views::SessionIntent(views::Play{}) : views::Pause{});
         program.ui.dock_view = views::ViewById("rules");
@@ -435,8 +412,11 @@ TEST_CASE("places: an unfinished lesson resumes after another, and a finished on
             program.Do(views::NarratorRequest{views::NarratorRequest::Kind::kNext});
         const std::size_t page = program.run().narration().page;
         REQUIRE(page > 1);
+        while (is_finished && !program.run().lesson().narrator().ended())
+            program.Do(views::NarratorRequest{});
         program.Do(views::OpenScenario{"lesson-00-why-consensus"});
-        if (is_finished) program.ui.progress.completed_ids.insert(id);
+        program.Do(views::NarratorRequest{});
+        program.Start();
         program.Search(id);
         CHECK(program.run().script().path_or_id == id);
         CHECK(program.run().narration().page == (is_finished ? 1 : page));
@@ -488,7 +468,7 @@ TEST_CASE("places: the next lecture is no detour from the previous one") {
     program.Do(views::OpenScenario{"lecture-1"});
     program.Search("Raft, part 2");
     CHECK(program.run().script().path_or_id == "lecture-2");
-    CHECK(program.workspace->work().origin_id() == 0);
+    CHECK(program.workspace->origin() == nullptr);
     CHECK(program.ui.in_present_mode);
 }
 
@@ -604,17 +584,8 @@ TEST_CASE("places: the tools, a counterexample and a scenario return to the star
     }
     program.Search("Figure 8: replicated is not committed");
     REQUIRE(program.ui.page == Page::kSession);
-    SUBCASE("by Escape") {
-        program.Press(ImGuiKey_Escape);
-        CHECK(program.ui.page == Page::kStart);
-    }
-    SUBCASE("but not to the run that the start page has covered") {
-        program.Do(views::RunCommandText{"crash S2"});
-        program.Start();
-        CHECK_FALSE(program.workspace->run().cluster().servers()[1].up());
-        program.Click("Back to the earlier run");
-        CHECK(program.workspace->origin() == nullptr);
-    }
+    program.Press(ImGuiKey_Escape);
+    CHECK(program.ui.page == Page::kStart);
 }
 
 TEST_CASE("places: a clicker's Escape does not close a lecture that was opened from the sandbox") {
@@ -658,7 +629,7 @@ TEST_CASE(
 
 // ---- One's own lecture ----
 
-TEST_CASE("own lecture: it is listed after a restart, and resumes as slides") {
+TEST_CASE("own lecture: it resumes as slides after a restart") {
     Program program;
     program.folder.Write(
         "week.raft",
@@ -666,24 +637,16 @@ TEST_CASE("own lecture: it is listed after a restart, and resumes as slides") {
     program.Do(views::OpenScenario{"week.raft"});
     program.Do(views::GoToSlide{2});
     CHECK(program.ui.progress.completed_ids.empty());
-    program.Do(views::OpenScenario{"lesson-03-terms"});
-    program.Do(views::NarratorRequest{});
     program.Start();
-    program.ui.Open(Page::kStart);
-    program.Settle();
-    program.Click("Lectures");
-    CHECK(FindFrameText("week.raft"));
-    program.Click("Week 7");
-    CHECK(program.run().narration().page == 2);
-    CHECK(program.ui.in_present_mode);
-
+    program.ui.in_present_mode = false;
     program.ui.Open(Page::kStart);
     program.Settle();
     program.Click("Resume: Week 7");
+    CHECK(program.run().narration().page == 2);
     CHECK(program.ui.in_present_mode);
 }
 
-TEST_CASE("own lecture: one that is larger than a link is resumed and saved in full") {
+TEST_CASE("own lecture: one that is larger than a link is resumed, but not linked") {
     std::string text = "# title: Long\n";
     for (int i = 1; i <= 5; ++i)
         text += "\nseed 1\ncluster 3\nslide \"Slide " + std::to_string(i) + "\"\nsay \"Text\"\n";
@@ -697,11 +660,6 @@ TEST_CASE("own lecture: one that is larger than a link is resumed and saved in f
     program.ui.link_base_url = "https://example.org/";
     program.Search("Copy link");
     CHECK(program.ui.toast_text.starts_with("a link holds at most"));
-    program.driver->PressWith(ImGuiKey_LeftCtrl, ImGuiKey_S);
-    program.Settle();
-    program.Press(ImGuiKey_Enter);
-    CHECK(program.ui.dialogs.empty());
-    CHECK((program.folder.Read("long.raft") == text));
 }
 
 TEST_CASE("places: a question opens the page that answers it, in large type from a slide") {
@@ -761,7 +719,7 @@ TEST_CASE("start page: F1 works, and the run behind it is neither presented nor 
     CHECK_FALSE(FindFrameText("Resume:"));
     program.Press(ImGuiKey_F1);
     CHECK(program.ui.IsOpen(views::Dialog::kHelp));
-    program.Do(views::NewSandbox{});
+    program.Do(views::OpenSandbox{});
     program.ui.Open(Page::kStart);
     program.Search("Start or resume presenting");
     CHECK(program.ui.page == Page::kStart);
@@ -813,7 +771,7 @@ TEST_CASE("timeline: it names actions in the user's language") {
     CHECK_FALSE(FindFrameText("crashS3"));
 }
 
-TEST_CASE("own lecture: the history from an answer key is not listed as one") {
+TEST_CASE("places: the history from an answer key can be played again") {
     Program program;
     program.Search("State editor");
     program.Click("Answer key Run");
@@ -821,10 +779,7 @@ TEST_CASE("own lecture: the history from an answer key is not listed as one") {
     program.Click("Play the history");
     program.Do(views::Return{});
     program.Click("Play the history");  // The key is still there.
-    REQUIRE(program.run().script().kind == RunKind::kLecture);
-    CHECK(std::ranges::count(program.workspace->recent().List(),
-                             session::WorkRecord::Kind::kOwnLecture,
-                             &session::WorkRecord::kind) == 0);
+    CHECK(program.run().script().kind == RunKind::kLecture);
 }
 
 TEST_CASE("own script: its question hides the rules, and a link needs the site's address") {

@@ -1,6 +1,6 @@
 #!/bin/bash
 # Tests the presenter view with two real windows, on a display with a laptop's monitor of 1280x720
-# and a projector of 1024x768 to its right. The slide's number is read from the saved session.
+# and a projector of 1024x768 to its right. The slide's number is read from the settings.
 set -uo pipefail
 program=$1
 has_projector=yes

@@ -2,7 +2,7 @@
 # Tests that keys typed after `/` or Ctrl+K are treated as text, not shortcuts, on a slow machine.
 #
 # The program is stopped while xdotool types, so all input arrives before one frame. The result is
-# read from the session's script.
+# read from the autosave.
 set -uo pipefail
 program=$1
 . "$(dirname "$0")/window.sh"
@@ -14,13 +14,13 @@ at_once() {
     xdotool "$@"
     kill -CONT "$window"
 }
-commands() { grep -v '^#' "$saved"; }
+commands() { grep -v '^#' "$(saved)"; }
 
 open_window first-election --speed 10
 read_to_end
-wait_for "the election" kept '^say .*Try it'
-at_once key 1
-settle
+wait_for "the election" shows_page 0 first-election
+say 1 c
+wait_for "the first action" kept '^crash S1$'
 commands >"$folder/before"
 
 at_once key slash type 'crash S2'

@@ -3,7 +3,7 @@
 #
 # The tasks: watch an election, crash the leader, partition two servers, propose on both sides,
 # heal, find why a vote was rejected, go back to it, try something else, save and reopen.
-# locate_text supplies the click positions, and results are checked by replaying the saved session.
+# locate_text supplies the click positions, and results are checked by replaying the autosave.
 set -uo pipefail
 program=$1
 . "$(dirname "$0")/window.sh"
@@ -12,9 +12,9 @@ here=$folder/here
 mkdir "$here"
 cd "$here" || exit 1
 
-# asked EXPRESSION : evaluates EXPRESSION on the saved session; `s` is the cluster state as JSON.
+# asked EXPRESSION : evaluates EXPRESSION on the autosave; `s` is the cluster state as JSON.
 asked() {
-    { grep -v '^#' "$saved"; echo state; } | "$program" drive 2>/dev/null | tail -1 |
+    { grep -v '^#' "$(saved)"; echo state; } | "$program" drive 2>/dev/null | tail -1 |
         python3 -c "import json,sys; s=json.load(sys.stdin); print($1)"
 }
 leader() {
@@ -38,14 +38,15 @@ play_until() {
 open_window
 picture task-0-start
 click 1 start top Sandbox
-wait_for "a cluster of five" kept '^cluster 5$'
 say space
+palette "run 1ms"  # A run is autosaved only after an action.
+wait_for "a cluster of five" kept '^cluster 5$'
 play_until "a leader" leads_other_than
 first=$(leader)
 picture task-1-election
 
 # 2. Crash the leader with the action bar; another leader is elected.
-click 1 "$saved" actions Crash
+click 1 "$(saved)" actions Crash
 wait_for "the crash of $first" kept "^crash $first\$"
 play_until "a successor of $first" leads_other_than "$first"
 second=$(leader)
@@ -85,21 +86,21 @@ wait_for "the election timer of $other" kept "^timeout $other\$"
 for _ in $(seq 20); do
     say Right
     settle
-    "$program" run "$saved" | sed -n "/$other.s election timeout was made to expire/,\$p" | grep 'rejected.*RequestVote' >/dev/null && break
+    "$program" run "$(saved)" | sed -n "/$other.s election timeout was made to expire/,\$p" | grep 'rejected.*RequestVote' >/dev/null && break
 done
 for _ in $(seq 8); do
     say Right
     settle
-    "$program" run "$saved" | tail -2 | grep 'RequestVote\|rejected' >/dev/null || break
+    "$program" run "$(saved)" | tail -2 | grep 'RequestVote\|rejected' >/dev/null || break
 done
 picture task-5-healed
-click 1 "$saved" dock Events
-click 1 "$saved" dock causes
-click 1 "$saved" events rejected
+click 1 "$(saved)" dock Events
+click 1 "$(saved)" dock causes
+click 1 "$(saved)" events rejected
 picture task-6-why
 
 # 7. Go back to it.
-click 1 "$saved" events Go rejected
+click 1 "$(saved)" events Go rejected
 wait_for "the way back" kept '^goto '
 picture task-7-back
 
@@ -137,8 +138,8 @@ say F9
 has_video() { has mp4 || has gif; }
 wait_for "a video" has_video
 
-# 10. Kill the program and reopen the session.
-before=$(grep -vc '^#' "$saved")
+# 10. Kill the program and resume the run.
+before=$(grep -vc '^#' "$(saved)")
 kill_window
 open_window
 picture task-10-start
@@ -146,10 +147,10 @@ say Escape
 palette "Add a bookmark"
 say Return
 # A branch has a bookmark already, so count the lines instead.
-has_grown() { [ "$(grep -vc '^#' "$saved")" -gt "$before" ]; }
-wait_for "a bookmark in the session that goes on" has_grown
-kept '^bookmark ' || fail "the session that goes on has no bookmark"
+has_grown() { [ "$(grep -vc '^#' "$(saved)")" -gt "$before" ]; }
+wait_for "a bookmark in the run that goes on" has_grown
+kept '^bookmark ' || fail "the run that goes on has no bookmark"
 picture task-10-reopened
-"$program" run "$saved" >"$folder/story" || fail "the kept session cannot be played again"
+"$program" run "$(saved)" >"$folder/story" || fail "the autosave cannot be played again"
 grep -q "$first crashed" "$folder/story" || fail "the story does not know of the crash"
 kill -0 "$window" 2>/dev/null || fail "the program has ended by itself"

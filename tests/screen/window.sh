@@ -18,8 +18,7 @@ program=$(realpath "$program")
 locate_text=$(dirname "$program")/locate_text
 folder=$(mktemp -d)
 export XDG_STATE_HOME=$folder/state XDG_CONFIG_HOME=$folder/config LC_ALL=C
-saved=$folder/state/raftarium/last.raft
-# shellcheck disable=SC2034  # Used by the tests.
+runs=$folder/state/raftarium/runs
 settings=$folder/config/raftarium/settings.json
 size=1600x900
 window=
@@ -40,13 +39,19 @@ DISPLAY=:$(cat "$folder/display")
 export DISPLAY
 unset WAYLAND_DISPLAY
 
+# Prints the path of the newest autosave, or /dev/null if there is none.
+saved() {
+    grep -Hso '"saved-at-ms":[0-9]*' "$runs"/*.raft | sort -t: -k3n | tail -1 | cut -d: -f1 | grep . ||
+        echo /dev/null
+}
 picture() {
     [ -z "${RAFTARIUM_PICTURES:-}" ] || timeout 10 import -window root "$RAFTARIUM_PICTURES/$1.png"
 }
 fail() {
     echo "$1"
-    echo "--- the session so far:"
-    cat "$saved" 2>/dev/null
+    echo "--- the newest autosave:"
+    cat "$(saved)"
+    grep -s '"last-shown"' "$settings"
     echo "--- what the program said:"
     cat "$folder/err" 2>/dev/null
     picture failed
@@ -91,7 +96,7 @@ click_at() {
     xdotool click "$1"
     sleep 0.6
 }
-# click BUTTON FILE PANEL WORD [NEAR] : clicks where locate_text finds WORD in the session FILE.
+# click BUTTON FILE PANEL WORD [NEAR] : clicks where locate_text finds WORD in the run FILE.
 click() {
     local button=$1 place
     shift
@@ -102,15 +107,25 @@ click() {
 read_to_end() {
     for _ in $(seq 14); do say Next; done
 }
-# kept PATTERN : the saved session has a matching line.
-kept() { grep -qE "$1" "$saved"; }
+# kept PATTERN : the newest autosave has a matching line.
+kept() { grep -qE "$1" "$(saved)"; }
+# shows_page PAGE SCRIPT : the settings name this page of this script as the one on screen. The page is 0
+# after the last one.
+shows_page() { grep -qE "\"last-shown\": \"[0-9]+ $1 (.*/)?$2\"" "$settings"; }
+# Prints the script on standard input after its checksum (FNV-1a), as Save does.
+mark_as_saved() {
+    local script byte hash=0xcbf29ce484222325
+    script=$(cat)
+    for byte in $(od -An -v -tu1 <<<"$script"); do hash=$(((hash ^ byte) * 0x100000001b3)); done
+    printf '# Saved by Raftarium, checksum %u\n%s\n' "$hash" "$script"
+}
 # Writes a lecture of four slides to $folder/talk.raft.
 write_talk() {
-    echo $'# title: Talk\ncluster 3\nrun 1ms'  # A run in which no time has passed is not saved.
+    echo $'# title: Talk\ncluster 3'
     printf 'slide "Slide %s"\npoint "A point"\nsay "A caption."\n' 1 2 3 4
 } >"$folder/talk.raft"
-# on_slide NUMBER WHEN : waits until the saved session is at that slide.
-on_slide() { wait_for "slide $1 $2" kept "^# page: $1$"; }
+# on_slide NUMBER WHEN : waits until that slide of the lecture is on screen.
+on_slide() { wait_for "slide $1 $2" shows_page "$1" talk.raft; }
 # Waits for the autosave, which follows a change by one second.
 settle() { sleep 1.8; }
 # end_by SIGNAL : the program exits cleanly and saves a change made just after the last autosave.

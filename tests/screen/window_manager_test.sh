@@ -66,10 +66,6 @@ echo 'Xft.dpi: 192' | xrdb -nocpp
 printf '# open: complete\ncluster 3\nrun 1s\n' >"$folder/run.raft"
 start "$folder/run.raft"
 wait_for "the remembered size at 200%" has_place '^run.raft' '.* 1000 600'
-say 2 c
-wait_for "the mark of an unsaved change" named '^\*run.raft'
-say ctrl+s Return
-wait_for "the mark to go after Save" named '^run.raft'
 stop
 echo 'Xft.dpi: 288' | xrdb -nocpp
 start "$folder/run.raft"

@@ -654,7 +654,7 @@ function loadSignal() {
 }
 const goBack = () => run(() => void setTimeout(() => history.back(), 200));
 
-testAll('returning in the same tab restores the session', async () => {
+testAll('returning in the same tab resumes the run', async () => {
   const signal = loadSignal();
   const {url} = await site({files: signal.files, also: () => {
     performance.mark = what => what === 'running' && fetch('bell', {method: 'POST'});
@@ -737,24 +737,16 @@ if (name === 'chromium') {
     assert.equal(await run(() => pressed), false);
   });
 
-  testAll('a tab without frames stores its work again if another tab has removed it', async () => {
-    const {url} = await site({});
-    await browser.go(url + kMoment);
-    await waitForStart();
-    await command('bookmark "idle tab"');
-    await waitUntilStored('idle tab');
-    await run(async () => {
-      drawsFrames = false;
-      window.otherTab = await FileStore.read(() => {});
-      await otherTab.write([...otherTab.files.keys()], () => null);
-    });
-    await waitInPage('the work', () => [...otherTab.files.keys()].some(path => path.split('/').includes('work')));
+  // Returns the bookmarks of each autosave that the program in this tab has.
+  const bookmarksOfRuns = () => run(() => {
+    const runs = `${kHome}/.local/state/raftarium/runs/`;
+    return program.FS.readdir(runs).filter(file => file.endsWith('.raft')).map(file =>
+        program.FS.readFile(runs + file, {encoding: 'utf8'}).match(/(?<=^bookmark ").*(?=")/gm).join()).sort().join('; ');
   });
+  const waitForRuns = text => until(`the runs "${text}"`, async () => await bookmarksOfRuns() === text);
 
-  testAll("a reload shows the run of its tab, and each tab has the other's work", async () => {
-    const {url} = await site({});
-    await browser.go(url + kMoment);
-    await waitForStart();
+  testAll("a reload shows the run of its tab, and each tab lists the other's run", async () => {
+    const {url} = await visit(kMoment);
     await command('bookmark "first tab"');
     await waitUntilStored('first tab');
     const firstTab = await openTab(url + kMoment);
@@ -762,15 +754,77 @@ if (name === 'chromium') {
     await waitUntilStored('second tab');
     await closeWindow();
     await switchTo(firstTab);
-    await waitInPage("the other tab's work", () => {
-      const folder = `${kHome}/.local/state/raftarium/work/`;
-      return program.FS.readdir(folder).some(file => file.endsWith('.raft') &&
-          program.FS.readFile(folder + file, {encoding: 'utf8'}).includes('second tab'));
-    });
+    await waitForRuns('first tab; second tab');
     await reload();
     assert.match(await ask('branches'), /first tab/);
   });
+
+  testAll('two tabs that resume one run and act in it replace its entry with two', async () => {
+    const {url} = await visit(kMoment);
+    await command('crash S2');
+    await command('bookmark "common"');
+    await waitUntilStored('common');
+    await reload();
+    const firstTab = await openTab(url);
+    await palette('recent work');
+    await click('mouse', 'S2 was made to crash');
+    await until('the run', async () => (await ask('branches')).includes('common'));
+    await command('bookmark "second tab"');
+    await waitUntilStored('second tab');
+    await closeWindow();
+    await switchTo(firstTab);
+    await waitForRuns('common,second tab');
+    await command('bookmark "first tab"');
+    await waitUntilStored('first tab');
+    await reload();
+    await waitForRuns('common,first tab; common,second tab');
+    assert.match(await ask('branches'), /first tab/);
+  });
 }
+
+testAll('a reload keeps the actions of a run', async () => {
+  for (const link of [kMoment, '#open=sandbox']) {
+    await visit(link);
+    await press('2', 'c');
+    await waitUntilStored('crash S2');
+    await waitInPage('the address', () => history.state.isOwn);
+    await reload();
+    assert.equal(JSON.parse(await ask('state S2')).servers[0].up, false, link);
+  }
+});
+
+testAll('a reload keeps an uploaded script and its page', async () => {
+  for (const head of ['', '# lesson: X\n']) {
+    await visit('', {still: true});
+    await run(text => {
+      const files = [new File([text], 'own.raft')];
+      document.dispatchEvent(Object.assign(new Event('drop'), {dataTransfer: {files}}));
+    }, `${head}cluster 3\nsay "Page one."\nsay "Page two."\nsay "Page three."\n`);
+    await waitForAnnouncement('Page one.');
+    await press('PageDown');
+    await waitForAnnouncement('Page two.');
+    await waitUntilStored('0 2 /tmp/own.raft');
+    await reload();
+    await waitForAnnouncement('Page two.');
+    await press('PageDown');
+    await waitForAnnouncement('Page three.');
+  }
+});
+
+testAll('a write that fails is reported, and is repeated with the next one', async () => {
+  await visit(kMoment);
+  await run(() => {
+    window.realPut = IDBObjectStore.prototype.put;
+    IDBObjectStore.prototype.put = () => { throw new DOMException('', 'QuotaExceededError'); };
+  });
+  await command('bookmark "refused"');
+  await waitForText('will not be saved');
+  await waitInPage('a question before the tab closes', () => program._asks_before_quit());
+  await run(() => { IDBObjectStore.prototype.put = realPut; call('open_link', '#open=sandbox'); });
+  await command('bookmark "another run"');
+  await waitUntilStored('refused');
+  await waitInPage('the question to end', () => !program._asks_before_quit());
+});
 
 testAll('a large stored file is read again', async () => {
   await visit(kMoment);
@@ -778,48 +832,34 @@ testAll('a large stored file is read again', async () => {
     await store.write(['/test/large'], () => new Uint8Array(500_000).map(() => Math.random() * 256));
     // Whether the transaction completes before the read is a race.
     for (let i = 0; i < 20; ++i) await FileStore.read(() => {});
-    return (await FileStore.read(() => {})).files.get('/test/large').contents.length;
+    return (await FileStore.read(() => {})).files.get('/test/large').length;
   }), 500_000);
 });
 
-testAll('two tabs that write the same work at once keep both versions', async () => {
+testAll('a file is deleted only after the one that replaces it has been stored', async () => {
   await visit(kMoment);
-  const texts = await run(async () => {
-    const tabs = [await FileStore.read(() => {}), await FileStore.read(() => {})];
-    const write = (tab, id, version) =>
-        tab.write([`/test/work/${id}.raft`], () => new TextEncoder().encode(`"version":${version},"base":${id}0`));
-    // Both tabs change the first work, only one the next two, and none the last.
-    const versions = [[11, 12], [20, 21], [31, 30], [40, 40]];
-    await Promise.all(versions.flatMap((pair, i) => tabs.map((tab, j) => write(tab, i + 1, pair[j]))));
-    await Promise.all(tabs.map(tab => tab.refresh()));
-    return tabs.map(tab => [...tab.files].filter(([path]) => path.startsWith('/test/'))
-        .map(([, {contents}]) => new TextDecoder().decode(contents).match(/\d+/)[0]).sort().join());
-  });
-  assert.deepEqual(texts, Array(2).fill('11,12,21,31,40'));
-});
-
-testAll('a write that is cut short leaves the old file or the new one', async () => {
-  await visit(kMoment);
-  const writeWithout = method => run(async lost => {
-    const path = `/test/${lost}`;
+  const paths = await run(async () => {
     const tab = await FileStore.read(() => {});
-    await tab.write([path], () => new TextEncoder().encode(`old ${path}`));
-    const real = IDBObjectStore.prototype[lost];
+    const storedPaths = async () =>
+        [...(await FileStore.read(() => {})).files.keys()].filter(path => path.startsWith('/test/')).join();
+    const replace = () => tab.write(['/test/old', '/test/new'], path => path === '/test/new' ? new Uint8Array(1) : null);
+    await tab.write(['/test/old'], () => new Uint8Array(1));
+    const {put} = IDBObjectStore.prototype;
     await new Promise(resolve => {
       // The request is never carried out or answered.
-      IDBObjectStore.prototype[lost] = function(...all) {
-        if (!all.at(-1).startsWith(path)) return real.apply(this, all);
+      IDBObjectStore.prototype.put = function(contents, path) {
+        if (path !== '/test/new') return put.call(this, contents, path);
         this.transaction.addEventListener('complete', resolve);
-        IDBObjectStore.prototype[lost] = real;
+        IDBObjectStore.prototype.put = put;
         return {};
       };
-      tab.write([path], () => new TextEncoder().encode(`new ${path}`));
+      replace();
     });
-    return new TextDecoder().decode((await FileStore.read(() => {})).files.get(path)?.contents);
-  }, method);
-  assert.equal(await writeWithout('put'), 'old /test/put');
-  assert.equal(await writeWithout('delete'), 'new /test/delete');
-  assert.ok(!(await stored()).includes('old /test/delete'), 'the replaced record stays');
+    const afterLostWrite = await storedPaths();
+    await replace();
+    return [afterLostWrite, await storedPaths()];
+  });
+  assert.deepEqual(paths, ['/test/old', '/test/new']);
 });
 
 testAll('a tool stays open after a reload, unless it was closed', async () => {
@@ -867,14 +907,15 @@ testAll('a tool is open again after Back from the lecture that it has opened', a
   await waitInPage('the start page', () => hasLayout('start'));
 });
 
-testAll('a lesson resumes after a reload', async () => {
-  await visit(kLesson, {also: speedUpClock});
-  await press('PageDown');
-  await waitForAnnouncement('S1 passes the write');
-  await run(() => { program._save_now(); draw(); });
-  await waitUntilStored('lesson-00');
-  await reload();
-  await waitForAnnouncement('S1 passes the write');
+testAll('a lesson resumes after a reload, at its page and with its answers', async () => {
+  for (const again of [reload, async () => browser.go(await run(() => `${location.origin}/?again#src=own.raft`))]) {
+    await visit('#src=own.raft', {still: true, files: {'own.raft': kOwnLesson}});
+    await at('Has an election begun?', '2');
+    await at('Nobody has timed out.');
+    await again();
+    await at('Nobody has timed out.', 'PageDown');
+    await at('1 of 1');
+  }
 });
 
 testAll('Back closes a dialog, then goes back page by page to the start page, then leaves', async () => {
@@ -1033,24 +1074,6 @@ if (name === 'chromium') {
     }
   });
 
-  testAll('a reload does not bring back the answers to a lesson that was started over', async () => {
-    const question = name => `ask "${name}?"\nchoice "Right" right\nchoice "Wrong" wrong says "No."\nsay "After ${name}."\nrun 1ms\n`;
-    const lesson = `# lesson: X\ncluster 3\n${question('One')}${question('Two')}`;
-    await visit('#src=own.raft', {size: null, still: true, files: {'own.raft': lesson}});
-    const answer = async (prompt, choice) => {
-      const isAsked = () => run(text => content.textContent.includes(text) && content.querySelector('.choices button') !== null, prompt);
-      await until(prompt, async () => await isAsked() || press('PageDown'));
-      await click('mouse', choice);
-    };
-    await answer('One?', 'Right');
-    await answer('Two?', 'Wrong');
-    await press('Shift+r');
-    await answer('One?', 'Right');
-    await reload();
-    await answer('Two?', 'Right');
-    await until('the end', async () => (await pageText()).includes('2 of 2') || press('PageDown'));
-  });
-
   testAll('an exam continues after a reload, and counts toward its topics', async () => {
     await visit('#open=exam', {size: null, still: true});
     const sheet = () => run(() => [...content.querySelectorAll('h2, label:has(:checked)')].map(one => one.textContent));
@@ -1206,6 +1229,24 @@ testExtended('a released view keeps the commands that it was sent', async () => 
   await run(() => { slides[0].hidden = true; });
   await waitInPage('the release', () => !inside('iframe')[0]);
   assert.equal((await run(() => views[0].send('state S2'))).servers[0].up, false);
+});
+
+testExtended('a released view keeps the page and the answers of a lesson', async () => {
+  const {url} = await site({also: speedUpClock, files: {'deck.html': deckOf(['#src=own.raft']), 'own.raft': kOwnLesson}});
+  await browser.go(url + 'deck.html');
+  await waitForRunning(1);
+  const waitInView = text => waitInPage(`"${text}"`, one =>
+      inside('iframe')[0].contentDocument.body.textContent.includes(one), text);
+  await waitInView('Has an election begun?');
+  await run(() => inside('iframe')[0].contentDocument.querySelectorAll('.choices button')[1].click());
+  await waitInView('Nobody has timed out.');
+  await run(() => { slides[0].hidden = true; });
+  await waitInPage('the release', () => !inside('iframe')[0]);
+  await run(() => { slides[0].hidden = false; });
+  await waitForRunning(1);
+  await waitInView('Nobody has timed out.');
+  await browser.press('PageDown');
+  await waitInView('1 of 1');
 });
 
 testExtended('in the print layout, every view has an image when the page has loaded', async () => {

@@ -1,11 +1,10 @@
-// Playback, script execution and saving of a `Document`.
+// Playback and script execution of a `Document`.
 
 #include "app/session/runs/document.h"
 
 #include <algorithm>
 #include <utility>
 
-#include "app/session/runs/run_text.h"
 #include "app/session/storage/export_paths.h"
 #include "raft/base/text.h"
 #include "raft/course/narrator.h"
@@ -28,17 +27,15 @@ static std::size_t NextDocumentId() {
     return ++last;
 }
 
-Document::Document(raft::sim::HistoryLimits limits,
-                   std::shared_ptr<const raft::sim::Cluster> initial_cluster)
-    : limits_(limits), initial_cluster_(std::move(initial_cluster)) {}
+Document::Document(raft::sim::HistoryLimits limits, std::shared_ptr<const CopiedCluster> copied)
+    : limits_(limits), copied_(std::move(copied)) {}
 
 void Document::Reset(LoadedScript script, bool same_id) {
     if (!same_id) id_ = NextDocumentId();
     script_ = std::move(script);
-    text_hash_ = TextHashOf(script_);
     change_count_ = 0;
-    history_ =
-        raft::sim::History(initial_cluster_ ? *initial_cluster_ : raft::sim::Cluster(), limits_);
+    history_ = raft::sim::History(copied_ ? copied_->cluster : raft::sim::Cluster(), limits_);
+    copied_start_ = copied_ ? start() : nullptr;
     runner_ = raft::sim::ScriptRunner(script_.script);
     ClearEventsAndUndo();
     modified_ = user_controls_timers_ = was_resumed_ = false;
@@ -55,27 +52,14 @@ Document Document::CopyForSideRun() const {
     copy.ForgetSteps();
     copy.undo_stack_.Clear();
     copy.modified_ = false;
+    copy.ForgetActions();
     copy.notice_ = {};
     return copy;
 }
 
-void Document::AssignNewId() {
-    id_ = NextDocumentId();
-}
-
-void Document::Detach() {
-    script_ = {.path_or_id = script_.path_or_id,
-               .title = script_.title,
-               .kind = script_.kind == RunKind::kSandbox ? RunKind::kSandbox : RunKind::kScenario,
-               .script = script_.script};
-    playback_.Pause();
-    runner_.Abandon(history_.branch());
-    notice_ = {};
-}
-
-raft::LocalizedText Document::script_error() const {
-    if (script_problem_) return script_problem_->message;
-    return script_.saved_session ? script_.saved_session->script_error : raft::LocalizedText();
+std::vector<std::string> Document::Standalone(std::vector<std::string> lines) const {
+    return starts_from_cluster_copy() ? WithSetup(history_, std::move(lines), copied_->lines)
+                                      : WithExplicitSetup(history_, std::move(lines));
 }
 
 void Document::ClearEventsAndUndo() {
@@ -287,51 +271,17 @@ bool Document::ReplaySlice() {
     return runner_.finished(history_);
 }
 
-// Returns a runner that continues each branch of `history`, which is the replay of `saved`.
-static raft::sim::ScriptRunner ResumedRunner(const raft::sim::History& history,
-                                             const SavedSession& saved) {
-    raft::sim::ScriptRunner runner;
-    for (raft::sim::BranchId branch = 0; branch < history.branches().size(); ++branch) {
-        raft::sim::Script rest;
-        for (const PendingScript& pending : saved.pending_scripts) {
-            if (history.Find(pending.branch_name) == branch) rest = pending.script;
-        }
-        // The narrator finds its pages by the indexes of their lines, on any branch.
-        raft::sim::Script script = saved.narrated_script.value_or(rest);
-        if (script.lines.empty()) continue;
-        const std::size_t line_index = script.lines.size() - rest.lines.size();
-        runner.Resume(history, branch, script, line_index, saved.user_acted);
-        if (rest.lines.empty() || rest.lines.front().command == script.lines[line_index].command)
-            continue;
-        // This line has partly run. Only a fork in the past still runs all of it.
-        script.lines[line_index] = rest.lines.front();
-        runner.Resume(history, branch, std::move(script), line_index, saved.user_acted);
-    }
-    return runner;
-}
-
-void Document::RestoreSavedPosition() {
-    was_resumed_ = true;
-    modified_ = script_.saved_session->user_acted;
-    user_controls_timers_ = modified_;  // The first action has released those of the script.
+void Document::FinishResuming() {
+    // The user's first action has released any timers that a script held.
+    was_resumed_ = modified_ = user_controls_timers_ = true;
+    MarkAsOwn();
     playback_.Pause();
-    const bool replay_succeeded = !script_problem_.has_value();
-    runner_ = replay_succeeded ? ResumedRunner(history_, *script_.saved_session)
-                               : raft::sim::ScriptRunner();
+    runner_ = raft::sim::ScriptRunner();
     feed_.Clear();
     feed_.MarkInSync(history_);
     feed_.Rebuild(history_, notice_);
-    // If the pages are not resumed, only the notice can show the caption of this moment.
-    const auto is_shown_caption = [this](const raft::sim::HistoryAction* action) {
-        const auto* const say = action->command.As<raft::sim::Say>();
-        return say != nullptr && say->text == notice_.text && !notice_.is_outdated;
-    };
-    if (replay_succeeded &&
-        std::ranges::none_of(ActionsTo(history_, history_.cursor()), is_shown_caption)) {
-        notice_ = {raft::FormatText(_("Resumed your run at {time}."),
-                                    {{"time", raft::sim::TimeText(history_.now())}}),
-                   raft::sim::Tone::kPlain};
-    }
+    notice_ = {raft::FormatText(_("Resumed your run at {time}."),
+                                {{"time", raft::sim::TimeText(history_.now())}})};
 }
 
 void Document::Scrub(Micros at) {
@@ -363,8 +313,10 @@ void Document::OnCommand(const Command& command) {
     const bool acts = IsAction(command) || (advances_time && history_.at_end());
     if (acts || command.Is<raft::sim::SetBookmark, raft::sim::RemoveBookmark, raft::sim::MakeBranch,
                            raft::sim::RenameBranch, raft::sim::PruneBranch, raft::sim::Undo,
-                           raft::sim::Redo>())
+                           raft::sim::Redo>()) {
         change_count_ += 1;
+        MarkAsOwn();
+    }
     if (acts) {
         modified_ = true;
         runner_.IgnoreFailures(history_.branch());
@@ -387,9 +339,8 @@ void Document::ReleaseScriptTimers(bool after_action) {
 
 void Document::OnNewCluster(const Command& command) {
     id_ = NextDocumentId();
-    initial_cluster_.reset();
+    copied_.reset();
     script_ = SandboxScript();
-    text_hash_ = TextHashOf(script_);
     for (const Command& line : {Command{raft::sim::SetSeed{cluster().seed()}}, command}) {
         script_.script.lines.push_back({0, raft::sim::Print(line), line});
     }
@@ -433,11 +384,6 @@ void Document::ReportFileError(raft::LocalizedText sentence) {
 
 std::string Document::SuggestedPath(const std::string& extension) const {
     return UnusedPath(script_.title.english(), ExportFolder(), extension);
-}
-
-std::string Document::TextToSave() const {
-    // The rest of the script may no longer fit a run that the user has changed.
-    return SavedScriptText(*this, /*keeps_rest=*/!modified_ && !RecordsAnswers(script_.kind));
 }
 
 }  // namespace app::session

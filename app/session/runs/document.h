@@ -24,21 +24,30 @@ namespace app::session {
 // a past position replays the recorded future and then simulates new time.
 class Document {
   public:
-    // Scripts run on a copy of `initial_cluster`, or on a new cluster if that is null.
-    Document(raft::sim::HistoryLimits limits,
-             std::shared_ptr<const raft::sim::Cluster> initial_cluster);
+    // The cluster from which a scene begins, and the lines of a script that lead to it.
+    struct CopiedCluster {
+        raft::sim::Cluster cluster;
+        std::vector<std::string> lines{};
+    };
+    // Identifies one cluster among those that a script creates in turn, by its initial state.
+    using Start = std::shared_ptr<const raft::sim::Cluster>;
+
+    // Scripts run on a copy of `copied`, or on a new cluster if that is null.
+    Document(raft::sim::HistoryLimits limits, std::shared_ptr<const CopiedCluster> copied);
 
     // Replaces the run by that of `script`, without executing a line. Keeps the playback state, and
     // the id if `same_id` is set.
     void Reset(LoadedScript script, bool same_id = false);
     // Returns a paused copy with a new id, in which the user has not yet acted.
     [[nodiscard]] Document CopyForSideRun() const;
-    // Tells a copy apart from its original.
-    void AssignNewId();
-    // Turns a side run that has ended into a run of its own, without pages.
-    void Detach();
-    // Whether the run begins with a copy of another cluster, so that no script can reproduce it.
-    [[nodiscard]] bool starts_from_cluster_copy() const { return initial_cluster_ != nullptr; }
+    [[nodiscard]] const Start& start() const {
+        return history_.branches().front().checkpoints.front().cluster;
+    }
+    // Whether the history begins with the `CopiedCluster`, and so lacks what has led there.
+    [[nodiscard]] bool starts_from_cluster_copy() const { return start() == copied_start_; }
+    // Makes `lines`, which raft/sim/history/history_script.h has written from the start of the
+    // history, a script that gives the same run wherever it is pasted.
+    [[nodiscard]] std::vector<std::string> Standalone(std::vector<std::string> lines) const;
 
     // ---- Playback ----
 
@@ -83,10 +92,11 @@ class Document {
     // Runs the script to its end, through its pauses.
     void FinishScript();
     bool FinishScriptSlice();
-    // Replays a saved session without listing its events.
+    // Replays the script without listing its events.
     bool ReplaySlice();
-    // Call after the last `ReplaySlice`. If a line has failed, `script_problem()` says so.
-    void RestoreSavedPosition();
+    // Call after the last `ReplaySlice` of an autosave. If a line has failed, `script_problem()`
+    // says so.
+    void FinishResuming();
     // Pauses and seeks to time `at`.
     void Scrub(raft::sim::Micros at);
     // Pauses and seeks to `cursor`.
@@ -161,8 +171,6 @@ class Document {
     void SetLastCommand(std::string text) { last_command_ = std::move(text); }
     // An unused path for exporting this run, with the file extension `extension`.
     [[nodiscard]] std::string SuggestedPath(const std::string& extension) const;
-    // The run with all its branches, as a script. REQUIRES: not `starts_from_cluster_copy()`.
-    [[nodiscard]] std::string TextToSave() const;
 
     // ---- Accessors ----
 
@@ -171,7 +179,6 @@ class Document {
     [[nodiscard]] const raft::sim::History& history() const { return history_; }
     [[nodiscard]] const raft::sim::HistoryLimits& limits() const { return limits_; }
     [[nodiscard]] const LoadedScript& script() const { return script_; }
-    [[nodiscard]] Homework& homework() { return script_.homework; }
     [[nodiscard]] raft::sim::ScriptRunner& runner() { return runner_; }
     [[nodiscard]] const raft::sim::ScriptRunner& runner() const { return runner_; }
     [[nodiscard]] UndoStack& undo_stack() { return undo_stack_; }
@@ -192,22 +199,23 @@ class Document {
     [[nodiscard]] std::size_t id() const { return id_; }
     // Whether the user has acted on the cluster since the script began.
     [[nodiscard]] bool modified() const { return modified_; }
-    // Whether this document was resumed from a saved session.
+    // Whether the user has changed the actions, branches or bookmarks of the current cluster.
+    [[nodiscard]] bool has_actions() const { return acted_start_ == start(); }
+    // Makes what has been done so far count as a part of the script.
+    void ForgetActions() { acted_start_.reset(); }
+    // Makes the run count as the user's own, although they may only have watched it.
+    void MarkAsOwn() { acted_start_ = start(); }
+    // Whether it was opened where the user had left it earlier.
     [[nodiscard]] bool was_resumed() const { return was_resumed_; }
     void SetResumed(bool resumed) { was_resumed_ = resumed; }
     // Whether the script has finished and no simulation event is scheduled.
     [[nodiscard]] bool at_end() const;
-    // See `TextHashOf`.
-    [[nodiscard]] std::uint64_t text_hash() const { return text_hash_; }
     // How often the user has changed the actions, branches or bookmarks since the script began.
     [[nodiscard]] std::uint64_t change_count() const { return change_count_; }
     // The script line that was rejected or whose expectation failed, if any.
     [[nodiscard]] const std::optional<raft::sim::ScriptProblem>& script_problem() const {
         return script_problem_;
     }
-    // Why the script stopped early, also if that was before the session was saved; empty if it did
-    // not.
-    [[nodiscard]] raft::LocalizedText script_error() const;
 
   private:
     // Identifies a state of the cluster. A position alone may recur with other actions before it.
@@ -269,7 +277,8 @@ class Document {
     void ClearEventsAndUndo();
 
     raft::sim::HistoryLimits limits_;
-    std::shared_ptr<const raft::sim::Cluster> initial_cluster_;
+    std::shared_ptr<const CopiedCluster> copied_;
+    Start copied_start_{};
     std::size_t id_ = 0;
     LoadedScript script_{};
     raft::sim::History history_{};
@@ -300,8 +309,8 @@ class Document {
     std::shared_ptr<const raft::sim::Cluster> earlier_cluster_{};
     std::pair<Place, raft::sim::EventId> earlier_cluster_key_{Place{}, 0};
 
-    std::uint64_t text_hash_ = 0;
     std::uint64_t change_count_ = 0;
+    Start acted_start_{};  // Of the cluster on which the user has acted last.
     bool modified_ = false;
     bool user_controls_timers_ = false;
     bool was_resumed_ = false;

@@ -34,7 +34,7 @@ using views::FigureMoment;
 
 // Returns the lines of the script that apply to the cluster on screen.
 std::vector<const raft::sim::Script::Line*> LinesInForceHere(Run& run) {
-    return LinesInForce(run.lesson().paged_script(), SettingsLineCount(run));
+    return LinesInForce(run.script().script, SettingsLineCount(run));
 }
 
 std::vector<raft::sim::Annotation> CopyAnnotations(const AnnotationLines& lines) {
@@ -98,7 +98,7 @@ bool ShowSameState(raft::sim::History& history, const FigureMoment& a, const Fig
 // at the end of the script.
 std::vector<FigureMoment> AuthorsPanels(Run& run, raft::Language language) {
     raft::sim::History& history = run.history();
-    const raft::sim::Script& script = run.lesson().paged_script();
+    const raft::sim::Script& script = run.script().script;
     std::vector<FigureMoment> panels;
     for (const raft::sim::BranchId id : history.PathTo(history.branch())) {
         for (const raft::sim::Bookmark& bookmark : history.branches()[id].bookmarks) {
@@ -284,7 +284,7 @@ FigureMoment PanelAt(Run& run, raft::sim::Position position, const std::string& 
         if (position != run.history().position()) return {position};
         return {.position = position, .annotations = CopyAnnotations(AnnotationsHere(run))};
     }
-    const raft::sim::Script& script = run.lesson().paged_script();
+    const raft::sim::Script& script = run.script().script;
     const raft::sim::SetBookmark command = run.history().BookmarkCommand(bookmark);
     return {position, command.title.empty() ? bookmark : command.title.In(language),
             command.caption.In(language), CopyAnnotations(AnnotationsBefore(script, bookmark))};

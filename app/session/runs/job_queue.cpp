@@ -7,7 +7,6 @@
 #include <utility>
 #include <variant>
 
-#include "app/session/storage/work_store.h"
 #include "raft/sim/history/history_queries.h"
 #include "raft/sim/script/history_commands.h"
 #include "raft/sim/script/script.h"
@@ -39,9 +38,8 @@ std::size_t BookmarkCount(const raft::sim::History& history) {
 
 // Whether the rest of the script sets a bookmark on the current branch.
 bool PreparesBookmark(const raft::sim::ScriptRunner& runner, const raft::sim::History& history) {
-    return std::ranges::any_of(
-        runner.RemainingLines(history, history.branch()),
-        [](const std::string& line) { return line.starts_with("bookmark"); });
+    return std::ranges::any_of(runner.RemainingLines(history), &Command::Is<raft::sim::SetBookmark>,
+                               &raft::sim::Script::Line::command);
 }
 
 // Whether an event after `previous_event_id` is a violation or a stall.
@@ -118,7 +116,7 @@ void JobQueue::Cancel() {
 
 views::JobStatus JobQueue::status() const {
     views::JobStatus status = status_;
-    if (status.description.empty() && !document_.script().saved_session)
+    if (status.description.empty() && !document_.script().is_resumed)
         status.description = document_.script().title;
     if (status.target_time == 0)
         status.target_time = runner_.CurrentLineEndTime(history_).value_or(0);
@@ -316,32 +314,13 @@ void JobQueue::PrependCommands(const std::vector<std::string>& lines) {
     }
 }
 
-void JobQueue::ResumeLesson() {
-    Homework& homework = document_.homework();
-    if (!RecordsAnswers(document_.script().kind)) {
-        const std::size_t page = std::exchange(homework.page, 0);
-        document_.SetResumed(page > 0);
-        if (page > 1) SeekPage(page);
-        return;
-    }
-    Homework saved = std::exchange(homework, {.lesson_text = homework.lesson_text});
-    homework.restart_count = saved.restart_count;
-    homework.session_id = saved.session_id == 0 ? RandomId() : saved.session_id;
-    document_.SetResumed(!saved.answers.empty());  // They count even on the first page.
-    if (saved.page < 2 && saved.pending_commands.empty()) return;
-    AppendAction([this, saved_answers = std::move(saved.answers)] {
-        lesson_.narrator().SetAnswers(saved_answers);
+void JobQueue::ResumeAt(std::size_t page) {
+    SeekPage(page);
+    AppendAction([this] {
+        // The way there may have replayed the student's solutions.
         lesson_.narrator().SetRunning(false);
         document_.undo_stack().Clear();
-        document_.SetNotice({});
-        document_.SetResumed(!lesson_.narrator().ended());
-    });
-    PrependCommands(saved.pending_commands);
-    tasks_.push_front([this, page = saved.page, has_commands = !saved.pending_commands.empty()] {
-        // Those commands begin where the task does, and not after its recorded solution.
-        const bool is_at_task =
-            lesson_.narrator().waits_for_action() && lesson_.narration().page >= page;
-        return (has_commands && is_at_task) || SeekPageSlice(page);
+        document_.SetResumed(true);
     });
 }
 

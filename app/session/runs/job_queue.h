@@ -77,8 +77,9 @@ class JobQueue : public raft::Job {
     void UndoInTask();
     // Restarts the open task, executes the commands in `lines`, and pauses.
     void ReplayTask(const std::vector<std::string>& lines);
-    // Resumes a lesson or scenario at the page saved in its homework.
-    void ResumeLesson();
+    // Like `SeekPage`, for the page at which the user has left the script. REQUIRES: it has just
+    // begun.
+    void ResumeAt(std::size_t page);
 
   private:
     [[nodiscard]] bool has_work() const override;

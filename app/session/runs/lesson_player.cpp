@@ -25,23 +25,8 @@ Activity LessonPlayer::activity() const {
 }
 
 void LessonPlayer::Reset() {
-    const LoadedScript& script = document_.script();
-    narrator_ = narrates_ && !script.saved_session
-                    ? raft::course::Narrator(script.script, script.homework.answers,
-                                             script.homework.task_attempts)
-                    : raft::course::Narrator();
-}
-
-void LessonPlayer::ResumePages() {
-    const auto& saved = document_.script().saved_session;
-    if (!narrates_ || narrator_.active() || !saved || !saved->narrated_script) return;
-    narrator_ = raft::course::Narrator(*saved->narrated_script);
-    narrator_.Resume(narrator_context());
-}
-
-const raft::sim::Script& LessonPlayer::paged_script() const {
-    const auto& saved = document_.script().saved_session;
-    return saved && saved->narrated_script ? *saved->narrated_script : document_.script().script;
+    narrator_ =
+        narrates_ ? raft::course::Narrator(document_.script().script) : raft::course::Narrator();
 }
 
 // ---- Pages ----
@@ -222,30 +207,7 @@ bool LessonPlayer::ProtectsPages() const {
 }
 
 bool LessonPlayer::IsDemonstration() const {
-    const LoadedScript& script = document_.script();
-    return script.kind == RunKind::kScenario && !is_scene_ &&
-           FindScenario(script.saved_session ? script.saved_session->scenario_source
-                                             : script.path_or_id);
-}
-
-Homework LessonPlayer::homework() const {
-    const LoadedScript& script = document_.script();
-    if (script.saved_session) return script.saved_session->homework;
-    Homework progress = script.homework;
-    // A user who has only read a scenario, or is presenting, resumes at the same page.
-    const bool only_reading =
-        !RecordsAnswers(script.kind) && narrator_.active() && !document_.modified();
-    const bool left_slide = has_left_page() && !narration().slide.title.empty();
-    if (left_slide || (only_reading && document_.undo_stack().undo_text().empty()))
-        progress.page = narrator_.CurrentNarration().page;
-    if (progress.session_id == 0 || !narrates_) return progress;
-    const raft::course::Narration narration = narrator_.CurrentNarration();
-    progress.page = narration.page + (narrator_.ended() ? 1 : 0);
-    progress.in_side_run = narration.in_side_run;
-    progress.answers = narrator_.answers();
-    progress.task_attempts = narrator_.task_attempts();
-    progress.pending_commands = narrator_.TaskCommandsSoFar(document_.history());
-    return progress;
+    return document_.script().kind == RunKind::kScenario && !is_scene_;
 }
 
 // ---- The scrubber ----
@@ -287,11 +249,6 @@ void LessonPlayer::LeavePage() {
     WithNarrator(
         [&] { narrator_.LeavePage(narrator_context(), /*starts_branch=*/!IsDemonstration()); });
     document_.SetNotice({});
-}
-
-void LessonPlayer::Detach() {
-    CopyFrom(LessonPlayer(document_));
-    document_.Detach();
 }
 
 bool LessonPlayer::StepInSideRun(const views::NarratorRequest& request) {
@@ -343,11 +300,11 @@ std::optional<LessonPlayer::Scene> LessonPlayer::TakeScene() {
         example = {.is_numbered = example.is_numbered,
                    .change = raft::course::Example::Change::kNewCluster};
     LoadedScript script = document_.script();
-    script.homework = {};
     if (script.kind == RunKind::kLecture) script.kind = RunKind::kScenario;
     // Keep the names, the fields and what is visible, until the scene changes them.
     auto at = scene.lines.begin();
-    for (const auto* const line : LinesInForce(paged_script(), narrator_.page_end_line())) {
+    for (const auto* const line :
+         LinesInForce(document_.script().script, narrator_.page_end_line())) {
         if (EffectOf(line->command) == raft::sim::CommandEffect::kFigureStyle)
             at = scene.lines.insert(at, *line) + 1;
     }
@@ -430,7 +387,8 @@ static void FindPagesOfBranch(const raft::sim::Script& script, raft::course::Nar
                             &Command::Is<sim::ActionPrompt, sim::PlayAsServer, sim::Task>,
                             &sim::Script::Line::command))
         return;
-    raft::course::Narrator on_branch(script, narrator.answers());
+    raft::course::Narrator on_branch(script);
+    on_branch.SetAnswers(narrator.answers());
     on_branch.Resume(run);
     if (on_branch.active()) narrator = std::move(on_branch);
 }
@@ -448,7 +406,7 @@ raft::sim::Status LessonPlayer::AfterCommand(const Command& command,
         return status;
     }
     if (command.Is<raft::sim::SwitchBranch>())
-        FindPagesOfBranch(paged_script(), narrator_context(), narrator_);
+        FindPagesOfBranch(document_.script().script, narrator_context(), narrator_);
     document_.OnCommand(command);
     return raft::sim::Status::Ok();
 }

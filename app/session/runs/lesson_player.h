@@ -38,10 +38,6 @@ class LessonPlayer {
     void SetNarrates(bool narrates) { narrates_ = narrates; }
     // Call after `Document::Reset`.
     void Reset();
-    // Call once a saved session has been replayed. Shows the page at which it was left, if any.
-    void ResumePages();
-    // The script whose lines the narrator and the runner count.
-    [[nodiscard]] const raft::sim::Script& paged_script() const;
 
     // ---- Pages ----
 
@@ -72,11 +68,9 @@ class LessonPlayer {
     [[nodiscard]] bool InLesson() const;
     // Whether the activity is `kOnPage`, `kInTask` or `kInScene`.
     [[nodiscard]] bool ProtectsPages() const;
-    // Whether the script is a built-in scenario without slides. Its texts are true only of the run
-    // as written, so most actions go to a side run. An author's actions change their own script.
+    // Whether the script is a scenario. Its texts are true only of the run as written, so most
+    // actions go to a side run.
     [[nodiscard]] bool IsDemonstration() const;
-    // The student's progress in this lesson. Its `lesson_text` is empty if this is not a lesson.
-    [[nodiscard]] Homework homework() const;
     [[nodiscard]] raft::course::Narrator& narrator() { return narrator_; }
     [[nodiscard]] const raft::course::Narrator& narrator() const { return narrator_; }
     // The first argument of the narrator's methods.
@@ -113,8 +107,6 @@ class LessonPlayer {
     bool StopForSideRun();
     void CopyFrom(const LessonPlayer& other);
     void LeavePage();
-    // Turns a side run or a scene that has ended into a run of its own, without pages.
-    void Detach();
     // Next and Back step by rounds in a side run, and turn the pages of a scene. Both
     // return false if `request` leads out of that run.
     bool StepInSideRun(const views::NarratorRequest& request);

@@ -10,6 +10,7 @@
 #include "raft/base/text.h"
 #include "raft/json_trace/trace_replay.h"
 #include "raft/sim/cluster/print.h"
+#include "raft/sim/history/history_script.h"
 #include "raft/sim/script/history_commands.h"
 
 namespace app::session {
@@ -21,7 +22,7 @@ Run::Run(Document document, bool narrates) : document_(std::move(document)) {
 Run::Run(LoadedScript script, raft::sim::HistoryLimits limits)
     : Run(Document(limits, nullptr), false) {
     Begin(std::move(script));
-    if (document_.script().saved_session) jobs_.Finish();
+    if (document_.script().is_resumed) jobs_.Finish();
 }
 
 // Returns the command that seeks the first fault, if `script` is the replay of a failing trace.
@@ -39,9 +40,9 @@ void Run::Begin(LoadedScript script, bool same_id) {
     document_.Reset(std::move(script), same_id);
     lesson_.Reset();
     jobs_.Clear();
-    if (document_.script().saved_session) {
+    if (document_.script().is_resumed) {
         jobs_.Append([this] { return document_.ReplaySlice(); });
-        return jobs_.AppendAction([this] { document_.RestoreSavedPosition(); });
+        return jobs_.AppendAction([this] { document_.FinishResuming(); });
     }
     if (const auto fault = FirstFaultOf(document_.script()); fault && lesson_.narrates()) {
         // Instead of pages, the whole trace is replayed, so that the timeline shows what follows.
@@ -55,9 +56,7 @@ void Run::Begin(LoadedScript script, bool same_id) {
     }
     if (lesson_.narrator().active()) {
         document_.Pause();
-        lesson_.NextPage();
-        if (!lesson_.is_scene()) jobs_.ResumeLesson();
-        return;
+        return lesson_.NextPage();
     }
     document_.RunDueLines();
     // Without a window, nothing is narrated, and the caller runs the script itself.
@@ -86,7 +85,7 @@ void Run::Begin(LoadedScript script, bool same_id) {
 
 void Run::Narrate() {
     lesson_.SetNarrates(true);
-    if (script().saved_session) return;
+    if (script().is_resumed) return;
     Begin(script(), true);
     jobs_.RunInitialSlices();
 }
@@ -158,8 +157,15 @@ std::unique_ptr<Run> Run::MakeScene(const views::WatchRun& watch) const {
 }
 
 std::unique_ptr<Run> Run::MakeScene(LessonPlayer::Scene scene, bool copies_cluster) const {
-    auto start = copies_cluster ? std::make_shared<raft::sim::Cluster>(cluster()) : nullptr;
-    auto run = std::make_unique<Run>(Document(document_.limits(), std::move(start)), true);
+    std::shared_ptr<const Document::CopiedCluster> copied;
+    if (copies_cluster) {
+        auto lines = document_.Standalone(ScriptTo(history(), history().cursor()));
+        // The scene has none of these bookmarks, and may reuse their names.
+        std::erase_if(lines, [](const std::string& line) { return line.starts_with("bookmark "); });
+        copied = std::make_shared<Document::CopiedCluster>(
+            Document::CopiedCluster{cluster(), std::move(lines)});
+    }
+    auto run = std::make_unique<Run>(Document(document_.limits(), std::move(copied)), true);
     run->lesson_.MarkAsScene(scene);
     run->Begin(std::move(scene.script));
     return run;
@@ -172,68 +178,24 @@ std::unique_ptr<Run> Run::Copy() const {
     return copy;
 }
 
-std::unique_ptr<Run> Run::CopyForSaving() const {
-    std::unique_ptr<Run> copy = Copy();
-    copy->lesson_.DiscardUndoneFuture();
-    // The narrator marks its look-ahead as undone, but later pages must stay. A seek ends the mark.
-    if (lesson_.narrator().active()) copy->history().Go(copy->history().cursor());
-    return copy;
-}
-
 // ---- Changes ----
 
 Revision Run::revision() const {
     return {.run_id = document_.id(),
+            .start = document_.start(),
             .branch = history().branch(),
             .position = history().position(),
             .end_position = history().branches()[history().branch()].end_position,
             .history_change_count = history().change_count(),
             .page = narration().page,
             .answer_count = lesson_.narrator().answers().size(),
-            .user_change_count = document_.change_count(),
-            .script_failed = document_.script_problem().has_value()};
+            .user_change_count = document_.change_count()};
 }
 
-bool Run::is_attempt() const {
-    return !script().homework.lesson_text.empty() && !lesson_.has_origin();
-}
-
-Content Run::content() const {
-    if (!is_attempt()) return {document_.text_hash(), document_.change_count()};
-    // The script holds the saved answers and attempts until the narration begins.
-    const auto& attempts = lesson_.narrator().task_attempts();
-    std::uint64_t task_hash = 0;
-    for (const auto& attempt : attempts.empty() ? script().homework.task_attempts : attempts) {
-        for (const std::string& line : attempt.commands) task_hash = raft::Fnv1a(line, task_hash);
-    }
-    return {.text_hash = document_.text_hash(),
-            .answer_count =
-                std::max(lesson_.narrator().answers().size(), script().homework.answers.size()),
-            .task_hash = task_hash};
-}
-
-bool Run::has_actions() const {
-    return !is_attempt() && (document_.modified() || document_.change_count() > 0);
-}
-
-bool Run::has_given_answers() const {
-    return is_attempt() &&
-           std::ranges::any_of(lesson_.narrator().answers(), [](const AnswerRecord& answer) {
-               return answer.is_correct || answer.choice_index.has_value();
-           });
-}
-
-bool Run::has_advanced() const {
-    return document_.modified() || history().branches().size() > 1 ||
-           history().branches().front().end_position.at > 0 || narration().page > 1;
-}
-
-Effort Run::effort() const {
-    if (lesson_.has_origin() && !lesson_.IsDemonstration())
-        return has_actions() ? Effort::kFewClicks : Effort::kNone;
-    if (content().has_lesson_work())
-        return script().kind == RunKind::kExercise ? Effort::kFewClicks : Effort::kAnswers;
-    return has_actions() || IsOwnLecture(script()) ? Effort::kOwnRun : Effort::kNone;
+void Run::MarkAsLinked() {
+    // Any web site can open links, and must not fill the list of recent work in that way.
+    document_.ForgetActions();
+    linked_revision_ = revision();
 }
 
 }  // namespace app::session

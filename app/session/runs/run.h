@@ -9,13 +9,13 @@
 #include "app/session/runs/document.h"
 #include "app/session/runs/job_queue.h"
 #include "app/session/runs/lesson_player.h"
-#include "app/session/storage/work_store.h"
 
 namespace app::session {
 
-// A summary of a run that changes whenever the run needs to be saved.
+// A summary of a run that changes whenever the run does.
 struct Revision {
     std::size_t run_id = 0;
+    Document::Start start{};
     raft::sim::BranchId branch = 0;
     raft::sim::Position position{};
     raft::sim::Position end_position{};
@@ -23,30 +23,16 @@ struct Revision {
     std::size_t page = 0;
     std::size_t answer_count = 0;
     std::uint64_t user_change_count = 0;
-    bool script_failed = false;  // The script has stopped early.
 
     bool operator==(const Revision&) const = default;
-};
-
-// What the user has made of a run. Unlike a `Revision`, it ignores the page and the time.
-struct Content {
-    std::uint64_t text_hash = 0;
-    std::uint64_t change_count = 0;  // As in `Document`; 0 in a lesson.
-    std::uint64_t answer_count = 0;  // 0 outside a lesson.
-    std::uint64_t task_hash = 0;     // Of the attempts at a lesson's tasks; 0 if there are none.
-
-    // Whether a student has answered a question or acted in a task.
-    [[nodiscard]] bool has_lesson_work() const { return answer_count > 0 || task_hash != 0; }
-
-    bool operator==(const Content&) const = default;
 };
 
 // A run knows no other run: those that it creates belong to the caller, normally a `Workspace`. It
 // has no display state (see `render::UiState`). Its parts refer to each other, so it cannot move.
 class Run {
   public:
-    // Executes the script up to the first line that needs time to pass, without narration. A saved
-    // session is replayed completely and is paused where it was left.
+    // Executes the script up to the first line that needs time to pass, without narration. An
+    // autosave is replayed completely and is paused where it was left.
     explicit Run(LoadedScript script, raft::sim::HistoryLimits limits = {});
     // Creates a run without executing a line; see `Begin`.
     Run(Document document, bool narrates);
@@ -70,9 +56,9 @@ class Run {
     // ---- Time ----
 
     // Starts `script` (see `Document::Reset`). Work that can take long is left in `jobs()`, such as
-    // replaying a saved session or returning to a lesson's saved page.
+    // replaying an autosave.
     void Begin(LoadedScript script, bool same_id = false);
-    // Turns narration on, and restarts the script unless it is a saved session.
+    // Turns narration on, and restarts the script unless it is an autosave.
     void Narrate();
     // Narrates up to `page` (from 1), or to the end, immediately. Returns the number of pages.
     std::size_t GoToPage(std::size_t page);
@@ -92,28 +78,15 @@ class Run {
     [[nodiscard]] std::unique_ptr<Run> MakeScene(const views::WatchRun& watch) const;
     // Returns a copy with the same id, without the pending work.
     [[nodiscard]] std::unique_ptr<Run> Copy() const;
-    // The same without the undone actions that the history keeps for Redo. Write this as text.
-    [[nodiscard]] std::unique_ptr<Run> CopyForSaving() const;
 
     // ---- Changes ----
 
     [[nodiscard]] Revision revision() const;
-    [[nodiscard]] Content content() const;
-    // Whether the user has changed its actions, branches or bookmarks. A lesson's task is no
-    // change.
-    [[nodiscard]] bool has_actions() const;
-    // Whether a question of a lesson has been answered, and not only skipped.
-    [[nodiscard]] bool has_given_answers() const;
-    // Whether it has left its start: time has passed, or a page was turned.
-    [[nodiscard]] bool has_advanced() const;
-    // What the user would lose with this run.
-    [[nodiscard]] Effort effort() const;
     // Whether nothing has changed since `MarkAsLinked`, which is called when a link has opened it.
     [[nodiscard]] bool is_unchanged_since_link() const { return linked_revision_ == revision(); }
-    void MarkAsLinked() { linked_revision_ = revision(); }
+    void MarkAsLinked();
 
   private:
-    [[nodiscard]] bool is_attempt() const;  // At a lesson, and not a side run of it.
     [[nodiscard]] std::unique_ptr<Run> MakeScene(LessonPlayer::Scene scene,
                                                  bool copies_cluster) const;
 

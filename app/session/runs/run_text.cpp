@@ -1,4 +1,4 @@
-// Writes runs as saved sessions and scripts, and finds the stops of their summaries.
+// Writes runs as scripts, and finds the stops of their summaries.
 
 #include "app/session/runs/run_text.h"
 
@@ -16,22 +16,6 @@
 #include "raft/sim/script/protocol_commands.h"
 
 namespace app::session {
-
-std::string SessionText(const Run& run, const std::string& source) {
-    // Autosave calls this every second, so the run is copied only if necessary.
-    const auto copy =
-        run.document().undo_stack().NextUndone(run.history()) ? run.CopyForSaving() : nullptr;
-    const Document& document = copy ? copy->document() : run.document();
-    const raft::sim::History& history = document.history();
-    std::vector<PendingLines> pending;
-    for (raft::sim::BranchId id = 0; id < history.branches().size(); ++id) {
-        const auto& branch = history.branches()[id];
-        if (!branch.is_pruned)
-            pending.push_back({branch.name, document.runner().RemainingLines(history, id)});
-    }
-    return WriteSession(run.script(), run.document().modified(), raft::sim::ScriptForTree(history),
-                        pending, run.lesson().homework(), run.document().script_error(), source);
-}
 
 raft::sim::HistoryCursor EndOfRun(const raft::sim::History& history) {
     if (history.IsFutureUndone()) return history.cursor();
@@ -166,25 +150,40 @@ std::string ReplayScriptText(const Document& run, const std::string& title) {
     return text;
 }
 
-std::string SavedScriptText(const Document& run, bool keeps_rest) {
-    const raft::sim::History& history = run.history();
-    std::vector<raft::sim::HistoryCursor> pauses;
-    for (const raft::sim::Position& position :
-         run.runner().PausePositions(history, EndOfRun(history)))
-        pauses.push_back({history.branch(), position});
-    std::vector<std::string> rest;
-    if (keeps_rest) rest = run.runner().RemainingLines(history, history.branch());
-    const raft::sim::HistoryCursor last =
-        rest.empty() ? EndOfRun(history) : run.runner().ScriptCursor(history);
-    const bool has_translated_title = raft::HasSubstring(run.script().source_text, "# title-");
-    std::string text = has_translated_title
-                           ? raft::course::HeaderComments("title", run.script().title)
-                           : "# title: " + run.script().title.english() + "\n";
+std::string SavedRunText(const Run& run, SavedPosition position) {
+    // Autosave calls this twice a second, so the run is copied only if necessary.
+    std::unique_ptr<Run> copy;
+    if (run.document().undo_stack().NextUndone(run.history())) {
+        copy = run.Copy();
+        copy->lesson().DiscardUndoneFuture();
+    }
+    const Document& document = (copy ? *copy : run).document();
+    std::string text = std::string(raft::sim::kFormatLine) + "\n";
     text.append(raft::course::kOpensCompleteLine).append("\n");
-    const std::vector<std::string> lines =
-        WithExplicitSetup(history, ScriptToPlayTree(history, last.position, pauses));
-    for (const std::string& line : lines) text += line + "\n";
-    for (const std::string& line : rest) text += line + "\n";
+    if (run.script().use_student_names) text.append("# names: class\n");
+    for (const std::string& line : document.Standalone(
+             position == SavedPosition::kCursor ? ScriptForTree(document.history())
+                                                : ScriptToPlayTree(document.history()))) {
+        if (!line.starts_with("say ")) text.append(line).append("\n");
+    }
+    return MarkAsSavedRun(text);
+}
+
+raft::LocalizedText DescribeLastActions(const raft::sim::History& history) {
+    constexpr int kActionsMax = 2;
+    const auto actions = ActionsTo(history, EndOfRun(history));
+    raft::LocalizedText text;
+    int count = 0;
+    for (auto action = actions.rbegin(); action != actions.rend() && count < kActionsMax;
+         ++action) {
+        const raft::sim::Command& command = (*action)->command;
+        // A side run begins by releasing the timers.
+        if (KindOf(command) != raft::sim::CommandKind::kAction ||
+            command.Is<raft::sim::HoldTimers, raft::sim::ReleaseTimers>())
+            continue;
+        text = raft::sim::JoinSentences(command.Describe().text, text);
+        count += 1;
+    }
     return text;
 }
 

@@ -1,6 +1,7 @@
-// A run as text: a saved session or a plain script.
+// A run as text: a script that replays it.
 #pragma once
 
+#include <cstdint>
 #include <string>
 #include <vector>
 
@@ -8,10 +9,6 @@
 #include "raft/sim/events/summary.h"
 
 namespace app::session {
-
-// Serializes all branches, the unexecuted script lines of each, and the progress in a lesson.
-// Unless `source` is empty, it replaces the script's own as the scenario.
-[[nodiscard]] std::string SessionText(const Run& run, const std::string& source = "");
 
 // Returns the end of the current branch, or the cursor if the rest of the branch was undone.
 [[nodiscard]] raft::sim::HistoryCursor EndOfRun(const raft::sim::History& history);
@@ -32,9 +29,14 @@ struct SummaryStop {
 // and wherever the run's script had one.
 [[nodiscard]] std::string ReplayScriptText(const Document& run, const std::string& title);
 
-// Returns a script for a file that the user keeps, which opens complete. It states the cluster and
-// the seed, builds each branch in turn, and ends on the current one. With `keeps_rest`, the lines
-// of the open script that have not run yet follow.
-[[nodiscard]] std::string SavedScriptText(const Document& run, bool keeps_rest);
+// Where a saved script leaves the cursor.
+enum class SavedPosition : std::uint8_t { kEndOfRun, kCursor };
+// Returns the script that Save writes; see `IsSavedRun`. It states the seed and the cluster, and
+// builds each branch in turn, with its bookmarks. It has no captions, and no undone actions.
+[[nodiscard]] std::string SavedRunText(const Run& run,
+                                       SavedPosition position = SavedPosition::kEndOfRun);
+
+// Returns the last two actions of the current branch as sentences; empty if it has none.
+[[nodiscard]] raft::LocalizedText DescribeLastActions(const raft::sim::History& history);
 
 }  // namespace app::session

@@ -121,7 +121,7 @@ std::optional<std::vector<std::string>> BookmarkNamesAfter(LoadedScript script,
                                                            std::size_t line_count) {
     script.script.lines.resize(line_count);
     Run run(std::move(script));
-    if (!run.script().saved_session) run.document().FinishScript();
+    run.document().FinishScript();
     if (run.document().script_problem()) return std::nullopt;
     std::vector<std::string> names;
     for (const auto& branch : run.history().branches()) {
@@ -209,7 +209,7 @@ std::size_t SettingsLineCount(Run& run) {
     const std::size_t line = run.lesson().narrator().page_end_line();
     if (line > 0 && (HasLessonLayout(run.script().kind) || !run.narration().slide.title.empty()))
         return line;
-    const auto& lines = run.lesson().paged_script().lines;
+    const auto& lines = run.script().script.lines;
     // Before the first `cluster` has run, there is nothing else to show.
     const auto first_cluster = std::ranges::find_if(lines, BeginsCluster);
     const std::size_t end =
@@ -217,12 +217,12 @@ std::size_t SettingsLineCount(Run& run) {
             ? line
             : std::max<std::size_t>(run.document().runner().next_line_index(run.history()),
                                     static_cast<std::size_t>(first_cluster - lines.begin()) + 1);
-    return std::min(EndOfCluster(run.lesson().paged_script(), end), lines.size());
+    return std::min(EndOfCluster(run.script().script, end), lines.size());
 }
 
 render::views::FigureSettings FigureSettingsHere(Run& run, raft::Language language) {
-    auto settings = render::views::FigureSettingsOf(run.lesson().paged_script(), language,
-                                                    SettingsLineCount(run));
+    auto settings =
+        render::views::FigureSettingsOf(run.script().script, language, SettingsLineCount(run));
     if (run.lesson().has_left_page()) {
         settings.hidden_servers.clear();
         settings.hidden_messages.clear();
@@ -231,7 +231,7 @@ render::views::FigureSettings FigureSettingsHere(Run& run, raft::Language langua
 }
 
 AnnotationLines AnnotationsHere(Run& run) {
-    const raft::sim::Script& script = run.lesson().paged_script();
+    const raft::sim::Script& script = run.script().script;
     const raft::sim::History& history = run.history();
     const raft::course::Narrator& narrator = run.lesson().narrator();
     AnnotationLines found;
@@ -285,7 +285,7 @@ Result<Done> GoToTime(Run& run, const TimeSpec& spec, Edge edge) {
                 _("this script has several clusters, each with its own elections, terms and "
                   "crashes; use a bookmark to specify the time")};
         }
-        if (!run.script().saved_session) run.document().FinishScript();
+        run.document().FinishScript();
         if (run.document().script_problem()) return Error{run.document().script_problem()->message};
         GoTo go_to{.kind = GoTo::Kind::kBookmark, .bookmark = spec.bookmark_name};
         if (spec.kind != TimeSpec::Kind::kBookmark) {

@@ -301,11 +301,6 @@ Result<LoadedScript> ScriptOf(const Link& link) {
         auto script = LoadScriptText("link", link.embedded_script);
         if (script.ok())
             script.value().path_or_id = FormatLink({.embedded_script = link.embedded_script});
-        // A saved session names its original file, but a link must not lead to any file.
-        if (script.ok() && script.value().saved_session) {
-            script.value().saved_session->scenario_source = script.value().path_or_id;
-            script.value().kind = RunKindOf(Scenario(), script.value().script);
-        }
         return script;
     }
     if (!link.scenario_id.empty()) return LoadBuiltin(link.scenario_id);
@@ -313,8 +308,7 @@ Result<LoadedScript> ScriptOf(const Link& link) {
 }
 
 std::string_view SourceOf(const LoadedScript& script) {
-    const std::string& source =
-        script.saved_session ? script.saved_session->scenario_source : script.path_or_id;
+    const std::string& source = script.path_or_id;
     const bool is_too_long =
         source.starts_with(kStoryPrefix) &&
         (source.size() >= kLinkLengthMax || script.source_text.size() > kPackedTextMax);

@@ -60,11 +60,11 @@ std::string PackText(std::string_view text) {
     return "2." + EncodeBase64Url(stream) + "." + std::to_string(text.size());
 }
 
-std::optional<std::string> UnpackText(std::string_view packed, std::size_t size_max) {
+std::optional<std::string> UnpackText(std::string_view packed) {
     if (raft::TakeUpTo(packed, '.') != "2") return std::nullopt;
     const std::vector<Bytef> stream = DecodeBase64Url(raft::TakeUpTo(packed, '.'));
     const auto length = raft::sim::ParseExactNumber<uLongf>(packed);
-    if (!length || *length > size_max) return std::nullopt;
+    if (!length || *length > kPackedTextMax) return std::nullopt;
     std::string text(*length, '\0');
     uLongf size = *length;
     const int status = uncompress(reinterpret_cast<Bytef*>(text.data()), &size, stream.data(),

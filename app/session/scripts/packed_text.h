@@ -20,8 +20,7 @@ inline constexpr std::size_t kPackedTextMax = 64'000;
 
 [[nodiscard]] std::string PackText(std::string_view text);
 // Decompresses `packed`, which is untrusted. Returns nullopt if it is truncated, corrupt, of
-// another version, or larger than `size_max` bytes.
-[[nodiscard]] std::optional<std::string> UnpackText(std::string_view packed,
-                                                    std::size_t size_max = kPackedTextMax);
+// another version, or larger than `kPackedTextMax` bytes.
+[[nodiscard]] std::optional<std::string> UnpackText(std::string_view packed);
 
 }  // namespace app::session

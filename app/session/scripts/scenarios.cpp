@@ -62,19 +62,13 @@ const std::vector<Topic>& Course() {
     return course;
 }
 
-bool IsOwnLecture(const LoadedScript& script) {
-    return script.kind == RunKind::kLecture && !script.is_example && !script.source_text.empty() &&
-           !FindScenario(script.path_or_id);
-}
-
 bool HasSlideTitles(const raft::sim::Script& script) {
     return std::ranges::any_of(script.lines, &raft::sim::Command::Is<raft::sim::SlideTitle>,
                                &raft::sim::Script::Line::command);
 }
 
 std::uint64_t TextHashOf(const LoadedScript& script) {
-    const std::string& lesson_text = script.homework.lesson_text;  // It has uniform line endings.
-    return raft::Fnv1a(lesson_text.empty() ? script.source_text : lesson_text);
+    return raft::Fnv1a(script.source_text);
 }
 
 LoadedScript SandboxScript() {
@@ -94,11 +88,6 @@ std::size_t FirstNonTextLine(std::string_view text) {
 
 Result<std::string> ReadScriptFile(const std::string& path) {
     return ReadAsScript({path});
-}
-
-std::optional<SavedSession> SavedSessionIn(const std::string& path) {
-    const auto text = ReadScriptFile(path);
-    return text.ok() ? ParsePartialSession(text.value()) : std::nullopt;
 }
 
 void OverrideSeed(raft::sim::Script& script, std::uint64_t seed) {
@@ -123,6 +112,17 @@ void OverrideSeed(raft::sim::Script& script, std::uint64_t seed) {
     if (!inserted) script.lines.insert(script.lines.begin(), line);
 }
 
+// ---- Saved runs ----
+
+std::string MarkAsSavedRun(std::string_view script) {
+    return "# Saved by Raftarium, checksum " + std::to_string(raft::Fnv1a(script)) + "\n" +
+           std::string(script);
+}
+
+bool IsSavedRun(std::string_view text) {
+    return text == MarkAsSavedRun(text.substr(text.find('\n') + 1));
+}
+
 // ---- Opening ----
 
 namespace {
@@ -137,11 +137,6 @@ std::string_view FirstLines(std::string_view text, int count) {
     std::size_t end = 0;
     for (; count > 0; --count) end = text.find('\n', end) + 1;
     return text.substr(0, end);
-}
-
-// Drops an unterminated last line. It may be truncated and still parse: "step 1" of "step 12".
-std::string_view WholeLines(std::string_view text) {
-    return text.substr(0, text.rfind('\n') + 1);
 }
 
 raft::LocalizedText ValidPrefixText(std::size_t command_count, bool ends_early) {
@@ -160,51 +155,41 @@ raft::LocalizedText ValidPrefixText(std::size_t command_count, bool ends_early) 
 
 Result<LoadedScript> LoadScriptText(const std::string& source, std::string_view text) {
     auto parsed = raft::sim::ParseScript(text);
-    auto saved = ParseSavedSession(text);
-    const auto* error = std::get_if<raft::sim::SyntaxError>(&parsed);
-    const bool report_session_error = !saved.ok() && (error == nullptr || IsCutOff(text, *error));
-    const auto in_source = [&](const raft::LocalizedText& sentence) {
+    if (const auto* error = std::get_if<raft::sim::SyntaxError>(&parsed)) {
         return Error{raft::FormatText(_("{source}: {sentence}"),
-                                      {{"source", ShownPath(source)}, {"sentence", sentence}})};
-    };
-    if (error != nullptr && !report_session_error) return in_source(error->error);
-    if (!saved.ok()) return in_source(saved.error());
+                                      {{"source", ShownPath(source)}, {"sentence", error->error}})};
+    }
     const Scenario metadata = ReadScenario(std::filesystem::path(source).stem().string(), text);
-    const RunKind kind = saved.value() && saved.value()->scenario_source.empty()
+    const RunKind kind = IsSavedRun(text)
                              ? RunKind::kSandbox
                              : RunKindOf(metadata, std::get<raft::sim::Script>(parsed));
-    const bool is_lesson = RecordsAnswers(kind) && !saved.value();
-    const bool keeps_text = !saved.value();
-    return LoadedScript{
-        .path_or_id = source,
-        .title = metadata.title,
-        .kind = kind,
-        .use_student_names = metadata.use_student_names,
-        .dock_view_id = metadata.dock_view_id,
-        .opens_complete = metadata.opens_complete,
-        .is_example = metadata.is_example,
-        .lesson_number = metadata.lesson_number,
-        .paper_section = metadata.paper_section,
-        .takeaway = metadata.takeaway,
-        .coding_advice = metadata.coding_advice,
-        .rule_id = metadata.rule_id,
-        .taught_in_lesson = metadata.taught_in_lesson,
-        .next_lesson_teaser = metadata.next_lesson_teaser,
-        .script = std::get<raft::sim::Script>(std::move(parsed)),
-        .saved_session = std::move(saved.value()),
-        .homework = {.lesson_text =
-                         is_lesson ? raft::course::NormalizeLineEndings(text) : std::string()},
-        .source_text = keeps_text ? std::string(text) : std::string()};
+    return LoadedScript{.path_or_id = source,
+                        .title = metadata.title,
+                        .kind = kind,
+                        .use_student_names = metadata.use_student_names,
+                        .dock_view_id = metadata.dock_view_id,
+                        .opens_complete = metadata.opens_complete,
+                        .is_example = metadata.is_example,
+                        .lesson_number = metadata.lesson_number,
+                        .paper_section = metadata.paper_section,
+                        .takeaway = metadata.takeaway,
+                        .coding_advice = metadata.coding_advice,
+                        .rule_id = metadata.rule_id,
+                        .taught_in_lesson = metadata.taught_in_lesson,
+                        .next_lesson_teaser = metadata.next_lesson_teaser,
+                        .script = std::get<raft::sim::Script>(std::move(parsed)),
+                        .source_text = std::string(text)};
+}
+
+std::string_view WholeLines(std::string_view text) {
+    return text.substr(0, text.rfind('\n') + 1);
 }
 
 OpenedScript OpenScriptText(const std::string& source, std::string_view text) {
     auto loaded = LoadScriptText(source, text);
     if (loaded.ok()) return std::move(loaded.value());
-    const auto parsed = raft::sim::ParseScript(text);
-    const auto* syntax_error = std::get_if<raft::sim::SyntaxError>(&parsed);
-    std::string_view valid_text =
-        syntax_error != nullptr ? FirstLines(text, syntax_error->line_number - 1) : text;
-    valid_text = WholeLines(valid_text);
+    const auto syntax_error = std::get<raft::sim::SyntaxError>(raft::sim::ParseScript(text));
+    const std::string_view valid_text = FirstLines(text, syntax_error.line_number - 1);
     auto parsed_prefix = raft::sim::ParseScript(valid_text);
     auto* script = std::get_if<raft::sim::Script>(&parsed_prefix);
     if (script == nullptr || script->lines.empty()) return Error{loaded.error()};
@@ -218,10 +203,8 @@ OpenedScript OpenScriptText(const std::string& source, std::string_view text) {
                          // Part of a lesson cannot be scored.
                          .kind = RunKindOf(Scenario(), *script),
                          .use_student_names = metadata.use_student_names,
-                         .script = std::move(*script),
-                         .saved_session = ParsePartialSession(text)},
-        .valid_prefix_text = ValidPrefixText(
-            command_count, syntax_error == nullptr || IsCutOff(text, *syntax_error))};
+                         .script = std::move(*script)},
+        .valid_prefix_text = ValidPrefixText(command_count, IsCutOff(text, syntax_error))};
 }
 
 raft::LocalizedText NearestScenarioTo(const std::string& name) {
@@ -261,6 +244,11 @@ Result<LoadedScript> LoadBuiltin(const std::string& name) {
         {{"id", id}, {"hint", NearestScenarioTo(id)}})};
 }
 
+DamagedScript AllOfDamagedScript(LoadedScript script, const raft::LocalizedText& error) {
+    const raft::LocalizedText prefix_text = ValidPrefixText(script.script.lines.size(), true);
+    return {.error = error, .valid_prefix = std::move(script), .valid_prefix_text = prefix_text};
+}
+
 DamagedScript TruncateBeforeLine(LoadedScript script, int line, const raft::LocalizedText& error) {
     auto& lines = script.script.lines;
     const auto first = std::find_if(lines.begin(), lines.end(), [&](const auto& candidate) {
@@ -268,8 +256,6 @@ DamagedScript TruncateBeforeLine(LoadedScript script, int line, const raft::Loca
     });
     lines.erase(first, lines.end());
     script.source_text.clear();
-    script.user_file = {};
-    if (script.saved_session) script.saved_session->pending_scripts.clear();
     const raft::LocalizedText prefix_text = ValidPrefixText(lines.size(), false);
     return {.error = error, .valid_prefix = std::move(script), .valid_prefix_text = prefix_text};
 }

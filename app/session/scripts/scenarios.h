@@ -1,4 +1,4 @@
-// Loads scripts: built-in scenarios, files and saved sessions.
+// Loads scripts: built-in scenarios, files and saved runs.
 #pragma once
 
 #include <cstddef>
@@ -10,7 +10,6 @@
 #include <vector>
 
 #include "app/os/result.h"
-#include "app/session/scripts/saved_session.h"
 #include "raft/course/scenario.h"
 #include "raft/sim/script/script.h"
 
@@ -35,16 +34,6 @@ constexpr const char* kDefaultScenario = "first-election";
 // topic that it covers.
 [[nodiscard]] const std::vector<Topic>& Course();
 
-// A script file of the user's.
-struct UserFile {
-    std::string path{};           // Absolute; empty if there is none.
-    std::uint64_t text_hash = 0;  // `Fnv1a` of the text that was last read or written there.
-    // That text may have something that the work lacks, although the user has not deleted it.
-    bool may_have_more = false;
-
-    bool operator==(const UserFile&) const = default;
-};
-
 // A parsed script with its metadata.
 struct LoadedScript {
     std::string path_or_id{};  // The path, scenario id or link from which it can be loaded again.
@@ -62,20 +51,14 @@ struct LoadedScript {
     std::string taught_in_lesson{};
     raft::LocalizedText next_lesson_teaser{};
     raft::sim::Script script{};
-    // Set if this is a saved session, which resumes at its end.
-    std::optional<SavedSession> saved_session{};
-    // For a lesson: its text and the student's earlier progress.
-    Homework homework{};
-    // The source text, unless it is a saved session.
-    std::string source_text{};
-    UserFile user_file{};  // As it was read. Only `Work::file` follows a Save.
+    std::string source_text{};  // Empty for a sandbox, an autosave and a part of a damaged script.
+    std::string file_path{};    // Absolute; empty unless it was read from a regular file.
+    bool is_resumed = false;    // It is an autosave, which is replayed at once.
 };
 
-// Whether `script` is a lecture of the user's own: not built in, nor an example.
-[[nodiscard]] bool IsOwnLecture(const LoadedScript& script);
 // Returns whether the script has a `slide` line.
 [[nodiscard]] bool HasSlideTitles(const raft::sim::Script& script);
-// Returns a hash of the script's text. All saved sessions have the same.
+// Returns the hash by which the student's progress refers to a lesson.
 [[nodiscard]] std::uint64_t TextHashOf(const LoadedScript& script);
 // Returns the empty script of the sandbox.
 [[nodiscard]] LoadedScript SandboxScript();
@@ -101,11 +84,16 @@ struct LoadedScript {
 // the file is unreadable, empty or binary. For a JSON trace, returns the script that replays it.
 [[nodiscard]] Result<std::string> ReadScriptFile(const std::string& path);
 
-// Returns the metadata of the saved session at `path`; nullopt if it is unreadable or none.
-[[nodiscard]] std::optional<SavedSession> SavedSessionIn(const std::string& path);
-
 // Makes `script` use `seed`: replaces its `seed` commands, or inserts one if it has none.
 void OverrideSeed(raft::sim::Script& script, std::uint64_t seed);
+
+// ---- Saved runs ----
+
+// Returns `script` after a comment with its checksum, which tells it from a script that a person
+// has written or edited.
+[[nodiscard]] std::string MarkAsSavedRun(std::string_view script);
+// Returns whether `text` is an unchanged result of `MarkAsSavedRun`.
+[[nodiscard]] bool IsSavedRun(std::string_view text);
 
 // ---- Damaged files ----
 
@@ -122,6 +110,12 @@ using OpenedScript = std::variant<LoadedScript, DamagedScript, Error>;
 // Like `LoadScriptText`, but recovers the valid prefix of a damaged script.
 [[nodiscard]] OpenedScript OpenScriptText(const std::string& source, std::string_view text);
 
+// Drops an unterminated last line. It may be truncated and still parse: "step 1" of "step 12".
+[[nodiscard]] std::string_view WholeLines(std::string_view text);
+
+// Offers all commands of `script`, whose file has the fault `error`.
+[[nodiscard]] DamagedScript AllOfDamagedScript(LoadedScript script,
+                                               const raft::LocalizedText& error);
 // Cuts `script` off before `line`, which failed at run time with the error `error`.
 [[nodiscard]] DamagedScript TruncateBeforeLine(LoadedScript script, int line,
                                                const raft::LocalizedText& error);

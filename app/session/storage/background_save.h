@@ -1,4 +1,4 @@
-// Saves the session and the settings without blocking the window.
+// Saves runs and settings without blocking the window.
 #pragma once
 
 #include <functional>

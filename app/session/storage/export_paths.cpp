@@ -8,7 +8,6 @@
 
 #include "app/os/files.h"
 #include "app/os/system.h"
-#include "app/session/scripts/scenarios.h"
 #include "raft/base/text.h"
 
 namespace app::session {
@@ -23,9 +22,13 @@ std::string ExportFolder() {
     return home.empty() ? current_folder : home;
 }
 
+std::string WithHomeExpanded(const std::string& typed_path) {
+    if (typed_path != "~" && !typed_path.starts_with("~/")) return typed_path;
+    return HomeFolder() + typed_path.substr(1);
+}
+
 std::string FullPath(const std::string& typed_path, const std::string& extension) {
-    files::path path = typed_path;
-    if (typed_path.starts_with("~/")) path = files::path(HomeFolder()) / typed_path.substr(2);
+    files::path path = WithHomeExpanded(typed_path);
     if (!path.has_root_path()) path = files::path(ExportFolder()) / path;
     std::string full = (ResolvePath(path.parent_path().string()) / path.filename()).string();
     return full.ends_with(extension) ? full : full + extension;
@@ -47,7 +50,7 @@ std::string FileNameOf(const std::string& title) {
     // A long title is cut between two words, if it has any.
     if (name.size() > kLengthMax) name.resize(std::min(name.rfind('-', kLengthMax), kLengthMax));
     while (!name.empty() && name.back() == '-') name.pop_back();
-    return name.empty() ? "session" : name;
+    return name.empty() ? "run" : name;
 }
 
 }  // namespace
@@ -84,15 +87,6 @@ Result<Done> CheckSafeToOverwrite(const std::string& path,
         return refuse(
             _("{path} is an input file and was not overwritten; choose another name, such as "
               "{example}"));
-    }
-    const bool is_saved_session = raft::HasSubstring(old_head, raft::course::kSessionFileHeader);
-    const auto saved = is_saved_session ? SavedSessionIn(path) : std::nullopt;
-    const bool may_hold_progress = !saved || saved->homework.session_id != 0;
-    if (is_saved_session &&
-        (may_hold_progress || !bytes.starts_with(raft::course::kSessionFileHeader))) {
-        return refuse(
-            _("{path} contains a saved session and was not overwritten; choose another "
-              "name, such as {example}"));
     }
     const bool same_extension =
         raft::EqualsIgnoreCase(files::canonical(path, error).extension().string(),

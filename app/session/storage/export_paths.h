@@ -10,9 +10,8 @@
 namespace app::session {
 
 // Checks that `bytes` may overwrite the user-supplied `path`. Returns an error if the existing file
-// is one of the inputs in `input_paths`; is a saved session (only another one may replace it, and
-// never one with lesson progress); or is of another type, that is, it neither has the extension of
-// `example_name` nor starts like `bytes`.
+// is one of the inputs in `input_paths`, or is of another type, that is, it neither has the
+// extension of `example_name` nor starts like `bytes`.
 [[nodiscard]] Result<Done> CheckSafeToOverwrite(const std::string& path,
                                                 const std::vector<std::string>& input_paths,
                                                 const std::string& example_name,
@@ -21,7 +20,10 @@ namespace app::session {
 // The default directory for exports: the current one if it is writable, else the home directory.
 [[nodiscard]] std::string ExportFolder();
 
-// Expands "~/", resolves a relative path against `ExportFolder()`, and appends `extension` if
+// Replaces a leading "~" by the home directory, as a shell does.
+[[nodiscard]] std::string WithHomeExpanded(const std::string& typed_path);
+
+// Expands "~", resolves a relative path against `ExportFolder()`, and appends `extension` if
 // missing.
 [[nodiscard]] std::string FullPath(const std::string& typed_path, const std::string& extension);
 

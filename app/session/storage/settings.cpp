@@ -130,14 +130,15 @@ Json JsonOfProgress(const StudentProgress& progress) {
                                         answer.choice_index ? Json(*answer.choice_index) : Json(),
                                         answer.is_correct, answer.commands, taught_in_lesson}));
     }
-    const auto& [place_time, lesson_id, page] = progress.place;
+    Json places = Json::array();
+    for (const auto& [text_hash, place] : progress.places)
+        places.push_back(Json::array({text_hash, place.time, place.lesson_id, place.page}));
     const auto& [exam_time, seed, selections, score, lesson_numbers] = progress.exam;
     Json selection_rows = Json::array();
     for (const auto& [question_hash, selection] : selections)
         selection_rows.push_back(
             Json::array({question_hash, selection.time, selection.choice_mask}));
-    return Json::array({progress.clock, attempts, progress.completed_ids,
-                        Json::array({place_time, lesson_id, page}),
+    return Json::array({progress.clock, attempts, progress.completed_ids, places,
                         Json::array({exam_time, seed, selection_rows, score ? Json(*score) : Json(),
                                      lesson_numbers})});
 }
@@ -167,10 +168,8 @@ struct ProgressRow {
 
 StudentProgress ProgressFrom(const Json& json) {
     const ProgressRow all{json};
-    const ProgressRow place{all.At(3)};
     const ProgressRow exam{all.At(4)};
-    StudentProgress progress{.place = {place.Number(0), place.Text(1), place.Count(2).value_or(0)},
-                             .exam = {.time = exam.Number(0),
+    StudentProgress progress{.exam = {.time = exam.Number(0),
                                       .seed = exam.Number(1),
                                       .score = exam.Count(3),
                                       .lesson_numbers = exam.Words(4)},
@@ -186,6 +185,10 @@ StudentProgress ProgressFrom(const Json& json) {
              row.Text(9)});
     }
     for (std::string& id : all.Words(2)) progress.completed_ids.insert(std::move(id));
+    for (const Json& place : all.At(3)) {
+        const ProgressRow row{place};
+        progress.MergePlace(row.Number(0), {row.Number(1), row.Text(2), row.Count(3).value_or(0)});
+    }
     for (const Json& selection : exam.At(2)) {
         const ProgressRow row{selection};
         progress.exam.selections[row.Number(0)] = {row.Number(1), row.Number(2)};
@@ -212,7 +215,7 @@ Json PreferencesOf(const UiState& ui) {
     // Do not persist pupil names that a scenario has switched on temporarily.
     settings["class-names"] = ui.uses_classroom_names && !ui.classroom_names_from_scenario;
     ForLengths(ui, [&](const char* key, float value) { settings[key] = value; });
-    settings["attempts"] = ui.lesson_attempt_lines;
+    settings["last-shown"] = ui.last_shown;
     settings["state-editor"] = ui.state_editor_cells;
     settings["links"] = ui.link_base_url;
     settings["figure-width"] = ui.figure_width_mm;
@@ -227,34 +230,10 @@ std::string TextOfSettings(Json preferences, const StudentProgress& progress) {
     return preferences.dump(2, ' ', false, Json::error_handler_t::replace) + "\n";
 }
 
-// Returns `saved` with the lines that `own` has added to `base`, and without those that it has
-// removed. Each line begins with the word that identifies its lesson.
-Json WithChangedAttempts(const Json& saved, const Json& base, const Json& own) {
-    const auto has = [](const Json& lines, const Json& line) {
-        return std::find(lines.begin(), lines.end(), line) != lines.end();
-    };
-    std::vector<std::string> merged;
-    for (const Json& line : saved) {
-        if (has(own, line) || !has(base, line)) merged.push_back(line.get<std::string>());
-    }
-    for (const Json& line : own) {
-        if (has(base, line)) continue;
-        const auto& text = line.get_ref<const std::string&>();
-        const std::string lesson = text.substr(0, text.find(' ')) + " ";
-        std::erase_if(merged, [&](const std::string& other) {
-            return other == text || other.starts_with(lesson);
-        });
-        merged.push_back(text);
-    }
-    return merged;
-}
-
 // Returns the preferences `saved` with the changes that lead from `base` to `own`.
 Json WithChanges(Json saved, const Json& base, const Json& own) {
     for (const auto& [key, value] : own.items()) {
-        const Json before = base.contains(key) ? base[key] : Json();
-        if (value == before) continue;
-        saved[key] = key == "attempts" ? WithChangedAttempts(saved[key], before, value) : value;
+        if (!base.contains(key) || base[key] != value) saved[key] = value;
     }
     return saved;
 }
@@ -328,9 +307,9 @@ std::vector<std::string> ApplySettings(const std::string& text, UiState& ui) {
         load_setting(key, NumberWithin(0, kLengthMax), value);
     });
     load_setting("state-editor", WordList, ui.state_editor_cells);
-    load_setting("attempts", WordList, ui.lesson_attempt_lines);
     const auto text_of =
         ParsedBy([](std::string_view id) { return std::optional(std::string(id)); });
+    load_setting("last-shown", text_of, ui.last_shown);
     load_setting("links", text_of, ui.link_base_url);
     load_setting("figure-width", NumberWithin(40, 1000), ui.figure_width_mm);
     load_setting("figure-format", text_of, ui.figure_extension);

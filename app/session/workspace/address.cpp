@@ -1,5 +1,4 @@
-// Follows the stack of runs. Chooses between an open run, a kept one and a new one for a link, and
-// restores the answers.
+// Follows the stack of runs, and chooses between an open run and a new one for a link.
 #include "app/session/workspace/address.h"
 
 #include <algorithm>
@@ -39,18 +38,14 @@ Result<LoadedScript> LinkedScript(const Link& link, const LinkContext& context) 
                                   {{"source", link.script_url}})};
 }
 
-// Shows the target of `link` in a run of `script` that is open or kept. Returns false if none has
-// it.
+// Shows the target of `link` in an open run of `script`. Returns false if none has it.
 bool ReturnToTarget(Workspace& workspace, const Link& link, const LoadedScript& script,
                     const LinkContext& context) {
     if (link.HasTargetPosition() || link.in_side_run || context.is_on_top ||
         workspace.pending_jobs() != nullptr)
         return false;
     const std::string address = AddressOfSource(SourceOf(script));
-    const auto is_wanted = [&](std::string_view source) {
-        return AddressOfSource(source) == address;
-    };
-    const bool is_open = is_wanted(SourceOf(workspace.saved_run().script()));
+    const bool is_open = AddressOfSource(SourceOf(workspace.saved_run().script())) == address;
     if (is_open && CurrentStop(workspace.saved_run()).page > 0) {
         if (link.page > 0) return workspace.ReturnToPage(link.page);
         // A lesson or lecture from a file has the address of the sandbox.
@@ -58,21 +53,8 @@ bool ReturnToTarget(Workspace& workspace, const Link& link, const LoadedScript& 
     }
     if (!context.is_revisit || RecordsAnswers(script.kind)) return false;
     if (is_open) return link.page == 0 || workspace.saved_run().document().modified();
-    const WorkId id = link.page == 0 ? workspace.recent().FindBySource(is_wanted) : 0;
-    if (id != 0) workspace.Apply(views::ReopenWork{id});
-    return id != 0;
-}
-
-// Adds the answers that the student has given only in other attempts, as in another window.
-void AddFirstAnswers(Homework& homework, const raft::course::StudentProgress& progress) {
-    // The first attempts do not belong to a lesson that the student has started over.
-    if (homework.restart_count > 0) return;
-    const std::uint64_t text_hash = raft::Fnv1a(homework.lesson_text);
-    for (const raft::course::FirstAttempt& attempt : progress.attempts) {
-        if (attempt.text_hash == text_hash &&
-            FirstAnswerTo(attempt.answer, homework.answers) == nullptr)
-            homework.answers.push_back(attempt.answer);
-    }
+    return script.kind == RunKind::kSandbox && script.path_or_id.empty() &&
+           workspace.ReturnToSandbox();
 }
 
 // Returns the page on screen or, if that is a tool without an address, the nearest one below it.
@@ -111,10 +93,10 @@ Result<Done> OpenTarget(Workspace& workspace, views::UiState& ui, Link link,
     auto loaded = LinkedScript(link, context);
     if (!loaded.ok()) return Error{loaded.error()};
     LoadedScript& script = loaded.value();
-    Destination destination{context.is_on_top ? Placement::kOnTop : Placement::kAlone};
-    if (!context.is_for_student) return FollowLink(workspace, link, std::move(script), destination);
-    const bool is_lesson = !script.homework.lesson_text.empty();
-    if (is_lesson && (!link.script_url.empty() || !link.embedded_script.empty())) {
+    const Placement placement = context.is_on_top ? Placement::kOnTop : Placement::kAlone;
+    if (!context.is_for_student) return FollowLink(workspace, link, std::move(script), placement);
+    if (RecordsAnswers(script.kind) &&
+        (!link.script_url.empty() || !link.embedded_script.empty())) {
         if (link.HasTargetPosition() || link.in_side_run) {
             ui.toast_text =
                 raft::LocalizedText(
@@ -127,18 +109,7 @@ Result<Done> OpenTarget(Workspace& workspace, views::UiState& ui, Link link,
         NoteJump(ui);
         return Done{};
     }
-    if (is_lesson) {
-        destination.work = workspace.RestoreAttempt(script);
-        AddFirstAnswers(script.homework, ui.progress);
-    }
-    // A link without a page resumes an unfinished lesson.
-    const bool resumes = link.page == 0 ? !ui.progress.completed_ids.contains(link.scenario_id)
-                                        : link.page == script.homework.page;
-    if (!resumes || link.HasTargetPosition()) {
-        script.homework.page = 0;
-        script.homework.pending_commands.clear();
-    }
-    return FollowLink(workspace, link, std::move(script), destination);
+    return FollowLink(workspace, link, std::move(script), placement, ui.progress);
 }
 
 }  // namespace
@@ -149,11 +120,6 @@ bool FollowOpenRuns(const Workspace& workspace, views::UiState& ui) {
     if (workspace.IsOpen(ui.run_id)) {
         ui.PushOrigin();
         ui.page = views::Page::kSession;
-        // Whatever run the start page covers is nothing that the user has come from.
-        const auto is_start_page = [&](const views::Origin& origin) {
-            return origin.run_id == ui.run_id && origin.page == views::Page::kStart;
-        };
-        if (std::ranges::any_of(ui.origins, is_start_page)) workspace.work().SetOrigin(0);
         ui.run_id = run_id;
         return false;
     }

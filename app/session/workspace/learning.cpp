@@ -64,25 +64,31 @@ void NoteProgress(const Workspace& workspace, views::UiState& ui) {
                                              : "";
     const bool has_new_answer = ui.recorded_answer_count < narrator.answers().size();
     while (ui.recorded_answer_count < narrator.answers().size()) {
-        progress.Record(subject, raft::Fnv1a(script.homework.lesson_text),
-                        narrator.answers()[ui.recorded_answer_count++], script.taught_in_lesson);
+        progress.Record(subject, TextHashOf(script), narrator.answers()[ui.recorded_answer_count++],
+                        script.taught_in_lesson);
     }
     // Only an answer or turning a page counts. Opening a link, or a tab that has fallen behind,
     // must neither finish a lesson nor move the student's place.
     const std::size_t page = CurrentStop(run).page;
     const auto previous_page = std::exchange(ui.session_view_state.Of<NotedPage>().number, page);
-    if (!is_builtin || (previous_page.value_or(page) == page && !has_new_answer)) return;
+    if (previous_page.value_or(page) == page && !has_new_answer) return;
     const std::uint64_t time = progress.Tick();
-    if (narrator.ended()) progress.completed_ids.insert(id);
-    if (script.kind != RunKind::kCourseLesson) return;
+    if (is_builtin && narrator.ended()) progress.completed_ids.insert(id);
+    if (script.kind == RunKind::kExercise) return;
     // The course continues where the student left it to look up a term.
     const Run* const origin = workspace.script_origin();
-    if (origin == nullptr || !RecordsAnswers(origin->script().kind))
-        progress.place = {time, narrator.ended() ? "" : id, page};
+    const bool is_in_course = is_builtin && script.kind == RunKind::kCourseLesson &&
+                              (origin == nullptr || !RecordsAnswers(origin->script().kind));
+    progress.MergePlace(TextHashOf(script),
+                        {time, is_in_course ? id : "", narrator.ended() ? 0 : page});
 }
 
 void NoteJump(views::UiState& ui) {
     ui.session_view_state.Of<NotedPage>() = {};
+}
+
+void NoteStartOver(views::UiState& ui) {
+    ui.session_view_state.Of<NotedPage>() = {0};
 }
 
 // Chooses an exercise and a level for the student. The seed comes from the clock, so repeats are
@@ -103,15 +109,6 @@ static std::string FittingExercise(const std::string& requested_id, const views:
 std::uint32_t Today() {
     constexpr std::time_t kSecondsPerDay = 86'400;
     return static_cast<std::uint32_t>(ToLocalTime(std::time(nullptr)) / kSecondsPerDay);
-}
-
-void NoteRestarts(Run& run, views::UiState& ui) {
-    Homework& homework = run.document().homework();
-    // While a lesson is being resumed, its answers are not final.
-    if (homework.session_id == 0 || !run.jobs().done() || run.script().kind == RunKind::kExercise)
-        return;
-    homework.restart_count = raft::course::CountRestarts(
-        homework, run.lesson().narrator().answers().size(), ui.lesson_attempt_lines);
 }
 
 views::OpenScenario ForStudent(const views::OpenScenario& request, const views::UiState& ui) {

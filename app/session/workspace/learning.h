@@ -13,8 +13,8 @@ namespace app::session {
 void NoteProgress(const Workspace& workspace, views::UiState& ui);
 // Tells `NoteProgress` that an address, and not the student, has just turned the page.
 void NoteJump(views::UiState& ui);
-// Updates the `restart_count` of the open lesson, and the record of attempts in `ui`.
-void NoteRestarts(Run& run, views::UiState& ui);
+// Tells `NoteProgress` that the student has started the lesson over, which moves their place.
+void NoteStartOver(views::UiState& ui);
 // Resolves a "practice:" path to an exercise that suits the student, and a `line` to its page.
 // Returns other requests unchanged.
 [[nodiscard]] views::OpenScenario ForStudent(const views::OpenScenario& request,

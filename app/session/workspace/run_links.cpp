@@ -187,27 +187,25 @@ static void FollowFromPage(Run& run, const Link& link) {
 }
 
 Result<Done> FollowLink(Workspace& workspace, const Link& link, LoadedScript script,
-                        Destination destination) {
-    if (!destination.work && (link.in_side_run || !link.HasTargetPosition()))
-        destination.work = workspace.WorkWithScript(script);
+                        Placement placement, const raft::course::StudentProgress& progress) {
     const auto prepare = [](JobQueue& jobs) {
         // Give up on links that would take unreasonably long.
         jobs.LimitEvents(10'000'000);
         jobs.SetStatus({.description = _("Opening the link")});
     };
     const bool stops_at_page = link.page > 0 || !link.HasTargetPosition();
-    // Without its pages, a lesson is an ordinary run, which must not replace the user's attempt.
-    if (!stops_at_page) {
-        destination.work.reset();
-        script.homework = {};
-    }
-    Opening opening{std::make_unique<Run>(Document({}, nullptr), stops_at_page),
-                    std::move(destination)};
-    Run& run = *opening.run;
+    Opening opening{{std::make_unique<Run>(Document({}, nullptr), stops_at_page)}, placement};
+    Run& run = *opening.next.run;
+    const std::uint64_t text_hash = TextHashOf(script);
     run.Begin(std::move(script));
+    run.lesson().narrator().SetAnswers(progress.AnswersTo(text_hash));
     prepare(run.jobs());
-    if (stops_at_page)
+    if (const std::size_t left_at = progress.PageOf(text_hash);
+        stops_at_page && link.page == 0 && left_at > 1) {
+        run.jobs().ResumeAt(left_at);
+    } else if (stops_at_page) {
         run.jobs().SeekPage(std::max<std::size_t>(link.page, 1), link.stops_at_unanswered);
+    }
     FollowFromPage(run, link.in_side_run ? Link() : link);
     if (link.in_side_run) {
         opening.load_side_run = [=](Run& side_run) {
@@ -346,9 +344,7 @@ Result<Link> LinkToCurrentState(Run& run) {
         _("this run has too many events for a link; save it as a script instead");
     if (run.cluster().last_event() > kEventsMax) return Error{too_many_events};
     Link link;
-    const std::string& source = run.script().saved_session
-                                    ? run.script().saved_session->scenario_source
-                                    : run.script().path_or_id;
+    const std::string& source = run.script().path_or_id;
     LoadedScript script = SandboxScript();
     if (auto builtin = LoadBuiltin(source); builtin.ok()) {
         link.scenario_id = source;
@@ -357,12 +353,12 @@ Result<Link> LinkToCurrentState(Run& run) {
                source.starts_with(kStoryPrefix) && source_link.ok()) {
         link.embedded_script = source_link.value().embedded_script;
         if (auto loaded = ScriptOf(link); loaded.ok()) script = std::move(loaded.value());
-    } else if (!run.script().saved_session && IsAddress(source)) {
+    } else if (IsAddress(source)) {
         link.script_url = source;
         script = run.script();
-    } else if (const LoadedScript original = OriginalOf(run.script()); HasAuthoredLines(original)) {
-        // The recipient lacks the file, and a list of actions would lack its pages.
-        link.embedded_script = original.source_text;
+    } else if (run.script().kind != RunKind::kSandbox && !run.script().source_text.empty()) {
+        // The recipient lacks the file, and a list of actions would lack its texts.
+        link.embedded_script = run.script().source_text;
         if (auto loaded = ScriptOf(link); loaded.ok()) script = std::move(loaded.value());
     }
     if (const auto found = LinkFrom(run, std::move(link), script)) return *found;

@@ -9,9 +9,11 @@
 
 namespace app::session {
 
-// Opens `script`, paused at the link's target; see `Workspace::Open`.
+// Opens `script`, paused at the link's target; see `Workspace::Open`. A lesson has the answers in
+// `progress`, and resumes at its page if the link names none.
 Result<Done> FollowLink(Workspace& workspace, const Link& link, LoadedScript script,
-                        Destination destination = {});
+                        Placement placement = Placement::kAlone,
+                        const raft::course::StudentProgress& progress = {});
 // The same in a new workspace, at once. Returns an error if the target is unreachable.
 [[nodiscard]] Result<Workspace> WorkspaceAt(const Link& link, LoadedScript script);
 // Returns a link, without display settings, that reproduces the current cluster state exactly.

@@ -1,21 +1,23 @@
-// Opens the script that the user has named, or resumes the last stack of work.
+// Opens the script that the user has named, or what was on screen last.
 
 #include "app/session/workspace/start.h"
 
-#include <algorithm>
-#include <filesystem>
-#include <system_error>
 #include <utility>
 #include <variant>
+#include <vector>
 
+#include "app/session/scripts/parse_values.h"
+#include "app/session/workspace/clicker.h"
 #include "app/session/workspace/open_script.h"
 #include "app/session/workspace/run_links.h"
+#include "raft/base/text.h"
 
 namespace app::session {
 
 namespace {
 
-Result<Done> OpenNamed(Workspace& workspace, const StartOptions& options) {
+Result<Done> OpenNamed(Workspace& workspace, const StartOptions& options,
+                       const raft::course::StudentProgress& progress) {
     if (options.link) {
         auto script = ScriptOf(*options.link);
         if (!script.ok()) return Error{script.error()};
@@ -25,66 +27,55 @@ Result<Done> OpenNamed(Workspace& workspace, const StartOptions& options) {
     if (const auto* error = std::get_if<Error>(&opened)) return *error;
     auto* script = std::get_if<LoadedScript>(&opened);
     if (script != nullptr && options.seed) OverrideSeed(script->script, *options.seed);
-    workspace.Open(std::move(opened));
+    workspace.Open(std::move(opened), Placement::kAlone, progress);
     return Done{};
 }
 
-// Reopens the work `id` on top of its origins. Returns false if it is not stored.
-bool ResumeStack(Workspace& workspace, const WorkStore& store, WorkId id) {
-    // Two windows may each have opened the other's origin on top, so origins can form a cycle.
-    std::vector<WorkId> seen;
-    std::vector<WorkId> stack;
-    for (auto record = store.Find(id); record && std::ranges::count(seen, record->id) == 0;
-         record = store.Find(record->origin_id)) {
-        seen.push_back(record->id);
-        // A presentation resumes with the slide as written.
-        if (record->kind != WorkRecord::Kind::kSideRunOfSlide)
-            stack.insert(stack.begin(), record->id);
+// The inverse of `LastShownOf`. A script that no longer loads is passed over.
+void OpenLastShown(Workspace& workspace, const views::UiState& ui) {
+    std::string_view rest = ui.last_shown;
+    const auto id = ParseExactNumber<AutosaveId>(raft::TakeUpTo(rest, ' ')).value_or(0);
+    const auto page = ParseExactNumber<std::size_t>(raft::TakeUpTo(rest, ' ')).value_or(0);
+    if (id != 0) {
+        if (workspace.autosaves().Read(id).ok()) return workspace.Resume(id);
+        // It has been resumed since, and that gave it another id.
+        const std::vector<AutosaveRecord> runs = workspace.autosaves().List();
+        if (!runs.empty()) workspace.Resume(runs.front().id);
+    } else if (!rest.empty()) {
+        OpenedScript opened = OpenChosenScript(std::string(rest));
+        if (std::holds_alternative<LoadedScript>(opened))
+            workspace.Open(std::move(opened), Placement::kAlone, ui.progress, page);
     }
-    for (const WorkId next : stack) {
-        workspace.FinishWork();  // Only the top one is replayed in the background.
-        workspace.Reopen(next, next == stack.front() ? Placement::kAlone : Placement::kOnTop);
-    }
-    return !stack.empty();
-}
-
-void ResumeLastSession(Workspace& workspace, const StartOptions& options) {
-    const std::optional<WorkStore>& store = workspace.recent().store();
-    if (!store) return;
-    if (options.earlier_ids) {
-        if (!options.earlier_ids->empty())
-            ResumeStack(workspace, *store, options.earlier_ids->front());
-        return;
-    }
-    if (std::error_code error; !std::filesystem::exists(store->last_path(), error)) return;
-    for (WorkRecord& record : store->List()) workspace.recent().AddEarlier(std::move(record));
-    const auto last = ReadWorkRecord(store->last_path());
-    if (!last || !ResumeStack(workspace, *store, last->id))
-        workspace.Open(OpenScript(store->last_path()));
 }
 
 }  // namespace
 
-Result<Workspace> StartWorkspace(const StartOptions& options, const std::string& last_path) {
+std::string LastShownOf(const Workspace& workspace) {
+    const OpenRun& open = workspace.open_script();
+    const LoadedScript& script = open.run->script();
+    const std::string source(script.file_path.empty() ? SourceOf(script) : script.file_path);
+    return std::to_string(HasAutosave(open) ? open.autosave.id : 0) + " " +
+           std::to_string(CurrentStop(*open.run).page) + " " + source;
+}
+
+Result<Workspace> StartWorkspace(const StartOptions& options, const views::UiState& ui,
+                                 const std::string& autosave_folder) {
     auto first = LoadBuiltin(kDefaultScenario);
     if (!first.ok()) return Error{first.error()};
     if (options.seed) OverrideSeed(first.value().script, *options.seed);
     Workspace started(std::move(first.value()));
-    started.recent().UseStore(last_path);
-    for (const WorkId id : options.earlier_ids.value_or(std::vector<WorkId>())) {
-        if (auto record = WorkStore(last_path).Find(id))
-            started.recent().AddEarlier(std::move(*record));
+    started.autosaves().UseFolder(autosave_folder);
+    started.run().document().Play();
+    // Pages would stop the first script before its start time.
+    if (options.start_time == 0) started.Narrate();
+    if (!options.file.empty()) {
+        const auto opened = OpenNamed(
+            started, options, options.new_session ? raft::course::StudentProgress() : ui.progress);
+        if (!opened.ok()) return Error{opened.error()};
+    } else if (!options.new_session && !options.seed) {
+        OpenLastShown(started, ui);
     }
-    std::error_code error;
-    const bool wants_last_session =
-        options.file.empty() ? !options.new_session
-                             : std::filesystem::equivalent(options.file, last_path, error);
-    if (wants_last_session && !options.seed) {
-        ResumeLastSession(started, options);
-    } else if (!options.file.empty()) {
-        if (const auto opened = OpenNamed(started, options); !opened.ok())
-            return Error{opened.error()};
-    }
+    started.NarrateLaterScripts();
     // A long script may still be loading.
     const JobQueue* const loading = started.pending_jobs();
     if (options.speed) started.run().document().SetSpeed(raft::sim::SpeedFrom(*options.speed));
@@ -94,9 +85,6 @@ Result<Workspace> StartWorkspace(const StartOptions& options, const std::string&
         run.jobs().SkipTo(options.start_time);
         run.jobs().RunInitialSlices();
     }
-    if (!options.link && !run.script().saved_session && !started.load_failure() &&
-        !run.script().opens_complete)
-        run.document().Play();
     return started;
 }
 

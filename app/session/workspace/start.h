@@ -1,10 +1,9 @@
-// The work with which a window starts.
+// The run with which a window starts.
 #pragma once
 
 #include <cstdint>
 #include <optional>
 #include <string>
-#include <vector>
 
 #include "app/os/result.h"
 #include "app/session/scripts/link.h"
@@ -12,22 +11,25 @@
 
 namespace app::session {
 
-// Which session the window starts with, and how it starts.
+// What the window starts with, and how it starts.
 struct StartOptions {
-    std::string file{};  // Empty: the last session if there is one, else the default scenario.
-    std::optional<Link> link{};           // Set if `file` is a link.
-    bool new_session = false;             // Do not resume the last session.
-    raft::sim::Micros start_time = 0;     // Simulated time to skip to.
-    std::optional<double> speed{};        // Simulated seconds per second.
+    std::string file{};                // Empty: what was shown last, or else the default scenario.
+    std::optional<Link> link{};        // Set if `file` is a link.
+    bool new_session = false;          // Resume neither that nor a lesson.
+    raft::sim::Micros start_time = 0;  // Simulated time to skip to.
+    std::optional<double> speed{};     // Simulated seconds per second.
     std::optional<std::uint64_t> seed{};  // Replaces the script's seed.
-    // For a tab that was reloaded: its `RecentWork::ids`. The first replaces the last session.
-    std::optional<std::vector<WorkId>> earlier_ids{};
 };
 
-// Creates the workspace that the window starts with, and lets it save to the `WorkStore` at
-// `last_path`. Returns an error only if the script named in `options` cannot be opened at all. Of a
-// damaged autosave, it offers the valid prefix.
+// Returns a value for `UiState::last_shown`: the autosave of the script on screen or, if it has
+// none, its source and its page.
+[[nodiscard]] std::string LastShownOf(const Workspace& workspace);
+
+// Creates the workspace that the window starts with, and lets it autosave to `autosave_folder`.
+// `ui` has the user's settings. Returns an error only if the script named in `options` cannot be
+// opened at all. Of a damaged autosave, it offers the valid prefix.
 [[nodiscard]] Result<Workspace> StartWorkspace(const StartOptions& options,
-                                               const std::string& last_path);
+                                               const views::UiState& ui,
+                                               const std::string& autosave_folder);
 
 }  // namespace app::session

@@ -1,19 +1,18 @@
-// The stack of open work, and the jobs between frames.
+// The stack of open runs, the jobs between frames, and saving.
 
 #include "app/session/workspace/workspace.h"
 
 #include <algorithm>
-#include <span>
 
-#include "app/session/scripts/link.h"
+#include "app/os/files.h"
+#include "app/session/runs/run_text.h"
+#include "raft/base/text.h"
 #include "raft/sim/script/setup_commands.h"
 
 namespace app::session {
 
 Workspace::Workspace(LoadedScript script, raft::sim::HistoryLimits limits) {
-    auto first = std::make_unique<Run>(std::move(script), limits);
-    stack_.push_back(&recent_->Add(std::make_unique<Work>(std::move(first))));
-    work().Open();
+    stack_.push_back({std::make_unique<Run>(std::move(script), limits)});
 }
 
 // Defined here so that they are compiled only once.
@@ -23,93 +22,82 @@ Workspace::~Workspace() = default;
 
 // ---- The stack ----
 
-Work& Workspace::saved_work() const {
-    return **std::find_if(stack_.rbegin(), stack_.rend(),
-                          [](const Work* open) { return !open->run().lesson().is_scene(); });
+Run& Workspace::saved_run() const {
+    return *std::find_if(stack_.rbegin(), stack_.rend(), [](const OpenRun& open) {
+                return !open.run->lesson().is_scene();
+            })->run;
 }
 
-static bool IsScript(const Work* work) {
-    return !work->run().lesson().has_origin();
+static bool IsScript(const OpenRun& open) {
+    return !open.run->lesson().has_origin();
 }
 
-Work& Workspace::script_work() const {
-    return **std::find_if(stack_.rbegin(), stack_.rend(), IsScript);
+static bool IsSandbox(const OpenRun& open) {
+    return open.run->script().kind == RunKind::kSandbox;
 }
 
-const Run* Workspace::OpenRunBelow(const Run& above) const {
-    const auto found =
-        std::ranges::find_if(stack_, [&](const Work* open) { return &open->run() == &above; });
-    return found == stack_.begin() ? nullptr : &found[-1]->run();
+std::size_t Workspace::script_index() const {
+    std::size_t index = stack_.size() - 1;
+    while (!IsScript(stack_[index])) index -= 1;
+    return index;
+}
+
+const Run* Workspace::RunBelow(std::size_t index) const {
+    return index == 0 ? nullptr : stack_[index - 1].run.get();
 }
 
 bool Workspace::IsOpen(std::size_t run_id) const {
     return std::ranges::any_of(
-        stack_, [&](const Work* open) { return open->run().document().id() == run_id; });
-}
-
-bool Workspace::IsOpen(const Work& wanted) const {
-    return std::ranges::count(stack_, &wanted) > 0;
+        stack_, [&](const OpenRun& open) { return open.run->document().id() == run_id; });
 }
 
 void Workspace::LeaveRun() {
     run().lesson().FinishStep();
-    recent_->RestoreLostAutosaves();
+    KeepChanges(stack_.back(), autosaves_);
     deferred_intents_.clear();
 }
 
-void Workspace::MarkTopUsed() {
-    // The next start resumes the stored work that was used last, which should be an open one.
-    const auto stored =
-        std::find_if(stack_.rbegin(), stack_.rend(), std::mem_fn(&Work::is_storable));
-    if (stored != stack_.rend()) recent_->MarkUsed(**stored);
-    recent_->MarkUsed(work());
-}
-
-// Whether the user may have replaced `closed` by mistake, and so is offered the way back.
-static bool MayBeMissed(const Work& closed, const Work& next) {
-    if (!closed.is_storable()) return false;
-    const LoadedScript& script = closed.run().script();
-    if (SourceOf(script) == SourceOf(next.run().script())) return true;  // As after Start over.
-    // Moving on from one lesson to the next is no mistake.
-    return closed.effort() >=
-           (RecordsAnswers(next.run().script().kind) ? Effort::kOwnRun : Effort::kAnswers);
-}
-
-void Workspace::Show(Work& next, Placement placement) {
+void Workspace::Show(OpenRun next, Placement placement) {
     constexpr std::ptrdiff_t kScriptsMax = 9;  // Beyond it, the script on screen is replaced.
-    ReturnTo(next);
-    if (&work() != &next) next.run().document().CopySpeedFrom(run().document());
-    const bool has_room = !IsScript(&next) || std::ranges::count_if(stack_, IsScript) < kScriptsMax;
-    if (placement == Placement::kOnTop && has_room && &work() != &next) {
-        run().document().Pause();
-        run().lesson().narrator().SetRunning(false);
-        // A side run is resumed through its page, even if that is the first.
-        if (!IsScript(&next) && IsScript(&work()) && !run().is_unchanged_since_link())
-            work().Keep();
-        next.SetOrigin(work().is_storable() ? work().id() : work().origin_id());
-    } else {
-        if (&work() != &next) ReturnToScript();
+    LeaveRun();
+    next.run->document().CopySpeedFrom(run().document());
+    run().document().Pause();
+    run().lesson().narrator().SetRunning(false);
+    const bool has_room = !IsScript(next) || std::ranges::count_if(stack_, IsScript) < kScriptsMax;
+    if (placement != Placement::kOnTop || !has_room) {
         opening_.reset();
         load_failure_.reset();
-        next.SetOrigin(placement == Placement::kAlone ? 0 : work().origin_id());
-        const auto first = placement == Placement::kAlone ? stack_.begin() : stack_.end() - 1;
-        for (Work* const closed : std::span(first, stack_.end())) {
-            if (closed == &next) continue;
-            closed->Close();
-            if (MayBeMissed(*closed, next)) previous_work_id_ = closed->id();
-        }
-        stack_.erase(first, stack_.end());
+        CloseFrom(placement == Placement::kAlone ? 0 : script_index());
     }
-    stack_.push_back(&next);
-    next.Open();
-    MarkTopUsed();
-    recent_->Trim(stack_);
+    PushOnStack(std::move(next));
+}
+
+void Workspace::CloseFrom(std::size_t index) {
+    for (; stack_.size() > index; stack_.pop_back()) {
+        OpenRun& closed = stack_.back();
+        if (!IsSandbox(closed)) continue;
+        closed.run->document().Pause();
+        closed.run->document().MarkNoticeOutdated();
+        closed_sandbox_ = std::move(closed);
+    }
+}
+
+void Workspace::PushOnStack(OpenRun next) {
+    if (IsSandbox(next)) {
+        // Otherwise "Back to the sandbox" would lead from one sandbox to another.
+        CloseFrom(SandboxIndex());
+        closed_sandbox_.reset();
+    }
+    stack_.push_back(std::move(next));
+}
+
+std::size_t Workspace::SandboxIndex() const {
+    return static_cast<std::size_t>(std::ranges::find_if(stack_, IsSandbox) - stack_.begin());
 }
 
 bool Workspace::Push(std::unique_ptr<Run> next) {
     if (next == nullptr) return false;
-    LeaveRun();
-    Show(recent_->Add(std::make_unique<Work>(std::move(next))), Placement::kOnTop);
+    Show({std::move(next)}, Placement::kOnTop);
     return true;
 }
 
@@ -118,35 +106,45 @@ void Workspace::Return() {
     if (!run().jobs().done()) run().jobs().Cancel();
     LeaveRun();
     // A reload or a restart that is being loaded must not reach the script below.
-    if (opening_ && opening_->destination.change != Destination::Change::kNone && IsScript(&work()))
-        opening_.reset();
-    Work& closed = work();
-    stack_.pop_back();
-    work().OnReturnFrom(closed.run());
-    const LessonPlayer& lesson = closed.run().lesson();
+    if (opening_ && opening_->placement == Placement::kInPlace && IsScript(top())) opening_.reset();
+    Run& below = *stack_[stack_.size() - 2].run;
+    below.document().OnReturnFrom(run().document());
     // A counterexample has its own cluster, so no time is taken back in this one.
-    if (lesson.is_scene() && !lesson.has_left_page() &&
-        closed.run().script().kind != RunKind::kCounterexample &&
-        closed.run().cluster().last_event() != run().cluster().last_event())
-        run().lesson().narrator().MarkReturn();
-    closed.Close();
-    MarkTopUsed();
+    if (run().lesson().is_scene() && !run().lesson().has_left_page() &&
+        run().script().kind != RunKind::kCounterexample &&
+        run().cluster().last_event() != below.cluster().last_event())
+        below.lesson().narrator().MarkReturn();
+    CloseFrom(stack_.size() - 1);
 }
 
-void Workspace::ReturnTo(const Work& wanted) {
-    while (IsOpen(wanted) && &work() != &wanted) Return();
+void Workspace::ReturnTo(std::size_t index) {
+    while (stack_.size() > index + 1) Return();
+}
+
+bool Workspace::ReturnToSandbox() {
+    if (closed_sandbox_) {
+        Show(*std::exchange(closed_sandbox_, std::nullopt), Placement::kAlone);
+        return true;
+    }
+    const bool is_open = SandboxIndex() < stack_.size();
+    if (is_open) ReturnTo(SandboxIndex());
+    return is_open;
 }
 
 raft::sim::Status Workspace::StartCluster(const raft::sim::Command& command,
-                                          std::optional<std::uint64_t> seed) {
+                                          std::optional<std::uint64_t> seed, Placement placement) {
+    KeepChanges(stack_.back(), autosaves_);
+    const std::size_t first_closed = placement == Placement::kAlone ? 0 : script_index();
+    if (seed) (void)run().history().Do(raft::sim::SetSeed{*seed});
+    if (raft::sim::Status status = run().lesson().Do(command); !status.ok()) return status;
     // The run object itself becomes the sandbox, because `drive` has a reference to its history.
-    std::unique_ptr<Run> sandbox = work().ExchangeRun(run().Copy());
-    if (seed) (void)sandbox->history().Do(raft::sim::SetSeed{*seed});
-    if (raft::sim::Status status = sandbox->lesson().Do(command); !status.ok()) {
-        work().ExchangeRun(std::move(sandbox));
-        return status;
-    }
-    ShowLoaded(std::move(sandbox), {Placement::kInPlace});
+    OpenRun sandbox{std::move(stack_.back().run)};
+    stack_.pop_back();
+    opening_.reset();
+    load_failure_.reset();
+    deferred_intents_.clear();
+    CloseFrom(first_closed);
+    PushOnStack(std::move(sandbox));
     return raft::sim::Status::Ok();
 }
 
@@ -158,7 +156,7 @@ const JobQueue* Workspace::pending_jobs() const {
 }
 
 void Workspace::Advance(raft::sim::Micros elapsed) {
-    KeepAsPrevious(work().TakeReplacedExample());
+    KeepNewActions();
     if (pending_jobs() != nullptr || !deferred_intents_.empty()) return StepJobs(FrameDeadline());
     run().Advance(elapsed);
 }
@@ -191,10 +189,8 @@ void Workspace::Narrate() {
     if (load_failure_) return;
     ReturnToScript();
     LeaveRun();
-    for (const Work* const open : stack_) {
-        if (!IsScript(open)) continue;
-        open->run().Narrate();
-        open->run().lesson().ResumePages();
+    for (const OpenRun& open : stack_) {
+        if (IsScript(open)) open.run->Narrate();
     }
 }
 
@@ -213,33 +209,39 @@ void Workspace::Notify(const raft::sim::Notice& notice) const {
 
 // ---- Saving ----
 
-void Workspace::KeepAsPrevious(std::unique_ptr<Run> copy) {
-    if (copy == nullptr) return;
-    copy->document().AssignNewId();
-    Work& kept = recent_->Add(std::make_unique<Work>(std::move(copy)));
-    kept.MarkSaved({});
-    kept.Close();
-    previous_work_id_ = kept.id();
-    MarkTopUsed();
+Result<Done> Workspace::SaveAs(const std::string& path) {
+    const std::string text = SavedRunText(run());
+    Result<Done> written = WriteFileAtomically(path, text);
+    if (!written.ok()) return written;
+    OpenRun& open = stack_.back();
+    // A page stays part of its script, and is resumed as such.
+    if (!run().lesson().narrator().active()) run().document().MarkAsOwn();
+    FollowCluster(open);
+    open.file = {path, raft::Fnv1a(text)};
+    open.autosaved_revision.run_id = 0;  // The next autosave must name the file.
+    return written;
 }
 
-void Workspace::KeepActions() {
-    if (!script_run().has_actions()) return;
-    KeepAsPrevious(script_run().Copy());
-    script_work().NoteThatFileMayHaveMore();
+void Workspace::KeepNewActions() {
+    if (!HasAutosave(top()) ||
+        top().autosaved_revision.user_change_count != run().document().change_count())
+        KeepChanges(stack_.back(), autosaves_);
+}
+
+void Workspace::AutosaveIfDue(raft::sim::Micros elapsed) {
+    if (!autosaves_.Due(elapsed)) return;
+    KeepChanges(stack_.back(), autosaves_);
+    autosaves_.BeginWrite();
 }
 
 void Workspace::Flush() {
     run().lesson().FinishStep();
-    KeepAsPrevious(work().TakeReplacedExample());
-    recent_->Flush();
+    KeepChanges(stack_.back(), autosaves_);
+    autosaves_.Flush();
 }
 
-bool Workspace::HasWork() const {
-    return recent_->FindIf([](const Work& one) {
-        return one.effort() != Effort::kNone &&
-               (one.has_unsaved_changes() || one.run().has_actions());
-    }) != nullptr;
+bool Workspace::has_unsaved_changes() const {
+    return NeedsAutosave(top()) || autosaves_.has_unwritten_runs();
 }
 
 }  // namespace app::session

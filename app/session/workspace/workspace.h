@@ -1,4 +1,4 @@
-// `Workspace`: the stack of open work, which carries out the user's intents on the run on screen.
+// `Workspace`: the stack of open runs, which carries out the user's intents on the run on screen.
 #pragma once
 
 #include <cstddef>
@@ -11,7 +11,8 @@
 #include <vector>
 
 #include "app/session/runs/analyses.h"
-#include "app/session/workspace/recent_work.h"
+#include "app/session/workspace/open_run.h"
+#include "raft/course/student_progress.h"
 #include "render/state/intent.h"
 
 namespace app::session {
@@ -23,40 +24,20 @@ enum class Placement : std::uint8_t {
     kOnTop,    // The open runs stay: a search result, a scenario, or the run of a tool.
 };
 
-// What becomes of a run once it is loaded.
-struct Destination {
-    enum class Change : std::uint8_t { kNone, kReload, kStartOver };  // See `Work`.
-
-    Placement placement = Placement::kAlone;
-    // The work that it continues. If there is none, `change` applies to the script on screen, and
-    // without a change the run is new work.
-    std::optional<WorkRecord> work{};
-    Change change = Change::kNone;
-    bool is_paused = false;
-};
-
-// The outcome of `Workspace::ReloadScript`.
-enum class FileChange : std::uint8_t {
-    kNone,  // The file has what was last read or written there.
-    kReloaded,
-    kReplaced,  // The same, and the version that was saved here has become other recent work.
-    kDeferred,  // It waits for Start over: there are unsaved changes, or the file is other work.
-};
-
 // A run that is being loaded. It is shown once its jobs are done, unless one fails or is canceled.
 struct Opening {
-    std::unique_ptr<Run> run{};
-    Destination destination{};
-    // If set, a side run is opened on top of `run`, and this queues the jobs that load it.
+    OpenRun next{};
+    Placement placement = Placement::kAlone;
+    // If set, a side run is opened on top of `next`, and this queues the jobs that load it.
     std::function<void(Run&)> load_side_run{};
     std::unique_ptr<Run> side_run{};
 
-    [[nodiscard]] Run& top() const { return side_run ? *side_run : *run; }
+    [[nodiscard]] Run& top() const { return side_run ? *side_run : *next.run; }
 };
 
 // The open runs are a stack. The top one is on screen, and those below stand still. The stack
-// only refers to work that `recent()` owns, each piece at most once. It changes in two ways: `Show`
-// and `Return`.
+// changes in two ways: `Show` and `Return`. A run that leaves it is autosaved if the user has acted
+// in it, and then freed.
 //
 // A reference to a run is valid until the next call of a method that is not const.
 class Workspace {
@@ -68,24 +49,25 @@ class Workspace {
     ~Workspace();
 
     // The run on screen.
-    [[nodiscard]] Run& run() const { return work().run(); }
-    [[nodiscard]] Work& work() const { return *stack_.back(); }
-    // The run that is saved, shared and scored. That is `run()`, unless it is a scene, which no
-    // script can reproduce: then it is the run that has started the scene.
-    [[nodiscard]] Run& saved_run() const { return saved_work().run(); }
-    [[nodiscard]] Work& saved_work() const;
-    // The topmost open work that is neither a side run nor a scene.
-    [[nodiscard]] Work& script_work() const;
-    [[nodiscard]] RecentWork& recent() const { return *recent_; }
+    [[nodiscard]] Run& run() const { return *top().run; }
+    [[nodiscard]] const OpenRun& top() const { return stack_.back(); }
+    // The run that is shared and scored. That is `run()`, unless it is a scene: then it is the run
+    // that has started the scene.
+    [[nodiscard]] Run& saved_run() const;
+    // The topmost open run that is neither a side run nor a scene.
+    [[nodiscard]] const OpenRun& open_script() const { return stack_[script_index()]; }
     // Identifies the script on screen. It does not change with a side run or a scene.
     [[nodiscard]] std::size_t script_id() const { return script_run().document().id(); }
     // The run that `Return` leads to, or null.
-    [[nodiscard]] const Run* origin() const { return OpenRunBelow(run()); }
+    [[nodiscard]] const Run* origin() const { return RunBelow(stack_.size() - 1); }
     // The run from which the script on screen was opened, or null.
-    [[nodiscard]] const Run* script_origin() const { return OpenRunBelow(script_run()); }
-    [[nodiscard]] const Run* OpenRunBelow(const Run& above) const;  // Null at the bottom.
+    [[nodiscard]] const Run* script_origin() const { return RunBelow(script_index()); }
     [[nodiscard]] bool IsOpen(std::size_t run_id) const;
     [[nodiscard]] Analyses& analyses() { return analyses_; }
+    // What the user has done to the panels of the export dialog, for the script on screen.
+    [[nodiscard]] std::vector<views::EditedPanel>& panels() {
+        return stack_[script_index()].panels;
+    }
 
     // ---- Intents and time ----
 
@@ -125,44 +107,42 @@ class Workspace {
     // Loads a run in slices, and then opens it. Returns an error if a job
     // fails at once; a later failure becomes the notice.
     Result<Done> Open(Opening opening);
-    // The same for `script`, at `page` if that is above 1. For a damaged script it offers the valid
-    // prefix; an error becomes the notice. It continues `WorkWithScript`, and a teacher's lesson
-    // resumes where it was left.
-    void Open(OpenedScript script, Placement placement = Placement::kAlone, std::size_t page = 0);
+    // The same for `script`. An unfinished lesson resumes where `progress` has it, and any other
+    // script opens at `page`. For a damaged script it offers the valid prefix; an error becomes the
+    // notice.
+    void Open(OpenedScript script, Placement placement = Placement::kAlone,
+              const raft::course::StudentProgress& progress = {}, std::size_t page = 0);
+    // The same for the script that `request` names.
+    void Open(const views::OpenScenario& request, const raft::course::StudentProgress& progress);
     // Opens dropped files: a script, or a JSON trace, which may have one file per server. REQUIRES:
     // `paths` is not empty.
-    void OpenDropped(const std::vector<std::string>& paths);
-    // Shows the newest version of recent work. If it is open, returns to it.
-    void Reopen(WorkId id, Placement placement = Placement::kAlone);
-    // The file to watch for `ReloadScript`, if one exists at this path.
-    [[nodiscard]] std::string watched_path() const;
-    // Call with the contents of that file when it may have changed. Loads them at the same page.
-    FileChange ReloadScript(LoadedScript script);
+    void OpenDropped(const std::vector<std::string>& paths,
+                     const raft::course::StudentProgress& progress = {});
+    // Shows an autosaved run as it was left. If it is open, returns to it.
+    void Resume(AutosaveId id);
+    // Shows this window's latest sandbox. Returns false, and does nothing, if it has had none.
+    bool ReturnToSandbox();
+    // The file of the script on screen; empty if it has none.
+    [[nodiscard]] const std::string& watched_path() const;
+    // Call when that file may have changed. Loads it at the same page. If it has a mistake, keeps
+    // the run, whose notice then names the line.
+    void ReloadFile();
     // Set until the user decides whether to open the valid prefix.
     [[nodiscard]] const std::optional<DamagedScript>& load_failure() const { return load_failure_; }
-    // Returns, once, the work that was replaced last, if the user may want it back; otherwise 0.
-    [[nodiscard]] WorkId TakePreviousWork() { return std::exchange(previous_work_id_, 0); }
-
-    // Returns the recent work of which `script` is the file, unless that has unsaved actions, or
-    // the file no longer continues it. For a lecture without a file, returns the one with the same
-    // text.
-    [[nodiscard]] std::optional<WorkRecord> WorkWithScript(const LoadedScript& script) const;
-    // Gives `lesson` the progress of the latest attempt at it, and returns that work. Of several
-    // copies of the attempt, it takes the one with the most answers.
-    [[nodiscard]] std::optional<WorkRecord> RestoreAttempt(LoadedScript& lesson) const;
 
     // ---- Saving ----
 
-    // Adds `copy`, a run whose actions are leaving the screen, to the recent work, and offers it
-    // back. Does nothing if it is null.
-    void KeepAsPrevious(std::unique_ptr<Run> copy);
-    // Call before `script_work()` starts again from a text that lacks the user's actions and
-    // bookmarks. If it has any, keeps a copy in that way.
-    void KeepActions();
+    // Writes `run()` to the absolute `path`, which becomes its file. It replaces any file, so ask
+    // `OwnerOf` first.
+    Result<Done> SaveAs(const std::string& path);
+    [[nodiscard]] Autosaves& autosaves() { return autosaves_; }
+    [[nodiscard]] const Autosaves& autosaves() const { return autosaves_; }
+    // Call once per frame; autosaves twice a second. `elapsed` is the time since the last call.
+    void AutosaveIfDue(raft::sim::Micros elapsed);
     // Autosaves all changes, and waits for the writes.
     void Flush();
-    // Whether the user has acted or answered in this window.
-    [[nodiscard]] bool HasWork() const;
+    // Whether some change is not yet known to be on disk.
+    [[nodiscard]] bool has_unsaved_changes() const;
     // Why autosave currently fails; empty: it works.
     [[nodiscard]] const raft::LocalizedText& save_error() const { return save_error_; }
     void SetSaveError(raft::LocalizedText error) { save_error_ = std::move(error); }
@@ -170,46 +150,53 @@ class Workspace {
   private:
     struct IntentHandler;  // In workspace_intents.cpp.
 
-    [[nodiscard]] Run& script_run() const { return script_work().run(); }
-    [[nodiscard]] bool IsOpen(const Work& wanted) const;
+    [[nodiscard]] std::size_t script_index() const;
+    [[nodiscard]] Run& script_run() const { return *open_script().run; }
+    [[nodiscard]] std::size_t SandboxIndex() const;  // The size of the stack if it has none.
+    [[nodiscard]] const Run* RunBelow(std::size_t index) const;
 
     // ---- The stack ----
 
-    // Puts `next` on screen. If it is open, closes what is above it. REQUIRES: `LeaveRun` was
-    // called.
-    void Show(Work& next, Placement placement);
+    // Puts `next` on screen.
+    void Show(OpenRun next, Placement placement);
+    // The two halves of `Show`. The first may leave the stack empty.
+    void CloseFrom(std::size_t index);
+    void PushOnStack(OpenRun next);
     // Shows a side run or a scene on top. Returns false, and does nothing, if `next` is null.
     bool Push(std::unique_ptr<Run> next);
     // Closes `run()`, and shows the one below it as it was left. Does nothing if there is none.
     void Return();
-    // Returns until `wanted` is on screen, if it is open.
-    void ReturnTo(const Work& wanted);
-    void ReturnToScript() { ReturnTo(script_work()); }
-    // Call before `run()` leaves the screen. Keeps its version, and drops what was waiting.
+    // Returns until the run at `index` of the stack is on screen.
+    void ReturnTo(std::size_t index);
+    void ReturnToScript() { ReturnTo(script_index()); }
+    // Call before `run()` leaves the screen. Autosaves it, and drops what was waiting.
     void LeaveRun();
-    void MarkTopUsed();
+    // Queues the autosave of `run()` if the user has just acted. That cannot wait for the next
+    // write, because a script may replace its cluster, and the actions with it, in any frame.
+    void KeepNewActions();
 
     // Executes a `cluster` command, which makes a sandbox that replaces the script on screen.
     // It keeps that script's seed, unless one is given.
     raft::sim::Status StartCluster(const raft::sim::Command& command,
-                                   std::optional<std::uint64_t> seed = {});
+                                   std::optional<std::uint64_t> seed = {},
+                                   Placement placement = Placement::kInPlace);
     // Steps the jobs of `opening_`, and shows its runs when they are done.
     Result<Done> StepOpening(const std::function<void(JobQueue&)>& step);
     void StepJobs(const raft::ShouldYield& should_yield);
-    void Load(LoadedScript script, Destination destination, std::size_t page = 0);
-    void ShowLoaded(std::unique_ptr<Run> next, const Destination& to);
-    // Reloads the script, or its deferred new contents at the current page. For a saved session,
-    // reopens its scenario or, if that is unknown, seeks to the start.
+    // Returns a run of `script` whose jobs are yet to be done. It plays, unless the script pauses.
+    [[nodiscard]] OpenRun NewRun(LoadedScript script) const;
+    void Load(OpenRun next, Placement placement);
     void Restart();
     void Resize(std::uint32_t voter_count);  // See `views::ResizeCluster`.
 
     [[nodiscard]] raft::LocalizedText UndoOrRedoText(bool redo) const;
 
-    // Its address is stable, because its thread refers to it.
-    std::unique_ptr<RecentWork> recent_ = std::make_unique<RecentWork>();
-    std::vector<Work*> stack_{};  // From the bottom; never empty.
+    std::vector<OpenRun> stack_{};  // From the bottom; never empty. It has at most one sandbox.
+    // The latest sandbox, while it is not in the stack. It may have no autosave, and keeps its undo
+    // stack.
+    std::optional<OpenRun> closed_sandbox_{};
     std::optional<Opening> opening_{};
-    WorkId previous_work_id_ = 0;
+    Autosaves autosaves_{};
     Analyses analyses_{};
     std::deque<views::SessionIntent> deferred_intents_{};
     std::optional<DamagedScript> load_failure_{};

@@ -5,7 +5,6 @@
 #include <string>
 #include <variant>
 
-#include "app/session/workspace/open_script.h"
 #include "app/session/workspace/workspace.h"
 #include "raft/base/check.h"
 #include "raft/sim/script/history_commands.h"
@@ -169,17 +168,7 @@ struct Workspace::IntentHandler {
 
     // ---- Opening ----
 
-    void operator()(const views::OpenScenario& open) const {
-        // A series of exercises keeps the way back to where it began, such as an exam.
-        const bool is_next_exercise =
-            run.script().kind == RunKind::kExercise && open.path.starts_with(kPracticePrefix);
-        const Placement placement = open.is_on_top     ? Placement::kOnTop
-                                    : is_next_exercise ? Placement::kInPlace
-                                                       : Placement::kAlone;
-        workspace.Open(open.script_text.empty() ? OpenChosenScript(open.path)
-                                                : OpenScriptText(open.path, open.script_text),
-                       placement);
-    }
+    void operator()(const views::OpenScenario& open) const { workspace.Open(open, {}); }
     void operator()(const views::ResolveDamagedFile& answer) const {
         auto failure = std::exchange(workspace.load_failure_, std::nullopt);
         if (!failure || !answer.open_readable_part) return;
@@ -187,16 +176,15 @@ struct Workspace::IntentHandler {
         workspace.run().document().Pause();
     }
     void operator()(views::Restart /*intent*/) const { workspace.Restart(); }
-    void operator()(views::NewSandbox /*intent*/) const {
+    void operator()(views::OpenSandbox /*intent*/) const {
+        if (workspace.ReturnToSandbox()) return;
         // With this seed, the first election has one candidate, as in the tutorial.
-        (void)workspace.StartCluster(raft::sim::MakeCluster{}, /*seed=*/10);
+        (void)workspace.StartCluster(raft::sim::MakeCluster{}, /*seed=*/10, Placement::kAlone);
+        workspace.run().document().Play();
     }
     void operator()(views::ResizeCluster resize) const { workspace.Resize(resize.voter_count); }
     void operator()(views::Return /*intent*/) const { workspace.Return(); }
-    void operator()(const views::ReopenWork& request) const {
-        workspace.Reopen(request.work_id,
-                         request.is_in_place ? Placement::kInPlace : Placement::kAlone);
-    }
+    void operator()(views::ResumeRun resume) const { workspace.Resume(resume.autosave_id); }
     void operator()(views::Quit /*intent*/) const { workspace.quit_requested_ = true; }
 
     // ---- Lessons ----
@@ -221,13 +209,7 @@ struct Workspace::IntentHandler {
     void operator()(const views::GoToSlide& jump) const {
         workspace.ReturnToScript();
         workspace.LeaveRun();
-        const std::size_t page = std::max<std::size_t>(jump.number, 1);
-        if (!workspace.run().script().saved_session) {
-            workspace.KeepActions();  // The script starts over, without them.
-        } else if (workspace.ReturnToPage(page)) {
-            return;
-        }
-        workspace.run().GoToPage(page);
+        workspace.run().GoToPage(std::max<std::size_t>(jump.number, 1));
     }
     void operator()(const views::GiveAnswer& answer) const { lesson.Answer(answer.choice_index); }
     void operator()(const views::ScrubPage& scrub) const { lesson.Scrub(scrub.fraction); }
@@ -251,17 +233,17 @@ static bool IsOneOf(const views::SessionIntent& intent) {
 }
 
 void Workspace::Apply(const views::SessionIntent& intent) {
+    KeepNewActions();
     run().lesson().FinishStep();
-    KeepAsPrevious(work().TakeReplacedExample());
     if (!IsOneOf<views::ScrubPage>(intent)) run().lesson().EndScrubbing();
     // These leave the run, or decide what becomes of its jobs.
     const bool is_immediate =
-        IsOneOf<views::NarratorRequest, views::GoToSlide, views::Return, views::ReopenWork,
+        IsOneOf<views::NarratorRequest, views::GoToSlide, views::Return, views::ResumeRun,
                 views::OpenScenario, views::Restart, views::Quit, views::ResolveDamagedFile,
                 views::CancelJob, views::WatchRun>(intent);
     if (!is_immediate && !run().jobs().done()) return deferred_intents_.push_back(intent);
     std::visit(IntentHandler{*this}, intent);
-    KeepAsPrevious(work().TakeReplacedExample());
+    KeepNewActions();
     Push(run().TakeScene());
 }
 

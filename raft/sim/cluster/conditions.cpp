@@ -513,15 +513,6 @@ bool ConditionWatch::Holds(const Simulation& sim) {
     return true;
 }
 
-Condition ConditionWatch::Remaining() const {
-    Condition remaining;
-    for (std::size_t i = 0; i < event_seen_.size(); ++i) {
-        const bool satisfied = event_seen_[i] != 0 && !condition_.facts[i].negated;
-        if (!satisfied) remaining.facts.push_back(condition_.facts[i]);
-    }
-    return remaining;
-}
-
 Status ConditionTimeoutError(const ConditionWatch& watch, Micros timeout, const Simulation& sim) {
     const bool no_events_left = !sim.NextDue().has_value();
     const MsgId no_events_text =

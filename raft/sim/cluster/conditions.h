@@ -45,8 +45,6 @@ class ConditionWatch {
                    : &condition_.facts[first_unmet_index_];
     }
     [[nodiscard]] const Condition& condition() const { return condition_; }
-    // The condition without the event facts already satisfied, for a new watch that starts now.
-    [[nodiscard]] Condition Remaining() const;
 
   private:
     Condition condition_{};

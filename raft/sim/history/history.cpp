@@ -646,7 +646,7 @@ void History::JumpToReplay(Replay replay) {
 
 void History::Go(const HistoryCursor& cursor) {
     // A lesson's page can lie on a branch that has since been pruned. The current branch must exist
-    // in a saved session, so it is restored.
+    // in a saved run, so it is restored.
     for (const BranchId ancestor : PathTo(cursor.branch)) {
         if (!branches_[ancestor].is_pruned) continue;
         if (Find(branches_[ancestor].name)) branches_[ancestor].name = UnusedBranchName();

@@ -163,8 +163,7 @@ class TreeWriter {
     }
 
     // Call before `Write`. See `ScriptToPlayTree`.
-    void PrepareForPlayback(const Position& last_position,
-                            const std::vector<HistoryCursor>& pauses);
+    void PrepareForPlayback();
     std::vector<std::string> Write();
 
   private:
@@ -196,16 +195,10 @@ class TreeWriter {
     std::vector<std::optional<Position>> final_positions_{};
 };
 
-void TreeWriter::PrepareForPlayback(const Position& last_position,
-                                    const std::vector<HistoryCursor>& pauses) {
+void TreeWriter::PrepareForPlayback() {
     if (history_.IsFutureUndone()) ends_[history_.branch()] = history_.position();
     final_positions_.assign(branches_.size(), std::nullopt);
-    final_positions_[history_.branch()] = last_position;
-    for (const HistoryCursor& pause : pauses) {
-        std::vector<Point>& points = points_[history_.OwnerOf(pause)];
-        if (std::ranges::count(points, pause.position, &Point::position) == 0)
-            points.push_back({pause.position, false, Print(PauseHere{}), pause.position});
-    }
+    final_positions_[history_.branch()] = ends_[history_.branch()];
 }
 
 void TreeWriter::CollectBookmarks() {
@@ -364,11 +357,17 @@ std::vector<std::string> ScriptForTree(const History& history) {
     return TreeWriter(history).Write();
 }
 
-std::vector<std::string> ScriptToPlayTree(const History& history, const Position& last_position,
-                                          const std::vector<HistoryCursor>& pauses) {
+std::vector<std::string> ScriptToPlayTree(const History& history) {
     TreeWriter writer(history);
-    writer.PrepareForPlayback(last_position, pauses);
+    writer.PrepareForPlayback();
     return writer.Write();
+}
+
+std::vector<std::string> WithSetup(const History& history, std::vector<std::string> lines,
+                                   const std::vector<std::string>& setup) {
+    lines.erase(lines.begin(), lines.begin() + std::ssize(Writer(Beginning(history)).Take()));
+    lines.insert(lines.begin(), setup.begin(), setup.end());
+    return lines;
 }
 
 std::vector<std::string> WithExplicitSetup(const History& history, std::vector<std::string> lines) {

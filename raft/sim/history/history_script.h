@@ -29,12 +29,14 @@ namespace raft::sim {
 // creation order, their bookmarks and the cursor. It uses temporary bookmarks such as "fork 2".
 [[nodiscard]] std::vector<std::string> ScriptForTree(const History& history);
 
-// Like `ScriptForTree`, for a script that is watched. It omits an undone future, has a `pause-here`
-// at each of `pauses`, and ends at `last_position` of the current branch. REQUIRES: these are in
-// the tree, and `last_position` is not in an undone future.
-[[nodiscard]] std::vector<std::string> ScriptToPlayTree(const History& history,
-                                                        const Position& last_position,
-                                                        const std::vector<HistoryCursor>& pauses);
+// Like `ScriptForTree`, but it omits an undone future, and ends at the end of the current branch.
+[[nodiscard]] std::vector<std::string> ScriptToPlayTree(const History& history);
+
+// Replaces the lines that create the cluster by `setup`. REQUIRES: a function above wrote `lines`
+// from the start of `history`, and `setup` leads to that state.
+[[nodiscard]] std::vector<std::string> WithSetup(const History& history,
+                                                 std::vector<std::string> lines,
+                                                 const std::vector<std::string>& setup);
 
 // Makes `lines` begin with `seed` and `cluster` even if those are the defaults, so that they give
 // the same run after any other script. REQUIRES: a function above wrote them from the start of

@@ -1,4 +1,4 @@
-// Finds the lines of a script in a history that was restored without running that script.
+// Finds the lines of a script among the actions that a branch of its history has recorded.
 #pragma once
 
 #include <cstddef>

@@ -6,7 +6,6 @@
 #include <utility>
 
 #include "raft/sim/history/history_queries.h"
-#include "raft/sim/history/recorded_lines.h"
 #include "raft/sim/script/display_settings.h"
 #include "raft/sim/script/expect_commands.h"
 #include "raft/sim/script/figure_commands.h"
@@ -540,54 +539,11 @@ std::vector<Position> ScriptRunner::PausePositions(const History& history,
     return pauses;
 }
 
-// ---- Remaining lines ----
-
-void ScriptRunner::Resume(const History& history, BranchId branch, Script script,
-                          std::size_t line_index, bool ignore_failures) {
-    Follow(history, std::nullopt);
-    BranchScriptState& track = branch_states_[branch];
-    const bool knows_past = track.state.script != nullptr;
-    track.state = State{.script = std::make_shared<const Script>(std::move(script)),
-                        .next_line_index = line_index,
-                        .ignore_failures = ignore_failures};
-    track.position.reset();
-    const auto save_state = [&](const Position& position, std::size_t next_line_index) {
-        track.saved_states.push_back({position, track.state});
-        track.saved_states.back().state.next_line_index = next_line_index;
-    };
-    if (!knows_past) {
-        // A fork in the past continues after the last line that is recorded before it.
-        const auto recorded = FindRecordedLines(
-            history, branch, std::span(track.state.script->lines).first(line_index));
-        track.saved_states.clear();
-        if (!recorded.empty()) save_state({}, recorded.front().line_index);
-        for (const RecordedLine& line : recorded)
-            save_state(line.position_after, line.line_index + 1);
-    }
-    save_state(history.branches()[branch].end_position, line_index);
-}
-
-std::vector<std::string> ScriptRunner::RemainingLines(const History& history,
-                                                      BranchId branch) const {
-    std::vector<std::string> lines;
-    if (branch >= branch_states_.size()) return lines;
-    const State& state = branch_states_[branch].state;
-    const Micros now = PositionOf(history, branch).at;
-    if (const auto* end = std::get_if<Micros>(&state.wait); end != nullptr && *end > now) {
-        lines.push_back(Print(RunFor{*end - now}));
-    } else if (const auto* until = std::get_if<Until>(&state.wait)) {
-        lines.push_back(Print(
-            RunUntilHolds{until->watch.Remaining(), std::max<Micros>(until->deadline - now, 0)}));
-    } else if (const auto* steps = std::get_if<Steps>(&state.wait)) {
-        lines.push_back(Print(StepOnce{steps->unit, steps->remaining}));
-    } else if (const auto* seek = std::get_if<Seek>(&state.wait)) {
-        lines.push_back(Print(GoTo{.at = seek->target_time}));
-    }
-    for (std::size_t i = state.next_line_index;
-         state.script != nullptr && i < state.script->lines.size(); ++i) {
-        lines.push_back(state.script->lines[i].text);
-    }
-    return lines;
+std::span<const Script::Line> ScriptRunner::RemainingLines(const History& history) const {
+    if (history.branch() >= branch_states_.size()) return {};
+    const State& state = branch_states_[history.branch()].state;
+    if (!state.has_line()) return {};
+    return std::span(state.script->lines).subspan(state.next_line_index);
 }
 
 // ---- Checking scripts and scenes ----

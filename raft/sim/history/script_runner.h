@@ -11,6 +11,7 @@
 #include <cstddef>
 #include <memory>
 #include <optional>
+#include <span>
 #include <string>
 #include <variant>
 #include <vector>
@@ -84,10 +85,6 @@ class ScriptRunner {
     void IgnoreFailures(BranchId branch);
     // Skips the rest of the script on `branch`.
     void Abandon(BranchId branch);
-    // Continues `script` from the end of `branch`, with its 0-based line `line_index`. With
-    // `ignore_failures`, failing lines are skipped.
-    void Resume(const History& history, BranchId branch, Script script, std::size_t line_index,
-                bool ignore_failures);
 
     // Continues the script at the cursor with the 0-based line `line_index`.
     void Jump(const History& history, std::size_t line_index);
@@ -105,9 +102,8 @@ class ScriptRunner {
     [[nodiscard]] bool is_seeking(const History& history) const;
     // The virtual time at which the current line ends or times out, if it has one.
     [[nodiscard]] std::optional<Micros> CurrentLineEndTime(const History& history) const;
-    // The lines still to run on `branch`, starting with the remainder of the current line.
-    [[nodiscard]] std::vector<std::string> RemainingLines(const History& history,
-                                                          BranchId branch) const;
+    // The lines that have not begun yet on the current branch.
+    [[nodiscard]] std::span<const Script::Line> RemainingLines(const History& history) const;
     [[nodiscard]] const std::optional<ScriptProblem>& problem() const { return problem_; }
     // Returns and clears the problem, after which time can advance again.
     std::optional<ScriptProblem> TakeProblem();

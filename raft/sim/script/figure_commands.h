@@ -45,7 +45,7 @@ struct Footnote {
     Micros at = 0;
     LocalizedText text{};
 
-    // Not `kLesson`, so that a saved session keeps its footnotes.
+    // Not `kLesson`, so that a saved run keeps its footnotes.
     static constexpr CommandKind kKind = CommandKind::kSilentAction;
     static constexpr bool kAllowedOnTrace = true;
     static constexpr bool kAllowedInDrawing = true;

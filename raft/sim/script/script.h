@@ -93,7 +93,7 @@ struct Script {
 
 // ---- Format version ----
 
-// A comment in every saved session and test plan. Raise the number when a change to the language or
+// A comment in every saved run and test plan. Raise the number when a change to the language or
 // to these files would make an earlier release misread them. A file without it has version 1.
 inline constexpr std::string_view kFormatLine = "# format: 1";
 

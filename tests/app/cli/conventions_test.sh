@@ -26,9 +26,9 @@ done <<'END'
 --jobs     experiment explore fuzz test
 --shard    experiment explore fuzz test
 --seeds    experiment fuzz test
---seed     drive experiment explore export fuzz render run test
---like     drive experiment explore export fuzz render run
---set      drive experiment explore export fuzz render run
+--seed     drive experiment explore fuzz render run test
+--like     drive experiment explore fuzz render run
+--set      drive experiment explore fuzz render run
 END
 
 # ---- -o FILE writes a file, -o - prints exactly that file, and --json prints only JSON ----
@@ -64,11 +64,6 @@ ls fuzz-failures/*.raft >/dev/null || fail "--out-dir is not a directory"
 "$program" fuzz --seed 1 -o fuzz-failures 2>err
 grep -q 'use --out-dir' err || fail "-o takes a directory"
 
-# ---- Saved files state their format ----
-
-"$program" export a.raft --session -o session.raft
-grep -qx '# format: 1' session.raft || fail "session.raft states no format"
-
 # ---- Equivalent commands ----
 
 # Each line has two shell commands that must print the same, without a usage error.
@@ -89,7 +84,7 @@ r experiment failover --seed 2 --csv; r experiment failover runs 2 --csv | grep 
 r experiment failover --seeds 1..4 --jobs 1 --csv; r experiment failover runs 4 --jobs 2 --csv
 r run a.raft --seed 5; sed '1a seed 5' a.raft | r run -
 r run a.raft --like etcd --set loss=9%; sed '2a like etcd\nset loss 9%' a.raft | r run -
-r export a.raft --set prevote=on; sed '2a set prevote on' a.raft | r export -
+r run a.raft --set prevote=on; sed '2a set prevote on' a.raft | r run -
 echo state | r drive --seed 5 --like etcd; printf 'seed 5\nlike etcd\nstate\n' | r drive | tail -n 1
 r explore --like etcd --set noop=off --for 'S1 leads' -o - | grep -c '^like etcd\|^set noop off'; echo 2
 r fuzz --seeds 1..50 --set restart-fresh=on | grep -c '^set restart-fresh on'; echo 1

@@ -58,16 +58,6 @@ printf 'run 1ms\n\0\n' >"$folder/bytes.raft"
 expect 2 run "$folder/empty.raft"
 expect 2 run "$folder/bytes.raft"
 expect 2 run "$folder"
-printf '# raftarium session\n# title: x\nrun 10ms\nrun 2' >"$folder/early.raft"
-expect 2 run "$folder/early.raft"
-grep -q 'is truncated' "$folder/err" || { echo "no word of the missing end"; failures=1; }
-expect 0 export first-election -o "$folder/way.raft"
-expect 0 run "$folder/way.raft"
-expect 0 export "$folder/good.raft" --session -o "$folder/tree.raft"
-expect 0 run "$folder/tree.raft"
-printf '# raftarium session\n# title: x\nrun 10ms\n# branch: main\n# then: crash S1\n# end\n' >"$folder/kept.raft"
-expect 0 export "$folder/kept.raft" -o "$folder/kept-way.raft"
-grep -q crash "$folder/kept-way.raft" && { echo "what was still to come was exported"; failures=1; }
 expect 2 run "$folder/none.raft"
 expect 2 run
 expect 2 --no-such-flag
@@ -86,25 +76,29 @@ expect 0 run "$folder/removal.raft" --like etcd
 "$program" run "$folder/removal.raft" --like etcd --rounds >"$folder/both" 2>&1
 tail -1 "$folder/both" | grep '^The profile of' >/dev/null || { echo "the notice does not follow the rounds"; failures=1; }
 printf '%s\n' 'cluster 3' 'like etcd' 'timeout S1' 'run 50ms' 'pause S2' 'say "Paused"' >"$folder/paused.raft"
-for output in render.png render.svg slides.pdf export.raft; do
+for output in render.png render.svg slides.pdf; do
     expect 0 "${output%.*}" "$folder/paused.raft" -o "$folder/$output"
     [ "$(grep -c 'does not cover' "$folder/err")" = 1 ] || { echo "$output: not one notice"; failures=1; }
 done
 
-# An export overwrites only a file of the same kind, and never its input.
-cp "$folder/good.raft" "$folder/read.raft"
-cp "$folder/kept.raft" "$folder/other.raft"
+# An output file replaces only a file of the same kind.
 echo "what to say tomorrow" >"$folder/notes"
-for call in "read.raft read.raft" "read.raft other.raft" "read.raft notes" "other.raft other.raft"; do
-    sum=$(cat "$folder"/{read.raft,other.raft,notes} | cksum)
-    expect 2 export "$folder/${call% *}" -o "$folder/${call#* }"
-    [ "$(cat "$folder"/{read.raft,other.raft,notes} | cksum)" = "$sum" ] ||
-        { echo "export $call: something is lost"; failures=1; }
+expect 2 explore --break vote-for-all -o "$folder/notes"
+grep -q tomorrow "$folder/notes" || { echo "the notes are lost"; failures=1; }
+
+# `export` copies every built-in script as it is written, and replaces no file.
+for script in assets/scenarios/*.raft; do
+    name=$(basename "$script" .raft)
+    expect 0 export "$name" -o "$folder/copy-of-$name.raft"
+    cmp "$script" "$folder/copy-of-$name.raft" || failures=1
 done
-expect 0 export "$folder/good.raft" -o "$folder/way.raft"
-expect 0 export "$folder/good.raft" -o "$folder/way"
-expect 0 export "$folder/good.raft" -o "$folder/way"
-expect 0 export "$folder/good.raft" --session -o "$folder/tree.raft"
+cp "$folder/good.raft" "$folder/read.raft"
+for output in read.raft copy-of-first-election.raft notes; do
+    sum=$(cksum <"$folder/$output")
+    expect 2 export "$folder/read.raft" -o "$folder/$output"
+    grep -q 'already exists' "$folder/err" || { echo "$output: no word of the file"; failures=1; }
+    [ "$(cksum <"$folder/$output")" = "$sum" ] || { echo "export has changed $output"; failures=1; }
+done
 expect 0 export "$folder/good.raft" -o -
-grep -q '^run ' "$folder/out" || { echo "- is not standard output"; failures=1; }
+cmp "$folder/good.raft" "$folder/out" || { echo "- is not standard output"; failures=1; }
 exit $((failures > 0))

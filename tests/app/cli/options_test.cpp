@@ -140,7 +140,7 @@ TEST_CASE("options: an error is one line that names the mistake and the fix") {
         {"run x --seed 1 --seed 2", "--seed is given twice"},
         {"drive something", "unexpected argument \"something\""},
         {"run", "run needs a script"},
-        {"export", "export needs a file"},
+        {"export", "export needs a name"},
         {"--speed fast", "invalid value \"fast\" for --speed"},
         {"--speed 5000/1", "from 1/1000 to 10, as in --speed 1/20"},
         {"--at 300", "a duration of at most an hour"},

@@ -9,6 +9,7 @@ set -uo pipefail
 . tests/app/cli/keeps.sh
 cd "$folder" || exit 1
 printf 'run 1ms\n' >script.raft
+echo '{"at": 1, "server": "S1", "term": 1, "role": "leader"}' >a.log
 is_script() { grep -q '^run 1ms$' "$1"; }
 
 # ---- The type and mode of the target are preserved ----
@@ -17,9 +18,9 @@ echo old >named.raft
 chmod 600 named.raft
 ln -s named.raft link.raft
 ln -s link.raft link-to-link.raft
-"$program" export script.raft -o link-to-link.raft || fail "no export through links"
+"$program" run a.log -o link-to-link.raft >/dev/null || fail "no output through links"
 [ -L link-to-link.raft ] && [ -L link.raft ] || fail "a link became a plain file"
-is_script named.raft || fail "the file that the link names was not written"
+grep -q '^seen S1' named.raft || fail "the file that the link names was not written"
 [ "$(stat -c %a named.raft)" = 600 ] || fail "mode 600 became $(stat -c %a named.raft)"
 ln -s new.raft before.raft
 "$program" export script.raft -o before.raft && [ -L before.raft ] && is_script new.raft ||
@@ -63,11 +64,16 @@ mkdir kept kept/empty && cd kept || exit 1
 printf 'cluster 3\nsay "One."\nrun 1ms\n' >a.raft
 printf 'cluster 3\nsay "One."\nrun 1ms\nexpect leader\n' >fails.raft
 printf 'cluster 3\nrnu 1ms\n' >typo.raft
-echo '{"at": 1, "server": "S1", "term": 1, "role": "leader"}' >a.log
+cp ../a.log .
 echo '{"at": 2, "server": "S1", "term": "two"}' | cat a.log - >damaged.log
-# A row has the subcommand, its output, an input that the output could replace, arguments that
-# succeed, and then the exit status and the arguments of each failure.
-tested=" test "  # It needs Go, and is in tests/app/lab_tester/lab/flags_test.sh.
+# `export` writes only new files.
+for input in missing.raft typo.raft; do keeps 2 export $input -o new.raft; done
+problems=$(trap '' XFSZ && ulimit -f 0 && keeps 2 export a.raft -o new.raft)
+[ -z "$problems" ] || fail "after a failed write: $problems"
+# `test` needs Go, and is in tests/app/lab_tester/lab/flags_test.sh. For the others, a row has the
+# subcommand, its output, an input that the output could replace, arguments that succeed, and then
+# the exit status and the arguments of each failure.
+tested=" test export "
 while IFS=';' read -r -u 3 command output input good failing; do
     tested+=" $command "
     read -ra words <<<"$good"
@@ -91,7 +97,6 @@ while IFS=';' read -r -u 3 command output input good failing; do
 done 3<<'END'
 experiment;e.csv;;failover runs 1;2 failovr
 explore;e.raft;a.raft;a.raft --for leader;2 missing.raft;2 fails.raft;2 --for nonsense
-export;e.raft;a.raft;a.raft;2 missing.raft;2 typo.raft;2 fails.raft
 fuzz;f.raft;;--seeds 1..50 --jobs 1 --break vote-for-all;2 --break nothing
 link;l.txt;a.raft;a.raft;2 missing.raft;2 typo.raft
 list;l.txt;;election;1 xyzzy

@@ -23,13 +23,13 @@ expect_unchanged() {
     [ "$(ls -A disk)" = "$before" ] || fail "$*: left a file behind: $(ls -A disk)"
 }
 expect_all_unchanged() {
-    expect_unchanged "$1" disk/a.raft export script.raft
+    expect_unchanged "$1" disk/a.txt link script.raft
     expect_unchanged "$1" disk/a.png render script.raft --size 320x240
     expect_unchanged "$1" disk/b.gif render first-election --from 200ms --to 300ms --length 1s
     expect_unchanged "$1" disk/a.svg render figure-8 --at 100ms,200ms --figure logs
 }
 
-for name in a.raft a.png b.gif a.svg; do echo old >disk/$name; done
+for name in a.txt a.png b.gif a.svg; do echo old >disk/$name; done
 echo spare >disk/spare
 cat /dev/zero >disk/filler 2>/dev/null
 expect_all_unchanged "No space"

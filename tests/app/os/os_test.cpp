@@ -39,12 +39,12 @@ TEST_CASE("os: errors name their cause") {
 TEST_CASE("os: a locked file is taken until its owner is destroyed") {
     const TempDir folder;
     {
-        const InstanceLock first(folder.last());
-        const InstanceLock second(folder.last());
+        const InstanceLock first(folder.At("window.lock"));
+        const InstanceLock second(folder.At("window.lock"));
         CHECK(first.is_first_instance());
         CHECK_FALSE(second.is_first_instance());
     }
-    CHECK(InstanceLock(folder.last()).is_first_instance());
+    CHECK(InstanceLock(folder.At("window.lock")).is_first_instance());
 }
 
 TEST_CASE("os: a timestamp is formatted as in ISO 8601") {

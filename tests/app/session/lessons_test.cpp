@@ -719,7 +719,7 @@ TEST_CASE("lessons: returning from a side run restores the same text") {
 
 TEST_CASE("lessons: the sandbox can be opened in the middle of a lesson") {
     session::Workspace workspace = Told("lesson-01-leader-election");
-    workspace.Apply(views::NewSandbox{});
+    workspace.Apply(views::OpenSandbox{});
     CHECK(workspace.saved_run().narration().kind == raft::course::RunKind::kSandbox);
 }
 

@@ -1,13 +1,16 @@
 // Tests that a saved script has every branch, and gives the same events wherever it is pasted.
 #include <doctest/doctest.h>
 
+#include <algorithm>
+#include <set>
+#include <span>
 #include <string>
+#include <variant>
 #include <vector>
 
 #include "app/session/runs/export_script.h"
 #include "app/session/runs/run_text.h"
 #include "app/session/workspace/open_script.h"
-#include "app/session/workspace/saving.h"
 #include "raft/sim/events/describe.h"
 #include "raft/sim/script/command_table.h"
 #include "tests/app/session_fixtures.h"
@@ -27,34 +30,94 @@ void Type(session::Workspace& workspace, const Lines& lines) {
     }
 }
 
-// Returns the branches with their bookmarks and events, but without an undone future. Event ids
-// count from the cluster's creation, since they continue from the previous cluster.
-Lines BranchesAndEvents(sim::History& history) {
-    const sim::EventId base = history.branches().front().fork_event;
+// Returns the events of a branch from the start of the history, but no captions, which are not
+// saved, and no undone future.
+std::vector<sim::Event> EventsOn(sim::History& history, sim::BranchId id) {
+    const bool is_undone = id == history.branch() && history.IsFutureUndone();
+    const sim::EventId last =
+        is_undone ? history.cluster().last_event() : history.branches()[id].end_event;
+    std::vector<sim::Event> events;
+    for (const sim::Event& event :
+         history.Events(id, history.branches().front().fork_event + 1, last)) {
+        if (!std::holds_alternative<sim::SayEvent>(event.body)) events.push_back(event);
+    }
+    return events;
+}
+
+// Returns the branches with their bookmarks and events, after the first `skipped_count` events.
+// The events are numbered anew, since their ids continue from the previous cluster.
+Lines BranchesAndEvents(sim::History& history, std::size_t skipped_count = 0) {
     Lines lines{"on " + history.branches()[history.branch()].name};
     for (sim::BranchId id = 0; id < history.branches().size(); ++id) {
         const sim::Branch branch = history.branches()[id];
         if (branch.is_pruned) continue;
-        lines.push_back(branch.name + " from " +
-                        (branch.parent ? history.branches()[*branch.parent].name : "nothing"));
+        const std::vector<sim::Event> all_events = EventsOn(history, id);
+        REQUIRE(skipped_count <= all_events.size());
+        const auto events = std::span(all_events).subspan(skipped_count);
+        const auto number_of = [&](sim::EventId event) {
+            return std::to_string(std::ranges::upper_bound(events, event, {}, &sim::Event::id) -
+                                  events.begin());
+        };
+        // A fork after nothing but captions of the parent is a fork from the grandparent.
+        const sim::Branch* parent = branch.parent ? &history.branches()[*branch.parent] : nullptr;
+        while (parent != nullptr && parent->parent &&
+               number_of(parent->fork_event) == number_of(branch.fork_event))
+            parent = &history.branches()[*parent->parent];
+        lines.push_back(branch.name + " from " + (parent != nullptr ? parent->name : "nothing") +
+                        " after " + number_of(branch.fork_event));
         for (const sim::Bookmark& bookmark : branch.bookmarks)
-            lines.push_back(bookmark.name + " after " + std::to_string(bookmark.event - base));
-        const bool is_undone = id == history.branch() && history.IsFutureUndone();
-        const sim::EventId last = is_undone ? history.cluster().last_event() : branch.end_event;
-        for (const sim::Event& event : history.Events(id, branch.fork_event + 1, last)) {
-            lines.push_back(std::to_string(event.id - base) + " at " + std::to_string(event.at) +
-                            " by " + std::to_string(event.cause == 0 ? 0 : event.cause - base) +
-                            ": " + sim::Describe(event).text);
+            lines.push_back(bookmark.name + " after " + number_of(bookmark.event));
+        for (const sim::Event& event : events) {
+            if (event.id <= branch.fork_event) continue;
+            lines.push_back(number_of(event.id) + " at " + std::to_string(event.at) + " by " +
+                            number_of(event.cause) + ": " + sim::Describe(event).text);
         }
     }
     return lines;
 }
 
-void CheckGives(const std::string& script, const Lines& expected) {
-    const Lines actual = BranchesAndEvents(PlayedToEnd(script).run().history());
+void CheckSame(const Lines& actual, const Lines& expected) {
     const auto [ours, theirs] = std::ranges::mismatch(actual, expected);
     CHECK((ours == actual.end() ? "the end" : *ours) ==
           (theirs == expected.end() ? "the end" : *theirs));
+}
+
+void CheckGives(const std::string& script, const Lines& expected) {
+    CheckSame(BranchesAndEvents(PlayedToEnd(script).run().history()), expected);
+}
+
+// Checks the script that Save writes for `run`, and the one in its autosave.
+void CheckSavedRun(session::Run& run) {
+    sim::History& history = run.history();
+    for (const std::string& saved :
+         std::set{SavedRunText(run), SavedRunText(run, session::SavedPosition::kCursor)}) {
+        CAPTURE(saved);
+        CHECK(saved.find("\n# format: 1\n") != std::string::npos);
+        const session::Workspace opened = PlayedToEnd(saved);
+        sim::History& replay = opened.run().history();
+        // The history of a scene lacks the events that have led to it.
+        const std::size_t earlier_count =
+            run.document().starts_from_cluster_copy()
+                ? EventsOn(replay, 0).size() - EventsOn(history, 0).size()
+                : 0;
+        CheckSame(BranchesAndEvents(replay, earlier_count), BranchesAndEvents(history));
+        CHECK(StateOf(replay.cluster()) == StateOf(history.cluster()));
+    }
+}
+
+// Acts in a side run of the page on screen, checks its script, and returns. Returns false if the
+// page allows none.
+bool CheckSideRun(session::Workspace& workspace) {
+    if (!workspace.run().lesson().narrator().AllowsSideRun() ||
+        workspace.run().cluster().is_read_only())
+        return false;
+    const std::size_t run_id = workspace.run().document().id();
+    workspace.Apply(views::NarratorRequest{views::NarratorRequest::Kind::kBeginSideRun});
+    REQUIRE(workspace.run().document().id() != run_id);
+    Type(workspace, {"put saved 1", "run 20ms"});
+    CheckSavedRun(workspace.run());
+    workspace.Apply(views::Return{});
+    return true;
 }
 
 std::string Lecture(const char* id) {
@@ -93,11 +156,69 @@ TEST_CASE("saved script: a random run has the same events on every branch, where
     CHECK(runs_with_branches > run_count / 2);
 }
 
-TEST_CASE("saved script: one that has been played only in part is saved again in full") {
+TEST_CASE("saved script: every page of the built-in scripts, with an action, has the same events") {
+    using State = raft::course::Narration::State;
+    std::size_t side_run_count = 0;
+    std::size_t scene_count = 0;
+    for (const raft::course::Scenario& scenario : session::Scenarios()) {
+        CAPTURE(scenario.id);
+        session::Workspace workspace(session::LoadBuiltin(scenario.id).value());
+        workspace.Narrate();
+        std::size_t choice_index = 0;
+        for (int turn = 0; workspace.run().narration().state != State::kInactive; ++turn) {
+            REQUIRE(turn < 2000);
+            const raft::course::Narration page = workspace.run().narration();
+            const bool is_scene = workspace.origin() != nullptr;
+            CAPTURE(page.page);
+            if (page.state != State::kAnimating && CheckSideRun(workspace))
+                (is_scene ? scene_count : side_run_count) += 1;
+            if (page.state == State::kEnded && !is_scene) break;
+            // The wrong answers lead to the scenes.
+            if (page.state == State::kQuestion && choice_index < page.choices.size()) {
+                workspace.Apply(views::GiveAnswer{choice_index++});
+            } else {
+                workspace.Apply(views::NarratorRequest{});
+                if (!is_scene && workspace.saved_run().narration().page != page.page)
+                    choice_index = 0;
+            }
+            workspace.FinishWork();
+        }
+    }
+    CHECK(side_run_count > 500);
+    CHECK(scene_count > 50);
+}
+
+TEST_CASE("saved script: a scene, and a side run of it, begin with the run that has led there") {
+    session::Workspace workspace(
+        ScriptOf("# lesson: 1\nseed 4\ncluster 3\nsay \"Look.\"\nrun 400ms\nbookmark \"b\"\nput x "
+                 "1\nask \"Who?\"\n"
+                 "choice \"A\" wrong shows \"a\"\nchoice \"B\" right\n"
+                 "scene \"a\"\ncrash S1\nrun 10ms\nsay \"One.\"\nsay \"Two.\"\n"));
+    SUBCASE("of a wrong answer") {
+        workspace.run().GoToPage(2);
+        workspace.Apply(views::GiveAnswer{0});
+    }
+    SUBCASE("of a counterexample") {
+        workspace = SessionWithHistory();
+        workspace.Apply(views::WatchRun{{ScriptOf("crash S1").script.lines[0].command}, true});
+    }
+    REQUIRE(workspace.run().document().starts_from_cluster_copy());
+    CheckSavedRun(workspace.run());
+    workspace.Apply(views::NarratorRequest{views::NarratorRequest::Kind::kBeginSideRun});
+    Type(workspace,
+         {"run 300ms", "bookmark \"b\"", "crash S3", "run 100ms", "back 5", "put y 2", "run 50ms"});
+    REQUIRE(workspace.run().history().branches().size() > 1);
+    CheckSavedRun(workspace.run());
+}
+
+TEST_CASE("saved script: one that is opened and played only in part is saved again in full") {
     const TempDir folder;
     session::Workspace workspace = SessionWithHistory();
     SaveRun(workspace, folder.At("first.raft"));
-    session::Workspace opened(ScriptOf(folder.Read("first.raft")));
+    session::Workspace opened = PlayedToEnd("cluster 3\n");
+    opened.Narrate();
+    opened.Open(session::OpenScript(folder.At("first.raft")));
+    opened.FinishWork();
     opened.run().document().SkipTo(50 * sim::kMillisecond);
     SaveRun(opened, folder.At("second.raft"));
     CheckGives(folder.Read("second.raft"), BranchesAndEvents(workspace.run().history()));
@@ -110,7 +231,7 @@ TEST_CASE("saved script: a changed script with questions has every branch and it
     Type(workspace, {"run 400ms", "crash S1", "run 100ms", "goto 300ms", "crash S2", "run 50ms"});
     REQUIRE(workspace.run().history().branches().size() == 2);
     CHECK(
-        EndsOf(PlayedToEnd(Lecture("lecture-1") + ScriptToSave(workspace.run())).run().history()) ==
+        EndsOf(PlayedToEnd(Lecture("lecture-1") + SavedRunText(workspace.run())).run().history()) ==
         EndsOf(workspace.run().history()));
 }
 
@@ -160,18 +281,15 @@ TEST_CASE("saved script: it opens complete, and Step plays one round after the o
 TEST_CASE("saved script: a bookmark keeps its title and its caption, also in an autosave") {
     const std::string bookmark = "bookmark \"a\" title \"T\" caption \"C\"\n";
     const auto check = [&](const session::Run& run) {
-        for (const std::string& text : {run.document().TextToSave(), session::SessionText(run),
-                                        session::ReplayScriptText(run.document(), "title")})
+        for (const std::string& text :
+             {SavedRunText(run), SavedRunText(run, session::SavedPosition::kCursor),
+              session::ReplayScriptText(run.document(), "title")})
             CHECK_MESSAGE(text.find("\n" + bookmark) != std::string::npos, text);
     };
     const std::string script = "cluster 3\nrun 100ms\n" + bookmark + "run 100ms\n";
     session::Workspace workspace = PlayedToEnd(script);
     Type(workspace, {"crash S1"});
     check(workspace.run());
-    // This autosave has the bookmark among the lines that are yet to run.
-    session::Workspace resumed = PlayedToEnd(session::SessionText(session::Run(ScriptOf(script))));
-    Type(resumed, {"crash S1"});
-    check(resumed.run());
 
     // A typed one replaces the script's, and outlasts undo and redo.
     session::Workspace typed = PlayedToEnd("cluster 3\nbookmark \"a\" title \"Old\"\nrun 100ms\n");
@@ -186,13 +304,16 @@ TEST_CASE("saved script: a bookmark keeps its title and its caption, also in an 
     // Undo also restores a bookmark of another branch.
     Type(typed, {"goto 50ms", "crash S1", "run 1ms", "goto 20ms", "crash S2",
                  "bookmark \"b\" title \"U\"", "goto \"a\"", "unmark \"b\"", "undo"});
-    CHECK(typed.run().document().TextToSave().find("title \"U\"") != std::string::npos);
+    CHECK(SavedRunText(typed.run()).find("title \"U\"") != std::string::npos);
 }
 
 TEST_CASE("saved script: it has every action that the palette accepts") {
     std::size_t action_count = 0;
     for (const sim::CommandSpec& spec : sim::CommandSpecs()) {
-        if (spec.is_query() || !WhyNotInteractive(spec).empty()) continue;
+        // Captions are not saved.
+        if (spec.is_query() || !WhyNotInteractive(spec).empty() ||
+            std::string_view(spec.example).starts_with("say "))
+            continue;
         for (const std::string page :
              {"", "ask \"Who?\"\nchoice \"S1\" right\nchoice \"S2\" wrong\n"}) {
             const TempDir folder;

@@ -10,7 +10,6 @@
 #include <string_view>
 #include <vector>
 
-#include "app/session/runs/run_text.h"
 #include "app/session/scripts/scenarios.h"
 #include "app/session/workspace/open_script.h"
 #include "raft/base/text.h"
@@ -95,28 +94,6 @@ TEST_CASE("scenario texts: the checks of typography and names work") {
     CHECK(
         NamesIn("S1 at 1.25: C_old,new and x = 2, {S1 S2}, commitIndex, TimeoutNow, said once.") ==
         Tokens{"1.25", "C_old,new", "S1", "TimeoutNow", "commitIndex", "x = 2", "{S1 S2}"});
-}
-
-TEST_CASE("scenario texts: a saved session keeps its title and narration in both languages") {
-    session::Workspace workspace(
-        ScriptOf("# title: Waiting\n"
-                 "# title-zh: 等待\n"
-                 "cluster 3\n"
-                 "run 10ms\n"
-                 "say \"S1 waits.\" zh \"S1 在等待。\"\n"
-                 "pause-here\n"
-                 "say \"S2 waits.\" zh \"S2 在等待。\"\n"));
-    workspace.run().document().FinishScript();
-    const std::string text = session::SessionText(workspace.run());
-    const auto holds = [&](const char* line) { return text.find(line) != std::string::npos; };
-    CHECK(holds("# title-zh: 等待\n"));
-    CHECK(holds("say \"S1 waits.\" zh \"S1 在等待。\"\n"));
-    CHECK(holds("say \"S2 waits.\" zh \"S2 在等待。\"\n"));
-
-    const auto again = session::LoadScriptText("kept.raft", text);
-    REQUIRE(again.ok());
-    CHECK(again.value().title.english() == "Waiting");
-    CHECK(again.value().title.In(kChinese) == "等待");
 }
 
 }  // namespace app::scenario_translations_test

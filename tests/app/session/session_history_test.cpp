@@ -144,8 +144,8 @@ TEST_CASE("session: going to the past and back in the middle of a script changes
         Type(workspace, "goto end");
     }
     CHECK(StateOf(workspace.saved_run().cluster()) == StateOf(straight.saved_run().cluster()));
-    CHECK(session::SessionText(workspace.saved_run()) ==
-          session::SessionText(straight.saved_run()));
+    CHECK(session::SavedRunText(workspace.saved_run(), session::SavedPosition::kCursor) ==
+          session::SavedRunText(straight.saved_run(), session::SavedPosition::kCursor));
 }
 
 TEST_CASE("session: what was done is taken back and done again, and nothing is lost") {
@@ -370,26 +370,6 @@ TEST_CASE("session: a script goes back by itself, and goes on from there on a ne
     CHECK(workspace.saved_run().cluster().requests().size() >= 1);
 }
 
-TEST_CASE("session: what is left of a script goes on after the session was opened again") {
-    const char* const script =
-        "seed 2\nrun until leader\nrun 200ms\ncrash S5\nrun until not leader and S1 term 9 "
-        "within 60s\nput x 1\n";
-    for (const Micros at : {40, 250, 900}) {
-        INFO(at);
-        session::Workspace straight = Playing(script);
-        PlayFor(straight, 3 * kSecond);
-        session::Workspace first = Playing(script);
-        PlayFor(first, at * kMillisecond);
-        session::Workspace second(ScriptOf(session::SessionText(first.saved_run())));
-        CHECK_FALSE(second.saved_run().document().script_problem().has_value());
-        CHECK(second.saved_run().document().was_resumed());
-        CHECK_FALSE(second.saved_run().document().playback().playing());
-        second.saved_run().document().SetSpeed(1000);
-        PlayFor(second, 3 * kSecond - at * kMillisecond);
-        CHECK(StateOf(second.saved_run().cluster()) == StateOf(straight.saved_run().cluster()));
-    }
-}
-
 TEST_CASE("session: what was done to a cluster cannot be taken back once there is another") {
     session::Workspace workspace = Playing("run 100ms\ncluster 3\nrun 100ms\n");
     PlayFor(workspace, 50 * kMillisecond);
@@ -449,22 +429,19 @@ TEST_CASE("session: who reads on where nothing is told changes nothing") {
     CHECK(workspace.saved_run().cluster().now() == 0);
 }
 
-TEST_CASE("session: a new cluster and the run that it replaced each have their own undo") {
+TEST_CASE("session: undo stops at a new cluster, and the run that it replaced can be resumed") {
     session::Workspace workspace = PlayedToEnd("cluster 5\nrun 100ms\n");
     Type(workspace, "crash S5");
     Type(workspace, "cluster 3");
     Type(workspace, "crash S1");
     Type(workspace, "undo");
     CHECK(workspace.undo_text().empty());
-    workspace.Apply(views::ReopenWork{workspace.TakePreviousWork()});
-    REQUIRE(workspace.saved_run().cluster().servers().size() == 5);
-    CHECK_FALSE(workspace.saved_run().cluster().servers()[4].up());
-    CHECK(workspace.undo_text().english() == "S5 was made to crash.");
-    workspace.Apply(views::ReopenWork{workspace.TakePreviousWork()});
-    CHECK(workspace.saved_run().cluster().servers().size() == 3);
     CHECK(workspace.redo_text().english() == "S1 was made to crash.");
     Type(workspace, "crash S2");
     CHECK(workspace.redo_text().empty());
+    workspace.Apply(views::ResumeRun{workspace.autosaves().List().at(1).id});
+    REQUIRE(workspace.saved_run().cluster().servers().size() == 5);
+    CHECK_FALSE(workspace.saved_run().cluster().servers()[4].up());
 }
 
 TEST_CASE("session: an undone action stays undone until it is redone") {

@@ -4,18 +4,15 @@
 // minimum of work.
 #include "app/session/workspace/workspace.h"
 
-#include <filesystem>
 #include <fstream>
 
 #include "app/session/runs/run_text.h"
 #include "app/session/scripts/link.h"
 #include "app/session/workspace/address.h"
 #include "app/session/workspace/run_links.h"
-#include "tests/app/helpers.h"
+#include "tests/app/session_fixtures.h"
 
 namespace app::session_jobs_test {
-
-namespace views = render::views;
 
 namespace {
 
@@ -41,7 +38,8 @@ int LookOn(session::Workspace& workspace) {
 template <class Begin>
 void CheckWork(session::Workspace& workspace, Begin begin) {
     const std::string before = StateOf(workspace.run().cluster());
-    const std::string text = session::SessionText(workspace.run());
+    const std::string text =
+        session::SavedRunText(workspace.run(), session::SavedPosition::kCursor);
     begin();
     REQUIRE(workspace.pending_jobs() != nullptr);
     workspace.Advance(16'000);
@@ -49,7 +47,7 @@ void CheckWork(session::Workspace& workspace, Begin begin) {
     workspace.Apply(views::CancelJob{});
     CHECK(workspace.pending_jobs() == nullptr);
     CHECK(StateOf(workspace.run().cluster()) == before);
-    CHECK(session::SessionText(workspace.run()) == text);
+    CHECK(session::SavedRunText(workspace.run(), session::SavedPosition::kCursor) == text);
     CHECK(workspace.run().document().notice().tone == raft::sim::Tone::kPlain);
     begin();
     REQUIRE(workspace.pending_jobs() != nullptr);
@@ -72,32 +70,33 @@ TEST_CASE("long work: what is typed meanwhile is done after it, in its order") {
 
 TEST_CASE(
     "session: a long session is lived again while one looks on, or not at all when cancelled") {
-    const auto path = std::filesystem::temp_directory_path() / "raftarium-long-work-test.raft";
-    {
-        session::Workspace long_one(ScriptOf("cluster 7 extended\nload 200/s\n"));
-        long_one.run().document().SkipTo(120 * raft::sim::kSecond);
-        std::ofstream(path, std::ios::binary) << session::SessionText(long_one.run());
-    }
+    const TempDir folder;
+    session::Workspace long_one(ScriptOf("cluster 7 extended\n"));
+    long_one.autosaves().UseFolder(folder.autosave_folder());
+    Type(long_one, "load 200/s");
+    long_one.run().document().SkipTo(120 * raft::sim::kSecond);
+    long_one.Flush();
+    const views::ResumeRun resume{long_one.top().autosave.id};
+
     session::Workspace workspace(ScriptOf("cluster 3\nrun 300ms\n"));
+    workspace.autosaves().UseFolder(folder.autosave_folder());
     workspace.run().document().FinishScript();
     const std::string before = StateOf(workspace.run().cluster());
     const std::size_t session_id = workspace.run().document().id();
 
-    workspace.Apply(views::OpenScenario{path.string()});
-    REQUIRE(workspace.pending_jobs() != nullptr);
+    workspace.Apply(resume);
     REQUIRE(workspace.pending_jobs() != nullptr);
     CHECK(StateOf(workspace.run().cluster()) == before);
     workspace.Apply(views::CancelJob{});
     CHECK(workspace.pending_jobs() == nullptr);
     CHECK(StateOf(workspace.run().cluster()) == before);
 
-    workspace.Apply(views::OpenScenario{path.string()});
+    workspace.Apply(resume);
     int pictures = 0;
     while (workspace.pending_jobs() != nullptr && pictures < 100'000) {
         workspace.Advance(16'000);
         pictures += 1;
     }
-    std::filesystem::remove(path);
     CHECK(pictures > 1);
     CHECK(workspace.run().document().id() != session_id);
     CHECK(workspace.run().document().was_resumed());
@@ -113,7 +112,8 @@ TEST_CASE("session: what is typed and takes long is done while one looks on") {
         session::Workspace at_once(ScriptOf(kHeavy));
         REQUIRE(at_once.Do(std::get<raft::sim::Command>(*raft::sim::ParseLine(line))).ok());
         CHECK(StateOf(workspace.run().cluster()) == StateOf(at_once.run().cluster()));
-        CHECK(session::SessionText(workspace.run()) == session::SessionText(at_once.run()));
+        CHECK(session::SavedRunText(workspace.run(), session::SavedPosition::kCursor) ==
+              session::SavedRunText(at_once.run(), session::SavedPosition::kCursor));
     }
 }
 
@@ -146,14 +146,15 @@ TEST_CASE("session: a link to far away is followed while one looks on") {
 }
 
 TEST_CASE("session: a text that comes late is prepared while one looks on") {
-    const auto path = std::filesystem::temp_directory_path() / "raftarium-late-text-test.raft";
+    const TempDir folder;
+    const std::string path = folder.At("late.raft");
     for (const char* const way : {"run 5s\n", "goto 5s\n"}) {
         INFO(way);
         std::ofstream(path) << kHeavy << way << "say \"At last.\"\n"
                             << way << "say \"Once more.\"\n";
         session::Workspace workspace(ScriptOf("cluster 3\nrun 300ms\n"));
         workspace.Narrate();
-        CheckWork(workspace, [&] { workspace.Apply(views::OpenScenario{path.string()}); });
+        CheckWork(workspace, [&] { workspace.Apply(views::OpenScenario{path}); });
         CHECK(workspace.run().narration().text.english() == "At last.");
         const raft::sim::EventId there = workspace.run().cluster().last_event();
         if (std::string(way).starts_with("run")) {
@@ -168,7 +169,6 @@ TEST_CASE("session: a text that comes late is prepared while one looks on") {
             CHECK(workspace.run().cluster().now() == 10 * raft::sim::kSecond);
         }
     }
-    std::filesystem::remove(path);
 }
 
 TEST_CASE("session: no text of ours lets anybody wait") {

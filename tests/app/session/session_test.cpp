@@ -92,18 +92,20 @@ TEST_CASE("session: 10, 60 and 240 frames a second give the same events, byte fo
         const session::Workspace other = PlayAt(frames);
         CHECK(EventsOf(other) == events);
         CHECK(StateOf(other.run().cluster()) == StateOf(slow.run().cluster()));
-        CHECK(session::SessionText(other.run()) == session::SessionText(slow.run()));
+        CHECK(session::SavedRunText(other.run(), session::SavedPosition::kCursor) ==
+              session::SavedRunText(slow.run(), session::SavedPosition::kCursor));
     }
     CHECK(slow.run().history().branches().size() == 3);
 }
 
 TEST_CASE("session: the file that it leaves rebuilds the cluster, even between two events") {
     session::Workspace workspace = PlayAt(60);
-    session::Workspace again(ScriptOf(session::SessionText(workspace.run())));
-    CHECK_FALSE(again.run().document().script_problem().has_value());
+    session::Workspace again =
+        PlayedToEnd(session::SavedRunText(workspace.run(), session::SavedPosition::kCursor));
     CHECK(StateOf(again.run().cluster()) == StateOf(workspace.run().cluster()));
     CHECK(EndsOf(again.run().history()) == EndsOf(workspace.run().history()));
-    CHECK(session::SessionText(again.run()) == session::SessionText(workspace.run()));
+    CHECK(session::SavedRunText(again.run(), session::SavedPosition::kCursor) ==
+          session::SavedRunText(workspace.run(), session::SavedPosition::kCursor));
 }
 
 TEST_CASE("session: a command that is refused changes nothing and says why") {

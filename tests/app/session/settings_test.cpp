@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <array>
 #include <filesystem>
+#include <map>
 #include <random>
 #include <set>
 #include <span>
@@ -35,11 +36,13 @@ UiState Unusual() {
     ui.show_start_page_at_launch = ui.uses_single_key_shortcuts = false;
     ui.side_panel_width = 400;
     ui.logs_height = 300;
+    ui.last_shown = "0 3 my lecture.raft";
     raft::course::StudentProgress& progress = ui.progress;
     progress.completed_ids = {"figure-8"};
     progress.Record("lesson-01", ~0ULL, {7, 2, raft::LocalizedText("Who?"), 1, false});
     progress.Record("lesson-01", ~0ULL, {.is_correct = true, .commands = {"crash S1"}}, "7");
-    progress.place = {progress.Tick(), "lesson-01", 4};
+    progress.MergePlace(~0ULL, {progress.Tick(), "lesson-01", 4});
+    progress.MergePlace(1, {progress.Tick(), "", 2});
     progress.exam = {progress.Tick(), 99, {{5, {progress.Tick(), 6}}}, 0, {"7"}};
     return ui;
 }
@@ -56,6 +59,8 @@ TEST_CASE("settings: every value round-trips through text") {
 
     CHECK(session::SettingsText(ui) == text);
     CHECK(ui.custom_server_positions == unusual.custom_server_positions);
+    CHECK(ui.last_shown == unusual.last_shown);
+    CHECK(ui.progress.places == unusual.progress.places);
 }
 
 TEST_CASE("settings: an invalid value is reported and ignored, and the others are applied") {
@@ -63,7 +68,7 @@ TEST_CASE("settings: an invalid value is reported and ignored, and the others ar
     const auto complaints = session::ApplySettings(
         R"({"theme": "neon", "size": 900, "start-page": "yes", "places": [[2, 0]],
             "language": "zh",
-            "attempts": [1], "from-a-later-version": true})",
+            "state-editor": [1], "from-a-later-version": true})",
         ui);
     CHECK(complaints.size() == 5);
     CHECK(complaints.front().find("theme") != std::string::npos);
@@ -125,6 +130,7 @@ TEST_CASE("settings: copies of the progress converge in any order, and keep the 
     for (int round = 0; round < 200; ++round) {
         std::array<StudentProgress, 3> tabs;
         std::set<std::uint64_t> answered;
+        std::map<std::uint64_t, StudentProgress::Place> latest_places;
         for (int step = 0; step < 30; ++step) {
             StudentProgress& tab = tabs.at(random.Below(3));
             const std::uint64_t item = random.Below(6);
@@ -141,7 +147,10 @@ TEST_CASE("settings: copies of the progress converge in any order, and keep the 
                 tab.exam = {tab.Tick(), item};
             } else {
                 tab.exam.selections[item] = {tab.Tick(), random.Below(4)};
-                tab.place = {tab.Tick(), "lesson", item};
+                const StudentProgress::Place place{tab.Tick(), "lesson", random.Below(9)};
+                tab.MergePlace(item, place);
+                CHECK(tab.PlaceInCourse() == place);
+                latest_places[item] = std::max(latest_places[item], place);
             }
         }
         StudentProgress forward;
@@ -153,6 +162,7 @@ TEST_CASE("settings: copies of the progress converge in any order, and keep the 
         CHECK(text_of(forward) == text_of(backward));
         CHECK(session::MergeProgress(forward, text_of(tabs[1])) == text_of(backward));
         CHECK(forward.attempts.size() == answered.size());
+        CHECK(forward.places == latest_places);
     }
 }
 
@@ -168,6 +178,25 @@ TEST_CASE("settings: the progress is bounded, and exercises do not push out less
     CHECK(progress.TallyOf("lesson").right_count == 1);
     CHECK(progress.TallyOf("practice:a").attempt_count == 10);
     CHECK(progress.TallyOf("practice:a").right_count == 4);
+}
+
+TEST_CASE("settings: copies of the progress keep the latest places, in any order") {
+    using raft::course::StudentProgress;
+    constexpr std::uint64_t kCount = StudentProgress::kPlacesMax + 50;
+    std::array<StudentProgress, 2> tabs;
+    for (std::uint64_t time = 1; time <= kCount; ++time)
+        tabs.at(time % 2).MergePlace(time, {time, time == 100 ? "in-course" : "", 2});
+    tabs[0].MergePlace(1, {kCount + 1, "", 7});  // The other tab has the oldest place in it.
+    StudentProgress forward = tabs[0];
+    forward.Merge(tabs[1]);
+    StudentProgress backward = tabs[1];
+    backward.Merge(tabs[0]);
+    CHECK(forward.places == backward.places);
+    CHECK(forward.places.size() == StudentProgress::kPlacesMax);
+    CHECK(forward.PageOf(1) == 7);
+    CHECK(forward.PageOf(51) == 0);
+    CHECK(forward.PageOf(52) == 2);
+    CHECK(forward.PlaceInCourse().lesson_id == "in-course");
 }
 
 TEST_CASE("settings file: it is saved after a change, reloaded, and renamed if corrupt") {
@@ -225,13 +254,14 @@ TEST_CASE("settings file: of two windows, the later answer and each one's change
     // The first window's clock runs ahead.
     for (const std::uint64_t mask : {2U, 4U, 8U}) select(windows[0], mask);
     windows[0].link_base_url = "https://example.org/";
-    windows[0].lesson_attempt_lines = {"a 1 1 2", "b 2 1 0"};
+    windows[0].progress.MergePlace(1, {windows[0].progress.Tick(), "a", 2});
+    windows[0].progress.MergePlace(2, {windows[0].progress.Tick(), "b", 5});
     files[0].Flush(windows[0]);
     CHECK_FALSE(files[0].FollowOtherWindows(windows[0]));
     CHECK(files[1].FollowOtherWindows(windows[1]));
     select(windows[1], 1);
     windows[1].reduced_motion = true;
-    windows[1].lesson_attempt_lines = {"b 2 3 0"};
+    windows[1].progress.MergePlace(2, {windows[1].progress.Tick(), "b", 3});
     files[1].Flush(windows[1]);
 
     UiState restarted;
@@ -239,7 +269,8 @@ TEST_CASE("settings file: of two windows, the later answer and each one's change
     CHECK(restarted.progress.exam.selections[7].choice_mask == 1);
     CHECK(restarted.link_base_url == "https://example.org/");
     CHECK(restarted.reduced_motion);
-    CHECK(restarted.lesson_attempt_lines == std::vector<std::string>{"a 1 1 2", "b 2 3 0"});
+    CHECK(restarted.progress.PageOf(1) == 2);
+    CHECK(restarted.progress.PageOf(2) == 3);
 }
 
 }  // namespace app::settings_test

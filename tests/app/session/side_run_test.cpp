@@ -6,6 +6,7 @@
 
 #include "app/session/runs/time_spec.h"
 #include "app/session/workspace/open_script.h"
+#include "app/session/workspace/start.h"
 #include "raft/base/random.h"
 #include "raft/base/text.h"
 #include "raft/sim/script/script.h"
@@ -265,10 +266,8 @@ TEST_CASE("side run: it has running timers and nothing of the page, which return
     CHECK(PageOf(workspace) == page);
     CHECK(workspace.run().cluster().has_held_timers());
     CHECK_FALSE(workspace.run().document().modified());
-    workspace.Apply(views::ReopenWork{workspace.recent().List().at(1).id});
+    workspace.Apply(views::ResumeRun{workspace.autosaves().List().at(0).id});
     CHECK(StateOf(workspace.run().cluster()) == own_state);
-    workspace.Apply(views::ReopenWork{workspace.recent().List().at(1).id});
-    CHECK(PageOf(workspace) == page);
 }
 
 TEST_CASE("side run: neither a refused command nor an open question begins one") {
@@ -324,8 +323,8 @@ TEST_CASE("side run: on a slide, forward and back step through it and then retur
     Type(workspace, "crash S1");
     CHECK(workspace.run().narration().slide.title.english() == "What if S1 crashes?");
     CHECK_FALSE(workspace.run().playing());
-    CHECK(workspace.run().lesson().homework().page ==
-          1);  // A restart of the program resumes the slides.
+    // A restart of the program resumes the slides.
+    CHECK(session::LastShownOf(workspace) == "0 1 test.raft");
     int press_count = 0;
     for (; !workspace.run().cluster().leader(); ++press_count) {
         REQUIRE(press_count < 40);
@@ -355,7 +354,7 @@ TEST_CASE("side run: its origin is unchanged, and errors and long loads reach th
     CHECK(StateOf(workspace.origin()->cluster()) == page_state);
     workspace.Apply(views::OpenScenario{"no-such-scenario"});
     CHECK(workspace.run().document().notice().tone == raft::sim::Tone::kBad);
-    workspace.Open(ScriptOf("# raftarium session\n# title: Long\nrun 200s\n# end\n"));
+    workspace.Open(ScriptOf("# open: complete\n# title: Long\nrun 200s\n"));
     REQUIRE(workspace.pending_jobs() != nullptr);
     for (int i = 0; i < 100'000 && workspace.pending_jobs() != nullptr; ++i)
         workspace.Advance(kFrame);
@@ -372,15 +371,13 @@ TEST_CASE("side run: the actions before a counterexample can still be undone aft
     CHECK(workspace.saved_run().cluster().servers()[0].up());
 }
 
-TEST_CASE("side run: a new cluster ends it and its lesson, and both are recent work") {
+TEST_CASE("side run: a new cluster ends it and its lesson, and it stays in Recent work") {
     Workspace workspace = LessonOf("say \"S1 leads.\"\n");
     Type(workspace, "crash S1");
     Type(workspace, "cluster 5");
     CHECK(workspace.origin() == nullptr);
     CHECK(workspace.saved_run().script().kind == raft::course::RunKind::kSandbox);
-    workspace.Apply(views::ReopenWork{workspace.recent().List().at(1).id});
-    CHECK(workspace.saved_run().narration().text.english() == "S1 leads.");
-    workspace.Apply(views::ReopenWork{workspace.recent().List().at(2).id});
+    workspace.Apply(views::ResumeRun{workspace.autosaves().List().back().id});
     CHECK_FALSE(workspace.saved_run().cluster().servers()[0].up());
 }
 

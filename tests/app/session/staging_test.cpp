@@ -4,6 +4,7 @@
 #include <string>
 
 #include "app/session/workspace/open_script.h"
+#include "raft/base/text.h"
 #include "raft/sim/script/fault_commands.h"
 #include "raft/sim/script/lesson_commands.h"
 #include "raft/sim/script/manual_commands.h"
@@ -85,8 +86,17 @@ TEST_CASE("staging: an action in a task leaves the timers held") {
     CHECK(workspace.saved_run().cluster().has_held_timers());
 }
 
-TEST_CASE("staging: an action in a scenario releases the timers, in the same undo step") {
+TEST_CASE("staging: an action on a scenario's page releases the timers only in its side run") {
     session::Workspace workspace = Told(kStaged);
+    workspace.Apply(views::RunCommandText{"crash S1"});
+    CHECK_FALSE(workspace.run().cluster().has_held_timers());
+    workspace.Apply(views::Return{});
+    CHECK(workspace.run().cluster().has_held_timers());
+}
+
+TEST_CASE("staging: an action that a scenario invites releases the timers, in one undo step") {
+    session::Workspace workspace =
+        Told(raft::ReplaceAll(kStaged, "\"One.\"", "\"One.\" invitation"));
     workspace.Apply(views::RunCommandText{"restart S1"});  // Rejected.
     CHECK(workspace.saved_run().cluster().has_held_timers());
     workspace.Apply(views::RunCommandText{"crash S1"});

@@ -59,8 +59,8 @@ TEST_CASE("start page: Enter starts or continues the course, without reopening a
     start.ui.Open(Page::kStart);
     start.Frame();
     CHECK(start.ShowsText("Up next: 2. A split vote"));
-    start.ui.progress.place = {1, "second", 4};
-    CHECK(start.Press(ImGuiKey_Enter) == Intents{OpenScenario{"second", 4}});
+    start.ui.progress.MergePlace(7, {1, "second", 4});
+    CHECK(start.Press(ImGuiKey_Enter) == Intents{OpenScenario{"second"}});
     start.app_state.script_path_or_id = "second";
     start.app_state.narration.page = 4;
     start.ui.Open(Page::kStart);

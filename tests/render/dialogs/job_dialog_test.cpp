@@ -23,7 +23,7 @@ TEST_CASE("job dialog: Escape cancels the job, and other shortcuts are blocked")
     screen.app_state.job_cluster = &screen.history.cluster();
     screen.Frame();
     screen.Frame();
-    CHECK(screen.ShowsText("Restoring the session"));
+    CHECK(screen.ShowsText("Resuming your run"));
     CHECK(screen.Press(ImGuiKey_P).empty());
     CHECK(ClickInDialog(screen, "###end-work") == Intents{CancelJob{}});
     CHECK(screen.Press(ImGuiKey_Escape) == Intents{CancelJob{}});

@@ -66,7 +66,7 @@ TEST_CASE("bars: the title, an injected bug and a failed save are shown at any w
             screen.app_state.title =
                 raft::LocalizedText("Why a leader never counts replicas of old terms");
             screen.app_state.save_error =
-                raft::LocalizedText("cannot write last.raft: No space left");
+                raft::LocalizedText("cannot write runs/7.raft: No space left");
             screen.Frame();
             CheckOrder(screen, screen.Layout().top_bar,
                        {{"###tools"}, {"###title"}, {"###unsaved"}, {"###broken"}, {"###menu"}});
@@ -107,9 +107,7 @@ TEST_CASE("bars: the top bar leads to the course, the sandbox, the scenarios and
     HeadlessScreen screen;
     screen.Frame();
     const Rect bar = screen.Layout().top_bar;
-    CHECK(ClickItem(screen, bar, {"###sandbox"}).empty());
-    screen.app_state.script_path_or_id = "figure-8";
-    CHECK_FALSE(ClickItem(screen, bar, {"###sandbox"}).empty());
+    CHECK(ClickItem(screen, bar, {"###sandbox"}) == std::vector<Intent>{OpenSandbox{}});
     ClickItem(screen, bar, {"###language"});
     CHECK(screen.ui.language == kChinese);
     ClickItem(screen, bar, {"###badge"});

@@ -324,7 +324,7 @@ TEST_CASE("script errors: in a script the line is named, too") {
 }
 
 TEST_CASE("script errors: a file in a later format is refused before its commands are read") {
-    CHECK(ToSyntaxError("# raftarium session\r\n# format: 2\r\nteleport S1\r\n").error.english() ==
+    CHECK(ToSyntaxError("# title: Later\r\n# format: 2\r\nteleport S1\r\n").error.english() ==
           "line 2, column 1: this file has format 2, which this version of Raftarium cannot read; "
           "install a newer one");
     CHECK(std::holds_alternative<Script>(ParseScript(std::string(kFormatLine) + "\r\ncrash S1")));

@@ -17,7 +17,7 @@ std::string LastCommandOf(const std::string& script) {
     const auto parsed = ParseScript(script);
     if (const auto* error = std::get_if<SyntaxError>(&parsed)) return error->error.english();
     const Script::Line& line = std::get<Script>(parsed).lines.back();
-    // A saved session holds the text of the remaining lines, and parses each one alone.
+    // The text of a line has ids in place of names, so it parses alone.
     CHECK(std::get<Command>(ParseLine(line.text).value()) == line.command);
     return Print(line.command);
 }

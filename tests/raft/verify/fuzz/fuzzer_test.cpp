@@ -146,7 +146,7 @@ TEST_CASE("fuzzer: the script of a run repeats it on a fresh cluster") {
     }
 }
 
-TEST_CASE("fuzzer: a wrong decision shows again after shrinking, and in a saved session") {
+TEST_CASE("fuzzer: a wrong decision shows again after shrinking, and in a saved script") {
     FuzzScript script{.commands = {{0, sim::MakeCluster{{5}, true, /*checks_decisions=*/true}},
                                    {0, sim::SetBug{Bug::kForgetVote, true}}},
                       .ends_at = kSecond};
