@@ -1,10 +1,13 @@
 // `raftarium export`: writes a script as it is written.
 
+#include <filesystem>
 #include <string>
+#include <system_error>
 
 #include "app/cli/common_flags.h"
 #include "app/cli/subcommands.h"
 #include "app/os/files.h"
+#include "app/session/scripts/link.h"
 #include "app/session/scripts/one_language.h"
 #include "app/session/workspace/open_script.h"
 
@@ -39,10 +42,16 @@ Result<int> ExportMain(CommandLine& args) {
     AddOutputFlag(args, output_path, _("Write to FILE instead of standard output"));
     if (auto early_exit = args.Parse(kExportUsage)) return *early_exit;
 
-    const auto loaded = session::LoadScript(InputPath(args.operands().front()));
+    const std::string source = InputPath(args.operands().front());
+    if (const auto link = session::ParseLink(source);
+        session::IsLink(source) && link.ok() && link.value().HasTargetPosition())
+        return Error{
+            _("this link leads to a moment of a run; open it in the window, and save the run")};
+    const auto loaded = session::LoadScript(source);
     if (!loaded.ok()) return Error{loaded.error()};
     // It may be an earlier copy, which its author has edited since.
-    if (!IsStandardOutput(output_path) && !ReadFileHead(output_path).empty()) {
+    if (std::error_code error;
+        std::filesystem::is_regular_file(output_path, error) && !IsStandardOutput(output_path)) {
         return Error{raft::FormatText(_("{path} already exists; remove it, or choose another name"),
                                       {{"path", output_path}})};
     }

@@ -221,9 +221,9 @@ std::optional<views::Confirmation> QuestionBeforeQuit(const Workspace& workspace
     std::vector<raft::LocalizedText>& reasons = question.paragraphs;
     if (ui.export_progress)
         reasons.emplace_back(_("A file is still being exported. Quitting cancels the export."));
-    const bool has_acted = workspace.autosaves().has_kept_any();
-    if (!workspace.save_error().empty() && (has_acted || !ui.progress.attempts.empty())) {
-        question.offers_save = has_acted;
+    const session::AutosaveId at_risk = workspace.autosaves().NewestRunAtRisk();
+    if (!workspace.save_error().empty() && (at_risk != 0 || !ui.progress.attempts.empty())) {
+        question.run_to_save = at_risk;
         reasons.push_back(
             raft::FormatText(_("Automatic saving has failed, so your work may be lost: {error}"),
                              {{"error", workspace.save_error()}}));
@@ -233,6 +233,10 @@ std::optional<views::Confirmation> QuestionBeforeQuit(const Workspace& workspace
 }
 
 void RequestQuit(Workspace& workspace, views::UiState& ui) {
+    // The latest action may be the first that cannot be written.
+    workspace.Flush();
+    if (workspace.autosaves().has_unwritten_runs())
+        workspace.SetSaveError(workspace.autosaves().error());
     if (auto question = QuestionBeforeQuit(workspace, ui)) return Ask(ui, std::move(*question));
     workspace.Apply(views::Quit{});
 }

@@ -34,8 +34,7 @@ void AdvanceExport(Workspace& workspace, views::UiState& ui);
 // See `AppState::export_script_path`.
 [[nodiscard]] std::string ExportScriptPath(const std::string& stem, views::UiState& ui);
 
-// Returns what the user would lose by quitting now, as a question; nullopt if nothing. A run that
-// autosave keeps needs none, since the next start resumes it.
+// Returns what the user would lose by quitting now, as a question; nullopt if nothing.
 [[nodiscard]] std::optional<views::Confirmation> QuestionBeforeQuit(const Workspace& workspace,
                                                                     const views::UiState& ui);
 // Asks that question or, if there is none, sets `Workspace::quit_requested`.

@@ -72,6 +72,7 @@ void DrawForAudience(Workspace& workspace, views::UiState& ui, views::UiState& l
     render::ApplyStyle(theme);
     views::AppState app_state = AppStateOf(workspace, ui, lecturer_ui, platform);
     if (app_state.notice.is_user_response) app_state.notice = {};
+    app_state.file_mistake = {};
     static_cast<void>(views::DrawScreen({.theme = theme, .fonts = fonts, .shows_controls = false},
                                         app_state, ui));
 }

@@ -237,6 +237,7 @@ views::AppState AppStateOf(Workspace& workspace, views::UiState& ui, views::UiSt
     AddEarlierCluster(workspace.run(), state);
     AddFigureCommands(workspace.run(), ui, state);
     state.save_error = workspace.save_error();
+    state.file_mistake = workspace.open_script().file_mistake;
     state.undo_text = workspace.undo_text();
     state.redo_text = workspace.redo_text();
     if (const Run* const origin = workspace.origin()) state.origin_kind = origin->script().kind;

@@ -314,6 +314,7 @@ void WebApp::OpenView(const std::string& address, const std::string& suspended_s
             .value());
     if (resumes) (void)app::session::ApplySettings(state.value("settings", ""), ui);
     if (resumes && state.contains("link")) {
+        // A reader who has answered gets their answers back.
         app::session::OpenLink(workspace, ui, state.value("link", ""),
                                {.is_for_student = !ui.progress.attempts.empty(),
                                 .downloaded_path = launch.downloaded_path});
@@ -639,7 +640,10 @@ EMSCRIPTEN_KEEPALIVE void set_storage_fails(bool fails) {
 
 // Whether the browser should ask before it closes the page.
 EMSCRIPTEN_KEEPALIVE bool asks_before_quit() {
-    return app::shell::QuestionBeforeQuit(web_app->workspace, web_app->ui).has_value();
+    const app::session::Workspace& workspace = web_app->workspace;
+    // While the browser's storage fails, even a written file is only in memory.
+    return app::shell::QuestionBeforeQuit(workspace, web_app->ui).has_value() ||
+           (!workspace.save_error().empty() && workspace.autosaves().has_kept_any());
 }
 
 // Sets the clipboard text. Called before the frame in which ImGui sees the paste keys.

@@ -359,9 +359,10 @@ void DrawConfirmation(const View& view, Vec2 /*screen*/) {
     const auto save = [&] {
         view.ui.Close(Dialog::kConfirmation);
         view.ui.Open(Page::kSession);
+        view.PostIntent(ResumeRun{question.run_to_save});
         view.ui.requested_dialog = Dialog::kSave;
     };
-    if (question.offers_save)
+    if (question.run_to_save != 0)
         buttons.insert(buttons.begin() + 1, {"###save-run", _("Save as a script"), save});
     DrawModalQuestion(view, question.title, question.paragraphs, buttons);
 }

@@ -50,7 +50,8 @@ std::string ToastText(const View& view) {
     const bool shows_notice = notice.is_user_response && !notice.is_outdated &&
                               !view.ui.IsOpen(Dialog::kExport) &&
                               (!has_caption || notice.may_contain_path);
-    return shows_notice ? view.translator.Say(notice.text) : "";
+    if (shows_notice) return view.translator.Say(notice.text);
+    return view.ui.page == Page::kSession ? view.translator.Say(view.app_state.file_mistake) : "";
 }
 
 void DrawToast(const View& view, const Rect& area, bool at_top) {

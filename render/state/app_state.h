@@ -174,6 +174,8 @@ struct AppState {
     bool is_modified = false;          // The user has issued a command since it was opened.
     bool is_restored_session = false;  // It was opened where the user had left it.
     raft::LocalizedText save_error{};  // Why saving currently fails; empty if it works.
+    // The mistake for which the latest version of the script's file is not on screen, if any.
+    raft::LocalizedText file_mistake{};
     // The error at which the script stopped before its end; empty if there was none.
     raft::LocalizedText script_error{};
 

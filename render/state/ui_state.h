@@ -152,7 +152,8 @@ struct Confirmation {
     std::vector<raft::LocalizedText> paragraphs{};
     raft::MsgId button_label{};  // Of the button that posts `Confirm`.
     Intent intent{};
-    bool offers_save = false;  // A further button opens the Save dialog instead.
+    std::uint64_t run_to_save =
+        0;  // Unless it is 0, a further button offers to save this autosave.
 };
 
 // Why there is no link or QR code, if `UiState::link_base_url` and its default are empty.

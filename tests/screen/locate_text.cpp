@@ -1,8 +1,8 @@
-// Prints the screen position of a word in a saved session, for tests that click on it.
+// Prints the screen position of a word in an autosaved run, for tests that click on it.
 //
 // Usage: locate_text FILE WIDTHxHEIGHT PANEL WORD [WHY]
 //
-// FILE is a session, a scenario, or "start" for the start page. PANEL is top, actions, stage, logs,
+// FILE is an autosave, or "start" for the start page. PANEL is top, actions, stage, logs,
 // dock, transport, all or menu, or events or server for the dock with that tab selected.
 // WHY first asks for the cause of the last event line that contains it; for
 // a menu it gives the clicked server and position, as in S3@640,400. Prints "x y", the center of
@@ -41,8 +41,12 @@ int Find(const std::string& file, exports::PixelSize size, const std::string& pa
     const bool start = file == "start";
     auto script = session::LoadScript(start ? session::kDefaultScenario : file);
     if (!script.ok()) return 2;
+    if (!start) {
+        script.value().kind = session::SandboxScript().kind;
+        script.value().is_resumed = true;
+    }
     session::Workspace workspace(std::move(script.value()));
-    // The window does not say that it has resumed a session, and its caption has another height.
+    // The window does not say that it has resumed a run, and its caption has another height.
     workspace.run().document().MarkNoticeOutdated();
     views::UiState ui;
     if (start) ui.Open(views::Page::kStart);

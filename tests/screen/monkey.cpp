@@ -62,7 +62,7 @@ enum class Kind {
     kRest,
     kTell,  // A narrator request, identified by `number`; a higher number is `Return`.
     kDo,    // A command, as from the palette.
-    kGoOn,  // Closes the program and resumes the saved session.
+    kGoOn,  // Closes the program and starts it again.
     kToTheEnd
 };
 

@@ -210,17 +210,24 @@ TEST_CASE("quitting: a run that autosave keeps needs no question") {
 TEST_CASE("quitting: it offers Save if autosave fails") {
     Window window;
     window.Do("crash S1");
-    window.workspace.SetSaveError(raft::LocalizedText("no space"));
+    // The run is no longer on screen, and no write has failed yet.
+    window.workspace.Apply(views::OpenScenario{"figure-8"});
+    window.folder.Write("blocked", "");
+    window.workspace.autosaves().UseFolder(window.folder.At("blocked/runs"));
     REQUIRE_FALSE(window.Quit());
     window.Press(ImGuiKey_Escape);
     CHECK_FALSE(window.asks());
     REQUIRE_FALSE(window.Quit());
-    window.Click("Saveasascript");
-    window.driver.Type("rescued\n");
-    window.Settle();
-    CHECK(window.FileHas("rescued.raft", "crash S1"));
-    REQUIRE_FALSE(window.Quit());
-    window.Click("Quit");
+    SUBCASE("the run is saved") {
+        window.Click("Saveasascript");
+        window.driver.Type("rescued\n");
+        window.Settle();
+        CHECK(window.FileHas("rescued.raft", "cluster 3\ncrash S1"));
+        window.Quit();
+    }
+    SUBCASE("it is given up") {
+        window.Click("Quit");
+    }
     CHECK(window.workspace.quit_requested());
 }
 
@@ -423,6 +430,8 @@ TEST_CASE("saving: a lecture that is changed in a text editor is reloaded at the
     window.Edit(kTwoSlides + "sya \"Three\"\n");
     for (int i = 0; i < 20; ++i) window.driver.DrawFrame(raft::sim::kSecond);
     CHECK((FindFrameText("Reworded") && FindFrameText("line6")));
+    window.Press(ImGuiKey_PageUp);
+    CHECK((FindFrameText("One") && FindFrameText("line6")));
     window.Edit(raft::ReplaceAll(kTwoSlides, "Two", "Reworded"));
     CHECK_FALSE(FindFrameText("line6"));
     // Neither the title slide nor Present mode comes back.
@@ -431,6 +440,15 @@ TEST_CASE("saving: a lecture that is changed in a text editor is reloaded at the
     window.Edit(kTwoSlides);
     CHECK_FALSE((window.ui.in_present_mode || window.ui.shows_title_slide));
     CHECK(window.Quit());
+}
+
+TEST_CASE("saving: a script that is opened with a mistake appears once that is corrected") {
+    Window window;
+    window.Open(kTwoSlides + "sya \"Three\"\n");
+    REQUIRE(window.workspace.load_failure());
+    window.Edit(kTwoSlides);
+    CHECK_FALSE(window.workspace.load_failure());
+    CHECK(window.workspace.run().script().source_text == kTwoSlides);
 }
 
 TEST_CASE("saving: Undo and Redo work in a task") {

@@ -187,7 +187,6 @@ class Model {
     }
     void ShowEntry(Window& window, AutosaveId id) {
         ModelRun run = entries_.at(id);
-        run.is_from_course = false;
         run.undo_count = 0;
         if (files_.contains(run.file) && files_[run.file].written_text) run.file.clear();
         Show(window, Screen::kSandbox, run);
@@ -339,8 +338,8 @@ class Model {
             if (window.screen != Screen::kSlide && window.screen != Screen::kDetour) continue;
             window.workspace->ReloadFile();
             Settle(window);
-            const std::string notice = window.workspace->run().document().notice().text.english();
-            REQUIRE(raft::HasSubstring(notice, "line 15") == has_mistake_);
+            const std::string mistake_text = window.workspace->open_script().file_mistake.english();
+            REQUIRE(raft::HasSubstring(mistake_text, "line 15") == has_mistake_);
             counts[has_mistake_ ? "kept a good version" : "reloaded"] += 1;
             if (!has_mistake_) {
                 window.lecture_version = lecture_version_;
@@ -360,6 +359,7 @@ class Model {
         if (window.screen == Screen::kSandbox && entries_.contains(window.run.id))
             return ShowEntry(window, window.run.id);
         if (window.screen == Screen::kSandbox || window.screen == Screen::kLesson || has_mistake_) {
+            Do(window, views::ResolveDamagedFile{false});
             Do(window, views::OpenSandbox{});
             return NewSandbox(window);
         }

@@ -760,7 +760,7 @@ if (name === 'chromium') {
   });
 
   testAll('two tabs that resume one run and act in it replace its entry with two', async () => {
-    const {url} = await visit(kMoment);
+    const {url} = await visit(kMoment, {still: true});
     await command('crash S2');
     await command('bookmark "common"');
     await waitUntilStored('common');
@@ -1024,6 +1024,7 @@ if (name === 'chromium') {
       return !hasLayout('busy') && (named === page || (named === 'end' && page === count));
     });
     const tabs = [await browser.send('/window')];
+    const kUngradedPage = '6';  // It asks for the next step, and has no Skip once it has been passed.
     const firstAttempts = new Map();
     const steps = [];
     await open(`${kElectionLesson}&page=1`);
@@ -1032,7 +1033,8 @@ if (name === 'chromium') {
       const [before, index, isLast] = await run(() => [location.hash, entryIndex, !navigation.canGoForward]);
       if (draw < 0.6) {
         const attempt = await run(studyOneStep, random());
-        if (attempt && !firstAttempts.has(attempt.page)) firstAttempts.set(attempt.page, attempt.isRight);
+        if (attempt && attempt.page !== kUngradedPage && !firstAttempts.has(attempt.page))
+          firstAttempts.set(attempt.page, attempt.isRight);
         steps.push(attempt ? `answer ${attempt.page}` : 'continue');
       } else if (draw < 0.68) {
         steps.push('reload');

@@ -113,7 +113,11 @@ std::vector<AutosaveId> TakeOldest(std::vector<AutosaveRecord>& records) {
     for (AutosaveRecord& record : records) {
         const bool fits = record.is_from_course ? ++course_count <= Autosaves::kCourseRunsMax
                                                 : ++sandbox_count <= Autosaves::kSandboxRunsMax;
-        fits ? newest.push_back(std::move(record)) : oldest.push_back(record.id);
+        if (fits) {
+            newest.push_back(std::move(record));
+        } else {
+            oldest.push_back(record.id);
+        }
     }
     records = std::move(newest);
     return oldest;
@@ -138,7 +142,7 @@ std::string Autosaves::PathOf(AutosaveId id) const {
     return PathIn(folder_, id);
 }
 
-AutosaveRecord Autosaves::Keep(AutosaveRecord record, const std::string& script) {
+AutosaveRecord Autosaves::Keep(AutosaveRecord record, const std::string& script, bool is_in_file) {
     AutosaveRecord replaced;
     if (record.id < first_id_ || record.id >= next_id_) {
         replaced = record;
@@ -151,7 +155,7 @@ AutosaveRecord Autosaves::Keep(AutosaveRecord record, const std::string& script)
         std::max(clock_ms_ + 1, static_cast<std::uint64_t>(now / std::chrono::milliseconds(1)));
     record.saved_at_ms = clock_ms_;
     queue_[record.id] = std::make_shared<QueuedRun>(
-        QueuedRun{{record, RecordLine(record) + script}, std::move(replaced)});
+        QueuedRun{{record, RecordLine(record) + script}, std::move(replaced), is_in_file});
 
     // The limits also hold in memory, while nothing can be written.
     std::vector<AutosaveRecord> queued;
@@ -225,6 +229,15 @@ void Autosaves::FinishWrite() {
 void Autosaves::Flush() {
     BeginWrite();
     FinishWrite();
+}
+
+AutosaveId Autosaves::NewestRunAtRisk() const {
+    AutosaveRecord newest;
+    for (const auto& [id, run] : queue_) {
+        if (!run->is_in_file && run->autosave.record.saved_at_ms > newest.saved_at_ms)
+            newest = run->autosave.record;
+    }
+    return newest.id;
 }
 
 raft::LocalizedText Autosaves::error() const {

@@ -58,8 +58,9 @@ class Autosaves {
 
     // Queues a new version of a run, and returns its record. The id and the time in `record` are
     // those of the previous version, or 0. If another window wrote that, the run gets a new id, and
-    // the old file is removed unless it has changed since.
-    AutosaveRecord Keep(AutosaveRecord record, const std::string& script);
+    // the old file is removed unless it has changed since. `is_in_file` says that Save has just
+    // written this version.
+    AutosaveRecord Keep(AutosaveRecord record, const std::string& script, bool is_in_file = false);
     // Whether this window has kept any run.
     [[nodiscard]] bool has_kept_any() const { return next_id_ != first_id_; }
 
@@ -76,6 +77,8 @@ class Autosaves {
     void Flush();
     // Whether some run is not yet known to be on disk, and could be.
     [[nodiscard]] bool has_unwritten_runs() const { return !folder_.empty() && !queue_.empty(); }
+    // Returns the newest run that is only in memory, and would be lost with it; 0 if there is none.
+    [[nodiscard]] AutosaveId NewestRunAtRisk() const;
     // Why saving currently fails; empty if it works.
     [[nodiscard]] raft::LocalizedText error() const;
 
@@ -83,7 +86,8 @@ class Autosaves {
     struct QueuedRun {
         Autosave autosave{};
         AutosaveRecord replaced{};  // Its id is 0 if there is none.
-        bool is_written = false;    // While a write is in progress, only its thread uses this.
+        bool is_in_file = false;
+        bool is_written = false;  // While a write is in progress, only its thread uses this.
     };
 
     static Result<Done> Write(const std::string& folder, const QueuedRun& run);

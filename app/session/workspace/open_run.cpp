@@ -4,6 +4,7 @@
 
 #include <filesystem>
 #include <system_error>
+#include <utility>
 
 #include "app/os/files.h"
 #include "app/session/runs/run_text.h"
@@ -12,38 +13,54 @@
 
 namespace app::session {
 
-void FollowCluster(OpenRun& open) {
+// Forgets the file and the autosave of an earlier cluster.
+static void FollowCluster(OpenRun& open) {
     if (open.start == open.run->document().start()) return;
     open.start = open.run->document().start();
     open.file = {};
     open.autosave = {};
 }
 
-bool NeedsAutosave(const OpenRun& open) {
+static bool IsAutosaved(const Run& run) {
     // A lesson's tasks are part of the student's progress instead.
-    return open.run->document().has_actions() && !open.run->lesson().InLesson() &&
-           open.autosaved_revision != open.run->revision();
+    return run.document().has_actions() && !run.lesson().InLesson();
+}
+
+bool NeedsAutosave(const OpenRun& open) {
+    return IsAutosaved(*open.run) && open.autosaved_revision != open.run->revision();
 }
 
 bool HasAutosave(const OpenRun& open) {
     return open.autosave.id != 0 && open.start == open.run->document().start();
 }
 
+static void QueueAutosave(OpenRun& open, bool is_in_file, Autosaves& autosaves) {
+    const Run& run = *open.run;
+    AutosaveRecord& record = open.autosave;
+    // A resumed run is a sandbox, but its record still tells where it began.
+    if (const RunKind kind = run.script().kind; kind != RunKind::kSandbox) {
+        record.is_from_course = RecordsAnswers(kind) || kind == RunKind::kLecture;
+        record.origin_title = run.script().title;
+    }
+    record.last_actions = DescribeLastActions(run.history());
+    record.duration = EndOfRun(run.history()).position.at;
+    record.file = open.file;
+    record = autosaves.Keep(record, SavedRunText(run, SavedPosition::kCursor), is_in_file);
+    open.autosaved_revision = run.revision();
+}
+
 void KeepChanges(OpenRun& open, Autosaves& autosaves) {
     if (!NeedsAutosave(open)) return;
-    const Run& run = *open.run;
     FollowCluster(open);
-    const RunKind kind = run.script().kind;
-    open.autosave = autosaves.Keep(
-        {.id = open.autosave.id,
-         .saved_at_ms = open.autosave.saved_at_ms,
-         .is_from_course = RecordsAnswers(kind) || kind == RunKind::kLecture,
-         .origin_title = kind == RunKind::kSandbox ? raft::LocalizedText() : run.script().title,
-         .last_actions = DescribeLastActions(run.history()),
-         .duration = EndOfRun(run.history()).position.at,
-         .file = open.file},
-        SavedRunText(run, SavedPosition::kCursor));
-    open.autosaved_revision = run.revision();
+    QueueAutosave(open, /*is_in_file=*/false, autosaves);
+}
+
+void NoteSave(OpenRun& open, SavedFile file, Autosaves& autosaves) {
+    // A page stays part of its script, and is resumed as such.
+    if (!open.run->lesson().narrator().active()) open.run->document().MarkAsOwn();
+    FollowCluster(open);
+    open.file = std::move(file);
+    if (IsAutosaved(*open.run)) QueueAutosave(open, /*is_in_file=*/true, autosaves);
 }
 
 FileOwner OwnerOf(const std::string& path, const OpenRun& open) {

@@ -23,14 +23,16 @@ struct OpenRun {
     Revision autosaved_revision{};
     std::vector<views::EditedPanel> panels{};  // Of the export dialog. They are not autosaved.
     bool is_reloaded = false;                  // It has replaced an earlier version of its script.
+    // Why the latest version of its file has not replaced it; empty if there is no such version.
+    raft::LocalizedText file_mistake{};
 };
 
-// Forgets the file and the autosave of an earlier cluster.
-void FollowCluster(OpenRun& open);
 // Whether the user has acted in the run, and it has changed since its latest autosave.
 [[nodiscard]] bool NeedsAutosave(const OpenRun& open);
 // Queues that autosave, if it is needed.
 void KeepChanges(OpenRun& open, Autosaves& autosaves);
+// Call when Save has written the run to `file`, after which its autosave has that name.
+void NoteSave(OpenRun& open, SavedFile file, Autosaves& autosaves);
 // Whether `open.autosave` stands for the cluster that the run has now.
 [[nodiscard]] bool HasAutosave(const OpenRun& open);
 

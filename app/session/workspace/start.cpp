@@ -31,19 +31,19 @@ Result<Done> OpenNamed(Workspace& workspace, const StartOptions& options,
     return Done{};
 }
 
-// The inverse of `LastShownOf`. A script that no longer loads is passed over.
+// The inverse of `LastShownOf`. A file that is gone is passed over.
 void OpenLastShown(Workspace& workspace, const views::UiState& ui) {
     std::string_view rest = ui.last_shown;
     const auto id = ParseExactNumber<AutosaveId>(raft::TakeUpTo(rest, ' ')).value_or(0);
     const auto page = ParseExactNumber<std::size_t>(raft::TakeUpTo(rest, ' ')).value_or(0);
     if (id != 0) {
         if (workspace.autosaves().Read(id).ok()) return workspace.Resume(id);
-        // It has been resumed since, and that gave it another id.
+        // Most likely it has been resumed and changed, which makes it the newest under another id.
         const std::vector<AutosaveRecord> runs = workspace.autosaves().List();
         if (!runs.empty()) workspace.Resume(runs.front().id);
     } else if (!rest.empty()) {
         OpenedScript opened = OpenChosenScript(std::string(rest));
-        if (std::holds_alternative<LoadedScript>(opened))
+        if (!std::holds_alternative<Error>(opened))
             workspace.Open(std::move(opened), Placement::kAlone, ui.progress, page);
     }
 }
@@ -53,7 +53,8 @@ void OpenLastShown(Workspace& workspace, const views::UiState& ui) {
 std::string LastShownOf(const Workspace& workspace) {
     const OpenRun& open = workspace.open_script();
     const LoadedScript& script = open.run->script();
-    const std::string source(script.file_path.empty() ? SourceOf(script) : script.file_path);
+    std::string source(script.file_path.empty() ? SourceOf(script) : script.file_path);
+    if (source.empty()) source = FormatLink({.opened_page = views::Page::kSession});
     return std::to_string(HasAutosave(open) ? open.autosave.id : 0) + " " +
            std::to_string(CurrentStop(*open.run).page) + " " + source;
 }

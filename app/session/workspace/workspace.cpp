@@ -212,13 +212,7 @@ void Workspace::Notify(const raft::sim::Notice& notice) const {
 Result<Done> Workspace::SaveAs(const std::string& path) {
     const std::string text = SavedRunText(run());
     Result<Done> written = WriteFileAtomically(path, text);
-    if (!written.ok()) return written;
-    OpenRun& open = stack_.back();
-    // A page stays part of its script, and is resumed as such.
-    if (!run().lesson().narrator().active()) run().document().MarkAsOwn();
-    FollowCluster(open);
-    open.file = {path, raft::Fnv1a(text)};
-    open.autosaved_revision.run_id = 0;  // The next autosave must name the file.
+    if (written.ok()) NoteSave(stack_.back(), {path, raft::Fnv1a(text)}, autosaves_);
     return written;
 }
 

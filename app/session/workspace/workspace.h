@@ -122,10 +122,10 @@ class Workspace {
     void Resume(AutosaveId id);
     // Shows this window's latest sandbox. Returns false, and does nothing, if it has had none.
     bool ReturnToSandbox();
-    // The file of the script on screen; empty if it has none.
+    // The file of the script on screen, or of `load_failure()`; empty if it has none.
     [[nodiscard]] const std::string& watched_path() const;
     // Call when that file may have changed. Loads it at the same page. If it has a mistake, keeps
-    // the run, whose notice then names the line.
+    // the run, and sets its `file_mistake`.
     void ReloadFile();
     // Set until the user decides whether to open the valid prefix.
     [[nodiscard]] const std::optional<DamagedScript>& load_failure() const { return load_failure_; }

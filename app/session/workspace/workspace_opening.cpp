@@ -142,6 +142,7 @@ static bool HasWrittenScript(const OpenRun& open) {
 }
 
 const std::string& Workspace::watched_path() const {
+    if (load_failure_) return load_failure_->valid_prefix.file_path;
     const OpenRun& open = open_script();
     return HasWrittenScript(open) ? open.run->script().file_path : open.file.path;
 }
@@ -157,11 +158,11 @@ static std::size_t SamePageIn(const Run& next, const Run& old) {
 
 void Workspace::ReloadFile() {
     const std::string path = watched_path();
-    Document& shown = run().document();
-    if (shown.notice().may_contain_path && shown.notice().tone == raft::sim::Tone::kBad)
-        shown.MarkNoticeOutdated();  // The mistake may have been corrected.
+    if (load_failure_) return Open(OpenScript(path));
+    raft::LocalizedText& mistake = stack_[script_index()].file_mistake;
     auto loaded = LoadScript(path);
-    if (!loaded.ok()) return shown.ReportFileError(loaded.error());
+    mistake = loaded.ok() ? raft::LocalizedText() : loaded.error();
+    if (!loaded.ok()) return;
     LoadedScript& script = loaded.value();
     const bool is_unchanged = HasWrittenScript(open_script())
                                   ? script.source_text == script_run().script().source_text
@@ -169,7 +170,10 @@ void Workspace::ReloadFile() {
     if (is_unchanged) return;
     auto problem = raft::sim::CheckScript(script.script, raft::sim::kQuickCheckEvents);
     if (!problem) problem = raft::sim::CheckScenes(script.script, raft::sim::kQuickCheckEvents);
-    if (problem) return shown.ReportFileError(ErrorIn(path, *problem));
+    if (problem) {
+        mistake = ErrorIn(path, *problem);
+        return;
+    }
 
     OpenRun next = NewRun(std::move(script));
     next.panels = panels();
