@@ -36,16 +36,18 @@ render::Rect PanelOf(const std::string& name, const views::ScreenLayout& layout,
     return {{0, 0}, size};
 }
 
+session::LoadedScript AsShown(session::LoadedScript script, bool is_autosave) {
+    if (is_autosave) script.kind = session::RunKind::kSandbox;
+    script.is_resumed = is_autosave;
+    return script;
+}
+
 int Find(const std::string& file, exports::PixelSize size, const std::string& panel,
          const std::string& word, const std::string& why) {
     const bool start = file == "start";
     auto script = session::LoadScript(start ? session::kDefaultScenario : file);
     if (!script.ok()) return 2;
-    if (!start) {
-        script.value().kind = session::SandboxScript().kind;
-        script.value().is_resumed = true;
-    }
-    session::Workspace workspace(std::move(script.value()));
+    session::Workspace workspace(AsShown(std::move(script.value()), /*is_autosave=*/!start));
     // The window does not say that it has resumed a run, and its caption has another height.
     workspace.run().document().MarkNoticeOutdated();
     views::UiState ui;

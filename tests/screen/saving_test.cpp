@@ -451,6 +451,29 @@ TEST_CASE("saving: a script that is opened with a mistake appears once that is c
     CHECK(window.workspace.run().script().source_text == kTwoSlides);
 }
 
+TEST_CASE("saving: a sandbox whose file was edited and reloaded can be shown again") {
+    Window window;
+    window.Save("a");
+    window.Do("crash S1");
+    window.Edit(window.folder.Read("a.raft") + "# Mine\n");
+    REQUIRE(window.workspace.run().cluster().servers()[0].up());
+    window.Click("Sandbox");
+    CHECK_FALSE(window.workspace.run().cluster().servers()[0].up());
+    CHECK(window.workspace.watched_path().empty());
+}
+
+TEST_CASE("saving: the sandbox leads back to the slide from which it was opened") {
+    Window window;
+    window.Open(kTwoSlides);
+    window.workspace.Apply(views::GoToSlide{2});
+    window.ui.in_present_mode = false;
+    window.Settle();
+    window.Click("Sandbox");
+    REQUIRE(window.workspace.run().script().kind == session::RunKind::kSandbox);
+    window.Click("Backtotheslide");
+    CHECK(window.workspace.run().narration().page == 2);
+}
+
 TEST_CASE("saving: Undo and Redo work in a task") {
     Window window;
     window.Open(

@@ -360,7 +360,7 @@ class Model {
             return ShowEntry(window, window.run.id);
         if (window.screen == Screen::kSandbox || window.screen == Screen::kLesson || has_mistake_) {
             Do(window, views::ResolveDamagedFile{false});
-            Do(window, views::OpenSandbox{});
+            Do(window, views::OpenScenario{session::kDefaultScenario});
             return NewSandbox(window);
         }
         window.lecture_version = lecture_version_;
@@ -380,7 +380,9 @@ class Model {
             REQUIRE(run.narration().text == as_written.narration().text);
             REQUIRE((StateOf(run.cluster()) == StateOf(as_written.cluster())));
         }
-        for (const auto& [name, file] : files_) {
+        for (const auto& entry : files_) {
+            const std::string& name = entry.first;
+            const ModelFile& file = entry.second;
             INFO(name);
             const std::string text = folder_.Read(name);
             REQUIRE((file.written_text ? text == *file.written_text : KeysIn(text) == file.keys));

@@ -53,8 +53,9 @@ bool ReturnToTarget(Workspace& workspace, const Link& link, const LoadedScript& 
     }
     if (!context.is_revisit || RecordsAnswers(script.kind)) return false;
     if (is_open) return link.page == 0 || workspace.saved_run().document().modified();
-    return script.kind == RunKind::kSandbox && script.path_or_id.empty() &&
-           workspace.ReturnToSandbox();
+    const bool is_sandbox = script.kind == RunKind::kSandbox && script.path_or_id.empty();
+    if (is_sandbox) workspace.OpenSandbox();
+    return is_sandbox;
 }
 
 // Returns the page on screen or, if that is a tool without an address, the nearest one below it.

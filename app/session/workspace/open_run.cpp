@@ -76,6 +76,10 @@ FileOwner OwnerOf(const std::string& path, const OpenRun& open) {
     return is_own ? FileOwner::kThisRun : FileOwner::kOtherRun;
 }
 
+void ForgetEditedFile(OpenRun& open) {
+    if (OwnerOf(open.file.path, open) == FileOwner::kPerson) open.file = {};
+}
+
 std::string ProposedSavePath(const OpenRun& open) {
     const std::string& path = open.file.path;
     const FileOwner owner = OwnerOf(path, open);

@@ -46,6 +46,10 @@ enum class FileOwner : std::uint8_t {
 // REQUIRES: `path` is absolute.
 [[nodiscard]] FileOwner OwnerOf(const std::string& path, const OpenRun& open);
 
+// Call before a run that was closed is shown again. If a person has edited its file meanwhile, the
+// run gives that up, because a reload would take its place at once.
+void ForgetEditedFile(OpenRun& open);
+
 // Returns the path of the run's file, if Save may replace that, or else an unused one.
 [[nodiscard]] std::string ProposedSavePath(const OpenRun& open);
 

@@ -121,21 +121,9 @@ void Workspace::ReturnTo(std::size_t index) {
     while (stack_.size() > index + 1) Return();
 }
 
-bool Workspace::ReturnToSandbox() {
-    if (closed_sandbox_) {
-        Show(*std::exchange(closed_sandbox_, std::nullopt), Placement::kAlone);
-        return true;
-    }
-    const bool is_open = SandboxIndex() < stack_.size();
-    if (is_open) ReturnTo(SandboxIndex());
-    return is_open;
-}
-
-raft::sim::Status Workspace::StartCluster(const raft::sim::Command& command,
-                                          std::optional<std::uint64_t> seed, Placement placement) {
+raft::sim::Status Workspace::StartCluster(const raft::sim::Command& command) {
     KeepChanges(stack_.back(), autosaves_);
-    const std::size_t first_closed = placement == Placement::kAlone ? 0 : script_index();
-    if (seed) (void)run().history().Do(raft::sim::SetSeed{*seed});
+    const std::size_t first_closed = script_index();
     if (raft::sim::Status status = run().lesson().Do(command); !status.ok()) return status;
     // The run object itself becomes the sandbox, because `drive` has a reference to its history.
     OpenRun sandbox{std::move(stack_.back().run)};

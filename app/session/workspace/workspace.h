@@ -120,8 +120,8 @@ class Workspace {
                      const raft::course::StudentProgress& progress = {});
     // Shows an autosaved run as it was left. If it is open, returns to it.
     void Resume(AutosaveId id);
-    // Shows this window's latest sandbox. Returns false, and does nothing, if it has had none.
-    bool ReturnToSandbox();
+    // Shows this window's latest sandbox or, if it has had none, plays the default cluster.
+    void OpenSandbox();
     // The file of the script on screen, or of `load_failure()`; empty if it has none.
     [[nodiscard]] const std::string& watched_path() const;
     // Call when that file may have changed. Loads it at the same page. If it has a mistake, keeps
@@ -176,10 +176,8 @@ class Workspace {
     void KeepNewActions();
 
     // Executes a `cluster` command, which makes a sandbox that replaces the script on screen.
-    // It keeps that script's seed, unless one is given.
-    raft::sim::Status StartCluster(const raft::sim::Command& command,
-                                   std::optional<std::uint64_t> seed = {},
-                                   Placement placement = Placement::kInPlace);
+    // It keeps that script's seed.
+    raft::sim::Status StartCluster(const raft::sim::Command& command);
     // Steps the jobs of `opening_`, and shows its runs when they are done.
     Result<Done> StepOpening(const std::function<void(JobQueue&)>& step);
     void StepJobs(const raft::ShouldYield& should_yield);

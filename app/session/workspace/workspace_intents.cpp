@@ -176,12 +176,7 @@ struct Workspace::IntentHandler {
         workspace.run().document().Pause();
     }
     void operator()(views::Restart /*intent*/) const { workspace.Restart(); }
-    void operator()(views::OpenSandbox /*intent*/) const {
-        if (workspace.ReturnToSandbox()) return;
-        // With this seed, the first election has one candidate, as in the tutorial.
-        (void)workspace.StartCluster(raft::sim::MakeCluster{}, /*seed=*/10, Placement::kAlone);
-        workspace.run().document().Play();
-    }
+    void operator()(views::OpenSandbox /*intent*/) const { workspace.OpenSandbox(); }
     void operator()(views::ResizeCluster resize) const { workspace.Resize(resize.voter_count); }
     void operator()(views::Return /*intent*/) const { workspace.Return(); }
     void operator()(views::ResumeRun resume) const { workspace.Resume(resume.autosave_id); }

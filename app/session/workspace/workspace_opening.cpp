@@ -119,7 +119,7 @@ void Workspace::Resume(AutosaveId id) {
     };
     if (const auto open = std::ranges::find_if(stack_, is_wanted); open != stack_.end())
         return ReturnTo(static_cast<std::size_t>(open - stack_.begin()));
-    if (closed_sandbox_ && is_wanted(*closed_sandbox_)) return static_cast<void>(ReturnToSandbox());
+    if (closed_sandbox_ && is_wanted(*closed_sandbox_)) return OpenSandbox();
     const auto autosave = autosaves_.Read(id);
     if (!autosave.ok()) return run().document().ReportFileError(autosave.error());
     OpenedScript opened = OpenAutosave(autosave.value(), autosaves_.PathOf(id));
@@ -128,8 +128,7 @@ void Workspace::Resume(AutosaveId id) {
     OpenRun next = NewRun(std::move(*script));
     next.autosave = autosave.value().record;
     next.file = next.autosave.file;
-    // A file that has been edited since must not be reloaded in place of this run.
-    if (OwnerOf(next.file.path, next) == FileOwner::kPerson) next.file = {};
+    ForgetEditedFile(next);
     Load(std::move(next), Placement::kAlone);
 }
 
@@ -185,6 +184,13 @@ void Workspace::ReloadFile() {
 
 // ---- Starting again ----
 
+static LoadedScript SandboxOf(const std::vector<raft::sim::Command>& commands) {
+    LoadedScript sandbox = SandboxScript();
+    for (const raft::sim::Command& command : commands)
+        sandbox.script.lines.push_back({0, raft::sim::Print(command), command});
+    return sandbox;
+}
+
 // Returns a sandbox that begins with `start`, and has the seed and current options of `cluster`.
 static LoadedScript SandboxLike(const raft::sim::Cluster& cluster,
                                 const raft::sim::MakeCluster& start) {
@@ -192,10 +198,20 @@ static LoadedScript SandboxLike(const raft::sim::Cluster& cluster,
     std::vector<sim::Command> commands =
         sim::CommandsToReach(cluster.options(), start.initial_membership);
     commands.insert(commands.begin(), {sim::SetSeed{cluster.seed()}, start});
-    LoadedScript sandbox = SandboxScript();
-    for (const sim::Command& command : commands)
-        sandbox.script.lines.push_back({0, sim::Print(command), command});
-    return sandbox;
+    return SandboxOf(commands);
+}
+
+void Workspace::OpenSandbox() {
+    if (SandboxIndex() < stack_.size()) return ReturnTo(SandboxIndex());
+    // A lecturer comes back to the slide.
+    const Placement placement =
+        script_run().script().kind == RunKind::kLecture ? Placement::kOnTop : Placement::kAlone;
+    if (closed_sandbox_) {
+        ForgetEditedFile(*closed_sandbox_);
+        return Show(*std::exchange(closed_sandbox_, std::nullopt), placement);
+    }
+    // With this seed, the first election has one candidate, as in the tutorial.
+    Load(NewRun(SandboxOf({raft::sim::SetSeed{10}, raft::sim::MakeCluster{}})), placement);
 }
 
 void Workspace::Resize(std::uint32_t voter_count) {
