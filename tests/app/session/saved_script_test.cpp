@@ -45,7 +45,7 @@ std::vector<sim::Event> EventsOn(sim::History& history, sim::BranchId id) {
 }
 
 // Returns the branches with their bookmarks and events, after the first `skipped_count` events.
-// The events are numbered anew, since their ids continue from the previous cluster.
+// The events are renumbered, since their ids continue from the previous cluster.
 Lines BranchesAndEvents(sim::History& history, std::size_t skipped_count = 0) {
     Lines lines{"on " + history.branches()[history.branch()].name};
     for (sim::BranchId id = 0; id < history.branches().size(); ++id) {
