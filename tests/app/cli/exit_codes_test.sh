@@ -100,6 +100,6 @@ for output in read.raft copy-of-first-election.raft notes; do
     [ "$(cksum <"$folder/$output")" = "$sum" ] || { echo "export has changed $output"; failures=1; }
 done
 expect 0 export "$folder/good.raft" -o -
-expect 2 export '#figure-8&at=100ms'  # A replay up to there would lack the rest.
 cmp "$folder/good.raft" "$folder/out" || { echo "- is not standard output"; failures=1; }
+expect 2 export '#figure-8&at=100ms'  # A replay up to there would lack the rest.
 exit $((failures > 0))
