@@ -134,10 +134,11 @@ void Workspace::Resume(AutosaveId id) {
 
 // ---- Reloading ----
 
-// Whether the script of `open` is from a file that Save has not written.
+// Whether the script of `open` is from a file that Save has not written. Only a saved run opens as
+// a sandbox, which spares each frame the checksum of a text that may have megabytes.
 static bool HasWrittenScript(const OpenRun& open) {
     const LoadedScript& script = open.run->script();
-    return !script.file_path.empty() && !IsSavedRun(script.source_text);
+    return !script.file_path.empty() && script.kind != RunKind::kSandbox;
 }
 
 const std::string& Workspace::watched_path() const {
