@@ -340,10 +340,7 @@ void Document::ReleaseScriptTimers(bool after_action) {
 void Document::OnNewCluster(const Command& command) {
     id_ = NextDocumentId();
     copied_.reset();
-    script_ = SandboxScript();
-    for (const Command& line : {Command{raft::sim::SetSeed{cluster().seed()}}, command}) {
-        script_.script.lines.push_back({0, raft::sim::Print(line), line});
-    }
+    script_ = SandboxScript({raft::sim::SetSeed{cluster().seed()}, command});
     runner_ = raft::sim::ScriptRunner();
     script_problem_.reset();
     ClearEventsAndUndo();

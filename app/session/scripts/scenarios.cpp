@@ -71,8 +71,11 @@ std::uint64_t TextHashOf(const LoadedScript& script) {
     return raft::Fnv1a(script.source_text);
 }
 
-LoadedScript SandboxScript() {
-    return {.title = _("Sandbox"), .kind = RunKind::kSandbox, .dock_view_id = "logs"};
+LoadedScript SandboxScript(const std::vector<raft::sim::Command>& setup) {
+    LoadedScript sandbox{.title = _("Sandbox"), .kind = RunKind::kSandbox, .dock_view_id = "logs"};
+    for (const raft::sim::Command& command : setup)
+        sandbox.script.lines.push_back({0, raft::sim::Print(command), command});
+    return sandbox;
 }
 
 std::size_t FirstNonTextLine(std::string_view text) {
@@ -183,6 +186,11 @@ Result<LoadedScript> LoadScriptText(const std::string& source, std::string_view 
 
 std::string_view WholeLines(std::string_view text) {
     return text.substr(0, text.rfind('\n') + 1);
+}
+
+LoadedScript* ReadablePartOf(OpenedScript& opened) {
+    auto* const damaged = std::get_if<DamagedScript>(&opened);
+    return damaged != nullptr ? &damaged->valid_prefix : std::get_if<LoadedScript>(&opened);
 }
 
 OpenedScript OpenScriptText(const std::string& source, std::string_view text) {

@@ -60,8 +60,8 @@ struct LoadedScript {
 [[nodiscard]] bool HasSlideTitles(const raft::sim::Script& script);
 // Returns the hash by which the student's progress refers to a lesson.
 [[nodiscard]] std::uint64_t TextHashOf(const LoadedScript& script);
-// Returns the empty script of the sandbox.
-[[nodiscard]] LoadedScript SandboxScript();
+// Returns the script of a sandbox that begins with the commands `setup`.
+[[nodiscard]] LoadedScript SandboxScript(const std::vector<raft::sim::Command>& setup = {});
 
 // Parses `text`, which is untrusted. A syntax error names `source`, the line and the column.
 [[nodiscard]] Result<LoadedScript> LoadScriptText(const std::string& source, std::string_view text);
@@ -106,6 +106,9 @@ struct DamagedScript {
 
 // The outcome of opening a script: fully loaded, partly loaded, or failed.
 using OpenedScript = std::variant<LoadedScript, DamagedScript, Error>;
+
+// Returns the whole script or its valid prefix; null for an error.
+[[nodiscard]] LoadedScript* ReadablePartOf(OpenedScript& opened);
 
 // Like `LoadScriptText`, but recovers the valid prefix of a damaged script.
 [[nodiscard]] OpenedScript OpenScriptText(const std::string& source, std::string_view text);

@@ -260,9 +260,7 @@ OpenedScript OpenAutosave(const Autosave& autosave, const std::string& path) {
         if (whole->script.lines.empty()) return Error{error};
         opened = AllOfDamagedScript(std::move(*whole), error);
     }
-    auto* const damaged = std::get_if<DamagedScript>(&opened);
-    if (auto* const script =
-            damaged != nullptr ? &damaged->valid_prefix : std::get_if<LoadedScript>(&opened)) {
+    if (LoadedScript* const script = ReadablePartOf(opened)) {
         LoadedScript resumed = SandboxScript();
         resumed.script = std::move(script->script);
         resumed.use_student_names = script->use_student_names;

@@ -22,9 +22,7 @@ OpenedScript OpenScript(const std::string& source) {
         const auto text = ReadScriptFile(source);
         if (!text.ok()) return Error{text.error()};
         OpenedScript opened = OpenScriptText(source, text.value());
-        auto* const damaged = std::get_if<DamagedScript>(&opened);
-        auto* const script =
-            damaged != nullptr ? &damaged->valid_prefix : std::get_if<LoadedScript>(&opened);
+        LoadedScript* const script = ReadablePartOf(opened);
         if (script != nullptr && std::filesystem::is_regular_file(source, error))
             script->file_path = ResolvePath(source);
         return opened;

@@ -185,13 +185,6 @@ void Workspace::ReloadFile() {
 
 // ---- Starting again ----
 
-static LoadedScript SandboxOf(const std::vector<raft::sim::Command>& commands) {
-    LoadedScript sandbox = SandboxScript();
-    for (const raft::sim::Command& command : commands)
-        sandbox.script.lines.push_back({0, raft::sim::Print(command), command});
-    return sandbox;
-}
-
 // Returns a sandbox that begins with `start`, and has the seed and current options of `cluster`.
 static LoadedScript SandboxLike(const raft::sim::Cluster& cluster,
                                 const raft::sim::MakeCluster& start) {
@@ -199,7 +192,7 @@ static LoadedScript SandboxLike(const raft::sim::Cluster& cluster,
     std::vector<sim::Command> commands =
         sim::CommandsToReach(cluster.options(), start.initial_membership);
     commands.insert(commands.begin(), {sim::SetSeed{cluster.seed()}, start});
-    return SandboxOf(commands);
+    return SandboxScript(commands);
 }
 
 void Workspace::OpenSandbox() {
@@ -212,7 +205,7 @@ void Workspace::OpenSandbox() {
         return Show(*std::exchange(closed_sandbox_, std::nullopt), placement);
     }
     // With this seed, the first election has one candidate, as in the tutorial.
-    Load(NewRun(SandboxOf({raft::sim::SetSeed{10}, raft::sim::MakeCluster{}})), placement);
+    Load(NewRun(SandboxScript({raft::sim::SetSeed{10}, raft::sim::MakeCluster{}})), placement);
 }
 
 void Workspace::Resize(std::uint32_t voter_count) {
