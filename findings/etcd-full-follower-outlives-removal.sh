@@ -5,7 +5,7 @@
 # Expected:  the other two are a majority, and go on; at the latest once it is no member.
 # Behaviour: its NOSPACE alarm holds for the whole cluster, and stays when the member goes.
 # Seen:      "database space exceeded" before and after the removal; a revision once disarmed.
-# For us:    docs/real-systems.md; `like etcd-3.4` has no quota.
+# For us:    docs/real-systems.md; Raftarium has no space quota.
 #
 # Needs apt-get's lists, curl, and the ports named below.
 set -euo pipefail

@@ -5,7 +5,7 @@
 # Expected:  a planned removal costs no more than a planned stop, 0.07 s.
 # Behaviour: the others wait for their election timeout, as after a crash.
 # Seen:      a new leader after more than 0.8 s, and no MsgTimeoutNow in any log.
-# For us:    `like etcd-3.4` does the same; docs/real-systems.md plays it.
+# For us:    docs/real-systems.md; `remove` does not transfer leadership either.
 #
 # Needs apt-get's lists, curl, and the ports named below.
 set -euo pipefail

@@ -12,7 +12,6 @@
 #include "app/session/workspace/open_script.h"
 #include "raft/sim/script/bug_table.h"
 #include "raft/sim/script/message_commands.h"
-#include "raft/sim/script/profiles.h"
 #include "raft/sim/script/setup_commands.h"
 #include "raft/sim/script/token_reader.h"
 #include "raft/verify/model_check/witness.h"
@@ -196,14 +195,6 @@ void AddFigureFlags(CommandLine& args, double& width, bool& serif) {
 // ---- The cluster ----
 
 void ClusterFlags::AddTo(CommandLine& args) {
-    const std::string names = raft::Join(raft::sim::ProfileNames(), ", ");
-    const raft::FormatArg list("names", raft::LocalizedText(names));
-    args.Add("--like",
-             ValueSyntax<std::uint8_t>{"SYSTEM", raft::sim::FindProfile,
-                                       raft::FormatText(_("one of: {names}"), {list}), "etcd"},
-             profile_index,
-             raft::FormatText(_("Use the options of a real system, one of: {names}"), {list}));
-
     const auto store = [this](const std::string& text) {
         settings.push_back(text);
         raft::sim::Cluster scratch;
@@ -221,8 +212,6 @@ void ClusterFlags::AddTo(CommandLine& args) {
 
 std::vector<std::string> ClusterFlags::Lines() const {
     std::vector<std::string> lines;
-    if (profile_index)
-        lines.push_back(std::string("like ") + raft::sim::Profiles()[*profile_index].name);
     for (std::string setting : settings) {
         std::ranges::replace(setting, '=', ' ');
         lines.push_back("set " + setting);
@@ -253,7 +242,7 @@ void InsertAfterSetup(raft::sim::Script& script, const std::vector<raft::sim::Co
         const sim::Command& command = line.command;
         if (command.Is<sim::MakeCluster>()) {
             in_setup = true;
-        } else if (!command.Is<sim::SetSeed, sim::SetOption, sim::UseProfile, sim::HoldTimers>()) {
+        } else if (!command.Is<sim::SetSeed, sim::SetOption, sim::HoldTimers>()) {
             end_setup();
         }
         lines.push_back(std::move(line));

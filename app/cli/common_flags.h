@@ -95,19 +95,18 @@ void AddFigureFlags(CommandLine& args, double& width, bool& serif);
 
 // ---- The cluster ----
 
-// The values of --like and --set.
+// The values of --set.
 struct ClusterFlags {
-    std::optional<std::uint8_t> profile_index{};  // Index into `Profiles()`.
-    std::vector<std::string> settings{};          // As given: "prevote=on".
+    std::vector<std::string> settings{};  // As given: "prevote=on".
 
-    // Adds the flags. They accept only values that a new cluster accepts.
+    // Adds the flag. It accepts only values that a new cluster accepts.
     void AddTo(CommandLine& args);
-    // These return the equivalent script: "like etcd", "set prevote on".
+    // These return the equivalent script: "set prevote on".
     [[nodiscard]] std::vector<std::string> Lines() const;
     [[nodiscard]] std::vector<raft::sim::Command> Commands() const;
 };
 
-// The flags of the subcommands that run a script: --seed, --like and --set.
+// The flags of the subcommands that run a script: --seed and --set.
 struct ScriptFlags {
     std::optional<std::uint64_t> seed{};
     ClusterFlags cluster{};

@@ -125,7 +125,7 @@ std::string ResultsFile(const raft::verify::ExperimentRunner& runner,
                                                 : exports::FigureFormat::kSvg);
 }
 
-// Parses the operands. --like, --set and --seeds become parameters that all configurations inherit.
+// Parses the operands. --set and --seeds become parameters that all configurations inherit.
 Result<raft::verify::ExperimentPlan> PlanOf(const CommandLine& args,
                                             const ExperimentOptions& options) {
     std::string text;
@@ -133,7 +133,7 @@ Result<raft::verify::ExperimentPlan> PlanOf(const CommandLine& args,
     if (text.empty()) text = "failover ";
     std::string parameters;
     for (const std::string& line : options.cluster.Lines())
-        parameters += " " + (line.starts_with("set ") ? line.substr(4) : line);
+        parameters += line.substr(line.find(' '));
     text.insert(std::min(text.find(" vs "), text.size()), parameters);
     if (args.HasFlag("--seeds") || args.HasFlag("--seed"))
         text += " runs " + std::to_string(options.last_seed);

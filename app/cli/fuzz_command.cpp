@@ -21,7 +21,6 @@
 #include "raft/sim/cluster/print.h"
 #include "raft/sim/events/translator.h"
 #include "raft/sim/script/bug_table.h"
-#include "raft/sim/script/profiles.h"
 #include "raft/sim/script/setup_commands.h"
 #include "raft/verify/fuzz/fuzzer.h"
 #include "raft/verify/fuzz/rule_search.h"
@@ -43,8 +42,8 @@ commit an entry and serve reads. In a third of the runs, it must do so while a m
 
 With --break, each seed is instead one search for what goes wrong, as on the page "Change a rule".
 Its verdict is Unsafe, Can stall or No problem found, for Raft as in Figure 2. If extensions make it
-worse, a second verdict follows, and decides the script and the exit status. With --like, --set or a
-cluster size outside two to five, the bugs are injected into the runs described first.
+worse, a second verdict follows, and decides the script and the exit status. With --set or a cluster
+size outside two to five, the bugs are injected into the runs described first.
 
 {options}
 
@@ -64,8 +63,7 @@ struct FuzzCommandOptions : CampaignOptions {
 
     // Whether each seed is a `RuleSearch`, which chooses its own options.
     [[nodiscard]] bool searches_rules() const {
-        return !bugs.empty() && cluster.profile_index.value_or(0) == 0 &&
-               cluster.settings.empty() && server_count.value_or(2) >= 2 &&
+        return !bugs.empty() && cluster.settings.empty() && server_count.value_or(2) >= 2 &&
                server_count.value_or(2) <= 5;
     }
 };
@@ -83,8 +81,6 @@ std::string ReproCommand(const FuzzCommandOptions& options, std::optional<std::u
     if (options.server_count.has_value())
         command += " --servers " + std::to_string(*options.server_count);
     for (const std::string& bug : InjectedBugNames(options)) command += " --break " + bug;
-    if (const auto profile = options.cluster.profile_index.value_or(0); profile != 0)
-        command.append(" --like ").append(raft::sim::Profiles()[profile].name);
     for (const std::string& setting : options.cluster.settings)
         command += setting.find(' ') == std::string::npos ? " --set " + setting
                                                           : " --set '" + setting + "'";
@@ -121,9 +117,7 @@ Json FailureJson(const FuzzCommandOptions& options, std::uint64_t seed,
     auto shrunk = raft::verify::Shrink(result.script, *result.failure);
     std::string& detail = shrunk.failure.detail;
     std::replace(detail.begin(), detail.end(), '\n', ' ');
-    const std::string deviation = raft::verify::KnownDeviationBehind(shrunk.script);
     run_being_shrunk = nullptr;
-    if (!deviation.empty()) detail += " (" + deviation + ")";
     std::vector<std::string> lines;
     for (const raft::sim::Command& command : shrunk.commands)
         lines.push_back(raft::sim::Print(command));
@@ -205,8 +199,7 @@ class FuzzCampaign {
     [[nodiscard]] raft::verify::FuzzOptions OptionsOfRuns(bool record_script) const {
         return {.server_count = options_.server_count,
                 .bugs = options_.bugs,
-                .profile_index = options_.cluster.profile_index.value_or(0),
-                .option_commands = ClusterFlags{.settings = options_.cluster.settings}.Commands(),
+                .option_commands = options_.cluster.Commands(),
                 .record_script = record_script};
     }
 

@@ -316,8 +316,8 @@ std::optional<Error> CheckFigureFlags(const CommandLine& args, const RenderOptio
 
 // Returns an error if a flag describes an output, although the script's render commands do that.
 std::optional<Error> CheckFlagsWithoutOutput(const CommandLine& args) {
-    constexpr std::string_view kScriptFlags[] = {"--out-dir", "--lang", "--seed",
-                                                 "--like",    "--set",  "--partial"};
+    constexpr std::string_view kScriptFlags[] = {"--out-dir", "--lang", "--seed", "--set",
+                                                 "--partial"};
     for (const Flag& flag : args.flags()) {
         if (flag.values.empty() || std::ranges::count(kScriptFlags, flag.name) > 0) continue;
         return Error{raft::FormatText(
@@ -669,9 +669,6 @@ Result<int> RenderOne(session::LoadedScript script, const RenderOptions& options
         Print(WithOwnNames(exports::AltTextOf(run.cluster(), options.language), run.cluster(),
                            options.language) +
               "\n");
-    // A figure has it among its own warnings.
-    if (const auto warning = exports::ProfileWarningOf(run); !warning.empty() && !options.figure)
-        ReportError(warning, options.language);
     if (!run.document().script_problem()) return 0;
     ReportError(raft::FormatText(_("{file}: {sentence}"),
                                  {{"file", options.input_path},

@@ -20,7 +20,6 @@
 #include "raft/sim/events/why_not.h"
 #include "raft/sim/history/script_runner.h"
 #include "raft/sim/script/lesson_commands.h"
-#include "raft/sim/script/profiles.h"
 #include "raft/sim/script/script.h"
 #include "raft/sim/script/server_names.h"
 #include "raft/sim/script/setup_commands.h"
@@ -129,17 +128,10 @@ std::string AnswerReconstruct(const raft::sim::Cluster& cluster, const RunOption
     return ToJsonLine(json) + "\n";
 }
 
-void PrintProfileNotice(const raft::sim::Cluster& cluster, Language language) {
-    if (const auto notice = ProfileNotice(cluster.simulation()); !notice.empty())
-        PrintError(notice.In(language) + "\n");
-}
-
-// The notice of a profile goes to standard error. With --json the output holds only JSON, so the
-// checks that were skipped go there too.
+// With --json the output holds only JSON, so the checks that were skipped go to standard error.
 void AddVerdicts(const raft::sim::Cluster& cluster, const RunOptions& options,
                  raft::sim::ScriptVerdicts& verdicts) {
     verdicts.Add(cluster);
-    PrintProfileNotice(cluster, options.language);
     if (!options.json) return;
     for (const auto& sentence : raft::sim::IncompleteChecks(cluster))
         PrintError(sentence.In(options.language) + "\n");
@@ -244,7 +236,6 @@ raft::LocalizedText RunByRounds(const raft::sim::Script& script, const RunOption
     raft::sim::History history;
     raft::sim::ScriptRunner runner(script);
     ListRounds(history, runner, options.language, emit);
-    PrintProfileNotice(history.cluster(), options.language);
     const auto problem = runner.problem() ? runner.problem() : raft::sim::CheckScenes(script);
     if (!problem) return {};
     return raft::LocalizedText(
@@ -360,7 +351,7 @@ Result<int> RunMain(CommandLine& args) {
     if (options.prints_summary) return Error{_("--summary is only for a script")};
     if (options.prints_rounds) return Error{_("--rounds is only for a script")};
     if (script_flags.seed || !script_flags.cluster.Lines().empty())
-        return Error{_("--seed, --like and --set cannot change a JSON trace")};
+        return Error{_("--seed and --set cannot change a JSON trace")};
     return CheckTrace(std::get<raft::json_trace::Trace>(input.value()), options);
 }
 

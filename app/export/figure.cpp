@@ -20,7 +20,6 @@
 #include "raft/sim/script/bug_table.h"
 #include "raft/sim/script/history_commands.h"
 #include "raft/sim/script/lesson_commands.h"
-#include "raft/sim/script/profiles.h"
 #include "raft/sim/script/script.h"
 #include "raft/sim/script/setup_commands.h"
 #include "raft/verify/experiment/experiment_report.h"
@@ -383,13 +382,7 @@ class FigureLayout {
           theme_(is_for_slides ? render::UnscaledTheme(ui.theme) : render::MakeTheme(ui.theme)),
           imgui_({width_, kHeightMax}, options.use_serif_font),
           draw_list_(ImGui::GetDrawListSharedData()),
-          metrics_(draw_list_, imgui_.fonts()) {
-        for (const Shot& shot : shots_) {
-            const raft::LocalizedText warning = ProfileWarningOf(*shot.run);
-            if (!warning.empty() && std::count(warnings_.begin(), warnings_.end(), warning) == 0)
-                warnings_.push_back(warning);
-        }
-    }
+          metrics_(draw_list_, imgui_.fonts()) {}
 
     // With `forced_columns`, the grid has that many, even if they are crowded.
     [[nodiscard]] Result<Figure> Draw(std::optional<std::size_t> forced_columns = {}) {
@@ -1050,11 +1043,6 @@ std::string AltTextOf(const raft::sim::Cluster& cluster, raft::Language language
             text += " " + say(_("{server} is also a leader, in term {term}."), server.node());
     }
     return text;
-}
-
-raft::LocalizedText ProfileWarningOf(const session::Run& run) {
-    if (RecordsAnswers(run.script().kind)) return {};
-    return ProfileNotice(run.cluster().simulation());
 }
 
 Result<Figure> DrawFigure(session::Run& run, views::UiState& ui, const FigureOptions& options) {

@@ -28,7 +28,7 @@ struct Figure {
     bool use_serif_font = false;
     std::string title{};
     std::string alt_text{};
-    // For the author: omitted labels and notes, a height beyond a page, and `ProfileWarningOf`.
+    // For the author: omitted labels and notes, and a height beyond a page.
     std::vector<raft::LocalizedText> warnings{};
     std::string csv{};  // The numbers behind a chart.
 
@@ -42,10 +42,6 @@ struct Figure {
 
 // Returns one sentence of alt text: the cluster's size, time, leader and commit progress.
 [[nodiscard]] std::string AltTextOf(const raft::sim::Cluster& cluster, raft::Language language);
-
-// Returns the `ProfileNotice` that an export of `run` warns with; empty if there is none. A lesson
-// has its own account of the system.
-[[nodiscard]] raft::LocalizedText ProfileWarningOf(const session::Run& run);
 
 // Draws the figure described by `options`. Text is 8 to 10 points high at the given width, and
 // what is narrower is centered. Several times are labelled (a), (b), (c) and carry the script's

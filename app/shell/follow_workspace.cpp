@@ -10,7 +10,6 @@
 #include "app/session/workspace/address.h"
 #include "app/session/workspace/learning.h"
 #include "raft/base/text.h"
-#include "raft/sim/script/profiles.h"
 #include "render/actions/actions.h"
 #include "render/state/view_kinds.h"
 
@@ -34,10 +33,6 @@ void ShowOpeningToast(const Workspace& workspace, views::UiState& ui) {
                 .In(ui.language);
     }
 }
-
-struct ShownProfileNotices {
-    std::vector<raft::LocalizedText> texts{};
-};
 
 struct ShownNotice {
     raft::LocalizedText text{};
@@ -122,15 +117,6 @@ void FollowWorkspace(Workspace& workspace, views::UiState& ui) {
     }
     NoteProgress(workspace, ui);
     FollowSideRun(workspace, ui);
-}
-
-void ShowProfileNotice(const Run& run, views::UiState& ui) {
-    if (ui.page != views::Page::kSession || ui.slide || run.lesson().InLesson()) return;
-    const raft::LocalizedText notice = ProfileNotice(run.cluster().simulation());
-    auto& shown = ui.session_view_state.Of<ShownProfileNotices>().texts;
-    if (notice.empty() || std::count(shown.begin(), shown.end(), notice) > 0) return;
-    shown.push_back(notice);
-    ui.toast_text = notice.In(ui.language);
 }
 
 void ExpireNotice(Document& document, views::UiState& ui, raft::sim::Micros elapsed) {

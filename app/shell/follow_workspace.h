@@ -8,10 +8,6 @@ namespace app::shell {
 // Brings `ui` up to date with the run on screen, and records the student's progress.
 void FollowWorkspace(Workspace& workspace, views::UiState& ui);
 
-// Shows a notice once for each situation that the run's profile does not cover. A lesson or a slide
-// has its own account of the system.
-void ShowProfileNotice(const Run& run, views::UiState& ui);
-
 // Ends the toast about a file when the user leaves its page. In Present mode, where it covers the
 // slide, it also ends once it has been read, unless it reports a failure.
 void ExpireNotice(Document& document, views::UiState& ui, raft::sim::Micros elapsed);

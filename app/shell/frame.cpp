@@ -32,7 +32,6 @@ void RunFrame(Workspace& workspace, views::UiState& ui, const render::UiFonts& f
     if (is_covered) visible.lesson().FinishStep();
     workspace.Advance(is_covered || opens_table ? 0 : elapsed);
     FollowWorkspace(workspace, ui);
-    ShowProfileNotice(workspace.run(), ui);
     ExpireNotice(workspace.run().document(), ui, elapsed);
     CheckTitleSlide(workspace, ui);
     if (opens_table &&

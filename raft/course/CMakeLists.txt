@@ -18,7 +18,6 @@ raftarium_library(raft_course
     search_index.cpp
     student_progress.cpp
     suggestion.cpp
-    systems_guide.cpp
     what_if_title.cpp
     practice/commit_exercises.cpp
     practice/crash_exercises.cpp

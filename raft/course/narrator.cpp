@@ -16,7 +16,6 @@
 #include "raft/sim/script/command_table.h"
 #include "raft/sim/script/history_commands.h"
 #include "raft/sim/script/message_commands.h"
-#include "raft/sim/script/profiles.h"
 #include "raft/sim/script/setup_commands.h"
 #include "raft/sim/script/time_commands.h"
 
@@ -434,9 +433,7 @@ void Narrator::AdvanceTask(sim::History& history, Micros real_elapsed) {
         }
     }
     if (!task.is_running) return;
-    real_time_remainder_ +=
-        real_elapsed * sim::Profiles()[history.cluster().options().profile_index].playback_speed /
-        sim::Profiles()[0].playback_speed;
+    real_time_remainder_ += real_elapsed;
     const Micros slowdown =
         history.cluster().network().empty() ? kSlowdownWhenIdle : kSlowdownWithMessages;
     // A student who has solved the task should not have to wait long to hear it.

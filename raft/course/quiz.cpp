@@ -157,10 +157,6 @@ LocalizedText VoteChoices::WhyRefused() const {
             return VotedBefore();
         case VoteVerdict::kLeaderHeard:
             return _("I have just heard from the leader");
-        case VoteVerdict::kLeaderNamed:
-            return _("I still have a leader");
-        case VoteVerdict::kLogShorter:
-            return _("my log is longer, which this variant also checks");
         case VoteVerdict::kLeads:
             return _("I am the leader and in contact with a majority");
         case VoteVerdict::kRestarted:
@@ -268,11 +264,6 @@ LocalizedText ReasonOfVote(const Handled& handled, const VoteJudged& judged) {
                 _("{server} adopts term {term}, but rejects the request because its own log is "
                   "more up-to-date. Last terms are compared first, then lengths."),
                 args);
-        case VoteVerdict::kLogShorter:
-            return FormatText(_("{server} rejects the request: in this variant, the candidate's "
-                                "log must also be at least as long as the voter's."),
-                              args);
-        case VoteVerdict::kLeaderNamed:
         case VoteVerdict::kLeaderHeard:
             return FormatText(_("While {server} has a current leader, it rejects vote requests and "
                                 "stays in term {term}."),

@@ -28,6 +28,5 @@ raftarium_library(raft_protocol
     timers.cpp
     trace.cpp
     transfer.cpp
-    variants.cpp
     vote.cpp)
 target_link_libraries(raft_protocol PUBLIC raft_base)

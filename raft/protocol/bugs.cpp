@@ -75,8 +75,7 @@ Index Node::IndexOnChangedQuorum() const {
 void Node::WriteVoteFirst(Ready& ready) {
     ready.events = TakeEvents();
     ready.write_number = ++last_write_number_;
-    ready.hard_state = HardState{std::exchange(written_term_, current_term_), std::nullopt,
-                                 configurations_.applied_configuration_index()};
+    ready.hard_state = HardState{std::exchange(written_term_, current_term_), std::nullopt};
     pending_writes_.push_back({.write_number = ready.write_number});
 }
 
@@ -84,8 +83,7 @@ void Node::WriteVoteFirst(Ready& ready) {
 void Node::ChangeWrite(Ready& ready) {
     using enum Bug;
     if (HasBug(kTermFromLog)) {
-        ready.hard_state = ready.hard_state.value_or(
-            HardState{0, voted_for_, configurations_.applied_configuration_index()});
+        ready.hard_state = ready.hard_state.value_or(HardState{0, voted_for_});
         ready.hard_state->term = log_.last().term;
     }
     if (HasBug(kForgetVote, kForgetTerm) && ready.hard_state) ready.hard_state->voted_for.reset();
@@ -133,11 +131,6 @@ void Node::AcceptStaleReply(const Message& message) {
     Dispatch(message);
 }
 
-// The server can then vote a second time in this term.
-void Node::ClearVote() {
-    if (std::exchange(voted_for_, std::nullopt)) hard_state_unsaved_ = true;
-}
-
 bool Node::BugStopsElectionTimer() const {
     const std::vector<NodeId>& voters = configuration().voters;
     return (HasBug(Bug::kFirstServerCampaigns) && !voters.empty() && voters.front() != id_) ||
@@ -165,7 +158,7 @@ void Node::WithdrawSpareVoteRequests() {
 // check-quorum-without-self: the followers that have replied must be a majority by themselves.
 bool Node::CheckQuorumOfFollowers() {
     const Micros heard_at = MajorityValue(&Progress::last_reply_at, kDistantPast);
-    if (heard_at + options_.QuorumTimeout() > clock_) return true;
+    if (heard_at + options_.election_timeout_min > clock_) return true;
     StepDown(RoleReason::kUncountedSelf);
     return false;
 }
@@ -180,6 +173,7 @@ void ChangeVoteInputs(const BugSet& bugs, Ballot& ballot, Candidacy& candidacy) 
     if (bugs.Has(kVoteOnce) && ballot.voted_for.has_value())
         ballot.voted_for = NodeId{Number(candidacy.candidate_id) + 1};  // Any other server.
     if (bugs.Has(kVoteForAll)) ballot.voted_for.reset();
+    if (bugs.Has(kLastTermAndLength) && candidate_last.index < own_last.index) candidate_last = {};
     if (bugs.Has(kLastTermOnly)) {
         own_last.index = candidate_last.index = 0;
     } else if (bugs.Has(kLongerLogWins)) {

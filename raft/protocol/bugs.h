@@ -98,6 +98,7 @@ enum class Bug : std::uint8_t {
     kStepDownClearsVote,     // A leader that loses its quorum clears votedFor.
     kClearLogOnMismatch,     // A failed consistency check deletes the log.
     kSnapshotWithoutConfig,  // A follower ignores a snapshot's configuration.
+    kLastTermAndLength,      // Rejects every shorter log, whatever its last term.
     kEnd,                    // Not a bug.
 };
 

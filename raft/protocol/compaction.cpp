@@ -127,8 +127,6 @@ bool Node::CanCompact(Index index) const {
 
 void Node::Compact(Index index, std::shared_ptr<const std::string> data, std::uint64_t padding) {
     RAFT_CHECK(CanCompact(index) && data != nullptr);
-    // The snapshot must not overtake a configuration that is due.
-    if (HasVariant(config_when_applied())) ApplyConfiguration();
     const EntryId last_included{*log_.TermAt(index), index};
     const IndexedConfiguration& config = configurations_.AsOf(index);
     Emit(SnapshotTaken{last_included, data->size() + padding});
@@ -163,7 +161,7 @@ void Node::SetSnapshot(std::shared_ptr<const Snapshot> snapshot) {
     snapshot_ = std::move(snapshot);
     snapshot_unsaved_ = true;
 
-    const IndexedConfiguration previous_config = configurations_.InEffect();
+    const IndexedConfiguration previous_config = configurations_.latest();
     configurations_.Compact(*snapshot_, log_);
     // A discarded entry can have held a different configuration at the same index.
     if (configuration_index() != previous_config.index ||

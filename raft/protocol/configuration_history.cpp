@@ -5,7 +5,6 @@
 #include <utility>
 
 #include "raft/base/check.h"
-#include "raft/protocol/node_options.h"
 
 namespace raft {
 
@@ -26,8 +25,7 @@ const IndexedConfiguration& ConfigurationHistory::previous() const {
     return configurations_.size() > 1 ? configurations_[configurations_.size() - 2] : latest();
 }
 
-void ConfigurationHistory::Load(const Snapshot* snapshot, const Log& log,
-                                std::optional<Index> applied_index) {
+void ConfigurationHistory::Load(const Snapshot* snapshot, const Log& log) {
     configurations_.clear();
     if (snapshot != nullptr) {
         configurations_.push_back({snapshot->configuration_index, snapshot->configuration});
@@ -38,9 +36,6 @@ void ConfigurationHistory::Load(const Snapshot* snapshot, const Log& log,
         const Entry& entry = log.At(index);
         if (entry.configuration() != nullptr) Append(index, entry);
     }
-    applied_index_.reset();
-    if (HasVariant(applied_index.has_value()))
-        applied_index_ = std::max(AsOf(*applied_index).index, previous().index);
 }
 
 void ConfigurationHistory::Append(Index index, const Entry& entry) {
@@ -50,7 +45,6 @@ void ConfigurationHistory::Append(Index index, const Entry& entry) {
 // The server falls back to the previous configuration (dissertation §4.1).
 void ConfigurationHistory::TruncateAfter(Index last_index) {
     while (latest().index > last_index) configurations_.pop_back();
-    if (HasVariant(applied_index_.has_value())) applied_index_ = InEffect().index;
 }
 
 void ConfigurationHistory::Compact(const Snapshot& snapshot, const Log& log) {
@@ -59,10 +53,6 @@ void ConfigurationHistory::Compact(const Snapshot& snapshot, const Log& log) {
     });
     configurations_.insert(configurations_.begin(),
                            {snapshot.configuration_index, snapshot.configuration});
-}
-
-void ConfigurationHistory::SetWhenApplied(bool when_applied) {
-    applied_index_ = when_applied ? std::optional(previous().index) : std::nullopt;
 }
 
 }  // namespace raft

@@ -3,7 +3,6 @@
 #pragma once
 
 #include <memory>
-#include <optional>
 #include <vector>
 
 #include "raft/protocol/configuration.h"
@@ -25,12 +24,9 @@ class ConfigurationHistory {
     // `initial` is in effect until the log contains a configuration. REQUIRES: it is not null.
     explicit ConfigurationHistory(std::shared_ptr<const Configuration> initial);
 
-    // The latest configuration, committed or not (§6), unless the variant below is in use.
-    [[nodiscard]] const IndexedConfiguration& InEffect() const {
-        return applied_index_.has_value() ? AsOf(*applied_index_) : latest();
-    }
     // The latest configuration at or below `index`, or the earliest known one.
     [[nodiscard]] const IndexedConfiguration& AsOf(Index index) const;
+    // The configuration in effect, committed or not (§6).
     [[nodiscard]] const IndexedConfiguration& latest() const { return configurations_.back(); }
     // The configuration before latest(), or latest() if no earlier one is known.
     [[nodiscard]] const IndexedConfiguration& previous() const;
@@ -38,8 +34,8 @@ class ConfigurationHistory {
 
     // ---- Following the log ----
 
-    // Starts over after a restart. `snapshot` may be null; `applied_index` is from the HardState.
-    void Load(const Snapshot* snapshot, const Log& log, std::optional<Index> applied_index);
+    // Starts over after a restart. `snapshot` may be null.
+    void Load(const Snapshot* snapshot, const Log& log);
     // REQUIRES: `entry` holds a configuration, and index > latest().index.
     void Append(Index index, const Entry& entry);
     // Forgets the configurations after `last_index`, so that an earlier one is the latest again.
@@ -47,30 +43,12 @@ class ConfigurationHistory {
     // Puts the configuration of `snapshot` in place of those that are no longer in `log`.
     void Compact(const Snapshot& snapshot, const Log& log);
 
-    // ---- The variant NodeOptions::config_when_applied, which variants.cpp explains ----
-
-    // The index of the configuration in effect, which is committed; nullopt if the latest one is in
-    // effect because it was appended, as in the paper. Persistent.
-    [[nodiscard]] std::optional<Index> applied_configuration_index() const {
-        return applied_index_;
-    }
-    // Chooses the rule. Call right after Append, which proves that previous() is committed.
-    void SetWhenApplied(bool when_applied);
-    // Whether there is a configuration at or below `index` that is not yet in effect.
-    [[nodiscard]] bool HasUnappliedThrough(Index index) const {
-        return AsOf(index).index > InEffect().index;
-    }
-    // Puts the latest configuration at or below `index` into effect. REQUIRES:
-    // HasUnappliedThrough(index).
-    void Apply(Index index) { applied_index_ = AsOf(index).index; }
-
   private:
     friend class Fingerprint;
 
     std::shared_ptr<const Configuration> initial_;
     // The configuration at the base of the log, then those in the log, by index. Never empty.
     std::vector<IndexedConfiguration> configurations_{};
-    std::optional<Index> applied_index_{};
 };
 
 }  // namespace raft

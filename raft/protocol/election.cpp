@@ -10,9 +10,6 @@ void Node::Campaign(RoleReason reason) {
     if (!election_timer_runs()) return;
     // There is no higher term. Resetting the timer keeps it from being due forever.
     if (current_term_ >= kNumberMax) return ResetElectionTimer(TimerReason::kLastTerm);
-    if (HasVariant(config_when_applied()) && configurations_.HasUnappliedThrough(commit_index_)) {
-        return ResetElectionTimer(TimerReason::kUnapplied);
-    }
     if (HasBug(Bug::kLastVoterKeepsTerm) && LeadWithoutElection()) return;
     // A transfer skips the pre-vote, which would fail because the old leader is still active.
     const bool needs_pre_vote =
@@ -91,9 +88,8 @@ void Node::BecomeLeader() {
     // Entries from earlier terms are committed only along with one from this term (§5.4.2). A no-op
     // provides that entry without waiting for a client (§8; dissertation §6.4).
     AppendAndSend({current_term_, nullptr}, LogReason::kNoop);
-    if (HasVariant(options_.noop_count > 1)) AppendExtraNoops();
-    // The no-op then waits for the disk, so a heartbeat announces the leadership.
-    if (HasVariant(options_.leader_disk_mode == LeaderDisk::kFirst)) Heartbeat();
+    // If the no-op waits for the disk, a heartbeat announces the leadership.
+    if (options_.leader_disk_mode == LeaderDisk::kFirst) Heartbeat();
 }
 
 }  // namespace raft

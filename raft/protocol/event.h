@@ -40,7 +40,6 @@ enum class RoleReason : std::uint8_t {
     kHigherTerm,        // It saw a higher term (§5.1).
     kLeaderOfThisTerm,  // As a candidate, it heard from the leader of its term (§5.2).
     kNoQuorum,          // CheckQuorum failed after an election timeout (dissertation §6.2).
-    kQuorumTimeout,     // CheckQuorum failed after NodeOptions::quorum_timeout.
     kRemoved,           // As leader, it committed a configuration in which it has no vote (§6).
     kLeftEarly,         // Bug leave-at-once: that configuration is not committed yet.
     kUncountedSelf,     // Bug check-quorum-without-self: it heard a majority, itself included.
@@ -81,8 +80,8 @@ struct VoteJudged {
     Ballot voter_state{};  // The voter's state before the decision.
     bool is_pre_vote = false;
     bool overrode_stickiness = false;  // A leadership transfer overrode leader stickiness.
-    // Microseconds since the last leader contact (kLeaderHeard, kLeaderNamed) or since the restart
-    // (kRestarted); otherwise 0.
+    // Microseconds since the last leader contact (kLeaderHeard) or since the restart (kRestarted);
+    // otherwise 0.
     std::uint32_t time_since_leader_contact = 0;
     bool operator==(const VoteJudged&) const = default;
 };
@@ -98,7 +97,6 @@ enum class CountVerdict : std::uint8_t {
     kRepeated,      // This voter has already replied.
     kNotAVoter,     // The sender is not a voter in the current configuration.
     kNotCandidate,  // The receiver is not a candidate.
-    kEmptyLog,      // Set aside: the voter's log is empty (NodeOptions::ignore_empty_votes).
 };
 
 // A reply to RequestVote arrived, or the candidate's own vote became durable.
@@ -124,11 +122,8 @@ struct LeaderChanged {
 };
 
 enum class TimerReason : std::uint8_t {
-    kStarted,      // The server started.
-    kLeaderHeard,  // It received an RPC from the current leader (§5.2).
-    // The same with NodeOptions::contact_keeps_timer_running: `timeout` is the time remaining.
-    kRunsOn,
-    kLeaderGone,    // The leader closed its connection.
+    kStarted,       // The server started.
+    kLeaderHeard,   // It received an RPC from the current leader (§5.2).
     kVoteGranted,   // It granted a vote (Figure 2).
     kVoteRejected,  // Bug refusal-restarts-timer: it rejected a vote request.
     kElection,      // It started an election (§5.2).
@@ -136,8 +131,6 @@ enum class TimerReason : std::uint8_t {
     kSteppedDown,   // It stepped down as leader.
     kFixed,         // Node::FixElectionTimeout changed the length, but not the elapsed time.
     kPreVote,       // It started a pre-vote (dissertation §9.6).
-    kHigherTerm,    // It adopted a higher term (NodeOptions::term_resets_timer).
-    kUnapplied,     // It may not start an election until it has applied a committed configuration.
 };
 
 // The election timer was reset with a new length.
@@ -310,11 +303,10 @@ struct CommitHeldBack {
 };
 
 enum class ConfigurationReason : std::uint8_t {
-    kStarted,    // It was loaded from stable storage.
-    kAppended,   // Its entry was appended (§6).
-    kReturned,   // A later configuration's entry was deleted (dissertation §4.1).
-    kSnapshot,   // It came with a snapshot (§7).
-    kCommitted,  // NodeOptions::config_when_applied: it was applied, or a later one was appended.
+    kStarted,   // It was loaded from stable storage.
+    kAppended,  // Its entry was appended (§6).
+    kReturned,  // A later configuration's entry was deleted (dissertation §4.1).
+    kSnapshot,  // It came with a snapshot (§7).
 };
 
 // A different configuration took effect on this server. The counts are the sizes of its lists.
@@ -324,7 +316,6 @@ struct ConfigurationChanged {
     std::uint32_t voter_count = 0;
     std::uint32_t outgoing_voter_count = 0;
     std::uint32_t learner_count = 0;
-    bool config_when_applied = false;  // NodeOptions::config_when_applied.
     bool operator==(const ConfigurationChanged&) const = default;
 };
 
@@ -429,7 +420,6 @@ struct ChangeJudged {
     NodeId server{};                       // Unused for kReplace.
     bool needs_catch_up = false;           // Accepted, and new servers catch up before they vote.
     bool is_before_first_commit = false;   // Accepted only because of the bug change-before-commit.
-    bool by_autopilot = false;             // As in MembershipChange.
     bool overlaps_pending_change = false;  // Accepted only because of the bug overlapping-changes.
     // kReplace: the servers that would become voters, and those that would cease to be.
     ServerMask joining_mask = 0;
@@ -461,7 +451,6 @@ struct CatchUpEvent {
 enum class TransferReason : std::uint8_t {
     kStarted,         // The leader stops accepting commands and brings the target up to date.
     kTimeoutNowSent,  // The target has the whole log, and TimeoutNow was sent.
-    kLeaving,         // A removed leader sent TimeoutNow without waiting for the target.
     kAborted,         // The transfer did not finish within an election timeout.
     kNotLeader,       // This and the following are reasons for rejecting the request.
     kTargetIsSelf,

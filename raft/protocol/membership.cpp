@@ -128,22 +128,11 @@ void Node::AfterConfigurationCommit() {
         const NodeId first_newcomer = change->newcomers().front().server;
         return AdvanceCatchUp(first_newcomer, MatchIndexOf(first_newcomer));
     }
-    if (HasVariant(options_.transfer_on_removal) && !IsVoter(id_)) TransferBeforeLeaving();
     // A leader that is not in C_new steps down only now that C_new is committed (§6).
     if (!IsVoter(id_)) StepDown(RoleReason::kRemoved);
 }
 
 // ---- The configuration in effect ----
-
-// A configuration takes effect as soon as it is in the log (§6).
-void Node::AfterConfigurationAppend() {
-    if (HasVariant(options_.config_when_applied != config_when_applied()))
-        SwitchConfigurationRule();
-    if (HasVariant(config_when_applied())) {
-        return UseCommittedConfiguration(configurations_.previous().index);
-    }
-    AfterConfigurationChange(ConfigurationReason::kAppended);
-}
 
 void Node::AfterConfigurationChange(ConfigurationReason reason) {
     Emit(trace::ConfigurationChange(*this, reason));

@@ -19,7 +19,6 @@ struct MembershipChange {
     ChangeKind kind = ChangeKind::kAdd;
     NodeId server{};               // Unused for kReplace.
     std::vector<NodeId> voters{};  // kReplace: the new voters, sorted and without duplicates.
-    bool by_autopilot = false;     // Requested by the leader's autopilot rather than an operator.
 
     bool operator==(const MembershipChange&) const = default;
 };

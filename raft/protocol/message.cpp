@@ -106,9 +106,6 @@ Fields FieldsOf(RequestVote& body) {
 }
 
 Fields FieldsOf(RequestVoteReply& body) {
-    // Only a variant sets this field, so it is not shown in ordinary messages.
-    if (body.has_empty_log)
-        return {{"granted", &body.vote_granted}, {"empty_log", &body.has_empty_log}};
     return {{"granted", &body.vote_granted}};
 }
 

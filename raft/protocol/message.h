@@ -30,8 +30,6 @@ struct RequestVote {
 struct RequestVoteReply {
     bool vote_granted = false;
     bool is_pre_vote = false;  // Replies to a pre-vote.
-    // The vote was granted with an empty log. Set only with NodeOptions::ignore_empty_votes.
-    bool has_empty_log = false;
 
     bool operator==(const RequestVoteReply&) const = default;
 };

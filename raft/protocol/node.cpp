@@ -107,7 +107,7 @@ void Node::Restart(const DiskState& disk) {
     // A server in term 0 has never replied to a leader, so no lease depends on it.
     restarted_at_ = current_term_ > 0 ? clock_ : kDistantPast;
 
-    configurations_.Load(snapshot_.get(), log_, disk.hard_state.configuration_index);
+    configurations_.Load(snapshot_.get(), log_);
     if (configuration_index() != 0) AfterConfigurationChange(ConfigurationReason::kStarted);
     Emit(RoleChanged{previous_role, Role::kFollower, current_term_, RoleReason::kStarted});
     ResetElectionTimer(TimerReason::kStarted);
@@ -134,7 +134,6 @@ void Node::ForceState(const GivenState& given) {
     if (given.commit_index > commit_index_) AdvanceCommit(given.commit_index, CommitReason::kGiven);
     last_applied_ = commit_index_;
     last_applying_ = commit_index_;
-    if (HasVariant(config_when_applied())) UseCommittedConfiguration(commit_index_);
     hard_state_unsaved_ = false;
 }
 
@@ -156,16 +155,14 @@ void Node::SetOptions(const NodeOptions& options) {
         options.follower_lease_duration < old_options.follower_lease_duration)
         follower_lease_ = FollowerLease(clock_ + 1);
     if (leading() == nullptr) return;
-    const bool timing_changed =
-        drift_bound_changed || options.election_timeout_min != old_options.election_timeout_min ||
-        options.check_quorum != old_options.check_quorum ||
-        HasVariant(options.quorum_timeout != old_options.quorum_timeout) ||
-        HasVariant(options.leader_stickiness != old_options.leader_stickiness);
+    const bool timing_changed = drift_bound_changed ||
+                                options.election_timeout_min != old_options.election_timeout_min ||
+                                options.check_quorum != old_options.check_quorum;
     if (!timing_changed) return;
     // The followers' earlier replies were given under the old timing.
     leader_state().RevokeLease();
     for (Progress& progress : leader_state().progress) progress.last_reply_at = clock_;
-    leader_state().next_quorum_check_at = clock_ + options.QuorumTimeout();
+    leader_state().next_quorum_check_at = clock_ + options.election_timeout_min;
 }
 
 // ---- Terms and roles ----
@@ -206,12 +203,7 @@ void Node::Step(const Message& message) {
 void Node::Dispatch(const Message& message) {
     const auto handler = Handler{
         [&](const RequestVote& body) { HandleRequestVote(message, body); },
-        [&](const RequestVoteReply& body) {
-            if (HasVariant(options_.ignore_empty_votes)) {
-                return CountVoteUnlessEmpty(message.from, body);
-            }
-            CountVote(message.from, body.vote_granted);
-        },
+        [&](const RequestVoteReply& body) { CountVote(message.from, body.vote_granted); },
         [&](const AppendEntries& body) { HandleAppendEntries(message, body); },
         [&](const AppendEntriesReply& body) { HandleAppendEntriesReply(message, body); },
         [&](const InstallSnapshot& body) { HandleInstallSnapshot(message, body); },
@@ -231,10 +223,6 @@ void Node::AdoptTerm(Term term, NodeId sender, bool is_pre_vote) {
     Emit(TermChanged{current_term_, term, sender, is_pre_vote});
     EnterTerm(term, std::nullopt);
     if (HasBug(Bug::kKeepLeading) && leading() != nullptr) return SetLeader(id_);
-    // As in etcd's becomeFollower. A leader's timer is reset anyway when it steps down.
-    if (HasVariant(options_.term_resets_timer) && leading() == nullptr) {
-        ResetElectionTimer(TimerReason::kHigherTerm);
-    }
     BecomeFollower(RoleReason::kHigherTerm);
 }
 
@@ -275,7 +263,7 @@ void Node::RecognizeLeader(NodeId leader) {
     SetLeader(leader);
     leader_heard_at_ = clock_;
     if (!HasBug(Bug::kIgnoreHeartbeats)) ResetElectionTimer(TimerReason::kLeaderHeard);
-    if (HasBug(Bug::kHeartbeatClearsVote)) ClearVote();
+    if (HasBug(Bug::kHeartbeatClearsVote)) SetVotedFor(std::nullopt);
 }
 
 void Node::SetLeader(std::optional<NodeId> leader) {
@@ -301,13 +289,14 @@ void Node::AppendToLog(Entry entry) {
     if (is_configuration) configurations_.Append(index, entry);
     log_.Append(std::move(entry));
     MarkUnsaved(index);
-    if (is_configuration) AfterConfigurationAppend();
+    // A configuration takes effect as soon as it is in the log (§6).
+    if (is_configuration) AfterConfigurationChange(ConfigurationReason::kAppended);
 }
 
 // Deletes all entries after `last_index`.
 void Node::TruncateLog(Index last_index) {
-    RAFT_CHECK(last_index >=
-               commit_index_);  // HandleAppendEntries never finds a conflict below it.
+    // HandleAppendEntries never finds a conflict in the committed entries.
+    RAFT_CHECK(last_index >= commit_index_);
     log_.TruncateAfter(last_index);
     cached_slice_ = {};
     saved_index_ = std::min(saved_index_, last_index);
@@ -356,14 +345,7 @@ void Node::DiscardReady() {
 // Figure 2, "Persistent state": currentTerm, votedFor and the log go to stable storage.
 void Node::RequestWrite(Ready& ready) {
     ready.write_number = ++last_write_number_;
-    // Every write records a configuration that is committed but not yet in effect.
-    const bool has_unapplied_config =
-        HasVariant(config_when_applied()) && configurations_.HasUnappliedThrough(commit_index_);
-    if (hard_state_unsaved_ || has_unapplied_config) {
-        const std::optional<Index> config_index =
-            has_unapplied_config ? commit_index_ : configurations_.applied_configuration_index();
-        ready.hard_state = HardState{current_term_, voted_for_, config_index};
-    }
+    if (hard_state_unsaved_) ready.hard_state = HardState{current_term_, voted_for_};
     if (snapshot_unsaved_) ready.snapshot = snapshot_;
     if (first_unsaved_index_.has_value()) {
         ready.first_changed_index = first_unsaved_index_;
@@ -397,7 +379,7 @@ void Node::Saved(std::uint64_t write_number) {
     if (self_vote_term == current_term_ && candidate_votes() != nullptr) CountVote(id_, true);
     if (leading() == nullptr) return;
     if (HasBug(Bug::kLeaveAtOnce) && !IsVoter(id_)) return StepDown(RoleReason::kLeftEarly);
-    if (HasVariant(options_.leader_disk_mode == LeaderDisk::kFirst)) {
+    if (options_.leader_disk_mode == LeaderDisk::kFirst) {
         for (Progress& progress : leader_state().progress) SendPending(progress);
     }
     MaybeCommit();

@@ -101,9 +101,6 @@ class Node {
     ProposeResult Propose(std::shared_ptr<const Payload> payload);
     // Starts an election or a pre-vote now. Does nothing unless election_timer_runs().
     void Campaign(RoleReason reason);
-    // Reports that `server` closed its connection. If it was the leader, the election timer
-    // restarts without NodeOptions::suspicion_delay.
-    void OnPeerDisconnected(NodeId server);
     // Starts a heartbeat round now. Does nothing unless this server is the leader.
     void Heartbeat();
     // Likewise, sends each follower an AppendEntries without the entries that it lacks. Figure 2
@@ -118,9 +115,6 @@ class Node {
     // Reports that the state machine has applied all entries up to `index`.
     // REQUIRES: last_applied() <= index, and a Ready has asked to apply `index`.
     void Applied(Index index);
-    // Puts the latest applied configuration into effect, like etcd's ApplyConfChange. Does nothing
-    // unless has_configuration_to_apply().
-    void ApplyConfiguration();
     // Starts a linearizable read (§8; dissertation §6.4). The result appears in Ready::reads, now
     // or after a later input, under the caller's identifier `read_id`.
     void Read(ReadMode mode, std::uint64_t read_id);
@@ -195,32 +189,18 @@ class Node {
     [[nodiscard]] Ballot ballot() const { return {current_term_, voted_for_, log_.last()}; }
     // The leader of the current term, if this server knows it.
     [[nodiscard]] std::optional<NodeId> leader() const { return leader_; }
-    // The configuration in effect: the latest one in the log, committed or not (§6), unless
-    // config_when_applied().
+    // The configuration in effect: the latest one in the log, committed or not (§6).
     [[nodiscard]] const Configuration& configuration() const {
-        return *configurations_.InEffect().configuration;
-    }
-    // Whether NodeOptions::config_when_applied was set when a configuration was last appended.
-    [[nodiscard]] bool config_when_applied() const {
-        return configurations_.applied_configuration_index().has_value();
+        return *configurations_.latest().configuration;
     }
     [[nodiscard]] const Configuration& initial_configuration() const {
         return configurations_.initial();
     }
     // The log index of configuration(); 0 for the initial one.
-    [[nodiscard]] Index configuration_index() const { return configurations_.InEffect().index; }
-    // The log index of the latest configuration, whether or not it is in effect.
-    [[nodiscard]] Index latest_configuration_index() const {
-        return configurations_.latest().index;
-    }
-    // Whether the latest configuration in the log is uncommitted, or not yet in effect.
+    [[nodiscard]] Index configuration_index() const { return configurations_.latest().index; }
+    // Whether configuration() is uncommitted.
     [[nodiscard]] bool configuration_pending() const {
-        return latest_configuration_index() > std::min(commit_index_, configuration_index());
-    }
-    // Whether an applied configuration is waiting for ApplyConfiguration. Call after Applied.
-    [[nodiscard]] bool has_configuration_to_apply() const {
-        return configuration_pending() &&
-               configurations_.HasUnappliedThrough(std::min(last_applied_, commit_index_));
+        return configuration_index() > commit_index_;
     }
     // The latest configuration at or below `index`, or the earliest known one.
     [[nodiscard]] const Configuration& ConfigurationAsOf(Index index) const {
@@ -370,10 +350,10 @@ class Node {
 
     // vote.cpp: the RequestVote receiver.
     void HandleRequestVote(const Message& message, const RequestVote& request);
+    void SetVotedFor(std::optional<NodeId> candidate);  // A change is persisted.
     // Returns why leader stickiness disregards the request, or nullopt if it does not.
     [[nodiscard]] std::optional<VoteVerdict> JudgeDisruption(const Message& message,
                                                              const RequestVote& request) const;
-    [[nodiscard]] std::optional<VoteVerdict> StickinessAgainst(NodeId candidate) const;
 
     // prevote.cpp
     void BecomePreCandidate(RoleReason reason);
@@ -451,7 +431,6 @@ class Node {
     void AbortSlowCatchUp();
     // Once the configuration is committed: appends C_new, continues a catch-up, or steps down.
     void AfterConfigurationCommit();
-    void AfterConfigurationAppend();
     // On a leader, invalidates all pointers into Leader::progress.
     void AfterConfigurationChange(ConfigurationReason reason);
 
@@ -472,19 +451,8 @@ class Node {
     [[nodiscard]] Index LimitByLeases(Index replicated_index);  // May set a timer to try again.
     void MaybeGrantLease(Progress& progress, AppendEntries& request);
 
-    // variants.cpp: the variants that need more than their HasVariant line.
-    [[nodiscard]] bool ContinuesTimer(TimerReason reason) const;
-    void ContinueTimer(Micros random_timeout);
-    [[nodiscard]] Micros SuspicionDelay(TimerReason reason) const;
-    void CountVoteUnlessEmpty(NodeId voter, const RequestVoteReply& reply);
-    void SwitchConfigurationRule();
-    void UseCommittedConfiguration(Index index);
-    void AppendExtraNoops();
-    void TransferBeforeLeaving();
-
     // bugs.cpp: the injectable bugs that need more than their HasBug line.
     void AcceptStaleReply(const Message& message);
-    void ClearVote();
     void WriteVoteFirst(Ready& ready);
     void ChangeWrite(Ready& ready);
     [[nodiscard]] bool BugStopsElectionTimer() const;

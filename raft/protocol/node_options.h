@@ -1,4 +1,4 @@
-// NodeOptions: a server's timing, optional extensions, real-system variants and injected bugs.
+// NodeOptions: a server's timing, optional extensions and injected bugs.
 #pragma once
 
 #include <cstdint>
@@ -27,13 +27,6 @@ enum class Membership : std::uint8_t {
     kJoint,   // By joint consensus, through C_old,new (§6; dissertation §4.3).
 };
 
-// How long after hearing from a leader a server rejects other candidates (§6; dissertation §4.2.3).
-enum class Stickiness : std::uint8_t {
-    kMinimum,   // For the minimum election timeout.
-    kOwnTimer,  // Until its own election timer expires.
-    kNever,     // It never rejects a voter for this reason, which rules out leases.
-};
-
 // How the leader orders its own disk write and replication (dissertation §10.2.1).
 enum class LeaderDisk : std::uint8_t {
     kParallel,  // Entries are sent while they are being written.
@@ -52,6 +45,7 @@ struct NodeOptions {
     Backoff backoff = Backoff::kNaive;
     std::uint32_t max_entries_per_append = 0;  // Entries per AppendEntries; 0 is unlimited.
     std::uint32_t max_inflight = 1;  // Unacknowledged AppendEntries per follower; 0 is unlimited.
+    LeaderDisk leader_disk_mode = LeaderDisk::kParallel;
     PreVote prevote = PreVote::kOff;
     // Enables two rules that depend on each other: a leader steps down after an election timeout
     // without replies from a majority (dissertation §6.2), and servers disregard RequestVote while
@@ -59,52 +53,18 @@ struct NodeOptions {
     bool check_quorum = false;
     Membership membership_method = Membership::kJoint;
     std::uint32_t snapshot_chunk_size = 0;  // Snapshot bytes per InstallSnapshot; 0 is unlimited.
-    Micros follower_lease_duration =
-        0;  // Length of follower leases; 0 disables them. Needs HasLeases().
+    // The length of follower leases; 0 disables them. They need HasLeases().
+    Micros follower_lease_duration = 0;
     // The assumed maximum ratio between the rates of two clocks; at least kRatioOne. A leader lease
     // lasts an election timeout divided by this ratio (dissertation §6.4.1).
     PartsPerMillion clock_drift_bound = 1'250'000;
     BugSet bugs{};  // The injected bugs.
 
-    // Variants that imitate real systems (see HasVariant). The defaults follow the dissertation.
-    Stickiness leader_stickiness = Stickiness::kMinimum;
-    LeaderDisk leader_disk_mode = LeaderDisk::kParallel;
-    // Leader contact does not reset the election timer. When the timer expires, the follower starts
-    // an election only if the last contact is no longer recent.
-    bool contact_keeps_timer_running = false;
-    bool periodic_quorum_check = false;  // CheckQuorum runs only once per quorum timeout.
-    bool vote_checks_log_length =
-        false;                       // Voters also reject a more up-to-date log that is shorter.
-    bool term_resets_timer = false;  // Adopting a higher term always resets the election timer.
-    // A vote from a server with an empty log counts only if every voter grants its vote.
-    bool ignore_empty_votes = false;
-    // A configuration takes effect when its entry is applied, not when it is appended. The caller
-    // must then call Node::ApplyConfiguration. Changing this option affects a server only from the
-    // next configuration entry that it appends.
-    bool config_when_applied = false;
-    // A leader that has committed its own removal sends TimeoutNow before it steps down.
-    bool transfer_on_removal = false;
-    std::uint32_t noop_count = 1;  // The number of entries that `append_noop` appends.
-    Micros quorum_timeout = 0;     // The timeout of CheckQuorum; 0 is an election timeout.
-    // Added to the election timeout while the leader is silent but connected; see
-    // Node::OnPeerDisconnected.
-    Micros suspicion_delay = 0;
-
-    [[nodiscard]] Micros QuorumTimeout() const {
-        return quorum_timeout != 0 ? quorum_timeout : election_timeout_min;
-    }
-    // The longest time from a follower's last leader contact to its next election.
-    [[nodiscard]] Micros MaxTimeToElection() const {
-        return election_timeout_max + suspicion_delay +
-               (contact_keeps_timer_running ? election_timeout_min : 0);
-    }
     // Whether the leader advances nextIndex as it sends, so that several requests can be in flight
     // (dissertation §10.2.2). Otherwise only a reply changes nextIndex, as in Figure 2.
     [[nodiscard]] bool UsesPipelining() const { return max_inflight != 1; }
     // Whether followers reject other candidates, as leases require (dissertation §6.4.1).
-    [[nodiscard]] bool HasLeases() const {
-        return check_quorum && leader_stickiness != Stickiness::kNever;
-    }
+    [[nodiscard]] bool HasLeases() const { return check_quorum; }
     bool operator==(const NodeOptions&) const = default;
 };
 
@@ -115,12 +75,6 @@ struct NodeOptions {
     options.backoff = Backoff::kFast;
     options.max_inflight = 0;
     return options;
-}
-
-// Marks a test for a variant, and returns its result, which is false with the default options. Like
-// Node::HasBug, it tells a reader that the code that it guards is not part of Raft.
-[[nodiscard]] constexpr bool HasVariant(bool enabled) {
-    return enabled;
 }
 
 }  // namespace raft

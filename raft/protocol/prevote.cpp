@@ -40,17 +40,16 @@ void Node::HandlePreVote(const Message& message, const RequestVote& request) {
 // no reply tells it the higher term, and without CheckQuorum it would block elections forever.
 bool Node::ProvesLeaderStale(const Message& pre_vote) const {
     if (options_.check_quorum || options_.prevote == PreVote::kLogOnly) return false;
-    return pre_vote.term > current_term_ + 1 && StickinessAgainst(pre_vote.from).has_value();
+    return pre_vote.term > current_term_ + 1 && LeaderStickiness().has_value();
 }
 
 VoteVerdict Node::JudgePreVoteRequest(const Message& message, const RequestVote& request) const {
     if (message.term < current_term_) return VoteVerdict::kStaleTerm;
     if (options_.prevote != PreVote::kLogOnly) {
-        if (const auto stickiness_verdict = StickinessAgainst(message.from))
-            return *stickiness_verdict;
+        if (const auto stickiness_verdict = LeaderStickiness()) return *stickiness_verdict;
     }
     const Candidacy candidacy{message.from, message.term, request.last_log};
-    return JudgePreVote(ballot(), candidacy, options_);
+    return JudgePreVote(ballot(), candidacy, options_.bugs);
 }
 
 void Node::HandlePreVoteReply(const Message& message, const RequestVoteReply& reply) {

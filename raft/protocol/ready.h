@@ -19,9 +19,6 @@ namespace raft {
 struct HardState {
     Term term = 0;
     std::optional<NodeId> voted_for{};
-    // Set if Node::config_when_applied(): a committed log index. The latest configuration at or
-    // below it is in effect after a restart.
-    std::optional<Index> configuration_index{};
 
     bool operator==(const HardState&) const = default;
 };

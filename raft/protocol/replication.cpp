@@ -17,7 +17,7 @@ void Node::InitLeaderState() {
     leader.elected_by =
         candidate_votes() != nullptr ? candidate_votes()->granted_by : std::vector{id_};
     leader.StartRound(clock_);
-    leader.next_quorum_check_at = clock_ + options_.QuorumTimeout();
+    leader.next_quorum_check_at = clock_ + options_.election_timeout_min;
     // An earlier leader may have granted follower leases at any time up to this election.
     leader.lease_barrier = LeaseBarrier(clock_ + MaxFollowerLease(options_));
     state_ = std::move(leader);
@@ -132,8 +132,7 @@ void Node::SendPending(Progress& progress) {
 }
 
 Index Node::LastSendableIndex() const {
-    return HasVariant(options_.leader_disk_mode == LeaderDisk::kFirst) ? saved_index_
-                                                                       : log_.last_index();
+    return options_.leader_disk_mode == LeaderDisk::kFirst ? saved_index_ : log_.last_index();
 }
 
 // Returns how many of the entries from nextIndex through `last_index` fit into one request.
@@ -174,7 +173,7 @@ void Node::SendAppendEntries(Progress& progress, std::size_t count) {
     if (HasBug(Bug::kMatchWhenSent) && count > 0) progress.OnAccepted(prev_index + count);
 
     // 4. Send, in parallel with the leader's own disk write (dissertation §10.2.1).
-    if (HasVariant(options_.leader_disk_mode == LeaderDisk::kBlocks) && !pending_writes_.empty()) {
+    if (options_.leader_disk_mode == LeaderDisk::kBlocks && !pending_writes_.empty()) {
         return SendAfterPersist(progress.id, std::move(request));
     }
     Send(progress.id, std::move(request));

@@ -38,8 +38,6 @@ struct PreCandidate {
 
 struct Candidate {
     VoteReplies votes{};  // Includes its own vote once that is durable.
-    std::vector<NodeId>
-        empty_log_voters{};  // Granted, but set aside (NodeOptions::ignore_empty_votes).
 };
 
 }  // namespace raft

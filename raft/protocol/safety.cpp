@@ -233,13 +233,10 @@ void SafetyMonitor::CheckConfiguration(const Node& node, Index first) {
     if (config_index >= log.first_index())
         expected_config =
             config_index <= log.last_index() ? log.At(config_index).configuration() : nullptr;
-    // With config_when_applied, later configurations wait in the log.
-    if (!node.config_when_applied()) {
-        first = std::max({first, config_index + 1, log.first_index()});
-        for (Index index = first; index <= log.last_index(); ++index) {
-            if (const Configuration* const later_config = log.At(index).configuration())
-                expected_config = later_config;
-        }
+    first = std::max({first, config_index + 1, log.first_index()});
+    for (Index index = first; index <= log.last_index(); ++index) {
+        if (const Configuration* const later_config = log.At(index).configuration())
+            expected_config = later_config;
     }
     const Configuration& used_config = node.configuration();
     if (expected_config == &used_config ||

@@ -34,19 +34,15 @@ void Node::TickLeader(Micros elapsed) {
 // A leader that cannot reach a majority steps down, so that its clients try another server
 // (dissertation §6.2). Returns false if it stepped down.
 bool Node::CheckQuorum() {
-    const Micros deadline = HeardMajorityAt() + options_.QuorumTimeout();
+    const Micros deadline = HeardMajorityAt() + options_.election_timeout_min;
     if (deadline <= clock_) {
-        const bool has_quorum_timeout = HasVariant(options_.quorum_timeout != 0);
-        StepDown(has_quorum_timeout ? RoleReason::kQuorumTimeout : RoleReason::kNoQuorum);
-        if (HasBug(Bug::kStepDownClearsVote)) ClearVote();
+        StepDown(RoleReason::kNoQuorum);
+        if (HasBug(Bug::kStepDownClearsVote)) SetVotedFor(std::nullopt);
         return false;
     }
     if (HasBug(Bug::kCheckQuorumWithoutSelf) && !CheckQuorumOfFollowers()) return false;
     // The check cannot fail before the deadline.
-    Leader& leader = leader_state();
-    leader.next_quorum_check_at = deadline;
-    if (HasVariant(options_.periodic_quorum_check))
-        leader.next_quorum_check_at = clock_ + options_.QuorumTimeout();
+    leader_state().next_quorum_check_at = deadline;
     return true;
 }
 
@@ -59,11 +55,7 @@ void Node::ResetElectionTimer(TimerReason reason) {
     const Micros min_timeout = options_.election_timeout_min;
     const Micros max_timeout =
         HasBug(Bug::kEqualTimeouts) ? min_timeout : options_.election_timeout_max;
-    Micros timeout = rng_.In(min_timeout, max_timeout);
-    if (HasVariant(options_.contact_keeps_timer_running) && ContinuesTimer(reason))
-        return ContinueTimer(timeout);
-    if (HasVariant(options_.suspicion_delay != 0)) timeout += SuspicionDelay(reason);
-    election_timeout_ = fixed_timeout_.value_or(timeout);
+    election_timeout_ = fixed_timeout_.value_or(rng_.In(min_timeout, max_timeout));
     election_elapsed_ = 0;
     Emit(TimerRestarted{election_timeout_, reason});
 }
@@ -79,7 +71,6 @@ bool Node::election_timer_runs() const {
     if (leading() != nullptr) return false;
     if (HasBugs() && BugStopsElectionTimer()) return false;
     if (IsVoter(id_)) return true;
-    if (HasVariant(config_when_applied())) return false;  // Then its removal is committed.
     // A voter that is being removed may campaign until its removal is committed, since it may have
     // the only up-to-date log. Its own vote does not count (dissertation §4.2.2).
     return configuration_index() > commit_index_ &&

@@ -57,7 +57,7 @@ VoteJudged Vote(const Node& node, const Message& message, const RequestVote& req
     event.overrode_stickiness = !request.is_pre_vote && request.is_transfer &&
                                 node.options().check_quorum &&
                                 node.LeaderStickiness() == VoteVerdict::kLeaderHeard;
-    if (verdict == VoteVerdict::kLeaderHeard || verdict == VoteVerdict::kLeaderNamed) {
+    if (verdict == VoteVerdict::kLeaderHeard) {
         event.time_since_leader_contact =
             static_cast<std::uint32_t>(node.clock() - node.leader_heard_at());
     } else if (verdict == VoteVerdict::kRestarted) {
@@ -214,7 +214,6 @@ ChangeJudged Change(const Node& node, const MembershipChange& change, ChangeVerd
                      (change.kind == ChangeKind::kReplace && has_new_voter));
     event.is_before_first_commit = accepted && !node.CommittedOwnTerm();
     event.overlaps_pending_change = accepted && node.configuration_pending();
-    event.by_autopilot = change.by_autopilot;
     if (change.kind != ChangeKind::kReplace) return event;
     const Configuration both{change.voters, node.configuration().voters};
     const auto is_new = [&](NodeId id) { return Contains(both.voters, id); };
@@ -238,12 +237,9 @@ CatchUpEvent CatchUpRound(const Node& node, CatchUpEvent result) {
 
 ConfigurationChanged ConfigurationChange(const Node& node, ConfigurationReason reason) {
     const Configuration& config = node.configuration();
-    return {node.configuration_index(),
-            reason,
-            static_cast<std::uint32_t>(config.voters.size()),
+    return {node.configuration_index(), reason, static_cast<std::uint32_t>(config.voters.size()),
             static_cast<std::uint32_t>(config.outgoing_voters.size()),
-            static_cast<std::uint32_t>(config.learners.size()),
-            node.config_when_applied()};
+            static_cast<std::uint32_t>(config.learners.size())};
 }
 
 // ---- Reads ----

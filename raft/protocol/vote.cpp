@@ -8,9 +8,9 @@
 namespace raft {
 
 // Figure 2, RequestVote RPC, receiver implementation.
-VoteVerdict JudgeVote(Ballot ballot, Candidacy candidacy, const NodeOptions& options) {
+VoteVerdict JudgeVote(Ballot ballot, Candidacy candidacy, const BugSet& bugs) {
     RAFT_CHECK(candidacy.term <= ballot.current_term);
-    if (!options.bugs.empty()) ChangeVoteInputs(options.bugs, ballot, candidacy);
+    if (!bugs.empty()) ChangeVoteInputs(bugs, ballot, candidacy);
 
     // 1. Reject a request from an earlier term than currentTerm (§5.1).
     if (candidacy.term < ballot.current_term) return VoteVerdict::kStaleTerm;
@@ -24,17 +24,12 @@ VoteVerdict JudgeVote(Ballot ballot, Candidacy candidacy, const NodeOptions& opt
     //    compares the last terms first, and the lengths only if those are equal.
     if (candidacy.last_log_id < ballot.last_log_id) return VoteVerdict::kLogBehind;
 
-    // This is safe, but two servers can reject each other forever.
-    const bool log_is_shorter = candidacy.last_log_id.index < ballot.last_log_id.index;
-    if (HasVariant(options.vote_checks_log_length) && log_is_shorter)
-        return VoteVerdict::kLogShorter;
-
     return VoteVerdict::kGranted;
 }
 
 void Node::HandleRequestVote(const Message& message, const RequestVote& request) {
     const Candidacy candidacy{message.from, message.term, request.last_log};
-    const VoteVerdict verdict = JudgeVote(ballot(), candidacy, options_);
+    const VoteVerdict verdict = JudgeVote(ballot(), candidacy, options_.bugs);
     Emit(trace::Vote(*this, message, request, verdict));
 
     const bool granted = verdict == VoteVerdict::kGranted;
@@ -49,18 +44,19 @@ void Node::HandleRequestVote(const Message& message, const RequestVote& request)
     if (HasBug(Bug::kSilentRejection) && !granted) return;
 
     RequestVoteReply reply{.vote_granted = granted};
-    if (HasVariant(options_.ignore_empty_votes)) {
-        reply.has_empty_log = granted && log_.last_index() == 0;
-    }
     if (HasBug(Bug::kVoteBeforeDisk)) return Send(message.from, reply);
     SendAfterPersist(message.from, reply);
 }
 
-VoteVerdict JudgePreVote(const Ballot& ballot, const Candidacy& candidacy,
-                         const NodeOptions& options) {
-    if (candidacy.term <= ballot.current_term) return JudgeVote(ballot, candidacy, options);
+void Node::SetVotedFor(std::optional<NodeId> candidate) {
+    if (candidate != voted_for_) hard_state_unsaved_ = true;
+    voted_for_ = candidate;
+}
+
+VoteVerdict JudgePreVote(const Ballot& ballot, const Candidacy& candidacy, const BugSet& bugs) {
+    if (candidacy.term <= ballot.current_term) return JudgeVote(ballot, candidacy, bugs);
     const Ballot new_term_ballot{candidacy.term, std::nullopt, ballot.last_log_id};
-    return JudgeVote(new_term_ballot, candidacy, options);
+    return JudgeVote(new_term_ballot, candidacy, bugs);
 }
 
 // ---- Leader stickiness (§6; dissertation §4.2.3) ----
@@ -72,13 +68,6 @@ std::optional<VoteVerdict> Node::JudgeDisruption(const Message& message,
     // The vote rule rejects such a request, and the reply tells its sender the newer term.
     if (message.term < current_term_ && !HasBug(Bug::kVoteInOldTerm)) return std::nullopt;
     if (request.is_transfer) return std::nullopt;  // The leader itself asked for this election.
-    return StickinessAgainst(message.from);
-}
-
-// LeaderStickiness, if it applies to this candidate.
-std::optional<VoteVerdict> Node::StickinessAgainst(NodeId candidate) const {
-    if (HasVariant(options_.leader_stickiness == Stickiness::kNever) && IsVoter(candidate))
-        return std::nullopt;
     return LeaderStickiness();
 }
 
@@ -92,10 +81,6 @@ std::optional<VoteVerdict> Node::LeaderStickiness() const {
     if (contact_counts && is_recent(leader_heard_at_)) return VoteVerdict::kLeaderHeard;
     // The same holds if it replied to a leader just before it crashed (dissertation §6.4.1).
     if (options_.check_quorum && is_recent(restarted_at_)) return VoteVerdict::kRestarted;
-    if (HasVariant(options_.leader_stickiness == Stickiness::kOwnTimer) && leader_.has_value() &&
-        election_timer_runs()) {
-        return VoteVerdict::kLeaderNamed;
-    }
     return std::nullopt;
 }
 

@@ -5,7 +5,7 @@
 #include <cstdint>
 #include <optional>
 
-#include "raft/protocol/node_options.h"
+#include "raft/protocol/bugs.h"
 #include "raft/protocol/types.h"
 
 namespace raft {
@@ -32,24 +32,20 @@ enum class VoteVerdict : std::uint8_t {
     kStaleTerm,     // term < currentTerm (§5.1).
     kAlreadyVoted,  // votedFor is another candidate (§5.2).
     kLogBehind,     // The candidate's log is less up-to-date (§5.4.1).
-    // Its last term is later, but it is shorter (NodeOptions::vote_checks_log_length).
-    kLogShorter,
     // Leader stickiness (§6; dissertation §4.2.3); see Node::LeaderStickiness.
     kLeaderHeard,  // The voter heard from a leader within the minimum election timeout.
-    kLeaderNamed,  // It knows a leader and its timer has not expired (Stickiness::kOwnTimer).
     kLeads,        // The voter is the leader.
     kRestarted,    // The voter restarted within that timeout, and a lease may depend on it.
 };
 
-// Decides a vote, disregarding leader stickiness. `options` matter only for bugs and variants.
+// Decides a vote, disregarding leader stickiness.
 // REQUIRES: candidacy.term <= ballot.current_term, because a higher term is adopted first.
-[[nodiscard]] VoteVerdict JudgeVote(Ballot ballot, Candidacy candidacy,
-                                    const NodeOptions& options = {});
+[[nodiscard]] VoteVerdict JudgeVote(Ballot ballot, Candidacy candidacy, const BugSet& bugs = {});
 
 // Decides a pre-vote: the verdict that JudgeVote would return after adopting candidacy.term, which
 // may be any term (dissertation §9.6).
 [[nodiscard]] VoteVerdict JudgePreVote(const Ballot& ballot, const Candidacy& candidacy,
-                                       const NodeOptions& options = {});
+                                       const BugSet& bugs = {});
 
 // For JudgeVote: changes its inputs so that Raft's rule decides as `bugs` would. In bugs.cpp.
 void ChangeVoteInputs(const BugSet& bugs, Ballot& ballot, Candidacy& candidacy);

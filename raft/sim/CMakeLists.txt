@@ -6,7 +6,6 @@ raftarium_library(raft_sim
     cluster/options.cpp
     cluster/print.cpp
     cluster/property_verdict.cpp
-    cluster/situation.cpp
     cluster/stall_obstacle.cpp
     cluster/status.cpp
     cluster/table_completion.cpp
@@ -53,7 +52,6 @@ raftarium_library(raft_sim
     script/lesson_commands.cpp
     script/manual_commands.cpp
     script/message_commands.cpp
-    script/profiles.cpp
     script/protocol_commands.cpp
     script/script.cpp
     script/server_names.cpp
@@ -69,7 +67,6 @@ raftarium_library(raft_sim
     verdicts/member_and_read_verdicts.cpp
     verdicts/replication_verdicts.cpp
   O2
-    cluster/autopilot.cpp
     cluster/circumstances.cpp
     cluster/clients.cpp
     cluster/cluster.cpp

@@ -8,7 +8,6 @@
 
 #include "raft/sim/events/rules.h"
 #include "raft/sim/script/history_commands.h"
-#include "raft/sim/script/profiles.h"
 #include "raft/sim/script/setup_commands.h"
 #include "render/actions/cluster_actions.h"
 #include "render/actions/narration_actions.h"
@@ -131,9 +130,7 @@ ActionSpec WithScope(ActionScope scope, ActionSpec spec) {
 
 // The speed that Faster and Slower start from.
 double FixedSpeed(const View& view) {
-    const sim::Speed profile_speed =
-        sim::Profiles()[view.cluster.options().profile_index].playback_speed;
-    return sim::ToDouble(view.app_state.auto_speed ? profile_speed : view.app_state.speed);
+    return sim::ToDouble(view.app_state.auto_speed ? sim::kSpeedDefault : view.app_state.speed);
 }
 
 void AppendSpeedActions(std::vector<ActionSpec>& specs) {

@@ -390,9 +390,6 @@ raft::Configuration PlannedConfiguration(const sim::Cluster& cluster) {
     };
     const raft::Node& node = std::ranges::max_element(cluster.servers(), {}, authority)->node();
     raft::Configuration planned = node.configuration();
-    // With config-when-applied, the log may have a later one.
-    if (node.latest_configuration_index() > node.configuration_index())
-        planned = *node.log().At(node.latest_configuration_index()).configuration();
     if (node.leading() != nullptr && node.leading()->pending_change)
         planned = node.leading()->pending_change->target_configuration();
     planned.outgoing_voters.clear();

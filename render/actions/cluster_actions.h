@@ -70,7 +70,6 @@ enum class MenuPage : std::uint8_t {
     // The tabs of the Options dialog.
     kClusterOptions,
     kProtocolOptions,
-    kProfiles,  // A page of the previous tab.
     kClientOptions
 };
 

@@ -9,7 +9,6 @@
 #include "raft/sim/script/fault_commands.h"
 #include "raft/sim/script/manual_commands.h"
 #include "raft/sim/script/message_commands.h"
-#include "raft/sim/script/profiles.h"
 #include "raft/sim/script/protocol_commands.h"
 #include "raft/sim/script/setup_commands.h"
 #include "render/picture/cluster_display.h"
@@ -616,9 +615,7 @@ void AddReadModeRows(const sim::ClusterOptions& options, MenuBuilder& menu) {
     MenuRow& lease_row = add(_("Read mode: lease"),
                              _("With a valid lease, the leader answers at once. Uses CheckQuorum."),
                              sim::DefaultRead::kLease);
-    if (options.node.leader_stickiness == raft::Stickiness::kNever) {
-        lease_row.disabled_reason = _("The option trust is never.");
-    } else if (!options.node.check_quorum) {
+    if (!options.node.check_quorum) {
         lease_row.prerequisite_commands = {
             sim::SetOption{.name = sim::OptionName::kCheckQuorum, .is_on = true}};
     }
@@ -685,19 +682,6 @@ void AddProtocolOptionRows(const sim::ClusterOptions& options, MenuBuilder& menu
     menu.AddSwitch(_("Joint consensus for every change"),
                    _("When off, adding or removing one voter skips the joint phase."), kMembership);
     menu.Add(menu.Say(_("Change a rule…")), ShowRules{options.node.bugs});
-    menu.AddPage(_("Imitate a real system…"), MenuPage::kProfiles);
-}
-
-void AddProfileRows(const sim::ClusterOptions& options, MenuBuilder& menu) {
-    menu.Head(_("Profiles of real systems"));
-    for (std::uint8_t i = 0; i < sim::Profiles().size(); ++i) {
-        MenuRow& row =
-            menu.Add(i == 0 ? menu.Say(_("None: Figure 2")) : sim::Profiles()[i].Release(),
-                     sim::Command(sim::UseProfile{i}));
-        row.checked = i == options.profile_index &&
-                      ProtocolLabelOf(options).text == ProtocolLabelOf(sim::OptionsLike(i)).text;
-        row.is_radio_button = true;
-    }
 }
 
 Menu ClusterMenuOf(const View& view, const MenuPlace& place) {
@@ -730,9 +714,6 @@ Menu ClusterMenuOf(const View& view, const MenuPlace& place) {
         case MenuPage::kProtocolOptions:
             AddProtocolOptionRows(cluster.options(), builder);
             break;
-        case MenuPage::kProfiles:
-            AddProfileRows(cluster.options(), builder);
-            break;
         case MenuPage::kClientOptions:
             AddClientOptionRows(cluster, builder);
             break;
@@ -759,9 +740,8 @@ void KeepRowsOf(const View& view, MenuPage page, Menu& menu) {
 
 ProtocolLabel ProtocolLabelOf(const sim::ClusterOptions& options) {
     using enum sim::OptionName;
-    const sim::ClusterOptions base = sim::OptionsLike(options.profile_index);
     const auto differs = [&](sim::OptionName name) {
-        return ValueOf(options, name) != ValueOf(base, name);
+        return ValueOf(options, name) != sim::ValueOf({}, name);
     };
     raft::LocalizedText names;
     raft::LocalizedText short_names;
@@ -779,18 +759,11 @@ ProtocolLabel ProtocolLabelOf(const sim::ClusterOptions& options) {
     if (!options.node.bugs.empty()) add(_("bug", "an extension"));
     // These have no switch here, so they go by the names that scripts use.
     for (const sim::OptionSpec& spec : sim::kOptions) {
-        const bool is_protocol = spec.id >= kTrust || spec.id == kLease || spec.id == kMaxEntries ||
-                                 spec.id == kSnapshotEvery;
+        const bool is_protocol = spec.id >= kLeaderDisk || spec.id == kLease ||
+                                 spec.id == kMaxEntries || spec.id == kSnapshotEvery;
         if (is_protocol && differs(spec.id))
             add(raft::LocalizedText(std::string(spec.name) + " " +
                                     PrintOptionValue(ValueOf(options, spec.id))));
-    }
-    if (options.profile_index != 0) {
-        const raft::LocalizedText release(sim::Profiles()[options.profile_index].Release());
-        const raft::LocalizedText text =
-            names.empty() ? release
-                          : raft::FormatText(_("{system}, modified"), {{"system", release}});
-        return {text, text};
     }
     constexpr MsgId kFigure2 = _("Figure 2", "the protocol in use");
     if (names.empty()) return {kFigure2, kFigure2};

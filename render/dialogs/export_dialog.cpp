@@ -537,7 +537,7 @@ bool HasContentFor(const View& view, ViewKind kind) {
     if (kind == ViewById("clients")) return !view.cluster.requests().empty();
     if (kind != ViewById("members")) return true;
     return std::ranges::any_of(view.cluster.servers(), [](const raft::sim::Server& server) {
-        return server.node().latest_configuration_index() > 0;
+        return server.node().configuration_index() > 0;
     });
 }
 

@@ -77,9 +77,7 @@ void DescribeOptions(Form& form) {
     if (form.is_new()) view.ViewState<DraggedSlider>() = {};
     MenuPage& current_tab = view.ViewState<ClusterMenuRequest>().options_tab;
     for (const auto& [page, name] : kOptionsTabs) {
-        const bool is_on =
-            page == (current_tab == MenuPage::kProfiles ? MenuPage::kProtocolOptions : current_tab);
-        if (form.Button(name, {.is_on = is_on})) current_tab = page;
+        if (form.Button(name, {.is_on = page == current_tab})) current_tab = page;
     }
     form.NewLine();
     for (const MenuRow& row : MenuOf(view, {TargetKind::kRing}, {.page = current_tab}).rows)

@@ -265,12 +265,12 @@ class PaletteRows {
     std::vector<PaletteRow> rows_{};
 };
 
-// Returns the help text for a row's command. After `set`, `help` or `like`, returns the help for
+// Returns the help text for a row's command. After `set` or `help`, returns the help for
 // the topic that follows, such as the option in `set loss 5%`.
 std::string PaletteHelp(const PaletteRow& row, Language language) {
     const std::string& text = row.completion.empty() ? row.title : row.completion;
     const std::string word = FirstWord(text);
-    if (word == "set" || word == "help" || word == "like") {
+    if (word == "set" || word == "help") {
         const std::string arguments = text.substr(word.size());
         raft::sim::TokenReader reader(arguments, {});
         const std::string_view topic = raft::sim::ReadHelpTopic(reader);

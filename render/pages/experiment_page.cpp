@@ -59,7 +59,6 @@ struct ParameterSlider {
 };
 
 constexpr ParameterSlider kParameterSliders[] = {
-    {"like", _("System preset"), ""},
     {"read",
      _("Read mode"),
      "readindex lease follower-lease validated snapshot local",
@@ -103,13 +102,7 @@ bool IsMainSlider(const ParameterSlider& slider) {
 
 std::vector<std::string> SliderSteps(const ParameterSlider& slider) {
     const std::vector<std::string_view> tokens = raft::SplitWords(slider.steps);
-    if (!tokens.empty()) return {tokens.begin(), tokens.end()};
-    // Without listed steps, use the command's completions.
-    const std::string prefix = std::string(slider.parameter_name) + " ";
-    std::vector<std::string> steps{"default"};
-    for (const std::string& line : sim::Complete(prefix))
-        steps.emplace_back(raft::SplitWords(line).back());
-    return steps;
+    return {tokens.begin(), tokens.end()};
 }
 
 // Parses the leading number of `value`, converting durations to microseconds.

@@ -8,7 +8,6 @@
 #include "raft/base/text.h"
 #include "raft/sim/cluster/property_verdict.h"
 #include "raft/sim/script/bug_table.h"
-#include "raft/sim/script/profiles.h"
 #include "render/actions/actions.h"
 #include "render/actions/context_menu.h"
 #include "render/actions/menu_content.h"

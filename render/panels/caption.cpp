@@ -57,8 +57,7 @@ const raft::MembershipChange* LastRequestedChange(const raft::sim::History& hist
 
 // Says why a server that was to become a voter is still a learner; empty if there is none.
 std::string StalledPromotion(const View& view, const raft::Node& leader) {
-    // With `auto_promote_delay`, the leader promotes learners by itself.
-    if (!view.shows_controls || view.cluster.options().auto_promote_delay != 0) return {};
+    if (!view.shows_controls) return {};
     const auto learner = LearnerToPromote(view);
     const auto* const change = learner ? LastRequestedChange(view.app_state.history) : nullptr;
     if (change == nullptr || change->server != *learner) return {};

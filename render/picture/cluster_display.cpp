@@ -47,7 +47,7 @@ bool IsOldConfiguration(const View& view, const raft::Configuration& configurati
     bool is_old = false;
     for (const raft::sim::Server& server : view.cluster.servers()) {
         const raft::Node& node = server.node();
-        const raft::Index latest = node.latest_configuration_index();
+        const raft::Index latest = node.configuration_index();
         if (latest <= deciding_index) continue;
         for (raft::Index i = latest; i > 0 && latest - i < kConfigurationScanMax; --i) {
             if (node.ConfigurationAsOf(i) != configuration) continue;
@@ -457,8 +457,7 @@ EntryCell CellOf(const View& view, const raft::Node& node, raft::Index index) {
     const raft::sim::Server& server = view.cluster.server(node.id());
     EntryCell cell = CellOf(view, node.log().At(index));
     const raft::Configuration* const configuration = node.log().At(index).configuration();
-    if (configuration != nullptr && !configuration->learners.empty() &&
-        ChangesVoters(node.log(), index))
+    if (configuration != nullptr && !configuration->learners.empty() && ChangesVoters(node.log(), index))
         NameConfiguration(view, *configuration, /*is_for_learners=*/false, cell);
     cell.is_known_committed = index <= node.commit_index();
     const bool is_saved = index <= node.saved_index();
@@ -508,8 +507,7 @@ PropertyStatement PropertyStatementOf(raft::Property property) {
                       "takes effect once, at some point between its request and its response."),
                     "§8"};
         case Property::kConfigurationInvariant:
-            return {_("A server uses the latest configuration in its log (or, with "
-                      "config-when-applied, the latest applied one), and a snapshot has the "
+            return {_("A server uses the latest configuration in its log, and a snapshot has the "
                       "configuration that is committed as of its last entry."),
                     "§6, §7"};
         case Property::kRuleConformance:

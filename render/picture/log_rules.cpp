@@ -131,14 +131,15 @@ std::optional<LogComparison> ComparisonOf(const View& view, const Server& voter,
     const raft::EntryId candidate_last_log = vote.candidacy.last_log_id;
     const raft::EntryId voter_last_log = vote.voter_state.last_log_id;
     // Every other verdict is reached before the logs are compared.
-    if (vote.verdict != kGranted && vote.verdict != kLogBehind && vote.verdict != kLogShorter)
-        return std::nullopt;
+    if (vote.verdict != kGranted && vote.verdict != kLogBehind) return std::nullopt;
     if (bugs.Has(raft::Bug::kVoteWithoutLogCheck) || voter.node().log().last() != voter_last_log ||
         (candidate_last_log.index == 0 && voter_last_log.index == 0))
         return std::nullopt;
     const bool same_term = candidate_last_log.term == voter_last_log.term;
+    const bool is_rejected_by_length =
+        vote.verdict == kLogBehind && candidate_last_log > voter_last_log;
     const bool compares_index = (same_term && !bugs.Has(raft::Bug::kLastTermOnly)) ||
-                                vote.verdict == kLogShorter || bugs.Has(raft::Bug::kLongerLogWins);
+                                is_rejected_by_length || bugs.Has(raft::Bug::kLongerLogWins);
     const std::uint64_t candidate_value =
         compares_index ? candidate_last_log.index : candidate_last_log.term;
     const std::uint64_t voter_value = compares_index ? voter_last_log.index : voter_last_log.term;

@@ -39,9 +39,6 @@ constexpr CitedRule kJoint{
 constexpr CitedRule kLatestConfigurationRule{
     _("A server uses the latest configuration in its log, committed or not."),
     _("paper §6 · dissertation §4.1")};
-constexpr CitedRule kWhenApplied{
-    _("Unlike Raft, this system uses a configuration only once it is committed and applied."),
-    _("dissertation §4.1")};
 constexpr CitedRule kCatchUp{
     _("A new server receives the log in rounds before it becomes a voter. It "
       "has caught up once a round takes less than an election timeout."),
@@ -273,7 +270,6 @@ class Notes {
         cursor_ = FromImgui(ImGui::GetCursorScreenPos());
         AboutDisjointMajorities();
         AboutJoint();
-        AboutUnapplied();
         AboutLeader();
         AboutLearners();
         for (const Server& server : view_.cluster.servers()) AboutOtherConfiguration(server);
@@ -354,14 +350,6 @@ class Notes {
                      "appends C_new.")
                  : _("Both majorities are needed, for elections and for commits."),
              {{"i", Text(index)}}, kJoint);
-    }
-
-    void AboutUnapplied() {
-        const Index index = node_.latest_configuration_index();
-        if (index == node_.configuration_index()) return;
-        Note(Tone::kNotable, _("Entry {i} changes the members to {members} once it is applied"),
-             {{"i", Text(index)}, {"members", Set(*node_.log().At(index).configuration())}},
-             kWhenApplied);
     }
 
     void AboutLeader() {
@@ -445,8 +433,7 @@ class Notes {
              node.configuration_index() < node_.configuration_index()
                  ? _("{server} still uses {members} (entry {i})")
                  : _("{server} uses {members} instead (entry {i})"),
-             placeholders,
-             node.options().config_when_applied ? kWhenApplied : kLatestConfigurationRule);
+             placeholders, kLatestConfigurationRule);
     }
 
     const View& view_;

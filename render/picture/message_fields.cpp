@@ -55,8 +55,6 @@ void AddUnselectableFields(const View& view, const raft::Message& message,
         add("readIndex", read->read_index);
     } else if (const auto* request = std::get_if<raft::RequestVote>(&message.body)) {
         if (request->is_transfer) fields.emplace_back("transfer=true");
-    } else if (const auto* vote = std::get_if<raft::RequestVoteReply>(&message.body)) {
-        if (vote->has_empty_log) fields.emplace_back("emptyLog=true");
     }
 }
 

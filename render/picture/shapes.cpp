@@ -77,7 +77,7 @@ void DrawElectionTimer(const View& view, Canvas& canvas, const Server& server,
         return;
     // Equal arc lengths mean equal times on all servers, so that the shortest arc expires first.
     const Micros full_duration =
-        std::max(node.options().MaxTimeToElection(), node.election_timeout());
+        std::max(node.options().election_timeout_max, node.election_timeout());
     const Micros time_left = node.election_timeout() - server.ElectionElapsed(view.cluster.now());
     if (full_duration <= 0 || time_left <= 0) return;
     const float width = std::max(placement.radius * 0.09F, 1.2F);

@@ -13,8 +13,9 @@ void ThousandElections(benchmark::State& state) {
 }
 BENCHMARK(ThousandElections)->Unit(benchmark::kMillisecond);
 
-void FaultFreeLikeEtcd(benchmark::State& state) {
-    const auto plan = raft::verify::ParseValidPlan("advice like etcd servers 3 loss 1%");
+void FaultFreeCluster(benchmark::State& state) {
+    const auto plan = raft::verify::ParseValidPlan(
+        "advice election-timeout 1s..2s heartbeat 100ms servers 3 loss 1%");
     const auto setup = TrialSetupOf(plan.configs.front());
     std::uint32_t seed = 0;
     raft::Micros crash_free_time = 0;
@@ -22,6 +23,6 @@ void FaultFreeLikeEtcd(benchmark::State& state) {
     state.counters["virtual_seconds"] = benchmark::Counter(
         static_cast<double>(crash_free_time) / raft::kSecond, benchmark::Counter::kIsRate);
 }
-BENCHMARK(FaultFreeLikeEtcd)->Unit(benchmark::kMillisecond);
+BENCHMARK(FaultFreeCluster)->Unit(benchmark::kMillisecond);
 
 }  // namespace

@@ -274,16 +274,6 @@ TEST_CASE("lint: the model checker's fingerprint covers every field of a node, o
 }
 
 TEST_CASE("lint: the protocol follows the reading rules of its README") {
-    std::string options = TextOf("raft/protocol/node_options.h");
-    options.erase(0, options.find("// Variants that imitate"));
-    const std::regex field(R"(\n    \w+(?:::\w+)? (\w+) = )");
-    std::string variants;
-    for (std::sregex_iterator match(options.begin(), options.end(), field), end; match != end;
-         ++match) {
-        variants += (variants.empty() ? "" : "|") + (*match)[1].str();
-    }
-    REQUIRE(variants.find("leader_disk") != std::string::npos);
-    const std::regex reads_variant(R"(options_?\.()" + variants + R"()\b)");
     const std::regex returns_emit(R"(return (outbox(\(\))?\.)?Emit)");
 
     for (const auto& file : std::filesystem::directory_iterator("raft/protocol")) {
@@ -291,9 +281,6 @@ TEST_CASE("lint: the protocol follows the reading rules of its README") {
         std::ifstream source(file.path());
         for (std::string line; std::getline(source, line);) {
             CHECK_MESSAGE(!std::regex_search(line, returns_emit), line);
-            if (file.path().stem() == "variants" || !std::regex_search(line, reads_variant))
-                continue;
-            CHECK_MESSAGE(line.find("HasVariant(") != std::string::npos, line);
         }
     }
 }

@@ -152,8 +152,7 @@ TEST_CASE("Figure 2: a long log neither stalls a repair nor defeats an addition"
     CHECK(All<StallEvent>(cluster).empty());
 }
 
-TEST_CASE("Figure 2: the autopilot and a changed rule get what they need") {
-    After("set evict-after 1s; crash S5; run 3s; expect members S1 {S1 S2 S3 S4}");
+TEST_CASE("Figure 2: a changed rule gets the slow disk that it needs") {
     CHECK(After("break answer-before-disk").options().fsync_duration.low > 0);
     CHECK(After("set fsync 7us; break answer-before-disk").options().fsync_duration.low == 7);
 }

@@ -52,10 +52,9 @@ TEST_CASE("liveness check: removed servers that disrupt elections are shut down"
 }
 
 TEST_CASE("liveness check: a removed server that is being added again is not shut down") {
-    CHECK(FailureAfter("cluster 3 extended\n set latency 5ms\n set config-when-applied on\n"
-                       "set membership single\n timeout S1\n run 100ms\n isolate S3\n remove S3\n"
-                       "run 1s\n fsync S2 200ms\n add S3 now\n run 10ms\n fsync S2 1ms\n heal\n") ==
-          "");
+    CHECK(FailureAfter("cluster 3 extended\n set latency 5ms\n set membership single\n"
+                       "timeout S1\n run 100ms\n isolate S3\n remove S3\n run 1s\n"
+                       "fsync S2 200ms\n add S3 now\n run 10ms\n fsync S2 1ms\n heal\n") == "");
 }
 
 TEST_CASE("liveness check: without pre-vote, a fast clock is a fault once the membership changed") {

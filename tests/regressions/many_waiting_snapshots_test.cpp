@@ -1,7 +1,6 @@
 // Regression test: each snapshot waiting for a slow disk doubled the cost of every write.
 //
-// A run with sixty waiting snapshots must finish. Found by raftarium fuzz --like rabbitmq --seeds
-// 8391.
+// A run with sixty waiting snapshots must finish. Found by raftarium fuzz.
 #include <doctest/doctest.h>
 
 #include <string>

@@ -83,7 +83,7 @@ TEST_CASE("experiment page: every experiment link in a scenario parses") {
             links += 1;
         }
     }
-    CHECK(links >= 8);
+    CHECK(links >= 7);
 }
 
 TEST_CASE("experiment page: a slider does not change a pinned series, and a link contains both") {

@@ -173,7 +173,6 @@ void AddMenus(std::vector<GalleryPage>& pages) {
                          }});
     }
     for (const auto& one : {std::pair{"options", views::MenuPage::kClusterOptions},
-                            std::pair{"options-profiles", views::MenuPage::kProfiles},
                             std::pair{"options-clients", views::MenuPage::kClientOptions},
                             std::pair{"options-protocol", views::MenuPage::kProtocolOptions}}) {
         pages.push_back({one.first, "leader-crash", 0, [=](session::Workspace&, UiState& ui) {

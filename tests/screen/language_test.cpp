@@ -15,7 +15,6 @@
 #include "app/session/workspace/open_script.h"
 #include "raft/sim/script/bug_table.h"
 #include "raft/sim/script/command_table.h"
-#include "raft/sim/script/profiles.h"
 #include "render/state/view_kinds.h"
 #include "tests/screen/frame_text.h"
 #include "tests/translation_checks.h"
@@ -76,11 +75,8 @@ bool IsName(const std::string& word) {
             for (std::string& each : LatinWords(text)) names.insert(std::move(each));
         };
         for (const auto& row : raft::sim::CommandSpecs()) add(UsageOf(row).c_str());
-        for (const auto& profile : raft::sim::Profiles()) {
-            add(profile.name.c_str());
-            add(profile.title.c_str());
-        }
-        add("MongoDB dqlite SQL cluster_size leadership");  // Names and terms of real systems.
+        // Names and terms of real systems.
+        add("MongoDB NATS Nomad OVSDB Vault dqlite SQL cluster_size leadership");
         for (const auto& row : raft::sim::kOptions) {
             add(row.name);
             add(row.ValueHint().c_str());

@@ -481,7 +481,7 @@ TEST_CASE("learning: a question hides what would give away its answer") {
     Student student("lesson-25-non-voters");
     student.ReadUpTo("If S1 crashes now");
     CHECK_FALSE(Student::Sees("Learner"));
-    student.ReadUpTo("A minute passes");
+    student.ReadUpTo("A second passes");
     CHECK(Student::Sees("Learner"));
 }
 

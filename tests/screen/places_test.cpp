@@ -343,27 +343,11 @@ TEST_CASE("options: retries turn sessions on, which can then be turned off") {
     CHECK(options() == raft::sim::ClusterOptions());
 }
 
-TEST_CASE("options: the profiles are behind one entry, and the first returns to Figure 2") {
-    Program program;
-    program.Do(views::OpenSandbox{});
-    ShowOption(program, "Imitate a real system");
-    CHECK_FALSE(FindFrameText("etcd"));
-    program.Click("Imitate a real system");
-    CHECK(FindFrameText("Profilesofrealsystems"));
-    ClickOption(program, "etcd 3.5.30");
-    CHECK(program.run().cluster().options() ==
-          PlayedToEnd("like etcd\n").run().cluster().options());
-    ClickOption(program, "None: Figure 2");
-    CHECK(program.run().cluster().options() == raft::sim::ClusterOptions());
-    ClickOption(program, "Protocol");
-    CHECK(FindFrameText("ExtensionsofFigure2"));
-}
-
 TEST_CASE("options: Start over and a new size keep them, also after a restart of the program") {
     for (const Lines& settings :
          {Lines{"set noop on", "set latency 20ms", "set checkquorum on", "set default-read lease"},
-          Lines{"like etcd", "set prevote off"}, Lines{"break answer-before-disk"},
-          Lines{"cluster 3 extended", "set noop off"}}) {
+          Lines{"set election-timeout 1s..2s", "set leader-disk blocks", "set forward on"},
+          Lines{"break answer-before-disk"}, Lines{"cluster 3 extended", "set noop off"}}) {
         INFO(Joined(settings));
         Program program;
         program.Do(views::OpenSandbox{});

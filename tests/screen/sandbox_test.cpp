@@ -47,24 +47,6 @@ TEST_CASE("sandbox: at 1280x720, cluster and logs fill half the window, and all 
     }
 }
 
-TEST_CASE("sandbox: a notice says once that the run has left what its profile covers") {
-    session::Workspace workspace{ScriptOf("cluster 3\nlike etcd\n")};
-    views::UiState ui;
-    InputDriver driver{workspace, ui};
-    const auto toast_after = [&](const std::string& line) {
-        ui.toast_text.clear();
-        workspace.Apply(views::RunCommandText{line});
-        driver.DrawFrame();
-        return ui.toast_text;
-    };
-    for (const char* const line : {"timeout S1", "run 1s", "crash S3"})
-        CHECK(toast_after(line).empty());
-    CHECK(toast_after("remove S2").starts_with("The profile of etcd 3.5.30 does not cover adding"));
-    CHECK(toast_after("run 1s").empty());
-    CHECK(toast_after("clock S1 2").find("nor clock drift") != std::string::npos);
-    for (const char* const line : {"clock S2 2", "goto 1500ms"}) CHECK(toast_after(line).empty());
-}
-
 TEST_CASE("sandbox: the milestone of a split vote links to its lesson") {
     session::Workspace workspace =
         PlayedToEnd("cluster 3\ntimeout S1\ntimeout S2\ntimeout S3\nrun 50ms\n");

@@ -12,7 +12,6 @@
 #include "raft/sim/script/history_commands.h"
 #include "raft/sim/script/lesson_commands.h"
 #include "raft/sim/script/message_commands.h"
-#include "raft/sim/script/profiles.h"
 #include "raft/sim/script/setup_commands.h"
 #include "raft/sim/script/time_commands.h"
 
@@ -82,10 +81,8 @@ void Document::Advance(Micros elapsed) {
     }
     if (!playback_.playing() || !is_paced()) pacer_.OnPaused();
     if (!playback_.playing() || is_paced()) fixed_speed_caption_.reset();
-    if (stops_at_pauses_) {
+    if (stops_at_pauses_)
         playback_.SetSpeed(has_lesson_pace_ && auto_speed_ ? LessonSpeed() : speed());
-        default_speed_when_set_ = default_speed();
-    }
     if (is_paced()) return AdvancePaced(elapsed);
     // Before time passes, because the user's action is the latest round only until then.
     if (playback_.playing() && stops_at_pauses_) UpdateFixedSpeedCaption(elapsed);
@@ -131,7 +128,7 @@ raft::sim::Speed Document::LessonSpeed() const {
     // In simulated microseconds per real millisecond, on the default network.
     const raft::sim::Speed speed = raft::course::Narrator::kAnimationMicrosPerRealMs;
     const raft::sim::Speed factor = has_news ? 1 : network.empty() ? 10 : 3;
-    return factor * speed * default_speed() / raft::sim::kSpeedDefault;
+    return factor * speed;
 }
 
 void Document::PlayThrough() {
@@ -142,24 +139,20 @@ void Document::PlayThrough() {
 raft::sim::Speed Document::default_speed() const {
     using enum raft::sim::Knowledge;
     if (!cluster().Knows(kLogs) && !cluster().Knows(kAllMessages)) return raft::sim::SpeedFrom(2);
-    return raft::sim::Profiles()[cluster().options().profile_index].playback_speed;
+    return raft::sim::kSpeedDefault;
 }
 
 raft::sim::Speed Document::speed() const {
-    if (auto_speed_) return default_speed();
-    return default_speed() == default_speed_when_set_ || !stops_at_pauses_ ? playback_.speed()
-                                                                           : default_speed();
+    return auto_speed_ ? default_speed() : playback_.speed();
 }
 
 void Document::SetSpeed(raft::sim::Speed speed) {
     auto_speed_ = false;
-    default_speed_when_set_ = default_speed();
     playback_.SetSpeed(speed);
 }
 
 void Document::CopySpeedFrom(const Document& other) {
     playback_.SetSpeed(other.playback_.speed());
-    default_speed_when_set_ = other.default_speed_when_set_;
     auto_speed_ = other.auto_speed_;
 }
 

@@ -57,7 +57,7 @@ class Document {
     void Pause() { playback_.Pause(); }
     // Plays without stopping at the script's pauses; for video recording.
     void PlayThrough();
-    // Sets a fixed speed. It lasts until `like` selects a system with another default speed.
+    // Sets a fixed speed.
     void SetSpeed(raft::sim::Speed speed);
     // Selects automatic speed, which is the default.
     void SetAutoSpeed() { auto_speed_ = true; }
@@ -72,10 +72,9 @@ class Document {
     // Whether playback waits for the caption of each round to be read.
     [[nodiscard]] bool is_paced() const { return uses_auto_pacing() && !has_lesson_pace_; }
     void CopySpeedFrom(const Document& other);
-    // The fixed speed last set. It is `default_speed()` with automatic speed, or if that has
-    // changed since and not `ignores_script_pauses()`.
+    // The fixed speed last set, or `default_speed()` with automatic speed.
     [[nodiscard]] raft::sim::Speed speed() const;
-    // The default speed. Real systems take seconds for what the paper does in milliseconds.
+    // The default speed. It is higher for an imported trace that has neither logs nor messages.
     [[nodiscard]] raft::sim::Speed default_speed() const;
     [[nodiscard]] const raft::sim::Playback& playback() const { return playback_; }
     [[nodiscard]] bool ignores_script_pauses() const { return !stops_at_pauses_; }
@@ -293,8 +292,6 @@ class Document {
     bool has_lesson_pace_ = false;
     raft::sim::Pacer pacer_{};
     std::optional<FixedSpeedCaption> fixed_speed_caption_{};  // Set only while playing.
-    // The default when the speed was set.
-    raft::sim::Speed default_speed_when_set_ = raft::sim::kSpeedDefault;
     bool stops_at_pauses_ = true;  // Whether playback stops at the script's pauses.
 
     bool animates_steps_ = false;

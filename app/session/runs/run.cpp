@@ -118,9 +118,7 @@ bool Run::playing() const {
 
 raft::sim::Speed Run::speed() const {
     if (!lesson_.narrator().active()) return document_.speed();
-    const raft::sim::Speed speed = document_.default_speed();
-    return speed == raft::sim::kSpeedDefault ? raft::course::Narrator::kAnimationMicrosPerRealMs
-                                             : speed;
+    return raft::course::Narrator::kAnimationMicrosPerRealMs;
 }
 
 // ---- Runs that start from this one ----

@@ -140,8 +140,7 @@ struct AddDecision {
         json["own_term"] = judged.voter_state.current_term;
         json["own_vote"] = NameJson(judged.voter_state.voted_for);
         json["pre"] = judged.is_pre_vote;
-        const bool heard_from_leader = judged.verdict == raft::VoteVerdict::kLeaderHeard ||
-                                       judged.verdict == raft::VoteVerdict::kLeaderNamed;
+        const bool heard_from_leader = judged.verdict == raft::VoteVerdict::kLeaderHeard;
         const bool restarted = judged.verdict == raft::VoteVerdict::kRestarted;
         json["heard_ago_us"] =
             heard_from_leader ? Json(judged.time_since_leader_contact) : Json(nullptr);
@@ -266,7 +265,6 @@ struct AddDecision {
         json["catch_up"] = judged.needs_catch_up;
         json["early"] = judged.is_before_first_commit;
         if (judged.overlaps_pending_change) json["overlapping"] = true;
-        if (judged.by_autopilot) json["autopilot"] = true;
     }
     void operator()(const raft::CatchUpEvent& event) const {
         json["target"] = NameJson(event.server);

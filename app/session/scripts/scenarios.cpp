@@ -14,7 +14,6 @@
 #include "app/session/scripts/input_files.h"
 #include "raft/base/text.h"
 #include "raft/course/practice.h"
-#include "raft/course/systems_guide.h"
 #include "raft/sim/script/lesson_commands.h"
 #include "raft/sim/script/setup_commands.h"
 #include "raft/sim/script/token_reader.h"
@@ -231,18 +230,6 @@ Result<LoadedScript> LoadBuiltin(const std::string& name) {
     if (const auto scenario = FindScenario(id)) return LoadScriptText(id, *scenario);
     if (const auto question = raft::course::FindQuestion(id))
         return LoadScriptText(id, question->script);
-    if (id.starts_with(raft::course::kProfileScenarioPrefix)) {
-        if (const auto scenario = raft::course::SystemsGuideScript(id))
-            return LoadScriptText(scenario->id, scenario->script);
-        std::string_view rest =
-            std::string_view(id).substr(raft::course::kProfileScenarioPrefix.size());
-        const std::string line = "like " + std::string(raft::TakeUpTo(rest, ':'));
-        const auto parsed = raft::sim::ParseScript(line);
-        if (const auto* error = std::get_if<raft::sim::SyntaxError>(&parsed)) {
-            return Error{raft::FormatText(_("{source}: {sentence}"),
-                                          {{"source", line}, {"sentence", error->error}})};
-        }
-    }
     return Error{raft::FormatText(
 #ifdef __EMSCRIPTEN__  // The web app has no shell.
         _("there is no scenario \"{id}\"{hint}"),

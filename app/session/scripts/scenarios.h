@@ -69,8 +69,7 @@ struct LoadedScript {
 // Returns the id of the built-in lesson whose number is `name`, such as "1b"; otherwise `name`.
 [[nodiscard]] std::string ScenarioIdOf(const std::string& name);
 
-// Loads a built-in scenario, exercise or real-system script by id, or a lesson by its number. Reads
-// no file.
+// Loads a built-in scenario or exercise by id, or a lesson by its number. Reads no file.
 [[nodiscard]] Result<LoadedScript> LoadBuiltin(const std::string& name);
 
 // Returns ', did you mean "figure-8"?' for a misspelled id, or nothing.

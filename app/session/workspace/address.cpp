@@ -10,7 +10,6 @@
 #include "app/session/workspace/learning.h"
 #include "app/session/workspace/run_links.h"
 #include "raft/base/text.h"
-#include "raft/course/systems_guide.h"
 
 namespace app::session {
 
@@ -21,8 +20,7 @@ namespace {
 // a script.
 std::string AddressOfSource(std::string_view script_source) {
     std::string source(script_source);
-    if (FindScenario(source) || source.starts_with(kPracticePrefix) ||
-        source.starts_with(raft::course::kProfileScenarioPrefix))
+    if (FindScenario(source) || source.starts_with(kPracticePrefix))
         return FormatLink({.scenario_id = source});
     if (source.starts_with(kStoryPrefix) && source != kStoryPrefix) return source;
     if (source.starts_with("http") && IsLink(source)) return FormatLink({.script_url = source});

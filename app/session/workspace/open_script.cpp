@@ -10,7 +10,6 @@
 #include "app/os/files.h"
 #include "app/session/workspace/run_links.h"
 #include "raft/base/text.h"
-#include "raft/course/systems_guide.h"
 
 namespace app::session {
 
@@ -37,7 +36,6 @@ OpenedScript OpenScript(const std::string& source) {
 #ifdef __EMSCRIPTEN__  // The web app has no shell, and no files to open by name.
     return Error{builtin.error()};
 #else
-    if (source.starts_with(raft::course::kProfileScenarioPrefix)) return Error{builtin.error()};
     return Error{raft::FormatText(_("there is no file or scenario \"{source}\"{hint}; run "
                                     "\"raftarium list\" to see all scenarios"),
                                   {{"source", source}, {"hint", NearestScenarioTo(source)}})};

@@ -70,7 +70,7 @@ struct ActionDescription {
 //     static constexpr bool kNotAFault;       optional: does not restart the stall grace period
 //     static constexpr bool kAllowedOnTrace;  optional: may modify an imported trace
 //     static constexpr bool kAllowedInDrawing;  optional: may modify a state that is only drawn
-//     static constexpr bool kIsSetting;       optional: `set` or `like`
+//     static constexpr bool kIsSetting;       optional: the command is `set`
 //     bool stages_timers() const;             optional: holds or releases all servers' timers
 //     bool operator==(...) const;
 //

@@ -217,22 +217,14 @@ class StepJudge {
     [[nodiscard]] bool HasJustHeardLeader() const {
         return node_.clock() - record_.leader_heard_at < options_.election_timeout_min;
     }
-    [[nodiscard]] bool HasStickyVoters() const {
-        return options_.check_quorum && options_.leader_stickiness != Stickiness::kNever;
-    }
     [[nodiscard]] bool WasToldToCampaign() const {
         return Received<TimeoutNow>() != nullptr && message_->term + 1 == term_;
     }
 
-    // Whether a majority agrees in the configuration with which the leader began this input, or in
-    // one that the input has applied (config-when-applied).
+    // Whether a majority agrees in the configuration with which the leader began this input.
     template <class Predicate>
     [[nodiscard]] bool HasQuorum(const Predicate& agrees) const {
-        const bool may_apply =
-            input_.kind == Input::Kind::kConfiguration || input_.kind == Input::Kind::kSnapshot;
-        return MostVotersAgree(record_.configuration, agrees) ||
-               (may_apply &&
-                MostVotersAgree(node_.ConfigurationAsOf(record_.commit_index), agrees));
+        return MostVotersAgree(record_.configuration, agrees);
     }
     // Whether `suffices` holds for the latest rounds that a majority has replied to. Unlike a
     // commit, a read can follow a new configuration within one input.
@@ -249,7 +241,7 @@ class StepJudge {
         const auto lasts = [&](std::uint64_t round) {
             return round < ends.size() && ends[round] >= node_.clock() + duration;
         };
-        return HasStickyVoters() && !record_.has_sent_timeout_now && IsConfirmed(lasts);
+        return options_.check_quorum && !record_.has_sent_timeout_now && IsConfirmed(lasts);
     }
     // When a follower lease of `duration` that begins now has ended on the slowest clock.
     [[nodiscard]] Micros EndOfFollowerLease(Micros duration) const {
@@ -336,15 +328,11 @@ class StepJudge {
         Require(!is_early || record_.role != Role::kFollower ||
                     input_.kind == Input::Kind::kCampaign || WasToldToCampaign(),
                 "campaigned within the minimum election timeout of hearing from a leader");
-        // With config-when-applied, one uncommitted configuration may wait in the log.
-        bool may_wait = node_.config_when_applied();
         const Log& log = node_.log();
         for (Index index = std::max(node_.configuration_index(), log.base().index) + 1;
              index <= log.last_index(); ++index) {
-            if (log.At(index).configuration() == nullptr) continue;
-            Require(may_wait && index > node_.commit_index(),
+            Require(log.At(index).configuration() == nullptr,
                     "campaigned with an outdated configuration");
-            may_wait = false;
         }
     }
 
@@ -361,8 +349,7 @@ class StepJudge {
         if (must_reset_timer_)
             return Require(node_.election_elapsed() == 0, "did not reset its election timer");
         Require(node_.election_elapsed() >= record_.election_elapsed || message_ == nullptr ||
-                    record_.role != Role::kFollower || Current<TimeoutNow>() ||
-                    (options_.term_resets_timer && term_ != record_.term),
+                    record_.role != Role::kFollower || Current<TimeoutNow>(),
                 "reset its election timer without a reason");
     }
 
@@ -517,8 +504,7 @@ class StepJudge {
             theirs.term != own.term ? theirs.term > own.term : theirs.index >= own.index;
         if (!reply.vote_granted) {
             return Require(reply.is_pre_vote || !is_current_ || !is_up_to_date ||
-                               node_.voted_for().value_or(sent.to) != sent.to ||
-                               (options_.vote_checks_log_length && theirs.index < own.index),
+                               node_.voted_for().value_or(sent.to) != sent.to,
                            "rejected a candidate without a reason");
         }
         must_reset_timer_ = !reply.is_pre_vote;
@@ -528,7 +514,7 @@ class StepJudge {
                 "granted a vote without setting votedFor");
         const bool is_exempt =
             reply.is_pre_vote ? options_.prevote == PreVote::kLogOnly : request->is_transfer;
-        Require(!HasStickyVoters() || is_exempt ||
+        Require(!options_.check_quorum || is_exempt ||
                     (record_.role != Role::kLeader && !HasJustHeardLeader()),
                 "granted a vote or pre-vote while it had to assume an active leader");
     }
@@ -536,7 +522,7 @@ class StepJudge {
     void CheckLeaderRequest(std::uint64_t round) {
         Require(leads_, "sent a leader's request without being the leader");
         if (round < record_.round_lease_ends.size()) return;
-        const Micros promised = HasStickyVoters() ? options_.election_timeout_min : 0;
+        const Micros promised = options_.check_quorum ? options_.election_timeout_min : 0;
         record_.round_lease_ends.resize(
             round + 1, node_.clock() + promised * kRatioOne / options_.clock_drift_bound);
     }
@@ -634,7 +620,7 @@ class StepJudge {
         Require(node_.clock() >= record_.older_leases_until &&
                     std::ranges::none_of(record_.peers, blocks),
                 "committed an entry that the holder of a lease may lack");
-        Require(role_ != Role::kLeader || node_.latest_configuration_index() > index ||
+        Require(role_ != Role::kLeader || node_.configuration_index() > index ||
                     IsListedVoter(node_.configuration(), node_.id()),
                 "still leads after committing its own removal");
     }

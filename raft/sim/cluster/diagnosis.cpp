@@ -255,7 +255,7 @@ bool LogSuffices(const Simulation& sim, NodeId voter, NodeId candidate) {
     if (voter == candidate) return true;  // It votes for itself without comparing logs.
     return JudgePreVote({.last_log_id = sim.servers[voter].node().log().last()},
                         {candidate, 1, sim.servers[candidate].node().log().last()},
-                        EffectiveNodeOptions(sim.options, voter)) == VoteVerdict::kGranted;
+                        sim.options.BugsOn(voter)) == VoteVerdict::kGranted;
 }
 
 Index AcknowledgedIndex(const Simulation& sim, NodeId leader, NodeId id) {

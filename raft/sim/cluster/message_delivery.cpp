@@ -92,21 +92,6 @@ void DeliverNow(Simulation& sim, Network::Slot slot, Stepping stepping) {
     sim.servers.EnqueueOrRun(sim, sim.servers[to], Input::Kind::kMessage, id, slot, stepping);
 }
 
-void CloseConnection(Simulation& sim, NodeId from, NodeId to) {
-    // Manual delivery has no latency, and no command delivers the end of a connection.
-    if (sim.options.delivery_mode == DriveMode::kManual) return OnCloseDue(sim, from, to);
-    // TCP retransmits the end of a connection, so random loss stops it only if the loss is total.
-    if (sim.network.LossOf(from, to, sim.options) == kRatioOne) return;
-    sim.event_queue.Add(sim.network.DrawCloseTime(from, to, sim.now, sim.options),
-                        QueueItem::Kind::kClose, Number(to), Number(from));
-}
-
-void OnCloseDue(Simulation& sim, NodeId from, NodeId to) {
-    if (sim.network.IsCut(from, to) || !sim.servers[to].up()) return;
-    sim.servers.Enqueue(sim, sim.servers[to], Input::Kind::kPeerDisconnected,
-                        sim.servers[from].cause_events.crash_or_pause, Number(from));
-}
-
 void LoseMessage(Simulation& sim, Network::Slot slot, LossReason reason, EventId cause) {
     RecordLostLeaderMessage(
         sim, sim.network.at(slot).message,

@@ -18,10 +18,6 @@ void AbortTransmissions(Simulation& sim, NodeId server, EventId cause);
 void OnMessageDue(Simulation& sim, Network::Slot slot, Stepping stepping);
 // Delivers the message, or loses it if the link is cut or the receiver is down.
 void DeliverNow(Simulation& sim, Network::Slot slot, Stepping stepping = Stepping::kByStages);
-// Lets `to` know, after the latency of the link, that the process of `from` has ended.
-void CloseConnection(Simulation& sim, NodeId from, NodeId to);
-// Handles the queue item of `CloseConnection`. Nothing arrives if the link is cut.
-void OnCloseDue(Simulation& sim, NodeId from, NodeId to);
 void LoseMessage(Simulation& sim, Network::Slot slot, LossReason reason, EventId cause);
 // If `lost_message` is the first message that its receiver has missed from its leader since the
 // election timer was reset, remembers `event` as the cause of a later election timeout.

@@ -182,12 +182,6 @@ bool Network::ShouldDuplicate(const ClusterOptions& options) {
     return options.delivery_mode == DriveMode::kAuto && DrawChance(rng_, options.duplicate_rate);
 }
 
-Micros Network::DrawCloseTime(NodeId from, NodeId to, Micros now, const ClusterOptions& options) {
-    const std::uint32_t link = LinkBetween(from, to);
-    return KeepOrder(link == kNoLink ? link : 2 * link,
-                     now + DrawDuration(rng_, LatencyOf(link, options)), options);
-}
-
 void Network::Remove(Slot slot) {
     InFlightMessage& in_flight = messages_[slot];
     in_flight.id = 0;
@@ -203,7 +197,7 @@ void Network::Launch(Slot slot, Micros now, const ClusterOptions& options) {
     in_flight.is_delayed = false;
     in_flight.latency = DrawDuration(rng_, LatencyOf(link, options));
     if (options.bandwidth != 0 || !settings_.empty()) Transmit(slot, now, options);
-    SetArrival(in_flight, KeepOrder(LaneOf(in_flight, options),
+    SetArrival(in_flight, KeepOrder(in_flight.link_index,
                                     in_flight.transmission.high + in_flight.latency, options));
 }
 
@@ -224,8 +218,7 @@ void Network::Transmit(Slot slot, Micros now, const ClusterOptions& options) {
     Transmitter& link = transmitters_[in_flight.link_index];
     const std::uint64_t payload_size = PayloadSize(message);
     // If it may overtake them, a message without a payload slips in between the others' packets.
-    const bool takes_turn =
-        payload_size != 0 || !(options.allow_reordering || options.heartbeats_are_separate);
+    const bool takes_turn = payload_size != 0 || !options.allow_reordering;
     // A leader retries with every heartbeat. A real transport would block it until the first copy
     // is written; without that, the copies would take ever more of the link.
     const InFlightMessage& first = messages_[link.payload_slot];
@@ -249,25 +242,16 @@ void Network::Transmit(Slot slot, Micros now, const ClusterOptions& options) {
     if (new_bytes != 0) link = {link.busy_until, slot, in_flight.id};
 }
 
-std::size_t Network::LaneOf(const InFlightMessage& in_flight, const ClusterOptions& options) const {
-    if (in_flight.link_index == kNoLink) return kNoLink;
-    const Message& message = in_flight.message;
-    const bool is_separate = options.heartbeats_are_separate &&
-                             BandwidthOf(message.from, message.to, options) != 0 &&
-                             PayloadSize(message) != 0;
-    return 2 * std::size_t{in_flight.link_index} + (is_separate ? 1 : 0);
-}
-
-Micros Network::KeepOrder(std::size_t lane, Micros due_at, const ClusterOptions& options) {
+Micros Network::KeepOrder(std::uint32_t link, Micros due_at, const ClusterOptions& options) {
     if (options.allow_reordering) {
-        latest_arrival_by_lane_.clear();
+        latest_arrival_by_link_.clear();
         return due_at;
     }
-    if (lane == kNoLink) return due_at;
-    // Each lane is FIFO: a message never arrives before an earlier one.
-    if (lane >= latest_arrival_by_lane_.size())
-        latest_arrival_by_lane_.resize(2 * std::size_t{server_count_} * server_count_, 0);
-    Micros& latest_arrival = latest_arrival_by_lane_[lane];
+    if (link == kNoLink) return due_at;
+    // Each link is FIFO: a message never arrives before an earlier one.
+    if (link >= latest_arrival_by_link_.size())
+        latest_arrival_by_link_.resize(std::size_t{server_count_} * server_count_, 0);
+    Micros& latest_arrival = latest_arrival_by_link_[link];
     due_at = std::max(due_at, latest_arrival);
     latest_arrival = due_at;
     return due_at;
@@ -287,18 +271,18 @@ std::vector<Network::Slot> Network::Reschedule(Micros now, const ClusterOptions&
     std::vector<Slot> changed;
     if (!has_queues_) return changed;
     transmitters_.clear();
-    latest_arrival_by_lane_.clear();
+    latest_arrival_by_link_.clear();
     for (const Slot slot : Matching({})) {
         InFlightMessage& in_flight = messages_[slot];
         if (in_flight.awaits_manual_delivery) continue;
         const std::optional<Micros> old_time = in_flight.arrival_or_loss_time();
         Transmit(slot, now, options);
-        const std::size_t lane = LaneOf(in_flight, options);
+        const std::uint32_t link = in_flight.link_index;
         Micros due_at = std::max(now, in_flight.transmission.high + in_flight.latency);
         // Strictly later: the event queue breaks a tie by which message was scheduled first.
-        if (lane < latest_arrival_by_lane_.size())
-            due_at = std::max(due_at, latest_arrival_by_lane_[lane] + 1);
-        SetArrival(in_flight, KeepOrder(lane, due_at, options));
+        if (link < latest_arrival_by_link_.size())
+            due_at = std::max(due_at, latest_arrival_by_link_[link] + 1);
+        SetArrival(in_flight, KeepOrder(link, due_at, options));
         in_flight.lost_at = std::max(in_flight.lost_at, now);
         if (in_flight.arrival_or_loss_time() != old_time) changed.push_back(slot);
     }
@@ -364,7 +348,7 @@ std::vector<Network::Slot> Network::SetDelivery(DriveMode delivery, Micros now,
     std::vector<Slot> changed;
     if (delivery == DriveMode::kManual && has_queues_) {
         transmitters_.clear();
-        latest_arrival_by_lane_.clear();
+        latest_arrival_by_link_.clear();
     }
     for (const Slot slot : Matching({})) {
         InFlightMessage& in_flight = messages_[slot];

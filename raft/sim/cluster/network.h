@@ -145,9 +145,6 @@ class Network {
     Slot Duplicate(Slot original, Micros now, const ClusterOptions& options);
     // Draws whether the message just sent is duplicated. Always false under manual delivery.
     [[nodiscard]] bool ShouldDuplicate(const ClusterOptions& options);
-    // Draws the time at which `to` learns that `from` has closed their connection `now`. This
-    // travels like a message, and so arrives after the earlier ones unless reordering is on.
-    Micros DrawCloseTime(NodeId from, NodeId to, Micros now, const ClusterOptions& options);
     // Removes a message from the network. Move out anything still needed first.
     void Remove(Slot slot);
 
@@ -266,12 +263,8 @@ class Network {
     // Sets the `transmission` of a message, and makes later ones wait for it. Before `now`, the old
     // value stays valid.
     void Transmit(Slot slot, Micros now, const ClusterOptions& options);
-    // Returns the FIFO lane of a message. Link n has the lanes 2n and, for payloads under the
-    // option separate-heartbeats, 2n + 1. `kNoLink` has only the lane `kNoLink`.
-    [[nodiscard]] std::size_t LaneOf(const InFlightMessage& in_flight,
-                                     const ClusterOptions& options) const;
-    // Returns when something arrives that would do so at `due_at` in an empty lane.
-    Micros KeepOrder(std::size_t lane, Micros due_at, const ClusterOptions& options);
+    // Returns when something arrives that would do so at `due_at` on an empty link.
+    Micros KeepOrder(std::uint32_t link, Micros due_at, const ClusterOptions& options);
     // The messages that satisfy `test`, oldest first.
     template <class Test>
     [[nodiscard]] std::vector<Slot> SlotsWhere(const Test& test) const;
@@ -287,8 +280,8 @@ class Network {
     std::vector<LinkSettings> settings_{};  // Only links that have overrides.
     // By `LinkIndex`: 1-based index into `settings_`, or 0.
     std::vector<std::uint16_t> settings_index_by_link_{};
-    // By `LaneOf`, for FIFO order; empty if reordering is on.
-    std::vector<Micros> latest_arrival_by_lane_{};
+    // By `LinkIndex`, for FIFO order; empty if reordering is on.
+    std::vector<Micros> latest_arrival_by_link_{};
     // What a link with a limited bandwidth is busy with.
     struct Transmitter {
         Micros busy_until = 0;

@@ -57,21 +57,11 @@ struct ClusterOptions {
     DriveMode apply_mode = DriveMode::kAuto;
     DriveMode request_mode = DriveMode::kAuto;
 
-    // Features that real systems add around the protocol.
-    Micros auto_remove_delay = 0;  // In these three, 0 means never.
-    Micros auto_rejoin_delay = 0;
-    Micros auto_promote_delay = 0;
-    bool auto_join = false;
+    // Choices that the paper leaves to an implementation.
     bool catch_up_new_servers = true;
     bool forward_to_leader = false;
     DefaultRead default_read_mode = DefaultRead::kReadIndex;
     bool fail_requests_on_step_down = false;
-    bool transfer_on_shutdown = false;
-    bool wipe_on_restart = false;
-    bool cuts_are_two_way = false;
-    bool heartbeats_are_separate = false;
-    // Index into `Profiles()` of the last `like` command. The simulation does not read it.
-    std::uint8_t profile_index = 0;
 
     // Returns the only server into which `bug` is injected, or nullopt.
     [[nodiscard]] std::optional<NodeId> OnlyServerWith(Bug bug) const;
@@ -131,31 +121,12 @@ enum class OptionName : std::uint8_t {
     kRequests,
     kClientSessions,
     kClientRetry,
-    // The rest model how real systems differ from the paper. `like` resets all of them.
-    kTrust,
-    kElectionTimer,
-    kSuspectAfter,
-    kQuorumTimeout,
-    kQuorumCheck,
-    kVote,
+    // The rest change the protocol, so the sandbox names them beside "Figure 2" when they are set.
     kLeaderDisk,
-    kStartEntries,
-    kEvictAfter,
-    kRejoinAfter,
-    kAdmitAfter,
-    kAutoJoin,
     kCatchUp,
     kForward,
     kDefaultRead,
     kErrorAtStepDown,
-    kHandOver,
-    kRestartFresh,
-    kTermResetsTimer,
-    kIgnoreEmptyVotes,
-    kConfigWhenApplied,
-    kHandOverOnRemoval,
-    kTwoWayCuts,
-    kSeparateHeartbeats,
 };
 
 enum class OptionKind : std::uint8_t {
@@ -209,13 +180,6 @@ constexpr OptionSyntax kDriftBoundSyntax{
     .minimum = kRatioOne,
     .maximum = 1000 * kRatioOne,
     .out_of_range_error = _("the clock drift bound must be between 1 and 1000")};
-constexpr OptionSyntax kStartEntriesSyntax{
-    .kind = OptionKind::kCount,
-    .example = "2",
-    .minimum = 1,
-    .maximum = 100,
-    .out_of_range_error =
-        _("a new leader appends 1 to 100 entries; for none, use \"set noop off\"")};
 
 // Reads and writes an option in `ClusterOptions`. A value that is not a range, such as a count or
 // an enumerator, is passed as a range whose ends are both that number.
@@ -263,18 +227,6 @@ inline constexpr OptionField kElectionTimeoutField{
         options.node.election_timeout_max = value.high;
     }};
 
-// The property of Raft that a two-way option is known to violate when it is on.
-enum class OptionRisk : std::uint8_t { kNone, kLiveness, kSafety };
-
-// How the fuzzer treats an option that imitates a real system.
-struct OptionFuzzing {
-    // A run without a profile may select one of this many choices after the first. The fuzzer draws
-    // in the order of `kOptions`.
-    std::uint8_t fuzzed_choice_count = 0;
-    // Under a profile, a failure of this kind that needs the option is a known deviation.
-    OptionRisk risk = OptionRisk::kNone;
-};
-
 // One option. Its parser, printer, completions, help and reference entry all follow from this.
 struct OptionSpec {
     const char* name;
@@ -282,8 +234,7 @@ struct OptionSpec {
     OptionField field;
     OptionSyntax syntax;
     MsgId summary;
-    const char* citation = "";  // A dissertation section or a real system.
-    OptionFuzzing fuzzing{};
+    const char* citation = "";  // A section of the dissertation.
 
     // Returns the keywords of a choice, in the order of their values. Empty for any other option.
     [[nodiscard]] std::span<const char* const> Choices() const;
@@ -381,154 +332,30 @@ inline constexpr OptionSpec kOptions[] = {
     {"requests", OptionName::kRequests, kField<&ClusterOptions::request_mode>, kDriveModeSyntax,
      _("Whether client requests are delivered automatically or only with the deliver request "
        "command. In manual mode, replies reach clients immediately.")},
-    {"leader-disk",
-     OptionName::kLeaderDisk,
-     kField<&NodeOptions::leader_disk_mode>,
+    {"leader-disk", OptionName::kLeaderDisk, kField<&NodeOptions::leader_disk_mode>,
      ChoiceSyntax({"with", "first", "blocks"}),
      _("When a leader sends entries: in parallel with its own disk write (with), after the write "
        "(first), or in parallel, but then no AppendEntries, not even heartbeats, until the write "
        "finishes (blocks)."),
-     "§10.2.1",
-     {.fuzzed_choice_count = 2}},
-    {"trust",
-     OptionName::kTrust,
-     kField<&NodeOptions::leader_stickiness>,
-     ChoiceSyntax({"minimum", "own-timer", "never"}),
-     _("With checkquorum or prevote, how long a server withholds its vote after hearing from a "
-       "leader: for the minimum election timeout, until its own timer expires, or never if the "
-       "candidate is a voter (which disables leases)."),
-     "§4.2.3; hashicorp/raft: requestVote",
-     {.fuzzed_choice_count = 1}},
-    {"election-timer",
-     OptionName::kElectionTimer,
-     kField<&NodeOptions::contact_keeps_timer_running>,
-     ChoiceSyntax({"restarts", "runs-on"}),
-     _("Whether a heartbeat resets the election timer, or the timer keeps running and checks on "
-       "expiry whether the leader was heard from recently."),
-     "§3.4; hashicorp/raft: runFollower",
-     {.fuzzed_choice_count = 1}},
-    {"suspect-after", OptionName::kSuspectAfter, kField<&NodeOptions::suspicion_delay>,
-     DurationSyntax("7s"),
-     _("How much longer a follower waits for an unresponsive leader than for one whose process has "
-       "exited and closed its connections."),
-     "rabbitmq/ra: ra_server_proc.erl"},
-    {"quorum-timeout", OptionName::kQuorumTimeout, kField<&NodeOptions::quorum_timeout>,
-     DurationSyntax("500ms"),
-     _("With checkquorum, how long a leader stays in office without hearing from a majority (0ms: "
-       "an election timeout)."),
-     "§6.2; hashicorp/raft: checkLeaderLease"},
-    {"quorum-check",
-     OptionName::kQuorumCheck,
-     kField<&NodeOptions::periodic_quorum_check>,
-     ChoiceSyntax({"always", "periodic"}),
-     _("Whether a leader checks its quorum continuously or once per quorum timeout, in which case "
-       "stepping down can take twice as long."),
-     "§6.2; etcd-io/raft: tickHeartbeat",
-     {.fuzzed_choice_count = 1}},
-    {"vote",
-     OptionName::kVote,
-     kField<&NodeOptions::vote_checks_log_length>,
-     ChoiceSyntax({"last-term", "both"}),
-     _("Whether a later last term is enough to win a vote, or the candidate's log must also be at "
-       "least as long as the voter's."),
-     "§3.6.1; nats-server 2.9.10: processVoteRequest",
-     {.risk = OptionRisk::kLiveness}},
-    {"term-resets-timer",
-     OptionName::kTermResetsTimer,
-     kField<&NodeOptions::term_resets_timer>,
-     kOnOffSyntax,
-     _("Whether a server resets its election timer whenever it adopts a higher term, even if it "
-       "then rejects the candidate."),
-     "§3.4; etcd-io/raft: becomeFollower",
-     {.fuzzed_choice_count = 1}},
-    {"start-entries", OptionName::kStartEntries, kField<&NodeOptions::noop_count>,
-     kStartEntriesSyntax,
-     _("With noop, the number of no-op entries that a new leader appends (1 to 100)."), "§6.4"},
-    {"evict-after", OptionName::kEvictAfter, kField<&ClusterOptions::auto_remove_delay>,
-     DurationSyntax("45s"),
-     _("How long a member must be unresponsive before the leader removes it, provided that no "
-       "other server can reach it either (0ms: never)."),
-     "§4.4; hashicorp/raft-autopilot"},
-    {"rejoin-after", OptionName::kRejoinAfter, kField<&ClusterOptions::auto_rejoin_delay>,
-     DurationSyntax("30s"),
-     _("How long a removed server must be reachable before the leader adds it again (0ms: never). "
-       "A newly elected leader does not wait."),
-     "§4.4"},
-    {"admit-after", OptionName::kAdmitAfter, kField<&ClusterOptions::auto_promote_delay>,
-     DurationSyntax("10s"),
-     _("New servers join as learners, and the leader promotes each learner that has been "
-       "responsive for this long (0ms: disabled)."),
-     "§4.2.1; hashicorp/raft-autopilot"},
-    {"auto-join", OptionName::kAutoJoin, kField<&ClusterOptions::auto_join>, kOnOffSyntax,
-     _("Whether the leader automatically adds every spare server that it can reach."), "§4.4"},
+     "§10.2.1"},
     {"catch-up", OptionName::kCatchUp, kField<&ClusterOptions::catch_up_new_servers>, kOnOffSyntax,
-     _("Whether a server that joins by \"add\" or automatically catches up on the log before it "
-       "becomes a voter. With \"promote\" and \"change\", it always does."),
+     _("Whether a server that joins by \"add\" catches up on the log before it becomes a voter. "
+       "With \"promote\" and \"change\", it always does."),
      "§4.2.1"},
-    {"forward",
-     OptionName::kForward,
-     kField<&ClusterOptions::forward_to_leader>,
-     kOnOffSyntax,
+    {"forward", OptionName::kForward, kField<&ClusterOptions::forward_to_leader>, kOnOffSyntax,
      _("Whether a follower forwards client requests to the leader instead of rejecting them. "
        "Holds and manual delivery do not delay a forwarded request "
        "or its reply."),
-     "§6.2",
-     {.fuzzed_choice_count = 1}},
+     "§6.2"},
     {"default-read", OptionName::kDefaultRead, kField<&ClusterOptions::default_read_mode>,
      ChoiceSyntax({"readindex", "leader", "local", "lease"}),
      _("The default mode of get. leader reads the local state of a server that believes it is "
        "leader, and local that of any server; both can return stale data. lease needs checkquorum, "
        "and uses ReadIndex while the leader has no lease."),
      "§6.4"},
-    {"error-at-step-down",
-     OptionName::kErrorAtStepDown,
-     kField<&ClusterOptions::fail_requests_on_step_down>,
-     kOnOffSyntax,
-     _("Whether a leader that steps down returns an error for all pending commands."),
-     "hashicorp/raft: ErrLeadershipLost",
-     {.fuzzed_choice_count = 1}},
-    {"hand-over", OptionName::kHandOver, kField<&ClusterOptions::transfer_on_shutdown>,
-     kOnOffSyntax, _("Whether a leader transfers leadership before it shuts down gracefully."),
-     "§3.10"},
-    {"hand-over-on-removal", OptionName::kHandOverOnRemoval,
-     kField<&NodeOptions::transfer_on_removal>, kOnOffSyntax,
-     _("Whether a leader that has committed its own removal transfers leadership to the most "
-       "up-to-date voter."),
-     "§4.2.2"},
-    {"two-way-cuts", OptionName::kTwoWayCuts, kField<&ClusterOptions::cuts_are_two_way>,
-     kOnOffSyntax,
-     _("Whether cutting or healing one direction of a link affects both directions. This imitates "
-       "TCP, which stops sending when no acknowledgements arrive."),
-     "RFC 5681"},
-    {"separate-heartbeats", OptionName::kSeparateHeartbeats,
-     kField<&ClusterOptions::heartbeats_are_separate>, kOnOffSyntax,
-     _("Whether heartbeats and other messages without entries or a snapshot chunk overtake those "
-       "with one on a link of limited bandwidth, as on a connection of their own."),
-     "hashicorp/raft: heartbeat"},
-    {"restart-fresh",
-     OptionName::kRestartFresh,
-     kField<&ClusterOptions::wipe_on_restart>,
-     kOnOffSyntax,
-     _("Whether a server discards its log, currentTerm and votedFor when it restarts. This is "
-       "unsafe."),
-     "§3.8; SeaweedFS: raft_server.go",
-     {.risk = OptionRisk::kSafety}},
-    {"ignore-empty-votes",
-     OptionName::kIgnoreEmptyVotes,
-     kField<&NodeOptions::ignore_empty_votes>,
-     kOnOffSyntax,
-     _("Whether a candidate ignores the vote of a server whose log is empty, which may have lost "
-       "its data, unless every voter grants its vote."),
-     "§3.8; nats-server 2.12: runAsCandidate",
-     {.risk = OptionRisk::kLiveness}},
-    {"config-when-applied",
-     OptionName::kConfigWhenApplied,
-     kField<&NodeOptions::config_when_applied>,
-     kOnOffSyntax,
-     _("Whether a configuration takes effect only when its entry is applied, instead of when it is "
-       "appended. The old voters then commit a membership change."),
-     "§4.1; etcd-io/raft: ApplyConfChange",
-     {.fuzzed_choice_count = 1, .risk = OptionRisk::kLiveness}},
+    {"error-at-step-down", OptionName::kErrorAtStepDown,
+     kField<&ClusterOptions::fail_requests_on_step_down>, kOnOffSyntax,
+     _("Whether a leader that steps down returns an error for all pending commands.")},
 };
 
 [[nodiscard]] const OptionSpec& RowOf(OptionName name);

@@ -155,7 +155,6 @@ bool RoundTracker::EndsBeforeNextItem(const Simulation& sim) const {
         case QueueItem::Kind::kSend:
         case QueueItem::Kind::kRetry:
         case QueueItem::Kind::kLoad:
-        case QueueItem::Kind::kClose:
             break;
     }
     return false;

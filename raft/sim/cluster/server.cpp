@@ -144,8 +144,6 @@ void Disk::Damage(Index index) {
 void Disk::DiscardDamagedEntries() {
     const Index last_index = damaged_indexes_.front() - 1;
     durable_.log.TruncateAfter(last_index);
-    if (std::optional<Index>& index = durable_.hard_state.configuration_index)
-        index = std::min(*index, last_index);
     damaged_indexes_.clear();
 }
 
@@ -281,7 +279,7 @@ Node Server::NodeAt(Micros now) const {
 Micros Server::ElectionTimeoutMax() const {
     if (held_timers_.election) return kMaxDuration;
     const Micros local_timeout =
-        fixed_election_timeout_.value_or(node_.options().MaxTimeToElection());
+        fixed_election_timeout_.value_or(node_.options().election_timeout_max);
     return clock_.rate() == 0 ? kMaxDuration : local_timeout * kRatioOne / clock_.rate();
 }
 

@@ -12,7 +12,6 @@
 #include "raft/protocol/ready.h"
 #include "raft/protocol/snapshot.h"
 #include "raft/protocol/state_machine.h"
-#include "raft/sim/cluster/autopilot.h"
 #include "raft/sim/cluster/cluster_event.h"
 #include "raft/sim/cluster/options.h"
 #include "raft/sim/cluster/time.h"
@@ -201,18 +200,16 @@ struct RequestOrigin {
 struct InputHead {
     enum class Kind : std::uint8_t {
         kMessage,
-        kTimer,             // A timer is due; only advances the node's time.
-        kTick,              // One manual tick.
-        kRequest,           // A client request; `argument` is its id.
-        kWritten,           // Writes up to `argument` are durable.
-        kWriteFailed,       // The pending writes have failed.
-        kCampaign,          // Manual: start an election now.
-        kHeartbeat,         // Manual: send heartbeats now; empty ones if `argument` is 1.
-        kTransfer,          // Transfer leadership to server `argument`.
-        kChange,            // Manual: the membership change `Input::change`; null if it waits.
-        kPeerDisconnected,  // The process of server `argument` exited and closed its connection.
-        kSnapshot,          // Take a snapshot and compact the log up to index `argument`.
-        kConfiguration,     // Put an applied configuration into effect (config-when-applied).
+        kTimer,        // A timer is due; only advances the node's time.
+        kTick,         // One manual tick.
+        kRequest,      // A client request; `argument` is its id.
+        kWritten,      // Writes up to `argument` are durable.
+        kWriteFailed,  // The pending writes have failed.
+        kCampaign,     // Manual: start an election now.
+        kHeartbeat,    // Manual: send heartbeats now; empty ones if `argument` is 1.
+        kTransfer,     // Transfer leadership to server `argument`.
+        kChange,       // Manual: the membership change `Input::change`; null if it waits.
+        kSnapshot,     // Take a snapshot and compact the log up to index `argument`.
     };
 
     Kind kind = Kind::kTimer;
@@ -300,8 +297,6 @@ class Server {
     [[nodiscard]] NodeId id() const { return node_.id(); }
     [[nodiscard]] bool up() const { return up_; }
     [[nodiscard]] bool paused() const { return paused_; }
-    // Whether it is shutting down gracefully and still transferring leadership.
-    [[nodiscard]] bool stopping() const { return stop_event_ != 0; }
     // False while an imported trace does not reveal its state.
     [[nodiscard]] bool is_state_known() const { return state_known_; }
     // While the server is down, this is the node as it would restart from its disk.
@@ -447,8 +442,6 @@ class Server {
     bool up_ = true;
     bool paused_ = false;
     bool state_known_ = true;
-    EventId stop_event_ = 0;  // The `stop` command that awaits the leadership transfer, or 0.
-    Autopilot autopilot_{};
     std::optional<Stage> crash_stage_{};
     bool crash_tears_ = false;
     std::optional<Range> fsync_duration_{};

@@ -163,7 +163,6 @@ void Servers::AdvanceStage(Simulation& sim, Server& server) {
 
 void Servers::AfterInput(Simulation& sim, Server& server) {
     if (server.timer_moved_ || !server.timer_due_at_.has_value()) ScheduleTimer(sim, server);
-    if (server.stop_event_ != 0) StopIfHandedOver(sim, server);
 }
 
 bool Servers::CrashesAt(Simulation& sim, Server& server, Stage stage) {
@@ -201,7 +200,7 @@ EventId Servers::EmitTimerFired(Simulation& sim, Server& server) {
     if (node.leading() != nullptr && node.options().check_quorum) {
         const Micros now = node.clock() + server.TimeSinceLastTick(sim.now);
         if (now > node.leading()->next_quorum_check_at &&
-            now > node.HeardMajorityAt() + node.options().QuorumTimeout())
+            now > node.HeardMajorityAt() + node.options().election_timeout_min)
             timer = Timer::kQuorum;
     }
     const EventId cause = timer == Timer::kElection ? ElectionTimeoutCause(server)
@@ -291,6 +290,8 @@ ProposeResult Servers::DispatchToNode(Simulation& sim, Server& server, const Inp
     switch (input.kind) {
         case Input::Kind::kMessage:
         case Input::Kind::kChange:
+        case Input::Kind::kTimer:
+        case Input::Kind::kTick:
             break;
         case Input::Kind::kRequest:
             if (!sim.clients.IsRead(argument)) return sim.clients.Propose(sim, server, argument);
@@ -313,21 +314,6 @@ ProposeResult Servers::DispatchToNode(Simulation& sim, Server& server, const Inp
             break;
         case Input::Kind::kSnapshot:
             CompactLog(sim, server, argument);
-            break;
-        case Input::Kind::kConfiguration:
-            node.ApplyConfiguration();
-            break;
-        case Input::Kind::kPeerDisconnected:
-            node.OnPeerDisconnected(NodeId{static_cast<std::uint32_t>(argument)});
-            break;
-        case Input::Kind::kTimer:
-        case Input::Kind::kTick:
-            if (node.leading() == nullptr) break;
-            if (const auto change = server.autopilot_.NextChange(sim, node)) {
-                node.PrepareChange();
-                if (node.JudgeChange(*change) == ChangeVerdict::kAccepted)
-                    node.ChangeMembership(*change);
-            }
             break;
     }
     return {};
@@ -392,7 +378,7 @@ bool Servers::SurvivesFailedWrite(const Server& server) {
                write.first_changed_index.value_or(0) > node.saved_index();
     };
     return node.options().bugs.Has(Bug::kContinueAfterFailedWrite) && node.leading() != nullptr &&
-           std::max(node.commit_index(), node.latest_configuration_index()) <= node.saved_index() &&
+           std::max(node.commit_index(), node.configuration_index()) <= node.saved_index() &&
            std::ranges::all_of(server.disk_.pending_writes(), only_appends);
 }
 
@@ -506,8 +492,6 @@ void Servers::ApplyUpTo(Simulation& sim, Server& server, Index last_index) {
         ApplyOne(sim, server, is_mirrored ? mirrored_index : index);
     }
     server.node_.Applied(last_index);
-    if (server.node_.has_configuration_to_apply())
-        Enqueue(sim, server, Input::Kind::kConfiguration, server.cause_events.last_apply);
     if (sim.options.snapshot_threshold != 0)
         CompactIfLong(sim, server, server.cause_events.last_apply);
 }

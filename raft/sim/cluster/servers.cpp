@@ -172,8 +172,6 @@ void Servers::ApplyGivenState(Simulation& sim, const GivenServer& given) {
     state.commit_index = std::max(given.commit, snapshot_index);
     // In a drawing, commitIndex may lie beyond the log.
     while (log.last_index() < state.commit_index) log.Append({});
-    if (sim.options.node.config_when_applied)
-        state.disk.hard_state.configuration_index = state.commit_index;
     state.role = given.role;
     server.state_machine_ = StateMachine::Restored("", omitted_count).value_or(StateMachine());
     for (Index index = omitted_count; index <= state.commit_index; ++index) {
@@ -212,17 +210,6 @@ void Servers::SetNodeOptions(Simulation& sim) {
         if (server.node().options() == options) continue;
         server.node_.SetOptions(options);
         ScheduleTimer(sim, server);
-    }
-}
-
-void Servers::ResetTimersForNewTimeouts(Simulation& sim) {
-    for (Server& server : servers_) {
-        if (!server.up()) continue;
-        if (server.node().leading() != nullptr) {
-            Enqueue(sim, server, Input::Kind::kHeartbeat, sim.command_event);
-        } else {
-            FixTimeout(sim, server, server.fixed_election_timeout_);
-        }
     }
 }
 
@@ -281,35 +268,7 @@ void Servers::CrashNow(Simulation& sim, Server& server, std::optional<Stage> sta
 }
 
 void Servers::Stop(Simulation& sim, Server& server) {
-    const Node& node = server.node();
-    const Progress* successor = nullptr;
-    if (sim.options.transfer_on_shutdown && node.leading() != nullptr) {
-        for (const Progress& follower : node.leading()->progress) {
-            if (!Contains(node.configuration().voters, follower.id)) continue;
-            const bool is_better = successor == nullptr ||
-                                   std::pair(follower.match_index, follower.last_reply_at) >
-                                       std::pair(successor->match_index, successor->last_reply_at);
-            if (is_better) successor = &follower;
-        }
-    }
-    if (successor == nullptr) return EndProcess(sim, server, {.graceful = true}, sim.command_event);
-    server.stop_event_ = sim.command_event;
-    Enqueue(sim, server, Input::Kind::kTransfer, sim.command_event, Number(successor->id));
-}
-
-void Servers::StopIfHandedOver(Simulation& sim, Server& server) {
-    const Leader* const leader = server.node().leading();
-    // The successor may need this server's vote, which is worth waiting for unless the disk takes
-    // longer than an election.
-    const auto is_vote = [](const DeferredMessage& deferred) {
-        return TypeOf(deferred.message) == MessageType::kRequestVoteReply;
-    };
-    const bool is_handing_over = leader != nullptr
-                                     ? leader->transfer.has_value()
-                                     : std::ranges::any_of(server.deferred_messages(), is_vote) &&
-                                           !HasSlowDisk(sim, server.id());
-    if (!is_handing_over && server.queued() == 0)
-        EndProcess(sim, server, {.graceful = true}, server.stop_event_);
+    EndProcess(sim, server, {.graceful = true}, sim.command_event);
 }
 
 static LifecycleEvent WithDiskState(LifecycleEvent event, const Server& server) {
@@ -337,7 +296,6 @@ void Servers::EndProcess(Simulation& sim, Server& server, const LifecycleEvent& 
                          EventId cause) {
     sim.Begin();
     const EventId crash_event = sim.Emit(server.id(), cause, WithDiskState(lifecycle, server));
-    server.stop_event_ = 0;
     server.cause_events.crash_or_pause = crash_event;
     for (const CatchUpEvent& event : raft::trace::AbandonedCatchUps(server.node()))
         sim.EmitNodeEvent(server.id(), crash_event, event);
@@ -360,10 +318,6 @@ void Servers::EndProcess(Simulation& sim, Server& server, const LifecycleEvent& 
     AbortTransmissions(sim, server.id(), crash_event);
     sim.clients.FailUnanswered(sim, server.id(), unanswered, crash_event);
     sim.clients.FailForwarded(sim, server.id(), crash_event);
-    if (sim.options.node.suspicion_delay == 0) return;
-    for (const Server& other : servers_) {
-        if (other.id() != server.id()) CloseConnection(sim, server.id(), other.id());
-    }
 }
 
 static DiskEvent DiskEventOf(DiskReason reason, const Disk& disk, Index index = 0) {
@@ -379,7 +333,6 @@ void Servers::CrashAndTear(Simulation& sim, Server& server, EventId cause) {
 
 void Servers::RestartNow(Simulation& sim, Server& server) {
     sim.Begin();
-    if (sim.options.wipe_on_restart) WipeDisk(sim, server);
     Disk& disk = server.disk_;
     if (server.cannot_start()) {
         sim.Emit(
@@ -636,7 +589,6 @@ void Servers::TrackNodeEvent(Simulation& sim, Server& server, const raft::NodeEv
         sim.role_change_count += 1;
         server.timer_moved_ = true;
         if (role->to == Role::kLeader) server.cause_events.became_leader = id;
-        if (role->to == Role::kLeader) server.autopilot_ = {};
         if (role->to == Role::kLeader) sim.clients.OnLeaderElected(sim, server.id(), id);
         if (role->to == Role::kLeader && leader() == server.id())
             LoseWaitingChange(sim, server.node(), id);

@@ -53,8 +53,6 @@ class Servers {
     void ApplyTermsAndVotes(std::span<const GivenServer> table);
     // Passes changed options on to all nodes.
     void SetNodeOptions(Simulation& sim);
-    // Call after timeouts and heartbeat changed together, so that no timer keeps its old duration.
-    void ResetTimersForNewTimeouts(Simulation& sim);
     // Call after the option `name` changed. Reacts to clock, delivery, persist and apply.
     void OnDriveModeChanged(Simulation& sim, OptionName name);
     void ShareLogs(const Log& reference_log);
@@ -63,11 +61,9 @@ class Servers {
     // Crashes the server, which loses all that is not durable. `stage` is only reported in the
     // event.
     void CrashNow(Simulation& sim, Server& server, std::optional<Stage> stage, EventId cause);
-    // Shuts the server down gracefully. With the hand-over option, a leader transfers leadership
-    // first.
+    // Shuts the server down gracefully. Only its event differs from a crash.
     void Stop(Simulation& sim, Server& server);
-    // Wipes the disk first if the restart-fresh option is on. The server stays down if it
-    // `cannot_start`.
+    // The server stays down if it `cannot_start`.
     void RestartNow(Simulation& sim, Server& server);
     void PauseNow(Simulation& sim, Server& server);
     // The server handles its queued inputs at the present time, after any timer that has expired.
@@ -126,7 +122,6 @@ class Servers {
   private:
     void EndProcess(Simulation& sim, Server& server, const LifecycleEvent& lifecycle,
                     EventId cause);
-    void StopIfHandedOver(Simulation& sim, Server& server);
     void OnClockModeChanged(Simulation& sim);
     void StartPendingWrites(Simulation& sim, Server& server);
     // Queues a timer item unless one is already queued for that time or earlier.
@@ -142,7 +137,7 @@ class Servers {
     // crash armed.
     bool TryRunInline(Simulation& sim, Server& server, InputHead input);
     void AdvanceStage(Simulation& sim, Server& server);
-    // Reschedules the timer and completes a pending graceful shutdown.
+    // Reschedules the timer.
     void AfterInput(Simulation& sim, Server& server);
     // Crashes the server, and returns true, if a crash is armed for `stage`.
     bool CrashesAt(Simulation& sim, Server& server, Stage stage);

@@ -146,8 +146,6 @@ void Simulation::TakeNext(Stepping stepping) {
             return clients.OnRetry(*this, number);
         case QueueItem::Kind::kLoad:
             return clients.OnLoad(*this);
-        case QueueItem::Kind::kClose:
-            return OnCloseDue(*this, NodeId{static_cast<std::uint32_t>(number)}, NodeId{target});
         case QueueItem::Kind::kCommand:
             return DoScheduled(number);
     }
@@ -375,9 +373,6 @@ Status Simulation::Do(const Command& command) {
         if (record_events) events.pop_back();
     }
     if (is_action && status.ok() && command.type().is_fault) stall_detector.MarkDisturbed(now);
-    if (is_action && status.ok()) RecordCurrentSituations(*this);
-    if (KindOf(command) <= CommandKind::kSilentAction && status.ok())
-        RecordSituationsOfAction(*this, command);
     command_event = outer_command_event;
     // Run all stages that the command triggered, unless the user is stepping by stages. A command
     // such as a crash can also end an input that was in progress.

@@ -23,7 +23,6 @@
 #include "raft/sim/cluster/options.h"
 #include "raft/sim/cluster/rounds.h"
 #include "raft/sim/cluster/servers.h"
-#include "raft/sim/cluster/situation.h"
 #include "raft/sim/cluster/stalls.h"
 #include "raft/sim/cluster/status.h"
 #include "raft/sim/cluster/time.h"
@@ -154,9 +153,6 @@ struct Simulation {
     std::vector<DecisionRecord> decision_records;
     StallDetector stall_detector{};
     RoundTracker rounds;
-    // What the run has met since its profile was chosen, in order of first occurrence.
-    std::vector<Situation> situations{};
-    Command first_other_action{};  // Valid if `situations` contains `kOtherAction`.
     // Occurrence counts, for stepping to the next occurrence.
     std::uint64_t delivered_count = 0;
     std::uint64_t role_change_count = 0;

@@ -160,7 +160,6 @@ StallCause StallDetector::WhyLeadersChange(const Simulation& sim, Micros since) 
             if (HasDisruptiveTimeout(sim)) return StallCause::kShortTimeout;
             return HasCongestedLink(sim) ? StallCause::kCongested : StallCause::kDeposed;
         case RoleReason::kNoQuorum:
-        case RoleReason::kQuorumTimeout:
             return HasCongestedLink(sim) ? StallCause::kCongested : StallCause::kLostQuorum;
         case RoleReason::kLeftEarly:
             return StallCause::kLeftEarly;

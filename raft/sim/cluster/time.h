@@ -75,7 +75,6 @@ struct QueueItem {
         kClient,   // A `ClientMessage` arrives; `target` is its slot, `argument` its id.
         kRetry,    // `argument` is a request, `target` the attempt that timed out.
         kLoad,     // A tick of the load generator; `argument` is its generation.
-        kClose,    // The server `target` learns that server `argument` closed their connection.
         kCommand,  // A command scheduled with `at`; `argument` identifies it.
     };
 

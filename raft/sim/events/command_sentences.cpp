@@ -13,7 +13,6 @@
 #include "raft/sim/script/fault_commands.h"
 #include "raft/sim/script/manual_commands.h"
 #include "raft/sim/script/message_commands.h"
-#include "raft/sim/script/profiles.h"
 #include "raft/sim/script/protocol_commands.h"
 #include "raft/sim/script/setup_commands.h"
 #include "raft/sim/script/time_commands.h"
@@ -431,40 +430,10 @@ constexpr OptionSentences kOptionSentences[] = {
     {OptionName::kRequests, {_("The delivery of client requests was made {value}.")}},
     {OptionName::kClientSessions, {_("Client sessions were turned {value}.")}},
     {OptionName::kClientRetry, {_("Retries by clients were turned {value}.")}},
-    {OptionName::kTrust,
-     {_("Leader stickiness was set to last for the minimum election timeout."),
-      _("Leader stickiness was set to last until a server's own timer expires."),
-      _("Leader stickiness was turned off for candidates that are voters.")}},
-    {OptionName::kElectionTimer,
-     {_("Election timers were set to restart at each heartbeat."),
-      _("Election timers were set to keep running at a heartbeat.")}},
-    {OptionName::kSuspectAfter,
-     {_("The extra wait for an unresponsive leader was set to {value}.")}},
-    {OptionName::kQuorumTimeout,
-     {_("The timeout of CheckQuorum was set to {value}."),
-      _("The timeout of CheckQuorum was set to an election timeout.")}},
-    {OptionName::kQuorumCheck,
-     {_("CheckQuorum was set to check continuously."),
-      _("CheckQuorum was set to check once per timeout.")}},
-    {OptionName::kVote,
-     {_("Voters were set to accept any log with a later last term."),
-      _("Voters were set to also require a log as long as their own.")}},
     {OptionName::kLeaderDisk,
      {_("Leaders were set to send entries while they write them to disk."),
       _("Leaders were set to write entries to disk before they send them."),
       _("Leaders were set to send no further AppendEntries during a disk write.")}},
-    {OptionName::kStartEntries,
-     {_("The number of a new leader's no-op entries was set to {value}.")}},
-    {OptionName::kEvictAfter,
-     {_("Leaders were set to remove a member that is unresponsive for {value}."),
-      _("Automatic removal of unresponsive members was turned off.")}},
-    {OptionName::kRejoinAfter,
-     {_("Leaders were set to add a removed server that is reachable for {value}."),
-      _("Automatic rejoining of removed servers was turned off.")}},
-    {OptionName::kAdmitAfter,
-     {_("Leaders were set to promote a learner that is responsive for {value}."),
-      _("Automatic promotion of learners was turned off.")}},
-    {OptionName::kAutoJoin, {_("Automatic joining of spare servers was turned {value}.")}},
     {OptionName::kCatchUp, {_("The catch-up phase for new servers was turned {value}.")}},
     {OptionName::kForward, {_("Forwarding of requests to the leader was turned {value}.")}},
     {OptionName::kDefaultRead,
@@ -474,20 +443,6 @@ constexpr OptionSentences kOptionSentences[] = {
       _("Reads were set to use the leader's lease by default.")}},
     {OptionName::kErrorAtStepDown,
      {_("Failing pending requests when a leader steps down was turned {value}.")}},
-    {OptionName::kHandOver, {_("Leadership transfer before a shutdown was turned {value}.")}},
-    {OptionName::kRestartFresh, {_("Erasing the disk at each restart was turned {value}.")}},
-    {OptionName::kTermResetsTimer,
-     {_("Resetting the election timer at a higher term was turned {value}.")}},
-    {OptionName::kIgnoreEmptyVotes,
-     {_("Ignoring the votes of servers with empty logs was turned {value}.")}},
-    {OptionName::kConfigWhenApplied,
-     {_("Configurations were set to take effect when they are appended."),
-      _("Configurations were set to take effect when they are applied.")}},
-    {OptionName::kHandOverOnRemoval,
-     {_("Leadership transfer by a removed leader was turned {value}.")}},
-    {OptionName::kTwoWayCuts, {_("Extending each cut to both directions was turned {value}.")}},
-    {OptionName::kSeparateHeartbeats,
-     {_("A separate connection for heartbeats was turned {value}.")}},
 };
 // clang-format on
 
@@ -518,13 +473,6 @@ ActionDescription SetOption::Describe() const {
     return {FormatText(texts.at(index).empty() ? texts[0] : texts.at(index),
                        {{"value", OptionValueInWords(*this)}}),
             only_stages ? AsMilestone::kOmitted : AsMilestone::kPlain};
-}
-
-ActionDescription UseProfile::Describe() const {
-    return {FormatText(profile_index == 0 ? _("The options were set to those of the Raft paper.")
-                                          : _("The options were set to imitate {system}."),
-                       {{"system", Profiles()[profile_index].Release()}}),
-            AsMilestone::kPlain};
 }
 
 LocalizedText SentenceOf(const Command& command) {

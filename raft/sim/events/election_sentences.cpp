@@ -148,6 +148,12 @@ constexpr RuleCitation kGrantedByLengthBug = {
       "terms first, and lengths only if those are equal. Otherwise a server that lacks committed "
       "entries can become leader and overwrite them."),
     "§5.4.1", "§3.6.1"};
+constexpr MsgId kRejectedByLength =
+    _("{server} rejected {candidate}'s RequestVote: {candidate}'s log was shorter (lastLogIndex "
+      "{their_index} < {own_index}), despite its later last term.");
+constexpr MsgId kPreVoteRejectedByLength =
+    _("{server} rejected {candidate}'s PreVote: {candidate}'s log was shorter (lastLogIndex "
+      "{their_index} < {own_index}), despite its later last term.");
 constexpr RuleCitation kRejectedByLengthBug = {
     _("Bug longer-log-wins is injected. In Raft, the log with the later last term is more "
       "up-to-date, however short it is."),
@@ -225,7 +231,7 @@ DescriptionTemplate VoteTemplate(const VoteJudged& event) {
         return description;
     }
     if (event.verdict == VoteVerdict::kLogBehind && candidate_last_log > own) {
-        return {VoteTemplate(VoteVerdict::kLogShorter, event.is_pre_vote).text,
+        return {event.is_pre_vote ? kPreVoteRejectedByLength : kRejectedByLength,
                 kRejectedByLengthBug, Tone::kBad};
     }
     if (!granted || event.is_pre_vote) return description;

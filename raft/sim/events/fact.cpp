@@ -153,8 +153,7 @@ struct FactReader {
                            : With(append.leader, facts::CommitLearned{append.leader_commit}));
     }
     Result operator()(const ConfigurationChanged& change) const {
-        return ReportIf(change.reason == ConfigurationReason::kReturned ||
-                        change.reason == ConfigurationReason::kCommitted);
+        return ReportIf(change.reason == ConfigurationReason::kReturned);
     }
     Result operator()(const SnapshotJudged& snapshot) const {
         if (snapshot.verdict != SnapshotVerdict::kInstalled) return Report();

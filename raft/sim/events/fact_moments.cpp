@@ -716,8 +716,7 @@ class GroupTeller {
         if (now.joint()) {
             moment_.title = _("Joint consensus");
             moment_.brief = Say(_("{server} committed the joint configuration."));
-            if (fact_.has_changed_rules || before.options().node.config_when_applied ||
-                !IsOnMajority(before, fact_.server(), index))
+            if (fact_.has_changed_rules || !IsOnMajority(before, fact_.server(), index))
                 return true;
             moment_.sentence =
                 say(_("{server} committed the joint configuration with a majority of "

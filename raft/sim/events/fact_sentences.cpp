@@ -739,13 +739,12 @@ class FactWording {
             case VoteVerdict::kAlreadyVoted:
                 return _("having already voted");
             case VoteVerdict::kLogBehind:
+                if (denial.candidate_last < denial.own_last) return _("whose log was behind");
                 // A changed rule can also refuse a log that is not behind.
-                return denial.candidate_last < denial.own_last ? _("whose log was behind")
-                                                               : _("whose log was not behind");
-            case VoteVerdict::kLogShorter:
-                return _("whose log was shorter");
+                return denial.candidate_last.index < denial.own_last.index
+                           ? _("whose log was shorter")
+                           : _("whose log was not behind");
             case VoteVerdict::kLeaderHeard:
-            case VoteVerdict::kLeaderNamed:
                 return _("having recently heard from a leader");
             case VoteVerdict::kLeads:
                 return _("being the leader");

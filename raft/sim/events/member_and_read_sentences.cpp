@@ -75,27 +75,6 @@ std::string Members(const EventFormatter& formatter, const ConfigurationChanged&
     return text;
 }
 
-// ---- Automatic changes ----
-
-DescriptionTemplate AutopilotTemplate(ChangeKind kind) {
-    constexpr RuleCitation kAutopilot{
-        _("Raft leaves membership decisions to an operator. With the options evict-after, "
-          "rejoin-after, admit-after and auto-join, the leader makes them automatically."),
-        "", "§4.4"};
-    MsgId text = _("{server} automatically began adding {whom} as a voter.");
-    if (kind == ChangeKind::kAddLearner)
-        text = _("{server} automatically began adding {whom} as a learner.");
-    if (kind == ChangeKind::kPromote)
-        text =
-            _("{server} automatically began promoting {whom} to voter: {whom} had been responsive "
-              "for long enough.");
-    if (kind == ChangeKind::kRemove)
-        text =
-            _("{server} automatically began removing {whom}, which had been unreachable for too "
-              "long.");
-    return {text, kAutopilot, Tone::kNotable};
-}
-
 }  // namespace
 
 LocalizedText NameOfConfiguration(const Event& event) {
@@ -117,7 +96,6 @@ LocalizedText NameOfConfiguration(const Event& event) {
 
 EventDescription DescribeBody(const EventFormatter& formatter, const ChangeJudged& event) {
     const std::string server = PrintServer(event.server);
-    if (event.by_autopilot) return formatter.Say(AutopilotTemplate(event.kind), {{"whom", server}});
     DescriptionTemplate description = SpecOf(event.verdict).Description();
     if (event.overlaps_pending_change)
         description = {kOverlapping, SpecOf(ChangeVerdict::kInProgress).citation, Tone::kBad};
@@ -143,8 +121,6 @@ EventDescription DescribeBody(const EventFormatter& formatter, const CatchUpEven
 
 EventDescription DescribeBody(const EventFormatter& formatter, const ConfigurationChanged& event) {
     DescriptionTemplate description = SpecOf(event.reason).Description();
-    if (event.config_when_applied && event.reason == ConfigurationReason::kStarted)
-        description = SpecOf(ConfigurationReason::kCommitted).Description();
     if (event.index == 0 && event.reason == ConfigurationReason::kReturned) {
         description.text = kRevertedToInitial;
     } else if (event.index == 0) {

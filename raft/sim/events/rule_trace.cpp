@@ -376,9 +376,7 @@ void RuleTracer::operator()(const TimerRestarted& event) {
         Step(Rule::kRespond, kPassed);
         return DecideByRow(reason, DurationText(event.timeout));
     }
-    const bool has_no_verdict =
-        reason == kLeaderGone || reason == kLastTerm || reason == kUnapplied || reason == kFixed;
-    if (!has_no_verdict) TraceVerdict();
+    if (reason != kLastTerm && reason != kFixed) TraceVerdict();
 }
 
 void RuleTracer::operator()(const TimerFired& event) {
@@ -395,12 +393,8 @@ std::string RuleTracer::LogValues(const VoteJudged& event) const {
         return formatter_.Server(server) + ": " +
                Variables({{"lastLogTerm", last.term}, {"lastLogIndex", last.index}});
     };
-    std::string text = describe_log_end(event.candidacy.candidate_id, event.candidacy.last_log_id) +
-                       "\n" + describe_log_end(event_.server, event.voter_state.last_log_id);
-    if (event.verdict == VoteVerdict::kLogShorter) {
-        text += "\n" + Text(_("Unlike Raft, this system also rejects any shorter log."));
-    }
-    return text;
+    return describe_log_end(event.candidacy.candidate_id, event.candidacy.last_log_id) + "\n" +
+           describe_log_end(event_.server, event.voter_state.last_log_id);
 }
 
 void RuleTracer::operator()(const VoteJudged& event) {
@@ -463,7 +457,6 @@ void RuleTracer::operator()(const VoteCounted& event) {
         WithReason<RoleChanged>(event.is_pre_vote ? RoleReason::kPreVoteWon
                                                   : RoleReason::kWonElection) != nullptr;
     const bool lost = WithReason<RoleChanged>(RoleReason::kPreVoteLost) != nullptr;
-    if (event.verdict == CountVerdict::kEmptyLog) return Decide(rule, decision.outcome, Sentence());
     Decide(rule, won ? kPassed : lost ? kRejected : decision.outcome, CountValues(event));
 }
 
@@ -749,10 +742,6 @@ void RuleTracer::AppendConfiguration(const ConfigurationChanged& event) {
 }
 
 void RuleTracer::operator()(const ConfigurationChanged& event) {
-    if (event.config_when_applied) {
-        return Note("membership", _("Unlike Raft, this system uses a configuration only once it is "
-                                    "committed and applied."));
-    }
     DecideByRow(event.reason, ConfigurationValues(event));
 }
 
@@ -767,7 +756,6 @@ void RuleTracer::operator()(const ChangeJudged& event) {
     Step(Rule::kChangeAfterCommit, event.is_before_first_commit ? kNoEffect : kPassed);
     if (const auto* const config = InInput<ConfigurationChanged>())
         return AppendConfiguration(*config);
-    if (!event.needs_catch_up) return Highlight(Rule::kOneChange);  // With config-when-applied.
     Decide(Rule::kCatchUp, kWaiting, Sentence());
 }
 
@@ -776,7 +764,6 @@ void RuleTracer::operator()(const CatchUpEvent& event) {
 }
 
 void RuleTracer::operator()(const TransferEvent& event) {
-    if (event.reason == TransferReason::kLeaving) return Note("leader", kNoRuleNote);
     if (SpecOf(event.reason).decision.outcome == kRejected)
         return DecideByRow(event.reason, Sentence());
     if (event.reason == TransferReason::kTimeoutNowSent) Step(Rule::kStartTransfer, kPassed);
@@ -1064,8 +1051,7 @@ class BugWitness {
         const bool granted = event.verdict == VoteVerdict::kGranted;
         if (granted && !event.is_pre_vote) server_->voted_term = event.candidacy.term;
         const auto grants = [&](const BugSet& bugs) {
-            return JudgePreVote(event.voter_state, event.candidacy, {.bugs = bugs}) ==
-                   VoteVerdict::kGranted;
+            return JudgePreVote(event.voter_state, event.candidacy, bugs) == VoteVerdict::kGranted;
         };
         // A bug has decided if the verdict needs it, or if it would have sufficed alone.
         for (const Bug bug : {kVoteForAll, kVoteWithoutLogCheck, kLongerLogWins}) {

@@ -63,7 +63,7 @@ bool SplitVoteDetector::AddNodeEvent(const Event& event, const NodeEvent& body) 
         election.candidate_by_voter[server] = *ballot.voted_for;
         ballot.voted_for.reset();
         if (election.candidates.contains(candidate) &&
-            JudgeVote(ballot, vote->candidacy, {.bugs = event.bugs}) == VoteVerdict::kGranted)
+            JudgeVote(ballot, vote->candidacy, event.bugs) == VoteVerdict::kGranted)
             election.candidates[candidate].preempted_voters.insert(server);
     } else {
         return false;

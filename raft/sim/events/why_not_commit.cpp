@@ -208,11 +208,7 @@ void ExplainAdmission(Analysis& why, NodeId leader, NodeId id) {
                                    std::max(node.configuration_index(), node.commit_index() + 1));
     why.needed_servers.insert(id);
     const auto& change = node.leading()->pending_change;
-    const Index latest_config_index = node.latest_configuration_index();
-    const bool is_appended =  // With config-when-applied.
-        latest_config_index > node.configuration_index() &&
-        node.log().At(latest_config_index).configuration()->IsVoter(id);
-    const bool is_requested = is_appended || (change && change->target_configuration().IsVoter(id));
+    const bool is_requested = change && change->target_configuration().IsVoter(id);
     const ChangeVerdict verdict = node.JudgeChange({ChangeKind::kAdd, id});
     why.AddPrecondition(_("A leader must accept a membership change that adds {a}."), {A(id)},
                         kNeedsChange);
@@ -228,7 +224,7 @@ void ExplainAdmission(Analysis& why, NodeId leader, NodeId id) {
     }
     if (verdict == ChangeVerdict::kNoOwnCommit) RequireFirstCommit(why, leader);
     if (node.configuration_pending()) {
-        ExplainReplicaCount(why, leader, node.latest_configuration_index());
+        ExplainReplicaCount(why, leader, node.configuration_index());
     } else {
         RequireQuorumContact(why, leader, kNeedsChange);
     }

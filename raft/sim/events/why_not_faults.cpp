@@ -184,7 +184,7 @@ void CheckNextWrite(Analysis& why, NodeId id) {
 
 void CheckStopped(Analysis& why, NodeId id) {
     const Server& server = why.cluster.server(id);
-    if (!server.up() && server.cannot_start() && !why.options.wipe_on_restart) {
+    if (!server.up() && server.cannot_start()) {
         why.AddObstacle({kDown, id}, _("{a} cannot start, because its disk has lost synced data."),
                         {A(id)});
     } else if (!server.up()) {

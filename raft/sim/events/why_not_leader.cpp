@@ -23,8 +23,6 @@ constexpr RuleCitation kNeedsDiskIdle{
     "", "§10.2.1"};
 constexpr RuleCitation kNeedsTerm{_("A leader that sees a higher term steps down."), "§5.1",
                                   "§3.3"};
-constexpr MsgId kMustApplyText =
-    _("{a} cannot start an election until it has applied the configuration that it has committed.");
 
 bool IsLeaderStickiness(VoteVerdict verdict) {
     return SpecOf(verdict).decision.rule == Rule::kStickiness;
@@ -73,12 +71,6 @@ VoteJudged SimulateFutureVote(const Analysis& why, NodeId voter, NodeId candidat
     return SimulateCampaign(why, voter, candidate, term + 1);
 }
 
-// Whether ignore-empty-votes makes `id` count this vote only in a unanimous election.
-bool IsEmptyVote(const Analysis& why, NodeId voter, NodeId id) {
-    return why.options.node.ignore_empty_votes && voter != id &&
-           why.NodeOf(voter).log().last_index() == 0;
-}
-
 // Whether ask-a-majority keeps `id` from sending its RequestVote to this voter.
 bool IsUnasked(const Analysis& why, NodeId voter, NodeId id) {
     const Configuration& configuration = why.NodeOf(id).configuration();
@@ -101,20 +93,11 @@ std::vector<NodeId> CountedVoters(const Analysis& why, NodeId id) {
 // Returns the votes that the log of `id` can get it in a new term.
 std::vector<NodeId> VotesByLog(const Analysis& why, NodeId id, bool connected_only) {
     std::vector<NodeId> voters = CountedVoters(why, id);
-    const auto missing_count = std::erase_if(voters, [&](NodeId voter) {
+    std::erase_if(voters, [&](NodeId voter) {
         return !LogSuffices(why.sim, voter, id) ||
                (connected_only && !AreConnected(why.sim, id, voter));
     });
-    if (missing_count > 0)
-        std::erase_if(voters, [&](NodeId voter) { return IsEmptyVote(why, voter, id); });
     return voters;
-}
-
-// With config-when-applied, a server applies a committed configuration before it campaigns.
-bool MustApplyConfiguration(const Analysis& why, NodeId id) {
-    const Node& node = why.NodeOf(id);
-    return node.config_when_applied() && node.configuration_index() < node.commit_index() &&
-           &node.committed_configuration() != &node.configuration();
 }
 
 // Whether the voter's current vote is for this server, in this server's current term.
@@ -167,9 +150,8 @@ bool MayWinLastElection(const Analysis& why, NodeId id) {
 }
 
 bool MayCampaign(const Analysis& why, NodeId id) {
-    return (why.NodeOf(id).election_timer_runs() || why.NodeOf(id).leading() != nullptr ||
-            MayWinLastElection(why, id)) &&
-           !MustApplyConfiguration(why, id);
+    return why.NodeOf(id).election_timer_runs() || why.NodeOf(id).leading() != nullptr ||
+           MayWinLastElection(why, id);
 }
 
 // Whether a changed rule keeps this server from starting the election that it needs to win.
@@ -200,8 +182,7 @@ bool IsCandidateBehind(const Analysis& why, NodeId id) {
 // Whether `id` and enough of those that would vote for it can save and send a vote.
 bool CanSaveVotes(const Analysis& why, NodeId id) {
     std::vector<NodeId> votes = VotesByLog(why, id, /*connected_only=*/true);
-    if (std::erase_if(votes, [&](NodeId voter) { return LosesVote(why, voter); }) > 0)
-        std::erase_if(votes, [&](NodeId voter) { return IsEmptyVote(why, voter, id); });
+    std::erase_if(votes, [&](NodeId voter) { return LosesVote(why, voter); });
     return !LosesVote(why, id) && IsQuorum(why, id, Need::kVote, votes);
 }
 
@@ -241,12 +222,10 @@ const Configuration* NewerConfiguration(const Analysis& why, NodeId id) {
     Index newest_index = node.configuration_index();
     for (const Server& server : why.cluster.servers()) {
         const Node& other = server.node();
-        const Index index = other.latest_configuration_index();
+        const Index index = other.configuration_index();
         if (other.log().last() < node.log().last() || index <= newest_index) continue;
         newest_index = index;
-        newest_configuration = index > other.configuration_index()
-                                   ? other.log().At(index).configuration()
-                                   : &other.configuration();
+        newest_configuration = &other.configuration();
     }
     const Configuration& own_configuration = node.configuration();
     return newest_configuration->voters == own_configuration.voters &&
@@ -304,9 +283,6 @@ void ExplainCandidacy(Analysis& why, NodeId id, bool must_be_this_server) {
     CheckStopped(why, id);
     // Its requests wait until its own vote is on disk.
     if (node.leading() == nullptr) CheckDisk(why, id);
-    if (node.leading() == nullptr && MustApplyConfiguration(why, id)) {
-        return why.AddObstacle({kSetting, id}, kMustApplyText, {A(id)});
-    }
     if (IsInLastElection(why, id)) return;
     if (IsPassiveVoter(why, id))
         return CheckChangedRules(why, id,
@@ -381,18 +357,6 @@ void ExplainLastElection(Analysis& why, NodeId id) {
                            Bug::kAskAMajority});
 }
 
-// Removes from `willing_voters` the voters that ignore-empty-votes keeps `id` from counting.
-void SetEmptyVotesAside(Analysis& why, NodeId id, std::vector<NodeId>& willing_voters) {
-    std::erase_if(willing_voters, [&](NodeId voter) {
-        if (!IsEmptyVote(why, voter, id)) return false;
-        why.AddObstacle(
-            {kRefuses, voter, id},
-            _("{a}'s log is empty, so its vote counts only if every voter votes for {b}."),
-            {A(voter), B(id)});
-        return true;
-    });
-}
-
 // Whether a term can travel from `from` to `to`, directly or through one other server.
 bool Passes(const Analysis& why, NodeId from, NodeId to) {
     return std::ranges::any_of(why.cluster.servers(), [&](const Server& via) {
@@ -423,15 +387,14 @@ VoteJudged ByBallot(const Analysis& why, NodeId voter, NodeId candidate, Term te
     Ballot ballot{node.current_term(), node.voted_for(), node.log().last()};
     if (term > ballot.current_term) ballot = {term, std::nullopt, ballot.last_log_id};
     const Candidacy candidacy{candidate, term, why.NodeOf(candidate).log().last()};
-    return {candidacy, JudgeVote(ballot, candidacy, EffectiveNodeOptions(why.options, voter)),
-            ballot};
+    return {candidacy, JudgeVote(ballot, candidacy, why.options.BugsOn(voter)), ballot};
 }
 
 void ReportVoteRejection(Analysis& why, NodeId voter, const VoteJudged& judgement) {
     using enum Bug;
-    const bool has_changed_ballot =
-        why.NodeOf(voter).options().bugs.Has(kStrictlyLongerLog, kLongerLogWins, kLastTermOnly,
-                                             kVoteWithoutLogCheck, kVoteForAll, kUnrecordedVote);
+    const bool has_changed_ballot = why.NodeOf(voter).options().bugs.Has(
+        kStrictlyLongerLog, kLongerLogWins, kLastTermOnly, kLastTermAndLength, kVoteWithoutLogCheck,
+        kVoteForAll, kUnrecordedVote);
     RuleCitation& citation = why.preconditions.back().citation;
     if (has_changed_ballot) citation = {};
     if (judgement.verdict == VoteVerdict::kGranted) return;
@@ -455,14 +418,13 @@ void ReportVoteRejection(Analysis& why, NodeId voter, const VoteJudged& judgemen
     // Raft's own rules would not reject these two.
     const Ballot& ballot = judgement.voter_state;
     if (judgement.verdict == VoteVerdict::kLogBehind && candidacy.last_log_id >= ballot.last_log_id)
-        CheckChangedRules(why, voter, {kStrictlyLongerLog, kLongerLogWins});
+        CheckChangedRules(why, voter, {kStrictlyLongerLog, kLongerLogWins, kLastTermAndLength});
     if (judgement.verdict == VoteVerdict::kAlreadyVoted &&
         ballot.voted_for == candidacy.candidate_id)
         CheckChangedRules(why, voter, {kVoteOnce});
 }
 
 LocalizedText WhetherItCanWin(const Analysis& why, NodeId id) {
-    if (MustApplyConfiguration(why, id)) return FormatText(kMustApplyText, {A(id)});
     if (IsPassiveVoter(why, id)) return {};
     if (!MayCampaign(why, id))
         return FormatText(_("{a} cannot start an election: by its own log, it is not a voter."),
@@ -625,8 +587,6 @@ void ExplainElection(Analysis& why, NodeId id, bool must_be_this_server) {
             ReportVoteRejection(why, voter, SimulateFutureVote(why, voter, id));
         if (why.obstacles().size() == old_obstacle_count) willing_voters.push_back(voter);
     }
-    if (willing_voters.size() < VotersFor(why, id).size())
-        SetEmptyVotesAside(why, id, willing_voters);
     if (!IsQuorum(why, id, Need::kVote, willing_voters)) {
         CheckChangedRules(why, id, {Bug::kNoSelfVote, Bug::kAskAMajority});
         return CheckConfiguration(why, id);
@@ -794,14 +754,14 @@ void ExplainDisruption(Analysis& why) {
     why.AddPrecondition(_("No server may depose the leader with a higher term."), {}, kNeedsTerm);
     const Micros min_timeout = why.options.node.election_timeout_min;
     if (why.options.node.heartbeat_interval + why.options.latency.high - why.options.latency.low >=
-        min_timeout + why.options.node.suspicion_delay) {
+        min_timeout) {
         why.AddObstacle(
             {kSetting},
             _("Heartbeats are sent every {time} and take {way} to arrive, but a follower can "
               "time out after only {least}."),
             {Time("time", why.options.node.heartbeat_interval),
              {"way", PrintRange(why.options.latency)},
-             Time("least", min_timeout + why.options.node.suspicion_delay)});
+             Time("least", min_timeout)});
     }
     for (const Server& server : why.cluster.servers()) {
         const NodeId id = server.id();

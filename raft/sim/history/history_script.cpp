@@ -13,7 +13,6 @@
 #include "raft/sim/script/figure_commands.h"
 #include "raft/sim/script/history_commands.h"
 #include "raft/sim/script/lesson_commands.h"
-#include "raft/sim/script/profiles.h"
 #include "raft/sim/script/protocol_commands.h"
 #include "raft/sim/script/setup_commands.h"
 #include "raft/sim/script/time_commands.h"

@@ -78,7 +78,7 @@ constexpr CommandSpec kExperimentQuery{
         _("MEASURE: failover, split-votes, commit-latency, read-latency, throughput, messages "
           "(per commit),\ntraffic (messages per second), advice (a recommended timeout), "
           "figure-16 (of the paper).\nNAME is an option of set, or one of the following. Each "
-          "value of a NAME gives one curve.\n  like etcd, break equal-timeouts, load 100/s: as "
+          "value of a NAME gives one curve.\n  break equal-timeouts, load 100/s: as "
           "the commands of the same name\n  servers 5; down 1 (followers); logs equal|unequal; "
           "read lease; leader-latency 4ms\n  heartbeat 1/2 (of the minimum election timeout); "
           "crashes 2 (per month, for advice)\n  stall 200ms (each disk), pause 200ms (each "

@@ -86,13 +86,9 @@ struct CommandSpec {
 [[nodiscard]] const OptionSpec* FindOption(std::string_view name);
 
 struct SetOption;
-struct UseProfile;
 extern const ArgumentType<SetOption> kOptionAndValueArg;  // heartbeat 50ms
-// Reads the name of a system profile.
-UseProfile ReadProfile(TokenReader& reader);
 
-// Reads the argument of `help`; for "like etcd" that is the profile's name, and for "break BUG" the
-// bug's. Empty if there is none.
+// Reads the argument of `help`; for "break BUG" that is the bug's name. Empty if there is none.
 std::string_view ReadHelpTopic(TokenReader& reader);
 
 // Parses a keyword and its arguments, without checking for the end of the line. `is_scheduled` is

@@ -59,7 +59,7 @@ Status ChangeLink(Simulation& sim, const Cut& link, LinkChange change) {
         ChangeClientDirection(sim, {type, link.client, from, to}, change);
     };
     change_direction(link.from, link.to);
-    if (!link.one_way || sim.options.cuts_are_two_way) change_direction(link.to, link.from);
+    if (!link.one_way) change_direction(link.to, link.from);
     return Status::Ok();
 }
 
@@ -124,8 +124,7 @@ Status Crash::Do(Simulation& sim) const {
 constexpr CommandSpec kStopCommand{
     .keyword = "stop",
     .category = CommandCategory::kFaults,
-    .summary = _("Shuts a server down gracefully. With the option hand-over, a leader first "
-                 "transfers leadership."),
+    .summary = _("Shuts a server down gracefully. To the other servers, that looks like a crash."),
     .example = "stop S1",
     .forms = {Form<ServerArgument<StopServer>>()},
 };
@@ -564,7 +563,6 @@ Status Wipe::Do(Simulation& sim) const {
     RAFT_RETURN_IF_ERROR(sim.servers.CheckExists(server));
     Server& target = sim.servers[server];
     sim.servers.WipeDisk(sim, target);
-    RecordSituation(sim, Situation::kLostData);
     return Status::Ok();
 }
 

@@ -35,8 +35,7 @@ struct Restart {
     bool operator==(const Restart&) const = default;
 };
 
-// `stop S1`: shuts a running server down gracefully, like SIGTERM. With the hand-over option, a
-// leader transfers leadership first.
+// `stop S1`: shuts a running server down gracefully, like SIGTERM.
 struct StopServer {
     NodeId server{};
 

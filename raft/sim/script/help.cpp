@@ -7,7 +7,6 @@
 #include "raft/base/text.h"
 #include "raft/sim/script/bug_table.h"
 #include "raft/sim/script/command_table.h"
-#include "raft/sim/script/profiles.h"
 #include "raft/sim/script/setup_commands.h"
 #include "raft/sim/script/token_reader.h"
 
@@ -109,14 +108,6 @@ std::string FieldsList() {
     return text;
 }
 
-std::string ProfilesList() {
-    constexpr std::size_t kWidth = 18;
-    std::string text;
-    for (const Profile& profile : Profiles().subspan(1))
-        text += Padded("  " + profile.name, kWidth) + profile.Release() + "\n";
-    return text;
-}
-
 std::string BugsList(Language language) {
     constexpr std::size_t kWidth = 29;
     std::string text;
@@ -130,7 +121,6 @@ std::string HelpOn(const CommandSpec& spec, Language language) {
     std::string text = UsageOf(spec, "\n") + "\n" + spec.summary.In(language) + "\n";
     if (!details.empty()) text += details + "\n";
     if (EqualsIgnoreCase(spec.keyword, "set")) text += OptionsList(language);
-    if (EqualsIgnoreCase(spec.keyword, "like")) text += ProfilesList();
     if (spec.category == CommandCategory::kBugs) text += BugsList(language);
     if (EqualsIgnoreCase(spec.keyword, "events")) text += KindsList();
     if (EqualsIgnoreCase(spec.keyword, "inject")) text += FieldsList();
@@ -149,16 +139,6 @@ std::string HelpOn(const OptionSpec& spec, Language language) {
         text += "\n" + FormatText(_("Source: {source}"), {{"source", LocalizedText(spec.citation)}})
                            .In(language);
     return text + "\n" + kDefault.In(language) + DefaultOf(spec) + "\n";
-}
-
-std::string HelpOn(const Profile& profile, Language language) {
-    std::string text =
-        std::string("like ") + profile.name + "\n" + ProfileHeading(profile).In(language) + "\n";
-    if (!profile.release_differences.empty())
-        text += profile.release_differences.In(language) + "\n";
-    for (const LocalizedText& paragraph : DescribeProfileSources(profile))
-        text += paragraph.In(language) + "\n";
-    return text;
 }
 
 }  // namespace
@@ -181,14 +161,10 @@ std::string Help(Language language) {
 std::string_view ReadHelpTopic(TokenReader& reader) {
     const std::string_view word = reader.TakeAnyWord();
     if (EqualsIgnoreCase(word, "break") && !reader.AtEnd()) return BugName(ReadBug(reader));
-    if (!EqualsIgnoreCase(word, "like") || reader.AtEnd()) return word;
-    return Profiles()[ReadProfile(reader).profile_index].name;
+    return word;
 }
 
 std::optional<std::string> Help(std::string_view word, Language language) {
-    if (const auto profile = FindProfile(word)) {
-        return *profile == 0 ? Help("like", language) : HelpOn(Profiles()[*profile], language);
-    }
     if (const auto bug = BugNamed(word)) {
         return std::string("break ") + BugName(*bug) + "\n" + DescribeBug(*bug).In(language) +
                "\n" + SpecOf(*bug).correct_rule_text.In(language) + "\n";
@@ -217,10 +193,6 @@ Words WordsAfterQuery(const Words& earlier_words) {
         for (const OptionSpec& spec : kOptions) {
             if (FindCommand(spec.name) == nullptr) words.emplace_back(spec.name);
         }
-    }
-    if (EqualsIgnoreCase(earlier_words.front(), "help") && earlier_words.size() == 2 &&
-        EqualsIgnoreCase(earlier_words[1], "like")) {
-        for (std::string& name : ProfileNames()) words.push_back(std::move(name));
     }
     return words;
 }

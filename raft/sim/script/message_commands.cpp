@@ -192,15 +192,12 @@ constexpr CommandSpec kDropCommand{
 
 Status Drop::Do(Simulation& sim) const {
     if (IsForClients(selector)) {
-        return ForClientMessages(sim, selector, [&](Clients::Slot slot) {
-            RecordSituation(sim, SituationOfLoss(sim.clients.message(slot).hop.type));
-            sim.clients.DropMessage(sim, slot);
-        });
+        return ForClientMessages(sim, selector,
+                                 [&](Clients::Slot slot) { sim.clients.DropMessage(sim, slot); });
     }
     std::vector<Network::Slot> slots;
     RAFT_RETURN_IF_ERROR(SelectMessages(sim, selector, slots, true));
     for (const Network::Slot slot : slots) {
-        RecordSituation(sim, Situation::kUnreliableLink);
         RecordLostLeaderMessage(
             sim, sim.network.at(slot).message,
             sim.EmitMessageEvent(MessageFate::kDropped, sim.network.at(slot), sim.command_event));
@@ -238,7 +235,6 @@ Status Duplicate::Do(Simulation& sim) const {
     for (const Network::Slot slot : slots) bytes += BytesOf(sim.network.at(slot).message);
     if (bytes > kBacklogBytesMax) return BacklogTooLarge();
     for (const Network::Slot slot : slots) {
-        RecordSituation(sim, Situation::kUnreliableLink);
         const MessageId original_id = sim.network.at(slot).id;
         const Network::Slot copy_slot = sim.network.Duplicate(slot, sim.now, sim.options);
         sim.network.at(copy_slot).cause =
@@ -268,14 +264,12 @@ constexpr CommandSpec kDelayCommand{
 Status Delay::Do(Simulation& sim) const {
     if (IsForClients(selector)) {
         return ForClientMessages(sim, selector, [&](Clients::Slot slot) {
-            RecordSituation(sim, Situation::kClientMessageFault);
             sim.clients.DelayMessage(sim, slot, duration);
         });
     }
     std::vector<Network::Slot> slots;
     RAFT_RETURN_IF_ERROR(SelectMessages(sim, selector, slots, true));
     for (const Network::Slot slot : slots) {
-        RecordSituation(sim, Situation::kUnreliableLink);
         sim.network.Delay(slot, duration, sim.options);
         sim.EmitMessageEvent(MessageFate::kDelayed, sim.network.at(slot), sim.command_event);
         ScheduleMessage(sim, slot);

@@ -115,7 +115,6 @@ static LocalizedText WhyNot(TransferReason reason, const Node& node, NodeId targ
                 {server_arg, {"target", PrintServer(node.leading()->transfer->target)}});
         case TransferReason::kStarted:
         case TransferReason::kTimeoutNowSent:
-        case TransferReason::kLeaving:
         case TransferReason::kAborted:
             break;
     }
@@ -331,31 +330,6 @@ static Status Postpone(Simulation& sim, const ChangeMembers& command) {
     return Status::Ok();
 }
 
-// Records the situations of `change`, which a leader with the configuration `current` starts.
-static void RecordChange(Simulation& sim, const MembershipChange& change,
-                         const Configuration& current) {
-    using enum Situation;
-    // Four voters are part of every measured addition.
-    const bool adds_voter = change.kind == ChangeKind::kAdd || change.kind == ChangeKind::kAddNow ||
-                            change.kind == ChangeKind::kPromote;
-    if (adds_voter && current.voters.size() >= 4)
-        RecordSituation(sim, current.voters.size() == 4 ? kFiveServers : kOtherSize);
-    if (change.kind == ChangeKind::kPromote) return RecordSituation(sim, kPromotion);
-    if (change.kind == ChangeKind::kDemote || change.kind == ChangeKind::kReplace)
-        return RecordSituation(sim, kOtherChange);
-    RecordSituation(sim, change.kind == ChangeKind::kRemove ? kRemoval : kAddition);
-    if (change.kind == ChangeKind::kRemove && current.IsVoter(change.server) &&
-        current.voters.size() < 3)
-        RecordSituation(sim, kOtherSize);
-    const auto is_other_member_down = [&](const Server& server) {
-        return server.id() != change.server && (!server.up() || server.paused()) &&
-               (current.IsVoter(server.id()) || current.IsLearner(server.id()));
-    };
-    if (!sim.network.cut_links().empty() ||
-        std::any_of(sim.servers.begin(), sim.servers.end(), is_other_member_down))
-        RecordSituation(sim, kChangeDuringFault);
-}
-
 // Whether all that `command` lacks is the no-op that the leader appends only on demand.
 static bool WaitsForNoop(const Simulation& sim, const ChangeMembers& command) {
     const std::optional<NodeId> leader = sim.servers.leader();
@@ -407,13 +381,13 @@ Status ChangeMembers::Do(Simulation& sim) const {
     RAFT_RETURN_IF_ERROR(ResolveLeader(sim, via_server, leader_id));
     const Node& node = sim.servers[leader_id].node();
     MembershipChange resolved_change = change;
-    if (change.kind == ChangeKind::kAdd) resolved_change.kind = DefaultAddKind(sim.options);
+    if (change.kind == ChangeKind::kAdd && !sim.options.catch_up_new_servers)
+        resolved_change.kind = ChangeKind::kAddNow;
     if (const MsgId error = SpecOf(node.JudgeChange(resolved_change)).extras.error_text;
         !error.empty()) {
         return Refused(FormatText(
             error, {{"asked", PrintServer(leader_id)}, {"whom", PrintServer(change.server)}}));
     }
-    RecordChange(sim, change, node.configuration());
     sim.servers.MakeServersUpTo(sim, last);
     sim.servers.Enqueue(sim, sim.servers[leader_id], Input::Kind::kChange, sim.command_event)
         .change = std::make_shared<const MembershipChange>(resolved_change);

@@ -104,7 +104,7 @@ inline constexpr std::string_view kFormatLine = "# format: 1";
 
 // Returns a list of all commands by category, one per line.
 [[nodiscard]] std::string Help(Language language = Language::kEnglish);
-// Returns the help for one command, option of `set` or system profile: usage, description,
+// Returns the help for one command, option of `set` or bug: usage, description,
 // arguments and an example. Returns nullopt if `word` is none of these.
 [[nodiscard]] std::optional<std::string> Help(std::string_view word,
                                               Language language = Language::kEnglish);

@@ -18,7 +18,6 @@
 #include "raft/sim/script/argument_types.h"
 #include "raft/sim/script/bug_table.h"
 #include "raft/sim/script/command_table.h"
-#include "raft/sim/script/profiles.h"
 #include "raft/sim/script/protocol_commands.h"
 
 namespace raft::sim {
@@ -333,9 +332,9 @@ constexpr CommandSpec kSetCommand{
     .details =
         _("A change during a run is safe: all servers switch at the same instant, and leases that "
           "depend on\nthe old value end. Only sessions is refused, once sessions are in "
-          "use.\nUnsafe at any time: restart-fresh, and default-read leader or local. "
-          "Lease reads are\nunsafe if clocks drift beyond clock-drift-bound, as manual clocks can, "
-          "or if \"timeout\" or \"timer\"\nmakes an election timer expire early."),
+          "use.\nUnsafe at any time: default-read leader or local. Lease reads are unsafe if "
+          "clocks drift beyond\nclock-drift-bound, as manual clocks can, or if \"timeout\" or "
+          "\"timer\" makes an election timer\nexpire early."),
     .forms = {Form<SetArguments>()},
 };
 
@@ -394,52 +393,6 @@ Status SetOption::Do(Simulation& sim) const {
     return must_redraw_timers ? SetSeed{sim.seed}.Do(sim) : Status::Ok();
 }
 
-// ---- like ----
-
-UseProfile ReadProfile(TokenReader& reader) {
-    if (const auto profile = FindProfile(reader.PeekWord())) {
-        reader.TakeAnyWord();
-        return UseProfile{*profile};
-    }
-    // No name matches: this only collects the completions and reports the error.
-    const std::vector<std::string> names = ProfileNames();
-    std::vector<const char*> words;
-    for (const std::string& name : names) words.push_back(name.c_str());
-    reader.TakeOneOf(words, _("a system"));
-    return UseProfile{};
-}
-
-constexpr ArgumentType<UseProfile> kProfileArg{
-    "SYSTEM[-VERSION]",
-    [](TokenReader& reader, UseProfile& command) { command = ReadProfile(reader); },
-    [](const UseProfile& command) { return std::string(Profiles()[command.profile_index].name); }};
-
-static Arguments LikeArguments(UseProfile& command) {
-    return {Required(command, kProfileArg)};
-}
-
-constexpr CommandSpec kLikeCommand{
-    .keyword = "like",
-    .category = CommandCategory::kSetUp,
-    .effect = CommandEffect::kSetting,
-    .summary = _("Sets the options to match the measured behavior of a real system."),
-    .example = "like nomad-1.11",
-    .details =
-        _("Use it after cluster. Without a version, SYSTEM is the newest release measured.\n"
-          "\"like paper\" restores the defaults. \"help like etcd\" lists what a profile sets "
-          "and omits."),
-    .forms = {Form<LikeArguments>()},
-};
-
-Status UseProfile::Do(Simulation& sim) const {
-    sim.options = OptionsLike(profile_index, sim.options);
-    sim.situations.clear();
-    sim.servers.SetNodeOptions(sim);
-    if (!sim.has_begun) return SetSeed{sim.seed}.Do(sim);
-    sim.servers.ResetTimersForNewTimeouts(sim);
-    return Status::Ok();
-}
-
 void EnableNeedsOf(Bug bug, ClusterOptions& options) {
     for (const std::string& setting : SpecOf(bug).needed_settings) {
         const SetOption needed = ParseSetting(setting);
@@ -451,10 +404,6 @@ void EnableNeedsOf(Bug bug, ClusterOptions& options) {
 std::vector<Command> CommandsToReach(const ClusterOptions& wanted, const ClusterShape& shape) {
     ClusterOptions from;
     std::vector<Command> commands;
-    if (wanted.profile_index != 0) {
-        commands.emplace_back(UseProfile{wanted.profile_index});
-        from = OptionsLike(wanted.profile_index, from);
-    }
     for (const Bug bug : wanted.node.bugs.List()) {
         if (Number(wanted.OnlyServerWith(bug).value_or(NodeId{1})) > shape.server_count()) continue;
         commands.emplace_back(SetBug{bug, true, wanted.OnlyServerWith(bug)});
@@ -585,7 +534,7 @@ Status SetInitialState::Do(Simulation& sim) const {
 // ---- Command table entries ----
 
 std::vector<CommandSpec> SetupCommandSpecs() {
-    return {kClusterCommand, kSeedCommand, kSetCommand, kLikeCommand, kGivenCommand};
+    return {kClusterCommand, kSeedCommand, kSetCommand, kGivenCommand};
 }
 
 }  // namespace raft::sim

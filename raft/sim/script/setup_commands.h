@@ -73,18 +73,7 @@ void StoreOptionValue(ClusterOptions& options, SetOption value);
 // Formats only the value: "150ms..300ms", "on", "fast".
 [[nodiscard]] std::string PrintOptionValue(const SetOption& option);
 
-// `like nomad`: sets the options from the profile of a real system.
-struct UseProfile {
-    std::uint8_t profile_index = 0;  // Index into `Profiles()`; see `FindProfile`.
-
-    static constexpr CommandKind kKind = CommandKind::kAction;
-    static constexpr bool kIsSetting = true;
-    Status Do(Simulation& sim) const;
-    [[nodiscard]] ActionDescription Describe() const;
-    bool operator==(const UseProfile&) const = default;
-};
-
-// Returns the `like`, `break` and `set` commands that give a new, default cluster of this `shape`
+// Returns the `break` and `set` commands that give a new, default cluster of this `shape`
 // the options `wanted`. Omits a bug that is injected only into a server which that cluster lacks.
 [[nodiscard]] std::vector<Command> CommandsToReach(const ClusterOptions& wanted,
                                                    const ClusterShape& shape);

@@ -65,11 +65,6 @@ constexpr VerdictSpec<RoleReason> kRoleReasons[] = {
      _("{server} stepped down as leader of term {term}: it had not heard from a majority for an "
        "election timeout."),
      kCheckQuorumRule},
-    {RoleReason::kQuorumTimeout, "quorum-timeout", kNotable, kHeadline,
-     {Rule::kCheckQuorum, kPassed},
-     _("{server} stepped down as leader of term {term}: it had not heard from a majority for its "
-       "quorum timeout."),
-     kCheckQuorumRule},
     {RoleReason::kRemoved, "removed", kNotable, kHeadline, {Rule::kRemovedLeader, kPassed},
      _("{server} stepped down as leader of term {term}: it is not a voter in the configuration "
        "that it just committed."),
@@ -104,15 +99,6 @@ constexpr VerdictSpec<TimerReason> kTimerReasons[] = {
     {TimerReason::kLeaderHeard, "leader-heard", kPlain, kDetail, {Rule::kResetOnLeader, kPassed},
      _("{server} reset its election timer to {length} because it heard from the leader."),
      kTimerRule},
-    {TimerReason::kRunsOn, "timer-continues", kPlain, kDetail, {},
-     _("{server} heard from the leader but did not reset its election timer, which would expire in "
-       "{length}."),
-     kNoRule,
-     {.option = OptionName::kElectionTimer}},
-    {TimerReason::kLeaderGone, "leader-gone", kPlain, kDetail, {},
-     _("{server} reset its election timer to {length} because the leader closed its connection."),
-     kNoRule,
-     {.option = OptionName::kSuspectAfter}},
     {TimerReason::kVoteGranted, "vote-granted", kPlain, kDetail, {Rule::kResetOnVote, kPassed},
      _("{server} reset its election timer to {length} because it granted a vote."),
      kTimerRule},
@@ -137,15 +123,6 @@ constexpr VerdictSpec<TimerReason> kTimerReasons[] = {
     {TimerReason::kPreVote, "pre-vote", kPlain, kDetail, {},
      _("{server} reset its election timer to {length} because it requested pre-votes."),
      kPreVoteRule},
-    {TimerReason::kHigherTerm, "higher-term", kPlain, kDetail, {},
-     _("{server} reset its election timer to {length} because it saw a higher term."),
-     kNoRule,
-     {.option = OptionName::kTermResetsTimer}},
-    {TimerReason::kUnapplied, "unapplied-configuration", kNotable, kNormal, {},
-     _("{server} reset its election timer to {length} without starting an election: it had not yet "
-       "applied a committed configuration."),
-     kNoRule,
-     {.option = OptionName::kConfigWhenApplied}},
 };
 
 constexpr RuleCitation kPreVoteRequestRule = {
@@ -159,16 +136,10 @@ constexpr RuleCitation kElectionRestriction = {
     _("Election restriction: a server denies its vote to a candidate whose log is less up-to-date "
       "than its own. The log with the later last term is more up-to-date; if the last terms are "
       "equal, the longer log is."), "§5.4.1", "§3.6.1"};
-constexpr RuleCitation kVoteBothRule = {
-    _("With \"vote both\", a candidate's last term and log length must both be at least the "
-      "voter's. In the paper, a later last term is enough."), "§5.4.1", "§3.6.1"};
 constexpr RuleCitation kStickinessRule = {
     _("A server that has recently heard from a leader neither grants its vote nor updates its "
       "term. Otherwise a removed or partitioned server could depose a healthy leader."),
     "§6", "§4.2.3"};
-constexpr RuleCitation kTrustOwnTimerRule = {
-    _("With \"trust own-timer\", a server withholds its vote until its own election timer expires. "
-      "In the paper, it does so only for the minimum election timeout."), "§6", "§4.2.3"};
 constexpr RuleCitation kLeaderStickinessRule = {
     _("With CheckQuorum, a leader neither grants its vote nor updates its term when it receives a "
       "RequestVote. Otherwise a removed or partitioned server could depose it."), "§6", "§4.2.3"};
@@ -213,18 +184,7 @@ constexpr VerdictSpec<VoteVerdict> kVoteVerdicts[] = {
       .pre_vote_citation = kPreVoteRequestRule,
       .why_not_text = _("{a} would deny its vote: its log ends at {own}, but {b}'s ends at "
                         "{theirs}."),
-      .error_text = _("{voter} rejected {candidate} because its own log was more up-to-date")}},
-    {VoteVerdict::kLogShorter, "length", kNotable, kNormal, {Rule::kUpToDate, kRejected},
-     _("{server} rejected {candidate}'s RequestVote: {candidate}'s log was shorter (lastLogIndex "
-       "{their_index} < {own_index}), despite its later last term."),
-     kVoteBothRule,
-     {.pre_vote_text = _("{server} rejected {candidate}'s PreVote: {candidate}'s log was shorter "
-                         "(lastLogIndex {their_index} < {own_index}), despite its later last "
-                         "term."),
-      .pre_vote_citation = kVoteBothRule,
-      .why_not_text = _("{a} would deny its vote: its log ends at {own}, {b}'s ends at {theirs}, "
-                        "and \"vote both\" rules out a shorter log."),
-      .error_text = _("{voter} rejected {candidate} because its own log was longer")}},
+      .error_text = _("{voter} rejected {candidate} after comparing their logs")}},
     {VoteVerdict::kLeaderHeard, "lease", kNotable, kNormal, {Rule::kStickiness, kRejected},
      _("{server} ignored {candidate}'s RequestVote: it heard from a leader {ago} ago, within the "
        "minimum election timeout."),
@@ -235,16 +195,6 @@ constexpr VerdictSpec<VoteVerdict> kVoteVerdicts[] = {
       .why_not_text = _("{a} would deny its vote: it heard from a leader {ago} ago, within the "
                         "minimum election timeout of {least}."),
       .error_text = _("{voter} rejected {candidate} because it had recently heard from a leader")}},
-    {VoteVerdict::kLeaderNamed, "own-timer", kNotable, kNormal, {Rule::kStickiness, kRejected},
-     _("{server} ignored {candidate}'s RequestVote: it heard from a leader {ago} ago, and its "
-       "election timer had not expired."),
-     kTrustOwnTimerRule,
-     {.pre_vote_text = _("{server} rejected {candidate}'s PreVote: it heard from a leader {ago} "
-                         "ago, and its election timer had not expired."),
-      .pre_vote_citation = kTrustOwnTimerRule,
-      .why_not_text = _("{a} would deny its vote: it trusts its leader until its own election "
-                        "timer expires."),
-      .error_text = _("{voter} rejected {candidate} because it still had a leader")}},
     {VoteVerdict::kLeads, "leads", kNotable, kNormal, {Rule::kStickiness, kRejected},
      _("{server} ignored {candidate}'s RequestVote: it was itself the leader of term {term}."),
      kLeaderStickinessRule,
@@ -306,11 +256,6 @@ constexpr VerdictSpec<CountVerdict> kCountVerdicts[] = {
                           "candidate."),
       .pre_vote_rejection_text = _("{server} ignored {voter}'s rejection of its PreVote for term "
                                    "{term}: it was no longer a pre-candidate.")}},
-    // Only a granted vote is set aside, so this row has no other wordings.
-    {CountVerdict::kEmptyLog, "empty-log", kNotable, kDetail, {Rule::kWinElection, kWaiting},
-     _("{server} set {voter}'s vote aside, because {voter}'s log was empty: still {tally}."),
-     kNoRule,
-     {.option = OptionName::kIgnoreEmptyVotes}},
 };
 // clang-format on
 

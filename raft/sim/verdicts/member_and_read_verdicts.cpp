@@ -145,10 +145,6 @@ constexpr VerdictSpec<ConfigurationReason> kConfigurationReasons[] = {
      _("{server} switched to the configuration from the snapshot: {members}."),
      {_("A snapshot includes the configuration that was in effect at its last included index."),
       "§7", "§5.1"}},
-    {ConfigurationReason::kCommitted, "committed", kNotable, kNormal, {},
-     _("{server} switched to the configuration in the committed entry {index}: {members}."),
-     kNoRule,
-     {.option = OptionName::kConfigWhenApplied}},
 };
 
 constexpr RuleCitation kTransferRule = {
@@ -166,11 +162,6 @@ constexpr VerdictSpec<TransferReason> kTransferReasons[] = {
      _("{server} sent TimeoutNow to {target}, whose log was complete up to the last index, "
        "{last}."),
      kTransferRule},
-    {TransferReason::kLeaving, "leaving", kNotable, kNormal, {},
-     _("{server} was no longer a voter and sent TimeoutNow to {target}: matchIndex[{target}] = "
-       "{match} was the highest among the voters."),
-     kNoRule,
-     {.option = OptionName::kHandOverOnRemoval}},
     {TransferReason::kAborted, "aborted", kBad, kNormal, {Rule::kAbortTransfer, kPassed},
      _("{server} aborted the transfer to {target} after an election timeout and remained leader: "
        "matchIndex[{target}] = {match}, last index {last}."),
@@ -252,8 +243,7 @@ constexpr VerdictSpec<ReadReason> kReadReasons[] = {
      {_("A leadership transfer lets the target be elected during the lease, and TimeoutNow can "
         "arrive late, so the leader must give up its lease."), "", "§3.10, §6.4.1"}},
     {ReadReason::kNoLeases, "no-leases", kNotable, kNormal, {Rule::kLeaseRead, kRejected},
-     _("{server} had no lease for read {read}{asker}: leases are disabled without CheckQuorum or "
-       "with \"trust never\"."),
+     _("{server} had no lease for read {read}{asker}: leases are disabled without CheckQuorum."),
      {_("A lease relies on followers not voting for another server for an election timeout after "
         "they hear from the leader. Here they do so only with CheckQuorum."), "", "§6.4.1"}},
     {ReadReason::kFollowerLeaseValid, "follower-lease-valid", kGood, kNormal,

@@ -12,7 +12,6 @@
 #include "raft/base/check.h"
 #include "raft/base/i18n.h"
 #include "raft/sim/cluster/enum_names.h"
-#include "raft/sim/cluster/options.h"
 #include "raft/sim/verdicts/rule.h"
 
 namespace raft::sim {
@@ -51,8 +50,6 @@ struct RuleDecision {
 
 // The columns that only some verdicts have.
 struct VerdictExtras {
-    // The option that causes the verdict. Its description replaces the citation of a rule.
-    std::optional<OptionName> option{};
     MsgId pre_vote_text{};             // The text if the vote is a pre-vote.
     RuleCitation pre_vote_citation{};  // For `VoteVerdict`: the citation in that case.
     MsgId rejection_text{};            // For `CountVerdict`: the text if the reply denies the vote.
@@ -73,9 +70,7 @@ struct VerdictSpec {
     RuleCitation citation{};
     VerdictExtras extras{};
 
-    [[nodiscard]] DescriptionTemplate Description() const {
-        return {text, extras.option ? RuleCitation{RowOf(*extras.option).summary} : citation, tone};
-    }
+    [[nodiscard]] DescriptionTemplate Description() const { return {text, citation, tone}; }
 };
 template <class Verdict>
 using VerdictTable = std::span<const VerdictSpec<Verdict>>;

@@ -11,7 +11,6 @@
 #include "raft/sim/cluster/cluster.h"
 #include "raft/sim/script/client_commands.h"
 #include "raft/sim/script/command_table.h"
-#include "raft/sim/script/profiles.h"
 #include "raft/verify/experiment/figure_16.h"
 
 namespace raft::verify {
@@ -80,11 +79,10 @@ constexpr TrialParam kTrialParams[] = {
      }},
 };
 
-// Returns all parameter names in the order in which they are applied, so options override `like`.
+// Returns all parameter names in the order in which they are applied.
 std::vector<const char*> ParamNames() {
     std::vector<const char*> names;
     for (const TrialParam& param : kTrialParams) names.push_back(param.name);
-    names.push_back("like");
     for (const sim::OptionSpec& option : sim::kOptions) {
         if (option.syntax.kind != sim::OptionKind::kDriveMode) names.push_back(option.name);
     }
@@ -171,10 +169,7 @@ ExperimentParam ReadParam(sim::TokenReader& reader) {
             reader.Fail(reader.Offset(), FormatText(_("at most {most} variants can be compared"),
                                                     {{"most", kValuesMax}}));
         if (reader.PeekWord().empty()) reader.FailExpected(sim::kAValue);
-        const std::string_view value = reader.TakeAnyWord();
-        // Results and links name the version.
-        const auto profile = param.name == "like" ? sim::FindProfile(value) : std::nullopt;
-        param.values.emplace_back(profile ? sim::Profiles()[*profile].name : value);
+        param.values.emplace_back(reader.TakeAnyWord());
     } while (reader.TakeSymbol(","));
     return param;
 }

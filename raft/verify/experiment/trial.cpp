@@ -185,7 +185,7 @@ class MeasuredRun {
     }
 
     [[nodiscard]] Micros WaitLimit() const {
-        return MaxTimeoutsToWait(setup_) * node_options_.MaxTimeToElection();
+        return MaxTimeoutsToWait(setup_) * node_options_.election_timeout_max;
     }
     [[nodiscard]] Micros RoundTrip() const {
         return 2 * setup_.options.latency.high + setup_.options.fsync_duration.high;
@@ -207,13 +207,10 @@ class MeasuredRun {
 
     // Prepares for a leader crash within the interval after a heartbeat, as in §9.3 of the paper.
     void Prepare() {
-        const bool needs_warm_up = node_options_.contact_keeps_timer_running ||
-                                   setup_.options.loss_rate > 0 || setup_.commands_per_second > 0 ||
+        const bool needs_warm_up = setup_.options.loss_rate > 0 || setup_.commands_per_second > 0 ||
                                    !recurring_stalls_.empty();
         if (setup_.unequal_logs) {
             // Block the followers' replies, or the leader would repair their logs.
-            if (setup_.options.cuts_are_two_way)
-                Do(sim::SetOption{.name = sim::OptionName::kTwoWayCuts, .is_on = false});
             for (std::uint32_t n = 2; n <= setup_.server_count; ++n)
                 Do(sim::Cut{NodeId{n}, kFirstLeader, true});
         } else if (needs_warm_up) {

@@ -182,13 +182,8 @@ class FuzzRun {
             const sim::SetOption initial = sim::ValueOf(initial_options, spec.id);
             if (sim::ValueOf(cluster_.options(), spec.id) != initial) Do(initial);
         }
-        if (options.profile_index != 0) {
-            Do(sim::UseProfile{options.profile_index});
-        } else {
-            ChooseProtocolOptions();
-            if (rng_.OneIn(4)) ChooseVariants();
-        }
-        ChooseCommonOptions();
+        ChooseProtocolOptions();
+        ChooseTimingAndSizes();
         for (const sim::Command& setting : options.option_commands) {
             if (const auto* const option = setting.As<sim::SetOption>()) Do(*option);
         }
@@ -202,7 +197,7 @@ class FuzzRun {
     }
 
     void Run() {
-        const Micros end_time = options_.fault_phase_duration * TimeScale();
+        const Micros end_time = cluster_.now() + options_.fault_phase_duration;
         const int step_count = features_.has_sequences() ? kSequencesMax : kStepsMax;
         Action step = features_.compares_sides ? &FuzzRun::CutOffAndCompare : &FuzzRun::Step;
         if (features_.delivers_late) step = &FuzzRun::DeliverLate;
@@ -211,15 +206,7 @@ class FuzzRun {
         for (int n = 0; n < step_count && cluster_.now() < end_time && !HasFailed(); ++n)
             (this->*step)();
         if (!HasFailed()) RepairAll(rng_.OneIn(3) ? AnyMinority() : std::vector<NodeId>{});
-        if (!HasFailed()) {
-            result_.failure = CheckRecovery(cluster_, result_.script);
-            // The known stall is a failure only if the user asked for the option.
-            if (result_.failure && chose_config_when_applied_ &&
-                IsKnownStall(cluster_, *result_.failure)) {
-                result_.failure.reset();
-                result_.script.recovery_start.reset();
-            }
-        }
+        if (!HasFailed()) result_.failure = CheckRecovery(cluster_, result_.script);
         if (!result_.failure) {
             result_.failure = SafetyFailureOf(cluster_);
             result_.script.ends_at = cluster_.now();
@@ -282,17 +269,10 @@ class FuzzRun {
 
     // ---- Durations ----
 
-    [[nodiscard]] Micros Timeout() const { return node_options().MaxTimeToElection(); }
+    [[nodiscard]] Micros Timeout() const { return node_options().election_timeout_max; }
     // The longest time to send one message and write it to disk.
     [[nodiscard]] Micros HopDuration() const {
         return cluster_.options().latency.high + cluster_.options().fsync_duration.high;
-    }
-    // The factor by which a system profile is slower than the paper's timing.
-    [[nodiscard]] Micros TimeScale() const {
-        if (options_.profile_index == 0) return 1;
-        const Micros election_timeout_ratio = Timeout() / NodeOptions{}.election_timeout_max;
-        return std::max({Micros{1}, election_timeout_ratio,
-                         2 * cluster_.options().auto_remove_delay / kSecond});
     }
     // Returns whole milliseconds, at least one, between about 1/32 of `limit` and `limit`. Each
     // doubling is equally likely.
@@ -337,22 +317,12 @@ class FuzzRun {
         if (features_.uses_leases || rng_.OneIn(4)) SetSwitch(kCheckQuorum, true);
         if (rng_.OneIn(2)) SetSwitch(kMembership, false);
         if (rng_.OneIn(3)) SetSwitch(kNoop, false);
-        if (features_.membership_change_percent > 0 && rng_.OneIn(4))
-            SetSwitch(kHandOverOnRemoval, true);
+        if (rng_.OneIn(12)) SetCount(kLeaderDisk, rng_.In(1, 2));
+        if (rng_.OneIn(12)) SetSwitch(kForward, true);
+        if (rng_.OneIn(12)) SetSwitch(kErrorAtStepDown, true);
     }
 
-    // Enables some of the variants that imitate real systems and are meant to be safe.
-    void ChooseVariants() {
-        for (const sim::OptionSpec& spec : sim::kOptions) {
-            const std::size_t choice_count = spec.fuzzing.fuzzed_choice_count;
-            if (choice_count == 0 || !rng_.OneIn(3)) continue;
-            Do(sim::SetChoice(spec, choice_count == 1 ? 1 : 1 + rng_.Below(choice_count)));
-        }
-        chose_config_when_applied_ = node_options().config_when_applied;
-    }
-
-    // Chooses the options that also vary under a system profile.
-    void ChooseCommonOptions() {
+    void ChooseTimingAndSizes() {
         const Micros max_latency = WithinLease(16 * kMillisecond);
         const Micros latency = UpTo(max_latency);
         SetRange(kLatency, {latency, latency * rng_.In(1, 4)});
@@ -503,7 +473,7 @@ class FuzzRun {
         if (trigger <= Trigger::kTimeouts) {
             const Micros limit = trigger == Trigger::kRoundTrips
                                      ? 8 * cluster_.options().latency.high
-                                     : 2 * NodeOptions{}.election_timeout_max * TimeScale();
+                                     : 2 * NodeOptions{}.election_timeout_max;
             Wait(UpTo(limit));
             return true;
         }
@@ -572,7 +542,6 @@ class FuzzRun {
 
     void Crash() {
         if (!target().up()) return Do(sim::Restart{target_});
-        if (options_.profile_index != 0 && rng_.OneIn(4)) return Do(sim::StopServer{target_});
         Do(sim::Crash{target_, std::nullopt});
     }
     void CrashAtStage() {
@@ -775,10 +744,9 @@ class FuzzRun {
                 Do(sim::SetServerFsync{server.id(), fast_disk});
             if (server.disk().condition() != sim::DiskFault::kOk)
                 Do(sim::SetDiskFault{server.id()});
-            // Trigger a pending crash or shutdown now, so that it cannot happen during recovery.
+            // Trigger a pending crash now, so that it cannot happen during recovery.
             const bool stays_down = std::ranges::count(down, server.id()) > 0;
-            if (server.up() &&
-                (stays_down || server.armed_crash_stage().has_value() || server.stopping()))
+            if (server.up() && (stays_down || server.armed_crash_stage().has_value()))
                 Do(sim::Crash{server.id(), std::nullopt});
             if (!server.up() && !stays_down) Do(sim::Restart{server.id()});
             if (server.paused()) Do(sim::Resume{server.id()});
@@ -861,9 +829,6 @@ class FuzzRun {
 
     // Returns a random value for the option, or nullopt if a run never changes it in this way.
     std::optional<sim::SetOption> AnyValueOf(const sim::OptionSpec& spec) {
-        const auto any_choice = [&] {
-            return sim::SetChoice(spec, rng_.Below(spec.Choices().size()));
-        };
         const auto duration = [&](Micros value) {
             return sim::SetOption{.name = spec.id, .range = {value, value}};
         };
@@ -882,14 +847,11 @@ class FuzzRun {
             case kSnapshotEvery:
             case kChunk:
             case kSessions:
-            case kStartEntries:
                 return sim::SetOption{.name = spec.id,
                                       .count = static_cast<std::uint32_t>(
                                           rng_.In(0, 3) * (spec.id != kChunk    ? 1
                                                            : has_large_entries_ ? 8000
                                                                                 : 8))};
-            case kConfigWhenApplied:
-                return chose_config_when_applied_ ? std::optional(any_choice()) : std::nullopt;
             case kPreVote:
             case kCheckQuorum:
             case kNoop:
@@ -899,17 +861,17 @@ class FuzzRun {
             case kClientSessions:
             case kClientRetry:
             case kCatchUp:
-            case kHandOverOnRemoval:
-                return any_choice();
+            case kLeaderDisk:
+            case kForward:
+            case kErrorAtStepDown:
+                return sim::SetChoice(spec, rng_.Below(spec.Choices().size()));
             default:
-                return spec.fuzzing.fuzzed_choice_count > 0 ? std::optional(any_choice())
-                                                            : std::nullopt;
+                return std::nullopt;
         }
     }
 
     // Changes one option, unless the user has fixed it.
     void ChangeOption() {
-        if (options_.profile_index != 0) return;
         constexpr std::array kLeaseOptions{kElectionTimeout, kLease, kClockDriftBound,
                                            kCheckQuorum};
         // Usually the same option again, so that it also changes back.
@@ -999,6 +961,11 @@ class FuzzRun {
         return IsLeader(target()) ? target_ : AnyServerWhere(IsLeader).value_or(target_);
     }
     static std::string KeyName(std::int64_t number) { return "k" + std::to_string(number); }
+    // Returns a value that no earlier put has written.
+    std::string NextValue() {
+        last_put_value_ += 100;
+        return std::to_string(last_put_value_);
+    }
 
     // Operations on one key check each other best, but the cost of checking linearizability is
     // exponential in the number of writes whose outcome is unknown. So move on after a few.
@@ -1025,8 +992,7 @@ class FuzzRun {
         } else if (rng_.OneIn(10)) {
             write.operation.kind = Operation::Kind::kDelete;
         } else {
-            last_put_value_ += 100;
-            write.operation.value = std::to_string(last_put_value_);
+            write.operation.value = NextValue();
             if (has_large_entries_ && rng_.OneIn(2))
                 write.operation.size = static_cast<std::uint32_t>(rng_.In(1, 20) * 1000);
         }
@@ -1096,12 +1062,10 @@ class FuzzRun {
 
     // Sends a put to one server, and waits for as long as follower leases can delay its commit.
     bool WriteTo(NodeId server) {
-        last_put_value_ += 100;
-        Do(sim::ClientCommand{
-            .operation = {Operation::Kind::kPut, KeyToWrite(), std::to_string(last_put_value_)},
-            .to = server,
-            .client = AnyClient(),
-            .no_session = true});
+        Do(sim::ClientCommand{.operation = {Operation::Kind::kPut, KeyToWrite(), NextValue()},
+                              .to = server,
+                              .client = AnyClient(),
+                              .no_session = true});
         return AwaitWrite(8 * HopDuration() + MaxFollowerLease(node_options()));
     }
     void WriteAndWait() { WriteTo(ServerToContact()); }
@@ -1494,7 +1458,6 @@ class FuzzRun {
     const FuzzOptions& options_;
     RunFeatures features_;
     sim::Cluster cluster_;  // Its initializer uses the members above.
-    bool chose_config_when_applied_ = false;
     bool has_large_entries_ = false;
     bool forces_elections_ = false;  // The run forces elections instead of waiting for them.
     RandomChoice<Trigger> triggers_{};

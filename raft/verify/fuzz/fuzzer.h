@@ -33,9 +33,6 @@ struct FuzzOptions {
     std::optional<std::uint32_t> server_count{};
     Micros fault_phase_duration = 3 * kSecond;  // Approximate limit of the fault phase.
     BugSet bugs{};  // Bugs injected from the start. They do not change how a run is generated.
-    // Index into `Profiles()`. If nonzero, the profile replaces the random protocol options, and
-    // all durations are scaled to its timeouts.
-    std::uint8_t profile_index = 0;
     // `set` commands that override the random options. A run skips one that its cluster rejects.
     std::vector<sim::Command> option_commands{};
     bool record_script = true;  // If false (faster), only a failing run records its script.
@@ -130,15 +127,6 @@ constexpr sim::Range kShortTimeouts{50 * kMillisecond, 100 * kMillisecond};
 // that are now rejected or would excuse a stale lease read are removed, a violation in the fault
 // phase truncates it, and the recovery phase is recorded again.
 [[nodiscard]] std::optional<FuzzFailure> ReplayFuzzScript(FuzzScript& script);
-
-// Whether `failure`, which `cluster` shows, is the stall that config-when-applied is known for:
-// like etcd's library, it can leave a cluster without a leader during a membership change.
-[[nodiscard]] bool IsKnownStall(const sim::Cluster& cluster, const FuzzFailure& failure);
-
-// If the failing `script` uses the profile of a real system, and passes once that system's known
-// deviation from Raft is disabled, returns a sentence that names the deviation. Otherwise returns
-// "".
-[[nodiscard]] std::string KnownDeviationBehind(const FuzzScript& script);
 
 // Converts `script` to ordinary commands, with `run` for the time between them. If there is a
 // `failure`, they end at it, with an `expect` of its `demonstrating_condition`.

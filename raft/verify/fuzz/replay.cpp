@@ -10,7 +10,6 @@
 #include "raft/sim/script/client_commands.h"
 #include "raft/sim/script/expect_commands.h"
 #include "raft/sim/script/fault_commands.h"
-#include "raft/sim/script/profiles.h"
 #include "raft/sim/script/protocol_commands.h"
 #include "raft/sim/script/script.h"
 #include "raft/sim/script/setup_commands.h"
@@ -63,8 +62,6 @@ bool HoldsForLiveConfigurations(const sim::Cluster& cluster, const Test& test) {
     for (const sim::Server& server : cluster.servers()) {
         const Log& log = server.node().log();
         if (log.last() < committed_log.last()) continue;
-        // With config_when_applied, the configuration in effect can be an earlier one.
-        if (!test(server.node().configuration())) return false;
         for (Index index = log.last_index();
              index > std::max(committed_log.last_index(), log.base().index); --index) {
             const Configuration* const later_configuration = log.At(index).configuration();
@@ -102,7 +99,7 @@ bool IsFaultFree(const sim::Cluster& cluster) {
         if (link.latency.has_value() && link.latency->high > kRecoveryLatencyMax) return false;
     }
     return std::ranges::all_of(cluster.servers(), [&](const sim::Server& server) {
-        return !server.paused() && !server.stopping() && !server.armed_crash_stage().has_value() &&
+        return !server.paused() && !server.armed_crash_stage().has_value() &&
                HasTolerableClock(cluster, server) &&
                server.disk().condition() == sim::DiskFault::kOk &&
                server.fsync_duration_override().value_or(sim::Range{}).high <= kRecoveryFsyncMax;
@@ -149,8 +146,8 @@ class Recovery {
             if (!down_.empty() && (step_ == Step::kDone || !HasMajorityWithout(cluster_, down_)))
                 RestartServers();
             NoteProgress();
-            const bool timed_out =
-                cluster_.now() - progressed_at_ > kTimeoutsPerStepMax * options.MaxTimeToElection();
+            const bool timed_out = cluster_.now() - progressed_at_ >
+                                   kTimeoutsPerStepMax * options.election_timeout_max;
             if (timed_out && !MayBeBlockedByLearner()) return Stall();
             if (timed_out) RestartServers();
             if (leader_count_ > kLeadersMax && !IsDisrupted()) return Instability();
@@ -255,6 +252,13 @@ class Recovery {
             sum += std::min(server.node().log().last_index(), goal_index_) +
                    std::min(server.node().commit_index(), goal_index_);
         }
+        // Naive backoff can take a thousand rejections before a log changes at all.
+        for (const Progress& follower : leader().leading()->progress) {
+            const bool is_probing = follower.state == ProgressState::kProbe;
+            const Index unprobed_count =
+                is_probing ? follower.next_index - 1 - follower.match_index : 0;
+            sum += goal_index_ - std::min(unprobed_count, goal_index_);
+        }
         if (sum <= progress_) return;
         progress_ = sum;
         progressed_at_ = cluster_.now();
@@ -302,7 +306,7 @@ class Recovery {
                 return UnservedRead() == nullptr;
             case Step::kStay:
                 return cluster_.now() - step_started_at_ >
-                       cluster_.options().node.MaxTimeToElection();
+                       cluster_.options().node.election_timeout_max;
             case Step::kElect:
             case Step::kDone:
                 break;
@@ -495,19 +499,17 @@ bool HasTolerableClock(const sim::Cluster& cluster, const sim::Server& server) {
     const NodeOptions& options = cluster.options().node;
     const PartsPerMillion rate = server.clock().rate();
     if (rate == kRatioOne) return true;
-    // With term_resets_timer, a server with a fast clock can prevent all elections.
-    if (rate < kRatioOne || options.term_resets_timer) return false;
-    // Without pre-vote, so can one with an outdated configuration: it raises its term unheard, and
-    // then rejects every candidate as stale.
+    if (rate < kRatioOne) return false;
+    // Without pre-vote, a server with a fast clock and an outdated configuration can prevent all
+    // elections: it raises its term unheard, and then rejects every candidate as stale.
     const auto has_changed_membership = [](const sim::Server& any_server) {
-        return any_server.node().latest_configuration_index() != 0;
+        return any_server.node().configuration_index() != 0;
     };
     if (options.prevote == PreVote::kOff &&
         std::ranges::any_of(cluster.servers(), has_changed_membership))
         return false;
     const Micros heartbeat_gap = options.heartbeat_interval + 2 * kRecoveryLatencyMax;
-    return heartbeat_gap * rate <
-           std::min(options.election_timeout_min, options.QuorumTimeout()) * kRatioOne;
+    return heartbeat_gap * rate < options.election_timeout_min * kRatioOne;
 }
 
 std::optional<FuzzFailure> SafetyFailureOf(const sim::Cluster& cluster) {
@@ -575,64 +577,6 @@ std::optional<FuzzFailure> ReplayFuzzScript(FuzzScript& script) {
     std::optional<FuzzFailure> failure;
     if (script.recovery_start) failure = CheckRecovery(cluster, script);
     return failure ? failure : SafetyFailureOf(cluster);
-}
-
-bool IsKnownStall(const sim::Cluster& cluster, const FuzzFailure& failure) {
-    return failure.lacks_leader &&
-           std::ranges::any_of(cluster.servers(), [](const sim::Server& server) {
-               return server.node().config_when_applied();
-           });
-}
-
-// Returns the options of `profile` that are on and have this risk.
-static std::vector<sim::SetOption> EnabledOptionsWith(sim::OptionRisk risk, std::uint8_t profile) {
-    const sim::ClusterOptions options = sim::OptionsLike(profile);
-    std::vector<sim::SetOption> enabled_options;
-    for (const sim::OptionSpec& spec : sim::kOptions) {
-        const sim::SetOption option = sim::ValueOf(options, spec.id);
-        if (spec.fuzzing.risk == risk && option.is_on) enabled_options.push_back(option);
-    }
-    return enabled_options;
-}
-
-std::string KnownDeviationBehind(const FuzzScript& script) {
-    const auto use_profile = std::find_if(script.commands.begin(), script.commands.end(),
-                                          [](const TimedCommand& timed_command) {
-                                              return timed_command.command.Is<sim::UseProfile>();
-                                          });
-    if (use_profile == script.commands.end()) return {};
-    const std::uint8_t profile = use_profile->command.As<sim::UseProfile>()->profile_index;
-    // As in the shrinker, a safety violation is replayed without the liveness check.
-    FuzzScript without_recovery = script;
-    without_recovery.recovery_start.reset();
-    FuzzScript replayed_script = without_recovery;
-    const bool violates_safety = ReplayFuzzScript(replayed_script).has_value();
-    // An option that risks only liveness must never excuse a safety violation.
-    std::vector<sim::SetOption> risky_options =
-        EnabledOptionsWith(sim::OptionRisk::kSafety, profile);
-    if (!violates_safety) {
-        for (const sim::SetOption& option : EnabledOptionsWith(sim::OptionRisk::kLiveness, profile))
-            risky_options.push_back(option);
-    }
-    // Turn off each option alone, and then all of them.
-    std::vector<std::span<const sim::SetOption>> suspect_option_sets;
-    for (const sim::SetOption& option : risky_options) suspect_option_sets.emplace_back(&option, 1);
-    if (risky_options.size() > 1) suspect_option_sets.emplace_back(risky_options);
-    for (const std::span<const sim::SetOption> options : suspect_option_sets) {
-        FuzzScript patched_script = violates_safety ? without_recovery : script;
-        std::string option_names;
-        for (const sim::SetOption& option : options) {
-            option_names += (option_names.empty() ? "\"" : " and \"") + sim::Print(option) + "\"";
-            patched_script.commands.insert(
-                patched_script.commands.begin() + (use_profile - script.commands.begin()) + 1,
-                {use_profile->at, sim::SetOption{option.name}});
-        }
-        if (ReplayFuzzScript(patched_script).has_value()) continue;
-        const sim::Profile& system = sim::Profiles()[profile];
-        return "the simulation of " + system.Release() +
-               " deviates from Raft here: the run passes without " + option_names;
-    }
-    return {};
 }
 
 std::vector<sim::Command> ToScriptCommands(const FuzzScript& script,

@@ -24,12 +24,10 @@ constexpr std::size_t kShrinkReplaysMax = 8000;  // Budget; takes a few seconds 
 constexpr std::size_t kTargetLines = 15;     // Above this many lines, other seeds are tried too.
 constexpr std::size_t kShrunkLinesMax = 25;  // Above this, waits are folded into `at` commands.
 
-// Counts the commands that must not be removed. Without the system profile, the run would fail for
-// a different reason. Without `cluster`, the cluster could not shrink.
+// Counts the commands that must not be removed. Without `cluster`, the cluster could not shrink.
 std::ptrdiff_t CountRequiredCommands(const FuzzScript& script) {
     return std::ranges::count_if(script.commands, [](const TimedCommand& timed_command) {
-        return timed_command.command.Is<sim::UseProfile>() ||
-               timed_command.command.Is<sim::MakeCluster>();
+        return timed_command.command.Is<sim::MakeCluster>();
     });
 }
 

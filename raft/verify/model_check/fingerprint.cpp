@@ -7,8 +7,7 @@ namespace raft {
 
 // Ages beyond all timeouts are equivalent, so they are capped.
 static Micros AgeOn(const Node& node, Micros time) {
-    return std::min(node.clock() - time,
-                    std::max(node.options().election_timeout_min, node.options().QuorumTimeout()));
+    return std::min(node.clock() - time, node.options().election_timeout_min);
 }
 
 static Micros LeftOn(const Node& node, Micros time) {
@@ -103,12 +102,6 @@ void Fingerprint::Put(const Node& node) {
     // It never changes, but it keeps a server that joined later from being symmetric to the others.
     Put(*history.initial_);
     for (const auto& config : history.configurations_) Add(config.index, *config.configuration);
-    // The value of applied_index_ matters only through the configuration that it selects.
-    if (node.config_when_applied() && node.latest_configuration_index() != 0)
-        Put(node.configuration_index());
-    if (const auto* state = std::get_if<Candidate>(&node.state_);
-        state != nullptr && !state->empty_log_voters.empty())
-        Put(state->empty_log_voters);
     for (const std::uint64_t read : forwarded_reads) Put(read);
     if (const auto& chunks = node.snapshot_receiver_.partial_)
         Add(chunks->leader, chunks->last_included, chunks->data);

@@ -93,11 +93,6 @@ bool NeedsCompaction(const sim::ClusterOptions& options, const StateSpace& space
            space.unmodeled_behavior().max_uncompacted_entries >= options.snapshot_threshold;
 }
 
-bool HasAutopilot(const sim::ClusterOptions& options) {
-    return options.auto_remove_delay != 0 || options.auto_rejoin_delay != 0 ||
-           options.auto_promote_delay != 0 || options.auto_join;
-}
-
 }  // namespace
 
 std::vector<Omission> OmissionsOf(const sim::Cluster& cluster, const sim::Cluster& start,
@@ -138,9 +133,6 @@ std::vector<Omission> OmissionsOf(const sim::Cluster& cluster, const sim::Cluste
         {NeedsCompaction(options, space), {"compaction", _("automatic log compaction")}},
         {space.bounds().max_membership_changes > 0 && !options.node.append_noop,
          {"noop", _("the no-op that a leader appends for a requested membership change")}},
-        {HasAutopilot(options), {"autopilot", _("automatic membership changes")}},
-        {std::ranges::any_of(cluster.servers(), &sim::Server::stopping),
-         {"stop", _("the shutdown of a leader that is transferring leadership")}},
         {HasRunningTimer(cluster),
          {"timers", _("the exact times at which timers and leases expire")}},
     };

@@ -15,7 +15,7 @@ constexpr std::uint64_t kFirstExploredRead = std::uint64_t{1} << 40U;
 bool TimerCanFire(const Node& node) {
     const NodeOptions& options = node.options();
     if (!options.HasLeases() || options.bugs.Has(Bug::kIgnoreHeartbeats)) return true;
-    return node.LeaderStickiness().value_or(VoteVerdict::kLeaderNamed) == VoteVerdict::kLeaderNamed;
+    return !node.LeaderStickiness().has_value();
 }
 
 Micros ClockJumpOf(const NodeOptions& options, std::uint32_t bits) {
@@ -176,7 +176,6 @@ Replica::Replica(const sim::Server& server, const sim::Cluster& cluster, const W
       disk_(server.disk()),
       state_machine_(server.state_machine()),
       up_(server.up()),
-      wipes_on_restart_(cluster.options().wipe_on_restart),
       fails_at_step_down_(cluster.options().fail_requests_on_step_down),
       sessions_max_(cluster.options().max_sessions),
       apply_until_index_(server.apply_limit_index()) {
@@ -214,7 +213,6 @@ void Replica::TakeSnapshot(Index index) {
 }
 
 void Replica::Restart(MoveOutput& output) {
-    if (wipes_on_restart_) disk_.Wipe();
     node_.Restart(disk_.durable());
     KeepRelevantEvents(node_.TakeEvents(), output);
     RestoreMachine(disk_.durable().snapshot.get());
@@ -323,9 +321,7 @@ MoveOutput Replica::ExecuteMove(const Move& move, const Message* message,
                 (!output.sent_messages.empty() || !output.uncommitted_applied_indexes.empty());
         if (move.crashes_before_write) return output;
         std::ranges::move(ready.messages_after_persist, std::back_inserter(output.sent_messages));
-        if (!ready.must_save() && !node_.has_configuration_to_apply()) return output;
-        node_.ApplyConfiguration();
-        if (!ready.must_save()) continue;
+        if (!ready.must_save()) return output;
         disk_.Add({ready.write_number, ready.hard_state, ready.snapshot, ready.first_changed_index,
                    ready.entries});
         node_.Saved(disk_.FinishAll().write_number);

@@ -188,7 +188,6 @@ class Replica {
     sim::Disk disk_;
     StateMachine state_machine_;
     bool up_;
-    bool wipes_on_restart_;
     bool fails_at_step_down_;
     std::uint32_t sessions_max_;
     Index apply_until_index_;

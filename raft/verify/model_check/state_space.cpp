@@ -33,7 +33,7 @@ StateSpace::StateSpace(const sim::Cluster& start, const Bounds& bounds, SearchTa
       server_count_(static_cast<std::uint8_t>(start.servers().size())),
       max_term_(start.highest_term() + bounds.max_new_terms) {
     RAFT_CHECK(server_count_ <= kExploredServersMax);
-    if (start.options().wipe_on_restart || options_.bugs.Has(Bug::kForgetTerm))
+    if (options_.bugs.Has(Bug::kForgetTerm))
         reductions_.drop_dead_messages = false;  // Terms can fall.
     FindSymmetries(start);
     const SafetyMonitor& monitor = start.simulation().safety_monitor;
@@ -69,10 +69,8 @@ void StateSpace::FindSymmetries(const sim::Cluster& start) {
         }
         return sum;
     };
-    // Leases are renewed in the order of the followers' names, and a removed leader breaks a tie
-    // between successors in that order.
-    const bool uses_symmetry = reductions_.use_symmetry && options_.follower_lease_duration == 0 &&
-                               !options_.transfer_on_removal;
+    // Leases are renewed in the order of the followers' names.
+    const bool uses_symmetry = reductions_.use_symmetry && options_.follower_lease_duration == 0;
     Fingerprint::IdPermutation permutation = Fingerprint::kIdentityPermutation;
     const std::uint64_t distinction = fingerprint_under(permutation);
     do {

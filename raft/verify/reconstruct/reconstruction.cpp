@@ -242,7 +242,7 @@ bool IsChangingMembership(const sim::Cluster& cluster) {
     return !cluster.waiting_changes().empty() ||
            std::ranges::any_of(cluster.servers(), [&](const sim::Server& server) {
                const Node& node = server.node();
-               const Index index = node.latest_configuration_index();
+               const Index index = node.configuration_index();
                return (server.id() == cluster.leader() && node.configuration().joint()) ||
                       (index > node.commit_index() && !cluster.IsCommitted(node.log(), index));
            });
@@ -253,7 +253,7 @@ bool IsChangingMembership(const sim::Cluster& cluster) {
 TableOrigin OriginOf(const sim::Cluster& cluster) {
     const auto has_damage = [](const sim::Server& server) { return server.disk().has_lost_data(); };
     if (!cluster.options().node.bugs.empty()) return TableOrigin::kInjectedBug;
-    if (cluster.simulation().has_lost_disk_data || cluster.options().wipe_on_restart ||
+    if (cluster.simulation().has_lost_disk_data ||
         std::ranges::any_of(cluster.servers(), has_damage))
         return TableOrigin::kLostDiskData;
     if (IsChangingMembership(cluster)) return TableOrigin::kMembershipChange;

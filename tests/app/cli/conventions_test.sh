@@ -27,7 +27,6 @@ done <<'END'
 --shard    experiment explore fuzz test
 --seeds    experiment fuzz test
 --seed     drive experiment explore fuzz render run test
---like     drive experiment explore fuzz render run
 --set      drive experiment explore fuzz render run
 END
 
@@ -83,11 +82,11 @@ r fuzz --seed 3 --json; r fuzz --seeds 3..3 --json
 r experiment failover --seed 2 --csv; r experiment failover runs 2 --csv | grep -v ',,1,'
 r experiment failover --seeds 1..4 --jobs 1 --csv; r experiment failover runs 4 --jobs 2 --csv
 r run a.raft --seed 5; sed '1a seed 5' a.raft | r run -
-r run a.raft --like etcd --set loss=9%; sed '2a like etcd\nset loss 9%' a.raft | r run -
+r run a.raft --set noop=on --set loss=9%; sed '2a set noop on\nset loss 9%' a.raft | r run -
 r run a.raft --set prevote=on; sed '2a set prevote on' a.raft | r run -
-echo state | r drive --seed 5 --like etcd; printf 'seed 5\nlike etcd\nstate\n' | r drive | tail -n 1
-r explore --like etcd --set noop=off --for 'S1 leads' -o - | grep -c '^like etcd\|^set noop off'; echo 2
-r fuzz --seeds 1..50 --set restart-fresh=on | grep -c '^set restart-fresh on'; echo 1
+echo state | r drive --seed 5 --set heartbeat=20ms; printf 'seed 5\nset heartbeat 20ms\nstate\n' | r drive | tail -n 1
+r explore --set backoff=naive --set noop=off --for 'S1 leads' -o - | grep -c '^set backoff naive\|^set noop off'; echo 2
+r fuzz --seeds 1..50 --set apply=manual | grep -c '^set apply manual'; echo 1
 r link --base= a.raft; r link --base '' a.raft
 (ulimit -s 1000000 -v 1500000 && r fuzz --seeds 1..9 --jobs 9 --json); r fuzz --seeds 1..9 --json
 sed 's/$/ peers={2 3}/' a.log | r export - | grep -c .; r export a.log | grep -c .

@@ -69,18 +69,6 @@ expect 2 render lesson-01-leader-election -o "$folder/x.png" --page 999
 grep -q 'has [0-9]* texts' "$folder/err" || { echo "no word of how many pages there are"; failures=1; }
 expect 2 render first-election -o "$folder/x.png" --page 0
 
-# A run that leaves what its profile covers succeeds, with one notice.
-printf '%s\n' 'cluster 3' 'timeout S1' 'run 1s' 'crash S3' 'remove S2' 'pause S1' >"$folder/removal.raft"
-expect 0 run "$folder/removal.raft" --like etcd
-[ "$(grep -c 'etcd 3.5.30 does not cover' "$folder/err")" = 1 ] || { echo "not one notice"; failures=1; }
-"$program" run "$folder/removal.raft" --like etcd --rounds >"$folder/both" 2>&1
-tail -1 "$folder/both" | grep '^The profile of' >/dev/null || { echo "the notice does not follow the rounds"; failures=1; }
-printf '%s\n' 'cluster 3' 'like etcd' 'timeout S1' 'run 50ms' 'pause S2' 'say "Paused"' >"$folder/paused.raft"
-for output in render.png render.svg slides.pdf; do
-    expect 0 "${output%.*}" "$folder/paused.raft" -o "$folder/$output"
-    [ "$(grep -c 'does not cover' "$folder/err")" = 1 ] || { echo "$output: not one notice"; failures=1; }
-done
-
 # An output file replaces only a file of the same kind.
 echo "what to say tomorrow" >"$folder/notes"
 expect 2 explore --break vote-for-all -o "$folder/notes"

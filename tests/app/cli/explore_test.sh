@@ -39,7 +39,8 @@ mv out alone
 expect 1 '^expect violation' --break heartbeat-without-check --jobs 5
 cmp -s out alone || fail "threads change what is found"
 expect 1 'cycle' --break equal-timeouts
-expect 1 'Yes' --set restart-fresh=on
+expect 1 'Yes' --for 'S1 commit 1' --commands 0 --terms 1 --set noop=on
+expect 0 'Not within these bounds' --for 'S1 commit 1' --commands 0 --terms 1 --set noop=off
 expect 1 '"answer":"yes"' --for 'two leaders' --json
 printf 'cluster 3\ntimeout S1\nrun 100ms\n' >here.raft
 expect 1 'in 3 steps' here.raft --for 'S3 leads' -o there.raft

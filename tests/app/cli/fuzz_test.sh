@@ -61,12 +61,12 @@ cp "$folder/out" "$folder/printed.raft"
 expect 0 --break vote-for-all --servers 1 --seeds 1..20
 
 # A stall shows again in its replay, but not once its cause is gone.
-expect 1 --like nats-2.15 --seeds 122
+expect 1 --break last-term-and-length --set noop=on --seeds 47
 grep -q '^1 run, ' "$folder/err" || fail "not one run: $(cat "$folder/err")"
 "$program" run - <"$folder/out" | grep '^The run ends in a stall. Why is there no leader' >/dev/null ||
     fail "the replay does not end in the stall"
-sed '/^expect /d; /^like /a set ignore-empty-votes off' "$folder/out" | "$program" run - 2>/dev/null |
-    tail -n 1 | grep '^All safety' >/dev/null || fail "the replay stalls without the deviation"
+sed '/^expect /d; /^break /d' "$folder/out" | "$program" run - 2>/dev/null |
+    tail -n 1 | grep '^All safety' >/dev/null || fail "the replay stalls without the changed rule"
 expect 1 --break commit-unanimously
 "$program" run - <"$folder/out" | sed -n '/^The run ends in a stall/,$p' | grep -F '[ ] 3 of {S1 S2 S3} must acknowledge' >/dev/null ||
     fail "the verdict does not say what blocks the commit"

@@ -68,13 +68,13 @@ TEST_CASE("options: the window takes a file, a time, a speed, a size, a theme an
     CHECK(options.theme == render::ThemeKind::kDark);
 }
 
-TEST_CASE("options: --like and --set apply to every configuration of an experiment") {
+TEST_CASE("options: --set applies to every configuration of an experiment") {
     const auto link = [](Words words) {
         words.insert(words.begin(), {"experiment", "--window", "failover"});
         return WindowOptionsOf(words).start.file;
     };
-    CHECK(link({"vs", "servers", "3", "--like", "etcd", "--set", "loss=1%"}) ==
-          link({"like", "etcd", "loss", "1%", "vs", "servers", "3"}));
+    CHECK(link({"vs", "servers", "3", "--set", "prevote=on", "--set", "loss=1%"}) ==
+          link({"prevote", "on", "loss", "1%", "vs", "servers", "3"}));
 }
 
 TEST_CASE("options: the subcommand is the first operand, and flags may precede it") {
@@ -149,7 +149,6 @@ TEST_CASE("options: an error is one line that names the mistake and the fix") {
         {"--theme pink", "light|dark|projector"},
         {"--lang xx", "en|zh"},
         {"--seed -1", "a non-negative integer below 2^64"},
-        {"run x --like zookeeper", "one of: paper, vault"},
         {"run x --set prevoet=on", "did you mean \"prevote\""},
         {"render x -o x.bmp", "cannot write x.bmp; the supported formats are .png"},
         {"render x -o x.png --out-dir d", "cannot be used together"},

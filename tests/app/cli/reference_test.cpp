@@ -1,6 +1,6 @@
-// Generates the pages of docs/reference, the FAQ and the guide to real systems from the program's
-// tables, and checks that the committed pages are up to date. RAFTARIUM_UPDATE_GOLDEN=1 rewrites
-// them.
+// Generates the pages of docs/reference and the FAQ from the program's tables, and checks that the
+// committed pages are up to date. RAFTARIUM_UPDATE_GOLDEN=1 rewrites them. Also checks the
+// handwritten page on real systems against those tables.
 #include <doctest/doctest.h>
 
 #include <array>
@@ -18,11 +18,9 @@
 #include "app/session/workspace/learning.h"
 #include "raft/base/text.h"
 #include "raft/course/faq.h"
-#include "raft/course/systems_guide.h"
 #include "raft/sim/events/describe.h"
 #include "raft/sim/script/bug_table.h"
 #include "raft/sim/script/command_table.h"
-#include "raft/sim/script/profiles.h"
 #include "raft/sim/script/setup_commands.h"
 #include "render/actions/actions.h"
 #include "render/course/search.h"
@@ -146,43 +144,23 @@ std::string Bugs() {
     return text;
 }
 
-std::string Profiles() {
-    std::string text =
-        "\n## Profiles\n\nThese are the arguments of [`like`](#like). A name without a version, "
-        "such as `etcd`, selects the system's newest profile. Name the version in a script or link "
-        "that must keep its meaning.\n";
-    for (const raft::sim::Profile& row : raft::sim::Profiles().subspan(1)) {
-        const std::string help = ScriptHelp(row.name);
-        const char* prefix = "\n### ";  // The first line is the command.
-        for (const std::string_view line : raft::SplitAt(help, '\n')) {
-            if (!line.empty()) text += std::exchange(prefix, "\n") + std::string(line) + "\n";
-        }
-    }
-    return text;
-}
-
 // ---- Real systems ----
 
-// `columns` names the first two columns of each table, and `play` is the text of a row's link.
-std::string SystemsGuide(raft::Language language, const std::string& columns,
-                         const std::string& play) {
-    std::string text;
-    for (const raft::course::SystemsGuideSection& section : raft::course::SystemsGuide()) {
-        text += "\n## " + section.title.In(language) + "\n";
-        std::string commands;
-        for (const std::string& command : section.commands)
-            commands += (commands.empty() ? "" : "; ") + command;
-        if (!commands.empty()) text += "\n" + Code(commands) + "\n";
-        for (const raft::LocalizedText& paragraph : section.paragraphs)
-            text += "\n" + paragraph.In(language) + "\n";
-        if (!section.rows.empty()) text += "\n| " + columns + " | |\n|---|---|---|\n";
-        for (const raft::course::SystemsGuideRow& row : section.rows) {
-            text += "| " + row.system + " | " + row.behavior.In(language) + " | ";
-            if (!row.scenario_id.empty()) text += OpenCommand(row.scenario_id, play) + " ";
-            text += "|\n";
-        }
+// Returns the lines of a page that begin with `prefix`.
+Lines LinesOf(const std::string& page, std::string_view prefix) {
+    const std::string text = ReadPage(page);
+    Lines lines;
+    for (const std::string_view line : raft::SplitAt(text, '\n')) {
+        if (line.starts_with(prefix)) lines.emplace_back(line);
     }
-    return text;
+    return lines;
+}
+
+// Returns the scenarios that a page links to, in order.
+Lines LinkedScenarios(const std::string& page) {
+    const std::string text = ReadPage(page);
+    const std::regex link("`raftarium ([^`]+)`");
+    return {std::sregex_token_iterator(text.begin(), text.end(), link, 1), {}};
 }
 
 // ---- Command line ----
@@ -214,8 +192,8 @@ struct EventExample {  // NOLINT(bugprone-exception-escape): the destructor of J
 
 }  // namespace
 
-TEST_CASE("reference: script commands, options, bugs and profiles") {
-    CheckPage("reference/scripts.md", Commands() + Options() + Bugs() + Profiles());
+TEST_CASE("reference: script commands, options and bugs") {
+    CheckPage("reference/scripts.md", Commands() + Options() + Bugs());
 }
 
 TEST_CASE("reference: every line of the script language's help is on the page") {
@@ -223,7 +201,6 @@ TEST_CASE("reference: every line of the script language's help is on the page") 
     for (const auto& row : raft::sim::CommandSpecs()) topics.emplace_back(row.keyword);
     for (const auto& row : raft::sim::kOptions) topics.emplace_back(row.name);
     for (const auto& row : raft::sim::BugSpecs()) topics.emplace_back(row.name);
-    for (const auto& row : raft::sim::Profiles()) topics.emplace_back(row.name);
     const std::string page = ReadPage("reference/scripts.md");
     for (const std::string& topic : topics) {
         const std::string help = ScriptHelp(topic);
@@ -236,9 +213,40 @@ TEST_CASE("reference: every line of the script language's help is on the page") 
     }
 }
 
-TEST_CASE("reference: the guide to real systems") {
-    CheckPage("real-systems.md", SystemsGuide(kEnglish, "System | Behavior", "play"));
-    CheckPage("real-systems.zh.md", SystemsGuide(*raft::LanguageOf("zh"), "系统 | 行为", "播放"));
+TEST_CASE("real systems: the page and each bug's scenario name the releases that have the bug") {
+    const Lines rows = LinesOf("real-systems.md", "|");
+    const auto check = [&](const std::string& id, const std::string& release, bool is_measured) {
+        INFO(id, ": ", release);
+        const auto script = session::FindScenario(id);
+        REQUIRE(script);
+        CHECK(script->find(release) != std::string_view::npos);
+        int row_count = 0;
+        for (const std::string& row : rows) {
+            if (row.find(release) == row.npos || row.find(Code("raftarium " + id)) == row.npos)
+                continue;
+            CHECK((row.find("Measured") != row.npos) == is_measured);
+            row_count += 1;
+        }
+        CHECK(row_count == 1);
+    };
+    for (const raft::sim::BugSpec& spec : raft::sim::BugSpecs()) {
+        for (const auto& release : spec.measured_releases) check("bug-" + spec.name, release, true);
+        for (const auto& release : spec.source_inspected_releases)
+            check("bug-" + spec.name, release, false);
+    }
+}
+
+TEST_CASE("real systems: both languages have the same structure, and link to existing scenarios") {
+    for (const std::string_view prefix : {"#", "|"}) {
+        CAPTURE(prefix);
+        const std::size_t line_count = LinesOf("real-systems.md", prefix).size();
+        CHECK(line_count > 0);
+        CHECK(LinesOf("real-systems.zh.md", prefix).size() == line_count);
+    }
+    const Lines ids = LinkedScenarios("real-systems.md");
+    CHECK_FALSE(ids.empty());
+    CHECK(LinkedScenarios("real-systems.zh.md") == ids);
+    for (const std::string& id : ids) CHECK_MESSAGE(session::FindScenario(id), id);
 }
 
 TEST_CASE("reference: the frequently asked questions") {

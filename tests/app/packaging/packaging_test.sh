@@ -71,7 +71,6 @@ completes "--length" render leader-crash --len
 completes "light dark projector" render leader-crash --theme ""
 completes "ring rules roles" render leader-crash --view r
 completes "forget-vote forget-term" fuzz --break forg
-completes "paper" run leader-crash --like pa
 completes "" render leader-crash -o lead
 [ ! -e bad ] || fail "the name of a file was taken for a command"
 exit $((failures > 0))

@@ -221,7 +221,8 @@ TEST_CASE("automatic speed: a follower that catches up is not skipped") {
 
 TEST_CASE("automatic speed: the first election starts soon and is slow, at any latency") {
     for (const char* setup : {"seed 2\n", "seed 3\n", "seed 3\nset latency 100us..200us\n",
-                              "seed 3\nset latency 10ms..10ms\n", "seed 3\nlike etcd-3.4\n"}) {
+                              "seed 3\nset latency 10ms..10ms\n",
+                              "seed 3\nset election-timeout 1s..1900ms\nset heartbeat 100ms\n"}) {
         CAPTURE(std::string(setup));
         Workspace workspace(ScriptOf(setup));
         const Micros waited = PlayUntilTerm(workspace, 1);

@@ -29,18 +29,18 @@ session::Workspace Told(const std::string& script) {
     return workspace;
 }
 
-// Checks the timing that the lines set by hand. That of a real system is not staging.
+// Checks the timing that the lines set by hand.
 void CheckOrdinaryTiming(const std::vector<sim::Script::Line>& lines) {
     constexpr raft::Micros kTimeoutMax = 2 * raft::kSecond;  // About that of etcd.
     sim::Cluster cluster;
     for (const sim::Script::Line& line : lines) {
         INFO("line " << line.line_number << ": " << line.text);
-        if (line.command.Is<sim::MakeCluster, sim::UseProfile, sim::SetOption>())
+        if (line.command.Is<sim::MakeCluster, sim::SetOption>())
             static_cast<void>(cluster.Do(line.command));
         const raft::NodeOptions& options = cluster.options().node;
         if (const auto* const fixed = line.command.As<sim::SetFixedTimeout>())
             CHECK(fixed->timeout.value_or(0) <= kTimeoutMax);
-        if (cluster.options().profile_index != 0 || !line.command.Is<sim::Say>()) continue;
+        if (!line.command.Is<sim::Say>()) continue;
         CHECK(options.election_timeout_max <= kTimeoutMax);
         CHECK(options.heartbeat_interval < options.election_timeout_min);
     }

@@ -29,7 +29,6 @@ constexpr std::nullopt_t kNoTarget = std::nullopt;
 
 constexpr Row kRows[] = {
     {"set loss 5%", kNoTarget, kIfNeeded, false},
-    {"like etcd", kNoTarget, kIfNeeded, false},
     {"at 1s crash S1", kNoTarget, kIfNeeded, false},
     {"crash S1", kServer, kAlways, false},
     {"restart S1", kServer, kAlways, false},

@@ -230,7 +230,6 @@ ServerSetup SomeSetting(std::uint64_t seed) {
     setting.options.membership_method = static_cast<Membership>(seed / 5 % 2);
     setting.options.snapshot_chunk_size = static_cast<std::uint32_t>(seed / 7 % 3);
     setting.options.follower_lease_duration = seed / 11 % 2 == 0 ? 0 : 100 * kMillisecond;
-    setting.options.config_when_applied = seed % 13 < 3;
     // Inject up to two bugs into every third server.
     if (seed % 3 == 0) {
         setting.options.bugs.Set(static_cast<Bug>(seed / 3 % kBugCount), true);

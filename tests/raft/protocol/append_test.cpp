@@ -167,6 +167,21 @@ TEST_CASE("append: a prevLogIndex within the snapshot is acknowledged at commitI
     CHECK(ReplyOf(server).match_index == 3);
 }
 
+TEST_CASE("append: the entry at commitIndex is not replaced, but the next one is") {
+    Server server = FollowerWith({1, 4, 4, 4}, 3);
+
+    server.Step(Append(kFromLeader, {.prev = {1, 1}, .entries = {4, 5}}));
+    CHECK(JudgementOf(server).verdict == AppendVerdict::kReplacesCommitted);
+    CHECK(TermsOf(server.node.log()) == Terms{1, 4, 4, 4});
+
+    server.Step(Append(kFromLeader, {.prev = {1, 1}, .entries = {4, 4, 5}}));
+    CHECK(JudgementOf(server).verdict == AppendVerdict::kAccepted);
+    CHECK(TermsOf(server.node.log()) == Terms{1, 4, 4, 5});
+
+    server.Step(Append(kFromLeader, {.prev = {4, 2}, .entries = {5}}));
+    CHECK(JudgementOf(server).verdict == AppendVerdict::kReplacesCommitted);
+}
+
 TEST_CASE("append: committed entries are not replaced") {
     Server server = FollowerWith({1, 4, 4, 4}, 3);
 

@@ -258,6 +258,8 @@ TEST_CASE(
             CHECK(reply.success == buggy);
             CHECK(reply.match_index == (buggy ? 3 : 0));
             CHECK(server.node.commit_index() == (buggy ? log.size() : 0));
+            CHECK((server.Events<AppendJudged>().at(0).verdict == AppendVerdict::kUnchecked) ==
+                  buggy);
             server.Step(Append({S2, S1, 2}, {.prev = {2, 4}, .entries = {2}}));
             CHECK_FALSE(BodiesOf<AppendEntriesReply>(server.out).at(0).success);
         }
@@ -401,10 +403,38 @@ TEST_CASE("no-consistency-check: entries are appended after a mismatch or a gap"
         for (const EntryId prev : {EntryId{2, 2}, EntryId{2, 5}}) {
             Server server(
                 {.options = With(Bug::kNoConsistencyCheck, buggy), .log = {1, 1}, .term = 3});
-            server.Step(Append({S2, S1, 3}, {.prev = prev, .entries = {3}}));
+            server.Step(Append({S2, S1, 3}, {.prev = prev, .entries = {3}, .commit = 6}));
             CHECK(BodiesOf<AppendEntriesReply>(server.out).at(0).success == buggy);
             CHECK(TermsOf(server.node.log()) == (buggy ? Terms{1, 1, 3} : Terms{1, 1}));
+            CHECK(server.node.commit_index() == (buggy ? 3 : 0));
         }
+    }
+}
+
+TEST_CASE("no-consistency-check: a prevLogIndex in the snapshot is acknowledged at commitIndex") {
+    Server server({.options = With(Bug::kNoConsistencyCheck, true), .log = {1, 1, 1}, .commit = 3});
+    server.Compact();
+    server.Step(Append({S2, S1, 1}, {.prev = {1, 1}, .entries = {1}}));
+    CHECK(server.Events<AppendJudged>().at(0).verdict == AppendVerdict::kBelowSnapshot);
+    CHECK(BodiesOf<AppendEntriesReply>(server.out).at(0).match_index == 3);
+}
+
+TEST_CASE("no-consistency-check: after a mismatch, no commit is reported as held back") {
+    Server server({.options = With(Bug::kNoConsistencyCheck, true), .log = {1, 1, 1}});
+    server.Step(Append({S2, S1, 2}, {.prev = {1, 1}, .commit = 3}));
+    CHECK(server.Events<CommitHeldBack>().size() == 1);
+    server.Step(Append({S2, S1, 2}, {.prev = {2, 2}, .commit = 3}));
+    CHECK(server.node.commit_index() == 2);
+    CHECK(server.Events<CommitHeldBack>().empty());
+}
+
+TEST_CASE("ignore-leader-commit: a follower acknowledges entries, but commits none") {
+    for (const bool buggy : kBoth) {
+        Server server({.options = With(Bug::kIgnoreLeaderCommit, buggy), .log = {1, 1}});
+        server.Step(Append({S2, S1, 2}, {.prev = {1, 2}, .commit = 2}));
+        CHECK(BodiesOf<AppendEntriesReply>(server.out).at(0).match_index == 2);
+        CHECK(server.node.commit_index() == (buggy ? 0 : 2));
+        CHECK(server.Events<CommitHeldBack>().empty());
     }
 }
 
@@ -441,7 +471,7 @@ TEST_CASE("check-quorum-without-self: a leader of three needs replies from both 
             NodeOptions options = With(Bug::kCheckQuorumWithoutSelf, buggy);
             options.check_quorum = true;
             Server server = Elected(options);
-            server.Tick(options.QuorumTimeout() - 1);
+            server.Tick(options.election_timeout_min - 1);
             server.Step(Accept({S2, S1, 2}, 3));
             if (both_reply) server.Step(Accept({S3, S1, 2}, 3));
             server.Tick(1);
@@ -460,6 +490,47 @@ TEST_CASE("last-term-only: a shorter log with the same last term gets the vote")
         CHECK_FALSE(BodiesOf<RequestVoteReply>(server.out).at(0).vote_granted);
         server.Step(VoteRequest({S3, S1, 4}, {2, 2}));
         CHECK(BodiesOf<RequestVoteReply>(server.out).at(0).vote_granted == buggy);
+    }
+}
+
+TEST_CASE("last-term-and-length: a shorter log is rejected even if its last term is later") {
+    for (const bool buggy : kBoth) {
+        for (const bool pre : kBoth) {
+            const auto verdict_on = [&](EntryId last) {
+                Server server({.options = With(Bug::kLastTermAndLength, buggy), .log = {1, 2}});
+                server.Step({S2, S1, 4, RequestVote{last, pre, false}});
+                return server.Events<VoteJudged>().at(0).verdict;
+            };
+            CHECK(verdict_on({3, 1}) == (buggy ? VoteVerdict::kLogBehind : VoteVerdict::kGranted));
+            CHECK(verdict_on({3, 2}) == VoteVerdict::kGranted);
+            CHECK(verdict_on({2, 2}) == VoteVerdict::kGranted);
+            // A longer log with an earlier last term is still rejected.
+            CHECK(verdict_on({1, 3}) == VoteVerdict::kLogBehind);
+        }
+    }
+}
+
+TEST_CASE("vote reply: each bug changes one of votedFor, the timer and the reply") {
+    using enum Bug;
+    for (const Bug bug : {kUnrecordedVote, kVoteKeepsTimer, kRefusalRestartsTimer, kSilentRejection,
+                          kVoteBeforeDisk}) {
+        for (const bool granted : kBoth) {
+            CAPTURE(bug);
+            CAPTURE(granted);
+            Server server({.options = With(bug, true), .log = {1}, .term = 1});
+            server.auto_persist = false;
+            server.Tick(10);
+            server.Step(VoteRequest({S2, S1, 2}, granted ? EntryId{1, 1} : EntryId{}));
+            CHECK(server.node.voted_for().has_value() == (granted && bug != kUnrecordedVote));
+            const bool resets_timer =
+                granted ? bug != kVoteKeepsTimer : bug == kRefusalRestartsTimer;
+            CHECK(server.node.election_elapsed() == (resets_timer ? 0 : 10));
+            CHECK(server.out.empty() == (bug != kVoteBeforeDisk));
+            server.SaveAll();
+            const auto replies = BodiesOf<RequestVoteReply>(server.out);
+            REQUIRE(replies.size() == (granted || bug != kSilentRejection ? 1 : 0));
+            if (!replies.empty()) CHECK(replies[0].vote_granted == granted);
+        }
     }
 }
 

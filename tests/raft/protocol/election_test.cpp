@@ -222,7 +222,9 @@ TEST_CASE("voter: grants one vote per term, and grants it again to the same cand
     CHECK(BodiesOf<RequestVoteReply>(server.out).at(0).vote_granted);
     server.Step(VoteRequest({S3, S1, 2}, {1, 1}));
     CHECK_FALSE(BodiesOf<RequestVoteReply>(server.out).at(0).vote_granted);
+    server.auto_persist = false;
     server.Step(VoteRequest({S2, S1, 2}, {1, 1}));
+    CHECK(server.pending_writes() == 0);  // The vote is already durable.
     CHECK(BodiesOf<RequestVoteReply>(server.out).at(0).vote_granted);
     CHECK(server.node.voted_for() == S2);
 }

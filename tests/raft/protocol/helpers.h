@@ -109,10 +109,6 @@ class Server {
     void SaveAll() {
         while (!writes_.empty()) SaveOne();
     }
-    void ApplyConfiguration() {
-        node.ApplyConfiguration();
-        Take();
-    }
     [[nodiscard]] std::size_t pending_writes() const { return writes_.size(); }
 
     // Replaces the applied prefix of the log with a snapshot of the state machine.
@@ -168,7 +164,6 @@ class Server {
     DiskState disk{};
     StateMachine machine{};
     bool auto_persist = true;
-    bool auto_configure = true;  // Whether to call ApplyConfiguration as soon as it is due.
     std::vector<Message> out{};  // Sent messages, in order.
     std::vector<NodeEvent> events{};
     std::vector<ReadState> reads{};  // Read results since the last input.
@@ -233,7 +228,6 @@ class Server {
             held_messages_.pop_front();
         }
         if (auto_persist) SaveAll();
-        if (auto_configure && node.has_configuration_to_apply()) ApplyConfiguration();
     }
 
     std::deque<Write> writes_{};

@@ -9,6 +9,19 @@
 
 namespace raft::ready_test {
 
+namespace {
+
+// S1 leads three servers, and the test decides when its writes complete.
+Server LeaderWith(LeaderDisk disk) {
+    const NodeOptions options = Extended({.leader_disk_mode = disk});
+    Server server(
+        {.servers = 3, .options = options, .log = {1, 1}, .term = 1, .role = Role::kLeader});
+    server.auto_persist = false;
+    return server;
+}
+
+}  // namespace
+
 TEST_CASE("ready: an input that changes no persistent state requests no write") {
     Server server({.log = {1}, .term = 1});
 
@@ -127,6 +140,32 @@ TEST_CASE("durable: a leader sends its entries while it writes them") {
     CHECK(BodiesOf<AppendEntries>(server.out)[0].entries.size() == 1);
 }
 
+TEST_CASE("leader-disk: entries or heartbeats wait for the leader's write") {
+    for (const LeaderDisk disk : {LeaderDisk::kParallel, LeaderDisk::kFirst, LeaderDisk::kBlocks}) {
+        Server server = LeaderWith(disk);
+        server.Propose(Put("x", "1"));
+        CHECK(server.out.empty() == (disk == LeaderDisk::kFirst));
+        server.Heartbeat();
+        CHECK(server.out.empty() == (disk == LeaderDisk::kBlocks));
+        server.out.clear();
+        server.SaveAll();
+        CHECK(server.out.empty() == (disk == LeaderDisk::kParallel));
+    }
+}
+
+TEST_CASE("leader-disk: entries that waited for the disk are sent after the option changes") {
+    Server server = LeaderWith(LeaderDisk::kFirst);
+    server.Propose(Put("x", "1"));
+    server.node.SetOptions({});
+    server.SaveAll();
+
+    server.Heartbeat();
+
+    const auto sent = BodiesTo<AppendEntries>(S2, server.out);
+    REQUIRE_FALSE(sent.empty());
+    CHECK(sent.back().entries.size() == 1);
+}
+
 TEST_CASE("durable: a leader's own entries count only once they are on disk") {
     Server server({.servers = 3, .term = 1, .role = Role::kLeader});
     server.auto_persist = false;
@@ -239,6 +278,19 @@ TEST_CASE("configuration: takes effect when appended, and is reverted by truncat
     server.Step(Append({S3, S1, 2}, {.prev = {1, 1}, .entries = {2}}));
     CHECK(server.node.configuration().voters.size() == 5);
     CHECK(server.node.configuration_index() == 0);
+}
+
+TEST_CASE("configuration: truncating only later entries is not reported as a change") {
+    const Entry entry{1, std::make_shared<const Payload>(Configuration{{S1, S2, S3}})};
+    Server server({.log = {1}, .term = 1});
+    server.Step(AppendOne({S2, S1, 1}, {1, 1}, entry));
+    server.Step(Append({S2, S1, 1}, {.prev = {1, 2}, .entries = {1}}));
+
+    server.Step(Append({S3, S1, 2}, {.prev = {1, 2}, .entries = {2}}));
+
+    CHECK(TermsOf(server.node.log()) == Terms{1, 1, 2});
+    CHECK(server.node.configuration_index() == 2);
+    CHECK(server.Events<ConfigurationChanged>().empty());
 }
 
 TEST_CASE("ready: Clear releases the snapshot") {

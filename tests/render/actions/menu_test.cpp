@@ -473,7 +473,7 @@ TEST_CASE("options: the mouse sets the timers, the size and a bug, on a desktop 
     }
 }
 
-TEST_CASE("options: the label names the extensions that are on, or the profile") {
+TEST_CASE("options: the label names the extensions that are on") {
     const auto label_after = [](const char* script) {
         HeadlessScreen screen;
         screen.Play(script);
@@ -490,9 +490,7 @@ TEST_CASE("options: the label names the extensions that are on, or the profile")
         label_after("cluster 5 extended") ==
         "Figure 2 + no-op, disk delay, fast backoff, pipelining, sessions, retries | Figure 2 + …");
     CHECK(label_after("set max-entries 1") == "Figure 2 + max-entries 1 | Figure 2 + …");
-    CHECK(label_after("like etcd") == "etcd 3.5.30 | etcd 3.5.30");
-    CHECK(label_after("like etcd\nset noop off") ==
-          "etcd 3.5.30, modified | etcd 3.5.30, modified");
+    CHECK(label_after("set leader-disk first") == "Figure 2 + leader-disk first | Figure 2 + …");
 }
 
 TEST_CASE("options: the label opens the Protocol tab, on a desktop and a phone") {

@@ -23,6 +23,13 @@ Cluster Started() {
     return cluster;
 }
 
+// S1 leads, and the followers forward requests to it.
+Cluster Forwarding() {
+    Cluster cluster = ExtendedCluster({.voter_count = 3});
+    DoAll(cluster, "set forward on; timeout S1; run 3s; expect leader S1");
+    return cluster;
+}
+
 std::vector<std::string> TransitTexts(const Cluster& cluster) {
     std::vector<std::string> texts;
     for (const Event& event : cluster.events()) {
@@ -135,6 +142,45 @@ TEST_CASE("client faults: a reply can be lost between the leader and a forwardin
     DoAll(cluster, "drop ClientReply S1 -> S2; run 1s");
     CHECK(ReasonRemovedBy(cluster, "retry C1") ==
           "The reply from S1 to S2 was lost, and the client does not retry.");
+}
+
+TEST_CASE("forward: a request and its reply both need the link and the forwarder") {
+    const auto status_after = [](std::string_view script) {
+        Cluster cluster = Forwarding();
+        DoAll(cluster,
+              "set latency 10ms; put x 1 to S2 no-session; run 15ms");  // S2 has forwarded.
+        DoAll(cluster, script);
+        return cluster.requests().back().status;
+    };
+    using enum RequestStatus;
+    CHECK(status_after("run 100ms") == kDone);
+    CHECK(status_after("cut S2 -> S1; run 100ms; expect state S1 x=none") == kWaiting);
+    CHECK(status_after("crash S1; run 100ms") == kWaiting);
+    CHECK(status_after("cut S1 -> S2; run 100ms; expect state S1 x=1") == kWaiting);
+    CHECK(status_after("loss S1 S2 100%; run 100ms; expect state S1 x=none") == kWaiting);
+    CHECK(status_after("latency S1 S2 120ms; run 100ms; expect state S1 x=1") == kWaiting);
+    CHECK(status_after("pause S2; run 100ms; expect waiting 100ms; resume S2; run 20ms") == kDone);
+    CHECK(status_after("crash S2; run 100ms; expect state S1 x=1") == kFailed);
+}
+
+TEST_CASE("forward: the client hears only from the server that it asked") {
+    // A write, a write whose reply waits for the forwarder, a read, and the leader's error.
+    for (const std::string request :
+         {"put x 1 to S2; run 100ms", "put x 1 to S2; run 15ms; pause S2; run 50ms; resume S2",
+          "get x from S2", "put x 1 to S2; run 25ms; crash S1",
+          "put x 1 to S2; run 15ms; crash S2"}) {
+        const auto after = [&](const std::string& fault) {
+            Cluster cluster = Forwarding();
+            DoAll(cluster, "set latency 10ms; set default-read leader; " + fault + "; " + request +
+                               "; run 100ms");
+            return cluster.requests().back();
+        };
+        CAPTURE(request);
+        CHECK_FALSE(after("cut C1 S1").waiting());
+        CHECK_FALSE(after("hold ClientReply S1 -> C1").waiting());
+        CHECK(after("hold ClientReply S2 -> C1").waiting());
+        CHECK(after("cut S2 -> C1").lost_on == HopsBetween(ClientId{1}, kS2)[1]);
+    }
 }
 
 }  // namespace raft::sim::client_faults_test

@@ -268,8 +268,10 @@ TEST_CASE("client: its writes arrive in order, unless reordering is on") {
 }
 
 TEST_CASE("client: a write at once is in the leader's log alone until time passes") {
-    for (const std::string setup : {"cluster 3", "cluster 3 extended",
-                                    "cluster 3 extended; set fsync 0ms", "cluster 3; like etcd"}) {
+    for (const std::string setup :
+         {"cluster 3", "cluster 3 extended", "cluster 3 extended; set fsync 0ms",
+          "cluster 3; set noop on; set inflight 0; set latency 1ms; set fsync 5ms; set leader-disk "
+          "blocks"}) {
         CAPTURE(setup);
         Cluster cluster = ExtendedCluster();
         DoAll(cluster, setup + "; timeout S1; run until leader S1; run 125ms");
@@ -289,6 +291,17 @@ TEST_CASE("client: a write at once is in the leader's log alone until time passe
     }
     Cluster cluster = ExtendedCluster();
     CHECK(ErrorFrom(cluster, "put x 1 at-once") == "\"at-once\" needs a server, as in \"to S1\"");
+}
+
+TEST_CASE("client: with error-at-step-down, a step-down fails a pending command") {
+    for (const bool is_on : {true, false}) {
+        Cluster cluster = ExtendedCluster({.voter_count = 3});
+        DoAll(cluster, is_on ? "set error-at-step-down on" : "set error-at-step-down off");
+        DoAll(cluster,
+              "set checkquorum on; set client-sessions off; set client-retry off; timeout S1; "
+              "run 1s; isolate S1; put x 2 to S1; run 700ms; expect not leader S1");
+        CHECK(Last(cluster).status == (is_on ? RequestStatus::kFailed : RequestStatus::kWaiting));
+    }
 }
 
 }  // namespace raft::sim::client_test

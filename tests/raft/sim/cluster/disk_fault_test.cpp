@@ -86,12 +86,11 @@ TEST_CASE("disk faults: a command ends only the faults whose cause it removes") 
         {"crash S2; restart S2", ""},
         {"stop S2; restart S2", ""},
         {"pause S2; resume S2", ""},
-        {"remove S2; like etcd; heal", ""},
+        {"remove S2; set fsync 5ms; heal", ""},
         {"pause S2; edit S2 term 5", ""},
         {"crash S2; edit S2 vote none", ""},
         {"crash S2; edit S2 log [1]", "damaged"},
-        {"wipe S2", "full damaged no-snapshot"},
-        {"set restart-fresh on; crash S2; restart S2", "full damaged no-snapshot"}};
+        {"wipe S2", "full damaged no-snapshot"}};
     for (const std::string fault : {"write-error", "full", "hung", "damaged", "no-snapshot"}) {
         for (const auto& [command, ended_faults] : commands) {
             Cluster cluster = After("snapshot S2 1; run 10ms; disk S2 " + fault);
@@ -100,15 +99,6 @@ TEST_CASE("disk faults: a command ends only the faults whose cause it removes") 
             CAPTURE(label);
             CHECK(is_faulty(cluster) == (ended_faults.find(fault) == std::string::npos));
         }
-    }
-}
-
-TEST_CASE("disk faults: a leader that hands over shuts down, however slow its disk is") {
-    for (const std::string fault :
-         {"disk S1 hung", "disk S1 full", "fsync S1 1000s", "fsync S1 100ms"}) {
-        CAPTURE(fault);
-        After("set hand-over on; set client-retry on; load 100/s; " + fault +
-              "; stop S1; run 1s; expect S1 crashed and leader");
     }
 }
 

@@ -95,9 +95,7 @@ TEST_CASE("knowledge: no server or client reacts to a fault before news of it ca
         // Timers are short, so that everything that a server does by itself happens in the period.
         DoAll(cluster,
               "set latency 20ms; set heartbeat 15ms; set checkquorum on; set forward on; "
-              "set default-read leader; set suspect-after 100ms; set evict-after 200ms; "
-              "set rejoin-after 1ms; set auto-join on; set hand-over on; "
-              "set hand-over-on-removal on; crash S5; timeout S1; run 200ms; load 60/s");
+              "set default-read leader; crash S5; timeout S1; run 200ms; load 60/s");
         for (int round = 0; round < 40; ++round) {
             const NodeId server = any_server();
             const std::string name = PrintServer(server);
@@ -122,27 +120,6 @@ TEST_CASE("knowledge: no server or client reacts to a fault before news of it ca
             cluster.RunUntil(cluster.now() + rng.In(2 * kLatency, 10 * kLatency));
         }
     }
-}
-
-TEST_CASE("knowledge: no news crosses a link that loses every message") {
-    const auto run = [](std::string_view script) {
-        Cluster cluster;
-        DoAll(cluster, script);
-    };
-    run("cluster 3 spare 1; set auto-join on; loss S1 S4 100%; timeout S1; set catch-up off; "
-        "run 2s; expect members S1 {S1 S2 S3}");
-    run("cluster 3; like consul; timeout S1; run 2s; loss S1 S3 100%; loss S2 S3 100%; run 15s; "
-        "expect members S1 {S1 S2}");
-    run("cluster 3; set suspect-after 7s; timeout S1; run 1s; loss S1 S2 100%; loss S1 S3 100%; "
-        "crash S1; run 2s; expect not term 2");
-}
-
-TEST_CASE("knowledge: gossip resumes when a very slow link has recovered") {
-    Cluster cluster;
-    DoAll(cluster,
-          "cluster 3 spare 1; set auto-join on; set catch-up off; crash S4; timeout S1; run 1s; "
-          "latency S3 S4 1000s; run 1s; latency S3 S4 1ms; restart S4; run 2s; "
-          "expect members S1 {S1 S2 S3 S4}");
 }
 
 TEST_CASE("knowledge: a late rejection answers the attempt that it was sent for") {

@@ -36,6 +36,15 @@ TEST_CASE("add: a spare server catches up, and votes") {
     CHECK(cluster.violations().empty());
 }
 
+TEST_CASE("add: only with catch-up off does an unreachable server become a voter") {
+    for (const bool catches_up : {true, false}) {
+        Cluster cluster = Running(3, 1);
+        DoAll(cluster, catches_up ? "set catch-up on" : "set catch-up off");
+        DoAll(cluster, "crash S4; add S4; run 200ms");
+        CHECK(cluster.server(kS1).node().configuration().IsVoter(kS4) == !catches_up);
+    }
+}
+
 TEST_CASE("when-ready: changes wait for a leader and for each other, and survive its crash") {
     Cluster cluster({.voter_count = 3});
     Do(cluster, {"set prevote on", "at 3s say \"later\"", "add S4 now when-ready",

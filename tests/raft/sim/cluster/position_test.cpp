@@ -4,10 +4,10 @@
 
 #include <doctest/doctest.h>
 
-#include "raft/sim/script/profiles.h"
 #include "raft/verify/fuzz/fuzzer.h"
 #include "tests/raft/sim/extended_cluster.h"
 #include "tests/raft/sim/helpers.h"
+#include "tests/raft/sim/option_sets.h"
 #include "tests/raft/sim/state_text.h"
 #include "tests/seeds.h"
 
@@ -195,14 +195,12 @@ TEST_CASE("position: during an event, a command's stages are queued too") {
 TEST_CASE("position: in random runs, the fast path matches stepping by stages") {
     for (std::uint64_t seed = 1; seed <= std::max<std::uint64_t>(Scaled(60), 10); ++seed) {
         CAPTURE(seed);
-        // Every other run uses the profile of a real system.
-        const auto like =
-            static_cast<std::uint8_t>(seed % 2 == 0 ? seed / 2 % Profiles().size() : 0);
+        const verify::FuzzOptions options{
+            .fault_phase_duration = kSecond,
+            .option_commands = RareOptions(seed % 2 == 0 ? seed / 2 : 0)};
         Cluster whole = ExtendedCluster();
         Cluster parts = ExtendedCluster();
-        for (const verify::TimedCommand& one :
-             verify::RunFuzzer(seed, {.fault_phase_duration = kSecond, .profile_index = like})
-                 .script.commands) {
+        for (const verify::TimedCommand& one : verify::RunFuzzer(seed, options).script.commands) {
             // As in a script, no events are processed between two commands with the same time.
             if (one.at > whole.now()) {
                 whole.RunUntil(one.at);

@@ -112,6 +112,16 @@ TEST_CASE("read: is rejected by a server that knows no leader") {
     CHECK(Last(cluster).status == RequestStatus::kRefused);
 }
 
+TEST_CASE("read: default-read leader is refused after a step-down; an explicit mode overrides it") {
+    Cluster cluster = ExtendedCluster({.voter_count = 3});
+    DoAll(cluster,
+          "set checkquorum on; set default-read leader; set forward on; timeout S1; run 1s; "
+          "isolate S1; get x from S1 mode readindex; run 100ms");
+    CHECK(Last(cluster).waiting());
+    DoAll(cluster, "run 3s; get x from S1; run 100ms");
+    CHECK(Last(cluster).status == RequestStatus::kRefused);
+}
+
 TEST_CASE("lease: a leader with a valid lease serves a read locally") {
     Cluster cluster({.voter_count = 3, .learner_count = 0, .spare_count = 0});
     Do(cluster, {"set checkquorum on", "timeout S1", "run until leader S1", "run 200ms", "put x 1",

@@ -150,6 +150,14 @@ TEST_CASE("crash: loses messages to the server, but not those that it has sent")
     CHECK(events[0].message.from == kS2);
 }
 
+TEST_CASE("stop: a leader shuts down at once, and its event says that this was graceful") {
+    Cluster cluster = ExtendedCluster({.voter_count = 3});
+    DoAll(cluster, "timeout S1; run 1s; stop S1; expect S1 crashed; run 50ms; expect no leader");
+    CHECK(All<LifecycleEvent>(cluster).back().graceful);
+    DoAll(cluster, "run until leader; crash S2");
+    CHECK_FALSE(All<LifecycleEvent>(cluster).back().graceful);
+}
+
 TEST_CASE("wipe: the server restarts from an empty disk") {
     Cluster cluster = ManualCluster(3);
     Do(cluster, {"timeout S1", "deliver all", "wipe S2"});

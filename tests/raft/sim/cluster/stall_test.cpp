@@ -2,15 +2,13 @@
 // one is not reported.
 #include <doctest/doctest.h>
 
-#include <set>
-
 #include "raft/sim/cluster/diagnosis.h"
-#include "raft/sim/script/profiles.h"
 #include "raft/sim/script/script.h"
 #include "raft/sim/verdicts/verdicts.h"
 #include "raft/verify/fuzz/fuzzer.h"
 #include "tests/raft/sim/extended_cluster.h"
 #include "tests/raft/sim/helpers.h"
+#include "tests/raft/sim/option_sets.h"
 #include "tests/seeds.h"
 
 namespace raft::sim::stall_test {
@@ -22,12 +20,12 @@ Cluster Three() {
 }
 
 // The stalls of a script that starts with S1 as leader of three: "no-leader cut-off, ...".
-// `like` names a profile, or is empty for the extended options.
-std::string StallsOf(const std::string& like, std::string_view script) {
+// The cluster has the extended options, unless the commands in `settings` change them.
+std::string StallsOf(const std::string& settings, std::string_view script) {
     Cluster cluster =
         ExtendedCluster(ClusterShape{.voter_count = 3, .learner_count = 0, .spare_count = 1});
     cluster.SetRecording(false);
-    if (!like.empty()) DoAll(cluster, "like " + like);
+    DoAll(cluster, settings);
     DoAll(cluster, "timeout S1; run until leader S1");
     if (cluster.options().node.append_noop) DoAll(cluster, "run until commit 1");
     DoAll(cluster, script);
@@ -37,19 +35,6 @@ std::string StallsOf(const std::string& like, std::string_view script) {
         stalls += std::string(NameOf(stall.kind)) + " " + NameOf(stall.cause);
     }
     return stalls;
-}
-
-// Without pre-vote or CheckQuorum, a removed server really deposes one leader after another, until
-// the operator stops it (dissertation §4.2.3).
-void ShutDownRemovedServers(Cluster& cluster) {
-    const NodeOptions& options = cluster.options().node;
-    const std::optional<NodeId> leader = cluster.leader();
-    if (options.prevote != PreVote::kOff || options.check_quorum || !leader) return;
-    for (const Server& server : cluster.servers()) {
-        if (server.up() && server.node().election_timer_runs() &&
-            !cluster.server(*leader).node().configuration().IsMember(server.id()))
-            DoAll(cluster, "crash " + PrintServer(server.id()));
-    }
 }
 
 }  // namespace
@@ -317,25 +302,26 @@ TEST_CASE("stall: a client or follower that makes no progress is reported once, 
     }
 }
 
-TEST_CASE("stall: every profile reports hung disks within a minute, and no ordinary failover") {
-    for (const Profile& profile : Profiles()) {
-        const std::string& like = profile.name;
-        CAPTURE(like);
-        CHECK(StallsOf(like, "fsync S1 1000s; crash S3; put x 1; run 60s") != "");
-        CHECK(StallsOf(like, "fsync S2 1000s; fsync S3 1000s; put x 1; run 60s") != "");
-        CHECK(StallsOf(like, "fsync S3 1000s; put x 1; run 60s") == "follower-lags own-disk");
-        CHECK(StallsOf(like, "load 5/s; run 30s; crash S1; run 90s; restart S1; run 90s") == "");
+TEST_CASE(
+    "stall: at any timeouts, hung disks are reported within a minute, and a failover is not") {
+    std::vector<std::string> all_settings = Deployments();
+    all_settings.emplace_back("cluster 3 spare 1");
+    for (const std::string& settings : all_settings) {
+        CAPTURE(settings);
+        CHECK(StallsOf(settings, "fsync S1 1000s; crash S3; put x 1; run 60s") != "");
+        CHECK(StallsOf(settings, "fsync S2 1000s; fsync S3 1000s; put x 1; run 60s") != "");
+        CHECK(StallsOf(settings, "fsync S3 1000s; put x 1; run 60s") == "follower-lags own-disk");
+        CHECK(StallsOf(settings, "load 5/s; run 30s; crash S1; run 90s; restart S1; run 90s") ==
+              "");
     }
 }
 
 TEST_CASE("stall: none is reported after a random run has recovered, even under load") {
-    std::set<std::uint64_t> seeds{248};  // It leaves a removed server running.
-    for (std::uint64_t seed = 1; seed <= Scaled(300); ++seed) seeds.insert(seed);
-    for (const std::uint64_t seed : seeds) {
+    for (std::uint64_t seed = 1; seed <= Scaled(300); ++seed) {
         CAPTURE(seed);
-        const auto like =
-            static_cast<std::uint8_t>(seed % 2 == 0 ? 0 : seed / 2 % Profiles().size());
-        const verify::FuzzScript script = verify::RunFuzzer(seed, {.profile_index = like}).script;
+        const verify::FuzzOptions options{.option_commands =
+                                              RareOptions(seed % 2 == 0 ? 0 : seed / 2)};
+        const verify::FuzzScript script = verify::RunFuzzer(seed, options).script;
         if (!script.recovery_start) continue;
         Cluster cluster = ExtendedCluster();
         for (const verify::TimedCommand& one : script.commands) {
@@ -351,7 +337,6 @@ TEST_CASE("stall: none is reported after a random run has recovered, even under 
             if (!server.up() && server.cannot_start()) damaged.push_back(server.id());
         }
         if (!verify::HasMajorityWithout(cluster, damaged)) continue;
-        ShutDownRemovedServers(cluster);
         const std::size_t before = cluster.stalls().size();
         Do(cluster, {"load 5/s"});
         cluster.RunUntil(cluster.now() + 30 * cluster.options().node.election_timeout_max);

@@ -399,4 +399,16 @@ TEST_CASE("describe: stalls are headlines, chunks and renewals are details") {
           EventImportance::kNormal);
 }
 
+TEST_CASE("describe: the rejection of a shorter log names the changed rule that caused it") {
+    for (const bool is_pre_vote : {false, true}) {
+        VoteJudged judged = Vote(VoteVerdict::kLogBehind, {2, 2}, {1, 3});
+        judged.is_pre_vote = is_pre_vote;
+        Event event = MakeNodeEvent(S3, judged);
+        event.bugs.Set(Bug::kLastTermAndLength, true);
+        const EventDescription sentence = Describe(event);
+        CHECK(sentence.text.find("log was shorter (lastLogIndex 2 < 3)") != std::string::npos);
+        CHECK(sentence.rule_text.starts_with("Bug last-term-and-length is injected."));
+    }
+}
+
 }  // namespace raft::sim::describe_protocol_test

@@ -85,15 +85,13 @@ TEST_CASE("describe: every reason in the core protocol has a distinct text") {
             return MakeNodeEvent(S1, judged);
         });
     }
-    // Granted or not, a vote or a pre-vote. Only a granted vote is ever set aside.
+    // Granted or not, a vote or a pre-vote.
     for (const int kind : {0, 1, 2, 3}) {
-        CheckAll<CountVerdict>(
-            [&](CountVerdict verdict) {
-                VoteCounted counted{S3, 2, kind % 2 == 1, verdict, 1, 3};
-                counted.is_pre_vote = kind >= 2;
-                return MakeNodeEvent(S1, counted);
-            },
-            kind == 1 ? std::set<CountVerdict>() : std::set{CountVerdict::kEmptyLog});
+        CheckAll<CountVerdict>([&](CountVerdict verdict) {
+            VoteCounted counted{S3, 2, kind % 2 == 1, verdict, 1, 3};
+            counted.is_pre_vote = kind >= 2;
+            return MakeNodeEvent(S1, counted);
+        });
     }
     CheckAll<TimerReason>([](TimerReason reason) {
         return MakeNodeEvent(S1, TimerRestarted{1000, reason});

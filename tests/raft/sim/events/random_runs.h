@@ -1,10 +1,10 @@
 // Generates runs with all kinds of fault, for the tests of `why not` and of stated causes.
 #pragma once
 
-#include "raft/sim/script/profiles.h"
 #include "raft/sim/script/time_commands.h"
 #include "raft/verify/fuzz/fuzzer.h"
 #include "tests/raft/sim/events/why_not_probes.h"
+#include "tests/raft/sim/option_sets.h"
 
 namespace raft::sim::why_not_test {
 
@@ -24,20 +24,20 @@ inline constexpr const char* kSettings[] = {"set prevote on",
                                             "set checkquorum on",
                                             "set prevote on; set checkquorum on",
                                             "set checkquorum on; set lease 100ms",
-                                            "set checkquorum on; set trust own-timer",
+                                            "set error-at-step-down on",
                                             "set noop off",
                                             "set backoff naive",
                                             "set membership single",
                                             "set snapshot-every 4",
                                             "set snapshot-every 3; set chunk 8",
                                             "set inflight 1; set max-entries 1",
-                                            "set config-when-applied on",
+                                            "set catch-up off",
                                             "set forward on",
                                             "set client-retry off",
                                             "set leader-disk first",
                                             "set leader-disk blocks",
-                                            "set vote both",
-                                            "set ignore-empty-votes on",
+                                            "break last-term-and-length",
+                                            "set default-read leader",
                                             "set sessions 1",
                                             "set reorder on",
                                             "set heartbeat 145ms",
@@ -138,7 +138,7 @@ inline void MakeRandomRun(Run& run, Rng& random) {
     const std::string voter_count = std::to_string(random.In(1, 5));
     const std::string seed = std::to_string(random.In(1, 1'000'000));
     run.Type("seed " + seed + "; cluster " + voter_count + " spare " + spare_count + options);
-    if (random.OneIn(2)) run.Type("like " + Profiles()[random.Below(Profiles().size())].name);
+    if (random.OneIn(2)) run.Type(random.Pick(Deployments()));
     for (auto count = random.In(0, 3); count > 0; --count) run.Type(random.Pick(kSettings));
     if (!random.OneIn(5)) run.Type("timeout S1; run 100ms; put x 0; run 100ms");
     Disturb(run, random, random.In(1, 16));
@@ -146,10 +146,10 @@ inline void MakeRandomRun(Run& run, Rng& random) {
 
 // Replays a run of the fuzzer up to a random time of its fault phase.
 inline void MakeFuzzerRun(Run& run, Rng& random) {
-    const auto profile =
-        static_cast<std::uint8_t>(random.OneIn(3) ? random.Below(Profiles().size()) : 0);
+    const verify::FuzzOptions options{.option_commands =
+                                          RareOptions(random.OneIn(3) ? random.Below(16) : 0)};
     const verify::FuzzScript script =
-        verify::RunFuzzer(random.Below(1'000'000'000), {.profile_index = profile}).script;
+        verify::RunFuzzer(random.Below(1'000'000'000), options).script;
     const Micros end = random.In(0, script.recovery_start.value_or(script.ends_at));
     for (const verify::TimedCommand& one : script.commands) {
         if (one.at > end) break;

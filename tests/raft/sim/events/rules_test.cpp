@@ -102,6 +102,7 @@ Steps ExpectedSteps(const Handled& in, const RequestVote& request) {
     bool fresh = request.last_log.term == own.term ? long_enough : request.last_log.term > own.term;
     if (in.Has(Bug::kLongerLogWins)) fresh = long_enough;
     if (in.Has(Bug::kLastTermOnly)) fresh = request.last_log.term >= own.term;
+    if (in.Has(Bug::kLastTermAndLength)) fresh = fresh && long_enough;
     Steps steps;
     if (Expect(steps, kVoteTerm, message.term >= in.before.current_term(), Terms(in)) &&
         Expect(steps, kVotedFor, free, "votedFor = " + Text(vote)) &&
@@ -120,6 +121,8 @@ void ExpectLogChanges(Steps& steps, const Handled& in, const AppendEntries& requ
            log.TermAt(first) == request.entries[first - request.prev_log.index - 1].term) {
         ++first;
     }
+    // Even always-truncate keeps the entries that the server knows to be committed.
+    if (in.Has(Bug::kAlwaysTruncate)) first = std::max(first, in.before.commit_index() + 1);
     const bool deletes =
         first <= log.last_index() && (first <= end || in.Has(Bug::kAlwaysTruncate));
     const Index last =
@@ -370,12 +373,8 @@ std::optional<bool> AgreesOnReplication(const RuleStep& step, const Handled& in)
         case kInitProgress:
             return in.before.role() != Role::kLeader && in.after.role() == Role::kLeader;
         case kNoop:
-            // With start-entries, one election appends several.
-            for (Index index = in.before.log().last_index() + 1; index <= log.last_index();
-                 ++index) {
-                if (log.At(index).is_noop() && Shows(step, "index = " + Text(index))) return true;
-            }
-            return false;
+            return grew && log.At(in.before.log().last_index() + 1).is_noop() &&
+                   Shows(step, "index = " + Text(in.before.log().last_index() + 1));
         case kAppendCommand:
             // A request that opens its session appends two entries.
             return grew && Shows(step, "term = " + Text(in.after.current_term())) &&
@@ -710,10 +709,11 @@ TEST_CASE("rules: in random runs, the highlighted steps and their values agree w
     const std::uint64_t runs = Scaled(1000);
     for (std::uint64_t seed = 1; seed <= runs; ++seed) {
         verify::FuzzOptions options{.fault_phase_duration = 1500 * kMillisecond};
-        // The expectations above know the common bugs, which come first.
+        // The expectations above know the common bugs, which come first, and last-term-and-length.
         const auto common_count = static_cast<std::uint64_t>(std::ranges::count_if(
             BugSpecs(), [](const BugSpec& spec) { return spec.model_check_case.has_value(); }));
         if (seed % 2 == 0) options.bugs.Set(static_cast<Bug>(seed / 2 % common_count), true);
+        if (seed % 10 == 3) options.bugs.Set(Bug::kLastTermAndLength, true);
         verify::FuzzScript script = verify::RunFuzzer(seed, options).script;
         script.ends_at =
             std::min(script.ends_at, options.fault_phase_duration + 300 * kMillisecond);

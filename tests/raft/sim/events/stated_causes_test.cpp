@@ -229,13 +229,13 @@ bool HasNoPlainCause(const Statement& s) {
            });
 }
 
-template <RoleReason... kReasons>
+template <RoleReason kReason>
 bool LastSteppedDown(const Statement& s) {
     std::optional<RoleReason> reason;
     for (const auto& [id, change] : s.RoleChanges()) {
         if (change.from == Role::kLeader) reason = change.reason;
     }
-    return ((reason == kReasons) || ...);
+    return reason == kReason;
 }
 
 bool VotesWereSplit(const Statement& s) {
@@ -335,7 +335,7 @@ constexpr CauseKind kCauseKinds[] = {
     {"the last leader to step down had seen a higher term",
      LastSteppedDown<RoleReason::kHigherTerm>},
     {"the last leader to step down had not heard from a majority in time (CheckQuorum)",
-     LastSteppedDown<RoleReason::kNoQuorum, RoleReason::kQuorumTimeout>},
+     LastSteppedDown<RoleReason::kNoQuorum>},
     {"the last leader stepped down immediately because it was being removed",
      LastSteppedDown<RoleReason::kLeftEarly>},
     {"the last leader stepped down because CheckQuorum did not count the leader itself",
@@ -860,10 +860,8 @@ constexpr CauseKind kSituations[] = {
     {"{a} appended a no-op, because a membership change needs a committed entry of its term.",
      [](const Statement& s) {
          const Node& node = s.NodeOf(s.server);
-         // A profile's autopilot requests changes by itself.
-         return AwaitsNoop(s) &&
-                (!s.cluster.waiting_changes().empty() || node.configuration_pending() ||
-                 node.configuration().joint() || s.cluster.options().profile_index != 0);
+         return AwaitsNoop(s) && (!s.cluster.waiting_changes().empty() ||
+                                  node.configuration_pending() || node.configuration().joint());
      }},
     {"{a} and {b} are both leaders of term {term}.",
      [](const Statement& s) {
@@ -930,8 +928,13 @@ void CheckSituation(const Cluster& cluster, std::map<std::string, int>& counts) 
     CHECK_MESSAGE(kind.holds(statement), "FALSE: " << sentence);
 }
 
-// Rare situations, for a cluster of five with the leader S1.
-constexpr const char* kRareSituations[] = {
+// Takes an extended cluster back to the default options.
+const std::string kDefaults =
+    "set noop off; set backoff naive; set inflight 1; set latency 6ms..8ms; set fsync 0ms; "
+    "set client-sessions off; set client-retry off; ";
+
+// Rare situations, for an extended cluster of five with the leader S1.
+const std::string kRareSituations[] = {
     "isolate S1; put x 2 to S1; timeout S2; run 100ms",
     "isolate S1; timeout S2; run 100ms; isolate S2; run 10ms; timeout S3; run 100ms",
     "isolate S1; timeout S2; run 100ms; isolate S2; timeout S3; run 100ms; isolate S3",
@@ -941,11 +944,11 @@ constexpr const char* kRareSituations[] = {
     "isolate S1; timeout S2; run 100ms; crash S2; heal",
     "break vote-for-all; hold AppendEntries; crash S1; timeout S2; timeout S3; run 100ms",
     "change {S1 S2 S3}; run 1ms",
-    "like paper; put x 1; run until S1 commit 2; crash S1; timeout S2; run 100ms",
-    "like paper; isolate S1; put x 1 to S1; timeout S2; run 100ms; heal; run 100ms",
-    "like paper; timeout S2; run 100ms; get x from S2; run 9ms",
-    "like paper; timeout S2; run 100ms; remove S5; run 1ms",
-    "like paper; set checkquorum on; set lease 100ms; crash S1; run until leader",
+    kDefaults + "put x 1; run until S1 commit 2; crash S1; timeout S2; run 100ms",
+    kDefaults + "isolate S1; put x 1 to S1; timeout S2; run 100ms; heal; run 100ms",
+    kDefaults + "timeout S2; run 100ms; get x from S2; run 9ms",
+    kDefaults + "timeout S2; run 100ms; remove S5; run 1ms",
+    kDefaults + "set checkquorum on; set lease 100ms; crash S1; run until leader",
 };
 
 }  // namespace

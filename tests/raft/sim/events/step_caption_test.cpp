@@ -266,7 +266,8 @@ TEST_CASE("step caption: no majority is lost under a configuration that no runni
 }
 
 TEST_CASE("step caption: a win is not told with an earlier tally") {
-    RecordedRun run = RunAfter("set ignore-empty-votes on; timeout S1");
+    // S2's vote arrives twice before the vote that wins, and is not counted the second time.
+    RecordedRun run = RunAfter("latency S1 S2 6500us; set duplicate 100%; timeout S1");
     CHECK_FALSE(HasSubstring(StepTo<Elected>(run).caption.details.english(), "still"));
 }
 

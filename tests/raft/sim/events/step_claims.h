@@ -180,9 +180,6 @@ struct StageClaim {
         const Input* const input = after.server(id).current_input();
         counted.push_back(
             input != nullptr && input->kind == Input::Kind::kMessage ? input->message.from : id);
-        // The votes of servers with an empty log are set aside, and count only if all have voted.
-        const std::vector<NodeId>& voters = was().configuration().voters;
-        if (is().options().ignore_empty_votes && election.voters == voters) counted = voters;
         return CountAmong(election.voters, counted) == election.voters.size() &&
                StatesTrueShares(fact, was().configuration(), counted);
     }

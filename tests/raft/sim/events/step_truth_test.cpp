@@ -43,7 +43,7 @@ class TwinRuns {
                 seed, rng_.OneIn(2) ? ExtendedOptions() : ClusterOptions()),
           run_(twin_) {
         twin_.SetRecording(false);
-        if (rng_.OneIn(4)) Type("like " + Profiles()[rng_.Below(Profiles().size())].name);
+        if (rng_.OneIn(4)) Type(rng_.Pick(Deployments()));
         for (auto count = rng_.In(0, 3); count > 0; --count)
             Type(rng_.Pick(why_not_test::kSettings));
         if (rng_.OneIn(2)) Type("set fsync 1ms..20ms");

@@ -415,7 +415,7 @@ inline bool TimerExpires(const Claim& c) {
 inline bool HeartbeatsPreventTimeout(const Claim& c) {
     Bench bench(c.cluster());
     Node& follower = bench[c.a()];
-    for (Micros passed = 0; passed < 2 * c.options().node.MaxTimeToElection();) {
+    for (Micros passed = 0; passed < 2 * c.options().node.election_timeout_max;) {
         follower.Step({c.b(), c.a(), c.B().current_term(), AppendEntries{}});
         const Micros pause =
             std::min(follower.election_timeout(), c.options().node.election_timeout_min) / 2;
@@ -430,13 +430,9 @@ inline bool IsOutdated(const Claim& c) {
     return c["old"] == ConfigurationText(c.A().configuration()).english() && c["old"] != c["new"] &&
            std::ranges::any_of(c.everyone(), [&](NodeId id) {
                const Node& other = c.NodeOf(id);
-               const Index index = other.latest_configuration_index();
                return other.log().last() >= c.A().log().last() &&
-                      index > c.A().configuration_index() &&
-                      c["new"] == ConfigurationText(index > other.log().base().index
-                                                        ? *other.log().At(index).configuration()
-                                                        : other.configuration())
-                                      .english();
+                      other.configuration_index() > c.A().configuration_index() &&
+                      c["new"] == ConfigurationText(other.configuration()).english();
            });
 }
 
@@ -477,11 +473,6 @@ inline constexpr ClaimKind kElectionClaims[] = {
      }},
     {"{a} cannot start an election: by its own log, it is not a voter.",
      [](const Claim& c) { return !HoldElection(c.cluster(), c.a(), c.everyone(), true).started; }},
-    {"{a} cannot start an election until it has applied the configuration that it has committed.",
-     [](const Claim& c) {
-         return !HoldElection(c.cluster(), c.a(), c.everyone(), true).started &&
-                c.A().last_applied() < c.A().commit_index();
-     }},
     {"No server can win a new election now: none can reach a majority that accepts its log.",
      [](const Claim& c) {
          return Where(c.cluster(), [&](NodeId id) { return WinsNow(c, id); }).empty();
@@ -522,24 +513,14 @@ inline constexpr ClaimKind kElectionClaims[] = {
      Denies<VoteVerdict::kAlreadyVoted>},
     {"{a} would deny its vote: its log ends at {own}, but {b}'s ends at {theirs}.",
      Denies<VoteVerdict::kLogBehind>},
-    {"{a} would deny its vote: its log ends at {own}, {b}'s ends at {theirs}, and \"vote both\" "
-     "rules "
-     "out a shorter log.",
-     Denies<VoteVerdict::kLogShorter>},
     {"{a} would deny its vote: it heard from a leader {ago} ago, within the minimum election "
      "timeout "
      "of {least}.",
      Denies<VoteVerdict::kLeaderHeard>},
-    {"{a} would deny its vote: it trusts its leader until its own election timer expires.",
-     Denies<VoteVerdict::kLeaderNamed>},
     {"{a} would deny its vote: it is the leader.", Denies<VoteVerdict::kLeads>},
     {"{a} would deny its vote: it restarted {ago} ago, within the minimum election timeout of "
      "{least}.",
      Denies<VoteVerdict::kRestarted>},
-    {"{a}'s log is empty, so its vote counts only if every voter votes for {b}.",
-     [](const Claim& c) {
-         return c.A().log().last_index() == 0 && c.B().options().ignore_empty_votes;
-     }},
     {"Its RequestVote must reach {a}.",
      [](const Claim& c) {
          return !c.met() || c.A().voted_for() == c.goal.candidate ||
@@ -628,7 +609,7 @@ inline constexpr ClaimKind kElectionClaims[] = {
          const NodeOptions& options = c.options().node;
          return c.IsTime("time", options.heartbeat_interval) &&
                 c["way"] == PrintRange(c.options().latency) &&
-                c.IsTime("least", options.election_timeout_min + options.suspicion_delay);
+                c.IsTime("least", options.election_timeout_min);
      }},
     {"Alternatively, a server that can reach a majority, such as {a}, must take over.",
      [](const Claim& c) { return IsQuorum(c.A().configuration(), Neighbors(c.cluster(), c.a())); }},

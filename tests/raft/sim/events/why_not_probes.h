@@ -279,7 +279,7 @@ class Bench {
 struct ElectionResult {
     bool started = false;
     bool won = false;
-    Ids votes{};  // Those that count.
+    Ids votes{};
     bool raised_other_term = false;
 };
 
@@ -289,20 +289,17 @@ inline ElectionResult HoldElection(const Cluster& cluster, NodeId id, const Ids&
                                    bool by_log_only) {
     Bench bench(cluster);
     const Configuration members = bench[id].configuration();
-    const Ids voters = Where(cluster, [&](NodeId one) { return members.IsVoter(one); });
     Term term = by_log_only ? cluster.highest_term() + 1 : 0;
     for (const NodeId peer : peers) term = std::max(term, bench[peer].current_term());
     bench.RaiseTerm(id, term);
     bench[id].Campaign(by_log_only ? RoleReason::kTransfer : RoleReason::kElectionTimeout);
     ElectionResult result{.started = bench[id].role() != Role::kFollower};
-    Ids empty_votes;
     if (members.IsVoter(id)) result.votes.push_back(id);
     for (const Message& message : bench.Exchange(id, peers)) {
         const auto* const reply = std::get_if<RequestVoteReply>(&message.body);
         if (reply != nullptr && reply->vote_granted && !reply->is_pre_vote)
-            (reply->has_empty_log ? empty_votes : result.votes).push_back(message.from);
+            result.votes.push_back(message.from);
     }
-    if (result.votes.size() + empty_votes.size() == voters.size()) result.votes = voters;
     std::ranges::sort(result.votes);
     result.won = std::ranges::any_of(bench.events, [](const raft::NodeEvent& event) {
         const auto* const role = std::get_if<RoleChanged>(&event);

@@ -300,6 +300,9 @@ TEST_CASE("why not: a changed rule of elections is blamed only where it blocks")
         {"cluster 3; break strictly-longer-log", "S1 leader", "only from {S1}", "S1 would deny"},
         {"cluster 3; break longer-log-wins; given S1 term 2 log [2]; given S2 term 2 log [1 1]",
          "S2 vote S1", "index 1). The changed rule", "up-to-date"},
+        {"cluster 3; break last-term-and-length; given S1 term 2 log [2]; given S2 term 2 log [1 "
+         "1]",
+         "S2 vote S1", "index 1). The changed rule", "up-to-date"},
         {"cluster 3; break last-term-only; given S2 term 1 log [1 1]; given S1 term 1 log [1]",
          "S2 vote S1", "S2 would vote", "up-to-date"},
         {"cluster 5; break ask-a-majority; timeout S1", "S5 vote S1", "[ ] Its RequestVote",
@@ -392,9 +395,6 @@ TEST_CASE("why not: what cannot prevent the goal is not blamed") {
          "S2 commit 2",
          {"Only time must pass.", "It will happen in "},
          {"must be a leader"}},
-        {"set config-when-applied on; run 100ms; set apply manual; remove S3; run 100ms",
-         "S2 leader",
-         {"until it has applied the configuration"}},
         {"pause S1", "S1 leader", {"S1 is paused"}, {"must start an election"}},
         {"cluster 3 extended; set prevote on; partition {S1} {S2} {S3}; run 2s; heal",
          "leader",
@@ -416,7 +416,7 @@ TEST_CASE("why not: a server's own short election timeout is named") {
 TEST_CASE("why not: a slow or failing disk is named") {
     const std::string first = "set leader-disk first; ";
     CheckExamples({
-        {"like vault; run 1s; put y 1; run 1s; fsync S1 1000s; put x 1; run 60s",
+        {Deployments().front() + "; run 1s; put y 1; run 1s; fsync S1 1000s; put x 1; run 60s",
          "answered C1",
          {"S1 has waited 59.999s for a disk write", "only after persisting them"}},
         {first + "fsync S1 8s; put x 1 no-session; run 1s", "answered C1", {"S1 has waited"}},
@@ -594,11 +594,10 @@ TEST_CASE("why not: if waiting works, what delays it is named") {
     diverged += "timeout S2; run until S2 commit 2; ";
     for (int i = 0; i < 10; ++i) diverged += "put y 1 to S2 no-session; ";
     diverged += "run 100ms; transfer S3; run until S3 commit 13; heal; ";
-    // S4 is a voter for S1 and itself. S2 has not applied that, and S3 is gone.
+    // S4 is a voter for S1 and itself. S2 has not received that, and S3 is gone.
     const std::string outdated =
-        "set config-when-applied on; set membership single; set latency 10ms; remove S3; run 1s; "
-        "crash S3; add S4 learner; run 1s; promote S4; run until S2 holds 1:config{S1 S2 S4}; "
-        "run 2ms; cut S1 -> S2; run 200ms; crash S1; run 100ms";
+        "set membership single; set latency 10ms; crash S3; remove S3; run 1s; cut S1 -> S2; "
+        "add S4 now; run until S4 holds 1:config{S1 S2 S4}; crash S1; timeout S2; run 20ms";
     CheckExamples({
         {diverged + "run 20ms",
          "S1 commit 13",

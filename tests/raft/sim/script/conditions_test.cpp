@@ -74,7 +74,7 @@ TEST_CASE("expect refused: checks why the last vote was rejected") {
         "expect refused S2 S3 because vote", "timeout S3", "inject RequestVote S2 -> S3 term=1",
         "deliver RequestVote S2 -> S3 last", "expect refused S3 S2 because term"});
     CHECK(ErrorFrom(cluster, "expect refused S1 S2 because term") ==
-          "S1 rejected S2 because its own log was more up-to-date");
+          "S1 rejected S2 after comparing their logs");
 }
 
 TEST_CASE("expect log: compares the contents of entries if they are given") {

@@ -177,7 +177,7 @@ TEST_CASE("script of history: the start of a run comes after all of its setup") 
         return history.cluster();
     };
     CHECK(start_of("recorded").is_read_only());
-    CHECK(start_of("like etcd").options().profile_index != ClusterOptions().profile_index);
+    CHECK(start_of("set forward on").options().forward_to_leader);
 }
 
 TEST_CASE("completion: step units, positions, branch names and bookmarks") {

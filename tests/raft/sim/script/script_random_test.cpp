@@ -15,7 +15,6 @@
 #include "raft/sim/script/lesson_commands.h"
 #include "raft/sim/script/manual_commands.h"
 #include "raft/sim/script/message_commands.h"
-#include "raft/sim/script/profiles.h"
 #include "raft/sim/script/protocol_commands.h"
 #include "raft/sim/script/script.h"
 #include "raft/sim/script/setup_commands.h"
@@ -379,8 +378,6 @@ TEST_CASE("sentences: every action has one, without script syntax") {
          {"hold election timers S2", "release leader timers", "load 0/s", "deliver request 1 to S2",
           "break forget-vote on S2", "partition {S1} {S2 S3} {S4}", "bandwidth S1 S2 0"})
         check(std::get<Command>(*ParseLine(line)));
-    for (std::size_t i = 0; i < Profiles().size(); ++i)
-        check(UseProfile{static_cast<std::uint8_t>(i)});
     ValueGenerator draw(7);
     for (int i = 0; i < 3000; ++i) {
         const Command command = Any(draw);

@@ -66,7 +66,8 @@ TEST_CASE("experiment: a failover is the earliest of four timeouts, less half a 
 TEST_CASE("experiment: the script of a run reproduces that run") {
     for (const char* const line :
          {"failover logs unequal leader-latency 1ms", "failover latency 0ms fsync 0ms",
-          "failover fsync 0ms..9ms clock-drift 5%", "failover like nomad servers 3",
+          "failover fsync 0ms..9ms clock-drift 5%",
+          "failover prevote on checkquorum on leader-disk first servers 3",
           "split-votes loss 30% pause 400ms every 2s prevote on", "failover down 2",
           "commit-latency stall 50ms every 200ms load 50/s",
           "read-latency read follower-lease loss 20%", "throughput load 100/s",

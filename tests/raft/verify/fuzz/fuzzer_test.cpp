@@ -7,6 +7,7 @@
 
 #include <doctest/doctest.h>
 
+#include <algorithm>
 #include <cstdint>
 #include <string>
 
@@ -35,12 +36,52 @@ std::string Text(const FuzzResult& result) {
     return text;
 }
 
+sim::Cluster ClusterAfter(const std::string& text) {
+    sim::Cluster cluster;
+    const auto script = sim::ParseScript(text);
+    for (const auto& line : std::get<sim::Script>(script).lines)
+        REQUIRE_MESSAGE(cluster.Do(line.command).ok(), line.text);
+    return cluster;
+}
+
+// Returns the name of the failure in the recovery phase that follows the script `text`, or "".
+std::string RecoveryFailureAfter(const std::string& text) {
+    sim::Cluster cluster = ClusterAfter(text);
+    FuzzScript script;
+    const std::optional<FuzzFailure> failure = CheckRecovery(cluster, script);
+    CHECK((failure.has_value() || script.has_checked_liveness));
+    return failure.value_or(FuzzFailure{}).name;
+}
+
 }  // namespace
 
-TEST_CASE("fuzzer: a slow recovery is no stall, and a server that is added again is restarted") {
-    // The two false alarms among the first million seeds.
-    for (const std::uint64_t seed : {713'611U, 815'248U})
-        CHECK_MESSAGE(!RunFuzzer(seed, {}).failure.has_value(), seed);
+TEST_CASE("fuzzer: a slow recovery is no stall") {
+    // S3 lacks 1,000 entries, and a round trip takes 20 ms.
+    const std::string long_log =
+        "cluster 3 extended\nset latency 10ms\ntimeout S1\nrun 100ms\ncrash S3\n"
+        "load 2000/s for 500ms\nrun 1s\n";
+    CHECK(RecoveryFailureAfter(long_log + "set max-entries 1\nset inflight 1\nrestart S3") == "");
+    // A new leader looks for the end of its log one entry at a time.
+    CHECK(RecoveryFailureAfter(long_log + "set backoff naive\ncrash S1\nrestart S3") == "");
+}
+
+TEST_CASE("fuzzer: a removed server is restarted if a late message adds it again") {
+    CHECK(RecoveryFailureAfter(R"(
+cluster 3 extended
+set latency 5ms
+set reorder on
+set membership single
+timeout S1
+run 100ms
+isolate S3
+remove S3
+run 1s
+add S3 now
+drop S1 -> S3 all
+delay S1 -> S2 last 60ms
+crash S1
+restart S1
+heal)") == "");
 }
 
 TEST_CASE("fuzzer: random runs with faults stay safe, and recovery brings a leader and commits") {
@@ -62,18 +103,6 @@ TEST_CASE("fuzzer: random runs with faults stay safe, and recovery brings a lead
     CHECK(committed > 5 * Seeds());
     MESSAGE("runs " << Seeds() << ", messages " << delivered << ", entries committed " << committed
                     << ", terms " << terms);
-}
-
-// Liveness is not required: like etcd, a cluster of two voters can get stuck during a change.
-TEST_CASE("fuzzer: config-when-applied is safe with all other protocol options") {
-    const FuzzOptions options{.option_commands = {sim::SetOption{
-                                  .name = sim::OptionName::kConfigWhenApplied, .is_on = true}},
-                              .record_script = false};
-    for (std::uint64_t seed = 1; seed <= Seeds() / 4; ++seed) {
-        const FuzzResult result = RunFuzzer(seed, options);
-        if (result.failure && result.failure->kind == FuzzFailure::Kind::kSafety)
-            FAIL(Text(result));
-    }
 }
 
 TEST_CASE("fuzzer: the same seed gives the same run, to the last event") {
@@ -161,24 +190,16 @@ TEST_CASE("fuzzer: a wrong decision shows again after shrinking, and in a saved 
 
 TEST_CASE("fuzzer: progress is required while a minority is down, but not of a minority") {
     const auto failure_after = [](const std::string& text) {
-        sim::Cluster cluster;
-        const auto setup = sim::ParseScript("cluster 3 extended\nset latency 5ms\n" + text);
-        for (const auto& line : std::get<sim::Script>(setup).lines)
-            REQUIRE(cluster.Do(line.command).ok());
-        FuzzScript script;
-        return CheckRecovery(cluster, script).value_or(FuzzFailure{}).name;
+        return RecoveryFailureAfter("cluster 3 extended\nset latency 5ms\n" + text);
     };
     CHECK(failure_after("crash S1") == "");
-    CHECK(failure_after("set ignore-empty-votes on\ncrash S1") == "No Leader");
+    CHECK(failure_after("break elect-unanimously\ncrash S1") == "No Leader");
     CHECK(failure_after("crash S1\ncrash S2") == "");
 }
 
 TEST_CASE("fuzzer: narrow election timeouts are a fault, so a shrunk script must widen them") {
     const auto checks_recovery = [](const std::string& timeouts) {
-        sim::Cluster cluster;
-        const auto setup = sim::ParseScript("set latency 5ms\nset election-timeout " + timeouts);
-        for (const auto& line : std::get<sim::Script>(setup).lines)
-            REQUIRE(cluster.Do(line.command).ok());
+        sim::Cluster cluster = ClusterAfter("set latency 5ms\nset election-timeout " + timeouts);
         FuzzScript script;
         CHECK_FALSE(CheckRecovery(cluster, script).has_value());
         CHECK(script.has_checked_liveness == (script.ends_at > 0));

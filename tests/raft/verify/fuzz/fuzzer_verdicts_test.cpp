@@ -104,14 +104,14 @@ TEST_CASE("fuzzer: the rarest verdicts of the protocol are reached regularly") {
     if (run_count < kRunsMin) return;
     CHECK(asked_again_count > 0);
 
-    // Rarer verdicts mostly need an injected bug, a forged message, a wiped disk, a profile, or a
+    // Rarer verdicts mostly need an injected bug, a forged message, a wiped disk, or a
     // command that the fuzzer does not send because it would be rejected.
     const std::map<std::string, std::uint64_t> minimum_per_10000_runs{
         {"catch-up/silent", 10},       {"catch-up/too-slow", 25},
         {"ignore/unknown-peer", 45},   {"progress/chunk-known", 70},
         {"snapshot/not-needed", 900},  {"progress/old-term-rejection", 110},
-        {"snapshot/wrong-offset", 90}, {"transfer/leaving", 150},
-        {"log/noop-for-change", 100},  {"log/noop-for-read", 500},
+        {"snapshot/wrong-offset", 90}, {"log/noop-for-change", 100},
+        {"log/noop-for-read", 500},
     };
     for (const auto& minimum : minimum_per_10000_runs) {
         CHECK_MESSAGE(counts.runs().at(minimum.first) * 10'000 / run_count >= minimum.second,

@@ -46,10 +46,6 @@ const verify::ScriptLines kSettings{"set prevote log-only",
                                     "set chunk 8",
                                     "set sessions 1",
                                     "set error-at-step-down on",
-                                    "set restart-fresh on",
-                                    "set auto-join on",
-                                    "set evict-after 200ms",
-                                    "set suspect-after 100ms",
                                     "set membership single",
                                     "set default-read leader",
                                     "set latency 5ms..60ms",
@@ -92,7 +88,7 @@ const verify::ScriptLines kActions{"put x 1",
                                    "isolate S2 / transfer S2 / run 140ms / put x 1 no-session",
                                    "remove S?",
                                    "add S3",
-                                   "set hand-over on / stop S1",
+                                   "stop S1",
                                    "set persist manual / put y 4 no-session",
                                    "set apply manual",
                                    "set delivery manual",
@@ -174,15 +170,13 @@ ParseContext KindsOf(const Cluster& cluster) {
         add("waiting to retry", request.was_sent && cluster.now() - request.created_at > 250'000);
         add("forwarding", request.is_single_attempt && options.forward_to_leader);
         add("sessions",
-            request.serial != 0 && (request.is_single_attempt || options.max_sessions != 0 ||
-                                    options.wipe_on_restart));
+            request.serial != 0 && (request.is_single_attempt || options.max_sessions != 0));
     }
     for (const Server& server : cluster.servers()) {
         const Node& node = server.node();
         add("paused", server.paused());
         add("crashed", !server.up());
         add("armed crash", server.armed_crash_stage().has_value());
-        add("stop", server.stopping());
         add("unfinished", server.disk().has_pending_writes() || server.next_stage().has_value() ||
                               server.state_machine().last_applied() < server.apply_limit_index() ||
                               server.TimeUntilTimer(cluster.now()) == 0);
@@ -201,7 +195,6 @@ ParseContext KindsOf(const Cluster& cluster) {
     add("scheduled", !cluster.simulation().scheduled_commands.empty());
     add("load", cluster.load().commands_per_second != 0);
     add("apply", options.apply_mode == DriveMode::kManual);
-    add("autopilot", options.auto_join || options.auto_remove_delay != 0);
     add("timers", options.node.check_quorum || options.node.prevote == PreVote::kOn);
     return kinds;
 }
@@ -313,8 +306,6 @@ ParseContext ExcusesOf(const Cluster& start, const Cluster& later) {
                                     start.simulation().scheduled_commands.size())
         kinds.erase("scheduled");
     if (!changed([](const Server& one) { return one.node().log().last(); })) kinds.erase("load");
-    if (!changed([](const Server& one) { return one.node().configuration(); }))
-        kinds.erase("autopilot");
     return kinds;
 }
 

@@ -255,9 +255,9 @@ TEST_CASE("explore: partial-order reduction loses no state, and traces replay in
         {{"cluster 3 extended"}, all},
         {{"cluster 3 extended"}, {.max_crashes = 1}},
         {{"cluster 3 extended", "set prevote on"}, timed},
-        {{"cluster 3 extended", "break forget-term on S2", "set ignore-empty-votes on"},
-         {.max_crashes = 1, .max_steps = all.max_steps}},
-        {{"cluster 2 extended", "set config-when-applied on", "set membership single"},
+        {{"cluster 2 extended", "break forget-term on S2"},
+         {.max_crashes = 1, .max_steps = all.max_steps + 2}},
+        {{"cluster 2 extended", "set membership single"},
          {.max_crashes = 1, .max_membership_changes = 2, .max_steps = all.max_steps + 4}},
         {{"cluster 3 extended", "timeout S1", "run 100ms", "put x 1", "put y 2 to S2 as C2",
           "get x"},
@@ -461,13 +461,14 @@ TEST_CASE("explore: the fingerprint tells snapshots apart by their data and conf
     }
 }
 
-TEST_CASE("explore: config-when-applied is safe, but not without waiting for the previous change") {
+TEST_CASE(
+    "explore: single-server changes are safe, but not without waiting for the previous change") {
     const verify::Bounds bounds{.max_new_terms = 1,
                                 .max_timeouts = 1,
                                 .max_membership_changes = 3,
                                 .max_messages_in_flight = 2};
-    verify::ScriptLines lines{"cluster 3 extended", "set config-when-applied on",
-                              "set membership single", "timeout S1", "run 100ms"};
+    verify::ScriptLines lines{"cluster 3 extended", "set membership single", "timeout S1",
+                              "run 100ms"};
     CHECK(Explored(Held(lines, bounds), bounds).status() == verify::Explorer::Status::kNone);
     lines.emplace_back("break overlapping-changes");
     CHECK(Explored(Held(lines, bounds), bounds).status() == verify::Explorer::Status::kFound);
@@ -660,8 +661,6 @@ TEST_CASE("explore: what the search does not model is named, and the answer is t
         {"apply", {"set apply manual"}},
         {"compaction", {"set snapshot-every 1"}},
         {"unsent", {"set client-retry off", "crash S1", "put x 1"}},
-        {"autopilot", {"set auto-join on"}},
-        {"stop", {"set hand-over on", "stop S1"}},
         {"timers", {"set checkquorum on"}},
         {"timers", {"add S3"}}};
     const auto ask = [](const verify::ScriptLines& lines) {
