@@ -23,10 +23,15 @@ bool TermsInOrder(const Message& message, const AppendEntries& request) {
 
 // Figure 2, AppendEntries RPC, receiver implementation.
 void Node::HandleAppendEntries(const Message& message, const AppendEntries& request) {
+    const Index last_new_index = request.prev_log.index + request.entries.size();
+    // Steps 1, 2 and 5 test these copies, which only a changed rule alters.
+    Term term = message.term;
+    EntryId prev_log = request.prev_log;
+    Index leader_commit = request.leader_commit;
+    if (HasBugs()) ChangeAppendInputs(request, term, prev_log, leader_commit);
+
     // 1. Reject a request from an earlier term than currentTerm (§5.1).
-    if (message.term < current_term_ && !HasBug(Bug::kObeyOldLeader)) {
-        return ReplyFalse(message, request, AppendVerdict::kStaleTerm);
-    }
+    if (term < current_term_) return ReplyFalse(message, request, AppendVerdict::kStaleTerm);
 
     // Not in Figure 2: drop a request that no correct leader sends.
     const auto invalid_verdict = JudgeInvalidAppend(message, request);
@@ -39,38 +44,31 @@ void Node::HandleAppendEntries(const Message& message, const AppendEntries& requ
     RecognizeLeader(message.from);
 
     // Not in Figure 2: a compacted entry cannot be checked, but the logs match up to commitIndex.
-    if (request.prev_log.index < log_.base().index) {
+    if (prev_log.index < log_.base().index) {
         Emit(trace::Append(*this, message, request, AppendVerdict::kBelowSnapshot));
         return ReplyTrue(message, request, commit_index_);
     }
 
     // 2. Reject unless the entry at prevLogIndex exists and has term prevLogTerm (§5.3).
-    const bool matches = log_.Matches(request.prev_log);
-    if (!matches && !SkipsConsistencyCheck(request)) return RejectMismatch(message, request);
+    if (!log_.Matches(prev_log)) return RejectMismatch(message, request);
 
     // 3. Truncate the log at the first entry whose term differs from the request's (§5.3).
     //    Without a conflict nothing is deleted: this may be a delayed, shorter request.
-    const std::optional<Index> conflict_index =
-        HasBug(Bug::kAlwaysTruncate) ? FirstDroppedIndex(request) : FindConflict(request);
-    Emit(trace::Append(*this, message, request,
-                       matches ? AppendVerdict::kAccepted : AppendVerdict::kUnchecked,
-                       conflict_index));
+    const std::optional<Index> conflict_index = FindConflict(request);
+    Emit(trace::Append(*this, message, request, AppendVerdict::kAccepted, conflict_index));
     if (conflict_index.has_value()) RemoveConflict(request, *conflict_index);
 
     // 4. Add the request's remaining entries to the end of the log.
     AppendNewEntries(request);
 
+    if (HasBug(Bug::kCommitOwnLog)) CommitBeyond(last_new_index, leader_commit);
+
     // 5. Advance commitIndex to leaderCommit, but not past the last entry of this request.
     //    Entries beyond that index may still differ from the leader's.
-    const Index last_new_index = request.prev_log.index + request.entries.size();
-    if (HasBug(Bug::kIgnoreLeaderCommit)) return ReplyTrue(message, request, last_new_index);
-    if (HasBug(Bug::kCommitOwnLog)) CommitBeyond(last_new_index, request.leader_commit);
-    Index new_commit_index = std::min(request.leader_commit, last_new_index);
-    if (SkipsConsistencyCheck(request))
-        new_commit_index = std::min(new_commit_index, log_.last_index());
+    const Index new_commit_index = std::min(leader_commit, last_new_index);
     if (new_commit_index > commit_index_)
         AdvanceCommit(new_commit_index, CommitReason::kLeaderCommit);
-    if (matches) EmitIfCommitUnmatched(message, request);
+    EmitIfCommitUnmatched(message, request);
 
     ReplyTrue(message, request, last_new_index);
 }
@@ -87,14 +85,16 @@ std::optional<AppendVerdict> Node::JudgeInvalidAppend(const Message& message,
     if (prev_index < log_.base().index || prev_index > commit_index_) return std::nullopt;
     if (!log_.Matches(request.prev_log) && !SkipsConsistencyCheck(request))
         return AppendVerdict::kCommitted;
-    if (const auto conflict_index = FindConflict(request);
-        conflict_index && *conflict_index <= commit_index_)
-        return AppendVerdict::kReplacesCommitted;
+    for (std::size_t i = 0; i < request.entries.size() && prev_index + i < commit_index_; ++i) {
+        if (log_.TermAt(prev_index + i + 1) != request.entries[i].term)
+            return AppendVerdict::kReplacesCommitted;
+    }
     return std::nullopt;
 }
 
 // Returns the first index at which the log and `request` both have an entry, with different terms.
 std::optional<Index> Node::FindConflict(const AppendEntries& request) const {
+    if (HasBug(Bug::kAlwaysTruncate)) return FirstDroppedIndex(request);
     Index index = request.prev_log.index;
     for (const Entry& entry : request.entries) {
         index += 1;

@@ -183,7 +183,31 @@ void ChangeVoteInputs(const BugSet& bugs, Ballot& ballot, Candidacy& candidacy) 
     if (bugs.Has(kVoteWithoutLogCheck)) own_last = {};
 }
 
+bool Node::OverruleVoteReply(NodeId candidate, bool granted) {
+    using enum Bug;
+    if (!HasBug(kUnrecordedVote, kVoteKeepsTimer, kRefusalRestartsTimer, kSilentRejection,
+                kVoteBeforeDisk))
+        return false;
+    if (granted && !HasBug(kUnrecordedVote)) SetVotedFor(candidate);
+    if (granted && !HasBug(kVoteKeepsTimer)) ResetElectionTimer(TimerReason::kVoteGranted);
+    if (!granted && HasBug(kRefusalRestartsTimer)) ResetElectionTimer(TimerReason::kVoteRejected);
+    if (!granted && HasBug(kSilentRejection)) return true;
+    const RequestVoteReply reply{.vote_granted = granted};
+    HasBug(kVoteBeforeDisk) ? Send(candidate, reply) : SendAfterPersist(candidate, reply);
+    return true;
+}
+
 // ---- The AppendEntries receiver ----
+
+void Node::ChangeAppendInputs(const AppendEntries& request, Term& term, EntryId& prev_log,
+                              Index& leader_commit) const {
+    if (HasBug(Bug::kObeyOldLeader)) term = current_term_;
+    if (HasBug(Bug::kIgnoreLeaderCommit)) leader_commit = 0;
+    if (!SkipsConsistencyCheck(request) || prev_log.index < log_.base().index) return;
+    prev_log = log_.base();  // It always matches.
+    // The log may end before prevLogIndex, and step 5 cannot commit beyond its end.
+    leader_commit = std::min<Index>(leader_commit, log_.last_index() + request.entries.size());
+}
 
 // The leader then counts this log as a replica, and step 5 commits whatever it holds.
 bool Node::SkipsConsistencyCheck(const AppendEntries& request) const {

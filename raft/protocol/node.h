@@ -460,6 +460,11 @@ class Node {
     void WithdrawSpareVoteRequests();
     [[nodiscard]] bool HasChangedQuorum(const VoteReplies& votes) const;
     bool CheckQuorumOfFollowers();  // Like CheckQuorum, but does not count the leader.
+    // Returns false, and does nothing, unless a bug changes what follows the vote's verdict.
+    bool OverruleVoteReply(NodeId candidate, bool granted);
+    // Changes these arguments of `request` so that the steps of Figure 2 decide as the bugs would.
+    void ChangeAppendInputs(const AppendEntries& request, Term& term, EntryId& prev_log,
+                            Index& leader_commit) const;
     [[nodiscard]] bool SkipsConsistencyCheck(const AppendEntries& request) const;
     // Returns false, and does nothing, unless entries follow the last one of `request`.
     bool OverwriteInPlace(const AppendEntries& request, Index conflict_index);

@@ -112,6 +112,8 @@ VoteCounted VoteCount(const Node& node, NodeId voter, bool granted, CountVerdict
 
 AppendJudged Append(const Node& node, const Message& message, const AppendEntries& request,
                     AppendVerdict verdict, std::optional<Index> conflict_index) {
+    if (verdict == AppendVerdict::kAccepted && !node.log().Matches(request.prev_log))
+        verdict = AppendVerdict::kUnchecked;
     AppendJudged event{message.from, message.term, verdict, request.prev_log};
     event.entry_count = static_cast<std::uint32_t>(request.entries.size());
     event.own_last_index = node.log().last_index();
@@ -264,6 +266,7 @@ namespace raft {
 // Reports that step 5 of AppendEntries left entries below leaderCommit uncommitted.
 void Node::EmitIfCommitUnmatched(const Message& message, const AppendEntries& request) {
     if (request.leader_commit <= commit_index_ || commit_index_ == log_.last_index()) return;
+    if (HasBug(Bug::kIgnoreLeaderCommit) || !log_.Matches(request.prev_log)) return;
     // A log that ends in the leader's term matches the leader's entirely (Log Matching).
     if (log_.last().term == message.term) return;
     Emit(CommitHeldBack{.index = request.leader_commit,

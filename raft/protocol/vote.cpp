@@ -31,21 +31,15 @@ void Node::HandleRequestVote(const Message& message, const RequestVote& request)
     const Candidacy candidacy{message.from, message.term, request.last_log};
     const VoteVerdict verdict = JudgeVote(ballot(), candidacy, options_.bugs);
     Emit(trace::Vote(*this, message, request, verdict));
-
     const bool granted = verdict == VoteVerdict::kGranted;
-    if (granted && voted_for_ != message.from && !HasBug(Bug::kUnrecordedVote)) {
-        voted_for_ = message.from;
-        hard_state_unsaved_ = true;
-    }
-    // Only granting a vote resets the timer: a server that rejects may be the one that can win.
-    if (granted && !HasBug(Bug::kVoteKeepsTimer)) ResetElectionTimer(TimerReason::kVoteGranted);
-    if (HasBug(Bug::kRefusalRestartsTimer) && !granted)
-        ResetElectionTimer(TimerReason::kVoteRejected);
-    if (HasBug(Bug::kSilentRejection) && !granted) return;
+    if (HasBugs() && OverruleVoteReply(message.from, granted)) return;
 
-    RequestVoteReply reply{.vote_granted = granted};
-    if (HasBug(Bug::kVoteBeforeDisk)) return Send(message.from, reply);
-    SendAfterPersist(message.from, reply);
+    // Only granting a vote resets the timer: a server that rejects may be the one that can win.
+    if (granted) {
+        SetVotedFor(message.from);
+        ResetElectionTimer(TimerReason::kVoteGranted);
+    }
+    SendAfterPersist(message.from, RequestVoteReply{.vote_granted = granted});
 }
 
 void Node::SetVotedFor(std::optional<NodeId> candidate) {
