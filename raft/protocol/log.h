@@ -21,6 +21,9 @@ namespace raft {
 // Holds the entries (base().index, last_index()].
 class Log {
   public:
+    static constexpr std::size_t kBlockSize = 32;              // Entries per block.
+    static constexpr std::size_t kPageSize = 32 * kBlockSize;  // Entries per page.
+
     // The last compacted entry (lastIncludedTerm and lastIncludedIndex), or {0, 0}.
     [[nodiscard]] EntryId base() const { return base_; }
     [[nodiscard]] Index first_index() const { return base_.index + 1; }
@@ -68,9 +71,6 @@ class Log {
     void ShareWith(const Log& other);
 
   private:
-    static constexpr std::size_t kBlockSize = 32;              // Entries per block.
-    static constexpr std::size_t kPageSize = 32 * kBlockSize;  // Entries per page.
-
     struct Block {
         std::array<Entry, kBlockSize> entries{};
         std::size_t used_slots =

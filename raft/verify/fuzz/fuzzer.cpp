@@ -110,6 +110,8 @@ struct RunFeatures {
           compares_sides(seed % 3 == 0 && !tests_persistence),
           delivers_late(seed % 9 == 1 && !tests_persistence),
           replies_late(seed % 9 == 4 && !tests_persistence),
+          has_awkward_values(seed % 7 == 2),
+          has_long_log(seed % 101 == 50),
           uses_leases(rng.Percent(compares_sides || replies_late ? 75 : 30)),
           drift_bound(uses_leases ? rng.Pick(std::array<PartsPerMillion, 4>{1'100'000, 1'500'000,
                                                                             2'000'000, 3'000'000})
@@ -134,6 +136,8 @@ struct RunFeatures {
     bool compares_sides;            // The run consists of `CutOffAndCompare`.
     bool delivers_late;             // The run consists of `DeliverLate`.
     bool replies_late;              // The run consists of `ReplyAfterRestart`.
+    bool has_awkward_values;        // Keys and values contain `kAwkwardTexts`.
+    bool has_long_log;              // The run begins with `FillLogPage`.
     bool uses_leases;               // Reads rely on leases, and so on timers and clocks.
     PartsPerMillion drift_bound;    // The clock drift that leases must allow for.
     int membership_change_percent;  // Steps that request a membership change.
@@ -150,6 +154,9 @@ constexpr int kStepsMax = 150;
 constexpr int kSequencesMax = 5;
 constexpr int kDeliveriesMax = 8;
 constexpr std::int64_t kClients = 3;
+// Texts that have a meaning in a snapshot, in a script or in an increment.
+constexpr std::array kAwkwardTexts{"a=b", "a b",        "\n", "\\", "\\e", "\"",
+                                   "#",   "C1 serial=", "é",  "-",  "0",   ""};
 
 bool IsLeader(const sim::Server& server) {
     return server.node().leading() != nullptr;
@@ -197,6 +204,7 @@ class FuzzRun {
     }
 
     void Run() {
+        if (features_.has_long_log) FillLogPage();
         const Micros end_time = cluster_.now() + options_.fault_phase_duration;
         const int step_count = features_.has_sequences() ? kSequencesMax : kStepsMax;
         Action step = features_.compares_sides ? &FuzzRun::CutOffAndCompare : &FuzzRun::Step;
@@ -960,11 +968,28 @@ class FuzzRun {
     NodeId ServerToContact() {
         return IsLeader(target()) ? target_ : AnyServerWhere(IsLeader).value_or(target_);
     }
-    static std::string KeyName(std::int64_t number) { return "k" + std::to_string(number); }
+    [[nodiscard]] std::string KeyName(std::int64_t number) const {
+        const std::size_t choice =
+            (cluster_.seed() + static_cast<std::size_t>(number)) % kAwkwardTexts.size();
+        return (features_.has_awkward_values ? kAwkwardTexts.at(choice) : "k") +
+               std::to_string(number);
+    }
     // Returns a value that no earlier put has written.
     std::string NextValue() {
         last_put_value_ += 100;
-        return std::to_string(last_put_value_);
+        return (features_.has_awkward_values ? rng_.Pick(kAwkwardTexts) : "") +
+               std::to_string(last_put_value_);
+    }
+
+    // Writes until the log ends just short of a page of its storage, so that the faults strike
+    // while it crosses into the next page.
+    void FillLogPage() {
+        if (!EstablishLeader()) return;
+        constexpr std::uint32_t kWritesPerSecond = 2000;
+        const Micros write_count = Micros{Log::kPageSize} - rng_.In(4, 20);
+        const Micros duration = write_count * kSecond / kWritesPerSecond;
+        Do(sim::Load{kWritesPerSecond, duration});
+        cluster_.RunUntil(cluster_.now() + duration + 4 * HopDuration());
     }
 
     // Operations on one key check each other best, but the cost of checking linearizability is

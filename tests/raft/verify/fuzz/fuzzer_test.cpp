@@ -105,6 +105,24 @@ TEST_CASE("fuzzer: random runs with faults stay safe, and recovery brings a lead
                     << ", terms " << terms);
 }
 
+TEST_CASE("fuzzer: some runs have awkward values in a snapshot, and some a log beyond one page") {
+    bool has_awkward_snapshot = false;
+    bool has_long_log = false;
+    for (std::uint64_t seed = 1; seed <= 500; ++seed) {
+        const FuzzResult result = RunFuzzer(seed);
+        has_long_log = has_long_log || result.highest_commit_index > Log::kPageSize;
+        if (has_awkward_snapshot) continue;
+        const sim::Cluster cluster = ClusterAfter(Text(result));
+        has_awkward_snapshot =
+            std::ranges::any_of(cluster.servers(), [](const sim::Server& server) {
+                const auto& snapshot = server.node().snapshot();
+                return snapshot != nullptr && snapshot->data->find("=a\\eb") != std::string::npos;
+            });
+    }
+    CHECK(has_awkward_snapshot);
+    CHECK(has_long_log);
+}
+
 TEST_CASE("fuzzer: the same seed gives the same run, to the last event") {
     for (std::uint64_t seed = 1; seed <= 20; ++seed) {
         const FuzzResult first = RunFuzzer(seed);
