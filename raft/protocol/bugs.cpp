@@ -150,9 +150,12 @@ bool Node::LeadWithoutElection() {
 // ask-a-majority: keeps the requests to the first voters that would complete a majority.
 void Node::WithdrawSpareVoteRequests() {
     if (configuration().joint() || !IsVoter(id_)) return;
-    const std::size_t voter_count = configuration().voters.size();
     std::vector<Message>& messages = ready_.messages_after_persist;
-    messages.resize(messages.size() - (voter_count - MajorityOf(voter_count)));
+    // The term has just begun, so its only messages are the requests.
+    const auto first_request = std::ranges::find(messages, current_term_, &Message::term);
+    const auto earlier_count = static_cast<std::size_t>(first_request - messages.begin());
+    const std::size_t kept_count = earlier_count + MajorityOf(configuration().voters.size()) - 1;
+    messages.resize(std::min(kept_count, messages.size()));
 }
 
 // check-quorum-without-self: the followers that have replied must be a majority by themselves.
