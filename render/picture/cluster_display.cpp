@@ -87,13 +87,10 @@ void NameConfiguration(const View& view, const raft::Configuration& configuratio
 }
 
 // Returns whether the configuration entry at `index` is known to change the voters.
-bool ChangesVoters(const raft::Log& log, raft::Index index) {
-    for (raft::Index i = index - 1; i >= log.first_index() && index - i < kConfigurationScanMax;
-         --i) {
-        if (const raft::Configuration* const previous = log.At(i).configuration())
-            return previous->joint() || previous->voters != log.At(index).configuration()->voters;
-    }
-    return false;
+bool ChangesVoters(const raft::Node& node, raft::Index index) {
+    const raft::Configuration& previous = node.ConfigurationAsOf(index - 1);
+    if (previous.voters.empty()) return false;  // A spare server starts without a configuration.
+    return previous.joint() || previous.voters != node.log().At(index).configuration()->voters;
 }
 
 // Returns a short label for a log cell: "x=1" or "no-op".
@@ -457,7 +454,7 @@ EntryCell CellOf(const View& view, const raft::Node& node, raft::Index index) {
     const raft::sim::Server& server = view.cluster.server(node.id());
     EntryCell cell = CellOf(view, node.log().At(index));
     const raft::Configuration* const configuration = node.log().At(index).configuration();
-    if (configuration != nullptr && !configuration->learners.empty() && ChangesVoters(node.log(), index))
+    if (configuration != nullptr && !configuration->learners.empty() && ChangesVoters(node, index))
         NameConfiguration(view, *configuration, /*is_for_learners=*/false, cell);
     cell.is_known_committed = index <= node.commit_index();
     const bool is_saved = index <= node.saved_index();

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <cmath>
 #include <map>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -853,6 +854,23 @@ TEST_CASE("logs: a configuration is called C_new until a log that has it replace
     CHECK(names_with("") == "C_old C_new");
     CHECK(names_with("2:x=1 2:config{S1 S2}->{S1}") == "C_old C_new");
     CHECK(names_with("1:config{S1 S2 S3} 2:config{S1 S2 S3}->{S1 S3}") == "C_old C_old");
+}
+
+TEST_CASE("ring: a first configuration entry is named by what it changes, in every log") {
+    const auto names_after = [](const std::string& cluster, const std::string& change) {
+        HeadlessScreen screen;
+        screen.Play(cluster + "\nset noop on\nset membership single\ntimeout S1\nrun 90ms\n" +
+                    change + "\nrun 200ms\n");
+        std::set<std::string> names;
+        RecordingCanvas paper;
+        screen.DrawOn(paper, [&](const View& view) {
+            for (const raft::sim::Server& server : view.cluster.servers())
+                names.insert(CellOf(view, server.node(), 2).label);
+        });
+        return names;
+    };
+    CHECK(names_after("cluster 1 learners 2", "promote S2") == std::set<std::string>{"{S1 S2}"});
+    CHECK(names_after("cluster 2 spare 1", "add S3") == std::set<std::string>{"learner S3"});
 }
 
 TEST_CASE("ring: old client cards are left out") {
