@@ -645,6 +645,7 @@ MsgId DisabledReason(const View& view, const ActionSpec& spec) {
                           spec.id == Action::kPresenterView;
     if (presents && IsCoursePage(view.ui.page)) return _("Open a lecture or the sandbox first.");
     if (view.InLesson() && spec.scope == ActionScope::kSandbox) {
+        if (IsCoursePage(view.ui.page)) return _("Open the sandbox first.");
         if (!view.OnSlide()) return NotAvailableInLesson(view);
         if (spec.id != Action::kPresent && spec.id != Action::kSave &&
             spec.id != Action::kStartPresenting && spec.id != Action::kAllSlides)

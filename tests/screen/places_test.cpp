@@ -572,6 +572,14 @@ TEST_CASE("places: the tools, a counterexample and a scenario return to the star
     CHECK(program.ui.page == Page::kStart);
 }
 
+TEST_CASE("places: on the start page, Tools does not speak of the lesson that was open last") {
+    Program program;
+    program.Do(views::OpenScenario{"lesson-01-leader-election"});
+    program.Click("Course");
+    program.Click("Tools");
+    CHECK(FindFrameText("Openthesandboxfirst."));
+}
+
 TEST_CASE("places: a clicker's Escape does not close a lecture that was opened from the sandbox") {
     Program program;
     program.Do(views::RunCommandText{"cluster 3"});
