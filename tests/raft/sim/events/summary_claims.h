@@ -956,7 +956,7 @@ inline constexpr std::pair<const char*, const char*> kEchoes[] = {
     {"{client} retries", "{client} sent"},
     {"The duplicate is skipped", "skip the duplicate"},
     {"Executed twice", "a second time"},
-    {"No progress", " for "},
+    {"No progress", " for |the leader could neither commit|the leader could not complete"},
     {"No stable leader", "kept changing"},
     {"{property} fails", "{property} was violated"},
 };
