@@ -246,7 +246,7 @@ class Recovery {
     // Restarts the time limit whenever the logs get closer to the goal. With reordering and one
     // entry per message, a long log may advance by only one entry per heartbeat.
     void NoteProgress() {
-        if (step_ != Step::kCommit && step_ != Step::kWrite && step_ != Step::kReplicate) return;
+        if (step_ < Step::kCommit || step_ == Step::kChange || step_ == Step::kDone) return;
         Index sum = 0;
         for (const sim::Server& server : cluster_.servers()) {
             sum += std::min(server.node().log().last_index(), goal_index_) +
@@ -284,6 +284,8 @@ class Recovery {
         } else if (step == Step::kReplicate) {
             goal_index_ = leader().commit_index();
         } else if (step == Step::kRead && checks_reads_) {
+            // A follower serves its read only when it has caught up with this index.
+            goal_index_ = leader().commit_index();
             for (const NodeId id : leader().configuration().Members()) {
                 if (!Contains(down_, id)) Do(ProbeRead(id, kProbeClient));
             }

@@ -63,6 +63,8 @@ TEST_CASE("fuzzer: a slow recovery is no stall") {
     CHECK(RecoveryFailureAfter(long_log + "set max-entries 1\nset inflight 1\nrestart S3") == "");
     // A new leader looks for the end of its log one entry at a time.
     CHECK(RecoveryFailureAfter(long_log + "set backoff naive\ncrash S1\nrestart S3") == "");
+    // Retries commit another 1,000 entries, which S3 needs before it can serve a read.
+    CHECK_FALSE(RunFuzzer(160135).failure.has_value());
 }
 
 TEST_CASE("fuzzer: a removed server is restarted if a late message adds it again") {
