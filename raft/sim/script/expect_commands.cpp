@@ -10,7 +10,6 @@
 #include "raft/sim/cluster/simulation.h"
 #include "raft/sim/script/argument_types.h"
 #include "raft/sim/script/command_table.h"
-#include "raft/sim/verdicts/verdicts.h"
 
 namespace raft::sim {
 
@@ -47,14 +46,41 @@ constexpr ArgumentType<NodeId> kCandidateArg{
     "CANDIDATE", [](TokenReader& reader, NodeId& candidate) { candidate = ReadAnyServer(reader); },
     [](const NodeId& candidate) { return PrintServer(candidate); }};
 
+// How `expect refused` names a verdict, and its error if it has expected another.
+struct VoteRejection {
+    VoteVerdict value{};
+    const char* word = "";
+    MsgId error{};
+};
+// clang-format off
+constexpr VoteRejection kVoteRejections[] = {
+    {VoteVerdict::kGranted},
+    {VoteVerdict::kStaleTerm, "term",
+     _("{voter} rejected {candidate} because the candidate's term was stale")},
+    {VoteVerdict::kAlreadyVoted, "vote",
+     _("{voter} rejected {candidate} because it had already voted")},
+    {VoteVerdict::kLogBehind, "log", _("{voter} rejected {candidate} after comparing their logs")},
+    {VoteVerdict::kLeaderHeard, "lease",
+     _("{voter} rejected {candidate} because it had recently heard from a leader")},
+    {VoteVerdict::kLeads, "leads", _("{voter} rejected {candidate} because it was the leader")},
+    {VoteVerdict::kRestarted, "restart",
+     _("{voter} rejected {candidate} because it had just restarted")},
+};
+// clang-format on
+
+const VoteRejection& RejectionOf(VoteVerdict verdict) {
+    return CompleteTable<kVoteRejections>()[static_cast<std::size_t>(verdict)];
+}
+
 constexpr ArgumentType<VoteVerdict> kRejectionArg{
     "REASON",
     [](TokenReader& reader, VoteVerdict& verdict) {
-        static_assert(VoteVerdict{} == VoteVerdict::kGranted);
-        const std::vector<const char*> names = AllEnumNames<VoteVerdict>();
-        verdict = static_cast<VoteVerdict>(1 + reader.TakeOneOf(std::span(names).subspan(1)));
+        const auto rejections = std::span(kVoteRejections).subspan(1);
+        std::vector<const char*> words;
+        for (const VoteRejection& rejection : rejections) words.push_back(rejection.word);
+        verdict = rejections[reader.TakeOneOf(words)].value;
     },
-    [](const VoteVerdict& verdict) { return std::string(NameOf(verdict)); }};
+    [](const VoteVerdict& verdict) { return std::string(RejectionOf(verdict).word); }};
 
 constexpr ArgumentType<Condition> kExpectedConditionArg{
     "CONDITION",
@@ -166,8 +192,7 @@ Status ExpectVoteRejected::Do(Simulation& sim) const {
         reason == VoteVerdict::kLeaderHeard &&
         (*actual_reason == VoteVerdict::kLeads || *actual_reason == VoteVerdict::kRestarted);
     if (*actual_reason == reason || matches_stickiness) return Status::Ok();
-    return NotExpected(
-        FormatText(SpecOf(*actual_reason).extras.error_text, {voter_arg, candidate_arg}));
+    return NotExpected(FormatText(RejectionOf(*actual_reason).error, {voter_arg, candidate_arg}));
 }
 
 Status ExpectRead::Do(Simulation& sim) const {

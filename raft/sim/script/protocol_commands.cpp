@@ -13,7 +13,6 @@
 #include "raft/sim/script/bug_table.h"
 #include "raft/sim/script/command_table.h"
 #include "raft/sim/script/setup_commands.h"
-#include "raft/sim/verdicts/verdicts.h"
 
 namespace raft::sim {
 
@@ -310,6 +309,43 @@ constexpr CommandSpec kChangeCommand{
     .forms = {Form<ChangeArguments>()},
 };
 
+// Returns the error of a command that asks the server `asked` for `change`, or OK.
+static Status StatusOfChange(ChangeVerdict verdict, NodeId asked, const MembershipChange& change) {
+    const auto refuse = [&](const MsgId& text) {
+        return Refused(FormatText(
+            text, {{"asked", PrintServer(asked)}, {"whom", PrintServer(change.server)}}));
+    };
+    switch (verdict) {
+        case ChangeVerdict::kNotLeader:
+            return refuse(_("{asked} is not the leader and cannot change the membership"));
+        case ChangeVerdict::kTransferring:
+            return refuse(_("{asked} is transferring leadership and cannot append entries"));
+        case ChangeVerdict::kInProgress:
+            return refuse(
+                _("another membership change is in progress on {asked}; only one is allowed at a "
+                  "time"));
+        case ChangeVerdict::kNoOwnCommit:
+            return refuse(
+                _("{asked} must commit an entry of its own term before it changes the membership"));
+        case ChangeVerdict::kAlreadyVoter:
+            return refuse(_("{whom} is already a voter"));
+        case ChangeVerdict::kAlreadyLearner:
+            return refuse(_("{whom} is already a learner"));
+        case ChangeVerdict::kNotAMember:
+            return refuse(_("{whom} is not a member"));
+        case ChangeVerdict::kNotALearner:
+            return refuse(_("{whom} is not a learner and cannot be promoted"));
+        case ChangeVerdict::kLastVoter:
+            return refuse(_("no voter would remain", "an error"));
+        case ChangeVerdict::kSameVoters:
+            return refuse(_("these servers are already the voters"));
+        case ChangeVerdict::kAccepted:
+        case ChangeVerdict::kLost:
+            break;  // A change is lost only after its command has succeeded.
+    }
+    return Status::Ok();
+}
+
 // Schedules `command` behind the changes that are already waiting.
 static Status Postpone(Simulation& sim, const ChangeMembers& command) {
     constexpr std::ptrdiff_t kWaitingMax = 100;
@@ -364,10 +400,8 @@ Status ChangeMembers::Do(Simulation& sim) const {
         RAFT_RETURN_IF_ERROR(check_server(voter));
     }
     const bool waits_for_noop = WaitsForNoop(sim, *this);
-    if (waits_for_noop && !when_ready && sim.HasWaitingChange()) {
-        return Refused(FormatText(SpecOf(ChangeVerdict::kInProgress).extras.error_text,
-                                  {{"asked", PrintServer(*sim.servers.leader())}}));
-    }
+    if (waits_for_noop && !when_ready && sim.HasWaitingChange())
+        return StatusOfChange(ChangeVerdict::kInProgress, *sim.servers.leader(), change);
     if (waits_for_noop || (when_ready && sim.ChangeWouldWait())) {
         RAFT_RETURN_IF_ERROR(Postpone(sim, *this));
         sim.Begin();
@@ -383,11 +417,7 @@ Status ChangeMembers::Do(Simulation& sim) const {
     MembershipChange resolved_change = change;
     if (change.kind == ChangeKind::kAdd && !sim.options.catch_up_new_servers)
         resolved_change.kind = ChangeKind::kAddNow;
-    if (const MsgId error = SpecOf(node.JudgeChange(resolved_change)).extras.error_text;
-        !error.empty()) {
-        return Refused(FormatText(
-            error, {{"asked", PrintServer(leader_id)}, {"whom", PrintServer(change.server)}}));
-    }
+    RAFT_RETURN_IF_ERROR(StatusOfChange(node.JudgeChange(resolved_change), leader_id, change));
     sim.servers.MakeServersUpTo(sim, last);
     sim.servers.Enqueue(sim, sim.servers[leader_id], Input::Kind::kChange, sim.command_event)
         .change = std::make_shared<const MembershipChange>(resolved_change);

@@ -165,8 +165,7 @@ constexpr VerdictSpec<VoteVerdict> kVoteVerdicts[] = {
                          "lower than its currentTerm {term}."),
       .pre_vote_citation = kPreVoteRequestRule,
       .why_not_text = _("{a} would deny its vote: its currentTerm is {term}, but {b}'s request is "
-                        "for term {asked}."),
-      .error_text = _("{voter} rejected {candidate} because the candidate's term was stale")}},
+                        "for term {asked}.")}},
     {VoteVerdict::kAlreadyVoted, "vote", kNotable, kNormal, {Rule::kVotedFor, kRejected},
      _("{server} rejected {candidate}'s RequestVote: it had already voted for {voted} in term "
        "{term}."),
@@ -175,16 +174,14 @@ constexpr VerdictSpec<VoteVerdict> kVoteVerdicts[] = {
                          "{voted} in term {term}."),
       .pre_vote_citation = kPreVoteRequestRule,
       .why_not_text = _("{a} would deny its vote: it has already voted for {vote} in term "
-                        "{term}."),
-      .error_text = _("{voter} rejected {candidate} because it had already voted")}},
+                        "{term}.")}},
     {VoteVerdict::kLogBehind, "log", kNotable, kNormal, {Rule::kUpToDate, kRejected},
      _("{server} rejected {candidate}'s RequestVote: {logs}."),
      kElectionRestriction,
      {.pre_vote_text = _("{server} rejected {candidate}'s PreVote: {logs}."),
       .pre_vote_citation = kPreVoteRequestRule,
       .why_not_text = _("{a} would deny its vote: its log ends at {own}, but {b}'s ends at "
-                        "{theirs}."),
-      .error_text = _("{voter} rejected {candidate} after comparing their logs")}},
+                        "{theirs}.")}},
     {VoteVerdict::kLeaderHeard, "lease", kNotable, kNormal, {Rule::kStickiness, kRejected},
      _("{server} ignored {candidate}'s RequestVote: it heard from a leader {ago} ago, within the "
        "minimum election timeout."),
@@ -193,16 +190,14 @@ constexpr VerdictSpec<VoteVerdict> kVoteVerdicts[] = {
                          "ago, within the minimum election timeout."),
       .pre_vote_citation = kPreVoteRequestRule,
       .why_not_text = _("{a} would deny its vote: it heard from a leader {ago} ago, within the "
-                        "minimum election timeout of {least}."),
-      .error_text = _("{voter} rejected {candidate} because it had recently heard from a leader")}},
+                        "minimum election timeout of {least}.")}},
     {VoteVerdict::kLeads, "leads", kNotable, kNormal, {Rule::kStickiness, kRejected},
      _("{server} ignored {candidate}'s RequestVote: it was itself the leader of term {term}."),
      kLeaderStickinessRule,
      {.pre_vote_text = _("{server} rejected {candidate}'s PreVote: it was itself the leader of "
                          "term {term}."),
       .pre_vote_citation = kPreVoteRequestRule,
-      .why_not_text = _("{a} would deny its vote: it is the leader."),
-      .error_text = _("{voter} rejected {candidate} because it was the leader")}},
+      .why_not_text = _("{a} would deny its vote: it is the leader.")}},
     {VoteVerdict::kRestarted, "restart", kNotable, kNormal, {Rule::kStickiness, kRejected},
      _("{server} ignored {candidate}'s RequestVote: it restarted {ago} ago, and a leader's lease "
        "might still depend on it."),
@@ -211,8 +206,7 @@ constexpr VerdictSpec<VoteVerdict> kVoteVerdicts[] = {
                          "leader's lease might still depend on it."),
       .pre_vote_citation = kRestartStickinessRule,
       .why_not_text = _("{a} would deny its vote: it restarted {ago} ago, within the minimum "
-                        "election timeout of {least}."),
-      .error_text = _("{voter} rejected {candidate} because it had just restarted")}},
+                        "election timeout of {least}.")}},
 };
 
 constexpr RuleCitation kMajority = {

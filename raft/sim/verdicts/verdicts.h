@@ -1,5 +1,5 @@
 // One row for each verdict or reason that an event can record: its name in JSON, its description,
-// the rule behind it, and what `why not` and error messages say about it.
+// the rule behind it, and what `why not` says about it.
 //
 // To add a verdict, add its enumerator and its row. The tables are in the *_verdicts.cpp files.
 #pragma once
@@ -56,7 +56,6 @@ struct VerdictExtras {
     MsgId pre_vote_rejection_text{};   // The same for a pre-vote.
     MsgId read_text{};                 // The text if the client's request is a read.
     MsgId why_not_text{};              // The obstacle that `why not` reports.
-    MsgId error_text{};                // The message of a command that fails with this verdict.
 };
 
 template <class Verdict>

@@ -7,6 +7,8 @@
 #include <string>
 #include <vector>
 
+#include "raft/sim/script/expect_commands.h"
+#include "raft/sim/script/script.h"
 #include "tests/raft/sim/describe_events.h"
 #include "tests/translation_checks.h"
 
@@ -50,19 +52,15 @@ TEST_CASE("verdicts: a table with a missing or misplaced row is rejected") {
     CHECK_FALSE(HasRowPerEnumerator<kOutOfOrder>());
 }
 
-TEST_CASE("verdicts: every rejection has its texts for \"why not\" and for errors") {
+TEST_CASE("verdicts: every rejection has its text for \"why not\" and its word in scripts") {
     for (const auto& spec : TableOf(EnumTag<VoteVerdict>{})) {
         INFO(std::string(spec.name));
         CHECK(spec.extras.why_not_text.empty() == (spec.value == VoteVerdict::kGranted));
-        CHECK(spec.extras.error_text.empty() == (spec.value == VoteVerdict::kGranted));
+        // A script names a rejection as JSON does.
+        if (spec.value != VoteVerdict::kGranted)
+            CHECK(Print(ExpectVoteRejected{.reason = spec.value}).ends_with(spec.name));
         CHECK_FALSE(spec.extras.pre_vote_citation.rule_text.empty());
         CHECK(spec.decision.rule.has_value());
-    }
-    for (const auto& spec : TableOf(EnumTag<ChangeVerdict>{})) {
-        INFO(std::string(spec.name));
-        // A change is lost only after its command has succeeded.
-        CHECK(spec.extras.error_text.empty() ==
-              (spec.value == ChangeVerdict::kAccepted || spec.value == ChangeVerdict::kLost));
     }
     for (const auto& spec : TableOf(EnumTag<RequestStatus>{})) {
         INFO(std::string(spec.name));
