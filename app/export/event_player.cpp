@@ -9,6 +9,7 @@
 
 #include "raft/sim/history/moments.h"
 #include "raft/sim/history/stepping.h"
+#include "raft/sim/script/command_table.h"
 
 namespace app::exports {
 

@@ -22,6 +22,7 @@
 #include "raft/sim/events/describe.h"
 #include "raft/sim/events/summary.h"
 #include "raft/sim/history/moments.h"
+#include "raft/sim/script/command_table.h"
 #include "raft/sim/script/figure_commands.h"
 #include "raft/sim/script/history_commands.h"
 #include "raft/sim/script/lesson_commands.h"

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <span>
 
+#include "raft/sim/script/command_table.h"
 #include "raft/sim/script/setup_commands.h"
 
 namespace raft::course {

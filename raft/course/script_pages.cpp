@@ -5,6 +5,7 @@
 #include <span>
 #include <tuple>
 
+#include "raft/sim/script/command_table.h"
 #include "raft/sim/script/display_settings.h"
 #include "raft/sim/script/setup_commands.h"
 #include "raft/sim/script/time_commands.h"

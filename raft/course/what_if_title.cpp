@@ -11,6 +11,7 @@
 #include "raft/sim/script/fault_commands.h"
 #include "raft/sim/script/message_commands.h"
 #include "raft/sim/script/protocol_commands.h"
+#include "raft/sim/script/script.h"
 
 namespace raft::course {
 

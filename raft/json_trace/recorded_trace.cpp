@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "raft/sim/script/lesson_commands.h"
+#include "raft/sim/script/script.h"
 #include "raft/sim/script/setup_commands.h"
 #include "raft/sim/script/time_commands.h"
 

@@ -6,6 +6,7 @@
 #include <tuple>
 
 #include "raft/sim/cluster/diagnosis.h"
+#include "raft/sim/script/command_table.h"
 #include "raft/sim/script/fault_commands.h"
 #include "raft/sim/script/message_commands.h"
 #include "raft/sim/script/protocol_commands.h"

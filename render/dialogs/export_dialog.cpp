@@ -20,6 +20,7 @@
 #include "raft/sim/events/summary.h"
 #include "raft/sim/history/history_queries.h"
 #include "raft/sim/history/history_script.h"
+#include "raft/sim/script/command_table.h"
 #include "render/dialogs/dialogs.h"
 #include "render/panels/panels.h"
 #include "render/picture/annotations.h"

@@ -9,6 +9,7 @@
 #include "raft/base/text.h"
 #include "raft/course/narrator.h"
 #include "raft/sim/history/history_script.h"
+#include "raft/sim/script/command_table.h"
 #include "raft/sim/script/history_commands.h"
 #include "raft/sim/script/lesson_commands.h"
 #include "raft/sim/script/message_commands.h"

@@ -17,6 +17,7 @@
 #include "raft/sim/events/summary.h"
 #include "raft/sim/events/translator.h"
 #include "raft/sim/history/history_script.h"
+#include "raft/sim/script/command_table.h"
 #include "raft/sim/script/display_settings.h"
 #include "raft/sim/script/figure_commands.h"
 #include "raft/sim/script/history_commands.h"

@@ -8,6 +8,7 @@
 #include "raft/course/example.h"
 #include "raft/course/what_if_title.h"
 #include "raft/sim/history/history_script.h"
+#include "raft/sim/script/command_table.h"
 #include "raft/sim/script/display_settings.h"
 #include "raft/sim/script/history_commands.h"
 #include "raft/sim/script/lesson_commands.h"

@@ -8,6 +8,7 @@
 
 #include "app/session/runs/run.h"
 #include "app/session/scripts/parse_values.h"
+#include "raft/sim/script/command_table.h"
 #include "raft/sim/script/figure_commands.h"
 #include "raft/sim/script/history_commands.h"
 #include "raft/sim/script/lesson_commands.h"

@@ -30,8 +30,13 @@ Status Command::DoOn(Simulation& sim) const {
     return type_->execute(value_.get(), sim);
 }
 
-void Command::SetUnresolvedText(std::string text) {
-    unresolved_text_ = std::make_shared<const std::string>(std::move(text));
+void Command::SetUnresolved(Unresolved unresolved) {
+    unresolved_ = std::make_shared<const Unresolved>(std::move(unresolved));
+}
+
+Status NameLeader(const Simulation& sim, Command& command) {
+    const Command::Unresolved* const unresolved = command.unresolved();
+    return unresolved == nullptr ? Status::Ok() : unresolved->parse(unresolved->text, sim, command);
 }
 
 bool Command::operator==(const Command& other) const {

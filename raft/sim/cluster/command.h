@@ -32,19 +32,6 @@ enum class CommandKind : std::uint8_t {
     kQuestion,      // A query; changes nothing.
 };
 
-// What a command does, for the lessons and exports that treat a group of commands alike.
-// The order matters: effects from `kPageDetail` on change only what is displayed.
-enum class CommandEffect : std::uint8_t {
-    kOther,
-    kSetting,      // Changes an option of the cluster, a server or a link.
-    kRequest,      // A request of a client or an operator, which takes time to complete.
-    kJump,         // Moves to another position in the history.
-    kNarration,    // A narrated script stops after it.
-    kPageDetail,   // Adds to one page or figure, and is neither its title nor its text.
-    kFigureStyle,  // Sets how servers and messages are drawn from here on.
-    kDisplay,      // Changes the display in another way.
-};
-
 // How the milestones of a run list an action.
 enum class AsMilestone : std::uint8_t {
     kOmitted,  // It does by hand what otherwise happens by itself, or has no effect yet.
@@ -137,9 +124,15 @@ class Command {
     // REQUIRES: its kind is `kAction`.
     [[nodiscard]] ActionDescription Describe() const { return type_->describe(value_.get()); }
 
-    // The command's text if its struct contains `kLeaderPlaceholder`; otherwise null.
-    [[nodiscard]] const std::string* unresolved_text() const { return unresolved_text_.get(); }
-    void SetUnresolvedText(std::string text);
+    // The parser attaches this to a command whose struct contains `kLeaderPlaceholder`.
+    struct Unresolved {
+        std::string text;
+        // Parses `text` again with the leader of `sim`, and on success stores the result.
+        Status (*parse)(const std::string& text, const Simulation& sim, Command& result);
+    };
+    // Null if the command does not say "leader".
+    [[nodiscard]] const Unresolved* unresolved() const { return unresolved_.get(); }
+    void SetUnresolved(Unresolved unresolved);
 
     bool operator==(const Command& other) const;
 
@@ -187,16 +180,12 @@ class Command {
 
     const Type* type_;
     std::shared_ptr<const void> value_;
-    std::shared_ptr<const std::string> unresolved_text_{};
+    std::shared_ptr<const Unresolved> unresolved_{};
 };
 
-// Returns one script line that parses to an equal command. Defined with the command table.
-[[nodiscard]] std::string Print(const Command& command);
-// Returns `CommandSpec::effect`. Also defined with the command table.
-[[nodiscard]] CommandEffect EffectOf(const Command& command);
 // Replaces "leader" in `command` by the running leader with the highest term. Fails, and leaves
 // `command` unchanged, if there is none or the result is invalid, as in "cut S1 S1". Does nothing
-// to a command without that word, or to an `at`. Also defined with the command table.
+// to a command without that word, or to an `at`.
 Status NameLeader(const Simulation& sim, Command& command);
 
 [[nodiscard]] inline CommandKind KindOf(const Command& command) {

@@ -352,7 +352,7 @@ Status Simulation::CheckPermitted(const Command& command) const {
 }
 
 Status Simulation::Do(const Command& command) {
-    if (command.unresolved_text() != nullptr) {
+    if (command.unresolved() != nullptr) {
         Command named = command;
         RAFT_RETURN_IF_ERROR(NameLeader(*this, named));
         return Do(named);
@@ -403,10 +403,9 @@ void Simulation::DoScheduled(std::uint64_t command_id) {
     scheduled_commands.erase(found);
     Status status = Do(due_command.command);
     if (status.ok() || !scheduled_error.ok()) return;
-    scheduled_error =
-        Status{status.code(),
-               FormatText(_("\"{command}\": {why}"),
-                          {{"command", Print(due_command.at_command)}, {"why", status.error()}})};
+    scheduled_error = Status{status.code(),
+                             FormatText(_("\"{command}\": {why}"),
+                                        {{"command", *due_command.text}, {"why", status.error()}})};
     failed_command_id = command_id;
 }
 

@@ -32,8 +32,8 @@ namespace raft::sim {
 // A command scheduled with `at`, or a membership change that waits for a leader to be ready.
 struct ScheduledCommand {
     std::uint64_t id = 0;
-    Command at_command{};  // "at 250ms crash S3"
-    Command command{};     // "crash S3"
+    std::shared_ptr<const std::string> text{};  // "at 250ms crash S3", for an error message.
+    Command command{};                          // "crash S3"
     // Set if `command` is this change, and waits for `LeaderCanStartChange` instead of a time.
     std::optional<MembershipChange> waiting_change{};
     bool is_in_event_queue = true;  // False while it waits.

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "raft/base/check.h"
+#include "raft/sim/script/command_table.h"
 
 namespace raft::sim {
 

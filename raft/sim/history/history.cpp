@@ -26,7 +26,7 @@ Status History::DoOneOf(const Command& command) {
 }
 
 Status History::Do(const Command& command) {
-    if (command.unresolved_text() != nullptr) {
+    if (command.unresolved() != nullptr) {
         Command named = command;
         RAFT_RETURN_IF_ERROR(NameLeader(cluster().simulation(), named));
         return Do(named);
@@ -187,7 +187,7 @@ History::IncrementalRun History::Begin(const Command& command) {
     };
     if (Status status = cluster().simulation().CheckPermitted(command); !status.ok())
         return refuse(status);
-    if (command.unresolved_text() != nullptr) {
+    if (command.unresolved() != nullptr) {
         Command named = command;
         const Status status = NameLeader(cluster().simulation(), named);
         return status.ok() ? Begin(named) : refuse(status);

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "raft/sim/history/history_queries.h"
+#include "raft/sim/script/command_table.h"
 #include "raft/sim/script/display_settings.h"
 #include "raft/sim/script/expect_commands.h"
 #include "raft/sim/script/figure_commands.h"
@@ -113,7 +114,7 @@ void ScriptRunner::Begin(History& history, const Script::Line& line) {
         !status.ok()) {
         return Fail(history, line, status.error());
     }
-    if (line.command.unresolved_text() != nullptr) {
+    if (line.command.unresolved() != nullptr) {
         Script::Line named_line = line;
         const Status status = NameLeader(history.cluster().simulation(), named_line.command);
         return status.ok() ? Begin(history, named_line) : Fail(history, line, status.error());

@@ -212,6 +212,21 @@ static bool NextSelectsForm(TokenReader& reader, const CommandSpec& spec) {
     });
 }
 
+static Status ParseWithLeader(const std::string& text, const Simulation& sim, Command& command) {
+    const Server* const leader = sim.servers.RunningLeader();
+    TokenReader reader(text, {.server_count = static_cast<std::uint32_t>(sim.servers.size()),
+                              .leader = leader == nullptr ? NodeId{} : leader->id()});
+    const Command named = ParseCommand(reader);
+    if (!reader.failed()) {
+        command = named;
+        return Status::Ok();
+    }
+    if (leader == nullptr) return Refused(reader.error()->text);
+    return Refused(
+        FormatText(_("the leader is {server}, and {error}"),
+                   {{"server", PrintServer(leader->id())}, {"error", reader.error()->text}}));
+}
+
 // Parses the arguments of `spec`, whose keyword is at byte offset `start`. Who leads is known only
 // when a command is executed, so one that says "leader" keeps its text for `NameLeader`.
 static Command ParseArguments(TokenReader& reader, const CommandSpec& spec, std::size_t start) {
@@ -224,25 +239,8 @@ static Command ParseArguments(TokenReader& reader, const CommandSpec& spec, std:
     if (spec.category == CommandCategory::kTeaching) reader.ExpectTexts();
     Command command = ParseForm(reader, FormsOf(spec));
     if (reader.TakePlaceholderUse())
-        command.SetUnresolvedText(reader.TextWithIds(start, reader.Offset()));
+        command.SetUnresolved({reader.TextWithIds(start, reader.Offset()), &ParseWithLeader});
     return command;
-}
-
-Status NameLeader(const Simulation& sim, Command& command) {
-    if (command.unresolved_text() == nullptr) return Status::Ok();
-    const Server* const leader = sim.servers.RunningLeader();
-    TokenReader reader(*command.unresolved_text(),
-                       {.server_count = static_cast<std::uint32_t>(sim.servers.size()),
-                        .leader = leader == nullptr ? NodeId{} : leader->id()});
-    const Command named = ParseCommand(reader);
-    if (!reader.failed()) {
-        command = named;
-        return Status::Ok();
-    }
-    if (leader == nullptr) return Refused(reader.error()->text);
-    return Refused(
-        FormatText(_("the leader is {server}, and {error}"),
-                   {{"server", PrintServer(leader->id())}, {"error", reader.error()->text}}));
 }
 
 Command ParseCommand(TokenReader& reader, bool is_scheduled) {
@@ -293,7 +291,7 @@ CommandEffect EffectOf(const Command& command) {
 }
 
 std::string Print(const Command& command) {
-    if (const std::string* const text = command.unresolved_text()) return *text;
+    if (const auto* const unresolved = command.unresolved()) return unresolved->text;
     const auto [spec, form] = BestForm(command);
     std::string line = spec->keyword;
     if (form != nullptr) AppendArguments(line, *form, command);

@@ -31,6 +31,19 @@ enum class CommandCategory : std::uint8_t {
     kDriveQuery,  // Answered only by `drive`.
 };
 
+// What a command does, for the lessons and exports that treat a group of commands alike.
+// The order matters: effects from `kPageDetail` on change only what is displayed.
+enum class CommandEffect : std::uint8_t {
+    kOther,
+    kSetting,      // Changes an option of the cluster, a server or a link.
+    kRequest,      // A request of a client or an operator, which takes time to complete.
+    kJump,         // Moves to another position in the history.
+    kNarration,    // A narrated script stops after it.
+    kPageDetail,   // Adds to one page or figure, and is neither its title nor its text.
+    kFigureStyle,  // Sets how servers and messages are drawn from here on.
+    kDisplay,      // Changes the display in another way.
+};
+
 // One entry of the command table.
 struct CommandSpec {
     const char* keyword;  // The first word of the line.
@@ -72,6 +85,7 @@ struct CommandSpec {
 [[nodiscard]] const CommandSpec* FindCommand(std::string_view word);
 // Returns the entry whose keyword `Print` writes. That of the no-op `Command()` is empty.
 [[nodiscard]] const CommandSpec& CommandSpecOf(const Command& command);
+[[nodiscard]] CommandEffect EffectOf(const Command& command);
 // Returns the keyword that `word` is most likely a typo of, or nullopt.
 [[nodiscard]] std::optional<std::string> NearestCommand(std::string_view word);
 // Returns why the command cannot be typed in the GUI, or an empty message if it can. The message

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "raft/sim/script/command_table.h"
 #include "raft/sim/script/setup_commands.h"
 
 namespace raft::sim {

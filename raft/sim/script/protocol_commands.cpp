@@ -358,7 +358,7 @@ static Status Postpone(Simulation& sim, const ChangeMembers& command) {
                                   {{"most", kWaitingMax}}));
     }
     scheduled.insert(end, {.id = ++sim.last_scheduled_id,
-                           .at_command = command,
+                           .text = std::make_shared<const std::string>(Print(command)),
                            .command = ChangeMembers{.change = command.change, .has_waited = true},
                            .waiting_change = command.change,
                            .is_in_event_queue = false,

@@ -71,6 +71,9 @@ using ParseResult = std::variant<Command, SyntaxError>;
 [[nodiscard]] std::optional<ParseResult> ParseLine(std::string_view line,
                                                    ParseContext context = {});
 
+// Returns one script line that parses to an equal command.
+[[nodiscard]] std::string Print(const Command& command);
+
 // A parsed script. Blank lines and comments are dropped.
 struct Script {
     struct Line {

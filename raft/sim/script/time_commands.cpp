@@ -199,7 +199,8 @@ Status At::Do(Simulation& sim) const {
                                   {{"most", kScheduledMax}}));
     }
     sim.last_scheduled_id += 1;
-    sim.scheduled_commands.push_back({sim.last_scheduled_id, *this, command});
+    sim.scheduled_commands.push_back(
+        {sim.last_scheduled_id, std::make_shared<const std::string>(Print(*this)), command});
     sim.event_queue.Add(time, QueueItem::Kind::kCommand, 0, sim.last_scheduled_id);
     return Status::Ok();
 }

@@ -16,6 +16,7 @@
 #include "raft/sim/script/history_commands.h"
 #include "raft/sim/script/lesson_commands.h"
 #include "raft/sim/script/protocol_commands.h"
+#include "raft/sim/script/script.h"
 #include "raft/sim/script/time_commands.h"
 
 namespace raft::verify {

@@ -13,6 +13,7 @@
 #include "raft/sim/events/describe.h"
 #include "raft/sim/events/rules.h"
 #include "raft/sim/script/bug_table.h"
+#include "raft/sim/script/script.h"
 #include "tests/seeds.h"
 
 namespace raft::verify::rule_search_test {
