@@ -58,7 +58,7 @@ std::map<raft::sim::EventId, ActionSentence> ActionSentences(raft::sim::History&
             const auto* const done = std::get_if<sim::CommandEvent>(&event.body);
             if (done != nullptr &&
                 done->command.Is<sim::FireTimeout, sim::SendHeartbeats, sim::Hold, sim::Release>())
-                sentences[event.id] = {done->command.Describe().text,
+                sentences[event.id] = {raft::sim::DescribeAction(done->command).text,
                                        done->command.Is<sim::FireTimeout>()};
         }
     }
@@ -181,7 +181,7 @@ raft::LocalizedText DescribeLastActions(const raft::sim::History& history) {
         if (KindOf(command) != raft::sim::CommandKind::kAction ||
             command.Is<raft::sim::HoldTimers, raft::sim::ReleaseTimers>())
             continue;
-        text = raft::sim::JoinSentences(command.Describe().text, text);
+        text = raft::sim::JoinSentences(raft::sim::DescribeAction(command).text, text);
         count += 1;
     }
     return text;

@@ -9,7 +9,6 @@
 #include <string>
 #include <utility>
 
-#include "raft/base/i18n.h"
 #include "raft/protocol/types.h"
 #include "raft/sim/cluster/status.h"
 
@@ -32,28 +31,10 @@ enum class CommandKind : std::uint8_t {
     kQuestion,      // A query; changes nothing.
 };
 
-// How the milestones of a run list an action.
-enum class AsMilestone : std::uint8_t {
-    kOmitted,  // It does by hand what otherwise happens by itself, or has no effect yet.
-    kPlain,
-    kFault,
-    kUntilEffect,  // The event of its immediate effect, if there is one, replaces its sentence.
-};
-
-// Has no defaults, so that a new action must state both.
-struct ActionDescription {
-    ActionDescription(LocalizedText sentence, AsMilestone listing)
-        : text(std::move(sentence)), as_milestone(listing) {}
-
-    LocalizedText text;  // A sentence in the past tense, without script syntax.
-    AsMilestone as_milestone;
-};
-
 // Holds any one command, which is a struct with these members:
 //
 //     static constexpr CommandKind kKind;
 //     Status Do(Simulation& sim) const;       optional: its effect on the cluster
-//     ActionDescription Describe() const;     for `kAction`; see events/command_sentences.cpp
 //     static constexpr bool kNotAFault;       optional: does not restart the stall grace period
 //     static constexpr bool kAllowedOnTrace;  optional: may modify an imported trace
 //     static constexpr bool kAllowedInDrawing;  optional: may modify a state that is only drawn
@@ -76,7 +57,6 @@ class Command {
         bool is_setting;
         bool (*stages_timers)(const void* value);
         Status (*execute)(const void* value, Simulation& sim);
-        ActionDescription (*describe)(const void* value);
         const void* (*copy)(const void* value);
         bool (*equal)(const void* value, const void* other);
         void (*destroy)(const void* value);
@@ -121,8 +101,6 @@ class Command {
     // commands.
     Status DoOn(Simulation& sim) const;
     [[nodiscard]] bool stages_timers() const { return type_->stages_timers(value_.get()); }
-    // REQUIRES: its kind is `kAction`.
-    [[nodiscard]] ActionDescription Describe() const { return type_->describe(value_.get()); }
 
     // The parser attaches this to a command whose struct contains `kLeaderPlaceholder`.
     struct Unresolved {
@@ -157,10 +135,6 @@ class Command {
             if constexpr (requires { &Struct::stages_timers; }) return Of(value).stages_timers();
             return false;
         }
-        static ActionDescription Describe([[maybe_unused]] const void* value) {
-            if constexpr (Struct::kKind == CommandKind::kAction) return Of(value).Describe();
-            return {{}, AsMilestone::kOmitted};
-        }
         static const void* Copy(const void* value) { return new Struct(Of(value)); }
         static bool Equal(const void* value, const void* other) { return Of(value) == Of(other); }
         static void Destroy(const void* value) { delete &Of(value); }
@@ -173,7 +147,6 @@ class Command {
                                   Calls<Struct>::kIsSetting,
                                   &Calls<Struct>::StagesTimers,
                                   &Calls<Struct>::Execute,
-                                  &Calls<Struct>::Describe,
                                   &Calls<Struct>::Copy,
                                   &Calls<Struct>::Equal,
                                   &Calls<Struct>::Destroy};

@@ -589,7 +589,7 @@ EventDescription DescribeBody(const EventFormatter& formatter, const LinkEvent& 
 }
 
 EventDescription DescribeBody(const EventFormatter& formatter, const CommandEvent& event) {
-    return {.text = formatter.In(event.command.Describe().text), .tone = Tone::kNotable};
+    return {.text = formatter.In(DescribeAction(event.command).text), .tone = Tone::kNotable};
 }
 
 EventDescription DescribeBody(const EventFormatter& formatter, const TimerFired& event) {

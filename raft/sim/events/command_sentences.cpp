@@ -74,302 +74,303 @@ ActionDescription DescribeTimers(const TimerFilter& filter, const MsgId& text) {
     return {FormatText(text, {{"timers", timers}, {"owner", owner}}), AsMilestone::kOmitted};
 }
 
-}  // namespace
-
 // ---- Faults ----
 
-ActionDescription Crash::Describe() const {
-    const MsgId text = torn    ? _("{server} was set to crash in the middle of a disk write.")
-                       : stage ? _("{server} was set to crash at the {value} stage.")
-                               : _("{server} was made to crash.");
-    return {SentenceAbout(server, text, {"value", stage ? NameOf(*stage) : ""}),
-            AsMilestone::kUntilEffect};
+ActionDescription DescriptionOf(const Crash& action) {
+    const MsgId text = action.torn ? _("{server} was set to crash in the middle of a disk write.")
+                       : action.stage ? _("{server} was set to crash at the {value} stage.")
+                                      : _("{server} was made to crash.");
+    return {
+        SentenceAbout(action.server, text, {"value", action.stage ? NameOf(*action.stage) : ""}),
+        AsMilestone::kUntilEffect};
 }
 
-ActionDescription Restart::Describe() const {
-    return {About(server, _("{server} was told to restart.")), AsMilestone::kUntilEffect};
+ActionDescription DescriptionOf(const Restart& action) {
+    return {About(action.server, _("{server} was told to restart.")), AsMilestone::kUntilEffect};
 }
 
-ActionDescription StopServer::Describe() const {
-    return {About(server, _("{server} was told to shut down.")), AsMilestone::kUntilEffect};
+ActionDescription DescriptionOf(const StopServer& action) {
+    return {About(action.server, _("{server} was told to shut down.")), AsMilestone::kUntilEffect};
 }
 
-ActionDescription Pause::Describe() const {
-    return {About(server, _("{server} was told to pause.")), AsMilestone::kUntilEffect};
+ActionDescription DescriptionOf(const Pause& action) {
+    return {About(action.server, _("{server} was told to pause.")), AsMilestone::kUntilEffect};
 }
 
-ActionDescription Resume::Describe() const {
-    return {About(server, _("{server} was told to resume.")), AsMilestone::kUntilEffect};
+ActionDescription DescriptionOf(const Resume& action) {
+    return {About(action.server, _("{server} was told to resume.")), AsMilestone::kUntilEffect};
 }
 
-ActionDescription Cut::Describe() const {
-    return {SentenceAbout(*this, one_way ? _("The link from {from} to {to} was cut.")
-                                         : _("The link between {from} and {to} was cut.")),
+ActionDescription DescriptionOf(const Cut& action) {
+    return {SentenceAbout(action, action.one_way ? _("The link from {from} to {to} was cut.")
+                                                 : _("The link between {from} and {to} was cut.")),
             AsMilestone::kFault};
 }
 
-ActionDescription Heal::Describe() const {
-    if (!link) return {_("The network was healed."), AsMilestone::kPlain};
-    return {
-        SentenceAbout(*link, link->one_way ? _("The link from {from} to {to} was restored.")
-                                           : _("The link between {from} and {to} was restored.")),
-        AsMilestone::kPlain};
+ActionDescription DescriptionOf(const Heal& action) {
+    if (!action.link) return {_("The network was healed."), AsMilestone::kPlain};
+    return {SentenceAbout(*action.link, action.link->one_way
+                                            ? _("The link from {from} to {to} was restored.")
+                                            : _("The link between {from} and {to} was restored.")),
+            AsMilestone::kPlain};
 }
 
-ActionDescription Partition::Describe() const {
-    if (sides.size() == 2) {
+ActionDescription DescriptionOf(const Partition& action) {
+    if (action.sides.size() == 2) {
         return {FormatText(
                     _("The network was partitioned: {first} on one side, {second} on the other."),
-                    {{"first", ListOfServers(sides[0])}, {"second", ListOfServers(sides[1])}}),
+                    {{"first", ListOfServers(action.sides[0])},
+                     {"second", ListOfServers(action.sides[1])}}),
                 AsMilestone::kFault};
     }
     LocalizedText groups;
-    for (const std::vector<NodeId>& side : sides) {
+    for (const std::vector<NodeId>& side : action.sides) {
         const LocalizedText group = ListOfServers(side);
         groups = groups.empty()
                      ? group
                      : FormatText(_("{groups}; {group}"), {{"groups", groups}, {"group", group}});
     }
-    return {FormatText(sides.size() == 1
+    return {FormatText(action.sides.size() == 1
                            ? _("The network was partitioned, with links only among {groups}.")
                            : _("The network was partitioned into groups: {groups}."),
                        {{"groups", groups}}),
             AsMilestone::kFault};
 }
 
-ActionDescription Isolate::Describe() const {
-    return {About(server, _("{server} was cut off from all other servers.")), AsMilestone::kFault};
+ActionDescription DescriptionOf(const Isolate& action) {
+    return {About(action.server, _("{server} was cut off from all other servers.")),
+            AsMilestone::kFault};
 }
 
-ActionDescription SetLinkLatency::Describe() const {
-    return {SentenceAbout(Cut{from, to},
+ActionDescription DescriptionOf(const SetLinkLatency& action) {
+    return {SentenceAbout(Cut{action.from, action.to},
                           _("The latency of the link between {from} and {to} was set to {value}."),
-                          {"value", RangeInWords(latency)}),
+                          {"value", RangeInWords(action.latency)}),
             AsMilestone::kPlain};
 }
 
-ActionDescription SetLinkLoss::Describe() const {
+ActionDescription DescriptionOf(const SetLinkLoss& action) {
     return {SentenceAbout(
-                Cut{from, to},
+                Cut{action.from, action.to},
                 _("The link between {from} and {to} was set to lose {value} of its messages."),
-                {"value", PrintPercent(loss_rate)}),
+                {"value", PrintPercent(action.loss_rate)}),
             AsMilestone::kPlain};
 }
 
-ActionDescription SetLinkBandwidth::Describe() const {
-    const MsgId text = bandwidth == 0
+ActionDescription DescriptionOf(const SetLinkBandwidth& action) {
+    const MsgId text = action.bandwidth == 0
                            ? _("The bandwidth between {from} and {to} was made unlimited.")
                            : _("The bandwidth between {from} and {to} was limited to {value}.");
-    return {SentenceAbout(Cut{from, to}, text, {"value", PrintBandwidth(bandwidth)}),
+    return {SentenceAbout(Cut{action.from, action.to}, text,
+                          {"value", PrintBandwidth(action.bandwidth)}),
             AsMilestone::kPlain};
 }
 
-ActionDescription SetClockRate::Describe() const {
-    return {SentenceAbout(server, _("{server}'s clock was set to run at {value} of normal speed."),
-                          {"value", PrintPercent(clock_rate)}),
+ActionDescription DescriptionOf(const SetClockRate& action) {
+    return {SentenceAbout(action.server,
+                          _("{server}'s clock was set to run at {value} of normal speed."),
+                          {"value", PrintPercent(action.clock_rate)}),
             AsMilestone::kPlain};
 }
 
-ActionDescription SetServerFsync::Describe() const {
-    return {SentenceAbout(server, _("{server}'s disk was set to take {value} for each write."),
-                          {"value", RangeInWords(duration)}),
-            AsMilestone::kPlain};
-}
-
-ActionDescription SetDiskFault::Describe() const {
+ActionDescription DescriptionOf(const SetServerFsync& action) {
     return {
-        About(server, fault == DiskFault::kOk ? _("{server}'s disk was told to work normally.")
-                                              : _("A fault was injected into {server}'s disk.")),
-        AsMilestone::kUntilEffect};
+        SentenceAbout(action.server, _("{server}'s disk was set to take {value} for each write."),
+                      {"value", RangeInWords(action.duration)}),
+        AsMilestone::kPlain};
 }
 
-ActionDescription Wipe::Describe() const {
-    return {About(server, _("{server} was made to lose all data on its disk.")),
+ActionDescription DescriptionOf(const SetDiskFault& action) {
+    return {About(action.server, action.fault == DiskFault::kOk
+                                     ? _("{server}'s disk was told to work normally.")
+                                     : _("A fault was injected into {server}'s disk.")),
+            AsMilestone::kUntilEffect};
+}
+
+ActionDescription DescriptionOf(const Wipe& action) {
+    return {About(action.server, _("{server} was made to lose all data on its disk.")),
             AsMilestone::kUntilEffect};
 }
 
 // ---- Clients ----
 
-ActionDescription ClientCommand::Describe() const {
-    MsgId text =
-        to ? _("{client} asked {server} to write {entry}.") : _("{client} asked to write {entry}.");
-    if (operation.kind == Operation::Kind::kDelete) {
-        text = to ? _("{client} asked {server} to delete the key {key}.")
-                  : _("{client} asked to delete the key {key}.");
+ActionDescription DescriptionOf(const ClientCommand& action) {
+    MsgId text = action.to ? _("{client} asked {server} to write {entry}.")
+                           : _("{client} asked to write {entry}.");
+    if (action.operation.kind == Operation::Kind::kDelete) {
+        text = action.to ? _("{client} asked {server} to delete the key {key}.")
+                         : _("{client} asked to delete the key {key}.");
     }
-    return {FormatText(text, {{"client", PrintClient(client.value_or(ClientId{1}))},
-                              {"key", QuoteKeyOrValue(operation.key)},
-                              {"entry", PrintEntryContent(operation)},
-                              {"server", PrintServer(to.value_or(NodeId{}))}}),
+    return {FormatText(text, {{"client", PrintClient(action.client.value_or(ClientId{1}))},
+                              {"key", QuoteKeyOrValue(action.operation.key)},
+                              {"entry", PrintEntryContent(action.operation)},
+                              {"server", PrintServer(action.to.value_or(NodeId{}))}}),
             AsMilestone::kPlain};
 }
 
-ActionDescription GetValue::Describe() const {
-    return {FormatText(from ? _("{client} asked {server} for the value of {key}.")
-                            : _("{client} asked for the value of {key}."),
-                       {{"client", PrintClient(client.value_or(ClientId{1}))},
-                        {"key", QuoteKeyOrValue(key)},
-                        {"server", PrintServer(from.value_or(NodeId{}))}}),
+ActionDescription DescriptionOf(const GetValue& action) {
+    return {FormatText(action.from ? _("{client} asked {server} for the value of {key}.")
+                                   : _("{client} asked for the value of {key}."),
+                       {{"client", PrintClient(action.client.value_or(ClientId{1}))},
+                        {"key", QuoteKeyOrValue(action.key)},
+                        {"server", PrintServer(action.from.value_or(NodeId{}))}}),
             AsMilestone::kPlain};
 }
 
-ActionDescription Register::Describe() const {
-    return {FormatText(_("{client} asked to open a session."), {{"client", PrintClient(client)}}),
+ActionDescription DescriptionOf(const Register& action) {
+    return {FormatText(_("{client} asked to open a session."),
+                       {{"client", PrintClient(action.client)}}),
             AsMilestone::kPlain};
 }
 
-ActionDescription Retry::Describe() const {
-    return {FormatText(_("{client} retried its last write."), {{"client", PrintClient(client)}}),
-            AsMilestone::kPlain};
+ActionDescription DescriptionOf(const Retry& action) {
+    return {
+        FormatText(_("{client} retried its last write."), {{"client", PrintClient(action.client)}}),
+        AsMilestone::kPlain};
 }
 
-ActionDescription Load::Describe() const {
-    const MsgId text = commands_per_second == 0 ? _("The steady load of writes was stopped.")
-                       : duration
+ActionDescription DescriptionOf(const Load& action) {
+    const MsgId text = action.commands_per_second == 0 ? _("The steady load of writes was stopped.")
+                       : action.duration
                            ? _("Clients began to write at a rate of {n} per second, for {length}.")
                            : _("Clients began to write at a rate of {n} per second.");
-    return {FormatText(text, {{"n", GroupDigits(commands_per_second)},
-                              {"length", PrintDuration(duration.value_or(0))}}),
+    return {FormatText(text, {{"n", GroupDigits(action.commands_per_second)},
+                              {"length", PrintDuration(action.duration.value_or(0))}}),
             AsMilestone::kPlain};
 }
 
 // ---- Messages and timers ----
 
-ActionDescription Deliver::Describe() const {
-    return {DescribeSelection(selector, _("delivered by hand")).text, AsMilestone::kOmitted};
+ActionDescription DescriptionOf(const Deliver& action) {
+    return {DescribeSelection(action.selector, _("delivered by hand")).text, AsMilestone::kOmitted};
 }
 
-ActionDescription DeliverRequest::Describe() const {
-    return {About(to, _("A client's request was delivered to {server} by hand.")),
+ActionDescription DescriptionOf(const DeliverRequest& action) {
+    return {About(action.to, _("A client's request was delivered to {server} by hand.")),
             AsMilestone::kOmitted};
 }
 
-ActionDescription Drop::Describe() const {
-    return DescribeSelection(selector, _("dropped", "a message was ..."));
+ActionDescription DescriptionOf(const Drop& action) {
+    return DescribeSelection(action.selector, _("dropped", "a message was ..."));
 }
 
-ActionDescription Duplicate::Describe() const {
-    return DescribeSelection(selector, _("duplicated", "a message was ..."));
+ActionDescription DescriptionOf(const Duplicate& action) {
+    return DescribeSelection(action.selector, _("duplicated", "a message was ..."));
 }
 
-ActionDescription Delay::Describe() const {
+ActionDescription DescriptionOf(const Delay& action) {
     // The event of the message does not say for how long.
     const LocalizedText fate =
-        FormatText(_("delayed by {length}"), {{"length", PrintDuration(duration)}});
-    return {DescribeSelection(selector, fate).text, AsMilestone::kFault};
+        FormatText(_("delayed by {length}"), {{"length", PrintDuration(action.duration)}});
+    return {DescribeSelection(action.selector, fate).text, AsMilestone::kFault};
 }
 
-ActionDescription Hold::Describe() const {
+ActionDescription DescriptionOf(const Hold& action) {
     return {FormatText(_("A hold was placed on every {message}."),
-                       {{"message", MessageInWords(filter)}}),
+                       {{"message", MessageInWords(action.filter)}}),
             AsMilestone::kOmitted};
 }
 
-ActionDescription Release::Describe() const {
+ActionDescription DescriptionOf(const Release& action) {
     return {FormatText(_("The hold on every {message} was lifted."),
-                       {{"message", MessageInWords(filter)}}),
+                       {{"message", MessageInWords(action.filter)}}),
             AsMilestone::kOmitted};
 }
 
-ActionDescription HoldTimers::Describe() const {
-    return DescribeTimers(filter, _("The {timers} of {owner} were held."));
+ActionDescription DescriptionOf(const HoldTimers& action) {
+    return DescribeTimers(action.filter, _("The {timers} of {owner} were held."));
 }
 
-ActionDescription ReleaseTimers::Describe() const {
-    return DescribeTimers(filter, _("The {timers} of {owner} were released."));
+ActionDescription DescriptionOf(const ReleaseTimers& action) {
+    return DescribeTimers(action.filter, _("The {timers} of {owner} were released."));
 }
 
 // ---- Manual control ----
 
-ActionDescription TickServer::Describe() const {
-    const MsgId text = count == 1 ? _("{server}'s clock was advanced by {value} tick.")
-                                  : _("{server}'s clock was advanced by {value} ticks.");
-    return {SentenceAbout(server, text, {"value", count}), AsMilestone::kOmitted};
+ActionDescription DescriptionOf(const TickServer& action) {
+    const MsgId text = action.count == 1 ? _("{server}'s clock was advanced by {value} tick.")
+                                         : _("{server}'s clock was advanced by {value} ticks.");
+    return {SentenceAbout(action.server, text, {"value", action.count}), AsMilestone::kOmitted};
 }
 
-ActionDescription SetFixedTimeout::Describe() const {
-    const MsgId text = timeout ? _("{server}'s election timeout was fixed at {value}.")
-                               : _("{server}'s election timeout was made random.");
-    return {SentenceAbout(server, text, {"value", PrintDuration(timeout.value_or(0))}),
+ActionDescription DescriptionOf(const SetFixedTimeout& action) {
+    const MsgId text = action.timeout ? _("{server}'s election timeout was fixed at {value}.")
+                                      : _("{server}'s election timeout was made random.");
+    return {
+        SentenceAbout(action.server, text, {"value", PrintDuration(action.timeout.value_or(0))}),
+        AsMilestone::kOmitted};
+}
+
+ActionDescription DescriptionOf(const PersistNow& action) {
+    return {About(action.server, _("{server}'s disk was told to complete its writes.")),
             AsMilestone::kOmitted};
 }
 
-ActionDescription PersistNow::Describe() const {
-    return {About(server, _("{server}'s disk was told to complete its writes.")),
-            AsMilestone::kOmitted};
-}
-
-ActionDescription ApplyNow::Describe() const {
-    const MsgId text = count == 1
+ActionDescription DescriptionOf(const ApplyNow& action) {
+    const MsgId text = action.count == 1
                            ? _("{server} was told to apply its next committed entry.")
                            : _("{server} was told to apply up to {value} committed entries.");
-    return {SentenceAbout(server, text, {"value", count}), AsMilestone::kOmitted};
+    return {SentenceAbout(action.server, text, {"value", action.count}), AsMilestone::kOmitted};
 }
 
-ActionDescription Edit::Describe() const {
-    return {About(server, _("{server}'s persistent state was edited by hand.")),
+ActionDescription DescriptionOf(const Edit& action) {
+    return {About(action.server, _("{server}'s persistent state was edited by hand.")),
             AsMilestone::kFault};
 }
 
-ActionDescription Inject::Describe() const {
+ActionDescription DescriptionOf(const Inject& action) {
     return {FormatText(_("A forged {message} was injected."),
-                       {{"message", MessageInWords({TypeOf(message), message.from, message.to})}}),
+                       {{"message", MessageInWords({TypeOf(action.message), action.message.from,
+                                                    action.message.to})}}),
             AsMilestone::kFault};
 }
 
-ActionDescription At::Describe() const {
-    return {FormatText(_("An action was scheduled for {time}."), {{"time", TimeText(time)}}),
+ActionDescription DescriptionOf(const At& action) {
+    return {FormatText(_("An action was scheduled for {time}."), {{"time", TimeText(action.time)}}),
             AsMilestone::kOmitted};
 }
 
 // ---- The protocol ----
 
-ActionDescription FireTimeout::Describe() const {
-    return {About(server, _("{server}'s election timeout was made to expire.")),
+ActionDescription DescriptionOf(const FireTimeout& action) {
+    return {About(action.server, _("{server}'s election timeout was made to expire.")),
             AsMilestone::kOmitted};
 }
 
-ActionDescription SendHeartbeats::Describe() const {
-    return {About(server, _("{server} was told to send heartbeats.")), AsMilestone::kOmitted};
+ActionDescription DescriptionOf(const SendHeartbeats& action) {
+    return {About(action.server, _("{server} was told to send heartbeats.")),
+            AsMilestone::kOmitted};
 }
 
-ActionDescription TransferLeadershipCommand::Describe() const {
-    return {About(target, _("A transfer of leadership to {server} was requested.")),
+ActionDescription DescriptionOf(const TransferLeadershipCommand& action) {
+    return {About(action.target, _("A transfer of leadership to {server} was requested.")),
             AsMilestone::kPlain};
 }
 
-ActionDescription TakeSnapshot::Describe() const {
-    return {About(server, _("{server} was told to take a snapshot.")), AsMilestone::kUntilEffect};
+ActionDescription DescriptionOf(const TakeSnapshot& action) {
+    return {About(action.server, _("{server} was told to take a snapshot.")),
+            AsMilestone::kUntilEffect};
 }
 
-LocalizedText PurposeOfChange(const MembershipChange& change) {
-    if (change.kind != ChangeKind::kReplace)
-        return FormatText(SpecOf(change.kind).text, {{"whom", PrintServer(change.server)}});
-    return FormatText(_("to change the voters to {voters}"),
-                      {{"voters", ListOfServers(change.voters)}});
+ActionDescription DescriptionOf(const ChangeMembers& action) {
+    return {FormatText(action.has_waited
+                           ? _("The leader was now ready for the membership change {change}.")
+                           : _("A membership change {change} was requested."),
+                       {{"change", PurposeOfChange(action.change)}}),
+            AsMilestone::kUntilEffect};
 }
 
-ActionDescription ChangeMembers::Describe() const {
-    return {
-        FormatText(has_waited ? _("The leader was now ready for the membership change {change}.")
-                              : _("A membership change {change} was requested."),
-                   {{"change", PurposeOfChange(change)}}),
-        AsMilestone::kUntilEffect};
-}
-
-ActionDescription SetBug::Describe() const {
-    const MsgId text = !enabled ? _("A rule of Raft was restored: {rule}")
-                       : server ? _("A rule of Raft was changed on {server}: {description}")
-                                : _("A rule of Raft was changed: {description}");
-    return {FormatText(text, {{"rule", SpecOf(bug).correct_rule_text},
-                              {"server", PrintServer(server.value_or(NodeId{}))},
-                              {"description", SpecOf(bug).description}}),
-            enabled ? AsMilestone::kFault : AsMilestone::kPlain};
+ActionDescription DescriptionOf(const SetBug& action) {
+    const MsgId text = !action.enabled ? _("A rule of Raft was restored: {rule}")
+                       : action.server ? _("A rule of Raft was changed on {server}: {description}")
+                                       : _("A rule of Raft was changed: {description}");
+    return {FormatText(text, {{"rule", SpecOf(action.bug).correct_rule_text},
+                              {"server", PrintServer(action.server.value_or(NodeId{}))},
+                              {"description", SpecOf(action.bug).description}}),
+            action.enabled ? AsMilestone::kFault : AsMilestone::kPlain};
 }
 
 // ---- Options ----
-
-namespace {
 
 struct OptionSentences {
     OptionName value{};
@@ -457,26 +458,55 @@ LocalizedText OptionValueInWords(const SetOption& option) {
     return LocalizedText(PrintOptionValue(option));
 }
 
-}  // namespace
-
-ActionDescription SetOption::Describe() const {
-    const OptionSpec& spec = RowOf(name);
-    const auto& texts = CompleteTable<kOptionSentences>()[static_cast<std::size_t>(name)].texts;
+ActionDescription DescriptionOf(const SetOption& action) {
+    const OptionSpec& spec = RowOf(action.name);
+    const auto& texts =
+        CompleteTable<kOptionSentences>()[static_cast<std::size_t>(action.name)].texts;
     ClusterOptions options;
-    StoreOptionValue(options, *this);
+    StoreOptionValue(options, action);
     const auto number = static_cast<std::size_t>(spec.field.get(options).high);
     using enum OptionName;
     const bool only_stages =
         std::ranges::count(std::array{kTick, kClock, kDelivery, kPersist, kApply, kRequests},
-                           name) > 0;
+                           action.name) > 0;
     const std::size_t index = !spec.Choices().empty() ? number : number == 0 ? 1 : 0;
     return {FormatText(texts.at(index).empty() ? texts[0] : texts.at(index),
-                       {{"value", OptionValueInWords(*this)}}),
+                       {{"value", OptionValueInWords(action)}}),
             only_stages ? AsMilestone::kOmitted : AsMilestone::kPlain};
 }
 
+// Calls the `DescriptionOf` for the struct that `command` holds, which must be one of `Actions`.
+template <class Action, class... Actions>
+ActionDescription DescribeOneOf(const Command& command) {
+    if constexpr (sizeof...(Actions) > 0) {
+        if (!command.Is<Action>()) return DescribeOneOf<Actions...>(command);
+    }
+    RAFT_CHECK(command.Is<Action>());
+    return DescriptionOf(*command.As<Action>());
+}
+
+}  // namespace
+
+ActionDescription DescribeAction(const Command& command) {
+    return DescribeOneOf<Crash, Restart, StopServer, Pause, Resume, Cut, Heal, Partition, Isolate,
+                         SetLinkLatency, SetLinkLoss, SetLinkBandwidth, SetClockRate,
+                         SetServerFsync, SetDiskFault, Wipe, ClientCommand, GetValue, Register,
+                         Retry, Load, Deliver, DeliverRequest, Drop, Duplicate, Delay, Hold,
+                         Release, HoldTimers, ReleaseTimers, TickServer, SetFixedTimeout,
+                         PersistNow, ApplyNow, Edit, Inject, At, FireTimeout, SendHeartbeats,
+                         TransferLeadershipCommand, TakeSnapshot, ChangeMembers, SetBug, SetOption>(
+        command);
+}
+
+LocalizedText PurposeOfChange(const MembershipChange& change) {
+    if (change.kind != ChangeKind::kReplace)
+        return FormatText(SpecOf(change.kind).text, {{"whom", PrintServer(change.server)}});
+    return FormatText(_("to change the voters to {voters}"),
+                      {{"voters", ListOfServers(change.voters)}});
+}
+
 LocalizedText SentenceOf(const Command& command) {
-    if (KindOf(command) == CommandKind::kAction) return command.Describe().text;
+    if (KindOf(command) == CommandKind::kAction) return DescribeAction(command).text;
     if (KindOf(command) == CommandKind::kNewCluster) return _("A new cluster was started.");
     if (KindOf(command) == CommandKind::kLesson) return _("The presentation was changed.");
     return command.Is<Cancel>() ? _("A scheduled action was canceled.")

@@ -170,7 +170,26 @@ EventDescription DescribeBody(const EventFormatter& formatter, const StallEvent&
 EventDescription DescribeBody(const EventFormatter& formatter, const SayEvent& event);
 EventDescription DescribeBody(const EventFormatter& formatter, const ObservedEvent& event);
 
-// Returns what the action `command` did, as a sentence without script syntax. REQUIRES: `IsAction`.
+// How the milestones of a run list an action.
+enum class AsMilestone : std::uint8_t {
+    kOmitted,  // It does by hand what otherwise happens by itself, or has no effect yet.
+    kPlain,
+    kFault,
+    kUntilEffect,  // The event of its immediate effect, if there is one, replaces its sentence.
+};
+
+// Has no defaults, so that a new action must state both.
+struct ActionDescription {
+    ActionDescription(LocalizedText sentence, AsMilestone listing)
+        : text(std::move(sentence)), as_milestone(listing) {}
+
+    LocalizedText text;  // A sentence in the past tense, without script syntax.
+    AsMilestone as_milestone;
+};
+
+// REQUIRES: the kind of `command` is `CommandKind::kAction`.
+[[nodiscard]] ActionDescription DescribeAction(const Command& command);
+// Returns what `command` did, as a sentence without script syntax. REQUIRES: `IsAction(command)`.
 [[nodiscard]] LocalizedText SentenceOf(const Command& command);
 
 }  // namespace raft::sim

@@ -233,7 +233,7 @@ void FactLog::AddNodeEvent(const Event& event, const NodeEvent& body) {
 void FactLog::AddCommand(const Event& event, const CommandEvent& body) {
     undescribed_command_ = 0;
     const Command& command = body.command;
-    const AsMilestone listing = command.Describe().as_milestone;
+    const AsMilestone listing = DescribeAction(command).as_milestone;
     if (listing == AsMilestone::kOmitted || (command.type().is_setting && event.at == 0))
         return AddSetup(event, command);
     const auto* const cut = command.As<Cut>();
@@ -264,7 +264,7 @@ void FactLog::AddSetup(const Event& event, const Command& command) {
         WriteDetail(FactAt(event, facts::Acted{facts::Acted::Kind::kTiming, command}));
     } else if (holds_some) {
         WriteDetail(FactAt(event, facts::Acted{facts::Acted::Kind::kHold, command}));
-    } else if (command.Describe().as_milestone != AsMilestone::kOmitted) {
+    } else if (DescribeAction(command).as_milestone != AsMilestone::kOmitted) {
         WriteDetail(FactAt(event, facts::Acted{facts::Acted::Kind::kSetting, command}));
     }
 }

@@ -124,7 +124,7 @@ class FactWording {
     FactText operator()(const facts::Acted& action) const {
         if (action.effect) return (*this)(facts::Reported{action.effect});
         if (action.links.size() > 1) return {DescribeCutLinks(action.links)};
-        return {.sentence = action.command.Describe().text,
+        return {.sentence = DescribeAction(action.command).text,
                 .reason = action.command.Is<Register>()
                               ? _("In a session, each command has a serial number, so that a retry "
                                   "is not executed twice.")
@@ -134,7 +134,7 @@ class FactWording {
         constexpr std::size_t kNamedWritesMax = 4;
         const std::vector<NamedEntry>& writes = fact_.entries;
         if (writes.size() <= 1)
-            return {request.command.Describe().text, DescribeSize(writes),
+            return {DescribeAction(request.command).text, DescribeSize(writes),
                     writes.empty() ? MsgId() : _("Only a leader can add a command to the log.")};
         LocalizedText names = FormatText(_("{n} writes"), {{"n", writes.size()}});
         if (writes.size() <= kNamedWritesMax) {
@@ -936,8 +936,8 @@ Tone ToneOf(const RunFact& fact) {
     if (const auto* const report = fact.As<Reported>()) return Describe(*report->event).tone;
     if (const auto* const action = fact.As<Acted>()) {
         if (action->effect) return Describe(*action->effect).tone;
-        return action->command.Describe().as_milestone == AsMilestone::kFault ? Tone::kBad
-                                                                              : Tone::kPlain;
+        return DescribeAction(action->command).as_milestone == AsMilestone::kFault ? Tone::kBad
+                                                                                   : Tone::kPlain;
     }
     if (const auto* const answer = fact.As<Answered>()) {
         if (answer->reply->is_stale || answer->reply->status != RequestStatus::kDone)

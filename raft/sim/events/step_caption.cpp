@@ -293,7 +293,7 @@ bool IsImpliedBy(const RunFact& fact, const RunFact& other) {
     // An action that does by hand what otherwise happens by itself is told by its effect.
     const auto* const action = fact.As<Acted>();
     return action != nullptr && !action->effect && &fact != &other &&
-           action->command.Describe().as_milestone == AsMilestone::kOmitted;
+           DescribeAction(action->command).as_milestone == AsMilestone::kOmitted;
 }
 
 void RemoveImplied(StepFacts& step) {

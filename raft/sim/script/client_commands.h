@@ -25,7 +25,6 @@ struct ClientCommand {
     static constexpr CommandKind kKind = CommandKind::kAction;
     static constexpr bool kNotAFault = true;
     Status Do(Simulation& sim) const;
-    [[nodiscard]] ActionDescription Describe() const;
     bool operator==(const ClientCommand&) const = default;
 };
 
@@ -42,7 +41,6 @@ struct GetValue {
     static constexpr CommandKind kKind = CommandKind::kAction;
     static constexpr bool kNotAFault = true;
     Status Do(Simulation& sim) const;
-    [[nodiscard]] ActionDescription Describe() const;
     bool operator==(const GetValue&) const = default;
 };
 
@@ -54,7 +52,6 @@ struct Register {
     static constexpr CommandKind kKind = CommandKind::kAction;
     static constexpr bool kNotAFault = true;
     Status Do(Simulation& sim) const;
-    [[nodiscard]] ActionDescription Describe() const;
     bool operator==(const Register&) const = default;
 };
 
@@ -66,7 +63,6 @@ struct Retry {
     static constexpr CommandKind kKind = CommandKind::kAction;
     static constexpr bool kNotAFault = true;
     Status Do(Simulation& sim) const;
-    [[nodiscard]] ActionDescription Describe() const;
     bool operator==(const Retry&) const = default;
 };
 
@@ -79,7 +75,6 @@ struct Load {
     static constexpr CommandKind kKind = CommandKind::kAction;
     static constexpr bool kNotAFault = true;
     Status Do(Simulation& sim) const;
-    [[nodiscard]] ActionDescription Describe() const;
     bool operator==(const Load&) const = default;
 };
 

@@ -21,7 +21,6 @@ struct Crash {
 
     static constexpr CommandKind kKind = CommandKind::kAction;
     Status Do(Simulation& sim) const;
-    [[nodiscard]] ActionDescription Describe() const;
     bool operator==(const Crash&) const = default;
 };
 
@@ -31,7 +30,6 @@ struct Restart {
 
     static constexpr CommandKind kKind = CommandKind::kAction;
     Status Do(Simulation& sim) const;
-    [[nodiscard]] ActionDescription Describe() const;
     bool operator==(const Restart&) const = default;
 };
 
@@ -41,7 +39,6 @@ struct StopServer {
 
     static constexpr CommandKind kKind = CommandKind::kAction;
     Status Do(Simulation& sim) const;
-    [[nodiscard]] ActionDescription Describe() const;
     bool operator==(const StopServer&) const = default;
 };
 
@@ -51,7 +48,6 @@ struct Pause {
 
     static constexpr CommandKind kKind = CommandKind::kAction;
     Status Do(Simulation& sim) const;
-    [[nodiscard]] ActionDescription Describe() const;
     bool operator==(const Pause&) const = default;
 };
 
@@ -61,7 +57,6 @@ struct Resume {
 
     static constexpr CommandKind kKind = CommandKind::kAction;
     Status Do(Simulation& sim) const;
-    [[nodiscard]] ActionDescription Describe() const;
     bool operator==(const Resume&) const = default;
 };
 
@@ -75,7 +70,6 @@ struct Cut {
 
     static constexpr CommandKind kKind = CommandKind::kAction;
     Status Do(Simulation& sim) const;
-    [[nodiscard]] ActionDescription Describe() const;
     bool operator==(const Cut&) const = default;
 };
 
@@ -85,7 +79,6 @@ struct Heal {
 
     static constexpr CommandKind kKind = CommandKind::kAction;
     Status Do(Simulation& sim) const;
-    [[nodiscard]] ActionDescription Describe() const;
     bool operator==(const Heal&) const = default;
 };
 
@@ -96,7 +89,6 @@ struct Partition {
 
     static constexpr CommandKind kKind = CommandKind::kAction;
     Status Do(Simulation& sim) const;
-    [[nodiscard]] ActionDescription Describe() const;
     bool operator==(const Partition&) const = default;
 };
 
@@ -106,7 +98,6 @@ struct Isolate {
 
     static constexpr CommandKind kKind = CommandKind::kAction;
     Status Do(Simulation& sim) const;
-    [[nodiscard]] ActionDescription Describe() const;
     bool operator==(const Isolate&) const = default;
 };
 
@@ -118,7 +109,6 @@ struct SetLinkLatency {
 
     static constexpr CommandKind kKind = CommandKind::kAction;
     Status Do(Simulation& sim) const;
-    [[nodiscard]] ActionDescription Describe() const;
     bool operator==(const SetLinkLatency&) const = default;
 };
 
@@ -130,7 +120,6 @@ struct SetLinkLoss {
 
     static constexpr CommandKind kKind = CommandKind::kAction;
     Status Do(Simulation& sim) const;
-    [[nodiscard]] ActionDescription Describe() const;
     bool operator==(const SetLinkLoss&) const = default;
 };
 
@@ -143,7 +132,6 @@ struct SetLinkBandwidth {
 
     static constexpr CommandKind kKind = CommandKind::kAction;
     Status Do(Simulation& sim) const;
-    [[nodiscard]] ActionDescription Describe() const;
     bool operator==(const SetLinkBandwidth&) const = default;
 };
 
@@ -154,7 +142,6 @@ struct SetClockRate {
 
     static constexpr CommandKind kKind = CommandKind::kAction;
     Status Do(Simulation& sim) const;
-    [[nodiscard]] ActionDescription Describe() const;
     bool operator==(const SetClockRate&) const = default;
 };
 
@@ -165,7 +152,6 @@ struct SetServerFsync {
 
     static constexpr CommandKind kKind = CommandKind::kAction;
     Status Do(Simulation& sim) const;
-    [[nodiscard]] ActionDescription Describe() const;
     bool operator==(const SetServerFsync&) const = default;
 };
 
@@ -177,7 +163,6 @@ struct SetDiskFault {
 
     static constexpr CommandKind kKind = CommandKind::kAction;
     Status Do(Simulation& sim) const;
-    [[nodiscard]] ActionDescription Describe() const;
     bool operator==(const SetDiskFault&) const = default;
 };
 
@@ -188,7 +173,6 @@ struct Wipe {
 
     static constexpr CommandKind kKind = CommandKind::kAction;
     Status Do(Simulation& sim) const;
-    [[nodiscard]] ActionDescription Describe() const;
     bool operator==(const Wipe&) const = default;
 };
 

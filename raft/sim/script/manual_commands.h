@@ -21,7 +21,6 @@ struct TickServer {
 
     static constexpr CommandKind kKind = CommandKind::kAction;
     Status Do(Simulation& sim) const;
-    [[nodiscard]] ActionDescription Describe() const;
     bool operator==(const TickServer&) const = default;
 };
 
@@ -32,7 +31,6 @@ struct SetFixedTimeout {
 
     static constexpr CommandKind kKind = CommandKind::kAction;
     Status Do(Simulation& sim) const;
-    [[nodiscard]] ActionDescription Describe() const;
     bool operator==(const SetFixedTimeout&) const = default;
 };
 
@@ -42,7 +40,6 @@ struct PersistNow {
 
     static constexpr CommandKind kKind = CommandKind::kAction;
     Status Do(Simulation& sim) const;
-    [[nodiscard]] ActionDescription Describe() const;
     bool operator==(const PersistNow&) const = default;
 };
 
@@ -53,7 +50,6 @@ struct ApplyNow {
 
     static constexpr CommandKind kKind = CommandKind::kAction;
     Status Do(Simulation& sim) const;
-    [[nodiscard]] ActionDescription Describe() const;
     bool operator==(const ApplyNow&) const = default;
 };
 
@@ -68,7 +64,6 @@ struct Edit {
 
     static constexpr CommandKind kKind = CommandKind::kAction;
     Status Do(Simulation& sim) const;
-    [[nodiscard]] ActionDescription Describe() const;
     bool operator==(const Edit&) const = default;
 };
 
@@ -79,7 +74,6 @@ struct Inject {
 
     static constexpr CommandKind kKind = CommandKind::kAction;
     Status Do(Simulation& sim) const;
-    [[nodiscard]] ActionDescription Describe() const;
     bool operator==(const Inject& other) const;
 };
 

@@ -18,7 +18,6 @@ struct Deliver {
 
     static constexpr CommandKind kKind = CommandKind::kAction;
     Status Do(Simulation& sim) const;
-    [[nodiscard]] ActionDescription Describe() const;
     bool operator==(const Deliver&) const = default;
 };
 
@@ -29,7 +28,6 @@ struct DeliverRequest {
 
     static constexpr CommandKind kKind = CommandKind::kAction;
     Status Do(Simulation& sim) const;
-    [[nodiscard]] ActionDescription Describe() const;
     bool operator==(const DeliverRequest&) const = default;
 };
 
@@ -39,7 +37,6 @@ struct Drop {
 
     static constexpr CommandKind kKind = CommandKind::kAction;
     Status Do(Simulation& sim) const;
-    [[nodiscard]] ActionDescription Describe() const;
     bool operator==(const Drop&) const = default;
 };
 
@@ -49,7 +46,6 @@ struct Duplicate {
 
     static constexpr CommandKind kKind = CommandKind::kAction;
     Status Do(Simulation& sim) const;
-    [[nodiscard]] ActionDescription Describe() const;
     bool operator==(const Duplicate&) const = default;
 };
 
@@ -60,7 +56,6 @@ struct Delay {
 
     static constexpr CommandKind kKind = CommandKind::kAction;
     Status Do(Simulation& sim) const;
-    [[nodiscard]] ActionDescription Describe() const;
     bool operator==(const Delay&) const = default;
 };
 
@@ -70,7 +65,6 @@ struct Hold {
 
     static constexpr CommandKind kKind = CommandKind::kAction;
     Status Do(Simulation& sim) const;
-    [[nodiscard]] ActionDescription Describe() const;
     bool operator==(const Hold&) const = default;
 };
 
@@ -80,7 +74,6 @@ struct Release {
 
     static constexpr CommandKind kKind = CommandKind::kAction;
     Status Do(Simulation& sim) const;
-    [[nodiscard]] ActionDescription Describe() const;
     bool operator==(const Release&) const = default;
 };
 
@@ -91,7 +84,6 @@ struct HoldTimers {
     static constexpr CommandKind kKind = CommandKind::kAction;
     [[nodiscard]] bool stages_timers() const { return !filter.server; }
     Status Do(Simulation& sim) const;
-    [[nodiscard]] ActionDescription Describe() const;
     bool operator==(const HoldTimers&) const = default;
 };
 
@@ -102,7 +94,6 @@ struct ReleaseTimers {
     static constexpr CommandKind kKind = CommandKind::kAction;
     [[nodiscard]] bool stages_timers() const { return !filter.server; }
     Status Do(Simulation& sim) const;
-    [[nodiscard]] ActionDescription Describe() const;
     bool operator==(const ReleaseTimers&) const = default;
 };
 

@@ -15,7 +15,6 @@ struct FireTimeout {
 
     static constexpr CommandKind kKind = CommandKind::kAction;
     Status Do(Simulation& sim) const;
-    [[nodiscard]] ActionDescription Describe() const;
     bool operator==(const FireTimeout&) const = default;
 };
 
@@ -26,7 +25,6 @@ struct SendHeartbeats {
 
     static constexpr CommandKind kKind = CommandKind::kAction;
     Status Do(Simulation& sim) const;
-    [[nodiscard]] ActionDescription Describe() const;
     bool operator==(const SendHeartbeats&) const = default;
 };
 
@@ -38,7 +36,6 @@ struct TransferLeadershipCommand {
 
     static constexpr CommandKind kKind = CommandKind::kAction;
     Status Do(Simulation& sim) const;
-    [[nodiscard]] ActionDescription Describe() const;
     bool operator==(const TransferLeadershipCommand&) const = default;
 };
 
@@ -50,7 +47,6 @@ struct TakeSnapshot {
 
     static constexpr CommandKind kKind = CommandKind::kAction;
     Status Do(Simulation& sim) const;
-    [[nodiscard]] ActionDescription Describe() const;
     bool operator==(const TakeSnapshot&) const = default;
 };
 
@@ -69,7 +65,6 @@ struct ChangeMembers {
 
     static constexpr CommandKind kKind = CommandKind::kAction;
     Status Do(Simulation& sim) const;
-    [[nodiscard]] ActionDescription Describe() const;
     bool operator==(const ChangeMembers&) const = default;
 };
 
@@ -82,7 +77,6 @@ struct SetBug {
 
     static constexpr CommandKind kKind = CommandKind::kAction;
     Status Do(Simulation& sim) const;
-    [[nodiscard]] ActionDescription Describe() const;
     bool operator==(const SetBug&) const = default;
 };
 

@@ -57,7 +57,6 @@ struct SetOption {
     static constexpr CommandKind kKind = CommandKind::kAction;
     static constexpr bool kIsSetting = true;
     Status Do(Simulation& sim) const;
-    [[nodiscard]] ActionDescription Describe() const;
     bool operator==(const SetOption&) const = default;
 };
 

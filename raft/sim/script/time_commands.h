@@ -51,7 +51,6 @@ struct At {
     static constexpr CommandKind kKind = CommandKind::kAction;
     static constexpr bool kNotAFault = true;
     Status Do(Simulation& sim) const;
-    [[nodiscard]] ActionDescription Describe() const;
     bool operator==(const At&) const = default;
 };
 

@@ -221,8 +221,8 @@ class SideBySide {
             AddNote(FormatText(_("The cluster had {n} servers."), {{"n", count}}));
         for (const sim::Command& command : prepared.prepare_commands) {
             if (command.type().is_setting &&
-                command.Describe().as_milestone != sim::AsMilestone::kOmitted)
-                AddNote(command.Describe().text);
+                sim::DescribeAction(command).as_milestone != sim::AsMilestone::kOmitted)
+                AddNote(sim::DescribeAction(command).text);
         }
     }
 

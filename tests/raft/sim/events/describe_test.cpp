@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "raft/sim/script/command_table.h"
 #include "raft/sim/script/fault_commands.h"
 #include "tests/raft/sim/describe_events.h"
 #include "tests/translation_checks.h"
@@ -335,6 +336,16 @@ TEST_CASE("describe: \"say\" uses its Chinese text if it has one") {
     CHECK(Describe(both, kChinese).text == "注意 {S1}。");
     const Event plain = MakeSimEvent({}, SayEvent{LocalizedText("Watch S1.")});
     CHECK(Describe(plain, kChinese).text == "Watch S1.");
+}
+
+TEST_CASE("describe: every action in the command table has a sentence") {
+    for (const CommandSpec& spec : CommandSpecs()) {
+        for (const CommandForm& form : spec.forms) {
+            if (form.type == nullptr || form.type->kind != CommandKind::kAction) continue;
+            INFO(std::string(spec.keyword), " must be listed in DescribeAction");
+            CHECK_FALSE(DescribeAction(form.create()).text.empty());
+        }
+    }
 }
 
 TEST_CASE("describe: heartbeats are details, elections are headlines") {
