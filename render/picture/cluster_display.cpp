@@ -267,8 +267,9 @@ std::optional<Micros> FinishedDuration(const View& view) {
 }
 
 std::string ShortName(const View& view, raft::NodeId id) {
+    constexpr std::size_t kWholeNameBytesMax = 3;
     std::string name = view.translator.Server(id);
-    if (name.size() <= 3) return name;
+    if (name.size() <= kWholeNameBytesMax) return name;
     const std::string_view initial = raft::FirstUtf8Char(name).bytes;
     const bool is_shared = std::ranges::any_of(view.cluster.servers(), [&](const auto& other) {
         return other.id() != id && view.translator.Server(other.id()).starts_with(initial);

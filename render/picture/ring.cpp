@@ -106,6 +106,8 @@ void AdvanceMotion(const View& view, const Rect& stage_area, const RingSpec& spe
 constexpr float kDragStart = 6;
 // A message dragged this many times its size off its path is dropped on release.
 constexpr float kDropDistance = 1.4F;
+constexpr float kDropPixelsMin = 24;
+constexpr float kRingTouchRadius = 14;  // In unscaled pixels.
 
 struct RingDrag {
     Target pressed_target{};
@@ -270,7 +272,7 @@ class RingInput {
         for (const SceneMessage& symbol : scene_.messages) {
             if (!symbol.is_in_flight) continue;
             add("###message-" + std::to_string(symbol.id), symbol.target(), symbol.placement.center,
-                symbol.placement.size * 0.6F);
+                symbol.placement.size * kMessageHitRadius);
         }
         if (!style_.accepts_actions) return;
         for (const SceneLink& link : scene_.links) {
@@ -288,7 +290,7 @@ class RingInput {
         const char* const text = view_.Say(label);
         const Vec2 at = scene_.spec.hyperlink_area.max -
                         Vec2{canvas.MeasureText(text, style).x,
-                             style.size * (0.5F + 1.4F * static_cast<float>(row))};
+                             style.size * (0.5F + kCornerLinkPitchEms * static_cast<float>(row))};
         return TextLink(view_, id, text, at, style).clicked;
     }
 
@@ -305,7 +307,8 @@ class RingInput {
     }
 
     [[nodiscard]] Target TargetAt(Vec2 point) const {
-        return views::TargetAt(view_, scene_, point, ui_.is_touch_input ? 14 * theme_.scale : 0);
+        return views::TargetAt(view_, scene_, point,
+                               ui_.is_touch_input ? kRingTouchRadius * theme_.scale : 0);
     }
 
     // Lets a click answer the open question, if there is one.
@@ -405,8 +408,9 @@ class RingInput {
     // Returns whether releasing the dragged message would drop it.
     [[nodiscard]] bool IsDraggedOffPath() const {
         const SceneMessage* const symbol = DraggedMessage();
-        return symbol != nullptr && DistanceTo(symbol->lane, drag_.pointer) >
-                                        std::max(symbol->placement.size * kDropDistance, 24.0F);
+        return symbol != nullptr &&
+               DistanceTo(symbol->lane, drag_.pointer) >
+                   std::max(symbol->placement.size * kDropDistance, kDropPixelsMin);
     }
 
     // Draws a label beside the pointer that says what releasing would do.
@@ -451,9 +455,10 @@ void ReportScene(const View& view, const RingScene& scene) {
         omitted_count += scene_server.placement.shows_name ? 0 : 1;
     const RingLayout& ring = scene.layout;
     // Entries with commands need longer links than other symbols do.
+    constexpr float kCommandSpacingMin = 3.7F;  // Between neighbors, in disc radii.
     const bool has_short_links =
         2 * ring.ring_radius * std::sin(kPi / static_cast<float>(ring.seats.size())) <
-        3.7F * ring.node_radius;
+        kCommandSpacingMin * ring.node_radius;
     if (view.style.labels_in_place) {
         view.report->labels_in_place = true;
         view.report->is_crowded = omitted_count > 0 || !scene.spec.is_compact;
@@ -471,9 +476,10 @@ void ReportScene(const View& view, const RingScene& scene) {
     }
     view.ReportOmittedLabels(omitted_count);
     // The text in a smaller disc is smaller than the labels.
+    constexpr float kDiscRadiusMinEms = 2.3F;
     const float font_size = scene.spec.min_font_size;
     view.report->is_crowded = is_crowded || omitted_count > 0 || ring.label_font_size < font_size ||
-                              ring.node_radius < 2.3F * font_size;
+                              ring.node_radius < kDiscRadiusMinEms * font_size;
     for (const HitArea& area : HitAreasOf(scene)) view.report->hit_areas.push_back(area);
 }
 

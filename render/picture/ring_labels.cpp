@@ -32,6 +32,7 @@ constexpr std::size_t kAllLabeledMax = 9;  // More servers have no room for a la
 constexpr Vec2 kCardPadding{0.5F, 0.25F};
 constexpr float kLabelLineHeight = 1.08F;
 constexpr float kLabelGaugeHeight = 0.45F;
+constexpr float kLabelGaugeWidthMin = 6;
 constexpr float kColumnGap = 0.55F;
 
 TextStyle LabelStyle(bool is_bold, float font_size, Color color = {}, Align align = Align::kLeft) {
@@ -77,6 +78,8 @@ float DrawLabelLine(const View& view, Canvas& canvas, const Line& line,
 
 void AddTallyLines(const View& view, const raft::Node& node,
                    const std::vector<QuorumTally>& tallies, RingLabel& label) {
+    constexpr std::size_t kNamedVotersMax = 7;
+    constexpr std::size_t kBarBoxes = 4;
     std::string title;
     for (const QuorumTally& tally : tallies) {
         if (tally.counter != node.id()) continue;
@@ -84,7 +87,8 @@ void AddTallyLines(const View& view, const raft::Node& node,
             label.lines.push_back({tally.title, view.theme.text_muted, true});
         label.lines.push_back({.tally = tally});
         // So many names have no room between so many servers.
-        if (tally.voters.size() > 7) label.lines.back().tally->box_count_max = 4;
+        if (tally.voters.size() > kNamedVotersMax)
+            label.lines.back().tally->box_count_max = kBarBoxes;
         label.tooltip_lines.push_back(TallyText(view, tally));
     }
 }
@@ -122,6 +126,7 @@ void AddStepLines(const View& view, const raft::Node& node, RingLabel& label) {
 
 // A step that only completes a heartbeat would otherwise leave no trace in the picture.
 void AddHeartbeatLines(const View& view, const raft::Node& node, RingLabel& label) {
+    constexpr std::size_t kNamedFollowersMax = 4;
     const AppState& state = view.app_state;
     if (node.leading() == nullptr || state.step == nullptr || !state.step->is_idle ||
         state.playing || state.is_animating_step || &view.cluster != &state.history.cluster() ||
@@ -138,7 +143,7 @@ void AddHeartbeatLines(const View& view, const raft::Node& node, RingLabel& labe
             raft::sim::IsRoutine(reply->message))
             followers.insert(reply->message.from);
     }
-    if (followers.empty() || followers.size() > 4) return;  // More names would have no room.
+    if (followers.empty() || followers.size() > kNamedFollowersMax) return;
     const std::string names =
         view.translator.Servers(std::vector(followers.begin(), followers.end()));
     label.lines = {
@@ -654,7 +659,8 @@ LabelMetrics MeasureLabel(Canvas& canvas, const RingLabel& label, float font_siz
         if (line.tally) size = {TallyWidth(*line.tally, font_size), font_size * kTallyLineHeight};
         // A gauge has a fixed width, so that it does not jitter as its number counts down.
         if (line.gauge_fraction)
-            size = {std::max(size.x, 6 * font_size), size.y + kLabelGaugeHeight * font_size};
+            size = {std::max(size.x, kLabelGaugeWidthMin * font_size),
+                    size.y + kLabelGaugeHeight * font_size};
         if (!line.cells.empty()) table_width = std::max(table_width, size.x);
         metrics.column_widths.resize(std::max(metrics.column_widths.size(), line.cells.size()));
         for (std::size_t i = 0; i < line.cells.size(); ++i) {

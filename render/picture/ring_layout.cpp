@@ -26,6 +26,7 @@ constexpr float kWidestSpacing = 6;  // Any further room is left to the labels.
 constexpr float kRoomySpacing = 3.8F;
 constexpr float kTightSpacing = 3;
 constexpr float kTightestSpacing = 2.7F;
+constexpr float kMovingSpacingMin = 2.1F;  // While the layout changes.
 
 // Distances from the center of a server, in disc radii.
 constexpr float kCutClearanceMin = 1.29F;  // Of a straight cut. A nearer one bends instead,
@@ -158,12 +159,18 @@ class Circle {
 // Returns the radius of the discs, and how much text they hold. Messages get room between them, but
 // not at the cost of that text.
 std::pair<float, DetailLevel> DiscSizeOf(const RingSpec& spec, const Circle& circle) {
+    // The radius is limited to a share of the area's shorter side, but the limit is at least the
+    // usual radius (in unscaled pixels) and at most twice that.
+    constexpr float kUsualRadius = 40;
+    constexpr float kUsualLargeRadius = 56;
+    constexpr float kShareOfSide = 0.102F;
+    constexpr float kLargeShareOfSide = 0.14F;
     const float side = std::min(spec.area.width(), spec.area.height());
     const float text_radius = kRadiusForFont * spec.min_font_size;
-    const float usual =
-        std::max((spec.prefers_large_discs ? 56.0F : 40.0F) * spec.scale, text_radius);
-    const float largest =
-        Clamp(side * (spec.prefers_large_discs ? 0.14F : 0.102F), usual, 2 * usual);
+    const float usual = std::max(
+        (spec.prefers_large_discs ? kUsualLargeRadius : kUsualRadius) * spec.scale, text_radius);
+    const float largest = Clamp(
+        side * (spec.prefers_large_discs ? kLargeShareOfSide : kShareOfSide), usual, 2 * usual);
     const float roomy = std::min(circle.DiscRadius(kRoomySpacing), largest);
     const float tight = std::min(circle.DiscRadius(circle.tight_spacing()), largest);
     if (tight >= kFullDetailRadiusMin * spec.scale) {
@@ -181,6 +188,8 @@ std::pair<float, DetailLevel> DiscSizeOf(const RingSpec& spec, const Circle& cir
 
 RingLayout SeatServers(const RingSpec& spec, const std::vector<std::size_t>& seats,
                        Shrinkage shrinkage) {
+    constexpr float kFontPerRadius = 0.34F;  // The labels' font grows with the discs,
+    constexpr float kFontGrowthMax = 1.45F;  // up to this multiple of `min_font_size`.
     const Circle circle(spec, shrinkage.ring);
     RingLayout ring{.area = spec.area, .seats = seats, .hyperlink_area = spec.hyperlink_area};
     std::tie(ring.node_radius, ring.detail_level) = DiscSizeOf(spec, circle);
@@ -188,16 +197,16 @@ RingLayout SeatServers(const RingSpec& spec, const std::vector<std::size_t>& sea
     if (spec.is_compact) {
         constexpr float kRadius = 21;  // Enough for a name above "term 1".
         const auto count = static_cast<float>(spec.server_count);
+        const float half_spacing = count < 5 ? 2.1F : 1.62F;  // Between neighbors, in disc radii.
         ring.node_radius = kRadius;
         ring.detail_level = DetailLevel::kCompact;
-        ring.ring_radius =
-            count < 2 ? 0 : kRadius * (count < 5 ? 2.1F : 1.62F) / std::sin(kPi / count);
+        ring.ring_radius = count < 2 ? 0 : kRadius * half_spacing / std::sin(kPi / count);
     }
     ring.center = spec.area.center() - circle.middle() * ring.ring_radius;
     if (shrinkage.stays_at_top) ring.center.y -= spec.area.height() * (1 - shrinkage.ring) / 2;
     ring.label_font_size =
-        std::round(shrinkage.font *
-                   Clamp(0.34F * ring.node_radius, spec.min_font_size, 1.45F * spec.min_font_size));
+        std::round(shrinkage.font * Clamp(kFontPerRadius * ring.node_radius, spec.min_font_size,
+                                          kFontGrowthMax * spec.min_font_size));
     for (const std::size_t seat : seats) {
         const Vec2 outward = DirectionOfSeat(spec, static_cast<float>(seat));
         ring.outward_directions.push_back(outward);
@@ -208,6 +217,9 @@ RingLayout SeatServers(const RingSpec& spec, const std::vector<std::size_t>& sea
 
 // Returns the steps by which the picture shrinks for its labels, the least harmful first.
 std::vector<Shrinkage> ShrinkSteps(const RingSpec& spec) {
+    // Shrinking the ring costs the fraction of its size that it loses.
+    constexpr float kLostDetailCost = 0.5F;
+    constexpr float kKeptFontWeight = 10;
     if (spec.is_compact) return {Shrinkage{}};
     const DetailLevel full_size_detail = DiscSizeOf(spec, Circle(spec, 1)).second;
     std::vector<std::pair<float, Shrinkage>> by_cost;
@@ -218,8 +230,9 @@ std::vector<Shrinkage> ShrinkSteps(const RingSpec& spec) {
         // A slightly smaller font costs less than moving the servers.
         for (const auto& [font, font_cost] :
              {std::pair{1.0F, 0.0F}, {0.86F, 0.07F}, {0.72F, 0.4F}}) {
-            const float cost = (1 - ring) + font_cost * (spec.keeps_font_size ? 10.0F : 1.0F) +
-                               (detail != full_size_detail ? 0.5F : 0);
+            const float cost = (1 - ring) +
+                               font_cost * (spec.keeps_font_size ? kKeptFontWeight : 1.0F) +
+                               (detail != full_size_detail ? kLostDetailCost : 0);
             by_cost.push_back({cost, {ring, font, false}});
             if (ring < 1) by_cost.push_back({cost, {ring, font, true}});
         }
@@ -358,10 +371,12 @@ CutLines SpokeCuts(const RingLayout& ring, const RingSpec& spec) {
 
 // Prolongs the cuts of `ring` along `tails`, as far as its labels allow.
 void ProlongCuts(RingLayout& ring, const std::vector<Lane>& tails, const Rect& omission_area) {
+    constexpr int kStepsPerRadius = 4;
+    constexpr int kStepsMax = 8;
     for (const Lane& tail : tails) {
         Vec2 end = tail.from;
-        for (int step = 0; step < 8; ++step) {
-            const Vec2 next = end + DirectionOn(tail, 0) * (ring.node_radius / 4);
+        for (int step = 0; step < kStepsMax; ++step) {
+            const Vec2 next = end + DirectionOn(tail, 0) * (ring.node_radius / kStepsPerRadius);
             const auto is_reached = [&](const std::optional<Rect>& box) {
                 return box && ClipSegment(end, next, box->Inset(-3 - ring.node_radius / 8));
             };
@@ -473,7 +488,11 @@ class LabelPlaces {
 
   private:
     static constexpr int kDirections = 24;
-    static constexpr int kOutwardPlaces = 19;  // The others point into the ring.
+    static constexpr int kOutwardPlaces = 19;      // The others point into the ring.
+    static constexpr float kAreaMargin = 3;        // In pixels.
+    static constexpr float kLinkClearance = 0.4F;  // In disc radii.
+    // Any other server is at least this many times as far from a caption as its own server.
+    static constexpr float kRivalRatio = 1.2F;
 
     // The places lie on up to four circles around each post, like the hours of a clock. The
     // nearest circle comes first, and on it the direction away from the ring. As a last resort, a
@@ -485,7 +504,7 @@ class LabelPlaces {
         const bool is_card = label.is_beside_server() && label.kind != LabelSpec::Kind::kCaption;
         const bool may_shorten_cut = is_last_resort && label.is_beside_server();
         const Vec2 half = label.size_in_ems * (ring_.label_font_size / 2);
-        const Rect bounds = ring_.area.Inset(3);
+        const Rect bounds = ring_.area.Inset(kAreaMargin);
         for (const Post& post : PostsOf(ring_, spec_, label)) {
             for (const float gap : GapsOf(label)) {
                 for (int i = 0; i < (is_last_resort ? kDirections : kOutwardPlaces); ++i) {
@@ -554,7 +573,7 @@ class LabelPlaces {
         const std::vector<Vec2>& centers = ring_.node_centers;
         if (centers.size() > kLinkedServersMax && !ring_.is_custom)
             return Distance(ring_.center, NearestIn(box, ring_.center)) < ring_.ring_radius;
-        const Rect lane_box = box.Inset(-0.4F * ring_.node_radius);
+        const Rect lane_box = box.Inset(-kLinkClearance * ring_.node_radius);
         for (Slot a = 0; a < centers.size(); ++a) {
             for (Slot b = a + 1; b < centers.size(); ++b) {
                 if (ClipSegment(centers[a], centers[b], lane_box)) return true;
@@ -574,10 +593,10 @@ class LabelPlaces {
             return false;
         const auto is_rival = [&](Vec2 server) {
             if (server == post) return false;
-            return kind == LabelSpec::Kind::kCaption
-                       ? Distance(server, NearestIn(box, server)) < 1.2F * Distance(post, end)
-                       : DistanceToSegment(server, post, end) <
-                             ring_.node_radius * kTimerRadiusFactor;
+            return kind == LabelSpec::Kind::kCaption ? Distance(server, NearestIn(box, server)) <
+                                                           kRivalRatio * Distance(post, end)
+                                                     : DistanceToSegment(server, post, end) <
+                                                           ring_.node_radius * kTimerRadiusFactor;
         };
         const auto parts_them = [&](const Lane& cut) { return Crosses(cut, post, box.center()); };
         const auto is_between = [&](const std::optional<Rect>& other) {
@@ -753,7 +772,7 @@ RingLayout LayoutBetween(const RingLayout& from, const RingLayout& to, const Rin
     for (Slot slot = 0; slot < to.seats.size() && !ring.is_custom; ++slot) {
         for (Slot other = 0; other < slot; ++other) {
             const float distance = Distance(ring.node_centers[slot], ring.node_centers[other]);
-            ring.node_radius = std::min(ring.node_radius, distance / 2.1F);
+            ring.node_radius = std::min(ring.node_radius, distance / kMovingSpacingMin);
         }
     }
     // What belongs to no server keeps its place on the ring, so servers glide into their sides.
@@ -784,7 +803,8 @@ RingLayout LayoutBetween(const RingLayout& from, const RingLayout& to, const Rin
 }
 
 bool IsFree(const RingLayout& ring, const Rect& box) {
-    const Rect padded = box.Inset(-2);
+    constexpr float kLabelClearance = 2;  // In pixels.
+    const Rect padded = box.Inset(-kLabelClearance);
     const auto covers_label = [&](const std::optional<Rect>& other) {
         return other && other->Overlaps(padded);
     };
@@ -840,6 +860,11 @@ Vec2 CenterOf(const RingLayout& ring, Slot slot, Slot other) {
 // Returns the `Lane::midpoint_offset` that takes a link around servers in its way; 0 if there are
 // none.
 float BendOf(const RingLayout& ring, Slot from, Slot to) {
+    // In disc radii. A server within `kObstacleReach` of the straight link is an obstacle.
+    constexpr float kObstacleReach = 1.3F;
+    constexpr float kFirstBend = 1.75F;
+    constexpr float kBendPerObstacle = 1;  // For each obstacle after the first.
+    constexpr float kBendMin = 1.5F;       // Where the top of the area is in the way.
     const std::size_t count = ring.node_centers.size();
     if (!ring.is_custom || count > kLinkedServersMax || from >= count || to >= count || from == to)
         return 0;
@@ -850,14 +875,15 @@ float BendOf(const RingLayout& ring, Slot from, Slot to) {
     float obstacle_side = 0;
     for (Slot other = 0; other < count; ++other) {
         const Vec2 node = ring.node_centers[other];
-        if (other == from || other == to || DistanceTo(link, node) > ring.node_radius * 1.3F) {
+        if (other == from || other == to ||
+            DistanceTo(link, node) > ring.node_radius * kObstacleReach) {
             continue;
         }
         obstacle_side += Dot(node - link.from, right);
         obstacle_count += 1;
     }
     if (obstacle_count == 0) return 0;
-    const float height = ring.node_radius * (1.75F + 1.0F * (obstacle_count - 1));
+    const float height = ring.node_radius * (kFirstBend + kBendPerObstacle * (obstacle_count - 1));
     // Bend away from them. If they are exactly in line, bend up, or else left.
     const bool in_line = std::abs(obstacle_side) < ring.node_radius * 0.1F;
     const bool upwards = right.y < -0.1F || (std::abs(right.y) <= 0.1F && right.x < 0);
@@ -865,7 +891,7 @@ float BendOf(const RingLayout& ring, Slot from, Slot to) {
     const float peak = Lerp(link.from, link.to, 0.5F).y + right.y * direction * height;
     const float overshoot = ring.area.min.y + ring.node_radius * 0.3F - peak;
     return direction *
-           (overshoot > 0 ? std::max(height - overshoot, ring.node_radius * 1.5F) : height);
+           (overshoot > 0 ? std::max(height - overshoot, ring.node_radius * kBendMin) : height);
 }
 
 }  // namespace
@@ -895,13 +921,16 @@ Lane LinkOf(const RingLayout& ring, Slot a, Slot b) {
 }
 
 Lane LaneOf(const RingLayout& ring, Slot from, Slot to) {
+    constexpr float kTrim = 1.5F;           // At each end, in disc radii,
+    constexpr float kTrimShareMin = 0.27F;  // but within these fractions of the link.
+    constexpr float kTrimShareMax = 0.42F;
     const Lane link{CenterOf(ring, from, to), CenterOf(ring, to, from), BendOf(ring, from, to)};
     const float length = Distance(link.from, link.to);
     if (length <= 0) return link;
     const Vec2 right = RightOf(link) * (ring.node_radius * kLaneShift);
     // Trim less than half at each end, so that the path keeps its direction on a small ring.
     // A long link has a larger margin, so that a broadcast is spread out as it leaves.
-    const float margin = Clamp(ring.node_radius * 1.5F / length, 0.27F, 0.42F);
+    const float margin = Clamp(ring.node_radius * kTrim / length, kTrimShareMin, kTrimShareMax);
     const float start = from < ring.node_centers.size() ? margin : 0;
     const float end = to < ring.node_centers.size() ? 1 - margin : 1;
     // A section of a parabola is a flatter parabola.

@@ -200,6 +200,9 @@ Lane LaneToClient(const View& view, const RingScene& scene, const raft::sim::Cli
 
 // Returns the one path that all messages from server `sender` to `side` take, up to the cut.
 Lane LaneToCut(const RingScene& scene, Slot sender, std::size_t side) {
+    // In message sizes: how far the lane's end stays from the cut, and from the sender's rim.
+    constexpr float kCutGap = 0.7F;
+    constexpr float kSenderGapMin = 0.75F;
     const RingLayout& ring = scene.layout;
     const std::vector<std::size_t>& sides = scene.spec.partition_sides;
     const Vec2 start = ring.node_centers[sender];
@@ -211,7 +214,7 @@ Lane LaneToCut(const RingScene& scene, Slot sender, std::size_t side) {
     const Vec2 along = DirectionOn({start, goal}, 0);
     const float distance = DistanceToCut(ring, start, goal);
     const float size = MessageSizeOf(scene);
-    const float end = std::max(distance - 0.7F * size, ring.node_radius + 0.75F * size);
+    const float end = std::max(distance - kCutGap * size, ring.node_radius + kSenderGapMin * size);
     return {start + along * std::min(1.4F * ring.node_radius, end - 2), start + along * end};
 }
 
@@ -236,6 +239,11 @@ class MessageGroups {
   private:
     // Of more messages than this, nobody can follow one, so each route gets a single symbol.
     static constexpr std::size_t kSeparateMessagesMax = 250;
+    // In message sizes. Messages that are closer on their lane can share a symbol.
+    static constexpr float kJoinDistance = 0.7F;
+    static constexpr float kStoppedJoinDistance = 1.6F;
+    static constexpr float kBreakGap = 0.8F;  // From a stopped message to the break in its link.
+    static constexpr float kLongLane = 6;     // On a shorter lane, a symbol shows one entry.
 
     struct Route {
         Lane lane{};
@@ -262,7 +270,9 @@ class MessageGroups {
         const float fraction = FractionOf(traveler);
         for (const auto& [other_fraction, index] : route.symbols) {
             const float gap = std::abs(other_fraction - fraction) * route.length;
-            const bool is_near = is_crowded_ || gap < (traveler.is_stopped ? 1.6F : 0.7F) * size_;
+            const bool is_near =
+                is_crowded_ ||
+                gap < (traveler.is_stopped ? kStoppedJoinDistance : kJoinDistance) * size_;
             // Among a few messages, a count would be read as several of the kind that is shown.
             const MessageSymbol& shown = scene_.messages[index].symbol;
             const bool stays_apart = travelers_.size() <= kSpreadMax && !traveler.is_stopped &&
@@ -335,7 +345,8 @@ class MessageGroups {
         if (traveler.is_stopped && !meets_partition) {
             // The break is in the middle of the link.
             const float length = std::max(Distance(lane.from, lane.to), 1.0F);
-            const float end = is_of_client ? 0.5F : std::max(0.5F - 0.8F * size_ / length, 0.05F);
+            const float end =
+                is_of_client ? 0.5F : std::max(0.5F - kBreakGap * size_ / length, 0.05F);
             lane = {lane.from, PointOn(lane, end), lane.midpoint_offset * end * end};
         }
         return found->second = {lane, Distance(lane.from, lane.to)};
@@ -343,16 +354,21 @@ class MessageGroups {
 
     // Returns the font size of the commands in a message; 0 if there is no room for them.
     [[nodiscard]] float CommandFontSize(const Traveler& traveler, float lane_length) const {
-        const float font_size = view_.style.keeps_ring_font ? scene_.spec.min_font_size
-                                                            : std::max(view_.theme.font_size.tiny,
-                                                                       std::round(size_ * 0.55F));
+        constexpr float kFontPerSize = 0.55F;
+        constexpr float kDiscGapMinEms = 3;
+        constexpr float kStoppedLaneMinEms = 2;
+        const float font_size =
+            view_.style.keeps_ring_font
+                ? scene_.spec.min_font_size
+                : std::max(view_.theme.font_size.tiny, std::round(size_ * kFontPerSize));
         // An entry with its command must fit between two neighbors.
         const RingLayout& ring = scene_.layout;
         const float gap =
             Distance(ring.node_centers.front(), ring.node_centers.back()) - 2 * ring.node_radius;
-        const bool has_room = ring.detail_level == DetailLevel::kFull && gap > 3 * font_size;
+        const bool has_room =
+            ring.detail_level == DetailLevel::kFull && gap > kDiscGapMinEms * font_size;
         // Entries that will be lost must not cover their sender, or those that matter.
-        const bool is_cramped = traveler.is_stopped && lane_length < 2 * font_size;
+        const bool is_cramped = traveler.is_stopped && lane_length < kStoppedLaneMinEms * font_size;
         return has_room && !is_cramped ? font_size : 0;
     }
 
@@ -363,9 +379,9 @@ class MessageGroups {
         // Among very many messages, and in the smallest symbols, nobody can read a term. On a short
         // link, a row of entries would cover the servers.
         const bool shows_cells = !is_crowded_ && scene_.layout.detail_level != DetailLevel::kSmall;
-        const std::size_t cell_count = !shows_cells                                ? 0
-                                       : length < 6 * size_ || traveler.is_stopped ? 1
-                                                                                   : 2;
+        const std::size_t cell_count = !shows_cells                                        ? 0
+                                       : length < kLongLane * size_ || traveler.is_stopped ? 1
+                                                                                           : 2;
         const Vec2 along = DirectionOn(lane, fraction);
         const PictureStyle& style = view_.style;
         SceneMessage result{
@@ -430,6 +446,7 @@ float AreaOnCluster(const RingScene& scene, const Rect& box) {
 void SpreadMessages(RingScene& scene, bool avoids_all) {
     constexpr int kPlaces = 24;
     constexpr int kRows = 25;
+    constexpr float kSymbolGap = 2;  // In pixels.
     const auto alternate = [](int i) {
         return std::trunc(static_cast<float>(i % 2 == 0 ? i : -i) / 2);
     };
@@ -446,8 +463,9 @@ void SpreadMessages(RingScene& scene, bool avoids_all) {
             return PointOn(symbol->lane, fraction) - PointOn(symbol->lane, symbol->fraction);
         };
         const auto covered_area = [&](Vec2 offset) {
-            const Rect box = Rect{symbol->box.min + offset, symbol->box.max + offset}.Inset(-2);
-            float area = avoids_all ? AreaOnCluster(scene, box.Inset(2)) : 0;
+            const Rect box =
+                Rect{symbol->box.min + offset, symbol->box.max + offset}.Inset(-kSymbolGap);
+            float area = avoids_all ? AreaOnCluster(scene, box.Inset(kSymbolGap)) : 0;
             for (const SceneMessage* const other : symbols) {
                 if (other == symbol) break;
                 if (!other->box.Overlaps(box)) continue;

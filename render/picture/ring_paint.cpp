@@ -191,6 +191,7 @@ void PaintArrow(const Theme& theme, Canvas& canvas, const NamedArrow& arrow, Vec
 
 // Paints the arrows, and names them and the cuts below the ring, where the words cover nothing.
 void PaintNamedArrows(const View& view, Canvas& canvas, const RingScene& scene) {
+    constexpr float kSampleGap = 3;  // In pixels: between a sample in the key and its name.
     const Theme& theme = view.theme;
     const RingLayout& ring = scene.layout;
     const NamedArrows arrows = NamedArrowsOf(view, scene);
@@ -216,9 +217,9 @@ void PaintNamedArrows(const View& view, Canvas& canvas, const RingScene& scene) 
     // Returns where the sample before the name begins.
     const auto write = [&](const std::string& name, Color color) {
         const TextStyle style{color, ring.label_font_size};
-        const float width = sample.x + 3 + canvas.MeasureText(name, style).x;
+        const float width = sample.x + kSampleGap + canvas.MeasureText(name, style).x;
         if (at.x + width > ring.area.max.x) at = {bounds.min.x, at.y + style.size};
-        canvas.Text(at + sample + Vec2{3, 0}, name, style);
+        canvas.Text(at + sample + Vec2{kSampleGap, 0}, name, style);
         return std::exchange(at, at + Vec2{width + theme.spacing.small, 0});
     };
     for (const auto& [name, arrow] : kinds) {
@@ -287,6 +288,7 @@ void PaintMessages(const View& view, Canvas& canvas, const RingScene& scene,
 
 void DrawBugBanner(const View& view, Canvas& canvas, const Rect& bounds) {
     constexpr float kTilt = 0.14F;  // In radians, counterclockwise.
+    constexpr float kHalfHeightEms = 0.65F;
     const Theme& theme = view.theme;
     const std::string text = BugBannerText(view);
     if (text.empty() || bounds.width() <= 0) return;
@@ -294,11 +296,11 @@ void DrawBugBanner(const View& view, Canvas& canvas, const Rect& bounds) {
     TextStyle style{theme.bug_banner, theme.font_size.title, FontKind::kSemiBold, Align::kCenter};
     const auto width = [&] { return canvas.MeasureText(text, style).x + 2 * margin; };
     while (style.size > theme.font_size.tiny &&
-           (width() > bounds.width() || style.size * 1.3F > bounds.height()))
+           (width() > bounds.width() || style.size * (2 * kHalfHeightEms) > bounds.height()))
         style.size = std::max(style.size - theme.scale, theme.font_size.tiny);
     const std::string ellipsized_text = Ellipsize(canvas, text, style, bounds.width() - 2 * margin);
     const Vec2 half{canvas.MeasureText(ellipsized_text, style).x / 2 + margin,
-                    std::min(style.size * 0.65F, bounds.height() / 2)};
+                    std::min(style.size * kHalfHeightEms, bounds.height() / 2)};
     const Vec2 at{bounds.max.x - half.x, bounds.center().y};
     // Tilt it like a stamp, as far as the height allows.
     const float rise = std::max(bounds.height() / 2 - half.y, 0.0F);

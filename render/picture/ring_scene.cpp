@@ -14,6 +14,8 @@ namespace render::views {
 
 namespace {
 
+constexpr float kLinkHitRadius = 0.16F;  // In disc radii.
+
 SceneText OmissionNote(const View& view, Canvas& metrics, std::size_t count, Vec2 corner) {
     SceneText note{
         view.translator.Count(count, _("{n} label omitted"), _("{n} labels omitted")),
@@ -24,10 +26,14 @@ SceneText OmissionNote(const View& view, Canvas& metrics, std::size_t count, Vec
 
 // Returns the spec without its labels, and sets the scene's header.
 RingSpec RingSpecOf(const View& view, Canvas& metrics, const Rect& area, RingScene& scene) {
+    constexpr float kBaseFontSize = 9;
+    constexpr float kFontPerSide = 0.017F;  // Added for each pixel of the area's shorter side.
+    constexpr float kCaptionRoomEms = 6;
+    constexpr float kCaptionRoomShareMax = 0.2F;  // Of the area's width.
     const PictureStyle& style = view.style;
     const float side = std::min(area.width(), area.height());
-    const float font_size =
-        Clamp(std::round(9 + side * 0.017F), style.ring_font_min, style.ring_font_max);
+    const float font_size = Clamp(std::round(kBaseFontSize + side * kFontPerSide),
+                                  style.ring_font_min, style.ring_font_max);
     const bool has_header =
         (style.shows_bug_banner && !BugBannerText(view).empty()) || !ModesText(view).empty();
     scene.header_area = {area.min, {area.max.x, area.min.y + (has_header ? 2 * font_size : 0)}};
@@ -53,13 +59,15 @@ RingSpec RingSpecOf(const View& view, Canvas& metrics, const Rect& area, RingSce
         view.ui.UsesCustomPositions(view.cluster.initial_membership().server_count()))
         spec.custom_positions = view.ui.custom_server_positions;
     // An election must move no server. Figures are laid out for all their labels in advance.
-    if (!style.shares_ring_layout) spec.caption_room = std::min(6 * font_size, 0.2F * area.width());
+    if (!style.shares_ring_layout)
+        spec.caption_room =
+            std::min(kCaptionRoomEms * font_size, kCaptionRoomShareMax * area.width());
     const Rect inner = spec.area.Inset(view.theme.spacing.small);
     if (style.shows_controls) {
         // "Legend", and above it "Why no leader?" or "Reset layout".
         const float em = style.keeps_ring_font ? font_size : view.theme.font_size.small;
         const Rect one_row{inner.max - Vec2{3.4F, 1} * em, inner.max};
-        const Rect two_rows{inner.max - Vec2{6.6F, 2.4F} * em, inner.max};
+        const Rect two_rows{inner.max - Vec2{6.6F, 1 + kCornerLinkPitchEms} * em, inner.max};
         const bool has_second_link = !spec.custom_positions.empty() ||
                                      (style.shows_detail_links && !RunningLeader(view.cluster));
         spec.hyperlink_room = style.shows_detail_links ? two_rows : one_row;
@@ -184,7 +192,7 @@ HitArea HitAreaOf(const SceneMessage& symbol) {
     const float size = symbol.placement.size;
     const Vec2 overhang{std::max(symbol.box.width() - size, 0.0F) / 2, 0};
     return {symbol.target(), symbol.box.center() - overhang, symbol.box.center() + overhang,
-            size * 0.6F};
+            size * kMessageHitRadius};
 }
 
 }  // namespace
@@ -217,8 +225,10 @@ RingScene RingSceneOf(const View& view, Canvas& metrics, const Rect& area,
 }
 
 float MessageSizeOf(const RingScene& scene) {
+    constexpr float kSizePerRadius = 0.54F;
     const float minimum = scene.layout.detail_level == DetailLevel::kSmall ? 8 : 16;
-    return std::round(std::max(scene.layout.node_radius * 0.54F, minimum * scene.spec.scale));
+    return std::round(
+        std::max(scene.layout.node_radius * kSizePerRadius, minimum * scene.spec.scale));
 }
 
 std::vector<HitArea> HitAreasOf(const RingScene& scene) {
@@ -230,13 +240,16 @@ std::vector<HitArea> HitAreasOf(const RingScene& scene) {
         const Lane& lane = link.lane;
         // The middle of a curved link is beside the straight line.
         const Vec2 bend = (PointOn(lane, 0.5F) - Lerp(lane.from, lane.to, 0.5F)) * 0.7F;
-        areas.push_back(
-            {link.target(), lane.from + bend, lane.to + bend, scene.layout.node_radius * 0.16F});
+        areas.push_back({link.target(), lane.from + bend, lane.to + bend,
+                         scene.layout.node_radius * kLinkHitRadius});
     }
     return areas;
 }
 
 Target TargetAt(const View& view, const RingScene& scene, Vec2 point, float touch_radius) {
+    // In disc radii. A server takes precedence over messages only in its core.
+    constexpr float kServerCore = 0.8F;
+    constexpr float kServerReach = 1.15F;
     const auto server_within = [&](float radius) -> std::optional<Target> {
         for (const auto& [slot, placement, is_prominent] : scene.servers) {
             if (Distance(placement.center, point) <= radius)
@@ -245,7 +258,7 @@ Target TargetAt(const View& view, const RingScene& scene, Vec2 point, float touc
         return std::nullopt;
     };
     const float r = scene.layout.node_radius;
-    if (const auto server = server_within(0.8F * r)) return *server;
+    if (const auto server = server_within(kServerCore * r)) return *server;
     for (const SceneMessage& symbol : scene.messages) {
         const HitArea area = HitAreaOf(symbol);
         // Moving messages are hard to hit, so their target is larger than their shape.
@@ -253,9 +266,10 @@ Target TargetAt(const View& view, const RingScene& scene, Vec2 point, float touc
             DistanceToSegment(point, area.from, area.to) <= std::max(area.radius + 3, touch_radius))
             return area.target;
     }
-    if (const auto server = server_within(std::max(1.15F * r, 1.5F * touch_radius))) return *server;
+    if (const auto server = server_within(std::max(kServerReach * r, 1.5F * touch_radius)))
+        return *server;
     Target nearest{TargetKind::kRing, 0, 0};
-    float nearest_distance = std::max({0.16F * r, 3.0F, touch_radius});
+    float nearest_distance = std::max({kLinkHitRadius * r, 3.0F, touch_radius});
     for (const SceneLink& link : scene.links) {
         const float distance = DistanceTo(link.lane, point);
         if (distance >= nearest_distance ||

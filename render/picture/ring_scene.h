@@ -18,6 +18,9 @@ namespace render::views {
 
 // In a larger cluster, only prominent servers show their healthy links.
 inline constexpr std::size_t kFullyLinkedServersMax = 6;
+// The radius of a message as a target of the pointer or the keyboard, divided by `MessageSizeOf`.
+inline constexpr float kMessageHitRadius = 0.6F;
+inline constexpr float kCornerLinkPitchEms = 1.4F;  // From the "Legend" link to the one above it.
 
 struct SceneText {
     std::string text{};  // Empty if there is none.

@@ -15,9 +15,13 @@ using raft::sim::Server;
 
 constexpr float kTokenHeight = 22;
 constexpr float kTokenIconSize = 13;
+constexpr float kTokenIconGap = 3;
+constexpr float kTokenWidthMin = 30;
+constexpr float kTokenPadding = 0.8F;  // On each side, as a multiple of `spacing.small`.
 
 // The font size of the role and the term, divided by the disc radius.
 constexpr float kTermFontRatio = 0.37F;
+constexpr float kTermFontRatioMax = 0.44F;
 
 bool IsCampaigning(DisplayRole role) {
     return role == DisplayRole::kCandidate || role == DisplayRole::kPreCandidate;
@@ -115,6 +119,9 @@ ServerChanges ChangesOf(const View& view, const Server& server) {
 // Draws the name, the role and the term on three lines, each as large as the disc allows.
 void DrawDiscText(const View& view, Canvas& canvas, const Server& server,
                   const ServerPlacement& placement) {
+    // For a disc that does not show the role. All lengths here are in disc radii.
+    constexpr float kNameFontSize = 0.68F;
+    constexpr float kNameWidthMax = 1.6F;
     const ServerColors colors = ColorsOf(view, server, placement.is_faded);
     const float r = placement.radius;
     const auto write = [&](const std::string& text, float y, float width, const TextStyle& style,
@@ -139,15 +146,15 @@ void DrawDiscText(const View& view, Canvas& canvas, const Server& server,
         });
     if (is_only_server || precedes_roles ||
         (!shows_term && placement.detail_level == DetailLevel::kCompact))
-        return write(name, 0, 1.6F, style(0.68F, FontKind::kSemiBold));
+        return write(name, 0, kNameWidthMax, style(kNameFontSize, FontKind::kSemiBold));
     if (placement.detail_level == DetailLevel::kCompact && view.style.labels_in_place) {
-        write(name, -0.36F, 1.6F, style(0.68F, FontKind::kSemiBold));
+        write(name, -0.36F, kNameWidthMax, style(kNameFontSize, FontKind::kSemiBold));
         return write(
             TermText(view, term), 0.22F, 1.7F,
             {colors.text_color, placement.min_font_size, FontKind::kRegular, Align::kCenter});
     }
     if (placement.detail_level == DetailLevel::kCompact) {
-        write(name, -0.27F, 1.6F, style(0.68F, FontKind::kSemiBold));
+        write(name, -0.27F, kNameWidthMax, style(kNameFontSize, FontKind::kSemiBold));
         return write("t" + TermNumber(view, term), 0.38F, 1.5F, style(0.6F, FontKind::kRegular),
                      changes.has_new_term);
     }
@@ -155,7 +162,8 @@ void DrawDiscText(const View& view, Canvas& canvas, const Server& server,
     const std::string title = !view.cluster.Knows(Knowledge::kInternals) && !server.up()
                                   ? view.Say(_("Not running"))
                                   : ServerTitle(view, server);
-    const float small_font_ratio = Clamp(placement.min_font_size / r, kTermFontRatio, 0.44F);
+    const float small_font_ratio =
+        Clamp(placement.min_font_size / r, kTermFontRatio, kTermFontRatioMax);
     const float shift = shows_term ? 0 : 0.22F;
     write(name, shift - 0.48F, 1.3F, style(0.58F, FontKind::kSemiBold));
     write(title, shift + 0.02F, 1.74F, style(small_font_ratio, FontKind::kSemiBold),
@@ -293,8 +301,9 @@ Vec2 TokenSize(const View& view, Canvas& canvas, const Server& server) {
     const std::string name = view.translator.Server(server.id());
     const float text_width = canvas.MeasureText(name, TokenStyle(view, server)).x;
     const float icon_width =
-        HasRoleIcon(DisplayRoleOf(server)) ? (kTokenIconSize + 3) * theme.scale : 0;
-    return {std::max(text_width + icon_width + 1.6F * theme.spacing.small, 30 * theme.scale),
+        HasRoleIcon(DisplayRoleOf(server)) ? (kTokenIconSize + kTokenIconGap) * theme.scale : 0;
+    return {std::max(text_width + icon_width + 2 * kTokenPadding * theme.spacing.small,
+                     kTokenWidthMin * theme.scale),
             kTokenHeight * theme.scale};
 }
 
@@ -310,9 +319,9 @@ static void DrawToken(const View& view, Canvas& canvas, const Server& server, co
     if (const DisplayRole role = DisplayRoleOf(server); HasRoleIcon(role)) {
         const float size = kTokenIconSize * theme.scale;
         DrawRoleIcon(canvas, theme, role,
-                     {rect.min.x + theme.spacing.small * 0.8F + size / 2, at.y}, size,
+                     {rect.min.x + theme.spacing.small * kTokenPadding + size / 2, at.y}, size,
                      colors.text_color);
-        at.x += (size + 3 * theme.scale) / 2;
+        at.x += (size + kTokenIconGap * theme.scale) / 2;
     }
     DrawEllipsized(canvas, at, view.translator.Server(server.id()), TokenStyle(view, server),
                    rect.width());
@@ -350,15 +359,16 @@ bool IsViolating(const View& view, raft::NodeId id) {
 
 Rect OuterNameRect(const View& view, Canvas& canvas, const Server& server,
                    const ServerPlacement& placement) {
+    constexpr float kNameDistance = 1.45F;  // From the center, in disc radii.
     const TextStyle style{view.theme.text, view.theme.font_size.tiny, FontKind::kSemiBold};
     const Vec2 half{canvas.MeasureText(OuterNameText(view, server), style).x / 2,
                     style.size * 0.42F};
     // Offset from the disc's edge by the text's extent in that direction.
     const float text_extent = std::abs(placement.name_direction.x) * half.x +
                               std::abs(placement.name_direction.y) * half.y;
-    const Vec2 at = placement.center +
-                    placement.name_direction *
-                        (placement.radius * 1.45F + text_extent + view.theme.spacing.hairline);
+    const Vec2 at =
+        placement.center + placement.name_direction * (placement.radius * kNameDistance +
+                                                       text_extent + view.theme.spacing.hairline);
     return {at - half, at + half};
 }
 

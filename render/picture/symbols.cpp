@@ -15,6 +15,9 @@ namespace render::views {
 namespace {
 
 constexpr float kRoutineScale = 0.56F;  // Of a heartbeat and its reply.
+// An entry and a snapshot in a message with room for commands, in multiples of their font size.
+constexpr Vec2 kCarriedEntrySize{3.3F, 2.6F};
+constexpr Vec2 kCarriedSnapshotSize{4.6F, 2.6F};
 
 // Returns `theme` with the colors of symbols moved toward the background.
 Theme FadedTheme(Theme theme, float fade_fraction) {
@@ -33,7 +36,7 @@ Vec2 CellSizeOf(const MessageSymbol& symbol, const MessagePlacement& placement) 
     const bool has_commands = std::ranges::any_of(
         symbol.cells, [](const EntryCell& cell) { return !cell.label.empty(); });
     if (has_commands && placement.command_font_size > 0)
-        return Vec2{3.3F, 2.6F} * placement.command_font_size;
+        return kCarriedEntrySize * placement.command_font_size;
     return Vec2{symbol.cells.back().term < 10 ? 1 : 1.25F, 1} * placement.size;
 }
 
@@ -103,17 +106,19 @@ void DrawDirection(Canvas& canvas, const Theme& theme, const MessageSymbol& symb
 // "×", which would read as a key beside a command such as "x=4".
 void DrawCount(Canvas& canvas, const Theme& theme, const MessagePlacement& placement,
                const Rect& box) {
+    constexpr float kBadgeRadiusEms = 0.58F;
+    constexpr float kBadgeOffset = 0.35F;  // Of its center from the corner, in half badge sizes.
     const std::string text = std::to_string(placement.count);
     const TextStyle style{theme.panel_fill,
                           std::max({std::round(placement.size * 0.56F),
                                     FontSizes().tiny * std::min(theme.scale, placement.size / 16),
                                     placement.count_font_size_min}),
                           FontKind::kSemiBold, Align::kCenter};
-    const Vec2 half{
-        std::max(canvas.MeasureText(text, style).x / 2 + style.size / 4, style.size * 0.58F),
-        style.size * 0.58F};
-    Vec2 center = box.max + half * 0.35F;
-    if (Dot(placement.direction, {1, 1}) > 1.05F) center.x = box.min.x - half.x * 0.35F;
+    const Vec2 half{std::max(canvas.MeasureText(text, style).x / 2 + style.size / 4,
+                             style.size * kBadgeRadiusEms),
+                    style.size * kBadgeRadiusEms};
+    Vec2 center = box.max + half * kBadgeOffset;
+    if (Dot(placement.direction, {1, 1}) > 1.05F) center.x = box.min.x - half.x * kBadgeOffset;
     FramedRect(canvas, {center - half, center + half}, half.y,
                placement.lost ? theme.alarm : theme.text_muted,
                {theme.panel_fill, theme.thin_stroke});
@@ -155,7 +160,7 @@ LegendMark MarkOf(const MessageSymbol& symbol) {
 
 Vec2 SizeOf(const MessageSymbol& symbol, const MessagePlacement& placement) {
     if (symbol.snapshot) {
-        return placement.command_font_size > 0 ? Vec2{4.6F, 2.6F} * placement.command_font_size
+        return placement.command_font_size > 0 ? kCarriedSnapshotSize * placement.command_font_size
                                                : Vec2{1.9F, 1} * placement.size;
     }
     if (symbol.cells.empty())
