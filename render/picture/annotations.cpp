@@ -195,6 +195,9 @@ constexpr float kRowBraceGap = 3;     // In addition, after a brace that joins r
 constexpr float kRowArrowWidth = 18;  // Of an arrow from the end of one log to that of another.
 constexpr float kLoopRadius = 6;      // Of an arrow from a server to itself.
 constexpr float kGroupOpacity = 0.11F;
+constexpr float kGroupStrokeWeight = 1.4F;  // In normal strokes.
+constexpr float kLogEndGap = 2;      // Between the end of a log and a line or an arrow after it.
+constexpr float kNoteClearance = 2;  // Around a text that has a leader line.
 
 // "entries 1 to 3 on S1 and S2"
 raft::LocalizedText TargetsInWords(const ScreenTargets& targets) {
@@ -527,6 +530,8 @@ Rect PlaceForNote(const Rect& corner_range, std::span<const Rect> occupied_boxes
                   Vec2 size, std::span<const Rect> targets, bool prefers_level) {
     constexpr float kCrossingCost = 30;  // In pixels of length.
     constexpr float kOtherRowCost = 200;
+    constexpr float kOffAxisCost = 0.5F;  // Per pixel from the target's row or column, the nearer.
+    constexpr float kVerticalCost = 0.25F;  // Per pixel above or below the target.
     constexpr float kLeaderLineLengthMin = 12;
     Rect best_rect{corner_range.min, corner_range.min + size};
     float min_cost = std::numeric_limits<float>::max();
@@ -548,8 +553,8 @@ Rect PlaceForNote(const Rect& corner_range, std::span<const Rect> occupied_boxes
                 const Vec2 end = NearestIn(target, candidate.center());
                 const Vec2 offset = candidate.center() - target.center();
                 cost += Distance(NearestIn(candidate, end), end) +
-                        std::min(std::abs(offset.x), std::abs(offset.y)) / 2 +
-                        std::abs(offset.y) / 4;
+                        std::min(std::abs(offset.x), std::abs(offset.y)) * kOffAxisCost +
+                        std::abs(offset.y) * kVerticalCost;
             }
             const auto within = [&](float margin) {
                 return [padded_rect = candidate.Inset(-margin)](const Rect& box) {
@@ -557,7 +562,7 @@ Rect PlaceForNote(const Rect& corner_range, std::span<const Rect> occupied_boxes
                 };
             };
             if (cost >= min_cost || std::ranges::any_of(targets, within(kLeaderLineLengthMin)) ||
-                std::ranges::any_of(occupied_boxes, within(2)))
+                std::ranges::any_of(occupied_boxes, within(kNoteClearance)))
                 continue;
             for (const Rect& target : targets) {
                 const Vec2 end = NearestIn(target, candidate.center());
@@ -694,13 +699,13 @@ class Annotator {
                 PlaceForNote(corner_range, boxes, step, text.size, note.targets, prefers_level);
             note_boxes_.push_back(note_box);
             if (panel_.bounds)
-                display_list_.FillRect(note_box.Inset(-2), theme_.corner_radius_small,
+                display_list_.FillRect(note_box.Inset(-kNoteClearance), theme_.corner_radius_small,
                                        theme_.panel_fill);
             const Color color = note.group_color.value_or(theme_.alarm);
             Write(text, note_box, Align::kLeft, color);
             for (const Rect& target : note.targets) {
                 const Vec2 end = NearestIn(target, note_box.center());
-                display_list_.Line(NearestIn(note_box.Inset(-2), end), end,
+                display_list_.Line(NearestIn(note_box.Inset(-kNoteClearance), end), end,
                                    {color, theme_.thin_stroke});
                 display_list_.Disc(end, theme_.normal_stroke, color);
             }
@@ -758,7 +763,7 @@ class Annotator {
         // After a short log, the note could be taken for a part of the next panel.
         if (joins_rows && rows.size() == 1 && left > rows[0].max.x + 2 * kRowLabelGap) {
             const float y = rows[0].center().y;
-            display_list_.Line({rows[0].max.x + 2, y}, {left + 2, y},
+            display_list_.Line({rows[0].max.x + kLogEndGap, y}, {left + kLogEndGap, y},
                                {theme_.text_muted, theme_.thin_stroke});
         }
         if (has_brace)
@@ -824,7 +829,7 @@ class Annotator {
         for (const Anchor& row : panel_.anchors) {
             if (row.target.servers.empty()) continue;
             if (IsDisc(row)) return false;
-            left = std::max(left, row.box.max.x + 2);
+            left = std::max(left, row.box.max.x + kLogEndGap);
             const raft::NodeId id = row.target.servers[0];
             if (std::ranges::count(arrow.targets.servers, id) > 0)
                 starts.push_back(row.box.center().y);
@@ -869,10 +874,10 @@ class Annotator {
         const std::vector<const Anchor*> anchors = AnchorsOf({.servers = {parts.server}}, panel_);
         if (anchors.empty()) return false;
         const Rect& row = anchors.front()->box;
-        const Vec2 log_end{row.max.x + 2, row.center().y};
+        const Vec2 log_end{row.max.x + kLogEndGap, row.center().y};
         float left = log_end.x;
         for (const Anchor& other : panel_.anchors) {
-            if (!other.target.servers.empty()) left = std::max(left, other.box.max.x + 2);
+            if (!other.target.servers.empty()) left = std::max(left, other.box.max.x + kLogEndGap);
         }
         const Vec2 fork{left + parts.shaft_length, log_end.y};
         const Vec2 text_corner{left + (parts.shaft_length - parts.text.size.x) / 2,
@@ -1016,7 +1021,7 @@ class Annotator {
                 const Rect box{rows.min - Vec2{side_padding, theme_.spacing.hairline},
                                rows.max + Vec2{3 * side_padding, theme_.spacing.hairline}};
                 FramedRect(display_list_, box, theme_.corner_radius, color.WithAlpha(kGroupOpacity),
-                           {color, theme_.normal_stroke * 1.4F});
+                           {color, theme_.normal_stroke * kGroupStrokeWeight});
                 const Vec2 edge{box.max.x, box.center().y};
                 label_targets.push_back({edge, edge});
             }
@@ -1030,6 +1035,8 @@ class Annotator {
     // `first_outline`.
     std::vector<Rect> ShadeDiscs(const std::vector<raft::NodeId>& servers, float nesting_level,
                                  Color color, std::vector<Vec2>& first_outline) {
+        constexpr float kTimerGap = 0.04F;  // In disc radii.
+        constexpr float kNestingGap = 0.12F;
         std::vector<Vec2> member_centers;
         std::vector<Obstacle> others;
         float outline_radius = 0;
@@ -1041,7 +1048,8 @@ class Annotator {
             } else {
                 others.push_back({anchor.box.center(), radius * kTimerRadiusFactor});
             }
-            outline_radius = radius * (kTimerRadiusFactor + 0.04F + 0.12F * nesting_level);
+            outline_radius =
+                radius * (kTimerRadiusFactor + kTimerGap + kNestingGap * nesting_level);
         }
         if (member_centers.empty()) return {};
         std::vector<Outline> outlines = OutlinesAround(member_centers, outline_radius, others);
@@ -1049,7 +1057,7 @@ class Annotator {
             display_list_.Polygon(outline, color.WithAlpha(kGroupOpacity));
             shaded_group_bounds_.push_back(display_list_.bounding_boxes().back());
             outline.push_back(outline.front());
-            display_list_.Polyline(outline, {color, theme_.normal_stroke * 1.4F});
+            display_list_.Polyline(outline, {color, theme_.normal_stroke * kGroupStrokeWeight});
         }
         first_outline = outlines.front();
         // The side that faces away from the other servers is not part of another group. A group of

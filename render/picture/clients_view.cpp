@@ -22,12 +22,15 @@ using sim::Micros;
 using sim::RequestStatus;
 using sim::RequestStep;
 
+// In unscaled pixels.
 constexpr float kNameColumnWidthMax = 120;
 constexpr float kClientsRowHeight = 34;
 constexpr float kClientsBarHeight = 20;
 constexpr float kClientsAxisHeight = 22;
 constexpr float kClientsFooterHeight = 26;
 constexpr float kLeaseRowHeight = 20;
+constexpr float kRetryMarkOverhang = 2;  // Above and below the bar.
+// The limits of zooming, in microseconds.
 constexpr double kSpanMin = 2'000;
 constexpr double kSpanMax = 600'000'000;
 
@@ -297,12 +300,13 @@ void DrawOperationSign(const View& view, Canvas& canvas, const Rect& box, Reques
 
 // Draws a command as a box and a read as a rounded box.
 Rect DrawOperation(const ClientsFrame& frame, Canvas& canvas, const Operation& operation, float y) {
+    constexpr float kBarWidthMin = 3;  // In unscaled pixels.
     const Theme& theme = frame.view.theme;
     const float half = kClientsBarHeight * theme.scale / 2;
     const Rect& plot_area = frame.plot_area;
     const float left = Clamp(frame.X(operation.sent_at), plot_area.min.x, plot_area.max.x);
-    const float right = Clamp(frame.X(operation.ended_at), left + 3 * theme.scale,
-                              std::max(plot_area.max.x, left + 3 * theme.scale));
+    const float right = Clamp(frame.X(operation.ended_at), left + kBarWidthMin * theme.scale,
+                              std::max(plot_area.max.x, left + kBarWidthMin * theme.scale));
     const Rect box{{left, y - half}, {right, y + half}};
     const bool succeeded = operation.status == RequestStatus::kDone;
     const Color color =
@@ -319,7 +323,8 @@ Rect DrawOperation(const ClientsFrame& frame, Canvas& canvas, const Operation& o
     for (const Micros retry_time : operation.retry_times) {
         const float x = frame.X(retry_time);
         if (x < plot_area.min.x || x > plot_area.max.x) continue;
-        canvas.Line({x, box.min.y - 2 * theme.scale}, {x, box.max.y + 2 * theme.scale},
+        canvas.Line({x, box.min.y - kRetryMarkOverhang * theme.scale},
+                    {x, box.max.y + kRetryMarkOverhang * theme.scale},
                     {color, theme.normal_stroke * 1.4F});
     }
     for (const Micros loss_time : operation.loss_times) {
@@ -384,6 +389,7 @@ void DrawClientName(const ClientsFrame& frame, Canvas& canvas, const ClientLane&
 
 // The wheel zooms around the pointer, a drag pans, and a click opens "why?" or "why not?".
 void HandleClientsPointer(const ClientsFrame& frame, const Operation* hovered_operation) {
+    constexpr float kClickSlop = 4;  // A pointer that has moved this many pixels is dragging.
     ClientsState& state = frame.state;
     const ImGuiIO& io = ImGui::GetIO();
     const double span = frame.to - frame.from;
@@ -396,7 +402,7 @@ void HandleClientsPointer(const ClientsFrame& frame, const Operation* hovered_op
             state.range_end = frame.from + span * fraction + zoomed_span * (1 - fraction);
         state.visible_duration = zoomed_span;
     }
-    if (ImGui::IsItemActive() && ImGui::IsMouseDragging(ImGuiMouseButton_Left, 4)) {
+    if (ImGui::IsItemActive() && ImGui::IsMouseDragging(ImGuiMouseButton_Left, kClickSlop)) {
         const double to = frame.to - io.MouseDelta.x / width * span;
         const bool is_in_past = to < static_cast<double>(frame.view.cluster.now());
         state.visible_duration = span;
@@ -405,7 +411,8 @@ void HandleClientsPointer(const ClientsFrame& frame, const Operation* hovered_op
     state.hovered_request_id =
         ImGui::IsItemHovered() && hovered_operation != nullptr ? hovered_operation->id : 0;
     if (ImGui::IsItemHovered() && ImGui::IsMouseReleased(ImGuiMouseButton_Left) &&
-        hovered_operation != nullptr && !ImGui::IsMouseDragging(ImGuiMouseButton_Left, 4)) {
+        hovered_operation != nullptr &&
+        !ImGui::IsMouseDragging(ImGuiMouseButton_Left, kClickSlop)) {
         if (hovered_operation->status == RequestStatus::kWaiting) {
             OpenWhyNot(frame.view,
                        {.kind = sim::Goal::Kind::kAnswered, .client = hovered_operation->client});
@@ -473,8 +480,8 @@ void DrawClientsKey(const View& view, Canvas& canvas, Vec2 at, float right) {
         canvas.StrokeRect(box, is_read ? half : theme.corner_radius_small / 2,
                           {color, theme.normal_stroke});
         if (has_retry) {
-            canvas.Line({box.center().x, box.min.y - 2 * theme.scale},
-                        {box.center().x, box.max.y + 2 * theme.scale},
+            canvas.Line({box.center().x, box.min.y - kRetryMarkOverhang * theme.scale},
+                        {box.center().x, box.max.y + kRetryMarkOverhang * theme.scale},
                         {color, theme.normal_stroke * 1.4F});
         }
         DrawOperationSign(view, canvas, box, status, false);
@@ -553,12 +560,14 @@ ClientsFrame FrameOf(const View& view) {
 }  // namespace
 
 void DrawClients(const View& view, const Rect& area) {
+    constexpr float kFooterlessHeightMax = 200;  // Of the panel, in unscaled pixels.
     if (DrawNotRecorded(view, area, Knowledge::kInternals)) return;
     const Theme& theme = view.theme;
     BeginPanel("###clients", area, theme.panel_fill);
     ImguiCanvas canvas = WindowCanvas(view);
     const float scale = theme.scale;
-    const float footer_height = area.height() > 200 * scale ? kClientsFooterHeight * scale : 0;
+    const float footer_height =
+        area.height() > kFooterlessHeightMax * scale ? kClientsFooterHeight * scale : 0;
     const auto holders = LeaseHolders(view.cluster);
     const float leases_height =
         holders.empty() ? 0 : (static_cast<float>(holders.size()) + 1) * kLeaseRowHeight * scale;

@@ -34,6 +34,7 @@ using sim::Micros;
 constexpr float kFigurePitch = 62;        // The usual distance between lanes in a figure,
 constexpr float kFigurePitchMin = 44;     // and the least.
 constexpr std::size_t kKeyLinesMax = 30;  // For distinct messages, and for footnotes.
+constexpr float kRoleBarWidthMin = 2;     // In pixels.
 
 enum class ArrowLabels : std::uint8_t {
     kBrief,    // With a word or two.
@@ -168,6 +169,7 @@ TextStyle LaneNameStyle(const Theme& theme) {
 
 // Returns the part of `area` that the names, the time axis and any braces leave to the lanes.
 Rect LanesAreaOf(const View& view, Canvas& canvas, const Rect& area) {
+    constexpr float kTimeAxisHeight = 26;  // In unscaled pixels.
     const Theme& theme = view.theme;
     float names_width = 0;
     for (const std::string& name : LaneNames(view))
@@ -176,7 +178,7 @@ Rect LanesAreaOf(const View& view, Canvas& canvas, const Rect& area) {
     return {area.min + Vec2{std::min(names_width + theme.spacing.medium, area.width() / 3),
                             theme.spacing.tight},
             area.max - Vec2{theme.spacing.tight + std::min(braces_width, area.width() / 3),
-                            26 * theme.scale}};
+                            kTimeAxisHeight * theme.scale}};
 }
 
 class Diagram {
@@ -190,6 +192,7 @@ class Diagram {
           area_(area),
           scene_(scene),
           lanes_area_(LanesAreaOf(view, canvas, area)) {
+        constexpr float kScreenPitchMax = 110;  // In unscaled pixels.
         std::set<std::size_t> client_lanes;
         for (const MessageArrow& arrow : scene.arrows) {
             const std::size_t lane = std::max(arrow.from_lane, arrow.to_lane);
@@ -201,7 +204,7 @@ class Diagram {
         // A label fits between the outer lanes and the edges.
         margin_ = HalfBand() + theme_.font_size.tiny + theme_.spacing.tight;
         const float room = (lanes_area_.height() - 2 * margin_) / std::max(count - 1, 1.0F);
-        pitch_ = pitch > 0 ? pitch : Clamp(room, 1.0F, 110 * theme_.scale);
+        pitch_ = pitch > 0 ? pitch : Clamp(room, 1.0F, kScreenPitchMax * theme_.scale);
         axis_y_ = lanes_area_.min.y + pitch_ * (count - 1) + 2 * margin_;
         // A brace below the last lane needs more.
         if (pitch > 0 && !view.report->annotations.empty()) axis_y_ += theme_.spacing.medium;
@@ -303,11 +306,12 @@ class Diagram {
 
     // Each interval has ticks at round times, or else one at its start.
     void DrawTicks() {
+        constexpr float kSpacingMin = 56;  // In unscaled pixels.
         const TextStyle style{theme_.text_muted, theme_.font_size.tiny, FontKind::kRegular,
                               Align::kCenter};
         const float y = axis_y_ + theme_.spacing.small + style.size / 2;
         const auto step =
-            static_cast<Micros>(TickStep(1 / scene_.axis.scale(), 1, 56 * theme_.scale));
+            static_cast<Micros>(TickStep(1 / scene_.axis.scale(), 1, kSpacingMin * theme_.scale));
         float free_x = area_.min.x;
         const auto tick = [&](Micros at, Micros precision) {
             const std::string text =
@@ -386,7 +390,7 @@ class Diagram {
         if (span.role == DisplayRole::kDown || span.role == DisplayRole::kPaused) {
             // A role that has ended at the very last moment has no overhang.
             if (!bars_.empty() && bars_.back().box.Contains({from, y}))
-                bars_.back().box.max.x = std::max(from, bars_.back().box.min.x + 2);
+                bars_.back().box.max.x = std::max(from, bars_.back().box.min.x + kRoleBarWidthMin);
             const float dash = 2 * theme_.scale;
             canvas_.Line({from, y}, {to, y},
                          {theme_.link_color, theme_.thin_stroke, dash, 2 * dash});
@@ -412,7 +416,7 @@ class Diagram {
         if (bars_.empty() || bars_.back().role != span.role || bars_.back().term != span.term ||
             !bars_.back().box.Inset(-0.5F).Contains({from, y}))
             bars_.push_back({{{from, y - HalfBand()}, {}}, span.role, span.term});
-        bars_.back().box.max = {std::max(to, from + 2), y + HalfBand()};
+        bars_.back().box.max = {std::max(to, from + kRoleBarWidthMin), y + HalfBand()};
     }
 
     // As in the ring, a leader is solid and a candidate is hollow.
@@ -811,6 +815,7 @@ class Diagram {
     // labels without space. "Heartbeat" and "AppendEntries" are written once, where they hide
     // nothing.
     std::size_t LabelRequests() {
+        constexpr float kBroadcastWidthMax = 1.5F;  // From its first request on, in font sizes.
         using Requests = std::map<std::string, std::vector<const MessageArrow*>>;  // By content.
         std::map<std::pair<Micros, std::size_t>, Requests> broadcasts;
         std::map<std::size_t, Micros> broadcast_times;  // The latest of each lane.
@@ -819,7 +824,7 @@ class Diagram {
             // A request that is just leaving has no arrow yet.
             if (!arrow.type || arrow.is_reply || from == to) continue;
             Micros& at = broadcast_times.try_emplace(arrow.from_lane, arrow.sent_at).first->second;
-            if (from.x - X(at) > theme_.font_size.tiny * 1.5F) at = arrow.sent_at;
+            if (from.x - X(at) > theme_.font_size.tiny * kBroadcastWidthMax) at = arrow.sent_at;
             broadcasts[{at, arrow.from_lane}][ContentOf(view_, arrow)].push_back(&arrow);
         }
         std::size_t unlabeled_count = 0;
@@ -962,6 +967,7 @@ class Diagram {
 void DrawDiagramFigure(const View& view, Canvas& canvas, const Rect& area,
                        const DiagramScene& scene) {
     constexpr float kPitchMax = 170;
+    constexpr float kPitchStep = 18;
     constexpr float kLanesHeightMax = 340;
     FigurePanel& panel = *view.report;
     if (!panel.fit_error.empty()) return;
@@ -993,7 +999,7 @@ void DrawDiagramFigure(const View& view, Canvas& canvas, const Rect& area,
     }
     for (const ArrowLabels labels : {ArrowLabels::kFields, ArrowLabels::kNumbers}) {
         if (labels == ArrowLabels::kFields && scene.arrows.size() > kKeyLinesMax) continue;
-        for (float pitch = kFigurePitchMin; pitch <= pitch_max; pitch += 18) {
+        for (float pitch = kFigurePitchMin; pitch <= pitch_max; pitch += kPitchStep) {
             DisplayList trial_canvas(canvas);
             if (draw(trial_canvas, labels, pitch) > 0) continue;
             draw(canvas, labels, pitch);

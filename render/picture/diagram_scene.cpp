@@ -24,6 +24,7 @@ using raft::sim::SummaryKind;
 
 // How many events before the end are searched for steps, and after it for arrivals.
 constexpr EventId kSearchedEventCount = 10'000;
+constexpr float kLabeledHopWidthMin = 24;  // In unscaled pixels; see `HopOf`.
 
 // Returns the messages that end at `start` or later and were sent until `end`, in the order sent.
 std::vector<MessageArrow> ArrowsWithin(const View& view, const raft::sim::IndexedPath& path,
@@ -233,7 +234,9 @@ class IntervalChooser {
 
   private:
     // The width of a hop at which labels have room, and the least at which arrows are distinct.
-    [[nodiscard]] float UsualHop() const { return std::max(24 * view_.theme.scale, width_ / 14); }
+    [[nodiscard]] float UsualHop() const {
+        return std::max(kLabeledHopWidthMin * view_.theme.scale, width_ / 14);
+    }
     [[nodiscard]] float NarrowHop() const { return 13 * view_.theme.scale; }
 
     void Add(Micros at) {
@@ -364,7 +367,8 @@ class IntervalChooser {
         const std::vector<TimeInterval> intervals = BusyIntervals();
         // A figure accepts some crowding in order to tell the whole run.
         if (view_.style.time_range &&
-            Fits(intervals, start_, std::max(24 * view_.theme.scale, UsualHop() / 2)))
+            Fits(intervals, start_,
+                 std::max(kLabeledHopWidthMin * view_.theme.scale, UsualHop() / 2)))
             return start_;
         const Micros last_step = step_starts_.empty() ? end_ : step_starts_.back();
         std::vector<Micros> starts = step_starts_;

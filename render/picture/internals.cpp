@@ -163,10 +163,14 @@ struct InternalsLayout {
     Rect stages{};
 };
 
+// These and the other lengths of the layout are in unscaled pixels.
 constexpr float kInternalsGap = 8;
+constexpr float kInternalsButtonGap = 6;
 constexpr float kInternalsCardHeightMin = 74;  // Enough for two lines.
 
 InternalsLayout InternalsAsBlockDiagram(const Rect& area, float scale) {
+    constexpr float kLeftShare = 0.575F;  // Of the width, for the queue, the node and the controls.
+    constexpr float kCardRowGap = 22;     // Between the two rows of cards below the Ready.
     InternalsLayout out;
     out.is_block_diagram = true;
     const Rect content_area = area.Inset(18 * scale);
@@ -174,7 +178,7 @@ InternalsLayout InternalsAsBlockDiagram(const Rect& area, float scale) {
     out.title = {content_area.min, {content_area.max.x, content_area.min.y + 26 * scale}};
     const float top = out.title.max.y + 10 * scale;
     const float bottom = content_area.max.y;
-    const float split_x = content_area.min.x + content_area.width() * 0.575F;
+    const float split_x = content_area.min.x + content_area.width() * kLeftShare;
 
     out.stages = {{content_area.min.x, bottom - 30 * scale}, {split_x, bottom}};
     const float buttons_height = 2 * 32 * scale + kInternalsGap * scale;
@@ -198,10 +202,10 @@ InternalsLayout InternalsAsBlockDiagram(const Rect& area, float scale) {
 
     const float width = (out.ready.width() - 2 * gap) / 3;
     const float y = out.ready.max.y + 28 * scale;
-    const float height = (bottom - y - 22 * scale) / 2;
+    const float height = (bottom - y - kCardRowGap * scale) / 2;
     const auto box = [&](int column, int row) -> Rect {
         const Vec2 corner{out.ready.min.x + static_cast<float>(column) * (width + gap),
-                          y + static_cast<float>(row) * (height + 22 * scale)};
+                          y + static_cast<float>(row) * (height + kCardRowGap * scale)};
         return {corner, corner + Vec2{width, height}};
     };
     out.disk = box(0, 0);
@@ -214,18 +218,19 @@ InternalsLayout InternalsAsBlockDiagram(const Rect& area, float scale) {
 
 // Lays out as many cards as fit, in rows. Returns the bottom y.
 float PlaceInRows(std::span<Rect* const> boxes, const Rect& bounds, float scale) {
+    constexpr float kCardWidthMin = 99;
+    constexpr float kCardHeightMax = 112;  // Enough for five lines.
     const float gap = kInternalsGap * scale;
     const auto max_columns =
-        Clamp(static_cast<int>((bounds.width() + gap) / (99 * scale + gap)), 1, 5);
+        Clamp(static_cast<int>((bounds.width() + gap) / (kCardWidthMin * scale + gap)), 1, 5);
     const auto count = static_cast<int>(boxes.size());
     const int columns = std::min(max_columns, count);
     const int rows = std::min(
         (count + columns - 1) / columns,
         static_cast<int>((bounds.height() + gap) / (kInternalsCardHeightMin * scale + gap)));
     if (rows < 1) return bounds.min.y;
-    // Five lines per card are enough.
     const float height =
-        std::min((bounds.height() + gap) / static_cast<float>(rows) - gap, 112 * scale);
+        std::min((bounds.height() + gap) / static_cast<float>(rows) - gap, kCardHeightMax * scale);
     for (int number = 0; number < std::min(count, rows * columns); ++number) {
         const int row = number / columns;
         // The cards of an incomplete last row share its full width.
@@ -241,9 +246,13 @@ float PlaceInRows(std::span<Rect* const> boxes, const Rect& bounds, float scale)
 }
 
 InternalsLayout InternalsAsColumn(const Rect& area, float scale) {
+    constexpr float kLowPanelHeight = 300;
+    constexpr float kTwoColumnsWidthMin = 410;
+    constexpr float kRationaleWidthMin = 300;
+    constexpr float kActionHeight = 27;  // Of a row of buttons.
     InternalsLayout out;
     const Rect content_area = area.Inset(10 * scale);
-    const bool is_low_panel = area.height() < 300 * scale;
+    const bool is_low_panel = area.height() < kLowPanelHeight * scale;
     const float gap = (is_low_panel ? 6 : kInternalsGap) * scale;
     float y = content_area.min.y;
     const auto row = [&](float height) -> Rect {
@@ -262,11 +271,13 @@ InternalsLayout InternalsAsColumn(const Rect& area, float scale) {
     if (!is_low_panel) out.queue = row(24);
     out.button_rows = is_low_panel ? 1 : 2;
     out.buttons = {
-        {content_area.min.x, content_area.max.y - (is_low_panel ? 27 : 2 * 27 + 6) * scale},
+        {content_area.min.x,
+         content_area.max.y -
+             (is_low_panel ? kActionHeight : 2 * kActionHeight + kInternalsButtonGap) * scale},
         content_area.max};
     float remaining_height = out.buttons.min.y - gap - y;
 
-    const bool has_two_columns = content_area.width() >= 410 * scale;
+    const bool has_two_columns = content_area.width() >= kTwoColumnsWidthMin * scale;
     const float ready_height = std::min(remaining_height, 136 * scale);
     out.ready = {{content_area.min.x, y}, {content_area.max.x, y + ready_height}};
     remaining_height -= ready_height + gap;
@@ -282,7 +293,7 @@ InternalsLayout InternalsAsColumn(const Rect& area, float scale) {
     constexpr float kRationaleHeight = 80;
     const bool shows_rationale =
         remaining_height >= (kInternalsCardHeightMin + kInternalsGap + kRationaleHeight) * scale &&
-        content_area.width() >= 300 * scale;
+        content_area.width() >= kRationaleWidthMin * scale;
     Rect bounds{{content_area.min.x, y}, {content_area.max.x, out.buttons.min.y - gap}};
     if (shows_rationale) bounds.max.y -= kRationaleHeight * scale + gap;
     std::vector<Rect*> boxes{&out.disk, &out.network, &out.apply, &out.machine, &out.client};
@@ -342,8 +353,10 @@ class InternalsServer {
           server_(ServerToShow(view)),
           node_(server_.node()),
           ready_(ReadyOf(server_)) {
+        constexpr Vec2 kDiagramSizeMin{740, 470};
         const float scale = theme_.scale;
-        const bool fits_block_diagram = area.width() >= 740 * scale && area.height() >= 470 * scale;
+        const bool fits_block_diagram =
+            area.width() >= kDiagramSizeMin.x * scale && area.height() >= kDiagramSizeMin.y * scale;
         layout_ = fits_block_diagram ? InternalsAsBlockDiagram(area, scale)
                                      : InternalsAsColumn(area, scale);
         if (server_.current_input() != nullptr) input_stage_ = server_.next_stage();
@@ -996,7 +1009,7 @@ class InternalsServer {
         if (!view_.style.shows_controls) return;
         const Rect& rect = layout_.buttons;
         const bool has_two_rows = layout_.button_rows == 2;
-        const float gap = 6 * theme_.scale;
+        const float gap = kInternalsButtonGap * theme_.scale;
         const Vec2 size{(rect.width() - gap) / 2,
                         has_two_rows ? (rect.height() - gap) / 2 : rect.height()};
         const std::array<Button, 4> buttons{NextStage(), NextInput(), CrashHere(), SetBug()};

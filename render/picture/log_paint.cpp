@@ -22,6 +22,13 @@ using raft::Index;
 using raft::sim::Server;
 using Part = raft::sim::ScreenPart;
 
+// The marks of matchIndex and nextIndex, in unscaled pixels.
+constexpr float kProgressMarkSize = 8;
+constexpr float kProgressMarkRoom = 12;  // The width for a mark before its text.
+// In font sizes.
+constexpr float kProgressTextStripMin = 0.9F;  // In a lower strip, the marks have no text.
+constexpr float kStateRuleIndent = 0.3F;  // Of the vertical line in the column of state machines.
+
 // Marks `box` if the user has selected `target`.
 void MarkSelection(const View& view, Canvas& canvas, const Target& target, const Rect& box) {
     if (view.IsSelected(target))
@@ -41,7 +48,7 @@ void MarkSubject(const View& view, Canvas& canvas, const Target& target, Rect bo
     const float side = std::min(box.width(), box.height());
     const float width = Clamp(side * 0.06F, theme.normal_stroke, theme.thick_stroke);
     for (const float layers : {1.0F, 2.0F, 3.0F}) {
-        canvas.StrokeRect(box.Inset(-width * layers), side * 0.12F + width * layers,
+        canvas.StrokeRect(box.Inset(-width * layers), side * kEntryCornerRadius + width * layers,
                           {theme.accent.WithAlpha(0.2F), width * layers});
     }
     if (tab_overhang) return;
@@ -182,9 +189,10 @@ void DrawTrail(Canvas& canvas, const Theme& theme, const LogRowLayout& row,
 // which nextIndex has moved back.
 void DrawLabeledProgress(const View& view, Canvas& canvas, const LogScene& scene,
                          const LogRowLayout& row, const raft::Progress& progress) {
+    constexpr float kBothLabelsWidth = 14;  // In multiples of `size`.
     const Theme& theme = view.theme;
     const float size = std::floor(std::min(scene.progress_strip_height / kLabeledStripHeight,
-                                           (scene.right - scene.left) / 14));
+                                           (scene.right - scene.left) / kBothLabelsWidth));
     const float mark_y = row.top_left.y + row.cell_height + size * 0.5F;
     const auto x_of = [&](Index index) {
         return Clamp(ColumnLeftX(row, index) + row.column_pitch / 2,
@@ -236,28 +244,30 @@ void DrawProgress(const View& view, Canvas& canvas, const LogScene& scene, const
         if (index < row.first_index || index >= row.first_index + row.column_count) return;
         const float left = ColumnLeftX(row, index);
         const TextStyle style{color, scene.font_size, FontKind::kSemiBold};
-        const float icon = 12 * theme.scale;
+        const float icon = kProgressMarkRoom * theme.scale;
         if (index == crossed_index)
-            return draw(canvas, theme, Vec2{left + icon / 2, y}, 8 * theme.scale);
+            return draw(canvas, theme, Vec2{left + icon / 2, y}, kProgressMarkSize * theme.scale);
         for (const char* const text : {name, short_name, ""}) {
             const float width = icon + canvas.MeasureText(text, style).x;
             if (*text != 0 &&
-                (width > row.column_pitch || scene.progress_strip_height < scene.font_size * 0.9F))
+                (width > row.column_pitch ||
+                 scene.progress_strip_height < scene.font_size * kProgressTextStripMin))
                 continue;
             const float x = left + (row.column_pitch - width) / 2;
-            draw(canvas, theme, Vec2{x + icon / 2, y}, 8 * theme.scale);
+            draw(canvas, theme, Vec2{x + icon / 2, y}, kProgressMarkSize * theme.scale);
             return canvas.Text({x + icon, y}, text, style);
         }
     };
     const Index next_index = progress->next_index;
     // Index 0 has no column, so its mark stands below the server's name.
-    if (progress->match_index == 0 && scene.progress_strip_height >= scene.font_size * 0.9F) {
-        const float icon_width = 12 * theme.scale;
+    if (progress->match_index == 0 &&
+        scene.progress_strip_height >= scene.font_size * kProgressTextStripMin) {
+        const float icon_width = kProgressMarkRoom * theme.scale;
         const TextStyle style{theme.success, scene.font_size, FontKind::kSemiBold};
         const float available = ColumnLeftX(row, next_index) - scene.left - icon_width;
         const char* const text =
             canvas.MeasureText("matchIndex 0", style).x <= available ? "matchIndex 0" : "0";
-        DrawMatch(canvas, theme, {scene.left + icon_width / 2, y}, 8 * theme.scale);
+        DrawMatch(canvas, theme, {scene.left + icon_width / 2, y}, kProgressMarkSize * theme.scale);
         canvas.Text({scene.left + icon_width, y}, text, style);
     }
     mark(progress->match_index, "matchIndex", "match", theme.success, DrawMatch);
@@ -520,7 +530,7 @@ void DrawStateMachines(const View& view, Canvas& canvas, const LogScene& scene) 
     if (scene.logs.empty()) return;
     NoteShown(view, LegendMark::kStateColumn);
     const float height = scene.row.cell_height;
-    const float rule_x = scene.state_left + scene.font_size * 0.3F;
+    const float rule_x = scene.state_left + scene.font_size * kStateRuleIndent;
     canvas.Line({rule_x, scene.logs.front().row_layout.top_left.y},
                 {rule_x, scene.logs.back().row_layout.top_left.y + height},
                 {theme.link_color, theme.thin_stroke});
@@ -571,9 +581,10 @@ void PaintLogHeader(const View& view, Canvas& canvas, const LogScene& scene) {
     const TextStyle style{theme.text_muted, scene.font_size, FontKind::kRegular, Align::kCenter};
     const char* const name = view.Say(_("State machine"));
     const bool fits = canvas.MeasureText(name, style).x + scene.font_size / 3 <= scene.state_width;
-    canvas.Text({scene.state_left + scene.state_width / 2 + scene.font_size * 0.15F,
-                 scene.header.center().y},
-                fits ? name : view.Say(_("State", "a narrow column for the state machine")), style);
+    canvas.Text(
+        {scene.state_left + scene.state_width / 2 + scene.font_size * (kStateRuleIndent / 2),
+         scene.header.center().y},
+        fits ? name : view.Say(_("State", "a narrow column for the state machine")), style);
 }
 
 std::size_t PaintLogRows(const View& view, Canvas& canvas, const LogScene& scene) {
@@ -594,10 +605,11 @@ std::size_t PaintLogRows(const View& view, Canvas& canvas, const LogScene& scene
 }
 
 void PaintLogFooter(const View& view, Canvas& canvas, const LogScene& scene, float right) {
+    constexpr float kWantedWidth = 42;  // Of the footer's line, in font sizes.
     DrawTallies(view, canvas, scene.tallies, scene.tally_box, scene.tally_line_count);
     if (scene.footer.height() <= 0) return;
     // The line begins below the names, unless it needs the margin of centered logs.
-    const Vec2 start{Clamp(right - 42 * scene.font_size, scene.footer.min.x, scene.left),
+    const Vec2 start{Clamp(right - kWantedWidth * scene.font_size, scene.footer.min.x, scene.left),
                      scene.footer.center().y};
     if (scene.comparison && view.style.shows_all_checks)
         return DrawComparisonText(view, canvas, *scene.comparison, start, right, scene.font_size);
@@ -626,10 +638,10 @@ void DrawLogsKey(const View& view, Canvas& canvas, Vec2 start, float right, floa
     const auto write_progress_marks = [&] {
         if (const auto mark = write(used_marks.has_progress_marks && used_marks.has_match_marks,
                                     "matchIndex", theme.spacing.small))
-            DrawMatch(canvas, theme, *mark, 8 * theme.scale);
+            DrawMatch(canvas, theme, *mark, kProgressMarkSize * theme.scale);
         if (const auto mark =
                 write(used_marks.has_progress_marks, "nextIndex", theme.spacing.small))
-            DrawNext(canvas, theme, *mark, 8 * theme.scale);
+            DrawNext(canvas, theme, *mark, kProgressMarkSize * theme.scale);
     };
     if (!wraps) write_progress_marks();
     if (const auto mark =

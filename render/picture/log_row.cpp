@@ -16,9 +16,9 @@ namespace {
 
 using raft::Index;
 
-constexpr float kDigitHeight = 0.6F;  // Divided by the font size.
-
-constexpr float kStackedHeightMin = 2.3F;  // Of a cell with two lines, in font sizes of commands.
+constexpr float kDigitHeight = 0.6F;        // Divided by the font size.
+constexpr float kStackedTextShare = 0.83F;  // Of a cell's height, for the term and the command.
+constexpr float kShortenedTextMargin = 3;   // Pixels that a shortened command or state leaves free.
 
 // Draws the command of `cell` around `at`, or else its kind. Returns whether the command fit.
 bool DrawCommand(Canvas& canvas, const EntryCell& cell, Vec2 at, float width,
@@ -54,7 +54,9 @@ bool DrawStressedCommand(Canvas& canvas, const Theme& theme, const std::string& 
     };
     if (cell.label.empty() || fits(cell.label) || fits(cell.short_label))
         return DrawCommand(canvas, cell, at, box.width(), style, style.size);
-    DrawWithSubscripts(canvas, at, Ellipsize(canvas, cell.label, style, box.width() - 3), style);
+    DrawWithSubscripts(canvas, at,
+                       Ellipsize(canvas, cell.label, style, box.width() - kShortenedTextMargin),
+                       style);
     return false;
 }
 
@@ -77,13 +79,14 @@ bool DrawCellText(Canvas& canvas, const Theme& theme, const EntryCell& cell, con
     const bool is_stacked = command_size > 0 && height >= kStackedHeightMin * command_size &&
                             box.width() >= 2 * command_size;
     const bool is_side_by_side = !is_stacked && command_size > 0 && height >= command_size &&
-                                 box.width() >= height + 2 * command_size;
+                                 box.width() >= height + kBesideWidthMin * command_size;
     const std::string term_text = std::to_string(cell.term);
     const float share_of_height = is_stacked || fonts.stresses_command ? 0.6F
                                   : is_side_by_side                    ? 0.7F
                                                                        : 0.85F;
     float size = Clamp(fonts.min_term, height * share_of_height, height * 0.92F);
-    if (is_stacked) size = std::min(size, (height * 0.83F - command_size) / kDigitHeight);
+    if (is_stacked)
+        size = std::min(size, (height * kStackedTextShare - command_size) / kDigitHeight);
     const TextStyle term_style =
         FittedStyle(canvas, term_text,
                     {color, std::max(std::round(size), 1.0F), FontKind::kSemiBold, Align::kCenter},
@@ -117,8 +120,8 @@ void DrawCellShape(Canvas& canvas, const Theme& theme, const EntryCell& cell, co
     const float outline_width = Clamp(side * 0.05F, theme.thin_stroke, theme.normal_stroke * 1.3F);
     const float dash = cell.is_known_committed ? 0 : outline_width * 2.6F;
     const Stroke outline{hue.outline, outline_width, dash, dash * 0.75F};
-    canvas.FillRect(box, side * 0.12F, fill);
-    if (cell.has_outline) canvas.StrokeRect(box, side * 0.12F, outline);
+    canvas.FillRect(box, side * kEntryCornerRadius, fill);
+    if (cell.has_outline) canvas.StrokeRect(box, side * kEntryCornerRadius, outline);
 }
 
 // Crosses out an entry or a snapshot that the disk has lost.
@@ -159,7 +162,7 @@ Rect DrawLostEntry(const View& view, Canvas& canvas, const LogRowLayout& layout,
     const float tab_top = slot.min.y - layout.tab_overhang;
     const float tab_bottom = tab_top + layout.tab_font_size * kTabHeight;
     const Rect box = was_replaced ? Rect{{slot.min.x, tab_top}, {slot.max.x, tab_bottom}} : slot;
-    const float radius = std::min(slot.width(), slot.height()) * 0.12F;
+    const float radius = std::min(slot.width(), slot.height()) * kEntryCornerRadius;
     // It has no outline, which would say whether it was committed.
     canvas.FillRect(box, radius, Mix(theme.panel_fill, theme.alarm, 0.16F));
     if (!was_replaced) {
@@ -204,7 +207,8 @@ void DrawSnapshotInLog(const View& view, Canvas& canvas, const raft::Node& node,
                        .label = raft::Join(block.items, " "),
                        .has_outline = false};
         const TextStyle style{{}, theme.font_size.tiny, FontKind::kSemiBold};
-        while (!block.items.empty() && canvas.MeasureText(cell.label, style).x + 3 > box.width()) {
+        while (!block.items.empty() &&
+               canvas.MeasureText(cell.label, style).x + kShortenedTextMargin > box.width()) {
             block.items.pop_back();
             cell.label = raft::Join(block.items, " ") + " …";
         }
@@ -337,7 +341,7 @@ bool AreDifferent(const raft::Entry& a, const raft::Entry& b) {
 }
 
 void DrawEmptySlot(Canvas& canvas, const Theme& theme, const Rect& box) {
-    canvas.FillRect(box, std::min(box.width(), box.height()) * 0.12F,
+    canvas.FillRect(box, std::min(box.width(), box.height()) * kEntryCornerRadius,
                     theme.track_fill.WithAlpha(0.55F));
 }
 
@@ -366,6 +370,7 @@ SnapshotBlock BlockOf(const View& view, raft::EntryId last_included) {
 
 void DrawSnapshot(Canvas& canvas, const Theme& theme, const SnapshotBlock& block, const Rect& box,
                   float font_size) {
+    constexpr float kTwoLinesHeightMin = 2.1F;  // In font sizes.
     const raft::EntryId last = block.last_included;
     DrawCellShape(canvas, theme, {.term = last.term, .is_known_committed = true}, box);
     // Writes the first of `texts` that fits, and returns whether there was one.
@@ -384,7 +389,7 @@ void DrawSnapshot(Canvas& canvas, const Theme& theme, const SnapshotBlock& block
     std::vector<std::string> titles;  // From the most complete.
     for (std::vector<std::string> items = block.items; !items.empty(); items.pop_back())
         titles.push_back(block.name + ": " + raft::Join(items, " ") + (titles.empty() ? "" : " …"));
-    if (box.height() < 2.1F * font_size) {
+    if (box.height() < kTwoLinesHeightMin * font_size) {
         if (!titles.empty())
             titles.insert(titles.begin(), block.name + " " + extent + ": " + values);
         titles.insert(titles.end(), {block.name + " " + extent, block.name, extent, index});
@@ -404,9 +409,11 @@ void DrawSnapshot(Canvas& canvas, const Theme& theme, const SnapshotBlock& block
 }
 
 void FitCommands(LogRowLayout& layout, float min_font_size) {
+    constexpr float kSizeMax = 0.31F;  // Divided by the shorter side of a column's slot.
     const float height = layout.cell_height;
-    const float size = std::min({height * 0.31F, layout.column_pitch * 0.31F,
-                                 height * 0.83F - layout.fonts.min_term * kDigitHeight});
+    const float size =
+        std::min({height * kSizeMax, layout.column_pitch * kSizeMax,
+                  height * kStackedTextShare - layout.fonts.min_term * kDigitHeight});
     layout.fonts.command = std::max(std::floor(size), min_font_size);
     layout.fonts.min_command = min_font_size;
 }

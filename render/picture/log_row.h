@@ -11,6 +11,12 @@
 
 namespace render::views {
 
+inline constexpr float kEntryCornerRadius = 0.12F;  // Divided by the shorter side of the cell.
+// In font sizes of commands: the least height of a cell with the command below the term, and the
+// least width, beyond its height, of a cell with the command beside the term.
+inline constexpr float kStackedHeightMin = 2.3F;
+inline constexpr float kBesideWidthMin = 2;
+
 // The font sizes in the cell of an entry, in pixels.
 struct CellFonts {
     float command = 0;              // 0 omits the command, as the Raft paper does.

@@ -28,9 +28,11 @@ constexpr float kProjectedCellHeight = 3.72F;  // Enough for such a digit above 
 constexpr float kNormalCellHeight = 2.5F;      // Enough for a term above a command.
 constexpr float kCellHeightMin = 1.2F;         // The least at which a term is readable.
 constexpr float kCommandPitchMin = 3.45F;      // Enough for "no-op".
+constexpr float kShortCommandPitch = 2.3F;     // Enough for "x=1".
 constexpr float kFoldedBlockWidth = 3.5F;      // Enough for "term 12".
 constexpr float kStateWidthMin = 3.2F;         // Enough for "x=12".
 constexpr float kAnnotationWidth = 9.5F;       // For the text of an annotation, after the logs.
+constexpr float kFigureFooterHeight = 1.2F;    // The line below the rows of a figure.
 constexpr float kGridColumnCount = 7;          // The columns of a grid, if they are legible.
 constexpr float kFoldedGridColumnCount = 9;    // The same for logs that do not fit.
 // As multiples of the height of a cell.
@@ -43,6 +45,7 @@ constexpr float kPrintedTermHeight = 16;  // Enough for a term alone.
 constexpr float kLabeledCellHeight = 26;  // Enough for two lines of small text.
 constexpr float kPrintedTermPitch = 19;
 constexpr float kPrintedRowGap = 2.5F;
+constexpr float kPrintedStripHeight = 9;  // For the marks of matchIndex and nextIndex.
 
 // Returns whether the script's page asks for matchIndex and nextIndex.
 bool AsksForProgress(const View& view) {
@@ -153,7 +156,8 @@ class LogLayouter {
         LayOutRows();
         LayOutColumns();
         // In print, the cells are low if not even a short command such as "x=1" fits.
-        if (is_printed_ && shows_commands_ && scene_.row.column_pitch < 2.3F * scene_.font_size) {
+        if (is_printed_ && shows_commands_ &&
+            scene_.row.column_pitch < kShortCommandPitch * scene_.font_size) {
             shows_commands_ = false;
             LayOutRows();
             LayOutColumns();
@@ -340,11 +344,16 @@ class LogLayouter {
     // progress strip grows only by what cells of height `preferred_height` leave, unless it is the
     // subject.
     void FitRows(float height, float min_height, float preferred_height, float max_height) {
+        constexpr float kSubjectStripShare = 0.44F;  // Of the height that is available to a row.
+        constexpr float kSubjectStripMax = 4;        // In font sizes, like the next two.
+        constexpr float kStripMax = 1.1F;
+        constexpr float kMarkHeight = 0.6F;
         const auto rows = static_cast<float>(columns_.row_count);
         const float height_in_cells = rows * (1 + kRowGapMin);
         if (is_about_progress_) {
             scene_.progress_strip_height =
-                Clamp(height / rows * 0.44F, scene_.font_size, scene_.font_size * 4);
+                Clamp(height / rows * kSubjectStripShare, scene_.font_size,
+                      scene_.font_size * kSubjectStripMax);
             // The labels come before tall cells, but not before legible ones.
             const float labeled_height = scene_.font_size * kLabeledStripHeight;
             const bool labels_fit = height / rows - labeled_height >= min_height * (1 + kRowGapMin);
@@ -354,10 +363,10 @@ class LogLayouter {
             // The marks also use the gap between the rows, which shrinks with the cells.
             const bool is_cramped = scene_.scrolls && height < preferred_height * height_in_cells;
             const float row_gap = (is_cramped ? min_height : preferred_height) * kRowGapMin;
-            const float marks_height = std::max(scene_.font_size * 0.6F - row_gap, 0.0F);
+            const float marks_height = std::max(scene_.font_size * kMarkHeight - row_gap, 0.0F);
             scene_.progress_strip_height =
                 Clamp((height - preferred_height * height_in_cells) / rows, marks_height,
-                      scene_.font_size * 1.1F);
+                      scene_.font_size * kStripMax);
         }
         LogRowLayout& row = scene_.row;
         row.cell_height = Clamp((height - scene_.progress_strip_height * rows) / height_in_cells,
@@ -412,16 +421,17 @@ class LogLayouter {
         const float font_size = scene_.font_size;
         const auto tabbed_rows = static_cast<float>(columns_.overwritten_servers.size());
         // The line below the rows of a slide describes a comparison.
-        const float height =
-            scene_.scrolls
-                ? DivideWindow()
-                : columns_.slide_size.y - font_size * (kIndexRowHeight + 1.2F) - tallies_height_;
+        const float height = scene_.scrolls
+                                 ? DivideWindow()
+                                 : columns_.slide_size.y -
+                                       font_size * (kIndexRowHeight + kFigureFooterHeight) -
+                                       tallies_height_;
         float tab_room = 0;
         if (is_printed_) {
             row.cell_height = shows_commands_ ? kPrintedCellHeight : kPrintedTermHeight;
             if (style_.labels_in_place) row.cell_height = kLabeledCellHeight;
             row.fonts.min_term = theme_.font_size.small;
-            scene_.progress_strip_height = scene_.shows_progress ? 9 : 0;
+            scene_.progress_strip_height = scene_.shows_progress ? kPrintedStripHeight : 0;
             row.row_pitch = row.cell_height + scene_.progress_strip_height + kPrintedRowGap;
             tab_room = WantedTabRoom();
         } else {
@@ -483,8 +493,10 @@ class LogLayouter {
     // ---- Widths ----
 
     [[nodiscard]] RowHeadStyle HeadStyle() const {
+        constexpr float kTwoLinesHeightMin = 2.2F;  // In font sizes.
         const float height = scene_.row.cell_height;
-        const bool stacked = !scene_.is_paper_style && height >= scene_.font_size * 2.2F;
+        const bool stacked =
+            !scene_.is_paper_style && height >= scene_.font_size * kTwoLinesHeightMin;
         const float term_font_size = std::max(scene_.font_size, std::round(height * 0.22F));
         const float name_font_size =
             stacked ? std::max(term_font_size * 1.2F, std::round(height * 0.36F))
@@ -629,7 +641,8 @@ class LogLayouter {
         const LogRowLayout& row = scene_.row;
         const float font_size = scene_.font_size;
         const float pitch = std::max(font_size * kCommandPitchMin, PitchForTerms());
-        const bool is_low = !style_.stretches_entries && row.cell_height < font_size * 2.3F;
+        const bool is_low =
+            !style_.stretches_entries && row.cell_height < font_size * kStackedHeightMin;
         return std::max(pitch, is_low ? row.cell_height + font_size * 2.9F : 0);
     }
 
@@ -666,6 +679,14 @@ class LogLayouter {
     // Without a grid, widens the columns until they fill the width or are much wider than high. If
     // they do not fit, the oldest are folded.
     void LayOutScrollingColumns() {
+        // In unscaled pixels: the least pitch at which all columns are shown, and the pitch that
+        // they then get before the margin gets any room.
+        constexpr float kShowAllPitchMin = 15;
+        constexpr float kShowAllPitch = 22;
+        constexpr float kFoldedColumnsMin = 5;  // Of a grid; they too come before the margin.
+        constexpr float kWidthPerBlock = 4.5F;  // In block widths, for each folded block.
+        constexpr float kGridPitch = 1.5F;      // In cell heights.
+        constexpr float kHeightPerPitchMax = 1.6F;
         const bool has_grid = !style_.stretches_entries;
         LogRowLayout& row = scene_.row;
         const float font_size = scene_.font_size;
@@ -673,15 +694,16 @@ class LogLayouter {
                                               scene_.oldest_index + 1);
         const float legible_pitch = LegiblePitch();
         float available = std::max(scene_.right - row.top_left.x, 1.0F);
-        const bool shows_all = count * 15 * theme_.scale <= available && PrefersAllColumns(count);
+        const bool shows_all =
+            count * kShowAllPitchMin * theme_.scale <= available && PrefersAllColumns(count);
         const bool fits = count * legible_pitch <= available;
         const float grid_width = available;
         // The margin gets what these columns leave. It keeps its room if the commands of a lesson
         // cannot have theirs anyway.
         const float commands_width = has_grid ? 0 : count * PitchForCommands();
         const float needed_width =
-            std::max({shows_all ? count * 22 * theme_.scale : 0,
-                      has_grid ? (fits ? count : 5) * legible_pitch : 0,
+            std::max({shows_all ? count * kShowAllPitch * theme_.scale : 0,
+                      has_grid ? (fits ? count : kFoldedColumnsMin) * legible_pitch : 0,
                       commands_width * 0.85F <= available ? commands_width : 0});
         const float margin_width = Clamp(available - needed_width, 0.0F, WantedMargin());
         available -= margin_width;
@@ -689,7 +711,8 @@ class LogLayouter {
         if (!shows_all && (has_grid ? !fits : count * legible_pitch > available) &&
             !view_.cluster.is_draw_only()) {
             const float block_width = scene_.font_size * kFoldedBlockWidth;
-            const float block_count = Clamp(std::floor(available / block_width / 4.5F), 1.0F, 3.0F);
+            const float block_count =
+                Clamp(std::floor(available / block_width / kWidthPerBlock), 1.0F, 3.0F);
             scene_.fold_block_count = static_cast<std::size_t>(block_count);
             scene_.fold_width = block_count * block_width + scene_.font_size;
             row.top_left.x += scene_.fold_width;
@@ -697,9 +720,9 @@ class LogLayouter {
         }
         // A grid fills the width. The margin lies on its empty slots, until the logs need those.
         const float wanted_count = fits ? kGridColumnCount : kFoldedGridColumnCount;
-        const float usual_pitch =
-            std::max(legible_pitch,
-                     has_grid ? std::min(grid_width / wanted_count, row.cell_height * 1.5F) : 0);
+        const float usual_pitch = std::max(
+            legible_pitch,
+            has_grid ? std::min(grid_width / wanted_count, row.cell_height * kGridPitch) : 0);
         const auto count_within = [&](float width) {
             return std::max(std::floor(width / usual_pitch + 0.01F), 1.0F);
         };
@@ -719,8 +742,8 @@ class LogLayouter {
         row.column_count = static_cast<Index>(columns);
         if (!has_grid) Center(columns, margin_width);
         scene_.state_left = scene_.right;
-        row.cell_height = std::min(
-            row.cell_height, std::max(row.column_pitch * 1.6F, font_size * kProjectedCellHeight));
+        row.cell_height = std::min(row.cell_height, std::max(row.column_pitch * kHeightPerPitchMax,
+                                                             font_size * kProjectedCellHeight));
         if (!shows_commands_) return;
         FitCommands(row, font_size);
         const bool is_cramped = row.cell_height < font_size * kNormalCellHeight &&
@@ -736,7 +759,7 @@ class LogLayouter {
         if (!shows_commands_) return 0;
         if (height >= scene_.font_size * kNormalCellHeight) return LegiblePitch();
         const TextStyle style{{}, BesideFontSize()};
-        float width = height + 2 * style.size;
+        float width = height + kBesideWidthMin * style.size;
         for (const Server& server : view_.cluster.servers()) {
             const raft::Log& log = server.node().log();
             const Index count = std::min<Index>(log.last_index(), kMeasuredMax);
@@ -765,9 +788,10 @@ class LogLayouter {
             Clamp(std::floor(row.cell_height / kNormalCellHeight), font_size * 0.72F, font_size);
         row.fonts.command = fits_beside ? BesideFontSize() : row.fonts.min_command;
         // A cell that is too low for two lines has more room beside its term if it is lower still.
-        const float height =
-            CellRect(theme_, row, row.first_index).width() - 2 * row.fonts.command - 0.1F;
-        if (row.cell_height < 2.3F * row.fonts.command && height >= font_size * kCellHeightMin)
+        const float height = CellRect(theme_, row, row.first_index).width() -
+                             kBesideWidthMin * row.fonts.command - 0.1F;
+        if (row.cell_height < kStackedHeightMin * row.fonts.command &&
+            height >= font_size * kCellHeightMin)
             row.cell_height = std::min(row.cell_height, height);
     }
 
@@ -884,6 +908,8 @@ class LogLayouter {
     }
 
     void PlaceHeaderAndFooter() {
+        constexpr float kCommittedBracketHeight = 1.8F;  // With its text, in font sizes.
+        constexpr float kWantedTalliesWidth = 32;        // In font sizes.
         const float font_size = scene_.font_size;
         const Rect& body = scene_.body;
         LogRowLayout& header = scene_.header_row;
@@ -893,7 +919,7 @@ class LogLayouter {
             scene_.header = {area_.min, {area_.max.x, body.min.y}};
             if (scene_.logs.empty()) return;
             float top = scene_.logs.back().row_layout.top_left.y + scene_.row.row_pitch;
-            if (scene_.committed_index > 0) top += 1.8F * font_size;
+            if (scene_.committed_index > 0) top += kCommittedBracketHeight * font_size;
             const float tallies_right =
                 scene_.left + TalliesWidth(view_, metrics_, scene_.tallies, font_size);
             scene_.tally_box = {{scene_.left, top},
@@ -901,9 +927,9 @@ class LogLayouter {
             if (!scene_.tallies.empty()) top += tallies_height_;
             const Vec2 slide_end = area_.min + columns_.slide_size;
             // Many rows can fill a slide down to its key.
-            if (!is_printed_ && top + font_size * 0.6F > slide_end.y) return;
+            if (!is_printed_ && top + font_size * (kFigureFooterHeight / 2) > slide_end.y) return;
             const float right = is_printed_ ? area_.max.x : std::max(scene_.right, slide_end.x);
-            scene_.footer = {{scene_.left, top}, {right, top + font_size * 1.2F}};
+            scene_.footer = {{scene_.left, top}, {right, top + font_size * kFigureFooterHeight}};
             return;
         }
         scene_.last_numbered_index =
@@ -914,8 +940,8 @@ class LogLayouter {
         scene_.footer = {{area_.min.x + theme_.spacing.medium, top},
                          {area_.max.x - theme_.spacing.medium, top + footer_height_}};
         // The tallies begin below the names, unless they need the margin of centered logs.
-        const float left =
-            Clamp(scene_.footer.max.x - 32 * font_size, scene_.footer.min.x, scene_.left);
+        const float left = Clamp(scene_.footer.max.x - kWantedTalliesWidth * font_size,
+                                 scene_.footer.min.x, scene_.left);
         scene_.tally_box = {{left, body.max.y}, {scene_.footer.max.x, top}};
         // These marks come and go with every write, and the key should not.
         scene_.used_marks = columns_;

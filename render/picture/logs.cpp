@@ -257,6 +257,8 @@ void DrawLogs(const View& view, const Rect& area) {
 }
 
 void AddLogsPicture(Form& form, const View& view) {
+    constexpr float kHeightPerRow = 44;  // In unscaled pixels.
+    constexpr float kHeaderAndKeyHeight = 48;
     View still = view;
     still.style = {.parts = view.style.parts,
                    .settings = view.style.settings,
@@ -267,13 +269,16 @@ void AddLogsPicture(Form& form, const View& view) {
     const auto row_count = static_cast<float>(ShownSlots(still).size());
     form.NewLine();
     form.Picture(
-        {.size = {form.room().x, (44 * row_count + 48) * view.theme.scale},
+        {.size = {form.room().x,
+                  (kHeightPerRow * row_count + kHeaderAndKeyHeight) * view.theme.scale},
          .description = DescribeLogs(still),
          .draw = [&](Canvas& canvas, const Rect& area) { DrawStillLogs(still, canvas, area); }});
 }
 
 void AddLogsPanel(Form& form, const View& view, std::span<const raft::sim::Cluster> clusters,
                   std::size_t index, LogColumns& columns) {
+    constexpr float kHeightPerRow = 3.4F;  // In font sizes.
+    constexpr float kHeaderAndFooterHeight = 3;
     RecentEvents no_events;
     const AppState app_state{.history = view.app_state.history, .recent_events = no_events};
     FigurePanel panel;
@@ -307,7 +312,8 @@ void AddLogsPanel(Form& form, const View& view, std::span<const raft::sim::Clust
     };
     const auto row_count = static_cast<float>(clusters[index].servers().size());
     form.NewLine();
-    form.Picture({.size = {form.room().x, (3.4F * row_count + 3) * view.theme.font_size.tiny},
+    form.Picture({.size = {form.room().x, (kHeightPerRow * row_count + kHeaderAndFooterHeight) *
+                                              view.theme.font_size.tiny},
                   .description = DescribeLogs(view_of(index)),
                   .draw = draw});
 }

@@ -209,10 +209,12 @@ float DrawQuorumBoxes(const View& view, Canvas& canvas, const Node& node, const 
         if (is_old || is_new) sets[!is_new ? 0 : is_old ? 1 : 2].push_back(id);
     }
     // Widths are proportional to the member counts, with a minimum that fits a name.
+    constexpr float kWeightMin = 1.5F;
+    constexpr float kEmptyOverlapWeight = 0.3F;
     float weights[3];
     for (int i = 0; i < 3; ++i) {
-        weights[i] =
-            std::max(static_cast<float>(sets[i].size()), i == 1 && sets[i].empty() ? 0.3F : 1.5F);
+        const float least = i == 1 && sets[i].empty() ? kEmptyOverlapWeight : kWeightMin;
+        weights[i] = std::max(static_cast<float>(sets[i].size()), least);
     }
     const float sum = weights[0] + weights[1] + weights[2];
     float column_edges[4] = {bounds.min.x};
@@ -462,8 +464,9 @@ void DrawMembers(const View& view, const Rect& area) {
     Rect notes_area = bounds;
     const bool wide = area.width() >= kWideLayoutMinWidth * theme.scale;
     if (wide) {
-        notes_area.min.x = bounds.min.x + bounds.width() * 0.6F + theme.spacing.medium;
-        bounds.max.x = bounds.min.x + bounds.width() * 0.6F - theme.spacing.medium;
+        constexpr float kBoxesShare = 0.6F;
+        notes_area.min.x = bounds.min.x + bounds.width() * kBoxesShare + theme.spacing.medium;
+        bounds.max.x = bounds.min.x + bounds.width() * kBoxesShare - theme.spacing.medium;
     }
     bounds.min.y = DrawQuorumBoxes(view, canvas, node, bounds) + theme.spacing.tight;
     if (view.style.tally_place != TallyPlace::kLogs) {

@@ -19,14 +19,18 @@ using raft::sim::Server;
 using raft::sim::StateBand;
 using raft::sim::SummaryKind;
 
-constexpr float kRolesStripHeight = 32;         // Height of a one-line state (down, learner).
-constexpr float kRolesHeaderHeight = 24;        // Height of a state's name.
-constexpr float kRolesArcHeight = 16;           // Height of a transition arc above the states.
+constexpr float kRolesStripHeight = 32;   // Height of a one-line state (down, learner).
+constexpr float kRolesHeaderHeight = 24;  // Height of a state's name.
+constexpr float kRolesArcHeight = 16;     // Height of a transition arc above the states.
+constexpr float kRolesArcClearance = 3;   // The part of that height that stays free above it.
+constexpr float kRolesArrowHeadLength = 7;
 constexpr float kEmptyStripMinHeight = 150;     // From this height, an empty strip has room.
 constexpr float kTwoLineLabelsMinHeight = 190;  // From this height, labels have two lines.
 constexpr float kStackedStripsMinHeight = 290;  // From this height, the strips are stacked.
 // Decay rate per second: a token has almost arrived after a third of a second.
 constexpr float kTokenEasingRate = 9;
+// The offset of the control points of `RolesArch`, divided by the height of the curve.
+constexpr float kArchControlRatio = 1.33F;
 
 enum class RoleTransition : std::uint8_t {
     kTimeout,       // Follower to candidate.
@@ -387,12 +391,13 @@ class RoleMachine {
         const float y = area_.min.y + top + spare_height * 0.5F;
 
         // Most servers are followers, so that state is wider.
+        constexpr float kFollowerWidth = 1.5F;  // In widths of the other states.
         const auto count = static_cast<float>(row.size());
         const float gap = area_.width() * (shows_pre_candidate_ ? 0.07F : 0.14F);
-        const float unit = (area_.width() - gap * (count - 1)) / (count + 0.5F);
+        const float unit = (area_.width() - gap * (count - 1)) / (count + (kFollowerWidth - 1));
         float x = area_.min.x;
         for (const DisplayRole role : row) {
-            const float width = role == DisplayRole::kFollower ? unit * 1.5F : unit;
+            const float width = role == DisplayRole::kFollower ? unit * kFollowerWidth : unit;
             const Rect rect{{x, y}, {x + width, y + height}};
             Rect tokens_area = rect.Inset(theme_.spacing.tight);
             tokens_area.min.y = rect.min.y + Px(kRolesHeaderHeight);
@@ -507,8 +512,8 @@ class RoleMachine {
                          {color, last_transition_ == transition ? theme_.thick_stroke * 0.8F
                                  : never_occurred               ? theme_.thin_stroke
                                                                 : theme_.normal_stroke});
-        DrawArrowHead(canvas_, line.points[line.points.size() - 2], line.points.back(), Px(7), 0.5F,
-                      color);
+        DrawArrowHead(canvas_, line.points[line.points.size() - 2], line.points.back(),
+                      Px(kRolesArrowHeadLength), 0.5F, color);
         if (line.runs_under_label && !lines.empty()) canvas_.FillRect(label, 0, theme_.panel_fill);
         float y = label.min.y + pitch / 2;
         for (const std::string& text : lines) {
@@ -541,55 +546,59 @@ class RoleMachine {
                                 area_.min.y + LineHeight() * 1.2F, theme_.spacing.medium);
         } else {
             const Vec2 tip = follower.min + Vec2{theme_.spacing.large, 0};
-            const Vec2 tail = tip - Vec2{0, Px(kRolesArcHeight) - Px(3)};
+            const Vec2 tail = tip - Vec2{0, Px(kRolesArcHeight) - Px(kRolesArcClearance)};
             canvas_.Line(tail, tip, {theme_.text, theme_.normal_stroke});
-            DrawArrowHead(canvas_, tail, tip, Px(7), 0.5F, theme_.text);
+            DrawArrowHead(canvas_, tail, tip, Px(kRolesArrowHeadLength), 0.5F, theme_.text);
             canvas_.Text({follower.min.x, tail.y - LineHeight() * 0.6F}, Say(_("starts up")),
                          {theme_.text, theme_.font_size.tiny, FontKind::kSemiBold});
         }
         DrawArcTransition(RoleTransition::kWin, DisplayRole::kCandidate, DisplayRole::kLeader);
 
         // Each transition back to follower gets its own lane.
+        constexpr float kLaneMargin = 0.3F;   // Below the line in a lane, in lane spacings.
+        constexpr float kLeaderExit = 0.75F;  // Where the line leaves that state, in its widths.
         const float bottom_y = follower.max.y;
         float lane = 1;
         const auto draw_return = [&](RoleTransition transition, DisplayRole from,
                                      float from_fraction, float to_fraction) {
             DrawElbowTransition(transition, point_on(At(from), from_fraction, bottom_y),
                                 point_on(follower, to_fraction, bottom_y),
-                                bottom_y + lane_spacing_ * (lane - 0.3F), theme_.spacing.small);
+                                bottom_y + lane_spacing_ * (lane - kLaneMargin),
+                                theme_.spacing.small);
             lane += 1;
         };
         if (shows_pre_candidate_)
             draw_return(RoleTransition::kPreVoteLost, DisplayRole::kPreCandidate, 0.5F, 0.85F);
         draw_return(RoleTransition::kStepBack, DisplayRole::kCandidate, 0.35F,
                     shows_pre_candidate_ ? 0.5F : 0.3F);
-        draw_return(RoleTransition::kDepose, DisplayRole::kLeader, 0.75F, 0.15F);
+        draw_return(RoleTransition::kDepose, DisplayRole::kLeader, kLeaderExit, 0.15F);
 
         // The candidate's self-loop. Its label is beside it, under the leader.
         const Vec2 right = point_on(candidate, 0.85F, bottom_y);
         const float from = right.x + theme_.spacing.tight;
-        const float to = point_on(leader, 0.75F, bottom_y).x - theme_.spacing.tight;
-        DrawTransition(RoleTransition::kNewElection,
-                       {.points = RolesArch(right, point_on(candidate, 0.5F, bottom_y),
-                                            {0, lane_spacing_ * 0.7F * 1.33F}),
-                        .label_center = {(from + to) / 2, bottom_y + lane_spacing_ * 0.45F},
-                        .label_width_max = to - from});
+        const float to = point_on(leader, kLeaderExit, bottom_y).x - theme_.spacing.tight;
+        DrawTransition(
+            RoleTransition::kNewElection,
+            {.points = RolesArch(right, point_on(candidate, 0.5F, bottom_y),
+                                 {0, lane_spacing_ * (1 - kLaneMargin) * kArchControlRatio}),
+             .label_center = {(from + to) / 2, bottom_y + lane_spacing_ * 0.45F},
+             .label_width_max = to - from});
     }
 
     // Draws an arc above two adjacent states.
     void DrawArcTransition(RoleTransition transition, DisplayRole from, DisplayRole to) {
         const Rect& a = At(from);
         const Rect& b = At(to);
-        const float rise = Px(kRolesArcHeight) - Px(3);
+        const float rise = Px(kRolesArcHeight) - Px(kRolesArcClearance);
         // Adjacent labels share the space above the state between them.
         const float reach = std::min(a.width(), b.width()) / 2 + (b.min.x - a.max.x) / 2;
-        DrawTransition(
-            transition,
-            {.points = RolesArch({a.max.x - a.width() * 0.2F, a.min.y},
-                                 {b.min.x + b.width() * 0.2F, b.min.y}, {0, -rise * 1.33F}),
-             .label_center = {(a.max.x + b.min.x) / 2, a.min.y - rise - LineHeight() * 0.6F},
-             .label_width_max = 2 * reach - theme_.spacing.small,
-             .label_lines = label_lines_});
+        DrawTransition(transition, {.points = RolesArch({a.max.x - a.width() * 0.2F, a.min.y},
+                                                        {b.min.x + b.width() * 0.2F, b.min.y},
+                                                        {0, -rise * kArchControlRatio}),
+                                    .label_center = {(a.max.x + b.min.x) / 2,
+                                                     a.min.y - rise - LineHeight() * 0.6F},
+                                    .label_width_max = 2 * reach - theme_.spacing.small,
+                                    .label_lines = label_lines_});
     }
 
     // Draws a right-angled path: vertically to `y`, horizontally, and back.

@@ -27,6 +27,8 @@ constexpr float kTermDragStep = 48;
 // current instant lasts for a fraction of a microsecond, which is this many pixels wide.
 constexpr double kInstantMicros = 0.25;
 constexpr float kInstantWidth = 26;
+// The height of the legend and the buttons above the terms, in unscaled pixels.
+constexpr float kTermsHeadHeight = 30;
 
 struct TermLeader {
     std::size_t slot = 0;  // S1 is 0.
@@ -124,7 +126,7 @@ class TermStrip {
             names_width_ = std::max(names_width_, width + theme_.spacing.small);
         }
         names_width_ = std::min(names_width_, Px(84));
-        const float top = bounds_.min.y + Px(30) + theme_.spacing.tight;
+        const float top = bounds_.min.y + Px(kTermsHeadHeight) + theme_.spacing.tight;
         const float height = Clamp(bounds_.height() * 0.26F, Px(44), Px(90));
         strip_ = {{bounds_.min.x + names_width_, top}, {bounds_.max.x, top + height}};
         if (terms_.empty()) return;
@@ -242,10 +244,11 @@ class TermStrip {
 
     // Lays out all terms to scale, merging those that share a few pixels.
     void LayOutAll() {
+        constexpr double kBlockWidthMin = 4;  // In pixels.
         const auto from = static_cast<double>(terms_.front()->first_band.at);
         const double to = Now() + kInstantMicros;
         micros_per_pixel_ = (to - from) / std::max(1.0F, strip_.width());
-        const double min_duration = 4 * std::max(micros_per_pixel_, 1e-9);
+        const double min_duration = kBlockWidthMin * std::max(micros_per_pixel_, 1e-9);
         for (std::size_t i = 0; i < terms_.size(); ++i) {
             const Block block = BlockOf(i);
             const bool merges_with_previous =
@@ -343,7 +346,7 @@ class TermStrip {
 
     // Draws the legend on the left, and the switch between newest and all terms on the right.
     void DrawHead() {
-        const Rect head{bounds_.min, {bounds_.max.x, bounds_.min.y + Px(30)}};
+        const Rect head{bounds_.min, {bounds_.max.x, bounds_.min.y + Px(kTermsHeadHeight)}};
         const float y = head.center().y;
         const float button_size = Px(22);
         float right = head.max.x;
@@ -411,6 +414,7 @@ class TermStrip {
     }
 
     void HandlePointer() {
+        constexpr float kClickSlop = 6;  // A pointer that has moved more pixels has dragged.
         const bool clicked = PointerAreaAt("###term-strip", strip_);
         const ImGuiIO& io = ImGui::GetIO();
         const Block* block_under_pointer = nullptr;
@@ -434,7 +438,8 @@ class TermStrip {
             LookBack(steps);
             if (steps != 0) ImGui::ResetMouseDragDelta(ImGuiMouseButton_Left);
         }
-        const bool was_dragged = io.MouseDragMaxDistanceSqr[ImGuiMouseButton_Left] > 36;
+        const bool was_dragged =
+            io.MouseDragMaxDistanceSqr[ImGuiMouseButton_Left] > kClickSlop * kClickSlop;
         if (clicked && !was_dragged && block_under_pointer != nullptr) {
             view_.PostIntent(GoToTime{static_cast<std::int64_t>(block_under_pointer->from)});
         }
@@ -561,6 +566,7 @@ class TermStrip {
     }
 
     void DrawOutcome(const Block& block, const Rect& bounds, const TermHue& hue) {
+        constexpr float kIconRoom = 17;  // In unscaled pixels.
         const std::string text = OutcomeOf(block);
         const float pad = theme_.spacing.tight;
         TextStyle style{theme_.text_on_term, theme_.font_size.tiny, FontKind::kSemiBold,
@@ -572,12 +578,12 @@ class TermStrip {
             const Vec2 half{width / 2 + pad, theme_.font_size.tiny * 0.65F};
             canvas_.FillRect({at - half, at + half}, theme_.corner_radius_small, theme_.card_fill);
             style.color = theme_.text;
-        } else if (width + Px(17) + 2 * pad <= bounds.width()) {
+        } else if (width + Px(kIconRoom) + 2 * pad <= bounds.width()) {
             const bool has_several_leaders = HasSeveralLeaders(block);
             DrawIcon(canvas_, has_several_leaders ? Icon::kWarning : Icon::kCrown,
                      at - Vec2{width / 2 + Px(2), 0}, Px(13),
                      has_several_leaders ? theme_.alarm : hue.outline);
-            at.x += Px(17) / 2;
+            at.x += Px(kIconRoom) / 2;
         }
         canvas_.Text(at, text, style);
     }
@@ -635,18 +641,20 @@ class TermStrip {
 
     // Thick for a leader, hatched for a candidate, and faint while the server is down.
     void DrawSpan(Canvas& canvas, const LaneSpan& span, float y, bool is_new_term) const {
+        constexpr float kHalfThickness = 3.5F;  // In unscaled pixels.
         const float from = std::max(XOf(span.start_time), strip_.min.x);
         const float to = XOf(span.end_time);
         if (to < from || (to == from && span.end_time > span.start_time)) return;
         const Color color = theme_.Term(HueOf(span.term)).outline;
         switch (span.role) {
             case DisplayRole::kLeader:
-                canvas.FillRect({{from, y - Px(3.5F)}, {std::max(to, from + 1), y + Px(3.5F)}}, 0,
-                                color);
+                canvas.FillRect({{from, y - Px(kHalfThickness)},
+                                 {std::max(to, from + 1), y + Px(kHalfThickness)}},
+                                0, color);
                 break;
             case DisplayRole::kCandidate:
             case DisplayRole::kPreCandidate:
-                Hatch(canvas, {{from, y - Px(3.5F)}, {to, y + Px(3.5F)}}, Px(4),
+                Hatch(canvas, {{from, y - Px(kHalfThickness)}, {to, y + Px(kHalfThickness)}}, Px(4),
                       {color, theme_.normal_stroke});
                 break;
             case DisplayRole::kUnknown:
