@@ -20,7 +20,7 @@ namespace render::views {
 
 namespace {
 
-// Returns "S1–S3,S5". Other names than these have no order, and are all listed.
+// Returns "S1–S3,S5". Servers with custom names are listed one by one.
 std::string ServerRanges(const View& view, const std::vector<raft::NodeId>& ids) {
     std::string text;
     for (std::size_t first = 0; first < ids.size(); ++first) {
@@ -408,7 +408,7 @@ std::vector<std::string> StateItems(const raft::sim::Server& server, std::size_t
 bool HasStateColumn(const View& view) {
     // Logs of bare terms, like those of the paper's figures, need the width and have no values.
     const bool has_commands = !SettingsOf(view).hides_commands && !HasLongLogs(view);
-    // What a server has applied tells what it knows to be committed.
+    // A state machine would reveal which entries its server knows to be committed.
     const bool is_usual = has_commands && !HidesCommitment(view);
     return view.style.logs_show_state_machines && view.cluster.Knows(Knowledge::kInternals) &&
            (is_usual || view.Shows(raft::sim::ScreenPart::kValues));

@@ -59,11 +59,11 @@ struct EntryCell {
 [[nodiscard]] std::vector<std::size_t> PartitionSidesOf(const raft::sim::Cluster& cluster);
 // One side of a partition.
 struct PartitionSide {
-    // Servers can disagree on the configuration, and this one's counts: a leader, else a candidate,
+    // The server whose configuration is used, since servers may differ: a leader, else a candidate,
     // else the server with the most up-to-date log, which is the most likely to be elected.
     const raft::sim::Server* representative = nullptr;
-    raft::NodeId best_connected{};  // It can exchange messages with the most voters,
-    bool has_majority = false;      // and those are a majority.
+    raft::NodeId best_connected{};  // The server that is connected to the most voters.
+    bool has_majority = false;      // Whether those voters are a majority.
 };
 // REQUIRES: `side` is an element of `sides`.
 [[nodiscard]] PartitionSide SideOf(const raft::sim::Cluster& cluster,
@@ -75,11 +75,11 @@ struct PartitionSide {
 [[nodiscard]] bool IsStaleLeader(const View& view, const raft::sim::Server& server);
 // Returns server `id` as it was before the latest step, or null if no change is highlighted.
 [[nodiscard]] const raft::sim::Server* ServerBeforeStep(const View& view, raft::NodeId id);
-// Returns whether the page asks a question. Also true during the feedback on an answer, so that the
-// picture stays as it was.
+// Returns whether the lesson asks a question. Also true during the feedback on an answer, so that
+// the picture stays as it was.
 [[nodiscard]] bool AsksQuestion(const View& view);
-// Returns how long the picture keeps what is finished, in simulated time: a few seconds of
-// playback. Returns nullopt on a page or in a figure, which may be about it.
+// Returns how long a finished item, such as a request, stays visible, in simulated time: a few
+// seconds of playback. Returns nullopt in a lesson or a figure, whose text may refer to the item.
 [[nodiscard]] std::optional<Micros> FinishedDuration(const View& view);
 // Returns the name of a server if it fits in a symbol, and otherwise one or two characters.
 [[nodiscard]] std::string ShortName(const View& view, raft::NodeId id);
@@ -92,7 +92,7 @@ struct PartitionSide {
 [[nodiscard]] std::vector<std::string> StateItems(const raft::StateMachine& machine,
                                                   std::size_t max_count,
                                                   const std::string& latest_key = {});
-// The same for that of `server`, with the key that it has applied last. Empty if it is down.
+// The same for `server`'s state machine and the key that it applied last. Empty if it is down.
 [[nodiscard]] std::vector<std::string> StateItems(const raft::sim::Server& server,
                                                   std::size_t max_count);
 // Returns whether the logs have a column for the state machines.
@@ -106,7 +106,7 @@ struct PartitionSide {
                                                       const Translator& translator);
 // Shortens a long key or value, so that it does not widen a label.
 [[nodiscard]] std::string Abbreviated(std::string text, std::size_t max_bytes = 18);
-// Describes `entry` as it is anywhere, without what a particular server knows about it.
+// Describes `entry` without any one server's state, such as whether it is committed or durable.
 [[nodiscard]] EntryCell CellOf(const View& view, const raft::Entry& entry);
 // Describes the log entry at `index`. REQUIRES: `node` is in the view's cluster and has that entry.
 [[nodiscard]] EntryCell CellOf(const View& view, const raft::Node& node, raft::Index index);
@@ -145,7 +145,7 @@ struct StatusLook {
 [[nodiscard]] std::string TermNumber(const View& view, raft::Term term);
 // If the cluster lacks what a view needs, draws an explanation in `area` and returns true.
 bool DrawNotRecorded(const View& view, const Rect& area, Knowledge needed);
-// Says, in place of a view, that it would answer the open question.
+// Draws a notice in place of a view that would give away the answer to the open question.
 void DrawHiddenByQuestion(const View& view, const char* id, const Rect& area);
 
 }  // namespace render::views

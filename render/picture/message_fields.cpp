@@ -43,7 +43,7 @@ void AddUnselectableFields(const View& view, const raft::Message& message,
         if (append->lease_duration > 0)
             fields.push_back("lease=" + DurationText(append->lease_duration));
     } else if (const auto* reply = std::get_if<raft::AppendEntriesReply>(&message.body)) {
-        // It tells the leader which request was rejected.
+        // prevLogIndex tells the leader which request was rejected.
         if (!reply->success && reply->prev_log_index > 0 &&
             !OmitsField(view, raft::sim::RpcField::kPrevLogIndex))
             add("prevLogIndex", reply->prev_log_index);
@@ -70,7 +70,7 @@ std::vector<std::string> SelectedFields(const View& view, const raft::Message& m
         view.cluster.Has(message.to) &&
         view.cluster.server(message.to).node().options().backoff == raft::Backoff::kFast;
     if (is_complete) selected.insert(selected.end(), {kOffset, kDone});
-    // Figure 2 does not have this field, but it says what a reply acknowledges.
+    // Figure 2 has no matchIndex in a reply, but it says which entries the reply acknowledges.
     if (std::ranges::count(selected, kSuccess) > 0 &&
         std::ranges::count(selected, kMatchIndex) == 0 && !OmitsField(view, kMatchIndex))
         selected.push_back(kMatchIndex);
@@ -105,7 +105,7 @@ std::string TitleOfMessage(const View& view, const raft::Message& message,
          {"to", view.translator.Server(message.to)}});
 }
 
-// Returns the message in flight that the user or else the page points at, or null.
+// Returns the message in flight that the user or else the lesson's page points at, or null.
 const raft::sim::InFlightMessage* MessagePointedAt(const View& view) {
     for (const Target& target : {view.ui.hovered_target, view.ui.selected_target}) {
         const auto* const flight = FlightAt(view.cluster, target);

@@ -1,4 +1,4 @@
-// Puts a message between servers into words: its name, its ends and its fields.
+// Describes a message between servers in text: its name, sender, receiver and fields.
 #pragma once
 
 #include <string>
@@ -10,8 +10,7 @@ namespace render::views {
 
 struct MessageDescription {
     std::string title{};  // "Heartbeat: S1 to S2, lost"
-    // "term=2" and so on: those that the script has selected, or else all that the receiver acts
-    // on.
+    // Such as "term=2": the fields that the script selects, or else all that the receiver acts on.
     std::vector<std::string> fields{};
 };
 
@@ -20,8 +19,8 @@ struct MessageDescription {
                                                  const std::string* raw_fields,
                                                  raft::sim::MessageFate fate);
 
-// Describes the message that the user or else the page points at, or else that of the event in
-// focus. The result is empty if there is none, or if the script hides it.
+// Describes the message that the user points at, else the one that the lesson highlights, else the
+// focused event's. The result is empty if there is none, or if the script hides it.
 [[nodiscard]] MessageDescription DescribeFocusedMessage(const View& view);
 
 }  // namespace render::views

@@ -12,7 +12,7 @@ namespace render::views {
 
 void DrawRing(const View& view, const Rect& area);
 void DrawLogs(const View& view, const Rect& area);
-// Adds the logs of `view`'s cluster to `form`, as a still that is as wide as a line. If they do not
+// Adds the logs of `view`'s cluster to `form`, as a static, full-width picture. If they do not
 // fit, it shows the entries around a safety violation, or else the newest ones.
 void AddLogsPicture(Form& form, const View& view);
 // The same for `clusters[index]`, as one panel of a sequence. All panels have the same columns, and

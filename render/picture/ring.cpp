@@ -1,5 +1,5 @@
-// The cluster picture in a window: its motion from one layout to the next, its buttons, and what
-// the pointer does. ring_scene.h has the picture itself.
+// The cluster picture in a window: the animation between layouts, the buttons, and pointer input.
+// ring_scene.h has the picture itself.
 #include <algorithm>
 #include <cmath>
 #include <map>
@@ -53,8 +53,8 @@ RingMotion& MotionOf(const View& view) {
     return motion;
 }
 
-// Returns the layout for `spec`. A ring that has shrunk for its labels does not grow again as each
-// of them leaves, or from one page to the next.
+// Returns the layout for `spec`. A ring that has shrunk for its labels stays small during playback
+// and lessons, so that it does not resize whenever a label disappears.
 RingLayout NextLayout(const View& view, const RingMotion& motion, const RingSpec& spec) {
     if (view.style.shares_ring_layout) {
         constexpr std::size_t kSizesMax = 64;
@@ -166,8 +166,7 @@ class RingInput {
         const bool dragging = ui_.cut_drag || drag_.server_slot || drag_.message_id;
         if (ImGui::IsItemHovered() && !dragging) {
             const Target target = TargetAt(pointer);
-            // The pointer stays where a finger left it, and a bold link would seem to mean
-            // something.
+            // After a touch the pointer stays in place, so a link would remain highlighted.
             const bool is_touched_link = ui_.is_touch_input && target.kind == TargetKind::kLink;
             if ((selects || target.kind != TargetKind::kRing) && !is_touched_link)
                 ui_.hovered_target = target;
@@ -258,7 +257,7 @@ class RingInput {
             if (!has_menus && !view_.AsksFor(target.kind)) return;
             const FocusResult focus = AddTabStop(id.c_str(), Rect{at, at}.Inset(-radius));
             if (focus.focused) keyboard_target_ = target;
-            // The caption then has its fields.
+            // The caption shows the fields of the hovered message.
             if (focus.focused && target.kind == TargetKind::kMessage) ui_.hovered_target = target;
             if (!focus.activated) return;
             if (style_.selects_on_click || !has_menus) view_.PostIntent(Select{target});
@@ -332,7 +331,7 @@ class RingInput {
     }
 
     void HandleRelease(Vec2 pointer) {
-        // Leaving a server is no click, even if it does not follow the pointer.
+        // A drag off a server is not a click, even if servers cannot be moved.
         const bool has_left_server = !style_.can_move_servers &&
                                      drag_.pressed_target.kind == TargetKind::kServer &&
                                      TargetAt(pointer) != drag_.pressed_target;
@@ -439,7 +438,7 @@ class RingInput {
     Target keyboard_target_{};  // The object that has the keyboard focus.
 };
 
-// Tells the pointers, menus and annotations that go on top of the picture what is where.
+// Records the scene's geometry for overlays such as menus and annotations, and whether it all fits.
 void ReportScene(const View& view, const RingScene& scene) {
     PictureBoxes& boxes = view.ViewState<PictureBoxes>();
     boxes.server_centers = scene.layout.node_centers;

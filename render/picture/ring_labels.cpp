@@ -86,15 +86,15 @@ void AddTallyLines(const View& view, const raft::Node& node,
         if (std::exchange(title, tally.title) != tally.title)
             label.lines.push_back({tally.title, view.theme.text_muted, true});
         label.lines.push_back({.tally = tally});
-        // So many names have no room between so many servers.
+        // A large cluster has no room for the voters' names, so it gets a short bar.
         if (tally.voters.size() > kNamedVotersMax)
             label.lines.back().tally->box_count_max = kBarBoxes;
         label.tooltip_lines.push_back(TallyText(view, tally));
     }
 }
 
-// Adds the changes of a step that have no mark of their own: a follower has learned who leads, or a
-// leader has learned something about a log that its tally does not count.
+// Adds the latest step's changes that nothing else shows: a follower's new leader, a decreased
+// nextIndex, or an increased matchIndex that the leader's tally does not count.
 void AddStepLines(const View& view, const raft::Node& node, RingLabel& label) {
     constexpr std::size_t kLinesMax = 4;
     const Server* const earlier = ServerBeforeStep(view, node.id());
@@ -400,7 +400,7 @@ void EraseReplacedWrites(std::vector<const raft::sim::Request*>& requests) {
 }
 
 // `requests` are recent ones of a client, oldest first, and not empty. Those that are waiting have
-// gone to one server. The client stands beside that server, or else the one that answered last.
+// gone to one server. The card is placed beside that server, or else the one that answered last.
 RingLabel ClientLabel(const View& view, std::vector<const raft::sim::Request*> requests) {
     const Theme& theme = view.theme;
     const auto first_sent = std::ranges::find_if(requests, [](const raft::sim::Request* candidate) {
@@ -458,7 +458,7 @@ RingLabel ClientLabel(const View& view, std::vector<const raft::sim::Request*> r
     return label;
 }
 
-// A client that still waits for one server while it has asked another stands beside both.
+// A client that still waits for one server after it has asked another gets a card beside each.
 void AddLabelsOfClient(const View& view, std::vector<const raft::sim::Request*> requests,
                        std::vector<RingLabel>& labels) {
     const auto last_sent =
@@ -487,7 +487,7 @@ void AddLabelsOfClient(const View& view, std::vector<const raft::sim::Request*> 
 bool PageNeeds(const View& view, const raft::sim::Request& request) {
     if (view.style.keeps_clients_of_earlier_pages || !view.cluster.violations().empty())
         return true;
-    // A wrong result is wrong only in the light of the earlier writes.
+    // The earlier writes are needed to see why a result is wrong.
     return !request.read_mode &&
            std::ranges::any_of(view.cluster.requests(), [](const raft::sim::Request& other) {
                return other.is_stale || other.violates_linearizability;
@@ -632,13 +632,13 @@ std::vector<RingLabel> RingLabelsOf(const View& view, const std::vector<Slot>& o
     std::erase_if(labels, [](const RingLabel& label) { return label.lines.empty(); });
     if (view.Shows(ScreenPart::kClients)) AddClientLabels(view, labels);
     AddSideHeadings(view, labels);
-    // An election alone does not shrink the ring, but a page or a crowded picture may.
+    // "voted for" labels may shrink the ring only in a lesson, or along with clients or headings.
     const bool needs_all = view.app_state.narration.state != Narration::State::kInactive ||
                            std::ranges::any_of(labels, [](const RingLabel& label) {
                                return label.spec.kind > LabelSpec::Kind::kCaption;
                            });
     for (RingLabel& label : labels) label.spec.is_optional = label.spec.is_optional && !needs_all;
-    // These last for one step, so they take what room is left, and move nothing.
+    // The following labels last for one step, so they only use the remaining room.
     for (const Slot slot : ShownSlots(view)) {
         if (servers.size() > kAllLabeledMax && !IsProminent(view, slot)) continue;
         RingLabel label{{.owner = slot, .is_optional = true, .repeats_caption = true}};
@@ -716,7 +716,7 @@ std::vector<Slot> OutsidersOf(const View& view) {
 
 const raft::sim::Event* FocusedMessageEvent(const View& view) {
     const raft::sim::Event* const focus = view.app_state.focused_event;
-    // While it moves, the picture shows only the present, and a message ends when it arrives.
+    // During playback or an animation, the picture shows no message that has already arrived.
     if (view.app_state.playing || view.app_state.is_animating_step) return nullptr;
     // A comparison draws other clusters than the one that the focus belongs to.
     if (&view.cluster != &view.app_state.history.cluster()) return nullptr;

@@ -30,12 +30,12 @@ struct RingLabel {
         // Draws a bar below the text, filled to this fraction.
         std::optional<float> gauge_fraction{};
         std::optional<QuorumTally> tally{};
-        bool has_changed = false;  // In the latest step. Of a table row, its last cell.
+        bool has_changed = false;  // In the latest step. In a table row, highlights only the cells.
     };
 
     LabelSpec spec{};
     std::vector<Line> lines{};
-    Stroke border{.width = 0};  // Of a card and of its line to the server; else without width.
+    Stroke border{.width = 0};  // Of a card and its line to the server; width 0 for other labels.
     std::vector<std::string> tooltip_lines{};
     const raft::sim::Request* latest_request = nullptr;  // For a client: its latest request.
     bool is_majority = false;                            // For the heading of a side.
@@ -63,7 +63,7 @@ void DrawRingLabel(const View& view, Canvas& canvas, const RingLabel& label, flo
 // Returns the slots of the servers that are in neither the committed configuration nor a leader's.
 [[nodiscard]] std::vector<Slot> OutsidersOf(const View& view);
 
-// Returns the message event that `AppState::focused_event` is or that directly led to it, or null.
+// Returns `AppState::focused_event` if it is a message event, else the one that caused it, or null.
 [[nodiscard]] const raft::sim::Event* FocusedMessageEvent(const View& view);
 // Returns whether messages from `from` to `to` are held, at least those of some type.
 [[nodiscard]] bool IsHeld(const raft::sim::Network& network, raft::NodeId from, raft::NodeId to);

@@ -29,8 +29,8 @@ constexpr float kTightestSpacing = 2.7F;
 constexpr float kMovingSpacingMin = 2.1F;  // While the layout changes.
 
 // Distances from the center of a server, in disc radii.
-constexpr float kCutClearanceMin = 1.29F;  // Of a straight cut. A nearer one bends instead,
-constexpr float kBentCutClearance = 1.4F;  // and passes at this distance.
+constexpr float kCutClearanceMin = 1.29F;  // To a straight cut. If it would be less, the cut bends.
+constexpr float kBentCutClearance = 1.4F;  // To a bent cut.
 constexpr float kSideAreaRadius = 1.28F;
 
 Vec2 UnitVector(Vec2 vector) {
@@ -59,8 +59,8 @@ bool CoversServer(const RingLayout& ring, const Rect& box, float reach = kTimerR
 
 // ---- Seats ----
 
-// Returns the seats if seat i belongs to side `owners[i]`. Whoever must move takes the nearest free
-// seat of its side.
+// Returns each slot's seat if seat i belongs to side `owners[i]`. A server that must move takes the
+// nearest free seat of its side.
 std::vector<std::size_t> SeatsFor(const std::vector<std::size_t>& sides,
                                   std::vector<std::size_t> owners, std::size_t& total_distance) {
     const std::size_t count = sides.size();
@@ -114,7 +114,7 @@ class Circle {
             directions.push_back(DirectionOfSeat(spec, static_cast<float>(seat)));
         bounds_ = BoundsOf(directions);
         chord_ = spec.server_count > 1 ? Distance(directions[0], directions[1]) : 0;
-        // A slide is so low that the room around the discs would cost the roles in them.
+        // In a low area, as on a slide, give up spacing so that the discs can show the roles.
         if (spec.keeps_font_size && DiscRadius(tight_spacing_) < kFullDetailRadiusMin * scale_) {
             tight_spacing_ = kTightestSpacing;
             margin_ = kTimerRadiusFactor + 0.04F;
@@ -156,8 +156,8 @@ class Circle {
     float chord_ = 0;  // and the distance between two of them.
 };
 
-// Returns the radius of the discs, and how much text they hold. Messages get room between them, but
-// not at the cost of that text.
+// Returns the radius of the discs, and how much text they hold. That text takes priority over the
+// room for messages between the discs.
 std::pair<float, DetailLevel> DiscSizeOf(const RingSpec& spec, const Circle& circle) {
     // The radius is limited to a share of the area's shorter side, but the limit is at least the
     // usual radius (in unscaled pixels) and at most twice that.
@@ -225,7 +225,7 @@ std::vector<Shrinkage> ShrinkSteps(const RingSpec& spec) {
     std::vector<std::pair<float, Shrinkage>> by_cost;
     for (const float ring : {1.0F, 0.92F, 0.84F, 0.76F, 0.68F, 0.6F, 0.52F}) {
         const DetailLevel detail = DiscSizeOf(spec, Circle(spec, ring)).second;
-        // No label is worth the names in the discs.
+        // Never shrink so far that the names no longer fit in the discs.
         if (detail == DetailLevel::kSmall && ring < 1) break;
         // A slightly smaller font costs less than moving the servers.
         for (const auto& [font, font_cost] :
@@ -257,7 +257,7 @@ RingLayout PlacedByHand(RingLayout ring, const RingSpec& spec) {
 
 // ---- The cuts of a partition ----
 
-// The lines between the sides, as far as they must reach, and how they may go on from there.
+// The lines between the sides: the pieces that must be drawn, and their optional extensions.
 struct CutLines {
     std::vector<Lane> pieces{};
     std::vector<Lane> tails{};  // Each begins at the end of a piece, and leaves the area.
@@ -297,7 +297,7 @@ std::optional<CutLines> StraightCut(const RingLayout& ring, const std::vector<st
         }
     }
     if (widest_gap < 2 * kCutClearanceMin * ring.node_radius) return std::nullopt;
-    // It reaches a little beyond the links that it cuts.
+    // The line reaches a little beyond the links that it cuts.
     const Vec2 along{-normal.y, normal.x};
     float first = kFar;
     float last = -kFar;
@@ -432,7 +432,7 @@ void PlaceAreas(RingLayout& ring, const RingSpec& spec) {
 
 // ---- Labels ----
 
-// A point around which a label can stand.
+// An anchor point around which a label can be placed.
 struct Post {
     Vec2 center{};
     Vec2 outward{};
@@ -494,9 +494,9 @@ class LabelPlaces {
     // Any other server is at least this many times as far from a caption as its own server.
     static constexpr float kRivalRatio = 1.2F;
 
-    // The places lie on up to four circles around each post, like the hours of a clock. The
-    // nearest circle comes first, and on it the direction away from the ring. As a last resort, a
-    // label may point into the ring, and a server's label may stand where a cut would have gone on.
+    // Tries positions on circles around each post, in the order of `GapsOf`, beginning with the
+    // direction away from the ring. As a last resort, a label may point into the ring, and a
+    // server's label may block the extension of a cut.
     std::optional<Rect> Place(const LabelSpec& label, bool is_last_resort) {
         if (spec_.is_compact && label.kind == LabelSpec::Kind::kCaption) {
             if (const std::optional<Rect> box = PlaceAboveOrBelow(label)) return box;
@@ -536,7 +536,7 @@ class LabelPlaces {
         return std::nullopt;
     }
 
-    // There, a caption does not widen the picture.
+    // Above or below its server, a caption does not widen the picture.
     [[nodiscard]] std::optional<Rect> PlaceAboveOrBelow(const LabelSpec& label) const {
         const Vec2 half = label.size_in_ems * (ring_.label_font_size / 2);
         const float direction = ring_.outward_directions[label.owner].y < 0.01F ? -1 : 1;
@@ -556,7 +556,7 @@ class LabelPlaces {
         return box;
     }
 
-    // Returns the radii of the circles.
+    // Returns the distances from its post at which `label` is tried, the best first.
     [[nodiscard]] std::vector<float> GapsOf(const LabelSpec& label) const {
         const float r = ring_.node_radius;
         const float em = ring_.label_font_size;
@@ -584,7 +584,7 @@ class LabelPlaces {
         });
     }
 
-    // Returns whether nothing stands between `post` and a label in `box`, which is on its side.
+    // Returns whether no other server, cut or label makes it unclear that `box` belongs to `post`.
     [[nodiscard]] bool BelongsTo(Vec2 post, const Rect& box, LabelSpec::Kind kind) const {
         const Vec2 end = NearestIn(box, post);
         // The edge of the picture may have pushed a heading onto the area of its side.
@@ -615,7 +615,7 @@ class LabelPlaces {
 };
 
 // Adds the cuts and the labels to the servers of `ring`. Returns the number of its faults: labels
-// that need a place and have none, and a server under the links in the corner.
+// that need a place and have none, and a server under the hyperlinks in the corner.
 std::size_t PlaceCutsAndLabels(RingLayout& ring, const RingSpec& spec) {
     CutLines cuts;
     if (!spec.partition_sides.empty()) {
@@ -768,14 +768,14 @@ RingLayout LayoutBetween(const RingLayout& from, const RingLayout& to, const Rin
     }
     KeepApart(ring, changes_seat);
     ring.is_reseating = from.is_reseating || std::ranges::count(changes_seat, true) > 0;
-    // The discs shrink where that is not enough, as when a new server squeezes in.
+    // The discs shrink if they are still too close, as when a new server is inserted.
     for (Slot slot = 0; slot < to.seats.size() && !ring.is_custom; ++slot) {
         for (Slot other = 0; other < slot; ++other) {
             const float distance = Distance(ring.node_centers[slot], ring.node_centers[other]);
             ring.node_radius = std::min(ring.node_radius, distance / kMovingSpacingMin);
         }
     }
-    // What belongs to no server keeps its place on the ring, so servers glide into their sides.
+    // Cuts, areas and headings move and scale with the ring, while servers move into their sides.
     const auto carried = [&](Vec2 point) {
         return ring.center +
                (point - to.center) * (ring.ring_radius / std::max(to.ring_radius, 1.0F));

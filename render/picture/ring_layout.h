@@ -1,5 +1,5 @@
-// The geometry of the cluster picture: the seats of the servers, the cuts of a partition, the
-// places of labels, and the paths between servers. It knows sizes, but no cluster and no text.
+// The geometry of the cluster picture: the servers' positions on the ring (seats), the lines
+// between the sides of a partition (cuts), the labels' boxes, and the paths between servers.
 #pragma once
 
 #include <array>
@@ -19,8 +19,8 @@ struct LabelSpec {
     enum class Kind : std::uint8_t {
         kState,    // A card with a server's state machine or disk.
         kCaption,  // Touches its server.
-        kClient,   // A card. Like the first, it is joined to its server by a line.
-        kHeading,  // Stands outside any server of its side of a partition.
+        kClient,   // A client's card. A line joins every card to its server.
+        kHeading,  // Describes a side of a partition, next to any of its servers.
     };
 
     Kind kind = Kind::kCaption;
@@ -28,7 +28,7 @@ struct LabelSpec {
     Vec2 size_in_ems{};     // In multiples of the font size.
     // Other labels say the same, so the ring does not shrink for it.
     bool is_optional = false;
-    bool repeats_caption = false;  // Without room, it then does not count as omitted.
+    bool repeats_caption = false;  // If so, it is never counted as omitted.
 
     [[nodiscard]] bool is_beside_server() const { return kind < Kind::kHeading; }
     bool operator==(const LabelSpec&) const = default;
@@ -43,17 +43,17 @@ struct RingSpec {
     std::vector<std::size_t> partition_sides{};  // See `PartitionSidesOf`.
     bool prefers_large_discs = false;            // At the cost of the room for messages.
     float min_font_size = 14;         // The smallest font size, unless the labels would not fit.
-    bool keeps_font_size = false;     // The ring shrinks before that font does.
+    bool keeps_font_size = false;     // The ring shrinks before the font does.
     std::vector<LabelSpec> labels{};  // Sorted by kind.
     // For print without a legend: small discs on a small circle, neither of which shrinks.
     bool is_compact = false;
-    // Without a partition, the servers are seated as for these sides, which another panel has.
+    // Another panel's partition. It decides the seats if `partition_sides` is empty.
     std::vector<std::size_t> seating_sides{};
-    bool has_areas = false;  // Whether the sides get areas.
+    bool has_areas = false;  // Whether each side gets a background shape.
     float caption_room = 0;  // The width that the ring leaves free, half of it on each side.
-    Rect hyperlink_room{};   // No server may cover it, so that none moves when a link appears.
-    Rect hyperlink_area{};   // The part that links take now. No label may cover it,
-    Rect omission_area{};    // or this, if a label is omitted.
+    Rect hyperlink_room{};   // No server may cover it, so that none moves when a hyperlink appears.
+    Rect hyperlink_area{};   // The part that hyperlinks take now. No label may cover it.
+    Rect omission_area{};    // Reserved for the note "2 labels omitted", if one is needed.
 
     bool operator==(const RingSpec&) const = default;
 };
@@ -81,7 +81,7 @@ struct RingLayout {
     bool is_reseating = false;  // Servers are on the way to other seats, perhaps across `cuts`.
     std::vector<Lane> cuts{};   // The straight pieces of the lines between the sides.
     std::vector<std::optional<Rect>> label_boxes{};  // As in the spec; nullopt if there is no room.
-    std::size_t omitted_count = 0;  // The labels without room, not counting those in motion.
+    std::size_t omitted_count = 0;  // The labels without room once any animation has ended.
     // The outlines of each side, at the index of its first slot.
     std::vector<std::vector<Outline>> areas{};
     Rect hyperlink_area{};  // As in the spec.
@@ -101,7 +101,7 @@ struct RingLayout {
 // overlap in it, and the labels make way for them. Only a label without room nearby is missing.
 [[nodiscard]] RingLayout LayoutBetween(const RingLayout& from, const RingLayout& to,
                                        const RingSpec& spec, float fraction);
-// Returns whether `box` is inside the area and covers no server, cut, label or link in the corner.
+// Returns whether `box` is inside the area and covers no server, cut, label or hyperlink.
 [[nodiscard]] bool IsFree(const RingLayout& ring, const Rect& box);
 
 // Moves server `slot` and its labels to `to`, or as close to it as the area allows.
@@ -129,7 +129,7 @@ using LanePoints = std::array<Vec2, 17>;
 // messages pass each other. `kNonServerSlot` is a point beyond the servers.
 [[nodiscard]] Lane LaneOf(const RingLayout& ring, Slot from, Slot to);
 
-// Returns how far the way from `from` to `to` keeps the distance `gap` from the cut that it meets.
+// Returns how far one can go from `from` toward `to` and stay `gap` away from any cut ahead.
 [[nodiscard]] float DistanceToCut(const RingLayout& ring, Vec2 from, Vec2 to, float gap = 0);
 
 // Returns the fraction of its lane that a message has covered at `progress`, in [0, 1]. The motion

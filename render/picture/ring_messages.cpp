@@ -22,14 +22,14 @@ using raft::NodeId;
 // Held messages wait in the sender's half of their link, so that none looks delivered.
 constexpr float kHeldProgress = 0.4F;
 
-// Up to this many symbols make way for each other.
+// Up to this many symbols are moved apart so that they do not overlap.
 constexpr std::size_t kSpreadMax = 24;
 
 // A symbol shows the first of its messages in this order. The first two are never hidden in a
 // count.
 enum class Rank : std::uint8_t {
     kSelected,
-    kPointedAt,  // By the page.
+    kPointedAt,  // By the lesson's page.
     kOther,
     kLost,
     kRoutine,
@@ -57,7 +57,7 @@ float ProgressOf(Micros from, Micros to, Micros now) {
 }
 
 void AddMessagesInFlight(const View& view, std::vector<Traveler>& travelers) {
-    // A few held messages stand in line, the oldest in front, so that each can be picked.
+    // A few held messages are drawn in a queue, the oldest in front, so that each can be clicked.
     constexpr std::size_t kLineLengthMax = 3;
     constexpr float kLineStep = 0.15F;
     const raft::sim::Network& network = view.cluster.network();
@@ -93,7 +93,7 @@ void AddLostMessages(const View& view, std::vector<Traveler>& travelers) {
         const float progress =
             event.due_at ? ProgressOf(event.sent_at, *event.due_at, loss->at) : kHeldProgress;
         const bool is_stopped = event.loss_reason == raft::sim::LossReason::kCut;
-        // It ends short of the receiver, where the stroke could be mistaken for the server's cross.
+        // Stop before the receiver, where the strike-through would look like the mark of a crash.
         travelers.push_back({.message = &event.message,
                              .id = event.id,
                              .progress = is_stopped ? 1 : Clamp(progress, 0.1F, 0.8F),
@@ -103,7 +103,7 @@ void AddLostMessages(const View& view, std::vector<Traveler>& travelers) {
     }
 }
 
-// Adds clients' requests and replies in flight, and those for which a client waits in vain.
+// Adds clients' requests and replies in flight, and lost ones that a client still waits for.
 void AddClientMessages(const View& view, std::vector<Traveler>& travelers) {
     const raft::sim::Cluster& cluster = view.cluster;
     const auto add = [&](Traveler traveler) {
@@ -175,8 +175,8 @@ const SceneLabel* CardOf(const View& view, const RingScene& scene,
     return card == scene.labels.end() ? nullptr : &*card;
 }
 
-// Returns the path between a server's rim and the client's card, or else a point beside it. It ends
-// where an envelope on the line to the card touches that.
+// Returns the path between a server's rim and the client's card, or a point beside the server if
+// there is no card. The path ends where the message's symbol touches the card.
 Lane LaneToClient(const View& view, const RingScene& scene, const raft::sim::ClientHop& hop) {
     const RingLayout& ring = scene.layout;
     const Slot slot = SlotOf(view.cluster, std::max(hop.from, hop.to));
@@ -237,7 +237,7 @@ class MessageGroups {
     }
 
   private:
-    // Of more messages than this, nobody can follow one, so each route gets a single symbol.
+    // With more messages than this, each route gets a single symbol.
     static constexpr std::size_t kSeparateMessagesMax = 250;
     // In message sizes. Messages that are closer on their lane can share a symbol.
     static constexpr float kJoinDistance = 0.7F;
@@ -263,8 +263,7 @@ class MessageGroups {
         return raft::IsReply(raft::TypeOf(*traveler.message)) ? 0.15F : 0.6F;
     }
 
-    // Counts `traveler` in a symbol that is at the same place on its lane, or else gives it its
-    // own.
+    // Counts `traveler` in a nearby symbol on its lane, or else adds a symbol for it.
     void Add(const Traveler& traveler) {
         Route& route = RouteOf(traveler);
         const float fraction = FractionOf(traveler);
@@ -367,7 +366,7 @@ class MessageGroups {
             Distance(ring.node_centers.front(), ring.node_centers.back()) - 2 * ring.node_radius;
         const bool has_room =
             ring.detail_level == DetailLevel::kFull && gap > kDiscGapMinEms * font_size;
-        // Entries that will be lost must not cover their sender, or those that matter.
+        // Entries stopped by a cut must not cover their sender or other messages.
         const bool is_cramped = traveler.is_stopped && lane_length < kStoppedLaneMinEms * font_size;
         return has_room && !is_cramped ? font_size : 0;
     }
@@ -376,7 +375,7 @@ class MessageGroups {
     [[nodiscard]] SceneMessage Place(const Traveler& traveler, const Lane& lane,
                                      float fraction) const {
         const float length = Distance(lane.from, lane.to);
-        // Among very many messages, and in the smallest symbols, nobody can read a term. On a short
+        // Terms are illegible among very many messages and in the smallest symbols. On a short
         // link, a row of entries would cover the servers.
         const bool shows_cells = !is_crowded_ && scene_.layout.detail_level != DetailLevel::kSmall;
         const std::size_t cell_count = !shows_cells                                        ? 0
@@ -428,7 +427,7 @@ class MessageGroups {
     std::vector<const Traveler*> shown_{};                       // For each symbol.
 };
 
-// Returns about how much of the servers and the labels `box` covers.
+// Estimates the area of servers and labels that `box` covers.
 float AreaOnCluster(const RingScene& scene, const Rect& box) {
     float depth = 0;
     for (const Vec2 center : scene.layout.node_centers)
@@ -441,8 +440,8 @@ float AreaOnCluster(const RingScene& scene, const Rect& box) {
 }
 
 // Slides each symbol along its own lane, by as little as takes it off the symbols placed so far.
-// Unless it `avoids_all`, it avoids only those on its lane or of the same RPC and requester.
-// It merely waits for those, while it would have to jump across one that crosses its lane.
+// Unless `avoids_all` is set, a symbol avoids only those on its lane or of the same RPC and
+// requester, since avoiding one that crosses its lane would make it jump during playback.
 void SpreadMessages(RingScene& scene, bool avoids_all) {
     constexpr int kPlaces = 24;
     constexpr int kRows = 25;
@@ -595,7 +594,7 @@ bool AddVoteArrows(const View& view, const QuorumTally& tally, bool shows_reques
     return true;
 }
 
-// Returns an arrow for an annotation. While styles last, it looks unlike `arrows` of other names.
+// Returns an annotation's arrow, if possible in a style that `arrows` of other names do not use.
 NamedArrow AnnotationArrow(const Theme& theme, const std::string& name, const NamedArrows& arrows) {
     for (const auto& [ends, arrow] : arrows) {
         if (arrow.name == name) return arrow;
@@ -649,8 +648,8 @@ NamedArrows NamedArrowsOf(const View& view, const RingScene& scene) {
             if (std::holds_alternative<raft::RequestVoteReply>(message->body)) {
                 arrow = VoteArrow(view, message->to, symbol.is_success, true);
             } else if (symbol.is_routine) {
-                // One arrow stands for a heartbeat until it is answered. Of those that cannot be,
-                // only some would still be in flight.
+                // A heartbeat and its reply share one arrow. Those to a crashed server get none,
+                // since only some of them would still be in flight.
                 if (!view.cluster.server(link.second).up()) continue;
                 if (raft::IsReply(symbol.type)) std::swap(link.first, link.second);
                 arrow = {view.Say(_("heartbeat", "an arrow")), view.theme.text_muted};

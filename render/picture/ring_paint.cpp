@@ -1,5 +1,5 @@
-// Paints the scene of the cluster picture, from back to front. It places only the named arrows
-// and their key.
+// Paints the scene of the cluster picture, from back to front. Only the named arrows and their key
+// are laid out here.
 #include <algorithm>
 #include <cmath>
 #include <map>
@@ -20,7 +20,7 @@ void PaintLane(Canvas& canvas, const Lane& lane, const Stroke& stroke) {
     }
 }
 
-// Paints `text` on a plate, which hides the lines below it.
+// Paints `text` on an opaque background, which hides the lines below it.
 void PaintPlate(Canvas& canvas, const Theme& theme, const SceneText& text) {
     if (text.text.empty()) return;
     canvas.FillRect(text.box, theme.corner_radius_small, theme.panel_fill);
@@ -45,7 +45,7 @@ void PaintAreas(const View& view, Canvas& canvas, const RingScene& scene) {
     for (std::size_t side = 0; side < areas.size(); ++side) {
         const auto verdict = scene.is_majority_by_side.find(side);
         if (verdict == scene.is_majority_by_side.end()) {
-            // Either fill would give an answer, so the side has only an outline.
+            // A fill would reveal whether the side has a majority, so it has only an outline.
             PaintArea(view, canvas, areas[side], theme.text.WithAlpha(0),
                       {theme.link_color, theme.thin_stroke});
         } else if (verdict->second) {
@@ -104,7 +104,7 @@ void PaintLink(const View& view, Canvas& canvas, const RingScene& scene, const S
     PaintLane(canvas, link.lane, stroke);
 }
 
-// Paints a break across a line. If that `is_one_way`, an arrow in `direction` ends at the break.
+// Paints a break across a line. If `is_one_way`, an arrow in `direction` ends at the break.
 void PaintBreak(const Theme& theme, Canvas& canvas, Vec2 middle, Vec2 direction, float size,
                 bool is_one_way) {
     const Vec2 tip = middle - direction * (size * 0.3F);
@@ -189,7 +189,7 @@ void PaintArrow(const Theme& theme, Canvas& canvas, const NamedArrow& arrow, Vec
     DrawArrowHead(canvas, from, to, kHeadLength, 0.45F, arrow.color);
 }
 
-// Paints the arrows, and names them and the cuts below the ring, where the words cover nothing.
+// Paints the arrows, and a key to the arrows and the cuts below the ring.
 void PaintNamedArrows(const View& view, Canvas& canvas, const RingScene& scene) {
     constexpr float kSampleGap = 3;  // In pixels: between a sample in the key and its name.
     const Theme& theme = view.theme;
@@ -214,7 +214,7 @@ void PaintNamedArrows(const View& view, Canvas& canvas, const RingScene& scene) 
     for (const Lane& cut : ring.cuts) bounds.max.y = std::max({bounds.max.y, cut.from.y, cut.to.y});
     const Vec2 sample{16, 0};
     Vec2 at{bounds.min.x, bounds.max.y + 0.7F * ring.label_font_size};
-    // Returns where the sample before the name begins.
+    // Writes a name in the key, and returns where its sample line begins.
     const auto write = [&](const std::string& name, Color color) {
         const TextStyle style{color, ring.label_font_size};
         const float width = sample.x + kSampleGap + canvas.MeasureText(name, style).x;

@@ -92,7 +92,7 @@ void AddServers(const View& view, Canvas& metrics, const std::vector<Slot>& outs
                                  IsProminent(view, slot)});
     }
     if (ring.detail_level != DetailLevel::kSmall) return;
-    // The names stand outside such discs, as far as they fit. The most relevant come first.
+    // Small discs have their names outside, if there is room. The most relevant are placed first.
     for (const bool is_relevant : {true, false}) {
         for (SceneServer& scene_server : scene.servers) {
             const raft::sim::Server& server = view.cluster.servers()[scene_server.slot];
@@ -152,7 +152,7 @@ void AddLinks(const View& view, Canvas& metrics, RingScene& scene) {
                 a, b, LinkOf(scene.layout, a, b), network.IsCut(one, other),
                 network.IsCut(other, one),
                 has_holds && (IsHeld(network, one, other) || IsHeld(network, other, one))});
-            // Plain links would hide the arrows of a ring that is labeled in place.
+            // With `labels_in_place`, ordinary links would hide the arrows.
             const bool is_cut = link.is_cut_forward || link.is_cut_backward;
             if (!shows_links || (view.style.labels_in_place && !is_cut)) continue;
             std::string note = LinkNote(view, one, other);
@@ -167,7 +167,7 @@ void AddLinks(const View& view, Canvas& metrics, RingScene& scene) {
     }
 }
 
-// Draws each label in the part of its place that is nearest to its server.
+// Puts each label in the part of its reserved box that is nearest to its server.
 void AddLabels(Canvas& metrics, std::vector<RingLabel> labels, RingScene& scene) {
     const RingLayout& ring = scene.layout;
     for (std::size_t i = 0; i < labels.size(); ++i) {

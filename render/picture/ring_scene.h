@@ -66,7 +66,7 @@ struct SceneMessage {
     Rect box{};
     Lane lane{};         // If its link is cut, this ends before the cut.
     float fraction = 0;  // How much of the lane it has covered.
-    // All that it stands for, except clients' messages.
+    // The messages that the symbol stands for, except those of clients.
     std::vector<const raft::Message*> members{};
     SceneText size{};  // Of a large message.
 
@@ -78,7 +78,7 @@ struct RingScene {
     Rect header_area{};  // For the bug banner or the modes; without height if there are none.
     RingSpec spec{};
     RingLayout layout{};
-    // For each side of a partition about which the picture says so, whether it is a majority.
+    // Whether a side of a partition has a majority. Only sides with a heading are listed.
     std::map<std::size_t, bool> is_majority_by_side{};
     std::vector<SceneServer> servers{};
     std::vector<SceneLink> links{};
@@ -99,7 +99,7 @@ struct RingScene {
 // The last step of `RingSceneOf`: adds the messages, and the breaks in the lines to clients.
 void AddMessages(const View& view, Canvas& metrics, RingScene& scene);
 
-// In a ring that is labeled in place: a vote, a message, an annotation, or whom a server follows.
+// With `labels_in_place`, an arrow for a vote, a message, an annotation, or a follower's leader.
 struct NamedArrow {
     std::string name{};
     Color color{};
@@ -111,7 +111,7 @@ using NamedArrows = std::map<std::pair<raft::NodeId, raft::NodeId>, NamedArrow>;
 // Returns at most one arrow for each direction of a link. REQUIRES: `view.report` is set.
 [[nodiscard]] NamedArrows NamedArrowsOf(const View& view, const RingScene& scene);
 
-// Returns the side of a message's symbol.
+// Returns the side length of a message's symbol, in pixels.
 [[nodiscard]] float MessageSizeOf(const RingScene& scene);
 // Returns where the messages in flight and the links can be clicked, the topmost first.
 [[nodiscard]] std::vector<HitArea> HitAreasOf(const RingScene& scene);

@@ -1,4 +1,4 @@
-// Draws servers and messages from the cluster's state.
+// Draws servers as discs and tokens, and the basic shapes that views share.
 #include "render/picture/shapes.h"
 
 #include <algorithm>
@@ -40,7 +40,7 @@ struct ServerColors {
 };
 
 // A leader is solid, a follower is tinted, and a candidate or a non-voter is hollow. A stale leader
-// is between the first two.
+// is shaded between a leader and a follower.
 ServerColors ColorsOf(const View& view, const Server& server, bool is_faded = false) {
     const Theme& theme = view.theme;
     const TermHue& hue = theme.Term(HueOf(ColorTermOf(view, server.node().current_term())));
@@ -136,7 +136,7 @@ void DrawDiscText(const View& view, Canvas& canvas, const Server& server,
     const raft::Term term = server.node().current_term();
     const ServerChanges changes = ChangesOf(view, server);
     const bool shows_term = view.Shows(raft::sim::ScreenPart::kTerms);
-    // Until a lesson has introduced terms, a role only tells a running server from the others.
+    // Until a lesson has introduced terms, omit the role if it does not tell running servers apart.
     const bool is_only_server = !shows_term && server.up() && view.cluster.servers().size() == 1;
     const bool precedes_roles =
         !shows_term && !view.style.always_names_roles &&
@@ -379,7 +379,7 @@ void DrawServer(const View& view, Canvas& canvas, const Server& server,
     const Target target{TargetKind::kServer, SlotOf(view.cluster, server.id()), 0};
     const ServerColors colors = ColorsOf(view, server, placement.is_faded);
     NoteMarksOfServer(view, server, placement.detail_level != DetailLevel::kFull);
-    // Without its role or its term in writing, the server is highlighted as a whole.
+    // If the disc has no text for the changed role or term, the whole server is highlighted.
     const ServerChanges changes = ChangesOf(view, server);
     if ((changes.has_new_role && placement.detail_level != DetailLevel::kFull) ||
         (changes.has_new_term && placement.detail_level == DetailLevel::kSmall)) {

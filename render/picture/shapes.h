@@ -1,4 +1,4 @@
-// Draws servers and messages, so that they look the same in every view.
+// Draws servers and basic shapes, so that they look the same in every view.
 //
 // Each symbol has one meaning: a hue is a term, a solid fill is a leader, a ring is a timer, a
 // dashed outline is an entry not known to be committed, yellow is a change, and corner brackets are
@@ -72,7 +72,7 @@ struct ServerPlacement {
     DetailLevel detail_level = DetailLevel::kFull;
     Vec2 name_direction{0, -1};  // Unit vector toward the name at `kSmall`.
     float min_font_size = 0;     // The role and the term are at least this large, if they fit.
-    bool shows_name = true;      // Whether that name is drawn.
+    bool shows_name = true;      // Whether the name is drawn at `kSmall`.
     bool is_faded = false;       // For a server that is not a member.
 };
 
@@ -84,8 +84,8 @@ void DrawServer(const View& view, Canvas& canvas, const raft::sim::Server& serve
 [[nodiscard]] Rect OuterNameRect(const View& view, Canvas& canvas, const raft::sim::Server& server,
                                  const ServerPlacement& placement);
 
-// Returns whether server `id` has a part in a safety violation: it was detected there, or conflicts
-// with a recent event of that server, such as the first of two commits.
+// Returns whether a safety violation was detected at server `id`, or conflicts with a recent event
+// of that server, such as the first of two commits.
 [[nodiscard]] bool IsViolating(const View& view, raft::NodeId id);
 
 // Draws question marks from x = `from` to `to`, for an interval missing from an imported trace.

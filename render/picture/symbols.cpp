@@ -1,4 +1,4 @@
-// Draws messages, answers, cuts and the highlight.
+// Draws messages, replies, cuts and change highlights.
 #include "render/picture/symbols.h"
 
 #include <algorithm>
@@ -132,7 +132,7 @@ struct ShownMarks {
 }  // namespace
 
 void NoteShown(const View& view, LegendMark mark) {
-    // The key below the logs also asks for the highlight.
+    // The key below the logs needs `kChange` even while the legend is closed.
     if (view.ui.IsOpen(Dialog::kLegend) ||
         (mark == LegendMark::kChange && view.app_state.step != nullptr))
         view.SessionViewState<ShownMarks>().last_frames[mark] = ImGui::GetFrameCount();

@@ -1,4 +1,4 @@
-// The symbols of the cluster picture and the logs: messages, answers, cuts and the highlight.
+// The symbols of the cluster picture and the logs: messages, replies, cuts and change highlights.
 //
 // Every reply is a yes or a no: a solid disc with a check, or a hollow one with a cross, so that
 // neither depends on color.
@@ -105,7 +105,7 @@ struct MessagePlacement {
     float fade_fraction = 0;      // From 0, fully visible, to 1, invisible.
     bool held = false;            // Waits on its link.
     bool lost = false;            // Struck through.
-    bool is_outlined = false;     // The page points at it. Its arrowhead lies beyond the outline.
+    bool is_outlined = false;     // By a lesson. The arrowhead then lies beyond the outline.
     float command_font_size = 0;  // In the entries that it carries; 0 omits their commands.
     std::size_t count = 1;        // The number of messages that the symbol stands for.
     float count_font_size_min = 0;
@@ -118,14 +118,13 @@ struct MessagePlacement {
 Rect DrawMessage(Canvas& canvas, const Theme& theme, const MessageSymbol& symbol,
                  const MessagePlacement& placement);
 
-// Fills `box` with the highlight. Call it before drawing what has changed, so that it covers
-// nothing.
+// Fills `box` with the color that marks a change. Call it before drawing the changed content.
 void HighlightChange(const View& view, Canvas& canvas, const Rect& box);
 // Draws `text`, on the highlight if it `has_changed`.
 void DrawValue(const View& view, Canvas& canvas, Vec2 at, std::string_view text, TextStyle style,
                bool has_changed);
 
-// Outlines the server or the message that a page is about. The user's own selection looks
+// Outlines the server or the message that a lesson's page is about. The user's own selection looks
 // different; see `DrawSelection`. It is not for entries, whose outline says what is committed.
 void DrawSubjectOutline(const View& view, Canvas& canvas, const Rect& rect, float corner_radius);
 

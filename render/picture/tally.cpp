@@ -48,7 +48,7 @@ std::map<NodeId, Decisions> LatestDecisions(const View& view) {
     const auto& events = recent_events.major_events();
     const raft::sim::EventId start = view.cluster.rounds().start(view.app_state.step_size).event;
     for (auto event = events.rbegin(); event != events.rend(); ++event) {
-        // The text of a page is a round of its own, just after the one that it describes.
+        // A lesson's text starts a new step, so also take the earlier events of this instant.
         const bool is_described =
             (view.app_state.step == nullptr || view.app_state.narration.is_shown()) &&
             event->at == view.cluster.now();
@@ -76,11 +76,11 @@ class TallyReader {
         : view_(view), node_(node), tallies_(tallies) {}
 
     void Read(const Decisions& decisions) {
-        // A question may ask how many copies the leader knows of.
+        // A tally could give away the answer to a question about the number of replicas.
         const bool counts_copies =
             view_.style.counts_copies && view_.Shows(ScreenPart::kCommit) && !AsksQuestion(view_);
         const bool counts_votes = view_.Shows(ScreenPart::kVotes);
-        // A restart at the same instant has reset its commitIndex.
+        // A restart at the same instant may have reset the server's commitIndex.
         const bool has_committed =
             decisions.commit != nullptr && node_.commit_index() >= decisions.commit->to;
         if (counts_copies && has_committed) return AddCommit(*decisions.commit);
@@ -96,7 +96,7 @@ class TallyReader {
     // The answer of a voter, as this server knows it now or knew it before the step.
     using AnswerIn = std::function<VoteResponse(const raft::Node& state, NodeId voter)>;
 
-    // What enough answers decide. A changed rule can give each its own quorum.
+    // What a quorum decides. An injected bug can change the quorum size for each.
     enum class Outcome : std::uint8_t { kNothing, kPreVote, kElection, kCommit };
 
     [[nodiscard]] std::size_t QuorumFor(Outcome outcome, std::size_t voter_count) const {
@@ -140,13 +140,13 @@ class TallyReader {
         return progress != nullptr && progress->match_index >= index;
     }
 
-    // Whether a leader waits for copies of its last entry, or has just learned of a late one.
+    // Whether a leader's last entry is uncommitted, or has just been acknowledged by another voter.
     [[nodiscard]] bool CountsLastEntry() const {
         const Index last = node_.log().last_index();
         if (node_.leading() == nullptr || last == 0) return false;
         if (last > node_.commit_index() && !view_.cluster.IsCommitted(node_.log(), last))
             return true;
-        // Where nobody steps, as in a video, the count stays until a follower learns of the commit.
+        // With no step caption, as in a video, the tally stays until a follower knows the commit.
         if (view_.app_state.step == nullptr) {
             const auto knows = [&](const auto& server) {
                 return server.node().commit_index() >= last;
@@ -163,7 +163,7 @@ class TallyReader {
 
     void AddLastEntry() {
         raft::EntryId last = node_.log().last();
-        // Of several entries that wait, count the one of which this step has brought a copy.
+        // Of several uncommitted entries, count the one that was acknowledged in this step.
         for (const raft::Progress& follower : node_.leading()->progress) {
             const Index index = follower.match_index;
             if (earlier_ != nullptr && index > node_.commit_index() && index < last.index &&
@@ -193,8 +193,8 @@ class TallyReader {
             });
     }
 
-    // Where nobody steps, the votes stay until the leader's first entry or second heartbeat. Logs
-    // that have no other tally do not spend a line on them.
+    // With no step caption, the votes stay until the leader's first entry or through its second
+    // heartbeat, unless they would be the only kind of tally below the logs.
     [[nodiscard]] bool IsNewLeader(const Decisions& decisions) const {
         const raft::Leader* const leader = node_.leading();
         if (leader == nullptr || leader->elected_by.size() < 2) return false;

@@ -1,5 +1,5 @@
-// The tally: the voters that a candidate or a leader has counted, by name, with a line at the
-// quorum. It is the same for votes and for copies of an entry, below the logs and in the ring.
+// A tally is a row of boxes, one for each voter, with a line at the quorum. It shows a candidate's
+// votes or the replicas of a leader's entry, below the logs or in the ring.
 #pragma once
 
 #include <cstddef>
@@ -15,7 +15,7 @@ struct QuorumTally {
     struct Voter {
         raft::NodeId id{};
         raft::VoteResponse answer = raft::VoteResponse::kNone;
-        bool is_new = false;  // The answer is a change of this step.
+        bool is_new = false;  // The answer arrived in the latest step.
     };
 
     raft::NodeId counter{};  // The candidate or leader.
@@ -23,12 +23,12 @@ struct QuorumTally {
     std::string set_name{};  // "C_old" or "C_new" in a joint configuration; otherwise empty.
     // First those that said yes, the latest last, and at the end those that said no.
     std::vector<Voter> voters{};
-    std::size_t quorum_size = 0;    // The voters before the line; 0 if no number would decide.
+    std::size_t quorum_size = 0;    // 0 if no count decides, as for an entry of an earlier term.
     std::size_t box_count_max = 9;  // More voters are a bar of this length, without names.
 };
 
-// Returns what the servers that are shown are counting, in the order of the servers. A tally stays
-// through the step that decides it.
+// Returns the tallies of the visible servers, in the order of the servers. A tally is still
+// returned for the step in which it reaches its quorum.
 [[nodiscard]] std::vector<QuorumTally> TalliesOf(const View& view);
 
 // Returns "2 of 5".
@@ -41,7 +41,7 @@ inline constexpr float kTallyLineHeight = 1.7F;
 
 // Returns the width of the boxes and of the name of their set.
 [[nodiscard]] float TallyWidth(const QuorumTally& tally, float font_size);
-// Draws those, from the middle of their left edge at `start`.
+// Draws the boxes and the name of their set. `start` is the middle of the left edge.
 void DrawTally(const View& view, Canvas& canvas, const QuorumTally& tally, Vec2 start,
                float font_size);
 // Draws one of `tallies` on each of `line_count` lines of `box`, with its title and its count. The
