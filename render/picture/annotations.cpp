@@ -197,7 +197,7 @@ constexpr float kLoopRadius = 6;      // Of an arrow from a server to itself.
 constexpr float kGroupOpacity = 0.11F;
 constexpr float kGroupStrokeWeight = 1.4F;  // In normal strokes.
 constexpr float kLogEndGap = 2;      // Between the end of a log and a line or an arrow after it.
-constexpr float kNoteClearance = 2;  // Around a text that has a leader line.
+constexpr float kNoteClearance = 2;  // Around a text with a leader line (a line to its target).
 
 // "entries 1 to 3 on S1 and S2"
 raft::LocalizedText TargetsInWords(const ScreenTargets& targets) {
@@ -523,9 +523,9 @@ bool SkipsRow(std::vector<Rect> rows) {
 }
 
 // Returns the free rectangle of `size` whose leader lines to `targets` are shortest and cross the
-// least. Its top left corner is within `corner_range`, and at the start of that range if every
-// place overlaps `occupied_boxes`. The search tries places that are `step` apart. With
-// `prefers_level`, a place that is level with a target is worth much longer lines.
+// fewest boxes. Its top left corner is within `corner_range`, and at the start of that range if
+// every place overlaps `occupied_boxes`. The search tries places that are `step` apart. With
+// `prefers_level`, it strongly prefers places at the same height as a target.
 Rect PlaceForNote(const Rect& corner_range, std::span<const Rect> occupied_boxes, float step,
                   Vec2 size, std::span<const Rect> targets, bool prefers_level) {
     constexpr float kCrossingCost = 30;  // In pixels of length.
@@ -693,7 +693,7 @@ class Annotator {
                                      {width_ - text.size.x, drawn_bounds.max.y + kSpaceBelow}};
             // The window searches in every frame, so it tries fewer places.
             const float step = panel_.bounds ? std::max(panel_.bounds->width() / 100, 4.0F) : 4;
-            // Beside a row that it skips, a note would seem to describe that row.
+            // A note beside a row that is not a target would seem to describe that row.
             const bool prefers_level = note.is_on_rows && SkipsRow(note.targets);
             const Rect note_box =
                 PlaceForNote(corner_range, boxes, step, text.size, note.targets, prefers_level);
@@ -725,8 +725,7 @@ class Annotator {
         bool is_on_rows = false;             // The targets are logs or their entries.
     };
 
-    // Writes `text` after the logs that `group` spans, as near to it as they allow. Returns false
-    // if there is no room.
+    // Writes `text` just right of the logs that `group` spans. Returns false if there is no room.
     bool WriteAfterRows(const Rect& group, const std::string& text, bool joins_rows) {
         std::vector<Rect> rows;
         std::vector levels{group.center().y};
@@ -910,7 +909,7 @@ class Annotator {
     }
 
     // Labels the highest box of `annotation`, or each group of its servers, without a leader line.
-    // Only groups that have no room get one. Returns false if it has labeled nothing.
+    // Groups without room for a label get a note instead. Returns false if nothing was labeled.
     bool LabelInPlace(const Annotation& annotation, const std::string& text) {
         const auto server = std::ranges::find_if(panel_.anchors, [&](const Anchor& anchor) {
             return !anchor.target.servers.empty() &&
@@ -1005,8 +1004,8 @@ class Annotator {
         }
     }
 
-    // Shades the servers of `group` in the cluster and in the logs, and labels them in the last of
-    // these. Each group reaches further than the one before, so that a shared server shows both.
+    // Shades the servers of `group` in the ring and in the logs, and labels the one drawn last.
+    // Each group's outline is wider than the previous one, so that overlapping groups are visible.
     void DrawGroup(const Annotation& group, const std::string& text) {
         const Color color = group_count_ % 2 == 0 ? theme_.quorum_new : theme_.quorum_old;
         const auto nesting_level = static_cast<float>(group_count_++);
@@ -1060,8 +1059,8 @@ class Annotator {
             display_list_.Polyline(outline, {color, theme_.normal_stroke * kGroupStrokeWeight});
         }
         first_outline = outlines.front();
-        // The side that faces away from the other servers is not part of another group. A group of
-        // all servers has no such side, and turns away from the groups within it.
+        // Put the label on the side farthest from the other servers, where no other group is. For a
+        // group of all servers, use the side farthest from the groups within it.
         if (others.empty()) others = DiscsOfGroups();
         const auto distance_from_others = [&](Vec2 at) {
             float sum = 0;
@@ -1247,7 +1246,7 @@ class Annotator {
     const FigurePanel& panel_;
     const raft::Language language_;
     const Color fault_color_;  // `theme_.alarm`, the color of all marks, need not be red.
-    const std::span<const Rect> labels_;  // Those of the ring in the window.
+    const std::span<const Rect> labels_;  // The ring's labels; empty in a figure.
     bool is_arrow_lost_ = false;          // Of the annotation that `DrawShapes` is drawing.
     std::vector<Note> notes_{};
     std::vector<Rect> note_boxes_{};

@@ -27,7 +27,7 @@ struct FigureSettings {
     // The length of the longest log that the latest cluster starts with. A layout that depends on
     // this, and not on the current logs, stays the same throughout an example.
     std::size_t given_log_length = 0;
-    // The terms in the logs that were given as terms alone, sorted. Their no-ops are stand-ins.
+    // The terms of initial entries given without commands, which are stored as no-ops. Sorted.
     std::vector<raft::Term> bare_terms{};
 };
 
@@ -45,7 +45,7 @@ struct FigureSettings {
 [[nodiscard]] bool IsHidden(const View& view, raft::MessageType type, raft::NodeId from,
                             raft::NodeId to);
 [[nodiscard]] bool IsHidden(const View& view, const raft::Message& message);
-// Returns the slots of the servers that it does not hide, in order.
+// Returns the slots of the servers that the script does not hide, in order.
 [[nodiscard]] std::vector<Slot> ShownSlots(const View& view);
 
 // Returns whether `field`, and the marks that refer to it, are left out because the script has

@@ -69,7 +69,7 @@ struct ClientLane {
 
 void TakeStep(const sim::Event& event, const sim::RequestEvent& step, const Translator& translator,
               Operation& operation) {
-    if (operation.status != RequestStatus::kWaiting) return;  // About a late copy.
+    if (operation.status != RequestStatus::kWaiting) return;  // Ignore late duplicates.
     if (operation.id == 0) {
         operation.id = step.request_id;
         operation.client = step.client;

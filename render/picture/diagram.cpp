@@ -42,8 +42,7 @@ enum class ArrowLabels : std::uint8_t {
     kNumbers,  // With a number; the fields are listed below the diagram.
 };
 
-// Returns the arrow's message, or null if its event is unavailable. The next call may invalidate
-// it.
+// Returns the arrow's message, valid until the next call, or null if its event is unavailable.
 const raft::Message* MessageOf(const View& view, const MessageArrow& arrow) {
     const sim::Event* const event = view.app_state.find_event(arrow.send_event_id);
     const auto* const message_event =
@@ -79,7 +78,7 @@ std::string EntriesText(const View& view, raft::Index first, raft::Index last,
     return command.empty() ? view.translator.Say(_("entry {index}"), {{"index", index}}) : command;
 }
 
-// Returns whether the receiver of `arrow` advances its commitIndex when that arrives.
+// Returns whether the receiver of `arrow` advances its commitIndex on its arrival.
 bool AdvancesCommit(const View& view, const MessageArrow& arrow) {
     if (arrow.fate != MessageArrow::Fate::kDelivered) return false;
     const sim::IndexedPath path(view.app_state.history, view.app_state.history.branch());
@@ -92,7 +91,7 @@ bool AdvancesCommit(const View& view, const MessageArrow& arrow) {
     return advances;
 }
 
-// In a figure, a heartbeat from which a follower learns of a commit is labeled with that news.
+// In a figure, a heartbeat that advances the follower's commitIndex is labeled with leaderCommit.
 std::string HeartbeatText(const View& view, const MessageArrow& arrow) {
     const bool is_news = view.style.time_range && view.Shows(sim::ScreenPart::kCommit) &&
                          view.cluster.Knows(Knowledge::kInternals) && AdvancesCommit(view, arrow);
@@ -380,7 +379,7 @@ class Diagram {
         const auto start = static_cast<Micros>(span.start_time);
         const auto end = static_cast<Micros>(span.end_time);
         const bool begins_in_range = start >= scene_.axis.start();
-        // What is still going on reaches a little further, so that its beginning is visible.
+        // A span that has not ended is extended a little, so that it is visible from its start.
         const float overhang = end == scene_.end_time ? theme_.spacing.small : 0;
         const float from = begins_in_range ? X(start) : lanes_area_.min.x;
         const float to = std::min(X(end) + overhang, lanes_area_.max.x);
@@ -457,8 +456,7 @@ class Diagram {
         return rest.width() > widest.width() ? rest : widest;
     }
 
-    // Writes the longest text that fits into the bar. A leader that has just won is named beside
-    // it.
+    // Writes the longest text that fits into the bar. A new leader's short bar is labeled outside.
     void LabelBar(const Bar& bar) {
         const bool is_leader = bar.role == DisplayRole::kLeader;
         const std::string role = RoleTitle(bar.role, view_.translator);
@@ -506,8 +504,8 @@ class Diagram {
         return {X(at), Y(lane) + (Y(other_lane) > Y(lane) ? offset : -offset)};
     }
 
-    // A message that has not arrived stops short of its receiver: one that is lost or held halfway
-    // from the lane before, and one in flight where it is now.
+    // Returns the ends of the arrow. A lost or held message ends half a lane before its receiver,
+    // and a message in flight ends at its current position.
     [[nodiscard]] std::pair<Vec2, Vec2> LineOf(const MessageArrow& arrow) const {
         const Vec2 from = Foot(arrow.sent_at, arrow.from_lane, arrow.to_lane);
         if (arrow.fate == MessageArrow::Fate::kDelivered)
@@ -522,7 +520,7 @@ class Diagram {
         return {from, {X(scene_.end_time), std::lerp(from.y, last_y, progress)}};
     }
 
-    // A request has the color of its sender's term. Heartbeats and rejections recede.
+    // A request has the color of its sender's term. Heartbeats and rejections are muted.
     [[nodiscard]] Color ColorOf(const MessageArrow& arrow) const {
         if (arrow.is_routine() || arrow.is_rejection) return theme_.text_muted;
         const Bar* const bar = BarAt(arrow.sent_at, arrow.from_lane);
@@ -722,7 +720,7 @@ class Diagram {
             view_.ReportOmittedLabels(1);
     }
 
-    // The mark says enough where its label would hide an arrow, or reach another mark.
+    // Omits the label if it would hide an arrow or reach another commit mark.
     void LabelCommit(const CommitMark& commit) {
         const TextStyle style{theme_.success, theme_.font_size.tiny, FontKind::kSemiBold,
                               Align::kCenter};
@@ -785,7 +783,7 @@ class Diagram {
             const std::vector<Vec2> places = PlacesOn(arrow);
             const bool is_vote = arrow.type == MessageType::kRequestVoteReply ||
                                  arrow.type == MessageType::kPreVoteReply;
-            // The index has the answer only for these.
+            // The event index records the outcome only for these types.
             const bool has_answer = is_vote || arrow.type == MessageType::kAppendEntriesReply;
             const char* const text = view_.Say(arrow.is_rejection ? _("no", "a reply")
                                                : is_vote          ? _("yes", "a reply")
@@ -910,7 +908,7 @@ class Diagram {
         return true;
     }
 
-    // Draws a card that lies on its own arrow and touches no other. The fields of a reply name it.
+    // Draws a card that lies on its own arrow and touches no other. A reply's card needs no title.
     bool WriteFields(const MessageArrow& arrow, std::vector<Vec2> points) {
         std::vector<std::string> lines = FieldsOf(view_, arrow);
         const bool has_title = !arrow.is_reply || lines.empty();

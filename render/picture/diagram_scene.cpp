@@ -77,8 +77,8 @@ EventId RequestAnsweredBy(const raft::sim::IndexedPath& path, EventId id) {
     return is_delivery ? id - event->send_distance : 0;
 }
 
-// Corrects `is_heartbeat`, which the index has only for requests, and also for rejected probes.
-// The causes in an imported trace are inferred, and so pair nothing.
+// Sets `is_heartbeat` on the replies to heartbeats, and clears it on rejected probes. The replies
+// in an imported trace stay unpaired, because their causes are only inferred.
 void PairReplies(const raft::sim::IndexedPath& path, bool is_imported,
                  std::vector<MessageArrow>& arrows) {
     for (MessageArrow& reply : arrows) {
@@ -141,8 +141,7 @@ void AddClientArrows(const View& view, const raft::sim::Clients& clients, TimeIn
     std::ranges::stable_sort(arrows, {}, &MessageArrow::sent_at);
 }
 
-// Finds the clients that remember most of `range`. Returns the start of the part that they
-// remember.
+// Sets `scene.earlier_cluster` if needed. Returns the time from which client messages are known.
 Micros RecallClients(const View& view, TimeInterval range, DiagramScene& scene) {
     if (range.end < view.cluster.now() && RememberedFrom(scene.clients(view)) > range.start) {
         raft::sim::History& history = view.app_state.history;
@@ -165,7 +164,7 @@ void AddCommitMarks(const View& view, const raft::sim::IndexedPath& path, Diagra
     }
 }
 
-// Returns the usual flight time of a message, which is the unit of all distances in time.
+// Returns one hop: the usual flight time of a message, which is the layout's unit of time.
 Micros HopOf(const View& view, const std::vector<MessageArrow>& arrows) {
     std::vector<Micros> flights;
     for (const MessageArrow& arrow : arrows) {
@@ -195,8 +194,7 @@ class IntervalChooser {
         AddMarks();
         AddMessagesOfSteps();
         if (view.style.time_range && view.Shows(raft::sim::ScreenPart::kCommit)) AddCommits();
-        // A figure ends with its last step, unless it shows what has just become of a message, or
-        // one is in flight.
+        // A figure ends with its last step, unless it shows lost messages or one is in flight.
         if (view.style.time_range &&
             (view.style.shows_lost_messages || !view.cluster.network().InFlight().empty()))
             Add(end_);
@@ -292,8 +290,8 @@ class IntervalChooser {
                view_.cluster.network().IsCut(NodeAt(arrow.from_lane), NodeAt(arrow.to_lane));
     }
 
-    // Of the heartbeats, only the first that does not get through its link is news. Nor are the
-    // entries that a leader keeps sending in vain.
+    // Adds the messages that count as activity. Skips heartbeats, and AppendEntries that cannot
+    // arrive, except for the first failure on a link.
     void AddMessagesOfSteps() {
         using enum MessageArrow::Fate;
         std::map<std::pair<std::size_t, std::size_t>, bool> is_failing_by_link;
@@ -343,7 +341,7 @@ class IntervalChooser {
         return busy;
     }
 
-    // Returns whether what `intervals` have from `start` on fits if a hop is `hop_width` wide.
+    // Returns whether the part of `intervals` from `start` on fits if a hop is `hop_width` wide.
     [[nodiscard]] bool Fits(const std::vector<TimeInterval>& intervals, Micros start,
                             float hop_width) const {
         constexpr std::ptrdiff_t kStepMessagesMax = 160;
@@ -365,7 +363,7 @@ class IntervalChooser {
     // does the diagram begin within a step.
     [[nodiscard]] Micros StartOfLatestSteps() {
         const std::vector<TimeInterval> intervals = BusyIntervals();
-        // A figure accepts some crowding in order to tell the whole run.
+        // A figure accepts some crowding in order to show the whole run.
         if (view_.style.time_range &&
             Fits(intervals, start_,
                  std::max(kLabeledHopWidthMin * view_.theme.scale, UsualHop() / 2)))
@@ -427,7 +425,7 @@ DiagramScene DiagramSceneOf(const View& view, float left, float right) {
     const raft::sim::IndexedPath path(history, history.branch());
     const std::optional<TimeRange>& range = view.style.time_range;
     const Micros end = range ? range->end : view.cluster.now();
-    // An imported trace may have too few messages to tell its steps by.
+    // An imported trace may have too few messages to be divided into steps.
     const bool is_imported = !view.cluster.Knows(Knowledge::kInternals);
     const bool has_start = range ? range->has_explicit_start || is_imported
                                  : !view.cluster.Knows(Knowledge::kAllMessages);

@@ -32,7 +32,7 @@ struct MessageArrow {
     // An acknowledgement whose request is unknown, as in an imported trace.
     bool is_unpaired = false;
 
-    // Whether it is no sign of activity.
+    // Routine messages do not count as activity when idle time is cut out.
     [[nodiscard]] bool is_routine() const { return is_heartbeat || is_unpaired; }
 };
 
@@ -63,8 +63,8 @@ struct DiagramScene {
 [[nodiscard]] std::vector<std::string> LaneNames(const View& view);
 
 // Lays out the time from x = `left` to `right`, and cuts out the idle intervals. Unless the style
-// has a start time, it shows as many of the latest steps as fit, where a step is a run of
-// messages without a pause. Heartbeats alone are no activity, except in a given range with room for
+// has a start time, it shows as many of the latest steps as fit, where a step is a run of messages
+// without a pause. Time with only heartbeats is idle, unless an explicit range has room for
 // them. If there are too many messages, keeps the latest and sets the error in `view.report`.
 [[nodiscard]] DiagramScene DiagramSceneOf(const View& view, float left, float right);
 

@@ -1,5 +1,5 @@
-// Chooses the columns of logs that are labeled in place. Each is as wide as its commands, and
-// entries share one where the panel has no room for them all.
+// Chooses the columns of the logs for `PictureStyle::labels_in_place`. Each is as wide as its
+// commands. If the panel is too narrow, adjacent entries are folded: they share one column.
 #include <algorithm>
 #include <set>
 #include <utility>
@@ -22,7 +22,7 @@ enum class FoldLoss : std::uint8_t {
     kKeyEntry,  // A configuration, or an entry that another panel marks.
     kMarkedEntry,
     kConflict,
-    kTruth,  // A log, a snapshot or a mark ends between them.
+    kTruth,  // A log, a snapshot or a mark ends between them, so they are never folded.
 };
 
 class LogFolder {
@@ -51,7 +51,7 @@ class LogFolder {
 
     [[nodiscard]] std::vector<LogColumn> Run(float width) {
         constexpr std::size_t kColumnsMax = 40;
-        constexpr std::size_t kShortLogLength = 6;  // It is folded only as a last resort.
+        constexpr std::size_t kShortLogLength = 6;  // Such a log is folded only as a last resort.
         std::set<Index> starts{scene_.oldest_index, scene_.last_index + 1};
         const Index first_key = shared_.key_indexes.empty() ? 0 : *shared_.key_indexes.begin();
         std::vector<std::pair<FoldLoss, Index>> folds;
@@ -105,7 +105,7 @@ class LogFolder {
     static constexpr float kCellWidthMin = 26;
     static constexpr float kCellWidthMax = 130;
 
-    // The ends of a marked range are folded late in all panels.
+    // Records the ends of annotated ranges, which all panels then avoid folding.
     void NoteRanges(const raft::sim::ScreenTargets& targets) {
         std::set<std::pair<raft::NodeId, Index>> marked;
         for (const auto& entry : targets.entries) marked.emplace(entry.server, entry.index);

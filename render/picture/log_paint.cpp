@@ -35,7 +35,7 @@ void MarkSelection(const View& view, Canvas& canvas, const Target& target, const
         DrawSelection(view, canvas, target, box.Inset(-2 * view.theme.scale));
 }
 
-// Points at the entry in `box` if the lesson does. An outline would say that it is committed.
+// Marks the entry in `box` if the lesson highlights it. A plain outline would mean "committed".
 // `tab_overhang` is set if the entry has a tab, which takes the place of the arrowhead.
 void MarkSubject(const View& view, Canvas& canvas, const Target& target, Rect box,
                  std::optional<float> tab_overhang) {
@@ -100,7 +100,7 @@ void DrawRowHead(const View& view, Canvas& canvas, const LogScene& scene, const 
     MarkSelection(view, canvas, {TargetKind::kServer, SlotOf(view.cluster, server.id()), 0}, box);
 }
 
-// The same in words: the name and the term, and below them any role but that of a follower.
+// Like `DrawRowHead`, without icons: the name and term, and below them any role except follower.
 void DrawLabeledRowHead(const View& view, Canvas& canvas, const LogScene& scene,
                         const PlacedLog& log) {
     const Theme& theme = view.theme;
@@ -322,7 +322,7 @@ void DrawEmptySlots(const View& view, Canvas& canvas, const LogScene& scene,
                     const PlacedLog& placed_log) {
     const LogRowLayout& row = placed_log.row_layout;
     const Index last_index = placed_log.server->node().log().last_index();
-    // The row then says where its log ends.
+    // `DrawLog` writes "ends at index N" there instead.
     if (last_index > 0 && last_index < row.first_index) return;
     for (Index index = std::max(last_index + 1, row.first_index);
          index < row.first_index + scene.slot_count; ++index) {
@@ -422,8 +422,8 @@ void DrawCommittedPrefix(const View& view, Canvas& canvas, const LogScene& scene
                 {theme.success, scene.font_size, FontKind::kRegular, Align::kCenter});
 }
 
-// Draws each running server's commitIndex as a bar, and names the lowest bar at y = `top`. Below
-// tallies or a crashed server, which a line to the bar would cross, the name has a sample of it.
+// Draws each running server's commitIndex as a bar, and labels the bottom one at y = `top`. If a
+// line to that bar would cross tallies or a crashed server, the label has a sample bar instead.
 void DrawLabeledCommitIndexes(const View& view, Canvas& canvas, const LogScene& scene, float top) {
     const Theme& theme = view.theme;
     std::optional<Vec2> end;
@@ -450,7 +450,7 @@ void DrawLabeledCommitIndexes(const View& view, Canvas& canvas, const LogScene& 
         "commitIndex", style);
 }
 
-// Draws what is committed and what is cut, between the rows and below them.
+// Draws the committed prefix, partitions and cut links, between the rows and below them.
 void DrawMarksOfCluster(const View& view, Canvas& canvas, const LogScene& scene) {
     if (scene.logs.empty()) return;
     const float line_height = scene.font_size * 1.5F;

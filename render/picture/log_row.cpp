@@ -293,7 +293,7 @@ void DrawFoldedBlock(const View& view, Canvas& canvas, const raft::Node& node, I
         is_snapshot ? "≤" + std::to_string(last) : "×" + std::to_string(last - first + 1);
     TextStyle style{theme.text_on_term, std::min(font_size, box.height()), FontKind::kRegular,
                     Align::kCenter};
-    // The row of a short block says where its log ends.
+    // Omit the text of a narrow block; `DrawLog` writes where a short log ends.
     if (canvas.MeasureText(count, style).x > box.width()) return;
     if (box.height() < 2 * font_size) {
         const std::string line = is_snapshot ? view.Say(_("snapshot")) : "t" + terms + " " + count;
@@ -355,7 +355,7 @@ bool DrawEntry(Canvas& canvas, const Theme& theme, const EntryCell& cell, const 
 
 void DrawPlainEntry(Canvas& canvas, const Theme& theme, raft::Term term, const std::string& command,
                     const Rect& box) {
-    // A question may turn on the command, so it has its own line even in a small cell.
+    // An answer may depend on the command, so it has its own line even in a small cell.
     const float size = std::min({theme.font_size.small, box.height() / 2.35F, box.width() / 2.1F});
     DrawEntry(canvas, theme, {.term = term, .label = command, .has_outline = false}, box,
               {.command = size, .min_command = size / 2});
@@ -399,7 +399,7 @@ void DrawSnapshot(Canvas& canvas, const Theme& theme, const SnapshotBlock& block
     std::vector<std::string> details{block.extent, extent, index};
     const float half_line = font_size * 0.52F;
     if (titles.empty() || !write({titles.front()}, -half_line, FontKind::kSemiBold)) {
-        // The values move to the second line, since they matter more than the words for the extent.
+        // The values move to the second line, where they take priority over `block.extent`.
         write({block.name + (values.empty() ? "" : " " + extent), block.name, index}, -half_line,
               FontKind::kSemiBold);
         for (std::string& title : titles) title.erase(0, block.name.size() + 2);
@@ -530,7 +530,7 @@ void DrawFoldedEntries(const View& view, Canvas& canvas, const raft::Node& node,
     std::vector<Index> ends{std::min(end, log.last_index() + 1)};
     if (ends.back() <= oldest) return;
     const float share = static_cast<float>(ends.back() - oldest) / static_cast<float>(end - oldest);
-    // A snapshot keeps its name, without which its index would read as a count.
+    // Leave room for the word "snapshot"; without it, the index would look like a count.
     const float name_width =
         canvas.MeasureText(view.Say(_("snapshot")), {{}, font_size, FontKind::kSemiBold}).x;
     const float width_min = view.theme.spacing.small + (log.empty() ? name_width : 0);

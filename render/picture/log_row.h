@@ -22,7 +22,7 @@ struct CellFonts {
     float command = 0;              // 0 omits the command, as the Raft paper does.
     float min_command = 0;          // If not 0, the size to which a long command may shrink.
     float min_term = 0;             // The least size of the term, as far as it fits.
-    bool stresses_command = false;  // It is bold, and the term above it is no larger.
+    bool stresses_command = false;  // The command is bold, below a small term.
 };
 
 // Draws an entry, in a log or in a message: its term, and below it its command. In a low cell, the
@@ -98,11 +98,10 @@ struct PlacedLog {
     bool is_shaded = false;  // Its side of a partition has no majority.
 };
 
-// Draws what `node` knows of its log. An entry shows its term and its command. It is dashed until
-// this server's commitIndex, a bar, reaches it, and pale until it is on this server's disk. A
-// snapshot is one block. What the disk has lost is
-// crossed out, and a deleted entry is red and struck out, in its own column. Returns how many
-// commands were shortened or omitted for lack of space. With `snapshot_left`, the block of a
+// Draws the log of `node`, and its commitIndex as a bar. An entry is dashed until this server knows
+// that it is committed, and pale until it is on this server's disk. A snapshot is one block. Data
+// that the disk has lost is crossed out, and a deleted entry is red and struck out. Returns how
+// many commands were shortened or omitted for lack of space. With `snapshot_left`, the block of a
 // snapshot begins at that x, to cover folded entries too.
 std::size_t DrawLog(const View& view, Canvas& canvas, const raft::Node& node,
                     const LogRowLayout& layout, std::optional<float> snapshot_left = std::nullopt);

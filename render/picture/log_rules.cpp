@@ -24,7 +24,7 @@ using raft::sim::Server;
 
 // Returns the protocol events that the same input caused as `focus`, in order.
 std::vector<const Event*> EventsOfInput(const RecentEvents& recent_events, const Event& focus) {
-    constexpr EventId kEventsMax = 24;  // More than one request causes.
+    constexpr EventId kEventsMax = 24;  // More events than one request can cause.
     std::vector<const Event*> events;
     for (EventId id = focus.id - std::min(focus.id, kEventsMax); id <= focus.id + kEventsMax;
          ++id) {
@@ -285,7 +285,7 @@ const raft::Entry* ContradictedEntry(const raft::sim::Cluster& cluster,
     return lacks_it && must_have_it ? committed : nullptr;
 }
 
-// Returns the servers that have applied different entries at `index`, if both sides still show.
+// Returns the servers that applied different entries at `index`, if both are still in their logs.
 std::optional<LogConflict> AppliedConflictAt(const raft::sim::Cluster& cluster, Index index) {
     LogConflict conflict{index};
     for (const raft::Violation& violation : cluster.violations()) {
@@ -333,7 +333,7 @@ std::optional<LogComparison> ComparisonInFocus(const View& view) {
             };
             if (!subjects.empty() && std::ranges::none_of(subjects, takes_part)) break;
             auto comparison = ComparisonOf(view, receiver, *append, events);
-            // Entries that are overwritten are a milestone.
+            // A deletion of entries is shown even if routine checks are hidden.
             if (comparison && comparison->has_deleted) return comparison;
             return hides_checks || IsOneOfMany(view, comparison) ? std::nullopt : comparison;
         }
@@ -460,7 +460,7 @@ std::optional<LogConflict> ConflictIn(const View& view, Index first, Index last)
     if (cluster.violations().empty() || view.IsQuestionOpen() || IsAnnotatedFigure(view))
         return std::nullopt;
     for (Index index = first; index <= last; ++index) {
-        // The text names those servers, and not the others that merely store the entries.
+        // Prefer the servers that applied the entries, because the violation's text names them.
         if (auto applied = AppliedConflictAt(cluster, index)) return applied;
         LogConflict conflict{index};
         const raft::Entry* entry = nullptr;
@@ -507,7 +507,7 @@ void DrawConflict(const View& view, Canvas& canvas, const LogConflict& conflict,
     if (!pair) return;
     const auto& [upper, lower] = *pair;
     const float r = Clamp(upper.height() * 0.2F, 5 * theme.scale, 10 * theme.scale);
-    // Before another column, the bracket is flat, and its sign is at a corner, where no text is.
+    // If another column follows, the bracket is a straight line and its sign is at a cell's corner.
     const float x = upper.max.x + (is_last_column ? 1.7F * r : 0);
     const std::array<Vec2, 4> bracket{{{upper.max.x, upper.center().y},
                                        {x, upper.center().y},

@@ -24,7 +24,7 @@ struct LogComparison {
     // `kNone` if a bug skipped the check.
     raft::VoteResponse check_result = raft::VoteResponse::kNone;
     raft::NodeId sender{};
-    // nullopt if its log does not have the entry now.
+    // nullopt if the sender no longer has the entry.
     std::optional<raft::Index> sender_log_index{};
     raft::NodeId receiver{};
     raft::Index receiver_log_index = 0;  // Beyond the end of a log that is too short.
@@ -34,8 +34,8 @@ struct LogComparison {
     std::string outcome_text{};          // "S2's entry 4 has term 2"
 };
 
-// Returns whether the script annotates the figure that is being drawn. The marks in this file would
-// compete with its own, and are left out, except for the changes between panels.
+// Returns whether the script annotates the figure being drawn. The marks in this file would compete
+// with the annotations, and are then omitted, except for the changes between panels.
 [[nodiscard]] bool IsAnnotatedFigure(const View& view);
 
 // Returns the comparison that the input in focus caused. Returns nullopt if there is none, if the
@@ -59,7 +59,7 @@ void DrawComparisonText(const View& view, Canvas& canvas, const LogComparison& c
 struct LogConflict {
     raft::Index index = 0;
     std::set<raft::NodeId> violators{};  // Not empty.
-    std::set<raft::NodeId> witnesses{};  // They still have the entry that those contradict.
+    std::set<raft::NodeId> witnesses{};  // They have the entry that the violators contradict.
 };
 
 // Returns the first column in [`first`, `last`] that still shows a reported violation, if any.

@@ -53,8 +53,8 @@ bool AsksForProgress(const View& view) {
     return parts && std::ranges::count(*parts, Part::kProgress) > 0 && view.Shows(Part::kProgress);
 }
 
-// Returns the first column that `log` needs. Its compacted entries share a few, unless the script
-// has left them out, or they are few enough to keep theirs.
+// Returns the first column that `log` needs. A long snapshot gets only a few columns, and entries
+// that the script has omitted get none.
 Index FirstColumnOf(const View& view, const raft::Log& log) {
     constexpr Index kSnapshotColumnsMax = 8;
     constexpr Index kSharedColumns = 3;  // Enough for the contents of the snapshot.
@@ -120,8 +120,8 @@ void MeasureAnnotations(const View& view, Canvas& metrics, LogColumns& columns) 
     columns.margin_right = std::max(columns.margin_right, WidthOfSideBraces(view, metrics));
 }
 
-// Returns the last committed index in the logs. Returns 0 if one of them has another entry up to
-// there: a mark for all logs would call that committed, and a shorter one the others uncommitted.
+// Returns the last committed index in the logs. Returns 0 if some log has an uncommitted entry at
+// or before that index, because one bracket below all logs would then be wrong.
 Index CommonCommittedIndex(const View& view) {
     Index committed_index = 0;
     Index first_uncommitted = std::numeric_limits<Index>::max();
@@ -155,7 +155,7 @@ class LogLayouter {
     bool LayOutCells() {
         LayOutRows();
         LayOutColumns();
-        // In print, the cells are low if not even a short command such as "x=1" fits.
+        // In print, omit the commands and use low cells if not even a short command fits.
         if (is_printed_ && shows_commands_ &&
             scene_.row.column_pitch < kShortCommandPitch * scene_.font_size) {
             shows_commands_ = false;
@@ -166,7 +166,7 @@ class LogLayouter {
         return scene_.scrolls || CheckTermsFit();
     }
 
-    // The same for logs that are labeled in place. A panel has only the columns that it uses.
+    // Like `LayOutCells`, for `PictureStyle::labels_in_place`. Each panel has its own columns.
     bool LayOutLabeledCells() {
         constexpr Index kIndexesMax = 1'000'000;
         LogRowLayout& row = scene_.row;
@@ -240,7 +240,7 @@ class LogLayouter {
                      std::max(scene_.last_index, view_.cluster.omitted_entry_count() + 1));
     }
 
-    // Keeps lines free for the tallies if the rows can spare them, so that they stay in place.
+    // Reserves lines for the tallies if there is room, so that a new tally does not move the rows.
     void ChooseTallies() {
         constexpr std::size_t kLinesMax = 5;
         const bool has_tallies = style_.tally_place == TallyPlace::kLogs &&
@@ -263,7 +263,7 @@ class LogLayouter {
         const float free_lines =
             Clamp(std::floor(spare_height / large_height), 0.0F, is_large ? 1.0F : 2.0F);
         line_count = std::max(line_count, static_cast<std::size_t>(free_lines));
-        // The rows keep most of a low panel.
+        // In a low panel, leave most of the height to the rows.
         while (line_count > 2 && static_cast<float>(line_count) * line_height > area_.height() / 3)
             --line_count;
         tallies_height_ =
@@ -341,8 +341,7 @@ class LogLayouter {
     // ---- Heights ----
 
     // Divides `height` among the rows, with cells from `min_height` to `max_height` high. The
-    // progress strip grows only by what cells of height `preferred_height` leave, unless it is the
-    // subject.
+    // progress strip grows only once they have `preferred_height`, unless `is_about_progress_`.
     void FitRows(float height, float min_height, float preferred_height, float max_height) {
         constexpr float kSubjectStripShare = 0.44F;  // Of the height that is available to a row.
         constexpr float kSubjectStripMax = 4;        // In font sizes, like the next two.
@@ -354,7 +353,7 @@ class LogLayouter {
             scene_.progress_strip_height =
                 Clamp(height / rows * kSubjectStripShare, scene_.font_size,
                       scene_.font_size * kSubjectStripMax);
-            // The labels come before tall cells, but not before legible ones.
+            // Shrink the cells to make room for the labels, but not below `min_height`.
             const float labeled_height = scene_.font_size * kLabeledStripHeight;
             const bool labels_fit = height / rows - labeled_height >= min_height * (1 + kRowGapMin);
             if (!scene_.labels_progress())
@@ -376,14 +375,14 @@ class LogLayouter {
                   row.cell_height * (1 + kRowGapMax) + scene_.progress_strip_height);
     }
 
-    // Returns the height that a row needs for its tabs, unless its cells can spare that.
+    // Returns the extra height above a row for the tabs of overwritten entries, if they need any.
     [[nodiscard]] float WantedTabRoom() const {
-        // This leaves room for their text. On a slide, a term is enough, since all slides of the
-        // run would have the gap.
+        // The least cell height, in font sizes, for a tab and the new entry's text. On a slide, the
+        // term alone is enough, because all slides of the run would get the extra height.
         const float height_min = columns_.slide_size.x > 0 ? 1.8F : shows_commands_ ? 3.2F : 2.4F;
         const bool can_spare = scene_.row.cell_height >= scene_.font_size * height_min;
         if (can_spare || columns_.overwritten_servers.empty()) return 0;
-        // A gap above the tab says to which row it belongs. The progress strip is such a gap.
+        // A gap above the tab shows which row it belongs to. A progress strip serves as that gap.
         const float gap = theme_.spacing.hairline;
         // In a window, the marks may fill that strip.
         const float overlap = scene_.scrolls ? 0 : gap;
@@ -546,9 +545,8 @@ class LogLayouter {
 
     // ---- The columns of a figure ----
 
-    // Returns the distance between `count` columns of a figure in width `available`. Commands come
-    // first, then the bracket of a conflict; annotations get their space unless that would crowd
-    // the terms.
+    // Returns the pitch of `count` columns of a figure in width `available`. Commands have priority
+    // over the bracket of a conflict. Annotations get their space unless that crowds the terms.
     [[nodiscard]] float FigurePitch(float available, float count) const {
         constexpr float kCommandPitchMax = 130;  // Longer commands are omitted.
         constexpr float kTermPitchPreferred = 17;
@@ -565,7 +563,7 @@ class LogLayouter {
                 view_.report->is_crowded |= pitch < full_pitch;
                 return full_pitch * count <= available - annotation_width ? full_pitch : pitch;
             }
-            // The texts of annotations need the rest more than the terms do.
+            // Narrower columns leave more room for the texts of annotations.
             const float wanted =
                 std::max(columns_.has_notes ? kTermPitchPreferred : kPrintedTermPitch,
                          columns_.full_size_column_pitch);
@@ -646,8 +644,8 @@ class LogLayouter {
         return std::max(pitch, is_low ? row.cell_height + font_size * 2.9F : 0);
     }
 
-    // Moves the logs to the middle. The columns that an example is likely to add are counted in
-    // advance, so that a new entry rarely moves the others.
+    // Centers the logs. The columns that an example is likely to add are counted in advance, so
+    // that a new entry rarely moves the others.
     void Center(float columns, float margin_width) {
         LogRowLayout& row = scene_.row;
         const std::size_t given_length = SettingsOf(view_).given_log_length;
@@ -655,7 +653,7 @@ class LogLayouter {
         const float spare_width = scene_.right - row.top_left.x - columns * row.column_pitch;
         float unused_width =
             std::max(static_cast<float>(expected_length) - columns, 0.0F) * row.column_pitch;
-        // If they do not fit, they will move the others anyway. The state column stays in place.
+        // Reserve nothing if those columns cannot fit, unless a state column must stay in place.
         if (unused_width > spare_width && scene_.state_width == 0) unused_width = 0;
         const float margin =
             std::max(std::min((spare_width - unused_width) / 2, spare_width - margin_width), 0.0F);
@@ -698,8 +696,8 @@ class LogLayouter {
             count * kShowAllPitchMin * theme_.scale <= available && PrefersAllColumns(count);
         const bool fits = count * legible_pitch <= available;
         const float grid_width = available;
-        // The margin gets what these columns leave. It keeps its room if the commands of a lesson
-        // cannot have theirs anyway.
+        // The margin gets the width that the columns do not need. Commands count toward that need
+        // only if they nearly fit.
         const float commands_width = has_grid ? 0 : count * PitchForCommands();
         const float needed_width =
             std::max({shows_all ? count * kShowAllPitch * theme_.scale : 0,
@@ -707,7 +705,7 @@ class LogLayouter {
                       commands_width * 0.85F <= available ? commands_width : 0});
         const float margin_width = Clamp(available - needed_width, 0.0F, WantedMargin());
         available -= margin_width;
-        // A drawing may have any terms, and so has no runs of them to summarize.
+        // The terms of a draw-only cluster may decrease, which folding does not support.
         if (!shows_all && (has_grid ? !fits : count * legible_pitch > available) &&
             !view_.cluster.is_draw_only()) {
             const float block_width = scene_.font_size * kFoldedBlockWidth;
@@ -718,7 +716,7 @@ class LogLayouter {
             row.top_left.x += scene_.fold_width;
             available = std::max(available - scene_.fold_width, 1.0F);
         }
-        // A grid fills the width. The margin lies on its empty slots, until the logs need those.
+        // A grid fills the width. The margin overlaps its empty slots until the logs reach them.
         const float wanted_count = fits ? kGridColumnCount : kFoldedGridColumnCount;
         const float usual_pitch = std::max(
             legible_pitch,
@@ -787,7 +785,7 @@ class LogLayouter {
         row.fonts.min_command =
             Clamp(std::floor(row.cell_height / kNormalCellHeight), font_size * 0.72F, font_size);
         row.fonts.command = fits_beside ? BesideFontSize() : row.fonts.min_command;
-        // A cell that is too low for two lines has more room beside its term if it is lower still.
+        // If two lines do not fit, lower the cell until the command fits beside the term.
         const float height = CellRect(theme_, row, row.first_index).width() -
                              kBesideWidthMin * row.fonts.command - 0.1F;
         if (row.cell_height < kStackedHeightMin * row.fonts.command &&
@@ -800,7 +798,7 @@ class LogLayouter {
         LogRowLayout& row = scene_.row;
         const Index newest_first_index =
             std::max(LastColumn(), scene_.oldest_index) + 1 - row.column_count;
-        // Staying there between the rounds of a log repair keeps the view from swinging.
+        // Stay at the comparison between the rounds of a log repair, so the view is steady.
         if (view_.app_state.focused_event == nullptr ||
             motion_.comparison_last_index != scene_.last_index)
             motion_.comparison_first_index.reset();
@@ -877,14 +875,15 @@ class LogLayouter {
         return sides;
     }
 
-    // Stacks the rows of the servers that are shown, by those sides and then by their numbers.
+    // Stacks the rows of the shown servers, ordered by `SidesOf` and then by server number.
     void PlaceRows() {
         const std::vector<EarlierLog> earlier_logs = EarlierLogsOf(view_);
         const std::vector<raft::NodeId> shaded = ShadedServers(view_);
         LogRowLayout row = scene_.header_row =
             scene_.scrolls ? ScrolledRow(scene_.row) : scene_.row;
         const Index end = row.first_index + row.column_count;
-        // Room without a tab would look like a partition, but a slide's rows must not move.
+        // In print, only this panel's tabs get room, since an empty gap looks like a partition.
+        // Slides share that room, so that their rows do not move.
         if (is_printed_) MeasureLogs(view_, own_columns_);
         const LogColumns& tabs = is_printed_ ? own_columns_ : columns_;
         ForgetAnchors();
@@ -943,7 +942,7 @@ class LogLayouter {
         const float left = Clamp(scene_.footer.max.x - kWantedTalliesWidth * font_size,
                                  scene_.footer.min.x, scene_.left);
         scene_.tally_box = {{left, body.max.y}, {scene_.footer.max.x, top}};
-        // These marks come and go with every write, and the key should not.
+        // Always list these marks, so that the key does not change with every write.
         scene_.used_marks = columns_;
         scene_.used_marks.has_dashed_entries = scene_.used_marks.has_match_marks = true;
         scene_.used_marks.has_commit_mark = scene_.last_index > 0 && view_.Shows(Part::kCommit);

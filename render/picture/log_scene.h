@@ -18,7 +18,7 @@ namespace render::views {
 inline constexpr float kNameGap = 0.8F;             // Between a server's name and its first entry.
 inline constexpr float kLabeledStripHeight = 1.9F;  // For a progress mark above its label.
 
-// In logs that are labeled in place, the extra room for a commitIndex and for a partition.
+// With `PictureStyle::labels_in_place`, the extra pixels for a commitIndex and for a partition.
 inline constexpr float kCommitBarRoom = 7;
 inline constexpr float kPartitionRoom = 11;
 
@@ -44,7 +44,7 @@ struct LogScene {
     Rect footer{};     // For the key or the text of a comparison; without height if there is none.
 
     // ---- Columns ----
-    // The columns and the sizes of all rows at rest; `top_left` is that of the top one.
+    // The columns and sizes of all rows once scrolling has ended; `top_left` is the first row's.
     LogRowLayout row{};
     LogRowLayout header_row{};     // The same columns, as far as they have scrolled.
     raft::Index oldest_index = 1;  // The columns that the user can scroll through.
@@ -86,8 +86,8 @@ struct LogScene {
     }
 };
 
-// What the layout remembers between frames: how far the columns have scrolled, and the values that
-// glide to their targets. A still needs only a default one.
+// The layout's state between frames: how far the columns have scrolled, and the values that are
+// animated toward their targets. A static picture needs only a default one.
 struct LogMotion {
     // The real time since the previous frame. Without it, every value is at its target.
     std::optional<float> elapsed_seconds{};
@@ -110,12 +110,12 @@ struct LogMotion {
 };
 
 // Lays out the view's logs in `area`, and advances `motion`. `metrics` only measures text. With
-// `PictureStyle::shared_log_columns`, it widens those and shows all entries; if they do not fit, it
-// sets `FigurePanel::fit_error` and returns nullopt.
+// `PictureStyle::shared_log_columns`, extends those columns to show all entries; if they do not
+// fit, sets `FigurePanel::fit_error` and returns nullopt.
 [[nodiscard]] std::optional<LogScene> LogSceneOf(const View& view, Canvas& metrics,
                                                  const Rect& area, LogMotion& motion);
-// The step of `LogSceneOf` that gives logs which are labeled in place their columns. With their
-// labels and states, they end at x = `right` if possible. Sets `FigurePanel::needed_width`.
+// Chooses the columns for `PictureStyle::labels_in_place`, so that the logs, their labels and the
+// state machines end at x = `right` if possible. Sets `FigurePanel::needed_width`.
 void FoldColumns(const View& view, Canvas& metrics, float right, LogScene& scene);
 // Moves the rows up by `distance`, and removes those that are then outside `scene.body`.
 void ScrollRows(LogScene& scene, float distance);

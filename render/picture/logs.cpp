@@ -16,8 +16,7 @@ namespace {
 using raft::Index;
 using Part = raft::sim::ScreenPart;
 
-// Returns the motion of the logs in `area`, which goes on only if they were drawn in the last
-// frame.
+// Returns the logs' animation state. They animate only if the previous frame drew them in `area`.
 LogMotion& MotionOf(const View& view, const Rect& area) {
     struct State {
         int last_drawn_frame = -1;
@@ -38,7 +37,7 @@ LogMotion& MotionOf(const View& view, const Rect& area) {
     return state.motion;
 }
 
-// The rows and the tools of logs that scroll.
+// The interactive parts of scrolling logs: the rows, and the buttons in the footer.
 class LogsWindow {
   public:
     LogsWindow(const View& view, LogScene& scene, LogMotion& motion)
@@ -218,7 +217,7 @@ void DrawStillLogs(const View& view, Canvas& canvas, const Rect& area) {
         still.scrolled_first_index = conflict->index - 1;
     std::optional<LogScene> scene = LogSceneOf(view, canvas, area, still);
     if (!scene) return;
-    scene->comparison.reset();  // The text is not about the event in focus.
+    scene->comparison.reset();  // This picture is not about the event in focus.
     PaintLogHeader(view, canvas, *scene);
     PaintLogRows(view, canvas, *scene);
     PaintLogFooter(view, canvas, *scene, area.max.x);

@@ -24,7 +24,7 @@ constexpr float kRolesHeaderHeight = 24;  // Height of a state's name.
 constexpr float kRolesArcHeight = 16;     // Height of a transition arc above the states.
 constexpr float kRolesArcClearance = 3;   // The part of that height that stays free above it.
 constexpr float kRolesArrowHeadLength = 7;
-constexpr float kEmptyStripMinHeight = 150;     // From this height, an empty strip has room.
+constexpr float kEmptyStripMinHeight = 150;     // From this height, Down is shown even if empty.
 constexpr float kTwoLineLabelsMinHeight = 190;  // From this height, labels have two lines.
 constexpr float kStackedStripsMinHeight = 290;  // From this height, the strips are stacked.
 // Decay rate per second: a token has almost arrived after a third of a second.

@@ -23,8 +23,8 @@ constexpr std::size_t kTermsMax = 48;
 constexpr std::ptrdiff_t kTermSpansMax = 20'000;
 // Dragging by this many pixels scrolls by one term.
 constexpr float kTermDragStep = 48;
-// A step ends at the very instant of a timeout or a vote. So that its result can be seen, the
-// current instant lasts for a fraction of a microsecond, which is this many pixels wide.
+// A step ends at the instant of a timeout or a vote. To make its result visible, the current
+// instant is given a duration of `kInstantMicros` and a width of `kInstantWidth` pixels.
 constexpr double kInstantMicros = 0.25;
 constexpr float kInstantWidth = 26;
 // The height of the legend and the buttons above the terms, in unscaled pixels.
