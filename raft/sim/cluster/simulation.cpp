@@ -6,6 +6,7 @@
 #include <array>
 
 #include "raft/base/check.h"
+#include "raft/sim/cluster/circumstances.h"
 #include "raft/sim/cluster/decision_checks.h"
 #include "raft/sim/cluster/message_delivery.h"
 

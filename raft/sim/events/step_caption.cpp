@@ -730,4 +730,11 @@ StepCaption DescribeStep(const Cluster& cluster, StepSize size, const FindEvent&
     return caption;
 }
 
+LocalizedText ScriptTextOfStep(const Cluster& cluster, const FindEvent& find_event) {
+    if (cluster.rounds().effect() != RoundTracker::Effect::kAction) return {};
+    const Event* const event = find_event(cluster.rounds().end().event);
+    const auto* const say = event != nullptr ? std::get_if<SayEvent>(&event->body) : nullptr;
+    return say != nullptr ? say->text : LocalizedText();
+}
+
 }  // namespace raft::sim

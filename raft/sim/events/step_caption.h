@@ -56,4 +56,7 @@ void NameEntriesByIndex(RunFact& fact);
                                        std::span<const RunFact> milestones,
                                        std::optional<HiddenCommands> hidden = {});
 
+// Returns the script's text if that is what the latest input has shown; otherwise an empty text.
+[[nodiscard]] LocalizedText ScriptTextOfStep(const Cluster& cluster, const FindEvent& find_event);
+
 }  // namespace raft::sim

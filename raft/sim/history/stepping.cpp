@@ -3,7 +3,6 @@
 #include "raft/sim/history/stepping.h"
 
 #include <algorithm>
-#include <variant>
 
 #include "raft/sim/history/history_script.h"
 #include "raft/sim/script/lesson_commands.h"
@@ -25,13 +24,6 @@ bool IsStop(const Cluster& cluster, StepSize size, const Command* next_command) 
     const auto& queue = cluster.simulation().event_queue;
     return cluster.position().is_quiescent && !queue.empty() &&
            queue.next().kind == QueueItem::Kind::kCommand;
-}
-
-LocalizedText ScriptTextOfStep(const Cluster& cluster, const FindEvent& find_event) {
-    if (cluster.rounds().effect() != RoundTracker::Effect::kAction) return {};
-    const Event* const event = find_event(cluster.rounds().end().event);
-    const auto* const say = event != nullptr ? std::get_if<SayEvent>(&event->body) : nullptr;
-    return say != nullptr ? say->text : LocalizedText();
 }
 
 bool History::HasInputSinceStart() const {

@@ -11,11 +11,9 @@
 #include <cstdint>
 #include <optional>
 
-#include "raft/base/i18n.h"
 #include "raft/sim/cluster/cluster.h"
 #include "raft/sim/cluster/rounds.h"
 #include "raft/sim/history/history.h"
-#include "raft/sim/history/moments.h"
 
 namespace raft::sim {
 
@@ -25,9 +23,6 @@ namespace raft::sim {
 // Whether the latest round or input of `cluster` is complete. `next_command` is executed at this
 // very position, or is null. Of the positions after one input, only the first such is a stop.
 [[nodiscard]] bool IsStop(const Cluster& cluster, StepSize size, const Command* next_command);
-
-// Returns the script's text if that is what the latest input has shown; otherwise an empty text.
-[[nodiscard]] LocalizedText ScriptTextOfStep(const Cluster& cluster, const FindEvent& find_event);
 
 // One step forward from the cursor. The caller makes moves until it is complete.
 class ForwardStep {
