@@ -132,6 +132,7 @@ endfunction()
 add_subdirectory(raft/base)
 add_subdirectory(raft/protocol)
 add_subdirectory(raft/sim)
+add_subdirectory(raft/explain)
 add_subdirectory(raft/json_trace)
 add_subdirectory(raft/verify)
 add_subdirectory(raft/course)
@@ -152,12 +153,12 @@ add_subdirectory(app/packaging)
 # Hot sources cannot share this, because a precompiled header fits one optimization level.
 if(RAFTARIUM_QUICK_BUILD)
     # Angle brackets keep the paths relative, for the compiler cache.
-    target_precompile_headers(raft_sim PRIVATE <raft/sim/events/describe.h>
+    target_precompile_headers(raft_sim PRIVATE
         <raft/sim/history/script_runner.h> <raft/sim/script/arguments.h>)
     # Clang would reject a cached header whose sources have other dates.
     target_compile_options(raft_sim PRIVATE
         "$<$<CXX_COMPILER_ID:Clang,AppleClang>:SHELL:-Xclang -fno-pch-timestamp>")
-    foreach(library raft_json_trace raft_verify raft_course render_views app)
+    foreach(library raft_explain raft_json_trace raft_verify raft_course render_views app)
         target_precompile_headers(${library} REUSE_FROM raft_sim)
     endforeach()
 endif()

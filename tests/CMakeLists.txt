@@ -61,6 +61,9 @@ if(NOT FONT_SOURCE_Inter-Regular.ttf MATCHES "var\\.ttf$")
 endif()
 add_library(frame_text STATIC screen/frame_text.cpp)
 target_link_libraries(frame_text PUBLIC render_views)
+add_library(history_helpers STATIC raft/sim/history_helpers.cpp raft/sim/state_text.cpp)
+target_link_libraries(history_helpers PUBLIC raft_verify test_main)
+target_compile_options(history_helpers PRIVATE -fno-sanitize=all)
 
 # All that the quick tests need, for a build without tests/run.
 add_custom_target(quick_tests)
@@ -73,7 +76,7 @@ add_custom_target(core_tests)
 function(raftarium_test_program name folder)
     cmake_parse_arguments(program "CORE" "" "LIBRARIES" ${ARGN})
     file(GLOB_RECURSE sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/${folder}/*.cpp)
-    list(FILTER sources EXCLUDE REGEX "(locate_text|monkey|frame_text)\\.cpp$")
+    list(FILTER sources EXCLUDE REGEX "(locate_text|monkey|frame_text|history_helpers|state_text)\\.cpp$")
     add_executable(${name}_tests ${sources})
     target_link_libraries(${name}_tests PRIVATE ${program_LIBRARIES} test_main)
     if(WIN32)
@@ -99,7 +102,8 @@ endfunction()
 
 raftarium_test_program(base raft/base CORE LIBRARIES raft_base)
 raftarium_test_program(protocol raft/protocol CORE LIBRARIES raft_protocol)
-raftarium_test_program(sim raft/sim CORE LIBRARIES raft_verify)
+raftarium_test_program(sim raft/sim CORE LIBRARIES history_helpers)
+raftarium_test_program(explain raft/explain CORE LIBRARIES history_helpers)
 raftarium_test_program(verify raft/verify CORE LIBRARIES raft_verify)
 raftarium_test_program(course raft/course CORE LIBRARIES raft_course)
 raftarium_test_program(json_trace raft/json_trace CORE LIBRARIES raft_json_trace)
@@ -112,7 +116,7 @@ raftarium_test_program(screen screen LIBRARIES frame_text app)
 raftarium_test_program(lint lint LIBRARIES raft_base)
 
 # The quick tests make fewer random runs in the slowest test programs.
-foreach(name sim verify course json_trace)
+foreach(name sim explain verify course json_trace)
     set_property(TEST raft/${name} APPEND PROPERTY ENVIRONMENT RAFTARIUM_SEEDS=100)
     set(level full)
     if(name STREQUAL "verify")
@@ -121,14 +125,14 @@ foreach(name sim verify course json_trace)
     raftarium_test(raft/${name}/all_seeds COMMAND ${name}_tests LEVEL ${level} LABELS raft
         TIMEOUT 1800 NEEDS target:${name}_tests)
 endforeach()
-# Of the simulator's tests, CI runs these four with all seeds, because fewer have missed real faults:
+# Of the tests of raft/explain, CI runs these four with all seeds, because fewer have missed real faults:
 # a split vote that was not told, a row of the Rules panel that no event marked, and false captions
 # of steps and of summaries.
-raftarium_test(raft/sim/oracles LEVEL slow LABELS raft TIMEOUT 1200 NEEDS target:sim_tests
-    COMMAND sim_tests
+raftarium_test(raft/explain/oracles LEVEL slow LABELS raft TIMEOUT 1200 NEEDS target:explain_tests
+    COMMAND explain_tests
     "--test-case=milestones: each situation*,rules: in random runs*,steps: in random runs*,summary: each clause*")
 # A renamed test case would otherwise be left out silently.
-set_property(TEST raft/sim/oracles APPEND PROPERTY ENVIRONMENT RAFTARIUM_TEST_CASES_MIN=4)
+set_property(TEST raft/explain/oracles APPEND PROPERTY ENVIRONMENT RAFTARIUM_TEST_CASES_MIN=4)
 
 # Prints every event of some runs, so that the builds of two compilers can be compared.
 add_executable(dump_runs determinism/dump_runs.cpp)

@@ -9,7 +9,7 @@
 
 #include "app/os/locale.h"
 #include "raft/base/text.h"
-#include "raft/sim/events/translator.h"
+#include "raft/explain/events/translator.h"
 #include "raft/sim/script/token_reader.h"
 
 namespace app::cli {

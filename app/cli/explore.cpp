@@ -15,7 +15,7 @@
 #include "app/session/runs/run_text.h"
 #include "app/session/scripts/json.h"
 #include "raft/base/check.h"
-#include "raft/sim/events/translator.h"
+#include "raft/explain/events/translator.h"
 #include "raft/verify/model_check/model_check_job.h"
 
 namespace app::cli {

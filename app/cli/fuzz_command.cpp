@@ -18,10 +18,10 @@
 #include "app/os/json_line.h"
 #include "app/os/terminal.h"
 #include "raft/base/text.h"
-#include "raft/sim/cluster/print.h"
-#include "raft/sim/events/translator.h"
+#include "raft/explain/events/translator.h"
+#include "raft/sim/commands/setup_commands.h"
 #include "raft/sim/script/bug_table.h"
-#include "raft/sim/script/setup_commands.h"
+#include "raft/sim/types/print.h"
 #include "raft/verify/fuzz/fuzzer.h"
 #include "raft/verify/fuzz/rule_search.h"
 

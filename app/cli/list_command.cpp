@@ -14,7 +14,7 @@
 #include "app/session/workspace/learning.h"
 #include "raft/base/text.h"
 #include "raft/course/practice.h"
-#include "raft/sim/events/translator.h"
+#include "raft/explain/events/translator.h"
 #include "raft/sim/script/bug_table.h"
 #include "render/course/search.h"
 

@@ -26,8 +26,8 @@
 #include "app/session/workspace/workspace.h"
 #include "raft/base/text.h"
 #include "raft/course/script_pages.h"
-#include "raft/sim/events/translator.h"
-#include "raft/sim/script/lesson_commands.h"
+#include "raft/explain/events/translator.h"
+#include "raft/sim/commands/lesson_commands.h"
 #include "raft/sim/script/server_names.h"
 #include "render/state/view_kinds.h"
 

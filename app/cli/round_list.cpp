@@ -8,8 +8,8 @@
 #include "app/os/result.h"
 #include "app/os/terminal.h"
 #include "app/session/runs/event_feed.h"
-#include "raft/sim/events/situation_sentence.h"
-#include "raft/sim/events/translator.h"
+#include "raft/explain/captions/state_caption.h"
+#include "raft/explain/events/translator.h"
 #include "raft/sim/history/stepping.h"
 #include "raft/sim/script/server_names.h"
 

@@ -35,9 +35,9 @@
 #include "app/shell/main_loop.h"
 #include "imgui.h"
 #include "imgui_impl_glfw.h"
-#include "raft/sim/cluster/print.h"
-#include "raft/sim/events/translator.h"
+#include "raft/explain/events/translator.h"
 #include "raft/sim/history/script_runner.h"
+#include "raft/sim/types/print.h"
 #include "render/actions/actions.h"
 
 // Dear ImGui's GLFW backend exports this function, but does not declare it in its header.

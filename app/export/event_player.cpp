@@ -7,7 +7,7 @@
 #include <span>
 #include <utility>
 
-#include "raft/sim/history/moments.h"
+#include "raft/explain/events/event_rank.h"
 #include "raft/sim/history/stepping.h"
 #include "raft/sim/script/command_table.h"
 

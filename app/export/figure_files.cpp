@@ -17,7 +17,7 @@
 #include "app/session/runs/export_script.h"
 #include "app/session/runs/run_text.h"
 #include "app/session/workspace/workspace.h"
-#include "raft/sim/script/lesson_commands.h"
+#include "raft/sim/commands/lesson_commands.h"
 #include "render/state/view_kinds.h"
 
 namespace app::exports {

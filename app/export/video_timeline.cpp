@@ -9,7 +9,7 @@
 
 #include "app/shell/frame.h"
 #include "raft/base/text.h"
-#include "raft/sim/events/translator.h"
+#include "raft/explain/events/translator.h"
 #include "raft/sim/script/server_names.h"
 
 namespace app::exports {

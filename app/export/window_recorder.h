@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "app/export/video_encoder.h"
-#include "raft/sim/cluster/time.h"
+#include "raft/sim/types/time.h"
 #include "render/state/ui_state.h"
 
 namespace app::exports {

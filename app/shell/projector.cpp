@@ -11,8 +11,8 @@
 #include "app/session/scripts/packed_text.h"
 #include "app/session/scripts/scenarios.h"
 #include "imgui.h"
-#include "raft/sim/events/translator.h"
-#include "raft/sim/script/lesson_commands.h"
+#include "raft/explain/events/translator.h"
+#include "raft/sim/commands/lesson_commands.h"
 #include "render/actions/actions.h"
 #include "render/pages/pages.h"
 

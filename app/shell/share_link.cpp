@@ -9,7 +9,7 @@
 #include "app/session/workspace/run_links.h"
 #include "imgui.h"
 #include "raft/base/text.h"
-#include "raft/sim/events/translator.h"
+#include "raft/explain/events/translator.h"
 
 namespace app::shell {
 

@@ -20,7 +20,7 @@
 #include "app/shell/share_link.h"
 #include "imgui.h"
 #include "raft/base/text.h"
-#include "raft/sim/script/fault_commands.h"
+#include "raft/sim/commands/fault_commands.h"
 #include "render/picture/annotations.h"
 #include "render/picture/cluster_display.h"
 #include "render/state/view.h"

@@ -31,7 +31,7 @@
 #include "imgui_internal.h"
 #include "raft/base/embedded_catalogs.h"
 #include "raft/base/text.h"
-#include "raft/sim/events/translator.h"
+#include "raft/explain/events/translator.h"
 #include "render/actions/actions.h"
 #include "render/state/html_state.h"
 #include "render/widgets/display_list.h"

@@ -4,8 +4,8 @@
 
 #include <algorithm>
 
-#include "raft/sim/cluster/print.h"
-#include "raft/sim/events/why_not.h"
+#include "raft/explain/why_not/why_not.h"
+#include "raft/sim/types/print.h"
 
 namespace raft::course {
 

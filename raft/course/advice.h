@@ -2,7 +2,7 @@
 #pragma once
 
 #include "raft/sim/cluster/cluster.h"
-#include "raft/sim/cluster/conditions.h"
+#include "raft/sim/monitors/conditions.h"
 
 namespace raft::course {
 

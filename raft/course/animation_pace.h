@@ -5,8 +5,8 @@
 #include <optional>
 #include <vector>
 
-#include "raft/sim/cluster/command_args.h"
 #include "raft/sim/history/history.h"
+#include "raft/sim/types/command_args.h"
 
 namespace raft::course {
 

@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-#include "raft/sim/cluster/print.h"
+#include "raft/sim/types/print.h"
 
 namespace raft::course {
 

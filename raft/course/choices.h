@@ -7,7 +7,7 @@
 
 #include "raft/base/i18n.h"
 #include "raft/course/narration.h"
-#include "raft/sim/script/lesson_commands.h"
+#include "raft/sim/commands/lesson_commands.h"
 #include "raft/sim/script/script.h"
 
 namespace raft::course {

@@ -7,7 +7,7 @@
 
 #include "raft/base/check.h"
 #include "raft/base/random.h"
-#include "raft/sim/cluster/print.h"
+#include "raft/sim/types/print.h"
 
 namespace raft::course {
 

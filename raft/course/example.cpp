@@ -5,8 +5,8 @@
 #include <algorithm>
 #include <span>
 
+#include "raft/sim/commands/setup_commands.h"
 #include "raft/sim/script/command_table.h"
-#include "raft/sim/script/setup_commands.h"
 
 namespace raft::course {
 

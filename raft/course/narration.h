@@ -13,9 +13,9 @@
 #include "raft/course/run_kind.h"
 #include "raft/course/scenario.h"
 #include "raft/protocol/bugs.h"
-#include "raft/sim/cluster/command.h"
-#include "raft/sim/cluster/command_args.h"
-#include "raft/sim/cluster/goal.h"
+#include "raft/sim/monitors/goal.h"
+#include "raft/sim/types/command.h"
+#include "raft/sim/types/command_args.h"
 
 namespace raft::course {
 

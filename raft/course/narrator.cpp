@@ -11,13 +11,13 @@
 #include "raft/course/quiz.h"
 #include "raft/course/requested_action.h"
 #include "raft/course/script_pages.h"
+#include "raft/sim/commands/history_commands.h"
+#include "raft/sim/commands/message_commands.h"
+#include "raft/sim/commands/setup_commands.h"
+#include "raft/sim/commands/time_commands.h"
 #include "raft/sim/history/history_script.h"
 #include "raft/sim/history/recorded_lines.h"
 #include "raft/sim/script/command_table.h"
-#include "raft/sim/script/history_commands.h"
-#include "raft/sim/script/message_commands.h"
-#include "raft/sim/script/setup_commands.h"
-#include "raft/sim/script/time_commands.h"
 
 namespace raft::course {
 

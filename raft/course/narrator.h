@@ -21,12 +21,12 @@
 #include "raft/course/answer_record.h"
 #include "raft/course/narration.h"
 #include "raft/protocol/bugs.h"
-#include "raft/sim/cluster/command.h"
-#include "raft/sim/cluster/conditions.h"
+#include "raft/sim/commands/lesson_commands.h"
 #include "raft/sim/history/history.h"
 #include "raft/sim/history/script_runner.h"
-#include "raft/sim/script/lesson_commands.h"
+#include "raft/sim/monitors/conditions.h"
 #include "raft/sim/script/script.h"
+#include "raft/sim/types/command.h"
 
 namespace raft::course {
 

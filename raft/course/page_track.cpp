@@ -6,7 +6,7 @@
 #include <cmath>
 #include <variant>
 
-#include "raft/sim/history/moments.h"
+#include "raft/explain/events/event_rank.h"
 
 namespace raft::course {
 

@@ -8,8 +8,8 @@
 #include <utility>
 
 #include "raft/base/text.h"
+#include "raft/sim/commands/lesson_commands.h"
 #include "raft/sim/script/bug_table.h"
-#include "raft/sim/script/lesson_commands.h"
 #include "raft/sim/script/script.h"
 
 namespace raft::course {

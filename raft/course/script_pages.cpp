@@ -5,11 +5,11 @@
 #include <span>
 #include <tuple>
 
+#include "raft/sim/commands/setup_commands.h"
+#include "raft/sim/commands/time_commands.h"
+#include "raft/sim/commands/why_not_command.h"
 #include "raft/sim/script/command_table.h"
 #include "raft/sim/script/display_settings.h"
-#include "raft/sim/script/setup_commands.h"
-#include "raft/sim/script/time_commands.h"
-#include "raft/sim/script/why_not_command.h"
 
 namespace raft::course {
 

@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "raft/course/narration.h"
-#include "raft/sim/script/lesson_commands.h"
+#include "raft/sim/commands/lesson_commands.h"
 #include "raft/sim/script/script.h"
 
 namespace raft::course {

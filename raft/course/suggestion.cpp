@@ -6,11 +6,11 @@
 #include <utility>
 #include <vector>
 
-#include "raft/sim/cluster/diagnosis.h"
-#include "raft/sim/history/moments.h"
-#include "raft/sim/script/client_commands.h"
-#include "raft/sim/script/fault_commands.h"
-#include "raft/sim/script/protocol_commands.h"
+#include "raft/explain/events/event_rank.h"
+#include "raft/sim/commands/client_commands.h"
+#include "raft/sim/commands/fault_commands.h"
+#include "raft/sim/commands/protocol_commands.h"
+#include "raft/sim/monitors/diagnosis.h"
 
 namespace raft::course {
 

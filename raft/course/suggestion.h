@@ -6,9 +6,9 @@
 #include <span>
 
 #include "raft/base/i18n.h"
+#include "raft/explain/facts/fact_log.h"
 #include "raft/sim/cluster/cluster.h"
-#include "raft/sim/cluster/command.h"
-#include "raft/sim/events/fact_log.h"
+#include "raft/sim/types/command.h"
 
 namespace raft::course {
 

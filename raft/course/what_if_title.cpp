@@ -6,12 +6,12 @@
 #include <string>
 #include <vector>
 
-#include "raft/sim/cluster/print.h"
-#include "raft/sim/script/client_commands.h"
-#include "raft/sim/script/fault_commands.h"
-#include "raft/sim/script/message_commands.h"
-#include "raft/sim/script/protocol_commands.h"
+#include "raft/sim/commands/client_commands.h"
+#include "raft/sim/commands/fault_commands.h"
+#include "raft/sim/commands/message_commands.h"
+#include "raft/sim/commands/protocol_commands.h"
 #include "raft/sim/script/script.h"
+#include "raft/sim/types/print.h"
 
 namespace raft::course {
 

@@ -4,7 +4,7 @@
 #include <span>
 
 #include "raft/base/i18n.h"
-#include "raft/sim/cluster/command.h"
+#include "raft/sim/types/command.h"
 
 namespace raft::course {
 

@@ -8,4 +8,4 @@ raftarium_library(raft_json_trace
     trace_report.cpp
     trace_rules.cpp
     trace_run.cpp)
-target_link_libraries(raft_json_trace PUBLIC raft_sim PRIVATE nlohmann_json::nlohmann_json)
+target_link_libraries(raft_json_trace PUBLIC raft_explain PRIVATE nlohmann_json::nlohmann_json)

@@ -6,8 +6,8 @@
 #include <string>
 #include <vector>
 
-#include "raft/sim/cluster/command.h"
-#include "raft/sim/script/trace_commands.h"
+#include "raft/sim/commands/trace_commands.h"
+#include "raft/sim/types/command.h"
 
 namespace raft::json_trace {
 

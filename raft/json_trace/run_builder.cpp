@@ -10,8 +10,8 @@
 
 #include "raft/json_trace/trace_replay.h"
 #include "raft/json_trace/trace_rules.h"
-#include "raft/sim/cluster/options.h"
-#include "raft/sim/cluster/print.h"
+#include "raft/sim/types/options.h"
+#include "raft/sim/types/print.h"
 
 namespace raft::json_trace {
 

@@ -12,10 +12,10 @@
 #include "raft/json_trace/trace_reader.h"
 #include "raft/json_trace/trace_report.h"
 #include "raft/sim/cluster/cluster.h"
-#include "raft/sim/cluster/print.h"
-#include "raft/sim/script/history_commands.h"
-#include "raft/sim/script/lesson_commands.h"
+#include "raft/sim/commands/history_commands.h"
+#include "raft/sim/commands/lesson_commands.h"
 #include "raft/sim/script/token_reader.h"
+#include "raft/sim/types/print.h"
 
 namespace raft::json_trace {
 

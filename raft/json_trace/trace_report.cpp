@@ -6,9 +6,9 @@
 #include <string_view>
 
 #include "raft/base/text.h"
+#include "raft/explain/events/translator.h"
 #include "raft/json_trace/trace_rules.h"
-#include "raft/sim/cluster/print.h"
-#include "raft/sim/events/translator.h"
+#include "raft/sim/types/print.h"
 
 namespace raft::json_trace {
 

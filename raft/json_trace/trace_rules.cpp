@@ -10,8 +10,8 @@
 #include <set>
 #include <utility>
 
-#include "raft/sim/cluster/given_state.h"
-#include "raft/sim/events/translator.h"
+#include "raft/explain/events/translator.h"
+#include "raft/sim/given/given_state.h"
 
 namespace raft::json_trace {
 

@@ -5,7 +5,7 @@
 #include <utility>
 
 #include "raft/base/text.h"
-#include "raft/sim/events/translator.h"
+#include "raft/explain/events/translator.h"
 
 namespace raft::json_trace {
 

@@ -1,82 +1,44 @@
 # The deterministic cluster simulator, its script language and its history.
 raftarium_library(raft_sim
-    cluster/enum_names.cpp
-    cluster/given_state.cpp
-    cluster/goal.cpp
-    cluster/options.cpp
-    cluster/print.cpp
-    cluster/property_verdict.cpp
-    cluster/stall_obstacle.cpp
-    cluster/status.cpp
-    cluster/table_completion.cpp
-    events/cluster_sentences.cpp
-    events/command_sentences.cpp
-    events/election_sentences.cpp
-    events/fact.cpp
-    events/fact_log.cpp
-    events/fact_sentences.cpp
-    events/member_and_read_sentences.cpp
-    events/playback.cpp
-    events/replication_sentences.cpp
-    events/rule_table.cpp
-    events/rule_trace.cpp
-    events/situation_sentence.cpp
-    events/split_votes.cpp
-    events/step_caption.cpp
-    events/fact_moments.cpp
-    events/outline.cpp
-    events/state_moments.cpp
-    events/summary.cpp
-    events/translator.cpp
-    events/why_not.cpp
-    events/why_not_client.cpp
-    events/why_not_commit.cpp
-    events/why_not_faults.cpp
-    events/why_not_leader.cpp
-    events/why_not_trace.cpp
+    commands/client_commands.cpp
+    commands/expect_commands.cpp
+    commands/fault_commands.cpp
+    commands/figure_commands.cpp
+    commands/history_commands.cpp
+    commands/lesson_commands.cpp
+    commands/manual_commands.cpp
+    commands/message_commands.cpp
+    commands/protocol_commands.cpp
+    commands/setup_commands.cpp
+    commands/time_commands.cpp
+    commands/trace_commands.cpp
+    commands/why_not_command.cpp
+    given/given_state.cpp
+    given/table_completion.cpp
     history/history_queries.cpp
     history/history_script.cpp
     history/recorded_lines.cpp
     history/script_runner.cpp
+    monitors/goal.cpp
+    monitors/property_verdict.cpp
+    monitors/stall_obstacle.cpp
     script/argument_types.cpp
     script/arguments.cpp
     script/bug_table.cpp
-    script/client_commands.cpp
     script/command_table.cpp
     script/display_settings.cpp
-    script/expect_commands.cpp
-    script/fault_commands.cpp
-    script/figure_commands.cpp
     script/help.cpp
-    script/history_commands.cpp
-    script/lesson_commands.cpp
-    script/manual_commands.cpp
-    script/message_commands.cpp
-    script/protocol_commands.cpp
     script/script.cpp
     script/server_names.cpp
-    script/setup_commands.cpp
-    script/time_commands.cpp
     script/token_reader.cpp
-    script/trace_commands.cpp
-    script/why_not_command.cpp
-    table/state_table.cpp
-    table/table_paste.cpp
-    verdicts/cluster_verdicts.cpp
-    verdicts/election_verdicts.cpp
-    verdicts/member_and_read_verdicts.cpp
-    verdicts/replication_verdicts.cpp
+    types/enum_names.cpp
+    types/options.cpp
+    types/print.cpp
+    types/status.cpp
   O2
-    cluster/circumstances.cpp
     cluster/clients.cpp
     cluster/cluster.cpp
-    cluster/cluster_event.cpp
-    cluster/command.cpp
-    cluster/conditions.cpp
-    cluster/decision_checks.cpp
-    cluster/diagnosis.cpp
-    cluster/linearizability.cpp
-    cluster/linearization_search.cpp
+    cluster/ground_truth.cpp
     cluster/memory.cpp
     cluster/message_delivery.cpp
     cluster/network.cpp
@@ -85,12 +47,16 @@ raftarium_library(raft_sim
     cluster/server_stages.cpp
     cluster/servers.cpp
     cluster/simulation.cpp
-    cluster/stalls.cpp
-    events/describe.cpp
-    events/recent_events.cpp
     history/branches.cpp
     history/event_index.cpp
     history/history.cpp
-    history/moments.cpp
-    history/stepping.cpp)
+    history/stepping.cpp
+    monitors/conditions.cpp
+    monitors/decision_checks.cpp
+    monitors/diagnosis.cpp
+    monitors/linearizability.cpp
+    monitors/linearization_search.cpp
+    monitors/stalls.cpp
+    types/cluster_event.cpp
+    types/command.cpp)
 target_link_libraries(raft_sim PUBLIC raft_protocol)

@@ -17,7 +17,9 @@ raftarium_library(raft_verify
     reconstruct/answer_key.cpp
     reconstruct/entry_safety.cpp
     reconstruct/reconstruction.cpp
+    reconstruct/state_table.cpp
     reconstruct/story_writer.cpp
+    reconstruct/table_paste.cpp
   O2
     fuzz/fuzzer.cpp
     fuzz/replay.cpp
@@ -30,4 +32,4 @@ raftarium_library(raft_verify
     model_check/search_target.cpp
     model_check/state_space.cpp
     reconstruct/term_search.cpp)
-target_link_libraries(raft_verify PUBLIC raft_sim)
+target_link_libraries(raft_verify PUBLIC raft_explain)

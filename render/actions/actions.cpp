@@ -6,9 +6,9 @@
 #include <initializer_list>
 #include <utility>
 
-#include "raft/sim/events/rules.h"
-#include "raft/sim/script/history_commands.h"
-#include "raft/sim/script/setup_commands.h"
+#include "raft/explain/rules/rules.h"
+#include "raft/sim/commands/history_commands.h"
+#include "raft/sim/commands/setup_commands.h"
 #include "render/actions/cluster_actions.h"
 #include "render/actions/narration_actions.h"
 #include "render/picture/cluster_display.h"

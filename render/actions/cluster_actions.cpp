@@ -5,11 +5,11 @@
 #include <iterator>
 #include <tuple>
 
-#include "raft/sim/cluster/diagnosis.h"
+#include "raft/sim/commands/fault_commands.h"
+#include "raft/sim/commands/message_commands.h"
+#include "raft/sim/commands/protocol_commands.h"
+#include "raft/sim/monitors/diagnosis.h"
 #include "raft/sim/script/command_table.h"
-#include "raft/sim/script/fault_commands.h"
-#include "raft/sim/script/message_commands.h"
-#include "raft/sim/script/protocol_commands.h"
 #include "render/picture/cluster_display.h"
 
 namespace render::views {

@@ -6,7 +6,7 @@
 #include <optional>
 #include <vector>
 
-#include "raft/sim/script/client_commands.h"
+#include "raft/sim/commands/client_commands.h"
 #include "render/actions/actions.h"
 #include "render/state/view.h"
 

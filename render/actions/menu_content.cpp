@@ -6,11 +6,11 @@
 #include <initializer_list>
 
 #include "raft/base/text.h"
-#include "raft/sim/script/fault_commands.h"
-#include "raft/sim/script/manual_commands.h"
-#include "raft/sim/script/message_commands.h"
-#include "raft/sim/script/protocol_commands.h"
-#include "raft/sim/script/setup_commands.h"
+#include "raft/sim/commands/fault_commands.h"
+#include "raft/sim/commands/manual_commands.h"
+#include "raft/sim/commands/message_commands.h"
+#include "raft/sim/commands/protocol_commands.h"
+#include "raft/sim/commands/setup_commands.h"
 #include "render/picture/cluster_display.h"
 
 namespace render::views {

@@ -4,11 +4,11 @@
 #include <utility>
 
 #include "raft/base/text.h"
+#include "raft/sim/commands/why_not_command.h"
 #include "raft/sim/history/history_queries.h"
 #include "raft/sim/script/command_table.h"
 #include "raft/sim/script/server_names.h"
 #include "raft/sim/script/token_reader.h"
-#include "raft/sim/script/why_not_command.h"
 #include "raft/verify/experiment/experiment_plan.h"
 #include "raft/verify/model_check/model_check_job.h"
 #include "render/actions/actions.h"

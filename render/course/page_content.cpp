@@ -5,11 +5,11 @@
 #include <cctype>
 #include <utility>
 
+#include "raft/sim/commands/history_commands.h"
+#include "raft/sim/commands/lesson_commands.h"
+#include "raft/sim/commands/protocol_commands.h"
+#include "raft/sim/commands/setup_commands.h"
 #include "raft/sim/script/bug_table.h"
-#include "raft/sim/script/history_commands.h"
-#include "raft/sim/script/lesson_commands.h"
-#include "raft/sim/script/protocol_commands.h"
-#include "raft/sim/script/setup_commands.h"
 #include "render/actions/actions.h"
 #include "render/actions/narration_actions.h"
 #include "render/course/scrubber.h"

@@ -7,7 +7,7 @@
 #include <span>
 
 #include "raft/course/page_track.h"
-#include "raft/sim/events/fact_log.h"
+#include "raft/explain/facts/fact_log.h"
 #include "render/actions/actions.h"
 #include "render/course/large_text.h"
 

@@ -10,11 +10,11 @@
 
 #include "raft/base/text.h"
 #include "raft/course/glossary.h"
+#include "raft/sim/commands/lesson_commands.h"
+#include "raft/sim/commands/setup_commands.h"
 #include "raft/sim/script/bug_table.h"
 #include "raft/sim/script/command_table.h"
-#include "raft/sim/script/lesson_commands.h"
 #include "raft/sim/script/script.h"
-#include "raft/sim/script/setup_commands.h"
 #include "render/actions/actions.h"
 
 namespace render::views {

@@ -11,7 +11,7 @@
 #include <vector>
 
 #include "raft/course/narration.h"
-#include "raft/sim/events/translator.h"
+#include "raft/explain/events/translator.h"
 #include "render/state/figure_panel.h"
 #include "render/widgets/display_list.h"
 #include "render/widgets/widgets.h"

@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "raft/base/text.h"
-#include "raft/sim/script/lesson_commands.h"
+#include "raft/sim/commands/lesson_commands.h"
 #include "render/course/course.h"
 #include "render/picture/shapes.h"
 

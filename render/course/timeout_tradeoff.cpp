@@ -8,7 +8,7 @@
 #include <string>
 #include <utility>
 
-#include "raft/sim/script/setup_commands.h"
+#include "raft/sim/commands/setup_commands.h"
 #include "raft/verify/experiment/timeout_costs.h"
 #include "render/course/course.h"
 

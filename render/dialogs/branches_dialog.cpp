@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "raft/base/text.h"
-#include "raft/sim/script/history_commands.h"
+#include "raft/sim/commands/history_commands.h"
 #include "render/dialogs/dialogs.h"
 #include "render/state/form.h"
 

@@ -3,10 +3,10 @@
 #include <string>
 #include <vector>
 
-#include "raft/sim/cluster/property_verdict.h"
-#include "raft/sim/events/rules.h"
+#include "raft/explain/rules/rules.h"
+#include "raft/sim/commands/protocol_commands.h"
+#include "raft/sim/monitors/property_verdict.h"
 #include "raft/sim/script/bug_table.h"
-#include "raft/sim/script/protocol_commands.h"
 #include "render/dialogs/dialogs.h"
 #include "render/picture/cluster_display.h"
 #include "render/picture/picture.h"

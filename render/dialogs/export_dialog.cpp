@@ -16,8 +16,8 @@
 
 #include "raft/base/text.h"
 #include "raft/course/script_pages.h"
-#include "raft/sim/events/fact_log.h"
-#include "raft/sim/events/summary.h"
+#include "raft/explain/facts/fact_log.h"
+#include "raft/explain/summary/summary.h"
 #include "raft/sim/history/history_queries.h"
 #include "raft/sim/history/history_script.h"
 #include "raft/sim/script/command_table.h"

@@ -12,8 +12,8 @@
 #include <vector>
 
 #include "raft/base/text.h"
+#include "raft/sim/commands/history_commands.h"
 #include "raft/sim/script/command_table.h"
-#include "raft/sim/script/history_commands.h"
 #include "raft/sim/script/script.h"
 #include "render/actions/actions.h"
 #include "render/course/search.h"

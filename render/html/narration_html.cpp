@@ -5,7 +5,7 @@
 #include <cstdlib>
 
 #include "raft/base/text.h"
-#include "raft/sim/script/lesson_commands.h"
+#include "raft/sim/commands/lesson_commands.h"
 #include "render/actions/actions.h"
 #include "render/actions/narration_actions.h"
 #include "render/course/page_content.h"

@@ -4,8 +4,8 @@
 // gives away an answer nor lacks what a question needs.
 #include <algorithm>
 
-#include "raft/sim/cluster/print.h"
-#include "raft/sim/script/lesson_commands.h"
+#include "raft/sim/commands/lesson_commands.h"
+#include "raft/sim/types/print.h"
 #include "render/course/course.h"
 #include "render/html/html_page.h"
 #include "render/picture/annotations.h"

@@ -13,8 +13,8 @@
 #include <vector>
 
 #include "raft/base/text.h"
+#include "raft/sim/commands/setup_commands.h"
 #include "raft/sim/script/command_table.h"
-#include "raft/sim/script/setup_commands.h"
 #include "raft/verify/experiment/experiment_report.h"
 #include "render/pages/experiment_charts.h"
 #include "render/pages/pages.h"

@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "raft/base/text.h"
-#include "raft/sim/script/history_commands.h"
+#include "raft/sim/commands/history_commands.h"
 #include "raft/verify/model_check/model_check_job.h"
 #include "render/pages/pages.h"
 #include "render/picture/picture.h"

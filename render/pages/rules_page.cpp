@@ -10,9 +10,9 @@
 #include <vector>
 
 #include "raft/base/text.h"
-#include "raft/sim/events/rules.h"
+#include "raft/explain/rules/rules.h"
+#include "raft/sim/commands/protocol_commands.h"
 #include "raft/sim/script/bug_table.h"
-#include "raft/sim/script/protocol_commands.h"
 #include "raft/verify/fuzz/rule_search.h"
 #include "render/course/large_text.h"
 #include "render/pages/pages.h"

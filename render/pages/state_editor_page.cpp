@@ -1,5 +1,5 @@
 // The state editor: a table with a row for each server. It either describes a new cluster, or edits
-// the disks of the current one. raft/sim/table/state_table.h gives the table its meaning.
+// the disks of the current one. raft/verify/reconstruct/state_table.h gives the table its meaning.
 #include <algorithm>
 #include <array>
 #include <optional>
@@ -8,13 +8,13 @@
 #include <vector>
 
 #include "raft/base/text.h"
-#include "raft/sim/cluster/enum_names.h"
-#include "raft/sim/cluster/print.h"
-#include "raft/sim/script/fault_commands.h"
-#include "raft/sim/script/manual_commands.h"
-#include "raft/sim/table/state_table.h"
-#include "raft/sim/table/table_paste.h"
+#include "raft/sim/commands/fault_commands.h"
+#include "raft/sim/commands/manual_commands.h"
+#include "raft/sim/types/enum_names.h"
+#include "raft/sim/types/print.h"
 #include "raft/verify/reconstruct/reconstruction.h"
+#include "raft/verify/reconstruct/state_table.h"
+#include "raft/verify/reconstruct/table_paste.h"
 #include "render/dialogs/dialogs.h"
 #include "render/pages/pages.h"
 #include "render/picture/cluster_display.h"

@@ -8,8 +8,8 @@
 #include <vector>
 
 #include "raft/course/suggestion.h"
-#include "raft/sim/events/fact_log.h"
-#include "raft/sim/script/time_commands.h"
+#include "raft/explain/facts/fact_log.h"
+#include "raft/sim/commands/time_commands.h"
 #include "render/actions/actions.h"
 #include "render/actions/cluster_actions.h"
 #include "render/panels/panels.h"

@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "raft/base/text.h"
-#include "raft/sim/cluster/property_verdict.h"
+#include "raft/sim/monitors/property_verdict.h"
 #include "raft/sim/script/bug_table.h"
 #include "render/actions/actions.h"
 #include "render/actions/context_menu.h"

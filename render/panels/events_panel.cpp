@@ -9,8 +9,8 @@
 #include <utility>
 #include <vector>
 
-#include "raft/sim/events/describe.h"
-#include "raft/sim/events/fact_log.h"
+#include "raft/explain/events/describe.h"
+#include "raft/explain/facts/fact_log.h"
 #include "raft/sim/history/history_queries.h"
 #include "render/panels/panels.h"
 #include "render/picture/cluster_display.h"

@@ -9,8 +9,8 @@
 #include <vector>
 
 #include "imgui.h"
+#include "raft/explain/rules/rules.h"
 #include "raft/protocol/bugs.h"
-#include "raft/sim/events/rules.h"
 #include "raft/sim/script/bug_table.h"
 #include "render/panels/definitions.h"
 #include "render/panels/panels.h"

@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "raft/base/text.h"
-#include "raft/sim/events/describe.h"
+#include "raft/explain/events/describe.h"
 #include "render/panels/definitions.h"
 #include "render/panels/panels.h"
 #include "render/picture/cluster_display.h"

@@ -12,10 +12,10 @@
 #include <vector>
 
 #include "raft/base/text.h"
+#include "raft/explain/events/describe.h"
+#include "raft/explain/facts/fact_log.h"
 #include "raft/json_trace/trace_replay.h"
-#include "raft/sim/events/describe.h"
-#include "raft/sim/events/fact_log.h"
-#include "raft/sim/script/client_commands.h"
+#include "raft/sim/commands/client_commands.h"
 #include "render/panels/panels.h"
 #include "render/picture/cluster_display.h"
 #include "render/picture/lanes.h"

@@ -3,7 +3,7 @@
 #include "render/panels/why_not_card.h"
 
 #include "imgui.h"
-#include "raft/sim/events/why_not.h"
+#include "raft/explain/why_not/why_not.h"
 
 namespace render::views {
 

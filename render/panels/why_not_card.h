@@ -4,7 +4,7 @@
 #include <optional>
 #include <string>
 
-#include "raft/sim/cluster/goal.h"
+#include "raft/sim/monitors/goal.h"
 #include "render/state/view.h"
 
 namespace render::views {

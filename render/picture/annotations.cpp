@@ -12,11 +12,11 @@
 #include <variant>
 
 #include "raft/base/text.h"
-#include "raft/sim/cluster/print.h"
+#include "raft/sim/commands/setup_commands.h"
+#include "raft/sim/commands/trace_commands.h"
 #include "raft/sim/script/display_settings.h"
 #include "raft/sim/script/server_names.h"
-#include "raft/sim/script/setup_commands.h"
-#include "raft/sim/script/trace_commands.h"
+#include "raft/sim/types/print.h"
 #include "render/picture/picture.h"
 #include "render/picture/shapes.h"
 #include "render/widgets/icons.h"

@@ -1,6 +1,5 @@
-// Applies a script's figure commands (raft/sim/script/figure_commands.h) to the panels of a figure,
-// and to the window.
-// Lengths are in the drawing units of the panel.
+// Applies a script's figure commands (raft/sim/commands/figure_commands.h) to the panels of a
+// figure, and to the window. Lengths are in the drawing units of the panel.
 #pragma once
 
 #include <cstddef>
@@ -9,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "raft/sim/script/figure_commands.h"
+#include "raft/sim/commands/figure_commands.h"
 #include "raft/sim/script/script.h"
 #include "render/state/view.h"
 

@@ -9,9 +9,9 @@
 
 #include "raft/base/text.h"
 #include "raft/protocol/configuration.h"
-#include "raft/sim/cluster/diagnosis.h"
-#include "raft/sim/cluster/goal.h"
-#include "raft/sim/cluster/print.h"
+#include "raft/sim/monitors/diagnosis.h"
+#include "raft/sim/monitors/goal.h"
+#include "raft/sim/types/print.h"
 #include "render/picture/annotations.h"
 #include "render/picture/log_row.h"
 #include "render/picture/ring_labels.h"

@@ -10,10 +10,10 @@
 #include <utility>
 #include <vector>
 
-#include "raft/sim/cluster/print.h"
+#include "raft/explain/facts/fact_log.h"
 #include "raft/sim/cluster/simulation.h"
-#include "raft/sim/events/fact_log.h"
 #include "raft/sim/history/history_queries.h"
+#include "raft/sim/types/print.h"
 #include "render/picture/annotations.h"
 #include "render/picture/cluster_display.h"
 #include "render/picture/diagram_scene.h"

@@ -6,8 +6,8 @@
 #include <optional>
 #include <utility>
 
+#include "raft/explain/facts/fact_log.h"
 #include "raft/sim/cluster/simulation.h"
-#include "raft/sim/events/fact_log.h"
 #include "raft/sim/history/history_queries.h"
 #include "render/picture/annotations.h"
 #include "render/picture/cluster_display.h"

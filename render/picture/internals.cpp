@@ -4,10 +4,10 @@
 #include <span>
 #include <string>
 
+#include "raft/sim/commands/fault_commands.h"
+#include "raft/sim/commands/protocol_commands.h"
+#include "raft/sim/commands/time_commands.h"
 #include "raft/sim/script/bug_table.h"
-#include "raft/sim/script/fault_commands.h"
-#include "raft/sim/script/protocol_commands.h"
-#include "raft/sim/script/time_commands.h"
 #include "render/picture/cluster_display.h"
 #include "render/picture/picture.h"
 #include "render/picture/shapes.h"

@@ -5,7 +5,7 @@
 #include <variant>
 
 #include "raft/base/text.h"
-#include "raft/sim/cluster/print.h"
+#include "raft/sim/types/print.h"
 #include "render/picture/annotations.h"
 #include "render/picture/cluster_display.h"
 #include "render/picture/ring_labels.h"

@@ -9,9 +9,9 @@
 #include <utility>
 #include <vector>
 
-#include "raft/sim/cluster/goal.h"
-#include "raft/sim/script/fault_commands.h"
-#include "raft/sim/script/message_commands.h"
+#include "raft/sim/commands/fault_commands.h"
+#include "raft/sim/commands/message_commands.h"
+#include "raft/sim/monitors/goal.h"
 #include "render/picture/picture.h"
 #include "render/picture/ring_scene.h"
 

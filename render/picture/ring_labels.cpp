@@ -8,11 +8,11 @@
 #include <utility>
 #include <variant>
 
-#include "raft/sim/cluster/diagnosis.h"
-#include "raft/sim/cluster/goal.h"
-#include "raft/sim/cluster/print.h"
-#include "raft/sim/history/moments.h"
+#include "raft/explain/events/event_rank.h"
+#include "raft/sim/monitors/diagnosis.h"
+#include "raft/sim/monitors/goal.h"
 #include "raft/sim/script/script.h"
+#include "raft/sim/types/print.h"
 #include "render/picture/annotations.h"
 #include "render/picture/cluster_display.h"
 #include "render/picture/shapes.h"

@@ -8,7 +8,7 @@
 #include <unordered_map>
 #include <utility>
 
-#include "raft/sim/history/moments.h"
+#include "raft/explain/events/event_rank.h"
 #include "render/picture/annotations.h"
 #include "render/picture/cluster_display.h"
 #include "render/picture/ring_scene.h"

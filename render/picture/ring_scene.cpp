@@ -5,7 +5,7 @@
 #include <cmath>
 #include <utility>
 
-#include "raft/sim/cluster/goal.h"
+#include "raft/sim/monitors/goal.h"
 #include "raft/sim/script/bug_table.h"
 #include "render/picture/annotations.h"
 #include "render/picture/cluster_display.h"

@@ -6,7 +6,7 @@
 #include <cmath>
 #include <map>
 
-#include "raft/sim/history/moments.h"
+#include "raft/explain/events/event_rank.h"
 #include "render/picture/annotations.h"
 #include "render/picture/shapes.h"
 

@@ -7,7 +7,7 @@
 #include <functional>
 #include <map>
 
-#include "raft/sim/cluster/diagnosis.h"
+#include "raft/sim/monitors/diagnosis.h"
 #include "render/picture/annotations.h"
 #include "render/picture/shapes.h"
 #include "render/picture/symbols.h"

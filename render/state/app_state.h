@@ -9,10 +9,10 @@
 #include <vector>
 
 #include "raft/course/narration.h"
-#include "raft/sim/events/playback.h"
-#include "raft/sim/events/recent_events.h"
-#include "raft/sim/events/step_caption.h"
-#include "raft/sim/events/translator.h"
+#include "raft/explain/captions/playback.h"
+#include "raft/explain/captions/step_caption.h"
+#include "raft/explain/events/recent_events.h"
+#include "raft/explain/events/translator.h"
 #include "raft/sim/history/history.h"
 #include "render/state/intent.h"
 #include "render/widgets/display_list.h"
@@ -196,7 +196,7 @@ struct AppState {
     const raft::sim::Cluster* earlier_cluster = nullptr;
     // The event that the Rules panel and the check between two logs describe, or null. It is the
     // main event of `step` wherever the user steps; for pages and figures, see `FocusOf` in
-    // raft/sim/history/moments.h. Valid for the whole frame.
+    // raft/explain/events/event_rank.h. Valid for the whole frame.
     const raft::sim::Event* focused_event = nullptr;
     Notice notice{};
     Narration narration{};

@@ -6,8 +6,8 @@
 #include <cctype>
 #include <filesystem>
 
-#include "raft/sim/cluster/print.h"
-#include "raft/sim/script/lesson_commands.h"
+#include "raft/sim/commands/lesson_commands.h"
+#include "raft/sim/types/print.h"
 #include "render/state/view_kinds.h"
 
 namespace render::views {

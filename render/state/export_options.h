@@ -10,9 +10,9 @@
 
 #include "raft/base/i18n.h"
 #include "raft/course/narration.h"
-#include "raft/sim/cluster/command_args.h"
-#include "raft/sim/cluster/time.h"
-#include "raft/sim/events/playback.h"
+#include "raft/explain/captions/playback.h"
+#include "raft/sim/types/command_args.h"
+#include "raft/sim/types/time.h"
 #include "render/widgets/geometry.h"
 #include "render/widgets/theme.h"
 

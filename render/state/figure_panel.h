@@ -11,8 +11,8 @@
 
 #include "raft/base/i18n.h"
 #include "raft/course/narration.h"
-#include "raft/sim/cluster/command_args.h"
-#include "raft/sim/cluster/time.h"
+#include "raft/sim/types/command_args.h"
+#include "raft/sim/types/time.h"
 #include "render/widgets/display_list.h"
 #include "render/widgets/widgets.h"
 

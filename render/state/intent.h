@@ -12,12 +12,12 @@
 
 #include "raft/course/narration.h"
 #include "raft/protocol/bugs.h"
-#include "raft/sim/cluster/command.h"
-#include "raft/sim/cluster/given_state.h"
-#include "raft/sim/cluster/goal.h"
 #include "raft/sim/cluster/rounds.h"
-#include "raft/sim/cluster/time.h"
-#include "raft/sim/script/figure_commands.h"
+#include "raft/sim/commands/figure_commands.h"
+#include "raft/sim/given/given_state.h"
+#include "raft/sim/monitors/goal.h"
+#include "raft/sim/types/command.h"
+#include "raft/sim/types/time.h"
 #include "render/state/export_options.h"
 
 namespace raft::verify {

@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <cmath>
 
-#include "raft/sim/script/figure_commands.h"
+#include "raft/sim/commands/figure_commands.h"
 #include "render/state/view.h"
 #include "render/state/view_kinds.h"
 

@@ -17,7 +17,7 @@
 #include "raft/course/glossary.h"
 #include "raft/course/student_progress.h"
 #include "raft/protocol/safety.h"
-#include "raft/sim/cluster/goal.h"
+#include "raft/sim/monitors/goal.h"
 #include "render/state/intent.h"
 #include "render/state/layout.h"
 #include "render/widgets/keyboard_focus.h"

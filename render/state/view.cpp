@@ -5,7 +5,7 @@
 
 #include "imgui_internal.h"
 #include "raft/course/requested_action.h"
-#include "raft/sim/events/fact_log.h"
+#include "raft/explain/facts/fact_log.h"
 #include "render/state/html_state.h"
 
 namespace render::views {

@@ -11,9 +11,9 @@
 #include "app/session/scripts/json.h"
 #include "app/session/scripts/scenarios.h"
 #include "app/session/workspace/workspace.h"
+#include "raft/explain/facts/fact_log.h"
+#include "raft/explain/summary/summary.h"
 #include "raft/sim/cluster/cluster.h"
-#include "raft/sim/events/fact_log.h"
-#include "raft/sim/events/summary.h"
 #include "raft/sim/history/history.h"
 #include "raft/sim/history/script_runner.h"
 

@@ -7,7 +7,7 @@
 #include <cstdint>
 
 #include "raft/sim/cluster/cluster.h"
-#include "raft/sim/script/client_commands.h"
+#include "raft/sim/commands/client_commands.h"
 #include "tests/raft/sim/extended_cluster.h"
 
 namespace {

@@ -16,10 +16,10 @@
 #include <vector>
 
 #include "raft/base/random.h"
+#include "raft/sim/commands/client_commands.h"
+#include "raft/sim/commands/fault_commands.h"
+#include "raft/sim/commands/history_commands.h"
 #include "raft/sim/history/history.h"
-#include "raft/sim/script/client_commands.h"
-#include "raft/sim/script/fault_commands.h"
-#include "raft/sim/script/history_commands.h"
 #include "tests/raft/sim/extended_cluster.h"
 
 namespace {

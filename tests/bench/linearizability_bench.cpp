@@ -5,7 +5,7 @@
 #include <string>
 
 #include "raft/sim/cluster/simulation.h"
-#include "raft/sim/script/client_commands.h"
+#include "raft/sim/commands/client_commands.h"
 
 namespace linearizability_bench {
 

@@ -11,8 +11,8 @@
 #include <string>
 #include <variant>
 
+#include "raft/explain/events/describe.h"
 #include "raft/sim/cluster/cluster.h"
-#include "raft/sim/events/describe.h"
 #include "raft/sim/script/script.h"
 #include "raft/verify/fuzz/fuzzer.h"
 

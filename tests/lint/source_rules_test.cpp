@@ -1,7 +1,7 @@
 // Lint checks on the source tree: layering, layout and references to files.
 //
-// raft/ must be free of I/O, clocks, randomness and threads, and each of its modules may include
-// only the modules below it.
+// raft/ must be free of I/O, clocks, randomness and threads, and each folder may include only the
+// layers below it.
 #include <doctest/doctest.h>
 
 #include <algorithm>
@@ -9,7 +9,9 @@
 #include <fstream>
 #include <iostream>
 #include <map>
+#include <optional>
 #include <regex>
+#include <sstream>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -70,28 +72,33 @@ bool HasChinese(const std::string& code) {  // UTF-8: the first bytes of U+4000 
     return code.find_first_of("\xE4\xE5\xE6\xE7\xE8\xE9") != std::string::npos;
 }
 
-// The folders from the bottom up: each includes only itself and those before it.
-constexpr std::string_view kLayers[] = {"raft/base/",           "raft/protocol/",
-                                        "raft/sim/cluster/",    "raft/sim/verdicts/",
-                                        "raft/sim/script/",     "raft/sim/table/",
-                                        "raft/sim/history/",    "raft/sim/events/",
-                                        "raft/json_trace/",     "raft/verify/",
-                                        "raft/course/",         "render/widgets/",
-                                        "render/state/",        "render/picture/",
-                                        "render/actions/",      "render/panels/",
-                                        "render/course/",       "render/dialogs/",
-                                        "render/pages/",        "render/html/",
-                                        "render/screen/",       "app/os/",
-                                        "app/session/scripts/", "app/session/storage/",
-                                        "app/session/runs/",    "app/session/workspace/",
-                                        "app/shell/",           "app/export/",
-                                        "app/lab_tester/",      "app/cli/",
-                                        "app/desktop/",         "app/web/"};
+// The layers from the bottom up. A file includes only its own layer and those before it. The
+// folders of one layer, separated by spaces, may include each other.
+// clang-format off
+constexpr std::string_view kLayers[] = {
+    "raft/base", "raft/protocol",
+    "raft/sim/given", "raft/sim/types", "raft/sim/cluster raft/sim/monitors",
+    "raft/sim/script raft/sim/commands", "raft/sim/history",
+    "raft/explain/verdicts", "raft/explain/events", "raft/explain/rules", "raft/explain/facts",
+    "raft/explain/captions", "raft/explain/summary", "raft/explain/why_not",
+    "raft/json_trace", "raft/verify", "raft/course",
+    "render/widgets", "render/state", "render/picture", "render/actions", "render/panels",
+    "render/course", "render/dialogs", "render/pages", "render/html", "render/screen",
+    "app/os",
+    "app/session/scripts", "app/session/storage", "app/session/runs", "app/session/workspace",
+    "app/shell", "app/export", "app/lab_tester", "app/cli", "app/desktop", "app/web",
+};
+// clang-format on
 
-std::size_t LayerOf(std::string_view path) {
-    std::size_t layer = std::size(kLayers) - 1;
-    while (layer > 0 && !path.starts_with(kLayers[layer])) --layer;
-    return layer;
+// Returns the index in `kLayers` of the file `path`, or nullopt if no layer has its folder.
+std::optional<std::size_t> LayerOf(std::string_view path) {
+    for (std::size_t layer = 0; layer < std::size(kLayers); ++layer) {
+        std::istringstream folders{std::string(kLayers[layer])};
+        for (std::string folder; folders >> folder;) {
+            if (path.starts_with(folder + "/")) return layer;
+        }
+    }
+    return std::nullopt;
 }
 
 // The leaf: a folder that the visualizer does not depend on.
@@ -108,6 +115,7 @@ std::string_view LayeringError(std::string_view path, std::string_view line) {
     constexpr std::string_view kInclude = "#include \"";
     if (path.starts_with("tests/") || !line.starts_with(kInclude)) return "";
     const std::string_view header = line.substr(kInclude.size());
+    if (!LayerOf(path)) return "its folder is missing from kLayers";
     if (LayerOf(header) > LayerOf(path)) return "includes a folder of a higher layer";
     if (header.starts_with(kLeaf) && !MayIncludeLeaf(path))
         return "only the subcommands may include the lab tester";
@@ -196,10 +204,14 @@ TEST_CASE("lint: every source file obeys its folder's bans and the layout limits
     CHECK(errors == 0);
 }
 
-TEST_CASE("lint: only the subcommands may include the leaf") {
+TEST_CASE("lint: a file includes no higher layer, and only the subcommands include the leaf") {
     const auto allowed = [](std::string_view path, const std::string& folder) {
         return LayeringError(path, "#include \"" + folder + "any.h\"").empty();
     };
+    CHECK(allowed("raft/explain/facts/fact.cpp", "raft/sim/history/"));
+    CHECK(allowed("raft/sim/cluster/simulation.h", "raft/sim/monitors/"));
+    CHECK_FALSE(allowed("raft/sim/history/history.cpp", "raft/explain/verdicts/"));
+    CHECK_FALSE(allowed("raft/sim/unlisted/file", "raft/base/"));
     CHECK(allowed("app/cli/test_command.cpp", "app/lab_tester/"));
     CHECK_FALSE(allowed("app/cli/subcommands.h", "app/lab_tester/"));
     CHECK_FALSE(allowed("app/desktop/window.cpp", "app/lab_tester/"));

@@ -9,9 +9,9 @@
 #include <string>
 
 #include "raft/base/text.h"
-#include "raft/sim/cluster/goal.h"
-#include "raft/sim/events/situation_sentence.h"
-#include "raft/sim/script/time_commands.h"
+#include "raft/explain/captions/state_caption.h"
+#include "raft/sim/commands/time_commands.h"
+#include "raft/sim/monitors/goal.h"
 #include "tests/raft/sim/helpers.h"
 #include "tests/seeds.h"
 

@@ -11,8 +11,8 @@
 #include "raft/base/median.h"
 #include "raft/base/random.h"
 #include "raft/sim/cluster/cluster.h"
-#include "raft/sim/script/fault_commands.h"
-#include "raft/sim/script/setup_commands.h"
+#include "raft/sim/commands/fault_commands.h"
+#include "raft/sim/commands/setup_commands.h"
 
 namespace raft::sim::timing_test {
 

@@ -6,7 +6,7 @@
 // then shrunk. A late copy of the first registration could also open the second session.
 #include <doctest/doctest.h>
 
-#include "raft/sim/cluster/print.h"
+#include "raft/sim/types/print.h"
 #include "tests/raft/sim/extended_cluster.h"
 #include "tests/raft/sim/helpers.h"
 

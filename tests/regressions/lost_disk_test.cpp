@@ -4,7 +4,7 @@
 // each rejection as stale. Covers wiped and truncated disks, with and without a snapshot.
 #include <algorithm>
 
-#include "raft/sim/events/describe.h"
+#include "raft/explain/events/describe.h"
 #include "tests/raft/sim/extended_cluster.h"
 #include "tests/raft/sim/helpers.h"
 

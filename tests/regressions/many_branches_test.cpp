@@ -6,8 +6,8 @@
 
 #include <string>
 
+#include "raft/sim/commands/history_commands.h"
 #include "raft/sim/history/history.h"
-#include "raft/sim/script/history_commands.h"
 
 namespace raft::sim::many_branches_test {
 

@@ -4,7 +4,7 @@
 
 #include <string>
 
-#include "raft/sim/cluster/property_verdict.h"
+#include "raft/sim/monitors/property_verdict.h"
 #include "tests/raft/sim/extended_cluster.h"
 #include "tests/raft/sim/helpers.h"
 

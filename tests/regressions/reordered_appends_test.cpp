@@ -5,8 +5,8 @@
 #include <doctest/doctest.h>
 
 #include "raft/sim/cluster/cluster.h"
-#include "raft/sim/script/client_commands.h"
-#include "raft/sim/script/setup_commands.h"
+#include "raft/sim/commands/client_commands.h"
+#include "raft/sim/commands/setup_commands.h"
 #include "tests/raft/sim/extended_cluster.h"
 
 namespace raft::sim::overtaken_appends_test {

@@ -6,8 +6,8 @@
 #include <algorithm>
 #include <cstring>
 
-#include "raft/sim/events/fact_log.h"
-#include "raft/sim/history/moments.h"
+#include "raft/explain/events/event_rank.h"
+#include "raft/explain/facts/fact_log.h"
 #include "raft/sim/script/script.h"
 #include "render/actions/actions.h"
 #include "render/picture/ring_scene.h"

@@ -7,7 +7,7 @@
 
 #include "app/session/runs/analyses.h"
 #include "imgui.h"
-#include "raft/sim/events/step_caption.h"
+#include "raft/explain/captions/step_caption.h"
 #include "render/picture/ring_layout.h"
 #include "render/state/intent.h"
 #include "render/state/layout.h"

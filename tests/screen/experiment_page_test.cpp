@@ -8,7 +8,7 @@
 #include "app/session/scripts/link.h"
 #include "app/session/workspace/open_script.h"
 #include "app/session/workspace/run_links.h"
-#include "raft/sim/script/lesson_commands.h"
+#include "raft/sim/commands/lesson_commands.h"
 #include "raft/verify/experiment/experiment_plan.h"
 #include "tests/screen/frame_text.h"
 #include "tests/screen/input_driver.h"

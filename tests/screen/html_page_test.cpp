@@ -8,7 +8,7 @@
 
 #include "app/session/scripts/scenarios.h"
 #include "app/session/workspace/open_script.h"
-#include "raft/sim/cluster/print.h"
+#include "raft/sim/types/print.h"
 #include "render/state/html_state.h"
 #include "tests/screen/frame_text.h"
 #include "tests/screen/input_driver.h"

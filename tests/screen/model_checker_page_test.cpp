@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "app/session/workspace/open_script.h"
-#include "raft/sim/script/lesson_commands.h"
+#include "raft/sim/commands/lesson_commands.h"
 #include "raft/verify/model_check/model_check_job.h"
 #include "tests/screen/frame_text.h"
 #include "tests/screen/input_driver.h"

@@ -15,7 +15,7 @@
 #include "raft/base/random.h"
 #include "raft/base/text.h"
 #include "raft/course/faq.h"
-#include "raft/sim/script/lesson_commands.h"
+#include "raft/sim/commands/lesson_commands.h"
 #include "render/state/view_kinds.h"
 #include "tests/app/session_fixtures.h"
 #include "tests/screen/frame_text.h"

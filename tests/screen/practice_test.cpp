@@ -9,7 +9,7 @@
 #include "app/session/workspace/open_script.h"
 #include "raft/course/exercise_scheduler.h"
 #include "raft/course/practice.h"
-#include "raft/sim/script/lesson_commands.h"
+#include "raft/sim/commands/lesson_commands.h"
 #include "tests/screen/input_driver.h"
 
 namespace app::practice_test {

@@ -14,7 +14,7 @@
 #include "app/session/scripts/scenarios.h"
 #include "app/session/workspace/open_script.h"
 #include "imgui.h"
-#include "raft/sim/cluster/print.h"
+#include "raft/sim/types/print.h"
 #include "render/course/course.h"
 #include "render/picture/picture.h"
 #include "render/picture/ring_scene.h"

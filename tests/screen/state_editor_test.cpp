@@ -9,7 +9,7 @@
 #include "app/session/scripts/link.h"
 #include "app/session/storage/settings.h"
 #include "app/session/workspace/address.h"
-#include "raft/sim/table/state_table.h"
+#include "raft/verify/reconstruct/state_table.h"
 #include "render/state/view_kinds.h"
 #include "tests/screen/frame_text.h"
 #include "tests/screen/input_driver.h"

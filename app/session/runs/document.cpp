@@ -8,13 +8,13 @@
 #include "app/session/storage/export_paths.h"
 #include "raft/base/text.h"
 #include "raft/course/narrator.h"
+#include "raft/sim/commands/history_commands.h"
+#include "raft/sim/commands/lesson_commands.h"
+#include "raft/sim/commands/message_commands.h"
+#include "raft/sim/commands/setup_commands.h"
+#include "raft/sim/commands/time_commands.h"
 #include "raft/sim/history/history_script.h"
 #include "raft/sim/script/command_table.h"
-#include "raft/sim/script/history_commands.h"
-#include "raft/sim/script/lesson_commands.h"
-#include "raft/sim/script/message_commands.h"
-#include "raft/sim/script/setup_commands.h"
-#include "raft/sim/script/time_commands.h"
 
 namespace app::session {
 

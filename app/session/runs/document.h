@@ -13,8 +13,8 @@
 #include "app/session/runs/event_feed.h"
 #include "app/session/runs/undo_stack.h"
 #include "app/session/scripts/scenarios.h"
-#include "raft/sim/events/playback.h"
-#include "raft/sim/history/moments.h"
+#include "raft/explain/captions/playback.h"
+#include "raft/explain/events/event_rank.h"
 #include "raft/sim/history/script_runner.h"
 #include "raft/sim/history/stepping.h"
 

@@ -6,9 +6,9 @@
 #include <optional>
 #include <vector>
 
-#include "raft/sim/events/fact_log.h"
-#include "raft/sim/events/recent_events.h"
-#include "raft/sim/events/step_caption.h"
+#include "raft/explain/captions/step_caption.h"
+#include "raft/explain/events/recent_events.h"
+#include "raft/explain/facts/fact_log.h"
 #include "raft/sim/history/history.h"
 
 namespace app::session {

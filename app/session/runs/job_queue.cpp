@@ -7,11 +7,11 @@
 #include <utility>
 #include <variant>
 
+#include "raft/sim/commands/history_commands.h"
+#include "raft/sim/commands/time_commands.h"
 #include "raft/sim/history/history_queries.h"
-#include "raft/sim/script/history_commands.h"
 #include "raft/sim/script/script.h"
 #include "raft/sim/script/server_names.h"
-#include "raft/sim/script/time_commands.h"
 
 namespace app::session {
 

@@ -7,12 +7,12 @@
 
 #include "raft/course/example.h"
 #include "raft/course/what_if_title.h"
+#include "raft/sim/commands/history_commands.h"
+#include "raft/sim/commands/lesson_commands.h"
+#include "raft/sim/commands/setup_commands.h"
 #include "raft/sim/history/history_script.h"
 #include "raft/sim/script/command_table.h"
 #include "raft/sim/script/display_settings.h"
-#include "raft/sim/script/history_commands.h"
-#include "raft/sim/script/lesson_commands.h"
-#include "raft/sim/script/setup_commands.h"
 
 namespace app::session {
 

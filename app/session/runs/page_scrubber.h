@@ -8,7 +8,7 @@
 #include "app/session/runs/document.h"
 #include "raft/course/narrator.h"
 #include "raft/course/page_track.h"
-#include "raft/sim/events/recent_events.h"
+#include "raft/explain/events/recent_events.h"
 #include "render/state/app_state.h"
 
 namespace app::session {

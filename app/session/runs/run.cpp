@@ -9,9 +9,9 @@
 #include "app/session/scripts/link.h"
 #include "raft/base/text.h"
 #include "raft/json_trace/trace_replay.h"
-#include "raft/sim/cluster/print.h"
+#include "raft/sim/commands/history_commands.h"
 #include "raft/sim/history/history_script.h"
-#include "raft/sim/script/history_commands.h"
+#include "raft/sim/types/print.h"
 
 namespace app::session {
 

@@ -8,12 +8,12 @@
 #include <variant>
 
 #include "raft/base/text.h"
-#include "raft/sim/cluster/print.h"
-#include "raft/sim/events/fact_log.h"
+#include "raft/explain/facts/fact_log.h"
+#include "raft/sim/commands/fault_commands.h"
+#include "raft/sim/commands/message_commands.h"
+#include "raft/sim/commands/protocol_commands.h"
 #include "raft/sim/history/history_script.h"
-#include "raft/sim/script/fault_commands.h"
-#include "raft/sim/script/message_commands.h"
-#include "raft/sim/script/protocol_commands.h"
+#include "raft/sim/types/print.h"
 
 namespace app::session {
 

@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "app/session/runs/run.h"
-#include "raft/sim/events/summary.h"
+#include "raft/explain/summary/summary.h"
 
 namespace app::session {
 

@@ -8,11 +8,11 @@
 
 #include "app/session/runs/run.h"
 #include "app/session/scripts/parse_values.h"
+#include "raft/sim/commands/figure_commands.h"
+#include "raft/sim/commands/history_commands.h"
+#include "raft/sim/commands/lesson_commands.h"
+#include "raft/sim/commands/setup_commands.h"
 #include "raft/sim/script/command_table.h"
-#include "raft/sim/script/figure_commands.h"
-#include "raft/sim/script/history_commands.h"
-#include "raft/sim/script/lesson_commands.h"
-#include "raft/sim/script/setup_commands.h"
 #include "render/picture/lanes.h"
 
 namespace app::session {

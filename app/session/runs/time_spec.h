@@ -7,9 +7,9 @@
 #include <vector>
 
 #include "app/os/result.h"
-#include "raft/sim/cluster/time.h"
-#include "raft/sim/script/history_commands.h"
+#include "raft/sim/commands/history_commands.h"
 #include "raft/sim/script/script.h"
+#include "raft/sim/types/time.h"
 #include "render/picture/annotations.h"
 #include "render/state/export_options.h"
 

@@ -6,10 +6,10 @@
 
 #include "app/os/result.h"
 #include "raft/base/check.h"
-#include "raft/sim/cluster/print.h"
-#include "raft/sim/events/describe.h"
-#include "raft/sim/script/history_commands.h"
-#include "raft/sim/script/setup_commands.h"
+#include "raft/explain/events/describe.h"
+#include "raft/sim/commands/history_commands.h"
+#include "raft/sim/commands/setup_commands.h"
+#include "raft/sim/types/print.h"
 
 namespace app::session {
 

@@ -13,9 +13,9 @@
 #include <vector>
 
 #include "raft/course/narrator.h"
-#include "raft/sim/cluster/command.h"
+#include "raft/sim/commands/history_commands.h"
 #include "raft/sim/history/history.h"
-#include "raft/sim/script/history_commands.h"
+#include "raft/sim/types/command.h"
 
 namespace app::session {
 

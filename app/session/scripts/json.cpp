@@ -8,10 +8,10 @@
 #include <utility>
 #include <vector>
 
-#include "raft/sim/cluster/property_verdict.h"
-#include "raft/sim/events/describe.h"
-#include "raft/sim/events/translator.h"
+#include "raft/explain/events/describe.h"
+#include "raft/explain/events/translator.h"
 #include "raft/sim/history/history_queries.h"
+#include "raft/sim/monitors/property_verdict.h"
 #include "raft/sim/script/bug_table.h"
 #include "raft/sim/script/server_names.h"
 #include "raft/verify/model_check/model_check_job.h"

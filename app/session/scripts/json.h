@@ -7,8 +7,8 @@
 
 #include "app/os/json_line.h"
 #include "raft/sim/cluster/cluster.h"
-#include "raft/sim/cluster/cluster_event.h"
 #include "raft/sim/history/history.h"
+#include "raft/sim/types/cluster_event.h"
 
 namespace raft::verify {
 class ModelCheckJob;

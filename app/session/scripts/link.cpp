@@ -11,7 +11,7 @@
 #include "app/session/scripts/packed_text.h"
 #include "app/session/scripts/parse_values.h"
 #include "raft/base/text.h"
-#include "raft/sim/events/translator.h"
+#include "raft/explain/events/translator.h"
 #include "raft/sim/script/bug_table.h"
 #include "raft/sim/script/script.h"
 #include "raft/sim/script/server_names.h"

@@ -19,7 +19,7 @@
 #include "app/os/result.h"
 #include "app/session/scripts/scenarios.h"
 #include "raft/base/i18n.h"
-#include "raft/sim/cluster/time.h"
+#include "raft/sim/types/time.h"
 #include "render/state/ui_state.h"
 
 namespace app::session {

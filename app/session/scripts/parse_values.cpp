@@ -5,7 +5,7 @@
 #include <cstddef>
 #include <variant>
 
-#include "raft/sim/script/time_commands.h"
+#include "raft/sim/commands/time_commands.h"
 
 namespace app::session {
 

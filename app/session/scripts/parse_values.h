@@ -5,8 +5,8 @@
 #include <string>
 #include <string_view>
 
-#include "raft/sim/cluster/time.h"
 #include "raft/sim/script/script.h"
+#include "raft/sim/types/time.h"
 #include "render/state/export_options.h"
 
 namespace app::session {

@@ -14,8 +14,8 @@
 #include "app/session/scripts/input_files.h"
 #include "raft/base/text.h"
 #include "raft/course/practice.h"
-#include "raft/sim/script/lesson_commands.h"
-#include "raft/sim/script/setup_commands.h"
+#include "raft/sim/commands/lesson_commands.h"
+#include "raft/sim/commands/setup_commands.h"
 #include "raft/sim/script/token_reader.h"
 
 namespace app::session {

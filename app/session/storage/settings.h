@@ -12,7 +12,7 @@
 
 #include "app/os/files.h"
 #include "app/session/storage/background_save.h"
-#include "raft/sim/cluster/time.h"
+#include "raft/sim/types/time.h"
 #include "render/state/ui_state.h"
 
 namespace app::session {

@@ -6,7 +6,7 @@
 
 #include "app/session/scripts/link.h"
 #include "app/session/workspace/workspace.h"
-#include "raft/sim/cluster/time.h"
+#include "raft/sim/types/time.h"
 
 namespace app::session {
 

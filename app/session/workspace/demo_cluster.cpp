@@ -6,8 +6,8 @@
 #include <utility>
 
 #include "app/session/scripts/scenarios.h"
-#include "raft/sim/script/client_commands.h"
-#include "raft/sim/script/fault_commands.h"
+#include "raft/sim/commands/client_commands.h"
+#include "raft/sim/commands/fault_commands.h"
 
 namespace app::session {
 

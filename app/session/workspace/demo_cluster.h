@@ -4,8 +4,8 @@
 #include <cstdint>
 
 #include "app/session/workspace/workspace.h"
-#include "raft/sim/cluster/command.h"
-#include "raft/sim/cluster/time.h"
+#include "raft/sim/types/command.h"
+#include "raft/sim/types/time.h"
 
 namespace app::session {
 

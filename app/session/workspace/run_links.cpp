@@ -13,9 +13,9 @@
 #include "app/session/scripts/parse_values.h"
 #include "app/session/workspace/open_script.h"
 #include "raft/base/text.h"
+#include "raft/sim/commands/history_commands.h"
+#include "raft/sim/commands/message_commands.h"
 #include "raft/sim/history/history_script.h"
-#include "raft/sim/script/history_commands.h"
-#include "raft/sim/script/message_commands.h"
 #include "raft/sim/script/server_names.h"
 #include "render/state/view_kinds.h"
 

@@ -7,7 +7,7 @@
 #include "app/os/files.h"
 #include "app/session/runs/run_text.h"
 #include "raft/base/text.h"
-#include "raft/sim/script/setup_commands.h"
+#include "raft/sim/commands/setup_commands.h"
 
 namespace app::session {
 

@@ -7,10 +7,10 @@
 
 #include "app/session/workspace/workspace.h"
 #include "raft/base/check.h"
-#include "raft/sim/script/history_commands.h"
-#include "raft/sim/script/protocol_commands.h"
-#include "raft/sim/script/setup_commands.h"
-#include "raft/sim/script/time_commands.h"
+#include "raft/sim/commands/history_commands.h"
+#include "raft/sim/commands/protocol_commands.h"
+#include "raft/sim/commands/setup_commands.h"
+#include "raft/sim/commands/time_commands.h"
 
 namespace app::session {
 

@@ -10,7 +10,7 @@
 #include "app/session/workspace/open_script.h"
 #include "app/session/workspace/workspace.h"
 #include "raft/base/text.h"
-#include "raft/sim/script/setup_commands.h"
+#include "raft/sim/commands/setup_commands.h"
 
 namespace app::session {
 

@@ -10,9 +10,9 @@
 #include "raft/course/practice/exercise_generators.h"
 #include "raft/protocol/configuration.h"
 #include "raft/protocol/vote.h"
-#include "raft/sim/script/fault_commands.h"
-#include "raft/sim/script/manual_commands.h"
-#include "raft/sim/script/protocol_commands.h"
+#include "raft/sim/commands/fault_commands.h"
+#include "raft/sim/commands/manual_commands.h"
+#include "raft/sim/commands/protocol_commands.h"
 
 namespace raft::course::practice {
 

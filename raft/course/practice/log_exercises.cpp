@@ -14,8 +14,8 @@
 
 #include "raft/course/practice/exercise_generators.h"
 #include "raft/course/quiz.h"
-#include "raft/sim/cluster/given_state.h"
-#include "raft/sim/script/manual_commands.h"
+#include "raft/sim/commands/manual_commands.h"
+#include "raft/sim/given/given_state.h"
 
 namespace raft::course::practice {
 

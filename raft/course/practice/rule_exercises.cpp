@@ -5,9 +5,9 @@
 
 #include "raft/course/practice.h"
 #include "raft/course/practice/exercise_generators.h"
-#include "raft/sim/cluster/print.h"
+#include "raft/sim/commands/lesson_commands.h"
 #include "raft/sim/script/bug_table.h"
-#include "raft/sim/script/lesson_commands.h"
+#include "raft/sim/types/print.h"
 #include "raft/verify/fuzz/rule_search.h"
 
 namespace raft::course::practice {

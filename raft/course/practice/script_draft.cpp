@@ -8,7 +8,7 @@
 #include "raft/base/check.h"
 #include "raft/base/text.h"
 #include "raft/protocol/configuration.h"
-#include "raft/sim/script/protocol_commands.h"
+#include "raft/sim/commands/protocol_commands.h"
 
 namespace raft::course::practice {
 

@@ -13,8 +13,8 @@
 
 #include "raft/base/random.h"
 #include "raft/sim/cluster/cluster.h"
+#include "raft/sim/commands/time_commands.h"
 #include "raft/sim/script/script.h"
-#include "raft/sim/script/time_commands.h"
 
 namespace raft::course::practice {
 

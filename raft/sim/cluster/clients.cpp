@@ -6,8 +6,8 @@
 #include <utility>
 #include <variant>
 
-#include "raft/sim/cluster/print.h"
 #include "raft/sim/cluster/simulation.h"
+#include "raft/sim/types/print.h"
 
 namespace raft::sim {
 

@@ -10,13 +10,13 @@
 #include <vector>
 
 #include "raft/protocol/entry.h"
-#include "raft/sim/cluster/cluster_event.h"
-#include "raft/sim/cluster/linearizability.h"
 #include "raft/sim/cluster/network.h"
-#include "raft/sim/cluster/rng.h"
 #include "raft/sim/cluster/server.h"
-#include "raft/sim/cluster/status.h"
-#include "raft/sim/cluster/time.h"
+#include "raft/sim/monitors/linearizability.h"
+#include "raft/sim/types/cluster_event.h"
+#include "raft/sim/types/rng.h"
+#include "raft/sim/types/status.h"
+#include "raft/sim/types/time.h"
 
 namespace raft::sim {
 

@@ -10,11 +10,11 @@
 #include <vector>
 
 #include "raft/protocol/message.h"
-#include "raft/sim/cluster/cluster_event.h"
-#include "raft/sim/cluster/command_args.h"
-#include "raft/sim/cluster/options.h"
-#include "raft/sim/cluster/rng.h"
-#include "raft/sim/cluster/time.h"
+#include "raft/sim/types/cluster_event.h"
+#include "raft/sim/types/command_args.h"
+#include "raft/sim/types/options.h"
+#include "raft/sim/types/rng.h"
+#include "raft/sim/types/time.h"
 
 namespace raft::sim {
 

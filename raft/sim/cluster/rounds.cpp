@@ -4,8 +4,8 @@
 #include <utility>
 #include <variant>
 
-#include "raft/sim/cluster/diagnosis.h"
 #include "raft/sim/cluster/simulation.h"
+#include "raft/sim/monitors/diagnosis.h"
 
 namespace raft::sim {
 

@@ -24,8 +24,8 @@
 #include <type_traits>
 #include <vector>
 
-#include "raft/sim/cluster/cluster_event.h"
-#include "raft/sim/cluster/time.h"
+#include "raft/sim/types/cluster_event.h"
+#include "raft/sim/types/time.h"
 
 namespace raft::sim {
 

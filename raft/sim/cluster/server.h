@@ -12,9 +12,9 @@
 #include "raft/protocol/ready.h"
 #include "raft/protocol/snapshot.h"
 #include "raft/protocol/state_machine.h"
-#include "raft/sim/cluster/cluster_event.h"
-#include "raft/sim/cluster/options.h"
-#include "raft/sim/cluster/time.h"
+#include "raft/sim/types/cluster_event.h"
+#include "raft/sim/types/options.h"
+#include "raft/sim/types/time.h"
 
 namespace raft::sim {
 

@@ -7,11 +7,11 @@
 #include <utility>
 #include <vector>
 
-#include "raft/sim/cluster/decision_checks.h"
-#include "raft/sim/cluster/diagnosis.h"
 #include "raft/sim/cluster/message_delivery.h"
 #include "raft/sim/cluster/servers.h"
 #include "raft/sim/cluster/simulation.h"
+#include "raft/sim/monitors/decision_checks.h"
+#include "raft/sim/monitors/diagnosis.h"
 
 namespace raft::sim {
 

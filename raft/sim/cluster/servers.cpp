@@ -9,10 +9,10 @@
 #include <variant>
 
 #include "raft/protocol/trace.h"
-#include "raft/sim/cluster/decision_checks.h"
-#include "raft/sim/cluster/diagnosis.h"
 #include "raft/sim/cluster/message_delivery.h"
 #include "raft/sim/cluster/simulation.h"
+#include "raft/sim/monitors/decision_checks.h"
+#include "raft/sim/monitors/diagnosis.h"
 
 namespace raft::sim {
 

@@ -5,11 +5,11 @@
 #include <optional>
 #include <vector>
 
-#include "raft/sim/cluster/given_state.h"
-#include "raft/sim/cluster/rng.h"
 #include "raft/sim/cluster/server.h"
-#include "raft/sim/cluster/status.h"
-#include "raft/sim/cluster/time.h"
+#include "raft/sim/given/given_state.h"
+#include "raft/sim/types/rng.h"
+#include "raft/sim/types/status.h"
+#include "raft/sim/types/time.h"
 
 namespace raft::sim {
 

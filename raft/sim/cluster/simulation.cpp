@@ -6,9 +6,9 @@
 #include <array>
 
 #include "raft/base/check.h"
-#include "raft/sim/cluster/circumstances.h"
-#include "raft/sim/cluster/decision_checks.h"
+#include "raft/sim/cluster/ground_truth.h"
 #include "raft/sim/cluster/message_delivery.h"
+#include "raft/sim/monitors/decision_checks.h"
 
 namespace raft::sim {
 

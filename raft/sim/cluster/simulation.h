@@ -16,16 +16,16 @@
 
 #include "raft/protocol/safety.h"
 #include "raft/sim/cluster/clients.h"
-#include "raft/sim/cluster/cluster_event.h"
-#include "raft/sim/cluster/command.h"
-#include "raft/sim/cluster/conditions.h"
 #include "raft/sim/cluster/network.h"
-#include "raft/sim/cluster/options.h"
 #include "raft/sim/cluster/rounds.h"
 #include "raft/sim/cluster/servers.h"
-#include "raft/sim/cluster/stalls.h"
-#include "raft/sim/cluster/status.h"
-#include "raft/sim/cluster/time.h"
+#include "raft/sim/monitors/conditions.h"
+#include "raft/sim/monitors/stalls.h"
+#include "raft/sim/types/cluster_event.h"
+#include "raft/sim/types/command.h"
+#include "raft/sim/types/options.h"
+#include "raft/sim/types/status.h"
+#include "raft/sim/types/time.h"
 
 namespace raft::sim {
 

@@ -7,12 +7,12 @@
 
 #include "raft/base/check.h"
 #include "raft/base/text.h"
-#include "raft/sim/cluster/diagnosis.h"
 #include "raft/sim/cluster/memory.h"
+#include "raft/sim/commands/history_commands.h"
+#include "raft/sim/commands/time_commands.h"
 #include "raft/sim/history/history.h"
-#include "raft/sim/script/history_commands.h"
+#include "raft/sim/monitors/diagnosis.h"
 #include "raft/sim/script/script.h"
-#include "raft/sim/script/time_commands.h"
 
 namespace raft::sim {
 

@@ -11,10 +11,10 @@
 #include <span>
 #include <vector>
 
-#include "raft/sim/cluster/cluster_event.h"
 #include "raft/sim/cluster/network.h"
 #include "raft/sim/cluster/server.h"
-#include "raft/sim/cluster/time.h"
+#include "raft/sim/types/cluster_event.h"
+#include "raft/sim/types/time.h"
 
 namespace raft::sim {
 

@@ -6,13 +6,13 @@
 #include <limits>
 
 #include "raft/base/check.h"
-#include "raft/sim/cluster/conditions.h"
 #include "raft/sim/cluster/memory.h"
+#include "raft/sim/commands/history_commands.h"
+#include "raft/sim/commands/time_commands.h"
+#include "raft/sim/commands/trace_commands.h"
 #include "raft/sim/history/history_queries.h"
+#include "raft/sim/monitors/conditions.h"
 #include "raft/sim/script/command_table.h"
-#include "raft/sim/script/history_commands.h"
-#include "raft/sim/script/time_commands.h"
-#include "raft/sim/script/trace_commands.h"
 
 namespace raft::sim {
 

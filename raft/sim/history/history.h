@@ -16,10 +16,10 @@
 #include <vector>
 
 #include "raft/sim/cluster/cluster.h"
-#include "raft/sim/cluster/command.h"
-#include "raft/sim/cluster/status.h"
-#include "raft/sim/cluster/time.h"
 #include "raft/sim/history/event_index.h"
+#include "raft/sim/types/command.h"
+#include "raft/sim/types/status.h"
+#include "raft/sim/types/time.h"
 
 namespace raft::sim {
 

@@ -5,8 +5,8 @@
 #include <cstddef>
 #include <vector>
 
-#include "raft/sim/cluster/cluster_event.h"
 #include "raft/sim/history/history.h"
+#include "raft/sim/types/cluster_event.h"
 
 namespace raft::sim {
 

@@ -8,14 +8,14 @@
 
 #include "raft/base/check.h"
 #include "raft/protocol/bugs.h"
-#include "raft/sim/cluster/decision_checks.h"
+#include "raft/sim/commands/figure_commands.h"
+#include "raft/sim/commands/history_commands.h"
+#include "raft/sim/commands/lesson_commands.h"
+#include "raft/sim/commands/protocol_commands.h"
+#include "raft/sim/commands/setup_commands.h"
+#include "raft/sim/commands/time_commands.h"
+#include "raft/sim/monitors/decision_checks.h"
 #include "raft/sim/script/command_table.h"
-#include "raft/sim/script/figure_commands.h"
-#include "raft/sim/script/history_commands.h"
-#include "raft/sim/script/lesson_commands.h"
-#include "raft/sim/script/protocol_commands.h"
-#include "raft/sim/script/setup_commands.h"
-#include "raft/sim/script/time_commands.h"
 
 namespace raft::sim {
 

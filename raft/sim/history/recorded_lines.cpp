@@ -4,8 +4,8 @@
 
 #include <algorithm>
 
+#include "raft/sim/commands/lesson_commands.h"
 #include "raft/sim/history/history_script.h"
-#include "raft/sim/script/lesson_commands.h"
 
 namespace raft::sim {
 

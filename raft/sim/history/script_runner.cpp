@@ -5,15 +5,15 @@
 #include <algorithm>
 #include <utility>
 
+#include "raft/sim/commands/expect_commands.h"
+#include "raft/sim/commands/figure_commands.h"
+#include "raft/sim/commands/history_commands.h"
+#include "raft/sim/commands/lesson_commands.h"
+#include "raft/sim/commands/setup_commands.h"
+#include "raft/sim/commands/time_commands.h"
 #include "raft/sim/history/history_queries.h"
 #include "raft/sim/script/command_table.h"
 #include "raft/sim/script/display_settings.h"
-#include "raft/sim/script/expect_commands.h"
-#include "raft/sim/script/figure_commands.h"
-#include "raft/sim/script/history_commands.h"
-#include "raft/sim/script/lesson_commands.h"
-#include "raft/sim/script/setup_commands.h"
-#include "raft/sim/script/time_commands.h"
 
 namespace raft::sim {
 

@@ -16,8 +16,8 @@
 #include <variant>
 #include <vector>
 
-#include "raft/sim/cluster/conditions.h"
 #include "raft/sim/history/history.h"
+#include "raft/sim/monitors/conditions.h"
 #include "raft/sim/script/script.h"
 
 namespace raft::sim {

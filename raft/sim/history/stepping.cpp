@@ -4,9 +4,9 @@
 
 #include <algorithm>
 
+#include "raft/sim/commands/lesson_commands.h"
+#include "raft/sim/commands/trace_commands.h"
 #include "raft/sim/history/history_script.h"
-#include "raft/sim/script/lesson_commands.h"
-#include "raft/sim/script/trace_commands.h"
 
 namespace raft::sim {
 

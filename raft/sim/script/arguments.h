@@ -16,8 +16,8 @@
 #include <string>
 #include <vector>
 
-#include "raft/sim/cluster/command.h"
 #include "raft/sim/script/token_reader.h"
+#include "raft/sim/types/command.h"
 
 namespace raft::sim {
 

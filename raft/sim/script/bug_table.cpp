@@ -6,7 +6,7 @@
 #include "raft/base/check.h"
 #include "raft/base/text.h"
 #include "raft/protocol/configuration.h"
-#include "raft/sim/cluster/print.h"
+#include "raft/sim/types/print.h"
 
 namespace raft::sim {
 

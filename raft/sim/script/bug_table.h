@@ -14,7 +14,7 @@
 #include "raft/base/data_file.h"
 #include "raft/base/i18n.h"
 #include "raft/protocol/bugs.h"
-#include "raft/sim/cluster/options.h"
+#include "raft/sim/types/options.h"
 
 namespace raft::sim {
 

@@ -7,9 +7,9 @@
 
 #include "raft/base/text.h"
 #include "raft/sim/cluster/simulation.h"
+#include "raft/sim/commands/setup_commands.h"
+#include "raft/sim/commands/why_not_command.h"
 #include "raft/sim/script/bug_table.h"
-#include "raft/sim/script/setup_commands.h"
-#include "raft/sim/script/why_not_command.h"
 
 namespace raft::sim {
 

@@ -8,8 +8,8 @@
 #include <string_view>
 #include <vector>
 
-#include "raft/sim/cluster/command.h"
 #include "raft/sim/script/arguments.h"
+#include "raft/sim/types/command.h"
 
 namespace raft::sim {
 

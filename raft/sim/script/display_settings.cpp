@@ -4,8 +4,8 @@
 
 #include <algorithm>
 
+#include "raft/sim/commands/setup_commands.h"
 #include "raft/sim/script/command_table.h"
-#include "raft/sim/script/setup_commands.h"
 
 namespace raft::sim {
 

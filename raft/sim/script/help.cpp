@@ -5,9 +5,9 @@
 #include <vector>
 
 #include "raft/base/text.h"
+#include "raft/sim/commands/setup_commands.h"
 #include "raft/sim/script/bug_table.h"
 #include "raft/sim/script/command_table.h"
-#include "raft/sim/script/setup_commands.h"
 #include "raft/sim/script/token_reader.h"
 
 namespace raft::sim {

@@ -7,14 +7,14 @@
 #include <utility>
 
 #include "raft/base/text.h"
+#include "raft/sim/commands/figure_commands.h"
+#include "raft/sim/commands/lesson_commands.h"
+#include "raft/sim/commands/protocol_commands.h"
+#include "raft/sim/commands/setup_commands.h"
+#include "raft/sim/commands/time_commands.h"
 #include "raft/sim/script/command_table.h"
 #include "raft/sim/script/display_settings.h"
-#include "raft/sim/script/figure_commands.h"
-#include "raft/sim/script/lesson_commands.h"
-#include "raft/sim/script/protocol_commands.h"
 #include "raft/sim/script/server_names.h"
-#include "raft/sim/script/setup_commands.h"
-#include "raft/sim/script/time_commands.h"
 
 namespace raft::sim {
 

@@ -18,9 +18,9 @@
 
 #include "raft/base/i18n.h"
 #include "raft/protocol/types.h"
-#include "raft/sim/cluster/command.h"
-#include "raft/sim/cluster/options.h"
-#include "raft/sim/cluster/print.h"
+#include "raft/sim/types/command.h"
+#include "raft/sim/types/options.h"
+#include "raft/sim/types/print.h"
 
 namespace raft::sim {
 

@@ -9,9 +9,9 @@
 
 #include "raft/base/text.h"
 #include "raft/protocol/safety.h"
-#include "raft/sim/cluster/print.h"
-#include "raft/sim/cluster/stalls.h"
-#include "raft/sim/cluster/status.h"
+#include "raft/sim/monitors/stalls.h"
+#include "raft/sim/types/print.h"
+#include "raft/sim/types/status.h"
 
 namespace raft::sim {
 

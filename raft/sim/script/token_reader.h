@@ -12,8 +12,8 @@
 #include <vector>
 
 #include "raft/protocol/entry.h"
-#include "raft/sim/cluster/time.h"
 #include "raft/sim/script/script.h"
+#include "raft/sim/types/time.h"
 
 namespace raft::sim {
 

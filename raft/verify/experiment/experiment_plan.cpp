@@ -9,7 +9,7 @@
 #include "raft/base/check.h"
 #include "raft/base/text.h"
 #include "raft/sim/cluster/cluster.h"
-#include "raft/sim/script/client_commands.h"
+#include "raft/sim/commands/client_commands.h"
 #include "raft/sim/script/command_table.h"
 #include "raft/verify/experiment/figure_16.h"
 

@@ -6,7 +6,7 @@
 #include <cmath>
 #include <limits>
 
-#include "raft/sim/script/lesson_commands.h"
+#include "raft/sim/commands/lesson_commands.h"
 
 namespace raft::verify {
 

@@ -4,7 +4,7 @@
 #include <string_view>
 #include <vector>
 
-#include "raft/sim/cluster/time.h"
+#include "raft/sim/types/time.h"
 
 namespace raft::verify {
 

@@ -5,9 +5,9 @@
 #include <algorithm>
 
 #include "raft/sim/cluster/cluster.h"
-#include "raft/sim/script/fault_commands.h"
-#include "raft/sim/script/protocol_commands.h"
-#include "raft/sim/script/setup_commands.h"
+#include "raft/sim/commands/fault_commands.h"
+#include "raft/sim/commands/protocol_commands.h"
+#include "raft/sim/commands/setup_commands.h"
 
 namespace raft::verify {
 

@@ -6,13 +6,13 @@
 
 #include "raft/base/random.h"
 #include "raft/sim/cluster/cluster.h"
-#include "raft/sim/cluster/goal.h"
-#include "raft/sim/script/client_commands.h"
-#include "raft/sim/script/fault_commands.h"
-#include "raft/sim/script/lesson_commands.h"
-#include "raft/sim/script/protocol_commands.h"
-#include "raft/sim/script/setup_commands.h"
-#include "raft/sim/script/time_commands.h"
+#include "raft/sim/commands/client_commands.h"
+#include "raft/sim/commands/fault_commands.h"
+#include "raft/sim/commands/lesson_commands.h"
+#include "raft/sim/commands/protocol_commands.h"
+#include "raft/sim/commands/setup_commands.h"
+#include "raft/sim/commands/time_commands.h"
+#include "raft/sim/monitors/goal.h"
 
 namespace raft::verify {
 

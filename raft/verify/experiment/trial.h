@@ -7,8 +7,8 @@
 #include <vector>
 
 #include "raft/protocol/event.h"
-#include "raft/sim/cluster/command.h"
-#include "raft/sim/cluster/options.h"
+#include "raft/sim/types/command.h"
+#include "raft/sim/types/options.h"
 
 namespace raft::verify {
 

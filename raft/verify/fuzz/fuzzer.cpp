@@ -15,7 +15,7 @@
 // tenth run, of whichever kind it would be, repeats a sequence that does that instead.
 
 #include "raft/verify/fuzz/fuzzer.h"
-#include "raft/sim/cluster/property_verdict.h"
+#include "raft/sim/monitors/property_verdict.h"
 
 #include <algorithm>
 #include <array>
@@ -23,13 +23,13 @@
 #include <utility>
 
 #include "raft/base/random.h"
-#include "raft/sim/cluster/decision_checks.h"
-#include "raft/sim/script/client_commands.h"
-#include "raft/sim/script/fault_commands.h"
-#include "raft/sim/script/message_commands.h"
-#include "raft/sim/script/protocol_commands.h"
-#include "raft/sim/script/setup_commands.h"
-#include "raft/sim/script/time_commands.h"
+#include "raft/sim/commands/client_commands.h"
+#include "raft/sim/commands/fault_commands.h"
+#include "raft/sim/commands/message_commands.h"
+#include "raft/sim/commands/protocol_commands.h"
+#include "raft/sim/commands/setup_commands.h"
+#include "raft/sim/commands/time_commands.h"
+#include "raft/sim/monitors/decision_checks.h"
 
 namespace raft::verify {
 

@@ -10,9 +10,9 @@
 
 #include "raft/protocol/bugs.h"
 #include "raft/sim/cluster/cluster.h"
-#include "raft/sim/cluster/command.h"
-#include "raft/sim/cluster/goal.h"
-#include "raft/sim/cluster/time.h"
+#include "raft/sim/monitors/goal.h"
+#include "raft/sim/types/command.h"
+#include "raft/sim/types/time.h"
 
 namespace raft::verify {
 

@@ -6,14 +6,14 @@
 #include <utility>
 #include <vector>
 
-#include "raft/sim/cluster/decision_checks.h"
-#include "raft/sim/script/client_commands.h"
-#include "raft/sim/script/expect_commands.h"
-#include "raft/sim/script/fault_commands.h"
-#include "raft/sim/script/protocol_commands.h"
+#include "raft/sim/commands/client_commands.h"
+#include "raft/sim/commands/expect_commands.h"
+#include "raft/sim/commands/fault_commands.h"
+#include "raft/sim/commands/protocol_commands.h"
+#include "raft/sim/commands/setup_commands.h"
+#include "raft/sim/commands/time_commands.h"
+#include "raft/sim/monitors/decision_checks.h"
 #include "raft/sim/script/script.h"
-#include "raft/sim/script/setup_commands.h"
-#include "raft/sim/script/time_commands.h"
 #include "raft/verify/fuzz/fuzzer.h"
 
 namespace raft::verify {

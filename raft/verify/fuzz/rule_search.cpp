@@ -3,10 +3,10 @@
 
 #include <algorithm>
 
-#include "raft/sim/cluster/print.h"
-#include "raft/sim/events/rules.h"
-#include "raft/sim/events/translator.h"
+#include "raft/explain/events/translator.h"
+#include "raft/explain/rules/rules.h"
 #include "raft/sim/script/bug_table.h"
+#include "raft/sim/types/print.h"
 
 namespace raft::verify {
 

@@ -6,14 +6,14 @@
 #include <vector>
 
 #include "raft/base/minimize.h"
-#include "raft/sim/script/client_commands.h"
-#include "raft/sim/script/expect_commands.h"
-#include "raft/sim/script/fault_commands.h"
-#include "raft/sim/script/lesson_commands.h"
-#include "raft/sim/script/message_commands.h"
-#include "raft/sim/script/setup_commands.h"
-#include "raft/sim/script/time_commands.h"
-#include "raft/sim/script/why_not_command.h"
+#include "raft/sim/commands/client_commands.h"
+#include "raft/sim/commands/expect_commands.h"
+#include "raft/sim/commands/fault_commands.h"
+#include "raft/sim/commands/lesson_commands.h"
+#include "raft/sim/commands/message_commands.h"
+#include "raft/sim/commands/setup_commands.h"
+#include "raft/sim/commands/time_commands.h"
+#include "raft/sim/commands/why_not_command.h"
 #include "raft/verify/fuzz/fuzzer.h"
 
 namespace raft::verify {

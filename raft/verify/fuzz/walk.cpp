@@ -5,14 +5,14 @@
 #include <array>
 
 #include "raft/base/text.h"
-#include "raft/sim/cluster/print.h"
-#include "raft/sim/script/client_commands.h"
-#include "raft/sim/script/fault_commands.h"
-#include "raft/sim/script/manual_commands.h"
-#include "raft/sim/script/message_commands.h"
-#include "raft/sim/script/protocol_commands.h"
-#include "raft/sim/script/setup_commands.h"
-#include "raft/sim/script/time_commands.h"
+#include "raft/sim/commands/client_commands.h"
+#include "raft/sim/commands/fault_commands.h"
+#include "raft/sim/commands/manual_commands.h"
+#include "raft/sim/commands/message_commands.h"
+#include "raft/sim/commands/protocol_commands.h"
+#include "raft/sim/commands/setup_commands.h"
+#include "raft/sim/commands/time_commands.h"
+#include "raft/sim/types/print.h"
 #include "raft/verify/model_check/replica.h"
 
 namespace raft::verify {

@@ -6,14 +6,14 @@
 #include <tuple>
 
 #include "raft/base/minimize.h"
-#include "raft/sim/cluster/print.h"
-#include "raft/sim/cluster/property_verdict.h"
-#include "raft/sim/events/rules.h"
-#include "raft/sim/events/translator.h"
+#include "raft/explain/events/translator.h"
+#include "raft/explain/rules/rules.h"
+#include "raft/sim/commands/fault_commands.h"
+#include "raft/sim/commands/lesson_commands.h"
+#include "raft/sim/commands/setup_commands.h"
+#include "raft/sim/monitors/property_verdict.h"
 #include "raft/sim/script/bug_table.h"
-#include "raft/sim/script/fault_commands.h"
-#include "raft/sim/script/lesson_commands.h"
-#include "raft/sim/script/setup_commands.h"
+#include "raft/sim/types/print.h"
 
 namespace raft::verify {
 

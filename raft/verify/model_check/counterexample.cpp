@@ -7,17 +7,17 @@
 #include <utility>
 
 #include "raft/base/text.h"
-#include "raft/sim/cluster/print.h"
-#include "raft/sim/events/describe.h"
-#include "raft/sim/events/outline.h"
+#include "raft/explain/events/describe.h"
+#include "raft/explain/summary/outline.h"
+#include "raft/sim/commands/expect_commands.h"
+#include "raft/sim/commands/fault_commands.h"
+#include "raft/sim/commands/history_commands.h"
+#include "raft/sim/commands/lesson_commands.h"
+#include "raft/sim/commands/protocol_commands.h"
+#include "raft/sim/commands/time_commands.h"
 #include "raft/sim/script/bug_table.h"
-#include "raft/sim/script/expect_commands.h"
-#include "raft/sim/script/fault_commands.h"
-#include "raft/sim/script/history_commands.h"
-#include "raft/sim/script/lesson_commands.h"
-#include "raft/sim/script/protocol_commands.h"
 #include "raft/sim/script/script.h"
-#include "raft/sim/script/time_commands.h"
+#include "raft/sim/types/print.h"
 
 namespace raft::verify {
 

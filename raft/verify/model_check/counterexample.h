@@ -9,7 +9,7 @@
 #include <string_view>
 #include <vector>
 
-#include "raft/sim/events/summary.h"
+#include "raft/explain/summary/summary.h"
 #include "raft/verify/model_check/lasso.h"
 
 namespace raft::verify {

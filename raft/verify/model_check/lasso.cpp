@@ -5,8 +5,8 @@
 #include <numeric>
 #include <utility>
 
-#include "raft/sim/cluster/print.h"
 #include "raft/sim/script/bug_table.h"
+#include "raft/sim/types/print.h"
 
 namespace raft::verify {
 

@@ -5,10 +5,10 @@
 #include <utility>
 
 #include "raft/base/text.h"
-#include "raft/sim/cluster/print.h"
-#include "raft/sim/events/translator.h"
+#include "raft/explain/events/translator.h"
 #include "raft/sim/script/bug_table.h"
 #include "raft/sim/script/command_table.h"
+#include "raft/sim/types/print.h"
 
 namespace raft::verify {
 

@@ -4,9 +4,9 @@
 #include <algorithm>
 #include <utility>
 
-#include "raft/sim/events/why_not.h"
-#include "raft/sim/script/message_commands.h"
-#include "raft/sim/script/protocol_commands.h"
+#include "raft/explain/why_not/why_not.h"
+#include "raft/sim/commands/message_commands.h"
+#include "raft/sim/commands/protocol_commands.h"
 #include "raft/sim/script/script.h"
 
 namespace raft::verify {

@@ -9,8 +9,8 @@
 #include <set>
 #include <utility>
 
-#include "raft/sim/cluster/print.h"
-#include "raft/sim/events/translator.h"
+#include "raft/explain/events/translator.h"
+#include "raft/sim/types/print.h"
 #include "raft/verify/reconstruct/entry_safety.h"
 
 namespace raft::verify {

@@ -10,7 +10,7 @@
 #include <vector>
 
 #include "raft/base/i18n.h"
-#include "raft/sim/cluster/given_state.h"
+#include "raft/sim/given/given_state.h"
 #include "raft/verify/reconstruct/story_writer.h"
 
 namespace raft::verify {

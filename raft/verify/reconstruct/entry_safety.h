@@ -10,7 +10,7 @@
 #include <span>
 #include <vector>
 
-#include "raft/sim/cluster/given_state.h"
+#include "raft/sim/given/given_state.h"
 #include "raft/verify/reconstruct/term_search.h"
 
 namespace raft::verify {

@@ -8,10 +8,10 @@
 #include <utility>
 
 #include "raft/base/text.h"
-#include "raft/sim/cluster/print.h"
-#include "raft/sim/events/translator.h"
+#include "raft/explain/events/translator.h"
 #include "raft/sim/script/server_names.h"
-#include "raft/sim/table/state_table.h"
+#include "raft/sim/types/print.h"
+#include "raft/verify/reconstruct/state_table.h"
 
 namespace raft::verify {
 

@@ -11,7 +11,7 @@
 #include "raft/base/i18n.h"
 #include "raft/base/job.h"
 #include "raft/sim/cluster/cluster.h"
-#include "raft/sim/cluster/given_state.h"
+#include "raft/sim/given/given_state.h"
 #include "raft/verify/reconstruct/answer_key.h"
 #include "raft/verify/reconstruct/story_writer.h"
 #include "raft/verify/reconstruct/term_search.h"

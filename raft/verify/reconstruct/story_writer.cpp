@@ -13,11 +13,11 @@
 #include <utility>
 #include <variant>
 
-#include "raft/sim/events/translator.h"
+#include "raft/explain/events/translator.h"
+#include "raft/sim/commands/setup_commands.h"
 #include "raft/sim/history/script_runner.h"
 #include "raft/sim/script/script.h"
-#include "raft/sim/script/setup_commands.h"
-#include "raft/sim/table/state_table.h"
+#include "raft/verify/reconstruct/state_table.h"
 
 namespace raft::verify {
 

@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "raft/base/i18n.h"
-#include "raft/sim/cluster/given_state.h"
+#include "raft/sim/given/given_state.h"
 #include "raft/verify/reconstruct/term_search.h"
 
 namespace raft::verify {

@@ -15,7 +15,7 @@
 #include <utility>
 #include <vector>
 
-#include "raft/sim/cluster/given_state.h"
+#include "raft/sim/given/given_state.h"
 
 namespace raft::verify {
 

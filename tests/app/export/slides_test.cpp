@@ -20,7 +20,7 @@
 #include "app/os/files.h"
 #include "app/session/workspace/open_script.h"
 #include "raft/base/text.h"
-#include "raft/sim/events/summary.h"
+#include "raft/explain/summary/summary.h"
 #include "render/state/view_kinds.h"
 #include "tests/app/helpers.h"
 #include "tests/translation_checks.h"

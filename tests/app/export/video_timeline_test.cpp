@@ -14,7 +14,7 @@
 #include "app/export/video.h"
 #include "app/session/scripts/scenarios.h"
 #include "app/session/workspace/open_script.h"
-#include "raft/sim/script/lesson_commands.h"
+#include "raft/sim/commands/lesson_commands.h"
 #include "tests/app/helpers.h"
 
 namespace app::video_timeline_test {

@@ -18,7 +18,7 @@
 #include "app/session/runs/run_text.h"
 #include "app/session/workspace/start.h"
 #include "raft/base/text.h"
-#include "raft/sim/events/translator.h"
+#include "raft/explain/events/translator.h"
 #include "tests/app/session_fixtures.h"
 
 namespace app::autosaves_test {

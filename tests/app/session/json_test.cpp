@@ -6,7 +6,7 @@
 #include <string>
 
 #include "app/session/runs/drive.h"
-#include "raft/sim/events/describe.h"
+#include "raft/explain/events/describe.h"
 #include "tests/app/helpers.h"
 
 namespace app::json_test {

@@ -8,7 +8,7 @@
 #include <string_view>
 
 #include "app/session/scripts/scenarios.h"
-#include "raft/sim/script/lesson_commands.h"
+#include "raft/sim/commands/lesson_commands.h"
 #include "tests/app/helpers.h"
 #include "tests/translation_checks.h"
 

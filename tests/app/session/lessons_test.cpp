@@ -14,10 +14,10 @@
 #include "raft/base/random.h"
 #include "raft/base/text.h"
 #include "raft/course/practice.h"
-#include "raft/sim/events/rules.h"
-#include "raft/sim/script/lesson_commands.h"
+#include "raft/explain/rules/rules.h"
+#include "raft/sim/commands/lesson_commands.h"
+#include "raft/sim/commands/setup_commands.h"
 #include "raft/sim/script/script.h"
-#include "raft/sim/script/setup_commands.h"
 #include "tests/app/helpers.h"
 #include "tests/seeds.h"
 

@@ -6,7 +6,7 @@
 #include <string>
 
 #include "raft/course/suggestion.h"
-#include "raft/sim/events/fact_log.h"
+#include "raft/explain/facts/fact_log.h"
 #include "tests/app/helpers.h"
 
 namespace app::milestones_test {

@@ -9,8 +9,8 @@
 #include <utility>
 #include <vector>
 
-#include "raft/sim/events/describe.h"
-#include "raft/sim/history/moments.h"
+#include "raft/explain/events/describe.h"
+#include "raft/explain/events/event_rank.h"
 #include "tests/app/helpers.h"
 
 namespace app::pacing_test {

@@ -11,7 +11,7 @@
 #include "app/session/runs/export_script.h"
 #include "app/session/runs/run_text.h"
 #include "app/session/workspace/open_script.h"
-#include "raft/sim/events/describe.h"
+#include "raft/explain/events/describe.h"
 #include "raft/sim/script/command_table.h"
 #include "tests/app/session_fixtures.h"
 #include "tests/raft/sim/command_generator.h"

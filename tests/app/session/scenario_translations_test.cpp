@@ -13,7 +13,7 @@
 #include "app/session/scripts/scenarios.h"
 #include "app/session/workspace/open_script.h"
 #include "raft/base/text.h"
-#include "raft/sim/script/lesson_commands.h"
+#include "raft/sim/commands/lesson_commands.h"
 #include "tests/app/helpers.h"
 #include "tests/translation_checks.h"
 

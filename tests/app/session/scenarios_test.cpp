@@ -16,14 +16,14 @@
 #include <vector>
 
 #include "app/session/workspace/open_script.h"
-#include "raft/sim/events/rules.h"
+#include "raft/explain/rules/rules.h"
+#include "raft/sim/commands/expect_commands.h"
+#include "raft/sim/commands/lesson_commands.h"
+#include "raft/sim/commands/protocol_commands.h"
+#include "raft/sim/commands/setup_commands.h"
 #include "raft/sim/script/bug_table.h"
-#include "raft/sim/script/expect_commands.h"
-#include "raft/sim/script/lesson_commands.h"
-#include "raft/sim/script/protocol_commands.h"
-#include "raft/sim/script/setup_commands.h"
-#include "raft/sim/table/state_table.h"
 #include "raft/verify/reconstruct/reconstruction.h"
+#include "raft/verify/reconstruct/state_table.h"
 #include "tests/app/helpers.h"
 #include "tests/translation_checks.h"
 

@@ -10,8 +10,8 @@
 
 #include "app/session/runs/run_text.h"
 #include "app/session/workspace/demo_cluster.h"
-#include "raft/sim/script/fault_commands.h"
-#include "raft/sim/script/time_commands.h"
+#include "raft/sim/commands/fault_commands.h"
+#include "raft/sim/commands/time_commands.h"
 #include "tests/app/helpers.h"
 
 namespace app::session_test {

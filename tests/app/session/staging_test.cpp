@@ -5,10 +5,10 @@
 
 #include "app/session/workspace/open_script.h"
 #include "raft/base/text.h"
-#include "raft/sim/script/fault_commands.h"
-#include "raft/sim/script/lesson_commands.h"
-#include "raft/sim/script/manual_commands.h"
-#include "raft/sim/script/setup_commands.h"
+#include "raft/sim/commands/fault_commands.h"
+#include "raft/sim/commands/lesson_commands.h"
+#include "raft/sim/commands/manual_commands.h"
+#include "raft/sim/commands/setup_commands.h"
 #include "tests/app/helpers.h"
 
 namespace app::staging_test {

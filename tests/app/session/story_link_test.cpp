@@ -15,7 +15,7 @@
 #include "app/shell/share_link.h"
 #include "raft/base/random.h"
 #include "raft/base/text.h"
-#include "raft/sim/events/why_not.h"
+#include "raft/explain/why_not/why_not.h"
 #include "tests/app/helpers.h"
 
 namespace app::story_link_test {

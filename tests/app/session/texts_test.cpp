@@ -6,8 +6,8 @@
 
 #include "app/session/scripts/json.h"
 #include "raft/base/text.h"
-#include "raft/sim/events/recent_events.h"
-#include "raft/sim/events/translator.h"
+#include "raft/explain/events/recent_events.h"
+#include "raft/explain/events/translator.h"
 #include "tests/app/helpers.h"
 #include "tests/harness.h"
 #include "tests/translation_checks.h"

@@ -7,9 +7,9 @@
 #include <vector>
 
 #include "app/session/workspace/open_script.h"
-#include "raft/sim/cluster/command.h"
+#include "raft/sim/commands/lesson_commands.h"
 #include "raft/sim/script/bug_table.h"
-#include "raft/sim/script/lesson_commands.h"
+#include "raft/sim/types/command.h"
 #include "tests/app/helpers.h"
 
 namespace app::your_raft_test {

@@ -9,12 +9,12 @@
 #include <variant>
 #include <vector>
 
+#include "raft/explain/events/translator.h"
 #include "raft/json_trace/trace_reader.h"
 #include "raft/json_trace/trace_replay.h"
 #include "raft/json_trace/trace_report.h"
 #include "raft/sim/cluster/cluster.h"
-#include "raft/sim/events/translator.h"
-#include "raft/sim/script/history_commands.h"
+#include "raft/sim/commands/history_commands.h"
 #include "raft/sim/script/script.h"
 #include "tests/raft/sim/extended_cluster.h"
 #include "tests/seeds.h"

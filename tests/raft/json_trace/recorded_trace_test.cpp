@@ -5,7 +5,7 @@
 
 #include <string>
 
-#include "raft/sim/script/lesson_commands.h"
+#include "raft/sim/commands/lesson_commands.h"
 
 namespace raft::json_trace::recorded_trace_test {
 

@@ -6,8 +6,8 @@
 #include <string>
 #include <vector>
 
-#include "raft/sim/cluster/print.h"
 #include "raft/sim/history/history.h"
+#include "raft/sim/types/print.h"
 #include "tests/raft/sim/random_values.h"
 
 namespace raft::sim {

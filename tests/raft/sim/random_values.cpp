@@ -6,7 +6,7 @@
 
 #include "raft/protocol/safety.h"
 #include "raft/sim/cluster/network.h"
-#include "raft/sim/script/setup_commands.h"
+#include "raft/sim/commands/setup_commands.h"
 
 namespace raft::sim {
 

@@ -10,8 +10,8 @@
 #include <vector>
 
 #include "raft/base/random.h"
+#include "raft/sim/commands/setup_commands.h"
 #include "raft/sim/script/script.h"
-#include "raft/sim/script/setup_commands.h"
 
 namespace raft::sim {
 

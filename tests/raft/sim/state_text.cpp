@@ -4,7 +4,7 @@
 #include <optional>
 #include <sstream>
 
-#include "raft/sim/events/describe.h"
+#include "raft/explain/events/describe.h"
 #include "raft/sim/script/script.h"
 
 namespace raft::sim {

@@ -9,8 +9,8 @@
 #include <string>
 #include <vector>
 
-#include "raft/sim/events/rules.h"
-#include "raft/sim/script/history_commands.h"
+#include "raft/explain/rules/rules.h"
+#include "raft/sim/commands/history_commands.h"
 #include "raft/sim/script/script.h"
 #include "tests/render/find_item.h"
 #include "tests/translation_checks.h"

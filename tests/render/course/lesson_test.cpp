@@ -8,8 +8,8 @@
 #include <string>
 #include <vector>
 
-#include "raft/sim/script/fault_commands.h"
-#include "raft/sim/script/setup_commands.h"
+#include "raft/sim/commands/fault_commands.h"
+#include "raft/sim/commands/setup_commands.h"
 #include "render/actions/context_menu.h"
 #include "render/actions/narration_actions.h"
 #include "render/picture/cluster_display.h"

@@ -12,7 +12,7 @@
 #include "app/session/scripts/scenarios.h"
 #include "app/session/workspace/learning.h"
 #include "raft/base/text.h"
-#include "raft/sim/script/lesson_commands.h"
+#include "raft/sim/commands/lesson_commands.h"
 #include "tests/translation_checks.h"
 
 namespace app::search_test {

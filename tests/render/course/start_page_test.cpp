@@ -6,7 +6,7 @@
 #include <fstream>
 
 #include "raft/base/i18n.h"
-#include "raft/sim/script/fault_commands.h"
+#include "raft/sim/commands/fault_commands.h"
 #include "tests/render/find_item.h"
 
 namespace render::views::start_page_test {

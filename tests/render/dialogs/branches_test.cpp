@@ -4,7 +4,7 @@
 
 #include <string>
 
-#include "raft/sim/script/history_commands.h"
+#include "raft/sim/commands/history_commands.h"
 #include "render/dialogs/dialogs.h"
 #include "tests/render/find_item.h"
 

@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-#include "raft/sim/script/protocol_commands.h"
+#include "raft/sim/commands/protocol_commands.h"
 #include "tests/render/find_item.h"
 
 namespace render::views::evidence_test {

@@ -4,8 +4,8 @@
 
 #include <string>
 
+#include "raft/sim/commands/lesson_commands.h"
 #include "raft/sim/script/command_table.h"
-#include "raft/sim/script/lesson_commands.h"
 #include "raft/sim/script/script.h"
 #include "tests/render/find_item.h"
 #include "tests/translation_checks.h"

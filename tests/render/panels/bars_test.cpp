@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "raft/sim/script/history_commands.h"
+#include "raft/sim/commands/history_commands.h"
 #include "render/panels/panels.h"
 #include "render/state/view_kinds.h"
 #include "tests/render/find_item.h"

@@ -1,5 +1,5 @@
-// Tests the Rules panel. tests/raft/sim/events/rules_test.cpp tests the traces that it shows.
-#include "raft/sim/events/rules.h"
+// Tests the Rules panel. tests/raft/explain/rules/rules_test.cpp tests the traces that it shows.
+#include "raft/explain/rules/rules.h"
 
 #include <doctest/doctest.h>
 

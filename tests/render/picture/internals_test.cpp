@@ -5,9 +5,9 @@
 #include <string>
 #include <vector>
 
-#include "raft/sim/script/fault_commands.h"
-#include "raft/sim/script/protocol_commands.h"
-#include "raft/sim/script/time_commands.h"
+#include "raft/sim/commands/fault_commands.h"
+#include "raft/sim/commands/protocol_commands.h"
+#include "raft/sim/commands/time_commands.h"
 #include "render/picture/cluster_display.h"
 #include "render/state/view_kinds.h"
 #include "tests/render/find_item.h"

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "raft/sim/events/why_not.h"
+#include "raft/explain/why_not/why_not.h"
 #include "tests/harness.h"
 #include "tests/raft/sim/extended_cluster.h"
 #include "tests/raft/sim/helpers.h"

@@ -4,7 +4,7 @@
 
 #include <doctest/doctest.h>
 
-#include "raft/sim/script/client_commands.h"
+#include "raft/sim/commands/client_commands.h"
 #include "tests/raft/sim/extended_cluster.h"
 #include "tests/raft/sim/helpers.h"
 

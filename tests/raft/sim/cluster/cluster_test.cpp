@@ -8,8 +8,8 @@
 
 #include <map>
 
-#include "raft/sim/script/fault_commands.h"
-#include "raft/sim/script/time_commands.h"
+#include "raft/sim/commands/fault_commands.h"
+#include "raft/sim/commands/time_commands.h"
 #include "tests/raft/sim/extended_cluster.h"
 #include "tests/raft/sim/helpers.h"
 

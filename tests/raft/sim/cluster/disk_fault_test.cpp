@@ -4,8 +4,8 @@
 
 #include <string>
 
-#include "raft/sim/cluster/enum_names.h"
-#include "raft/sim/verdicts/verdicts.h"
+#include "raft/explain/verdicts/verdicts.h"
+#include "raft/sim/types/enum_names.h"
 #include "tests/raft/sim/helpers.h"
 
 namespace raft::sim::disk_fault_test {

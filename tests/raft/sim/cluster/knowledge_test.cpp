@@ -12,7 +12,7 @@
 #include <vector>
 
 #include "raft/base/random.h"
-#include "raft/sim/verdicts/verdicts.h"
+#include "raft/explain/verdicts/verdicts.h"
 #include "tests/raft/sim/extended_cluster.h"
 #include "tests/raft/sim/helpers.h"
 #include "tests/seeds.h"

@@ -1,6 +1,6 @@
 // Tests a cluster's position: stepping by stages, stepping by events and running reach the same
 // state.
-#include "raft/sim/cluster/time.h"
+#include "raft/sim/types/time.h"
 
 #include <doctest/doctest.h>
 

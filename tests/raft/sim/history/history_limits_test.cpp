@@ -12,10 +12,10 @@
 #include <string>
 #include <vector>
 
+#include "raft/sim/commands/client_commands.h"
+#include "raft/sim/commands/fault_commands.h"
+#include "raft/sim/commands/time_commands.h"
 #include "raft/sim/history/history.h"
-#include "raft/sim/script/client_commands.h"
-#include "raft/sim/script/fault_commands.h"
-#include "raft/sim/script/time_commands.h"
 #include "tests/raft/sim/state_text.h"
 
 namespace raft::sim::history_limits_test {

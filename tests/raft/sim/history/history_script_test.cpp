@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-#include "raft/sim/cluster/time.h"
+#include "raft/sim/types/time.h"
 #include "tests/raft/sim/history_helpers.h"
 
 namespace raft::sim::history_script_test {

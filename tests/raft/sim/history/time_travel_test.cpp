@@ -12,9 +12,9 @@
 #include <vector>
 
 #include "raft/base/random.h"
-#include "raft/sim/events/describe.h"
+#include "raft/explain/events/describe.h"
+#include "raft/sim/commands/time_commands.h"
 #include "raft/sim/script/script.h"
-#include "raft/sim/script/time_commands.h"
 #include "tests/raft/sim/extended_cluster.h"
 #include "tests/raft/sim/history_helpers.h"
 #include "tests/seeds.h"

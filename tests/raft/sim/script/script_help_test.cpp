@@ -8,11 +8,11 @@
 
 #include "raft/base/text.h"
 #include "raft/sim/cluster/cluster.h"
+#include "raft/sim/commands/setup_commands.h"
+#include "raft/sim/commands/time_commands.h"
 #include "raft/sim/script/bug_table.h"
 #include "raft/sim/script/command_table.h"
 #include "raft/sim/script/script.h"
-#include "raft/sim/script/setup_commands.h"
-#include "raft/sim/script/time_commands.h"
 #include "tests/translation_checks.h"
 
 namespace raft::sim::script_help_test {

@@ -5,11 +5,11 @@
 #include <string>
 #include <vector>
 
-#include "raft/sim/cluster/enum_names.h"
+#include "raft/sim/commands/history_commands.h"
 #include "raft/sim/history/history.h"
 #include "raft/sim/script/command_table.h"
-#include "raft/sim/script/history_commands.h"
 #include "raft/sim/script/script.h"
+#include "raft/sim/types/enum_names.h"
 #include "tests/translation_checks.h"
 
 namespace raft::sim::script_history_test {

@@ -4,7 +4,7 @@
 #include <doctest/doctest.h>
 
 #include <string>
-#include "raft/sim/script/expect_commands.h"
+#include "raft/sim/commands/expect_commands.h"
 
 namespace raft::sim::script_test {
 

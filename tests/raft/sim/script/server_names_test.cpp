@@ -1,6 +1,6 @@
 // Tests the names of servers in commands and in sentences.
 #include "raft/sim/script/server_names.h"
-#include "raft/sim/events/translator.h"
+#include "raft/explain/events/translator.h"
 
 #include <doctest/doctest.h>
 

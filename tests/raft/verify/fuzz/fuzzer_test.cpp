@@ -11,10 +11,10 @@
 #include <cstdint>
 #include <string>
 
+#include "raft/sim/commands/protocol_commands.h"
+#include "raft/sim/commands/setup_commands.h"
 #include "raft/sim/history/history_script.h"
-#include "raft/sim/script/protocol_commands.h"
 #include "raft/sim/script/script.h"
-#include "raft/sim/script/setup_commands.h"
 #include "tests/seeds.h"
 
 namespace raft::verify::fuzzer_test {

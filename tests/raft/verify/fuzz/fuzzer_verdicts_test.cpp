@@ -12,7 +12,7 @@
 #include <utility>
 #include <variant>
 
-#include "raft/sim/verdicts/verdicts.h"
+#include "raft/explain/verdicts/verdicts.h"
 #include "raft/verify/fuzz/fuzzer.h"
 #include "tests/seeds.h"
 

@@ -10,8 +10,8 @@
 #include <variant>
 #include <vector>
 
+#include "raft/sim/commands/protocol_commands.h"
 #include "raft/sim/script/bug_table.h"
-#include "raft/sim/script/protocol_commands.h"
 #include "raft/sim/script/script.h"
 #include "raft/verify/fuzz/fuzzer.h"
 #include "tests/seeds.h"

@@ -10,8 +10,8 @@
 #include <string>
 #include <vector>
 
-#include "raft/sim/events/describe.h"
-#include "raft/sim/events/rules.h"
+#include "raft/explain/events/describe.h"
+#include "raft/explain/rules/rules.h"
 #include "raft/sim/script/bug_table.h"
 #include "raft/sim/script/script.h"
 #include "tests/seeds.h"

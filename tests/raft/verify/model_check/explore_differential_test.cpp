@@ -11,8 +11,8 @@
 #include <string>
 #include <vector>
 
-#include "raft/sim/cluster/print.h"
 #include "raft/sim/history/script_runner.h"
+#include "raft/sim/types/print.h"
 #include "raft/verify/model_check/model_check_job.h"
 #include "tests/raft/sim/extended_cluster.h"
 #include "tests/seeds.h"

@@ -16,9 +16,9 @@
 #include <vector>
 
 #include "raft/base/random.h"
-#include "raft/sim/script/setup_commands.h"
-#include "raft/sim/table/state_table.h"
+#include "raft/sim/commands/setup_commands.h"
 #include "raft/verify/reconstruct/reconstruction.h"
+#include "raft/verify/reconstruct/state_table.h"
 #include "tests/raft/sim/helpers.h"
 #include "tests/seeds.h"
 

@@ -9,12 +9,12 @@
 #include <vector>
 
 #include "raft/base/random.h"
+#include "raft/sim/commands/setup_commands.h"
 #include "raft/sim/history/script_runner.h"
-#include "raft/sim/script/setup_commands.h"
-#include "raft/sim/table/state_table.h"
 #include "raft/verify/fuzz/fuzzer.h"
 #include "raft/verify/model_check/witness.h"
 #include "raft/verify/reconstruct/reconstruction.h"
+#include "raft/verify/reconstruct/state_table.h"
 #include "tests/raft/sim/helpers.h"
 #include "tests/seeds.h"
 

@@ -1,0 +1,36 @@
+# Puts a run into words: events, rules, facts, captions, summaries and `why not`.
+raftarium_library(raft_explain
+    verdicts/cluster_verdicts.cpp
+    verdicts/election_verdicts.cpp
+    verdicts/member_and_read_verdicts.cpp
+    verdicts/replication_verdicts.cpp
+    events/cluster_sentences.cpp
+    events/command_sentences.cpp
+    events/election_sentences.cpp
+    events/member_and_read_sentences.cpp
+    events/replication_sentences.cpp
+    events/translator.cpp
+    rules/rule_table.cpp
+    rules/rule_trace.cpp
+    facts/fact.cpp
+    facts/fact_log.cpp
+    facts/fact_sentences.cpp
+    facts/split_votes.cpp
+    captions/playback.cpp
+    captions/state_caption.cpp
+    captions/step_caption.cpp
+    summary/drafts_from_facts.cpp
+    summary/drafts_from_states.cpp
+    summary/outline.cpp
+    summary/summary.cpp
+    why_not/why_not.cpp
+    why_not/why_not_client.cpp
+    why_not/why_not_commit.cpp
+    why_not/why_not_faults.cpp
+    why_not/why_not_leader.cpp
+    why_not/why_not_trace.cpp
+  O2
+    events/describe.cpp
+    events/event_rank.cpp
+    events/recent_events.cpp)
+target_link_libraries(raft_explain PUBLIC raft_sim)

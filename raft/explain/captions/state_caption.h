@@ -1,0 +1,21 @@
+// States the situation of a cluster: who leads, and what keeps it from electing or committing.
+#pragma once
+
+#include "raft/base/i18n.h"
+#include "raft/sim/cluster/cluster.h"
+
+namespace raft::sim {
+
+// Returns one or two sentences in the present tense, such as "Two leaders. Only S2 can reach a
+// majority, so S1 cannot commit x=2." They depend only on the current state, and their causes come
+// from raft/sim/monitors/diagnosis.h. Heartbeats and the replication of an entry do not change
+// them. With `hides_commands`, they refer to entries by index.
+//
+// Every sentence about a simulated cluster needs a check in
+// tests/raft/explain/facts/stated_causes_test.cpp.
+[[nodiscard]] LocalizedText DescribeSituation(const Cluster& cluster, bool hides_commands = false);
+
+// Says that there is no leader, and that the client of `request` waits for one.
+[[nodiscard]] LocalizedText DescribeWaitForLeader(const Request& request);
+
+}  // namespace raft::sim

@@ -1,0 +1,740 @@
+// Collects the facts of a step, merges them, and chooses those that its caption tells.
+#include "raft/explain/captions/step_caption.h"
+
+#include <algorithm>
+#include <map>
+#include <set>
+
+#include "raft/explain/events/translator.h"
+#include "raft/explain/facts/fact.h"
+#include "raft/sim/commands/client_commands.h"
+#include "raft/sim/monitors/diagnosis.h"
+#include "raft/sim/types/print.h"
+
+namespace raft::sim {
+
+namespace {
+
+using StepFacts = std::vector<RunFact>;
+
+// The events (`after`, `last`].
+struct StepEvents {
+    EventId after = 0;
+    EventId last = 0;
+    bool is_cut = false;  // The step has earlier events too.
+};
+
+StepEvents EventsOfStep(const Cluster& cluster, StepSize size) {
+    // One action, such as `tick`, can have any number of events.
+    constexpr EventId kExaminedMax = 2 * RoundTracker::kEventsMax;
+    const RoundTracker& rounds = cluster.rounds();
+    StepEvents events{rounds.start(size).event, rounds.end().event};
+    if (!cluster.position().is_quiescent) events = {rounds.end().event, cluster.last_event()};
+    events.is_cut = events.last - events.after > kExaminedMax;
+    if (events.is_cut) events.after = events.last - kExaminedMax;
+    return events;
+}
+
+// ---- Collecting ----
+
+// Adds what the state at the end of the step shows: the names of committed entries, which no longer
+// change, and what is not on disk yet.
+void CompleteFromState(RunFact& fact, const Cluster& cluster) {
+    if (!cluster.Has(fact.server())) return;
+    const Server& server = cluster.server(fact.server());
+    const Log& log = server.node().log();
+    // A milestone omits what an earlier leader had committed, but this leader did not know that.
+    if (auto* const committed = fact.As<facts::Committed>();
+        committed != nullptr && committed->commit.from + 1 < fact.first_index) {
+        fact.first_index = committed->commit.from + 1;
+        fact.entries.clear();
+        committed->configuration.reset();
+    }
+    if (fact.Is<facts::Committed, facts::CommitLearned, facts::Applied>() && !fact.is_anomaly() &&
+        fact.entries.empty() && fact.last_index - fact.first_index < kNamedEntriesMax &&
+        fact.first_index >= log.first_index() && fact.last_index <= server.node().commit_index() &&
+        fact.last_index <= log.last_index() && cluster.violations().empty()) {
+        for (Index index = fact.first_index; index <= fact.last_index; ++index) {
+            const Entry& entry = log.At(index);
+            // A given entry that has only a term looks like a no-op.
+            if (!entry.is_noop() || entry.term == server.node().current_term())
+                fact.entries.push_back({{entry.term, index}, entry});
+        }
+    }
+    // The leader may have committed more since it sent the entries.
+    if (auto* const copy = fact.As<facts::Replicated>(); copy != nullptr && cluster.Has(fact.peer))
+        copy->catches_up &= cluster.server(fact.peer).node().commit_index() <= log.last_index();
+    if (!server.disk().has_pending_writes()) return;
+    const DiskState& disk = server.disk().durable();
+    const auto* const vote = fact.As<facts::Voted>();
+    const auto* const campaign = fact.As<facts::Campaigned>();
+    if ((vote != nullptr && !vote->is_pre_vote) ||
+        (campaign != nullptr && !campaign->is_pre_vote)) {
+        fact.is_unsaved = disk.hard_state.term < fact.term ||
+                          (disk.hard_state.term == fact.term && !disk.hard_state.voted_for);
+    } else if (fact.Is<facts::Appended, facts::Replicated, facts::SnapshotInstalled>()) {
+        fact.is_unsaved = fact.last_index > disk.log.base().index &&
+                          log.TermAt(fact.last_index).has_value() &&
+                          disk.log.TermAt(fact.last_index) != log.TermAt(fact.last_index);
+    }
+}
+
+// A milestone knows more than the plain fact of its event, and replaces it.
+StepFacts CollectFacts(const StepEvents& events, const FindEvent& find_event,
+                       std::span<const RunFact> milestones) {
+    StepFacts found;
+    std::set<EventId> told;
+    for (auto one = std::ranges::upper_bound(milestones, events.after, {}, &RunFact::event);
+         one != milestones.end() && one->event <= events.last; ++one) {
+        // The milestone of repeated candidacies stands for later ones too. That of a catch-up
+        // would not merge with the plain facts of other followers.
+        if (one->Is<facts::VoteSplit, facts::Campaigned, facts::Replicated, facts::Omitted>())
+            continue;
+        found.push_back(*one);
+        told.insert({one->first_event, one->event});
+    }
+    AppendJudged append;
+    std::set<EventId> inputs;  // The causes of what the servers did in this step.
+    for (EventId id = events.after + 1; id <= events.last; ++id) {
+        const Event* const event = find_event(id);
+        if (event == nullptr) continue;
+        if (const auto* const judged = NodeEventAs<AppendJudged>(*event)) append = *judged;
+        if (std::holds_alternative<NodeEvent>(event->body)) inputs.insert(event->cause);
+        const bool is_setup =
+            std::holds_alternative<CommandEvent>(event->body) && MomentRank(*event) == 0;
+        if (is_setup || told.contains(id)) continue;
+        std::optional<RunFact> fact = PlainFactOf(*event, append);
+        // A write that begins and ends within the step was never seen to be under way. One that
+        // takes no time has the cause of its input, which may be older than the step.
+        const bool began_here = event->cause > events.after || inputs.contains(event->cause);
+        if (fact && !(fact->Is<facts::Saved>() && began_here)) found.push_back(*std::move(fact));
+    }
+    std::ranges::stable_sort(found, {}, &RunFact::event);
+    return found;
+}
+
+// The outcome is certain once the last vote is cast, but the tie shows only when the candidates
+// have counted them.
+void AddSplitVote(StepFacts& step, const StepEvents& events, const Cluster& cluster,
+                  std::span<const RunFact> milestones) {
+    const std::span past(milestones.begin(),
+                         std::ranges::upper_bound(milestones, events.last, {}, &RunFact::event));
+    const auto latest = std::find_if(past.rbegin(), past.rend(), [](const RunFact& fact) {
+        return fact.Is<facts::VoteSplit, facts::Elected>();
+    });
+    if (latest == past.rend() || !latest->Is<facts::VoteSplit>()) return;
+    RunFact split = *latest;
+    for (const RunFact& fact : step) {
+        if (fact.Is<facts::VotesArrived>() && fact.term == split.term)
+            split.event = std::max(split.event, fact.event);
+    }
+    const auto is_awaited = [&](const InFlightMessage* in_flight) {
+        const Message& message = in_flight->message;
+        return TypeOf(message) == MessageType::kRequestVoteReply && message.term == split.term &&
+               in_flight->arrival_time() && !in_flight->will_be_lost &&
+               Reaches(cluster.simulation(), message.from, message.to);
+    };
+    const auto has_moved_on = [&](NodeId id) {
+        return cluster.server(id).node().current_term() > split.term;
+    };
+    if (split.event <= events.after || std::ranges::any_of(split.servers, has_moved_on) ||
+        std::ranges::any_of(cluster.network().InFlight(), is_awaited))
+        return;
+    std::set<std::pair<std::uint32_t, std::uint32_t>> tallies;
+    for (const NodeId id : split.servers) {
+        const Node& node = cluster.server(id).node();
+        const std::vector<NodeId>& voters = node.configuration().voters;
+        const bool has_tally = node.role() == Role::kCandidate &&
+                               node.current_term() == split.term && !node.configuration().joint();
+        const auto has_voted = [&](NodeId voter) {
+            return has_tally && node.candidate_votes()->ResponseOf(voter) == VoteResponse::kYes;
+        };
+        tallies.emplace(std::ranges::count_if(voters, has_voted), voters.size() / 2 + 1);
+    }
+    if (tallies.size() == 1) {
+        split.body = facts::VoteSplit{tallies.begin()->first, tallies.begin()->second};
+        std::erase_if(step, [&](const RunFact& fact) {
+            return fact.Is<facts::VotesArrived>() && fact.term == split.term;
+        });
+    }
+    step.push_back(std::move(split));
+}
+
+// ---- Merging ----
+
+// Returns whether `later` continues what one server did in `fact`, and has been added to it.
+bool MergeSequel(RunFact& fact, const RunFact& later) {
+    if (fact.body.index() != later.body.index() || fact.peer != later.peer ||
+        fact.term != later.term)
+        return false;
+    if (auto* const votes = fact.As<facts::VotesArrived>()) {
+        const facts::VotesArrived& more = *later.As<facts::VotesArrived>();
+        if (votes->tally.is_pre_vote != more.tally.is_pre_vote) return false;
+        votes->tally = more.tally;
+        votes->denied_by.insert(votes->denied_by.end(), more.denied_by.begin(),
+                                more.denied_by.end());
+        std::ranges::sort(votes->denied_by);
+        AddServers(fact, later);
+        return true;
+    }
+    if (fact.servers != later.servers || fact.is_anomaly() || later.is_anomaly()) return false;
+    if (fact.Is<facts::Acknowledged, facts::BackedOff>()) {
+        fact = later;
+        return true;
+    }
+    if (!fact.Is<facts::Appended, facts::Replicated, facts::CommitLearned, facts::Applied>() ||
+        fact.last_index + 1 != later.first_index || fact.is_unsaved != later.is_unsaved)
+        return false;
+    if (fact.Is<facts::CommitLearned>()) fact.body = later.body;
+    fact.last_index = later.last_index;
+    fact.entries.insert(fact.entries.end(), later.entries.begin(), later.entries.end());
+    if (fact.last_index - fact.first_index >= kNamedEntriesMax) fact.entries.clear();
+    AddServers(fact, later);
+    return true;
+}
+
+// A follower applies what it has learned to be committed.
+bool MergeApply(RunFact& fact, const RunFact& later) {
+    auto* const learned = fact.As<facts::CommitLearned>();
+    if (learned == nullptr || !later.Is<facts::Applied>() || fact.has_changed_rules ||
+        fact.servers != later.servers || fact.first_index != later.first_index ||
+        fact.last_index != later.last_index)
+        return false;
+    learned->is_applied = true;
+    return true;
+}
+
+bool MergeRivalVotes(RunFact& fact, const RunFact& later) {
+    const auto is_plain_vote = [](const RunFact& one) {
+        return one.Is<facts::Voted>() && *one.As<facts::Voted>() == facts::Voted{} &&
+               !one.is_unsaved;
+    };
+    if (!is_plain_vote(fact) || !is_plain_vote(later) || fact.term != later.term) return false;
+    fact.body = facts::Voted{.rival_voters = later.servers, .rival = later.peer};
+    return true;
+}
+
+// Offers each fact to the earlier ones, and removes it if one takes it.
+void MergeEach(StepFacts& step, bool (*merge)(RunFact& fact, const RunFact& later)) {
+    StepFacts merged;
+    for (RunFact& later : step) {
+        if (std::ranges::none_of(merged, [&](RunFact& fact) { return merge(fact, later); }))
+            merged.push_back(std::move(later));
+    }
+    step = std::move(merged);
+}
+
+// ---- Selecting ----
+
+bool IsMessage(const RunFact& fact, MessageFate fate) {
+    return fact.Is<facts::Messaged>() && fact.As<facts::Messaged>()->fate == fate;
+}
+
+// Whether `fact` says that `candidate` has won an election or a pre-vote.
+bool IsWinOf(NodeId candidate, const RunFact& fact) {
+    const auto* const campaign = fact.As<facts::Campaigned>();
+    return fact.server() == candidate &&
+           (fact.Is<facts::Elected>() ||
+            (campaign != nullptr && campaign->reason == RoleReason::kPreVoteWon));
+}
+
+bool IsReportImpliedBy(const Event& event, const RunFact& other) {
+    // The report of a vote that was not counted has a tally, which the win has made obsolete.
+    if (NodeEventAs<VoteCounted>(event) != nullptr) return IsWinOf(*event.server, other);
+    // The sending of a write only adds its receiver, which the action may have named.
+    const auto* const request = std::get_if<RequestEvent>(&event.body);
+    const auto* const action = other.As<facts::Requested>();
+    const auto* const write = action ? action->command.As<ClientCommand>() : nullptr;
+    return request != nullptr && write != nullptr && request->step == RequestStep::kAsked &&
+           !request->is_implicit_registration && write->to == event.server;
+}
+
+// Whether a reader who is told `other` also knows `fact`. Each is still about one server.
+bool IsImpliedBy(const RunFact& fact, const RunFact& other) {
+    using namespace facts;
+    if (const auto* const message = fact.As<Messaged>()) {
+        if (other.Is<Messaged>()) {
+            // Of a lost message, the loss is told. Otherwise, it is the sending of a request, and
+            // the arrival of a reply.
+            const bool tells_end = IsReply(message->type) || IsMessage(other, MessageFate::kLost);
+            return fact.peer == other.peer && fact.servers == other.servers &&
+                   message->type == other.As<Messaged>()->type &&
+                   fact.last_index == other.last_index &&
+                   (tells_end ? message->fate == MessageFate::kSent && other.event > fact.event
+                              : message->fate == MessageFate::kDelivered &&
+                                    IsMessage(other, MessageFate::kSent));
+        }
+        if (message->fate == MessageFate::kDelivered) return other.cause == fact.event;
+        return message->fate == MessageFate::kSent && other.cause == fact.cause &&
+               (IsReply(message->type) ? !other.Is<Saved>() : other.Is<Campaigned>());
+    }
+    if (fact.Is<TermAdopted>()) {
+        return other.Is<Voted, LeaderLearned, SteppedDown>() && other.servers == fact.servers &&
+               other.term == fact.term;
+    }
+    if (fact.Is<VotesArrived>()) return IsWinOf(fact.peer, other);
+    if (const auto* const report = fact.As<Reported>())
+        return IsReportImpliedBy(*report->event, other);
+    // That reply has ended the candidacy itself.
+    if (fact.Is<VotesCameLate>()) return other.Is<TermAdopted>() && other.cause == fact.cause;
+    if (const auto* const acknowledged = fact.As<Acknowledged>()) {
+        // It answers an earlier request, and would be taken for the answer to this one.
+        if (other.Is<Replicated>())
+            return other.servers == fact.servers && other.last_index > acknowledged->match_index;
+        return other.Is<Committed>() && other.server() == fact.peer &&
+               other.last_index == acknowledged->match_index;
+    }
+    // Applying a configuration or a no-op leaves the state machine as it is.
+    if (fact.Is<Applied>()) {
+        return other.Is<Committed, CommitLearned>() && other.servers == fact.servers &&
+               fact.entries.size() == 1 && other.entries == fact.entries &&
+               fact.entries.front().content.command() == nullptr;
+    }
+    // An action that does by hand what otherwise happens by itself is told by its effect.
+    const auto* const action = fact.As<Acted>();
+    return action != nullptr && !action->effect && &fact != &other &&
+           DescribeAction(action->command).as_milestone == AsMilestone::kOmitted;
+}
+
+void RemoveImplied(StepFacts& step) {
+    StepFacts kept;
+    for (const RunFact& fact : step) {
+        if (!fact.Is<facts::Messaged, facts::TermAdopted, facts::VotesArrived, facts::Acknowledged,
+                     facts::VotesCameLate, facts::Applied, facts::Acted, facts::Reported>() ||
+            std::ranges::none_of(step, [&](const auto& other) { return IsImpliedBy(fact, other); }))
+            kept.push_back(fact);
+    }
+    step = std::move(kept);
+}
+
+// How much a fact says about its step, in ascending order.
+enum class Weight : std::uint8_t {
+    kTraffic,  // Heartbeats, replies and losses, which change nothing.
+    kAside,
+    kSending,  // Of entries or a snapshot, to a server that they can reach.
+    kCount,
+    kAnswer,
+    kLearnedCommit,
+    kLearnedLeader,
+    kDenial,
+    kVote,
+    kRejection,
+    kFollowerLog,
+    kLeaderLog,
+    kCandidacy,
+    kLoss,
+    kDecision,
+    kAction,
+    kFailure,
+};
+
+Weight WeightOfReport(const Event& event) {
+    const auto* const read = NodeEventAs<ReadJudged>(event);
+    if (read != nullptr && read->reason == ReadReason::kConfirmed) return Weight::kDecision;
+    // It outweighs the crash that comes with it, whose reason is that the disk keeps its contents.
+    const auto* const lifecycle = std::get_if<LifecycleEvent>(&event.body);
+    if (lifecycle != nullptr && lifecycle->change == LifecycleChange::kWiped)
+        return Weight::kFailure;
+    // The picture now marks the client's write as overwritten, which no other fact explains.
+    const auto* const request = std::get_if<RequestEvent>(&event.body);
+    if (request != nullptr && request->step == RequestStep::kAnswered &&
+        request->status == RequestStatus::kLost)
+        return Weight::kLoss;
+    const auto* const catch_up = NodeEventAs<CatchUpEvent>(event);
+    if (catch_up != nullptr && catch_up->reason != CatchUpReason::kRoundBegun)
+        return Weight::kAnswer;
+    const int rank = MomentRank(event);
+    return rank >= 8 ? Weight::kDecision : rank >= 5 ? Weight::kAnswer : Weight::kAside;
+}
+
+Weight WeightOf(const RunFact& fact, const Simulation& sim) {
+    using namespace facts;
+    if (const auto* const message = fact.As<Messaged>()) {
+        const auto is_reached = [&](NodeId id) {
+            return Reaches(sim, fact.peer, id) &&
+                   !AreMessagesHeld(sim, fact.peer, id, Need::kAcknowledgement);
+        };
+        const bool carries_log =
+            fact.last_index != 0 || message->type == MessageType::kInstallSnapshot;
+        return message->fate == MessageFate::kSent && carries_log &&
+                       std::ranges::any_of(fact.servers, is_reached)
+                   ? Weight::kSending
+                   : Weight::kTraffic;
+    }
+    if (const auto* const report = fact.As<Reported>()) return WeightOfReport(*report->event);
+    if (fact.Is<Violated>() || fact.is_stale_read()) return Weight::kFailure;
+    if (fact.is_action()) return Weight::kAction;
+    if (fact.Is<Elected, SteppedDown, Committed, VoteSplit>()) return Weight::kDecision;
+    if (fact.Is<Overwritten, ExecutedTwice>() || fact.is_anomaly()) return Weight::kLoss;
+    if (fact.Is<Campaigned>()) return Weight::kCandidacy;
+    if (fact.Is<Appended>()) return Weight::kLeaderLog;
+    if (fact.Is<Replicated, SnapshotInstalled>()) return Weight::kFollowerLog;
+    if (fact.Is<AppendRejected, BackedOff>()) return Weight::kRejection;
+    if (fact.Is<Voted>()) return Weight::kVote;
+    if (fact.Is<VoteDenied>()) return Weight::kDenial;
+    if (fact.Is<LeaderLearned>()) return Weight::kLearnedLeader;
+    if (fact.Is<CommitLearned>()) return Weight::kLearnedCommit;
+    if (fact.Is<Answered, Stuck, Waiting, CannotWin, Stalled, TermAdopted, Withdrew>())
+        return Weight::kAnswer;
+    return fact.Is<VotesCameLate>() ? Weight::kAside : Weight::kCount;
+}
+
+// Whether a caption that has no room for `fact` must say that it is incomplete.
+bool MustBeTold(const RunFact& fact, const Simulation& sim) {
+    return WeightOf(fact, sim) > Weight::kSending && !fact.Is<facts::Acknowledged>();
+}
+
+// Whether the messages of `traffic` help to understand `main`. Others would mislead: the reply to
+// an earlier heartbeat looks like the acknowledgement of an entry.
+bool BelongsTo(const RunFact& traffic, const RunFact& main) {
+    if (IsMessage(traffic, MessageFate::kLost))
+        return main.Is<facts::Voted, facts::Replicated, facts::Stuck>() &&
+               !IsReply(traffic.As<facts::Messaged>()->type);
+    return IsMessage(traffic, MessageFate::kSent) &&
+           (main.Is<facts::Saved>() ||
+            (main.cause == traffic.cause && traffic.peer == main.server()));
+}
+
+// ---- Wording ----
+
+// "It knew of 2 of the 3 copies that it needed to commit entry 1." Empty unless `leader` waits for
+// more copies of its own entry `index`.
+LocalizedText DescribeMissingCopies(const Simulation& sim, NodeId leader, Index index) {
+    const Node& node = sim.servers[leader].node();
+    if (node.leading() == nullptr || index <= node.commit_index() ||
+        node.log().TermAt(index) != node.current_term())
+        return {};
+    const auto has_copy = [&](NodeId id) { return AcknowledgedIndex(sim, leader, id) >= index; };
+    const Configuration& configuration = node.configuration();
+    if (MajorityAgrees(configuration, has_copy)) return {};
+    return FormatText(configuration.joint()
+                          ? _("It knew that entry {index} was on {old} of the old voters "
+                              "({old_needed} needed) and {count} of the new ({needed} needed).")
+                          : _("It knew of {count} of the {needed} copies that it needed to commit "
+                              "entry {index}."),
+                      {{"index", index},
+                       {"count", std::ranges::count_if(configuration.voters, has_copy)},
+                       {"needed", configuration.voters.size() / 2 + 1},
+                       {"old", std::ranges::count_if(configuration.outgoing_voters, has_copy)},
+                       {"old_needed", configuration.outgoing_voters.size() / 2 + 1}});
+}
+
+// Empty unless `server` has applied exactly its snapshot, and that has a few short values.
+LocalizedText DescribeSnapshotState(const Server& server) {
+    constexpr std::size_t kBytesMax = 40;
+    const StateMachine& machine = server.state_machine();
+    if (machine.last_applied() != server.node().log().base().index || machine.values().empty())
+        return {};
+    std::string state;
+    for (const auto& [key, value] : machine.values()) {
+        if (state.size() + key.size() + value.size() > kBytesMax) return {};
+        state += (state.empty() ? "" : ", ") + QuoteKeyOrValue(key) + "=" + QuoteKeyOrValue(value);
+    }
+    return FormatText(_("The snapshot holds the result of these entries: {state}."),
+                      {{"state", state}});
+}
+
+// Says what is special about the latest entry of `leader`; empty if nothing is.
+LocalizedText DescribeNewEntry(const Node& leader) {
+    // A retry follows its original closely.
+    constexpr Index kSearchedMax = 100;
+    const Log& log = leader.log();
+    const Index last = log.last_index();
+    if (leader.leading() == nullptr || last < log.first_index()) return {};
+    const LogCommand* const command = log.At(last).command();
+    if (command == nullptr) return {};
+    for (Index index = std::max(log.first_index(), last - std::min(last, kSearchedMax));
+         index < last; ++index) {
+        const LogCommand* const earlier = log.At(index).command();
+        if (command->serial == 0 || earlier == nullptr || earlier->client != command->client ||
+            earlier->serial != command->serial)
+            continue;
+        return FormatText(_("It is a retry of entry {index}, with the same serial number. A "
+                            "duplicate is detected only when it is applied."),
+                          {{"index", index}});
+    }
+    std::vector<NodeId> awaited;
+    for (const Progress& progress : leader.leading()->progress) {
+        if (progress.unacked_last_index != 0 && progress.unacked_last_index < last)
+            awaited.push_back(progress.id);
+    }
+    if (awaited.empty()) return {};
+    std::ranges::sort(awaited);
+    return FormatText(_("It did not send entry {index} to {servers} yet: an earlier request was "
+                        "still unanswered."),
+                      {{"index", last}, {"servers", ListOfServers(awaited)}});
+}
+
+// Empty unless `node` uses an uncommitted configuration among the entries of `fact`.
+MsgId DescribeNewConfiguration(const Node& node, const RunFact& fact) {
+    const Index index = node.configuration_index();
+    if (index < fact.first_index || index > fact.last_index || index <= node.commit_index())
+        return {};
+    return node.configuration().joint()
+               ? _("It applies at once, before it is committed: a decision now needs a majority of "
+                   "the old voters and of the new.")
+               : _("A configuration applies at once, before it is committed.");
+}
+
+// Returns what follows the count of a leader's commit; may be empty.
+MsgId DescribeCommitInState(const RunFact& commit, const Simulation& sim) {
+    const Node& leader = sim.servers[commit.server()].node();
+    if (leader.log().TermAt(commit.first_index).value_or(commit.term) < commit.term)
+        return _("An entry of the leader's own term commits all earlier entries with it.");
+    if (!leader.configuration().learners.empty())
+        return _("Learners do not count toward a majority.");
+    const auto knows = [&](const Server& server) {
+        return server.node().commit_index() >= commit.last_index;
+    };
+    const bool knows_alone =
+        sim.servers.size() > 1 && std::ranges::count_if(sim.servers.all(), knows) == 1;
+    return knows_alone && !commit.commits_configuration()
+               ? _("No follower knew of this commit yet.")
+               : MsgId();
+}
+
+// Empty unless too few voters are up for a majority.
+LocalizedText DescribeLostMajority(const Simulation& sim) {
+    // The crashed server may not know the latest configuration.
+    const auto log_end = [](const Server& server) { return server.node().log().last(); };
+    const auto& servers = sim.servers.all();
+    const Configuration& configuration =
+        std::ranges::max_element(servers, {}, log_end)->node().configuration();
+    const auto is_up = [&](NodeId id) { return sim.servers.Has(id) && sim.servers[id].up(); };
+    if (configuration.voters.empty() || MajorityAgrees(configuration, is_up)) return {};
+    // A server that lacks that configuration may still be elected under its own.
+    const auto has_majority = [&](const Server& server) {
+        const Configuration& own = server.node().configuration();
+        return server.up() && !own.voters.empty() && MajorityAgrees(own, is_up);
+    };
+    if (std::ranges::any_of(servers, has_majority)) return {};
+    const std::vector<NodeId>& old_voters = configuration.outgoing_voters;
+    return FormatText(
+        configuration.joint()
+            ? _("That left {old} of {old_all} old voters and {count} of {all} new voters up. "
+                "Elections and commits need a majority of each.")
+            : _("That left {count} of {all} voters up. Elections and commits need a majority, "
+                "which is {needed}."),
+        {{"count", std::ranges::count_if(configuration.voters, is_up)},
+         {"all", configuration.voters.size()},
+         {"old", std::ranges::count_if(old_voters, is_up)},
+         {"old_all", old_voters.size()},
+         {"needed", configuration.voters.size() / 2 + 1}});
+}
+
+// Returns a better reason than the general `reason` of `main`, if the state after the step has one.
+LocalizedText ReasonInState(const RunFact& main, const LocalizedText& reason,
+                            const Simulation& sim) {
+    if (main.has_changed_rules || !sim.servers.Has(main.server())) return reason;
+    const Node& node = sim.servers[main.server()].node();
+    LocalizedText better;
+    const auto* const action = main.As<facts::Acted>();
+    if (const auto* const acknowledged = main.As<facts::Acknowledged>()) {
+        better = DescribeMissingCopies(sim, main.peer, acknowledged->match_index);
+    } else if (main.Is<facts::SnapshotInstalled>() ||
+               (action != nullptr && action->effect &&
+                NodeEventAs<SnapshotTaken>(*action->effect))) {
+        better = DescribeSnapshotState(sim.servers[main.server()]);
+    } else if (main.Is<facts::Committed>()) {
+        better = JoinSentences(reason, DescribeCommitInState(main, sim));
+    } else if (main.Is<facts::Appended>() && main.last_index == node.log().last_index()) {
+        better = DescribeNewEntry(node);
+    } else if (main.Is<facts::Replicated>()) {
+        better = DescribeNewConfiguration(node, main);
+    } else if (main.Is<facts::Crashed>()) {
+        better = DescribeLostMajority(sim);
+    }
+    return better.empty() ? reason : better;
+}
+
+// Returns the small line: the reason and the explanation of `main`, and then `others` in order of
+// time. REQUIRES: `others` are in order of weight.
+LocalizedText DetailsOf(const FactText& main, std::span<const RunFact> others,
+                        const Simulation& sim, bool is_cut) {
+    // In characters of English. The same facts are told in every language.
+    constexpr std::size_t kLengthMax = 200;
+    // What may be left out is worth only a shorter line.
+    constexpr std::size_t kLengthWithAsidesMax = 160;
+    std::size_t length = main.explanation.english().size();
+    const auto fits = [&](const LocalizedText& text, std::size_t limit) {
+        const std::size_t longer = length + text.english().size();
+        if (longer <= limit) length = longer;
+        return longer <= limit;
+    };
+    std::multimap<EventId, LocalizedText> sentences;
+    const auto add_all = [&](bool are_required, std::size_t limit) {
+        for (const RunFact& other : others) {
+            if (MustBeTold(other, sim) != are_required) continue;
+            LocalizedText sentence = DescribeFact(other).sentence;
+            // To tell only some of the leader's requests would suggest that it sent no others.
+            if (!fits(sentence, WeightOf(other, sim) == Weight::kSending ? kLengthMax : limit))
+                return false;
+            sentences.emplace(other.event, std::move(sentence));
+        }
+        return true;
+    };
+    // The other changes have the first claim to the room, although the reason is read first.
+    const bool is_complete = add_all(true, kLengthMax) && !is_cut;
+    LocalizedText text = main.explanation;
+    if (is_complete) {
+        if (fits(main.reason, kLengthMax)) text = JoinSentences(main.reason, text);
+        add_all(false, kLengthWithAsidesMax);
+    }
+    for (const auto& [event, sentence] : sentences) text = JoinSentences(text, sentence);
+    return is_complete ? text : JoinSentences(text, _("More happened in this step."));
+}
+
+// A leader that has just sent entries to every follower skips its heartbeat.
+int CountHeartbeats(const StepEvents& events, const FindEvent& find_event) {
+    int count = 0;
+    EventId timer_event = 0;
+    for (EventId id = events.after + 1; id <= events.last; ++id) {
+        const Event* const event = find_event(id);
+        if (event == nullptr) continue;
+        const auto* const fired = std::get_if<TimerFired>(&event->body);
+        if (fired != nullptr && fired->timer == Timer::kHeartbeat) timer_event = id;
+        if (timer_event != 0 && event->cause == timer_event &&
+            std::holds_alternative<MessageEvent>(event->body)) {
+            count += 1;
+            timer_event = 0;
+        }
+    }
+    return count;
+}
+
+// Describes a step that has no facts, if it ends with a timer.
+LocalizedText DescribeSilentTimer(const Simulation& sim, const StepEvents& events,
+                                  const FindEvent& find_event) {
+    const Event* const event = events.last > events.after ? find_event(events.last) : nullptr;
+    const auto* const fired = event ? std::get_if<TimerFired>(&event->body) : nullptr;
+    if (fired == nullptr) return {};
+    if (fired->timer != Timer::kHeartbeat) return DescribeInAllLanguages(*event);
+    // See `Node::RequestReplacesHeartbeat`.
+    const bool has_followers =
+        sim.servers[*event->server].node().configuration().Members().size() > 1;
+    return About(*event->server,
+                 has_followers ? _("{server} skipped a heartbeat, which would only have repeated "
+                                   "the request that it had just sent.")
+                               : _("{server}'s heartbeat timer expired, and no message was due."));
+}
+
+// Says why an idle step that has lost a leader's message will not stay idle; may be empty.
+LocalizedText DescribeRunningTimers(const StepFacts& step, const Simulation& sim) {
+    for (const RunFact& fact : step) {
+        if (!IsMessage(fact, MessageFate::kLost) ||
+            fact.As<facts::Messaged>()->type != MessageType::kAppendEntries)
+            continue;
+        const auto waits = [&](NodeId id) {
+            return IsRunning(sim, id) && !sim.servers[id].timer_held() &&
+                   sim.servers[id].node().election_timer_runs() &&
+                   sim.servers[id].node().leader() == fact.peer;
+        };
+        if (std::ranges::any_of(fact.servers, waits))
+            return _("Without heartbeats, a follower's election timer runs out.");
+    }
+    return {};
+}
+
+}  // namespace
+
+LocalizedText StepCaption::ElapsedText() const {
+    if (elapsed == 0 && heartbeat_count == 0) return {};
+    // `DurationText` truncates to this, and time has passed.
+    constexpr Micros kResolution = 100;
+    const std::string time = DurationText(elapsed == 0 ? 0 : std::max(elapsed, kResolution));
+    return FormatText(heartbeat_count == 0   ? _("+{time}")
+                      : heartbeat_count == 1 ? _("+{time} · 1 heartbeat")
+                                             : _("+{time} · {n} heartbeats"),
+                      {{"time", time}, {"n", heartbeat_count}});
+}
+
+bool HiddenCommands::Covers(const RunFact& fact) const {
+    const RequestEvent* request = nullptr;
+    if (const auto* const answer = fact.As<facts::Answered>()) request = answer->reply.get();
+    if (const auto* const report = fact.As<facts::Reported>())
+        request = std::get_if<RequestEvent>(&report->event->body);
+    return request != nullptr && request->request_id <= last_setup_request;
+}
+
+void NameEntriesByIndex(RunFact& fact) {
+    using namespace facts;
+    if (!fact.Is<Messaged, Replicated, Committed, CommitLearned, Applied, HeldBack, Stuck,
+                 Overwritten, Crashed>() ||
+        fact.entries.empty())
+        return;
+    if (fact.last_index == 0) {
+        fact.first_index = fact.entries.front().id.index;
+        fact.last_index = fact.entries.back().id.index;
+    }
+    fact.entries.clear();
+}
+
+std::vector<RunFact> FactsOfStep(const Cluster& cluster, StepSize size, const FindEvent& find_event,
+                                 std::span<const RunFact> milestones) {
+    const StepEvents events = EventsOfStep(cluster, size);
+    StepFacts step = CollectFacts(events, find_event, milestones);
+    for (RunFact& fact : step) CompleteFromState(fact, cluster);
+    RemoveImplied(step);
+    AddSplitVote(step, events, cluster, milestones);
+    for (const auto merge : {MergeSequel, MergeApply, MergeServers, MergeRivalVotes})
+        MergeEach(step, merge);
+    std::ranges::stable_sort(step, std::greater(), [&](const RunFact& fact) {
+        return WeightOf(fact, cluster.simulation());
+    });
+    return step;
+}
+
+StepCaption DescribeStep(const Cluster& cluster, StepSize size, const FindEvent& find_event,
+                         std::span<const RunFact> milestones,
+                         std::optional<HiddenCommands> hidden) {
+    const Simulation& sim = cluster.simulation();
+    const StepEvents events = EventsOfStep(cluster, size);
+    const RoundTracker& rounds = cluster.rounds();
+    const StepBoundary& start = cluster.position().is_quiescent ? rounds.start(size) : rounds.end();
+    const bool is_over =
+        cluster.position().is_quiescent && (size == StepSize::kInput || rounds.has_ended());
+    const Micros end_time = is_over ? rounds.end().at : cluster.now();
+    StepCaption caption{.elapsed = end_time - start.at,
+                        .heartbeat_count = CountHeartbeats(events, find_event)};
+    StepFacts step = FactsOfStep(cluster, size, find_event, milestones);
+    if (hidden) {
+        std::erase_if(step, [&](const RunFact& fact) { return hidden->Covers(fact); });
+        std::ranges::for_each(step, NameEntriesByIndex);
+    }
+    if (step.empty()) {
+        caption.details = DescribeSilentTimer(sim, events, find_event);
+        return caption;
+    }
+    const RunFact main = step.front();
+    caption.event = main.event;
+    caption.pattern = main.body.index();
+    caption.is_idle = WeightOf(main, sim) == Weight::kTraffic;
+    if (caption.is_idle && size == StepSize::kRound && caption.heartbeat_count > 0) {
+        caption.details = JoinSentences(DetailsOf({}, step, sim, events.is_cut),
+                                        DescribeRunningTimers(step, sim));
+        return caption;
+    }
+    FactText text = DescribeFact(main);
+    if (caption.is_idle) {
+        text.reason = {};
+    } else {
+        text.reason = ReasonInState(main, text.reason, sim);
+        std::erase_if(step, [&](const RunFact& fact) {
+            return WeightOf(fact, sim) == Weight::kTraffic && !BelongsTo(fact, main);
+        });
+    }
+    caption.details = DetailsOf(text, std::span(step).subspan(1), sim, events.is_cut);
+    if (caption.is_idle && sim.network.empty() && sim.clients.in_transit_count() == 0)
+        caption.details = JoinSentences(caption.details, _("No message is in flight."));
+    caption.sentence = std::move(text.sentence);
+    return caption;
+}
+
+LocalizedText ScriptTextOfStep(const Cluster& cluster, const FindEvent& find_event) {
+    if (cluster.rounds().effect() != RoundTracker::Effect::kAction) return {};
+    const Event* const event = find_event(cluster.rounds().end().event);
+    const auto* const say = event != nullptr ? std::get_if<SayEvent>(&event->body) : nullptr;
+    return say != nullptr ? say->text : LocalizedText();
+}
+
+}  // namespace raft::sim

@@ -1,0 +1,62 @@
+// The caption of a step: what one round or one input has changed, and why.
+#pragma once
+
+#include <cstddef>
+#include <optional>
+#include <span>
+#include <vector>
+
+#include "raft/base/i18n.h"
+#include "raft/explain/events/event_rank.h"
+#include "raft/sim/cluster/cluster.h"
+#include "raft/sim/cluster/rounds.h"
+
+namespace raft::sim {
+
+struct RunFact;
+
+struct StepCaption {
+    // The main change, in one sentence. It is empty if the step has nothing to tell, as before the
+    // run or after an idle leader's heartbeat; `DescribeSituation` then takes its place.
+    LocalizedText sentence{};
+    // The reason and the other changes, in about two lines. If it leaves out a change, it says so.
+    LocalizedText details{};
+    // An event of the input that made the main change, or 0 if there is none.
+    EventId event = 0;
+    // Equal for sentences that differ only in names and numbers, and so are read at a glance.
+    std::size_t pattern = 0;
+    bool is_idle = true;  // Only heartbeats, replies and lost messages have moved.
+    Micros elapsed = 0;   // Since the end of the previous step.
+    int heartbeat_count = 0;
+
+    // "+15 ms · 1 heartbeat". Empty if no time has passed and there was no heartbeat.
+    [[nodiscard]] LocalizedText ElapsedText() const;
+};
+
+// Says that the reader's picture shows no commands, as in a what-if on a slide that hides them.
+struct HiddenCommands {
+    RequestId last_setup_request = 0;  // The requests up to this one only prepared the picture.
+
+    // Returns whether `fact` is about one of those requests.
+    [[nodiscard]] bool Covers(const RunFact& fact) const;
+};
+// Makes `fact` refer to its entries by index. A fact that introduces a command keeps the name.
+void NameEntriesByIndex(RunFact& fact);
+
+// Returns the merged facts of the latest round or input of `cluster`, as far as that has run, with
+// the main change first. `milestones` are those of its `FactLog`; any after the cluster's last
+// event are ignored. Without them, the result lacks only what no single event shows.
+[[nodiscard]] std::vector<RunFact> FactsOfStep(const Cluster& cluster, StepSize size,
+                                               const FindEvent& find_event,
+                                               std::span<const RunFact> milestones);
+
+// Words the same facts. It costs about as much as simulating the step, so a view should keep it.
+[[nodiscard]] StepCaption DescribeStep(const Cluster& cluster, StepSize size,
+                                       const FindEvent& find_event,
+                                       std::span<const RunFact> milestones,
+                                       std::optional<HiddenCommands> hidden = {});
+
+// Returns the script's text if that is what the latest input has shown; otherwise an empty text.
+[[nodiscard]] LocalizedText ScriptTextOfStep(const Cluster& cluster, const FindEvent& find_event);
+
+}  // namespace raft::sim

@@ -1,0 +1,53 @@
+// Recognizes split votes (§5.2) in the events of a run.
+#pragma once
+
+#include <map>
+#include <set>
+#include <vector>
+
+#include "raft/protocol/configuration.h"
+#include "raft/sim/types/cluster_event.h"
+
+namespace raft::sim {
+
+// An election that nobody can win any more with the servers that are running, although a candidate
+// would have had a majority with those that refused it only because they had voted for another.
+// An election that fails only for lack of reachable or willing voters is not a split vote.
+struct SplitVote {
+    Term term = 0;
+    std::vector<NodeId> candidates{};  // Sorted; at least two.
+};
+
+// Reports no election in which a known vote went to a candidacy that began before the first event.
+class SplitVoteDetector {
+  public:
+    // Returns the split votes that `event` completes, by term. Each term is reported at most once.
+    // REQUIRES: `event` follows the one added before, if any.
+    std::vector<SplitVote> Add(const Event& event);
+
+  private:
+    struct Contender {
+        Configuration configuration{};
+        std::set<NodeId> preempted_voters{};  // Refused it only because they had already voted.
+        bool is_campaigning = true;           // It is still a candidate of this term.
+    };
+    struct Election {
+        std::map<NodeId, Contender> candidates{};
+        std::map<NodeId, NodeId> candidate_by_voter{};
+        EventId last_candidacy = 0;
+        bool is_decided = false;  // It was won, or reported as split.
+    };
+
+    // Return whether the event can change the outcome of an election.
+    bool AddNodeEvent(const Event& event, const NodeEvent& body);
+    bool AddLifecycleEvent(NodeId server, const LifecycleEvent& body);
+
+    void EndCandidacy(NodeId server);
+    [[nodiscard]] bool IsSplit(Term term, const Election& election) const;
+
+    std::map<Term, Election> elections_{};  // The servers' current terms, and recent ones.
+    std::map<NodeId, Term> term_by_server_{};
+    std::set<NodeId> crashed_servers_{};
+};
+
+}  // namespace raft::sim

@@ -1,0 +1,947 @@
+// The key moments that states give: what is committed, what is stuck, who catches up and who leads.
+#include <algorithm>
+#include <set>
+
+#include "raft/explain/events/translator.h"
+#include "raft/explain/summary/draft_step.h"
+#include "raft/sim/monitors/diagnosis.h"
+#include "raft/sim/types/print.h"
+
+namespace raft::sim {
+
+namespace {
+
+const Log& LogIn(const Cluster& state, NodeId id) {
+    return state.server(id).node().log();
+}
+
+const Log& CommittedLogOf(const Cluster& state) {
+    return state.simulation().safety_monitor.committed_log();
+}
+
+// Returns the last index up to which two logs agree. A snapshot agrees with anything.
+Index CommonPrefix(const Log& log, const Log& other) {
+    Index index = std::min(log.last_index(), other.last_index());
+    while (log.TermAt(index) && other.TermAt(index) && log.TermAt(index) != other.TermAt(index))
+        index -= 1;
+    return index;
+}
+
+// The label stands after the logs, so it names the index if another entry lies in between.
+Annotation BoxAroundApplied(const Cluster& state, const std::vector<NodeId>& servers, Index first,
+                            Index last) {
+    const bool is_at_end = std::ranges::all_of(
+        servers, [&](NodeId id) { return state.server(id).node().log().last_index() == last; });
+    return BoxAround(servers, first, last,
+                     FormatText(is_at_end ? _("applied", "entries") : _("entry {index} applied"),
+                                {{"index", last}}));
+}
+
+template <class Test>
+std::vector<NodeId> ServersWhere(const Cluster& state, Test test) {
+    std::vector<NodeId> found;
+    for (const Server& server : state.servers()) {
+        if (test(server)) found.push_back(server.id());
+    }
+    return found;
+}
+
+std::vector<NodeId> AllBut(std::vector<NodeId> servers, const std::vector<NodeId>& excluded) {
+    std::erase_if(servers, [&](NodeId id) { return Contains(excluded, id); });
+    return servers;
+}
+
+bool IsLeading(const Server& server) {
+    return server.up() && server.node().role() == Role::kLeader;
+}
+
+// Whether a majority can still acknowledge the entry of `leader` at `index`, also over a link that
+// is cut in the other direction, or with a reply that is already on its way.
+bool CanStillCommit(const Cluster& state, NodeId leader, Index index) {
+    const Simulation& sim = state.simulation();
+    return MajoritySatisfies(sim, leader, [&](NodeId id) {
+        if (AreConnected(sim, id, leader) || AcknowledgedIndex(sim, leader, id) >= index)
+            return true;
+        if (state.network().IsCut(id, leader) || LastAgreement(sim, id, leader) < index)
+            return false;
+        return (IsRunning(sim, id) && state.server(id).disk().has_pending_writes()) ||
+               std::ranges::any_of(state.network().InFlight(), [&](const InFlightMessage* sent) {
+                   return sent->message.from == id && sent->message.to == leader;
+               });
+    });
+}
+
+// Whether a vote that will arrive is on its way to `candidate` from a server that it has lost.
+bool AwaitsVote(const Cluster& state, NodeId candidate) {
+    return std::ranges::any_of(state.network().InFlight(), [&](const InFlightMessage* sent) {
+        const Message& message = sent->message;
+        return message.to == candidate && TypeOf(message) == MessageType::kRequestVoteReply &&
+               !state.network().IsCut(message.from, candidate) &&
+               !Reaches(state.simulation(), candidate, message.from);
+    });
+}
+
+// Some entries of a leader's log.
+struct LeaderEntries {
+    NodeId leader{};
+    Index first = 0;
+    Index last = 0;
+};
+
+class PhaseTeller {
+  public:
+    explicit PhaseTeller(const SummaryContext& context) : context_(context) {}
+
+    [[nodiscard]] std::vector<KeyMoment> Tell(std::span<const RunPhase> phases) && {
+        for (const RunPhase& phase : phases) {
+            phase_ = &phase;
+            if (const auto leader = phase.start.leader()) {
+                TellBackoff(*leader);
+                TellCatchUp(*leader);
+            }
+            TellCommit(CommittedLogOf(phase.end).last() ==
+                       CommittedLogOf(phases.back().end).last());
+            for (const NodeId leader : ServersWhere(phase.start, IsLeading))
+                TellUncommitted(leader);
+            // Next to an election that another server wins, they would distract from it.
+            const auto has_election = [](const RunPhase& one) {
+                return std::ranges::any_of(one.facts, [](const RunFact& fact) {
+                    return fact.Is<facts::Elected>() && fact.term > 1;
+                });
+            };
+            if (!has_election(phase) && (&phase == &phases.back() || !has_election((&phase)[1])))
+                TellHopelessCandidates();
+        }
+        return std::move(moments_);
+    }
+
+  private:
+    using enum KeyMoment::Weight;
+
+    // Returns the state of the phase from which `test` passes, or else its last.
+    [[nodiscard]] Cluster First(const std::function<bool(const Cluster&)>& test) const {
+        if (test(phase_->start)) return phase_->start;
+        const EventId to = phase_->end.last_event();
+        return context_.states.First(
+            context_.states.SkipAhead(phase_->start.last_event(), to, test), to, test);
+    }
+    [[nodiscard]] bool IsCommandLike(const Log& log, Index index) const {
+        return index < log.first_index() ||
+               (!context_.IsBookkeeping(log.At(index)) && log.At(index).configuration() == nullptr);
+    }
+    // Fills the placeholders of `text`. In a title, {entry} names only a single entry.
+    [[nodiscard]] LocalizedText Say(const MsgId& text, const Cluster& state,
+                                    const LeaderEntries& entries,
+                                    const std::vector<NodeId>& servers = {},
+                                    FormatArgs own_args = {}) const {
+        const auto [leader, first, last] = entries;
+        const Log& own_log = LogIn(state, leader);
+        const Log& log = first < own_log.first_index() ? CommittedLogOf(state) : own_log;
+        const LocalizedText names = context_.NameEntries(log, first, last);
+        constexpr std::size_t kTitledNameMax = 14;
+        std::vector<FormatArg> args(own_args);
+        args.insert(
+            args.end(),
+            {{"leader", PrintServer(leader)},
+             {"servers", servers.size() <= 5 ? NamesOfServers(servers) : ListOfServers(servers)},
+             {"entries", names},
+             {"entry", first != last ? FormatText(_("{n} entries"), {{"n", last - first + 1}})
+                       : names.english().size() <= kTitledNameMax ? names
+                                                                  : EntriesByIndex(first, last)}});
+        return {text, std::move(args)};
+    }
+    // Adds a moment that marks the copies of `entries`. The result is valid until the next call.
+    KeyMoment& Add(KeyMoment::Weight weight, const Cluster& state, const LeaderEntries& entries,
+                   const MsgId& title, const MsgId& brief,
+                   const std::vector<NodeId>& servers = {}) {
+        return moments_.emplace_back(
+            KeyMoment{.weight = weight,
+                      .event = state.last_event(),
+                      .title = Say(title, state, entries, servers),
+                      .brief = Say(brief, state, entries, servers),
+                      .mark = BoxAroundCopies(state, entries.leader, entries.first, entries.last)});
+    }
+
+    // ---- Followers that are behind ----
+
+    // The leader's search for the last entry that it shares with a follower (§5.3).
+    void TellBackoff(NodeId leader) {
+        const RunFact* last = nullptr;
+        std::set<NodeId> followers;
+        for (const RunFact& fact : phase_->facts) {
+            if (!fact.Is<facts::BackedOff>() || fact.peer != leader) continue;
+            const Index agreed =
+                CommonPrefix(LogIn(phase_->start, fact.server()), LogIn(phase_->start, leader));
+            if (agreed == 0 || fact.As<facts::BackedOff>()->next_index != agreed + 1) continue;
+            if (last != nullptr && *last->As<facts::BackedOff>() != *fact.As<facts::BackedOff>())
+                break;
+            followers.insert(fact.server());
+            last = &fact;
+        }
+        if (last == nullptr) return;
+        const Index index = last->As<facts::BackedOff>()->next_index - 1;
+        const Cluster state = context_.states.After(last->event);
+        // A quicker follower may have been repaired by then.
+        std::erase_if(followers, [&](NodeId id) {
+            return CommonPrefix(LogIn(state, id), LogIn(state, leader)) != index;
+        });
+        if (followers.empty()) return;
+        KeyMoment& moment =
+            Add(context_.last_given_term != 0 ? kRound : kDetail, state, {leader, index, index},
+                _("{leader} finds the match"),
+                _("{servers} rejected AppendEntries, so {leader} lowered nextIndex until the logs "
+                  "matched, at {entries}."),
+                {followers.begin(), followers.end()});
+        followers.insert(leader);
+        moment.mark = BoxAround({followers.begin(), followers.end()}, index, index,
+                                FormatText(_("last match: entry {index}"), {{"index", index}}));
+    }
+
+    // Returns the first entry of `leader` that `id` lacks, apart from those that a fact gives it.
+    [[nodiscard]] Index FirstMissing(NodeId id, NodeId leader) const {
+        Log log = LogIn(phase_->start, id);
+        // Until it is in the leader's term, entries can only come from an earlier leader.
+        const Term term = phase_->start.server(leader).node().current_term();
+        if (phase_->start.server(id).node().current_term() < term &&
+            log.last() != LogIn(phase_->end, id).last()) {
+            static_cast<void>(First([&](const Cluster& now) {
+                const bool is_in_term = now.server(id).node().current_term() >= term;
+                if (!is_in_term) log = LogIn(now, id);
+                return is_in_term;
+            }));
+        }
+        for (const RunFact& fact : phase_->facts) {
+            if (fact.Is<facts::Overwritten, facts::SnapshotInstalled>() && fact.server() == id)
+                log = LogIn(context_.states.After(fact.event), id);
+        }
+        return CommonPrefix(log, LogIn(phase_->start, leader)) + 1;
+    }
+
+    // Followers get entries that were committed, or are of an earlier term, when the phase starts.
+    void TellCatchUp(NodeId leader) {
+        const Node& node = phase_->start.server(leader).node();
+        const Log& log = node.log();
+        Index last_old = log.last_index();
+        while (last_old > node.commit_index() && log.TermAt(last_old) == node.current_term())
+            last_old -= 1;
+        while (last_old > 0 && !IsCommandLike(log, last_old)) last_old -= 1;
+        std::vector<NodeId> followers;
+        std::map<NodeId, std::pair<Index, Index>> ranges;
+        for (const Server& server : phase_->start.servers()) {
+            const Index first = FirstMissing(server.id(), leader);
+            const Index last =
+                std::min(last_old, CommonPrefix(LogIn(phase_->end, server.id()), log));
+            if (first > last) continue;
+            followers.push_back(server.id());
+            ranges[server.id()] = {first, last};
+        }
+        if (followers.empty()) return;
+        const Cluster state = First([&](const Cluster& now) {
+            return std::ranges::all_of(followers, [&](NodeId id) {
+                return CommonPrefix(LogIn(now, id), log) >= ranges[id].second;
+            });
+        });
+        if (CommonPrefix(LogIn(state, leader), log) < last_old) return;
+        const bool was_missed = ranges.begin()->second.second <= phase_->committed_before ||
+                                context_.last_given_term != 0;
+        // The box also covers a no-op that has come with the entries.
+        const auto has_next = [&](NodeId id) {
+            return CommonPrefix(LogIn(state, id), log) > last_old;
+        };
+        while (std::ranges::all_of(followers, has_next) &&
+               context_.IsBookkeeping(log.At(last_old + 1))) {
+            last_old += 1;
+            for (auto& [id, range] : ranges) range.second = last_old;
+        }
+        const auto [first, last] = ranges.begin()->second;
+        Annotation box =
+            BoxAround({}, 1, 0, FormatText(_("from {peer}"), {{"peer", PrintServer(leader)}}));
+        bool is_alike = true;
+        bool is_complete = true;
+        for (const auto& [id, range] : ranges) {
+            is_alike &= range == ranges.begin()->second;
+            is_complete &= range.second == last_old;
+            ExtendBox(box, id, range.first, range.second);
+        }
+        KeyMoment& moment = Add(was_missed ? kResult : kFault, state, {leader, first, last},
+                                !is_complete || !was_missed ? _("Replication")
+                                : followers.size() == 1     ? _("{servers} catches up")
+                                                            : _("{servers} catch up"),
+                                !is_alike ? _("{servers} received missing entries from {leader}.")
+                                : is_complete && was_missed
+                                    ? _("{servers} caught up by receiving {entries} from {leader}.")
+                                    : _("{servers} received {entries} from {leader}."),
+                                followers);
+        moment.mark = std::move(box);
+        if (followers.size() == 1 &&
+            state.server(leader).node().configuration().IsLearner(followers.front())) {
+            moment.sentence =
+                Say(_("{servers} received {entries} as a learner, which has no vote."), state,
+                    {leader, first, last}, followers);
+        }
+    }
+
+    // ---- Commits ----
+
+    void TellCommit(bool is_last) {
+        const bool tells_rounds = context_.tells_rounds && is_last;
+        const Log& log = CommittedLogOf(phase_->end);
+        Index first = phase_->committed_before + 1;
+        Index last = log.last_index();
+        while (first <= last && !IsCommandLike(log, first)) first += 1;
+        while (first <= last && !IsCommandLike(log, last)) last -= 1;
+        if (first > last || first < log.first_index()) return;
+        if (const auto original = OriginalOfRetry(log, last)) {
+            TellRetry(log, last, *original);
+            last -= 1;
+            while (first <= last && !IsCommandLike(log, last)) last -= 1;
+            if (first > last) return;
+        }
+        const Cluster state =
+            First([&](const Cluster& now) { return CommittedLogOf(now).last_index() >= last; });
+        const std::vector<NodeId> leaders = ServersWhere(state, [&](const Server& server) {
+            return IsLeading(phase_->start.server(server.id())) &&
+                   server.node().commit_index() >= last;
+        });
+        const auto is_miscounted = [&](const RunFact& fact) {
+            return fact.Is<facts::Committed>() && fact.is_anomaly() && fact.last_index >= last;
+        };
+        if (leaders.empty() || std::ranges::any_of(phase_->facts, is_miscounted)) return;
+        LeaderEntries entries{leaders.front(), first, last};
+        TellAppend(entries, tells_rounds);
+        if (context_.is_plain && (tells_rounds || !context_.tells_rounds))
+            entries.first = TellEarlierCommits(entries, state) + 1;
+        // Copies that are already on their way belong to the same picture.
+        const Micros due = state.now() + state.options().latency.high;
+        const std::vector<NodeId> holders = VotersWith(phase_->end, entries.leader, last);
+        const Cluster complete = First([&](const Cluster& now) {
+            return now.last_event() >= state.last_event() &&
+                   AllBut(holders, VotersWith(now, entries.leader, last)).empty();
+        });
+        if (tells_rounds && entries.first == first)
+            TellReplication(entries, context_.states.Before(state.last_event()));
+        const bool has_catch_up = std::ranges::any_of(moments_, [&](const KeyMoment& other) {
+            return other.event == complete.last_event() && other.weight == kResult;
+        });
+        AddCommit(entries, complete.now() > due || tells_rounds || has_catch_up ? state : complete,
+                  tells_rounds);
+        ExplainDeletion(moments_.back(), log, entries);
+        // A catch-up already tells of the entries of earlier terms.
+        const bool is_old = log.TermAt(last) != state.server(entries.leader).node().current_term();
+        if (complete.now() > due && !(has_catch_up && is_old))
+            TellLateCopies(entries, state, complete);
+        if (context_.is_plain && is_last) TellLearning(entries);
+    }
+
+    // Unlike x=1, the notation -x does not explain itself.
+    static void ExplainDeletion(KeyMoment& commit, const Log& log, const LeaderEntries& entries) {
+        for (Index index = entries.first; index <= entries.last; ++index) {
+            const LogCommand* const command = log.At(index).command();
+            if (command == nullptr || command->operation.kind != Operation::Kind::kDelete) continue;
+            commit.reason = FormatText(_("The command {command} deletes the key {key}."),
+                                       {{"command", PrintEntryContent(command->operation)},
+                                        {"key", QuoteKeyOrValue(command->operation.key)}});
+        }
+    }
+
+    // Where each commitIndex is drawn, those of `entries` that were committed before `state` need a
+    // moment of their own. Returns the last index that has one.
+    Index TellEarlierCommits(LeaderEntries entries, const Cluster& state) {
+        entries.last = CommittedLogOf(context_.states.Before(state.last_event())).last_index();
+        if (entries.last < entries.first) return entries.first - 1;
+        AddCommit(entries, First([&](const Cluster& now) {
+                      return CommittedLogOf(now).last_index() >= entries.last;
+                  }),
+                  /*tells_rounds=*/false);
+        return entries.last;
+    }
+
+    void AddCommit(LeaderEntries entries, const Cluster& state, bool tells_rounds) {
+        const Node& node = state.server(entries.leader).node();
+        const Log& log = CommittedLogOf(state);
+        const std::vector<NodeId> holders = VotersWith(state, entries.leader, entries.last);
+        const bool is_on_all = AllBut(node.configuration().voters, holders).empty();
+        const bool is_repetition = std::exchange(last_commit_, {entries.leader, holders}) ==
+                                   std::pair(entries.leader, holders);
+        KeyMoment& moment = Add(is_on_all || is_repetition ? kRoutine : kResult, state, entries,
+                                _("{leader} commits {entry}"), _("{leader} committed {entries}."));
+        moment.is_commit = true;
+        // The mark of the committed prefix must then end before these entries.
+        const auto conflicts = [&](const Server& server) {
+            const Log& own = server.node().log();
+            return CommonPrefix(own, log) < std::min(own.last_index(), entries.last);
+        };
+        const FormatArg where{"where", moment.mark->text};
+        const bool is_joint =
+            node.configuration().joint() ||
+            node.ConfigurationAsOf(std::max(entries.last, node.log().base().index)).joint();
+        if (!is_joint && std::ranges::any_of(state.servers(), conflicts)) {
+            moment.mark->text = FormatText(_("committed, {where}"), {where});
+        } else if (!is_joint && entries.first == entries.last &&
+                   node.log().last_index() > entries.last) {
+            // The label then stands in the column of a later entry.
+            moment.mark->text =
+                FormatText(_("entry {index} {where}"), {{"index", entries.last}, where});
+        }
+        if (!IsOnMajority(state, entries.leader, entries.last)) return;
+        Index own = entries.first;
+        while (own <= log.last_index() && log.TermAt(own) != node.current_term()) own += 1;
+        if (own > log.last_index()) {
+            moment.weight = kFailure;
+            moment.sentence =
+                Say(_("{leader} committed {entries} without an entry of its own term."), state,
+                    entries);
+        } else if (own > entries.first) {
+            moment.weight = kResult;
+            entries.last = std::max(entries.last, own);
+            moment.mark = BoxAroundCopies(state, entries.leader, entries.first, entries.last);
+            moment.brief =
+                Say(_("{leader} committed {own} in its own term, and thereby also {entries}."),
+                    state, {entries.leader, entries.first, own - 1}, {},
+                    {{"own", context_.NameEntries(log, own, entries.last)}});
+        } else if (holders.size() > 1) {
+            if (is_on_all) {
+                moment.sentence =
+                    Say(tells_rounds ? _("{leader} learned that a majority had {entries}, and "
+                                         "advanced its commitIndex.")
+                                     : _("{leader} replicated and committed {entries}."),
+                        state, entries);
+            } else {
+                DescribePartialCommit(moment, entries, state);
+            }
+            const std::vector<NodeId> followers = AllBut(holders, {entries.leader});
+            if (std::ranges::all_of(followers, [&](NodeId id) {
+                    return WasDropped(entries.leader, id, entries.last, state);
+                }))
+                moment.sentence =
+                    JoinAsClauses({Say(_("{leader} sent {entries} to {servers} again."), state,
+                                       entries, followers),
+                                   moment.brief});
+            const auto knows = [&](const Server& server) {
+                return server.node().commit_index() >= entries.first;
+            };
+            if (context_.is_plain && (tells_rounds || !is_repetition) &&
+                ServersWhere(state, knows).size() == 1)
+                moment.reason = _("The followers did not know yet.");
+        }
+    }
+
+    // The leader commits as soon as it knows of a majority. So only a bare majority is named as the
+    // cause: of a larger one, the leader may have counted any part.
+    void DescribePartialCommit(KeyMoment& commit, const LeaderEntries& entries,
+                               const Cluster& state) const {
+        const Node& node = state.server(entries.leader).node();
+        const std::vector<NodeId> holders = VotersWith(state, entries.leader, entries.last);
+        const auto is_spare = [&](NodeId spare) {
+            return MajorityAgrees(node.configuration(),
+                                  [&](NodeId id) { return id != spare && Contains(holders, id); });
+        };
+        if (std::ranges::none_of(holders, is_spare)) {
+            commit.sentence = Say(_("{servers} were a majority, so {leader} committed {entries}."),
+                                  state, entries, holders);
+            return;
+        }
+        commit.sentence = Say(_("{leader} committed {entries} without waiting for {servers}."),
+                              state, entries, AllBut(node.configuration().voters, holders));
+        if (node.options().bugs.empty()) commit.reason = _("A majority is enough.");
+    }
+
+    void TellAppend(const LeaderEntries& entries, bool tells_rounds) {
+        const Cluster state = First([&](const Cluster& now) {
+            return LogIn(now, entries.leader).last_index() >= entries.last;
+        });
+        const Node& node = state.server(entries.leader).node();
+        if (node.commit_index() >= entries.first ||
+            node.log().TermAt(entries.first) != node.current_term() ||
+            told_.contains({node.current_term(), entries.last}))
+            return;
+        const bool tells_each_write = context_.is_plain && !context_.tells_rounds;
+        Add(tells_rounds || tells_each_write ? kRound : kDetail, state, entries,
+            _("{leader} appends {entry}"), _("The leader {leader} appended {entries} to its log."))
+            .reason = node.options().bugs.empty()
+                          ? _("An entry is not committed until a majority has it.")
+                          : MsgId();
+        NameClients(moments_.back(), entries, state);
+    }
+
+    // Who has sent the entries matters if several clients have, or one had to find the leader.
+    void NameClients(KeyMoment& append, const LeaderEntries& entries, const Cluster& state) const {
+        std::vector<ClientId> clients;
+        std::vector<LocalizedText> names;
+        for (Index index = entries.first; index <= entries.last; ++index) {
+            const LogCommand* const command = LogIn(state, entries.leader).At(index).command();
+            if (command == nullptr || clients.size() > kNamedEntriesMax) return;
+            if (std::ranges::count(clients, command->client) > 0) continue;
+            clients.push_back(command->client);
+            names.emplace_back(PrintClient(command->client));
+        }
+        const bool was_refused = std::ranges::any_of(context_.facts, [&](const RunFact& fact) {
+            const auto* const answer = fact.As<facts::Answered>();
+            return fact.event < append.event &&
+                   (answer != nullptr ? answer->reply->status == RequestStatus::kRefused
+                                      : ReportedRequest(fact, RequestStep::kRedirected) != nullptr);
+        });
+        if ((clients.size() == 1 && !was_refused) || state.options().forward_to_leader) return;
+        append.sentence =
+            Say(entries.first == entries.last
+                    ? _("{clients} sent {entries} to the leader {leader}, which appended it.")
+                    : _("{clients} sent {entries} to the leader {leader}, which put them in one "
+                        "order."),
+                state, entries, {}, {{"clients", JoinWithAnd(names)}});
+        append.mark = ArrowBetween(
+            {.clients = clients}, {.servers = {entries.leader}},
+            entries.first == entries.last
+                ? context_.NameEntries(LogIn(state, entries.leader), entries.first, entries.last)
+                : LocalizedText(_("writes", "an arrow")));
+        append.reason = {};
+    }
+
+    void TellReplication(LeaderEntries entries, const Cluster& state) {
+        // The followers may have older entries from another leader.
+        const Node& node = state.server(entries.leader).node();
+        while (entries.first <= entries.last &&
+               node.log().TermAt(entries.first) != node.current_term())
+            entries.first += 1;
+        if (entries.first > entries.last) return;
+        const auto followers =
+            AllBut(VotersWith(state, entries.leader, entries.last), {entries.leader});
+        if (followers.empty()) return;
+        Add(kRound, state, entries, _("{leader} replicates {entry}"),
+            _("{servers} stored {entries} from {leader}'s AppendEntries."), followers);
+    }
+
+    void TellLateCopies(const LeaderEntries& entries, const Cluster& commit, const Cluster& state) {
+        const auto followers = AllBut(VotersWith(state, entries.leader, entries.last),
+                                      VotersWith(commit, entries.leader, entries.last));
+        if (followers.empty()) return;
+        LeaderEntries late = entries;
+        for (const NodeId id : followers)
+            late.first = std::max(
+                late.first, CommonPrefix(LogIn(commit, id), LogIn(commit, entries.leader)) + 1);
+        if (late.first > late.last) return;
+        // The same request may have brought older entries.
+        std::erase_if(moments_, [&](const KeyMoment& other) {
+            return other.event == state.last_event() && other.weight == kFault;
+        });
+        const bool is_resent = std::ranges::all_of(
+            followers, [&](NodeId id) { return WasDropped(late.leader, id, late.last, state); });
+        Add(kRoutine, state, late,
+            followers.size() == 1 ? _("{servers} catches up") : _("{servers} catch up"),
+            is_resent ? _("{leader} sent {entries} to {servers} again.")
+                      : _("{servers} received {entries} only after the commit."),
+            followers)
+            .mark = BoxAround(
+            followers, late.first, late.last,
+            FormatText(_("{time} later"), {{"time", DurationText(state.now() - commit.now())}}));
+        if (is_resent)
+            moments_.back().reason =
+                _("A leader keeps sending entries until they are acknowledged.");
+    }
+
+    // Whether a request from `leader` to `id` with the entry at `index` was dropped before `state`.
+    [[nodiscard]] bool WasDropped(NodeId leader, NodeId id, Index index,
+                                  const Cluster& state) const {
+        const auto has_entry = [&](const Message& message) {
+            const auto* const request = std::get_if<AppendEntries>(&message.body);
+            return request != nullptr && message.from == leader && message.to == id &&
+                   request->prev_log.index < index &&
+                   index <= request->prev_log.index + request->entries.size();
+        };
+        return std::ranges::any_of(context_.facts, [&](const RunFact& fact) {
+            return fact.Is(facts::Acted::Kind::kMessageFault) && fact.event <= state.last_event() &&
+                   std::ranges::any_of(
+                       context_.states.MessagesOf(fact.event, MessageFate::kDropped), has_entry);
+        });
+    }
+
+    void TellLearning(const LeaderEntries& entries) {
+        const auto has_applied = [&](const Server& server) {
+            const auto installs = [&](const RunFact& fact) {
+                return fact.Is<facts::SnapshotInstalled>() && fact.server() == server.id();
+            };
+            return server.id() != entries.leader && server.node().last_applied() >= entries.last &&
+                   server.node().commit_index() >= entries.last &&
+                   std::ranges::none_of(phase_->facts, installs);
+        };
+        const std::vector<NodeId> followers = ServersWhere(phase_->end, has_applied);
+        if (followers.empty()) return;
+        const Cluster state =
+            First([&](const Cluster& now) { return ServersWhere(now, has_applied) == followers; });
+        Add(kElection, state, entries, _("Followers apply {entry}"),
+            _("{servers} learned of the commit from a later AppendEntries, and applied {entries}."),
+            followers)
+            .mark = BoxAroundApplied(state, followers, entries.first, entries.last);
+        if (entries.last > 1 && followers.size() + 1 == state.servers().size() &&
+            state.server(entries.leader).node().last_applied() >= entries.last)
+            moments_.back().reason = _("All servers applied the same commands in the same order.");
+    }
+
+    // Returns the index of an earlier entry of the write at `index`, if its client has retried it.
+    [[nodiscard]] std::optional<Index> OriginalOfRetry(const Log& log, Index index) const {
+        const LogCommand* const command = log.At(index).command();
+        const auto is_duplicate = [&](const RunFact& fact) {
+            const auto* const answer = fact.As<facts::Answered>();
+            return answer != nullptr
+                       ? answer->reply->is_duplicate && answer->reply->entry_id.index == index
+                       : fact.Is<facts::ExecutedTwice>() && fact.last_index == index;
+        };
+        if (command == nullptr || std::ranges::none_of(context_.facts, is_duplicate)) return {};
+        while (--index >= log.first_index()) {
+            const LogCommand* const other = log.At(index).command();
+            if (other != nullptr && other->client == command->client &&
+                other->operation == command->operation)
+                return index;
+        }
+        return {};
+    }
+
+    void TellRetry(const Log& log, Index index, Index original) {
+        const auto has_it = [&](const Server& server) {
+            return server.node().log().TermAt(index) == log.TermAt(index);
+        };
+        const Cluster state =
+            First([&](const Cluster& now) { return !ServersWhere(now, has_it).empty(); });
+        const std::vector<NodeId> holders = ServersWhere(state, has_it);
+        if (holders.size() != 1) return;
+        const FormatArg client{"client", PrintClient(log.At(index).command()->client)};
+        moments_.push_back(
+            {.weight = kResult,
+             .event = state.last_event(),
+             .title = FormatText(_("{client} retries"), {client}),
+             .brief = Say(_("{client} sent {entries} again, and {leader} appended it again."),
+                          state, {holders.front(), index, index}, {}, {client}),
+             .mark = BoxAround(holders, index, index,
+                               FormatText(_("repeats entry {index}"), {{"index", original}}))});
+    }
+
+    // ---- What does not succeed ----
+
+    void TellUncommitted(NodeId leader) {
+        // The leader may step down, and then lose the entries, within the phase.
+        const Cluster end = IsLeading(phase_->end.server(leader))
+                                ? phase_->end
+                                : context_.states.Before(First([&](const Cluster& now) {
+                                                             return !IsLeading(now.server(leader));
+                                                         }).last_event());
+        const Node& node = end.server(leader).node();
+        const Log& log = node.log();
+        LeaderEntries entries{leader, node.commit_index() + 1, log.last_index()};
+        while (entries.first <= entries.last &&
+               (log.At(entries.first).term != node.current_term() ||
+                context_.IsBookkeeping(log.At(entries.first))))
+            entries.first += 1;
+        if (entries.first > entries.last || !IsLeading(end.server(leader)) ||
+            phase_->end.IsCommitted(log, entries.last))
+            return;
+        const std::vector<NodeId> holders = VotersWith(end, leader, entries.last);
+        const bool has_load = end.load().commands_per_second != 0;
+        const EntryId key{node.current_term(), has_load ? 0 : entries.last};
+        const Diagnosis why = WhyNoCommit(end.simulation(), leader);
+        const bool is_stuck = why.cause <= StallCause::kMinority && !end.server(leader).paused() &&
+                              !CanStillCommit(end, leader, entries.first) &&
+                              end.now() - phase_->start.now() >= end.options().latency.low;
+        const bool has_spread = holders != VotersWith(phase_->start, leader, entries.last);
+        const bool gets_stuck = is_stuck && told_stuck_.insert(key).second;
+        if (!gets_stuck && (has_load || (!has_spread && told_.contains(key)))) return;
+        told_.insert(key);
+        const Cluster state = First([&](const Cluster& now) {
+            return now.server(leader).node().commit_index() == node.commit_index() &&
+                   LogIn(now, leader).last_index() >= entries.last &&
+                   VotersWith(now, leader, entries.last) == holders;
+        });
+        const std::vector<NodeId> followers = AllBut(holders, {leader});
+        const KeyMoment::Weight weight = is_stuck                 ? kAside
+                                         : phase_->is_interrupted ? kResult
+                                                                  : kRound;
+        if (gets_stuck) {
+            AddStuck(entries, state, end, why);
+        } else if (followers.empty()) {
+            Add(weight, state, entries, _("{leader} appends {entry}"),
+                _("The leader {leader} appended {entries} to its log."));
+        } else {
+            Add(weight, state, entries, _("{leader} replicates {entry}"),
+                _("{servers} received {entries} from {leader}."), followers)
+                .sentence =
+                Say(_("{servers} received {entries}, which {leader} had not committed yet."), state,
+                    entries, followers);
+        }
+    }
+
+    // The voters have their copies from `state` on, and the leader stays stuck until `end`.
+    void AddStuck(const LeaderEntries& entries, Cluster state, const Cluster& end,
+                  const Diagnosis& why) {
+        const auto learners_in = [&](const Cluster& now) {
+            const Node& node = now.server(entries.leader).node();
+            return ServersWhere(now, [&](const Server& server) {
+                return node.configuration().IsLearner(server.id()) &&
+                       CommonPrefix(server.node().log(), node.log()) >= entries.last;
+            });
+        };
+        const std::vector<NodeId> learners = learners_in(end);
+        state =
+            context_.states.First(state.last_event(), end.last_event(),
+                                  [&](const Cluster& now) { return learners_in(now) == learners; });
+        KeyMoment& moment = Add(kResult, state, entries, _("{leader} cannot commit"),
+                                _("{leader} could not commit {entries}."));
+        const bool is_stored = IsOnMajority(state, entries.leader, entries.first);
+        moment.sentence = Say(is_stored || why.counted_voters != CountedVoters::kAll
+                                  ? _("{leader} could not commit {entries}: {cause}.")
+                                  : _("Without a majority, {leader} could not commit {entries}."),
+                              state, entries, {}, {{"cause", DescribeCause(why)}});
+        if (learners.empty()) return;
+        moment.sentence = JoinSentences(
+            moment.sentence, Say(_("{servers} had a copy, but a learner does not count."), state,
+                                 entries, learners));
+    }
+
+    void TellHopelessCandidates() {
+        const Cluster& end = phase_->end;
+        const std::vector<NodeId> candidates = ServersWhere(end, [&](const Server& server) {
+            const Node& node = server.node();
+            const Node& earlier = phase_->start.server(server.id()).node();
+            return IsRunning(end.simulation(), server.id()) &&
+                   (node.role() == Role::kCandidate || node.role() == Role::kPreCandidate) &&
+                   (node.role() != earlier.role() ||
+                    node.current_term() != earlier.current_term()) &&
+                   !AwaitsVote(end, server.id()) &&
+                   WhyNoWin(end.simulation(), server.id()).cause <= StallCause::kMinority;
+        });
+        if (std::exchange(last_candidates_, candidates) == candidates || candidates.empty()) return;
+        const Node& node = end.server(candidates.front()).node();
+        const auto say = [&](const MsgId& text) {
+            return FormatText(text, {{"servers", ListOfServers(candidates)},
+                                     {"server", PrintServer(node.id())},
+                                     {"term", node.current_term()}});
+        };
+        const bool is_pre_vote = node.role() == Role::kPreCandidate;
+        // Beside a leader, they matter only if the story has room.
+        moments_.push_back(
+            {.weight = end.leader() ? kRound : kResult,
+             .event = end.last_event(),
+             .title = say(_("{servers} cannot win")),
+             .brief = say(_("{servers} could not win an election.")),
+             .sentence = say(
+                 is_pre_vote ? _("{server} got too few pre-votes, so its term stayed at {term}.")
+                             : _("Each timeout raised {server}'s term, but it was not connected to "
+                                 "a majority."))});
+        // With pre-votes, a candidate's term has risen only once.
+        const bool has_risen_once =
+            node.options().prevote != PreVote::kOff ||
+            node.current_term() <= phase_->start.server(node.id()).node().current_term() + 1;
+        if (!is_pre_vote && has_risen_once)
+            moments_.back().sentence =
+                say(_("Without a majority, {servers} could not win an election."));
+        if (context_.shows_logs) moments_.back().mark = NoteOn(candidates, _("no majority"));
+    }
+
+    const SummaryContext& context_;
+    const RunPhase* phase_ = nullptr;
+    std::vector<KeyMoment> moments_{};
+    // The last entries of the uncommitted ranges that have a moment, and of those that are stuck.
+    std::set<EntryId> told_{};
+    std::set<EntryId> told_stuck_{};
+    std::vector<NodeId> last_candidates_{};                 // That could not win.
+    std::pair<NodeId, std::vector<NodeId>> last_commit_{};  // Its leader and its holders.
+};
+
+// A write that no leader has appended.
+std::optional<KeyMoment> MomentOfWaitingWrite(const Cluster& end) {
+    std::vector<LocalizedText> writes;
+    for (const Request& request : end.requests()) {
+        if (request.waiting() && !request.read_mode && !request.is_generated_load &&
+            request.entry_id.index == 0 && !request.was_resent &&
+            !request.repeats_answered_command && !request.operand().empty())
+            writes.emplace_back(request.operand());
+    }
+    if (writes.empty()) return {};
+    const LocalizedText names = writes.size() <= kNamedEntriesMax
+                                    ? JoinWithAnd(writes)
+                                    : FormatText(_("{n} writes"), {{"n", writes.size()}});
+    return KeyMoment{KeyMoment::Weight::kRoutine, end.last_event(), _("The client waits"),
+                     FormatText(_("No leader had appended {entries} yet."), {{"entries", names}})};
+}
+
+// Entries beyond the end of the leader's log, which only its next entry will remove.
+std::optional<KeyMoment> MomentOfLeftovers(const SummaryContext& context, const Cluster& end,
+                                           NodeId leader) {
+    const Log& leader_log = LogIn(end, leader);
+    const Index first = leader_log.last_index() + 1;
+    const std::vector<NodeId> holders = ServersWhere(end, [&](const Server& server) {
+        const Log& log = server.node().log();
+        return server.up() && server.node().leader() == leader && log.last_index() >= first &&
+               log.Matches(leader_log.last()) && !end.IsCommitted(log, first) &&
+               log.last().term < end.server(leader).node().current_term();
+    });
+    if (holders.empty()) return {};
+    const Log& log = LogIn(end, holders.front());
+    std::vector<NodeId> alike = holders;
+    std::erase_if(alike, [&](NodeId id) { return LogIn(end, id).last() != log.last(); });
+    return KeyMoment{
+        .weight = KeyMoment::Weight::kResult,
+        .event = end.last_event(),
+        .title = _("Not yet overwritten"),
+        .brief = FormatText(
+            _("{servers} still had {entries}, because {leader} had no entry at index {index} yet."),
+            {{"servers", ListOfServers(alike)},
+             {"entries", context.NameEntries(log, first, log.last_index())},
+             {"leader", PrintServer(leader)},
+             {"index", first}}),
+        .mark = BoxAround(alike, first, log.last_index(), _("not committed"))};
+}
+
+// All servers were down at once, and some have since applied their old commands again.
+std::optional<KeyMoment> MomentOfRebuiltState(const SummaryContext& context, const Cluster& end) {
+    const auto crash = std::find_if(context.facts.rbegin(), context.facts.rend(),
+                                    std::mem_fn(&RunFact::Is<facts::Crashed>));
+    const auto has_other_outcome = [](const RunFact& fact) {
+        return fact.Is<facts::Requested, facts::Acted, facts::SnapshotInstalled>();
+    };
+    if (crash == context.facts.rend() ||
+        std::any_of(context.facts.rbegin(), crash, has_other_outcome))
+        return {};
+    const Cluster outage = context.states.After(crash->event);
+    if (std::ranges::any_of(outage.servers(), &Server::up)) return {};
+    const Log& log = CommittedLogOf(outage);
+    Index first = log.first_index();
+    Index last = log.last_index();
+    for (const Server& server : end.servers())
+        first = std::max(first, server.node().log().first_index());
+    while (first <= last && log.At(first).command() == nullptr) first += 1;
+    while (first <= last && log.At(last).command() == nullptr) last -= 1;
+    const std::vector<NodeId> servers = ServersWhere(end, [&](const Server& server) {
+        return server.up() && server.node().last_applied() >= last;
+    });
+    if (first > last || servers.empty()) return {};
+    return KeyMoment{
+        .weight = KeyMoment::Weight::kResult,
+        .event = end.last_event(),
+        .title = _("The state is rebuilt"),
+        .brief = FormatText(_("{servers} rebuilt the state by applying {entries} from the log."),
+                            {{"servers", ListOfServers(servers)},
+                             {"entries", context.NameEntries(log, first, last)}}),
+        .mark = BoxAroundApplied(end, servers, first, last),
+        .is_about_values = true};
+}
+
+}  // namespace
+
+bool SummaryContext::HasEntriesToShow(const Log& log) const {
+    Index index = log.last_index();
+    while (index >= log.first_index() && IsBookkeeping(log.At(index))) index -= 1;
+    return index > 0;
+}
+
+bool SummaryContext::HasEntriesToShow(const Cluster& state) const {
+    return state.Knows(Knowledge::kLogs) &&
+           std::ranges::any_of(state.servers(), [&](const Server& server) {
+               return HasEntriesToShow(server.node().log());
+           });
+}
+
+LocalizedText SummaryContext::NameEntries(const Log& log, Index first, Index last) const {
+    constexpr Index kNamesMax = 4;
+    std::vector<LocalizedText> names;
+    if (first >= log.first_index() && last <= log.last_index() && last - first < kNamesMax) {
+        for (Index index = first; index <= last; ++index) {
+            const Entry& entry = log.At(index);
+            LocalizedText name =
+                entry.is_noop() ? _("a no-op") : NamedEntry{{entry.term, index}, entry}.Name();
+            if ((entry.is_noop() && !IsBookkeeping(entry)) || std::ranges::count(names, name) > 0 ||
+                (entry.configuration() != nullptr && first != last))
+                break;
+            names.push_back(std::move(name));
+        }
+    }
+    return names.size() == last - first + 1 ? JoinWithAnd(names) : EntriesByIndex(first, last);
+}
+
+Annotation BoxAround(const std::vector<NodeId>& servers, Index first, Index last,
+                     LocalizedText label) {
+    Annotation box{.kind = Annotation::Kind::kBox, .text = std::move(label)};
+    for (const NodeId server : servers) ExtendBox(box, server, first, last);
+    return box;
+}
+
+void ExtendBox(Annotation& box, NodeId server, Index first, Index last) {
+    for (Index index = std::max(first, last - std::min(last, kBoxedMax)); index <= last; ++index)
+        box.targets.entries.push_back({server, index});
+}
+
+Annotation NoteOn(std::vector<NodeId> servers, LocalizedText label) {
+    return {.targets = {.servers = std::move(servers)}, .text = std::move(label)};
+}
+
+std::vector<NodeId> VotersWith(const Cluster& state, NodeId leader, Index index) {
+    const Node& node = state.server(leader).node();
+    const Log& log = index < node.log().first_index() ? CommittedLogOf(state) : node.log();
+    if (index > log.last_index()) return {};
+    const Configuration& configuration =
+        node.ConfigurationAsOf(std::max(index, node.log().base().index));
+    return ServersWhere(state, [&](const Server& server) {
+        return configuration.IsVoter(server.id()) &&
+               CommonPrefix(server.node().log(), log) >= index;
+    });
+}
+
+bool IsOnMajority(const Cluster& state, NodeId leader, Index index) {
+    const std::vector<NodeId> holders = VotersWith(state, leader, index);
+    return MajorityAgrees(state.server(leader).node().configuration(),
+                          [&](NodeId id) { return Contains(holders, id); });
+}
+
+Annotation BoxAroundCopies(const Cluster& state, NodeId leader, Index first, Index last) {
+    const Node& node = state.server(leader).node();
+    const Configuration& configuration =
+        node.ConfigurationAsOf(std::max(last, node.log().base().index));
+    const std::vector<NodeId> holders = VotersWith(state, leader, last);
+    const auto count_in = [&](const std::vector<NodeId>& voters) {
+        return voters.size() - AllBut(voters, holders).size();
+    };
+    return BoxAround(
+        holders, first, last,
+        FormatText(configuration.joint()
+                       ? _("entry {index} on {old} of {old_all} old, {count} of {all} new voters")
+                       : _("on {count} of {all}"),
+                   {{"count", count_in(configuration.voters)},
+                    {"index", last},
+                    {"all", configuration.voters.size()},
+                    {"old", count_in(configuration.outgoing_voters)},
+                    {"old_all", configuration.outgoing_voters.size()}}));
+}
+
+std::vector<KeyMoment> MomentsOfPhases(const SummaryContext& context,
+                                       std::span<const RunPhase> phases) {
+    return PhaseTeller(context).Tell(phases);
+}
+
+std::optional<KeyMoment> MomentOfOutcome(const SummaryContext& context, const Cluster& end,
+                                         const KeyMoment* last) {
+    const bool is_wait_told = std::ranges::any_of(context.facts, [&](const RunFact& fact) {
+        return last != nullptr && fact.event == last->event && fact.Is<facts::Waiting>() &&
+               !fact.As<facts::Waiting>()->operation.is_read;
+    });
+    if (auto moment = MomentOfWaitingWrite(end); moment && !is_wait_told) return moment;
+    const auto leader = end.leader();
+    if (!leader || last == nullptr) return {};
+    if (auto moment = MomentOfLeftovers(context, end, *leader)) return moment;
+    if (auto moment = MomentOfRebuiltState(context, end)) return moment;
+    const Term term = end.server(*leader).node().current_term();
+    const std::vector<NodeId> followers = ServersWhere(end, [&](const Server& server) {
+        return server.id() != leader && AreConnected(end.simulation(), server.id(), *leader) &&
+               server.node().role() == Role::kFollower && server.node().leader() == leader &&
+               server.node().current_term() == term;
+    });
+    if (last->weight > KeyMoment::Weight::kFault || followers.empty() ||
+        context.states.After(last->event).now() == end.now())
+        return {};
+    const auto say = [&](const MsgId& text) {
+        return FormatText(text, {{"leader", PrintServer(*leader)},
+                                 {"term", term},
+                                 {"servers", ListOfServers(followers)}});
+    };
+    return KeyMoment{
+        KeyMoment::Weight::kResult, end.last_event(), say(_("{leader} stays leader")),
+        say(_("{leader} remained the leader of term {term}, and {servers} followed it."))};
+}
+
+}  // namespace raft::sim

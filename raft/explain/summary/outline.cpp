@@ -1,0 +1,697 @@
+// Finds the failure of a run, selects the facts that lead to it, and merges them into steps.
+#include "raft/explain/summary/outline.h"
+
+#include <algorithm>
+#include <map>
+#include <tuple>
+
+#include "raft/explain/events/translator.h"
+#include "raft/explain/summary/draft_step.h"
+#include "raft/sim/script/bug_table.h"
+#include "raft/sim/types/print.h"
+
+namespace raft::sim {
+
+namespace {
+
+using ActionKind = facts::Acted::Kind;
+
+// A milestone, a detail or a note, on its way into the outline.
+struct Item : RunFact {
+    bool is_detail = false;
+    bool is_required = false;        // It is a note, or the outcome or a mark depends on it.
+    bool follows_omission = false;   // Facts like it have been left out before it.
+    std::vector<Bug> bugs{};         // The changed rules that make the difference here,
+    std::optional<Message> input{};  // and the message that they were applied to, if it is told.
+};
+using Items = std::vector<Item>;
+
+std::optional<Property> ViolatedProperty(const RunFact& fact) {
+    const auto* const violated = fact.As<facts::Violated>();
+    return violated != nullptr ? std::optional(violated->violation.property) : std::nullopt;
+}
+
+// Whether `item` is one of `OutlineOptions::notes` about what was done to the cluster.
+bool IsNote(const Item& item) {
+    return item.is_action() && item.is_required;
+}
+
+bool IsDisruption(const RunFact& fact) {
+    return fact.Is<facts::SteppedDown>() && fact.peer != NodeId{};
+}
+
+// Whether `fact` is about what a server did with entries that it had already received.
+bool IsUseOfEntries(const RunFact& fact) {
+    const auto* const note = fact.As<facts::Noted>();
+    return fact.Is<facts::Applied, facts::CommitLearned, facts::Misplaced>() ||
+           (note != nullptr && note->kind == facts::Noted::Kind::kAnomaly);
+}
+
+// How much a fact says about a run, from 0 to 4.
+int Importance(const RunFact& fact) {
+    using namespace facts;
+    if (fact.Is<Violated>() || fact.is_stale_read()) return 4;
+    if (fact.Is<Overwritten, Stalled>() || (fact.Is<Voted>() && fact.is_anomaly())) return 3;
+    if (fact.Is<Committed, Stuck, HeldBack>()) return fact.is_about_noops() ? 0 : 2;
+    if (fact.Is<SteppedDown>()) return IsDisruption(fact) ? 2 : 0;
+    if (fact.Is<Campaigned, CameLate, Appended, Replicated, Omitted>() || IsUseOfEntries(fact) ||
+        fact.is_action())
+        return 0;
+    return fact.Is<Elected, CannotWin>() ? 1 : 2;
+}
+
+// ---- Collecting ----
+
+bool IsOfInput(const Item& item, const RuleMark& mark) {
+    return item.event >= mark.first_event && item.event <= mark.last_event && item.at == mark.at;
+}
+
+// Returns the step of the input of `mark` that follows from the change, or else adds a step.
+Item& ItemOf(const RuleMark& mark, Items& items) {
+    Item* before = nullptr;
+    for (Item& item : items) {
+        if (!IsOfInput(item, mark) || item.is_action() || item.Is<facts::Violated>()) continue;
+        if (mark.event != 0 && item.event >= mark.event) return item;
+        if (!IsUseOfEntries(item)) before = &item;
+    }
+    if (before != nullptr && (mark.text.empty() || mark.event == 0)) return *before;
+    if (before != nullptr) before->is_required = true;
+    const EventId event = mark.event != 0 ? mark.event : mark.first_event;
+    // If the rule leaves out a whole input, that event happens later than the mark.
+    const auto position_of = [](const Item& item) { return std::pair(item.event, item.at); };
+    return *items.insert(
+        std::ranges::upper_bound(items, std::pair(event, mark.at), {}, position_of),
+        {{.body = facts::Noted{facts::Noted::Kind::kRule, mark.text},
+          .event = event,
+          .at = mark.at},
+         false,
+         true});
+}
+
+void Attach(const RuleMark& mark, Items& items) {
+    const bool is_input_told = std::ranges::any_of(items, [&](const Item& item) {
+        return IsOfInput(item, mark) && (item.Is<facts::CameLate>() || !item.bugs.empty());
+    });
+    Item& item = ItemOf(mark, items);
+    item.bugs.push_back(mark.bug);
+    if (!is_input_told) item.input = mark.message;
+}
+
+Items Collect(const FactLog& log, const OutlineOptions& options) {
+    Items items;
+    for (const RunFact& note : options.notes) items.push_back({note, false, true});
+    for (const RunFact& milestone : log.milestones())
+        items.push_back(
+            {milestone, /*is_detail=*/milestone.Is<facts::Appended, facts::Replicated>()});
+    for (const RunFact& detail : log.details()) items.push_back({detail, true});
+    std::erase_if(items, [&](const Item& item) {
+        return item.event <= options.after_event && !item.is_required;
+    });
+    std::ranges::stable_sort(items, {}, &Item::event);
+    for (const RuleMark& mark : options.marks) Attach(mark, items);
+    return items;
+}
+
+// ---- Selecting ----
+
+bool IsIncrement(const Item& request) {
+    return !request.entries.empty() &&
+           request.entries.front().content.command()->operation.kind == Operation::Kind::kIncrement;
+}
+
+// Whether `item` is a duplicate RequestVote of an election that is won among `later`. It acts only
+// through its reply, which is no duplicate.
+bool RepeatsRequestOfWinner(const Item& item, const Items& later) {
+    const auto* const message = item.As<facts::CameLate>();
+    return message != nullptr && message->how == facts::CameLate::How::kTwice &&
+           message->type == MessageType::kRequestVote &&
+           std::ranges::any_of(later, [&](const Item& other) {
+               return other.Is<facts::Elected>() && other.server() == item.peer &&
+                      other.term == message->message_term;
+           });
+}
+
+class Selection {
+  public:
+    // REQUIRES: `items` outlives this object.
+    explicit Selection(const Items& items) : items_(items) {
+        FindOutcome();
+        FindEnd();
+    }
+
+    [[nodiscard]] Items Selected() const {
+        Items selected;
+        // Backwards, because a late message matters only if what it causes does.
+        for (std::size_t i = end_; i-- > 0;) {
+            const Item& item = items_[i];
+            const bool is_cause = item.Is<facts::CameLate>() && outcome_ != nullptr &&
+                                  (std::ranges::count(selected, item.event, &Item::cause) > 0 ||
+                                   RepeatsRequestOfWinner(item, selected));
+            const bool is_required = item.is_required || !item.bugs.empty() || is_cause;
+            const bool is_needed =
+                item.is_action() && std::ranges::count(selected, item.event, &Item::needs) > 0;
+            if (!is_required && IsFirstRetryOfStall(item)) {
+                selected.emplace_back(item).body =
+                    facts::Noted{facts::Noted::Kind::kRule,
+                                 FormatText(_("The client got no answer and retried {entry}, which "
+                                              "{server} appended again at index {index}."),
+                                            {{"entry", item.entries.back().Name()},
+                                             {"server", PrintServer(item.server())},
+                                             {"index", item.entries.back().id.index}})};
+                continue;
+            }
+            if (!is_required && !is_needed && !Matters(item)) continue;
+            Item& copy = selected.emplace_back(item);
+            copy.is_required = is_required || HasSubject(item) || is_violation_;
+            // That an old leader has not stepped down explains only what it goes on to do.
+            if (item.Is<facts::Elected>() && !concerns_client_)
+                copy.As<facts::Elected>()->other_leaders.clear();
+        }
+        std::ranges::reverse(selected);
+        return selected;
+    }
+
+  private:
+    // The outcome is the first violation, stale read or stall, in this order. But a
+    // shrunk run goes on after a violation only to show what that does to state machines or
+    // clients.
+    void FindOutcome() {
+        using namespace facts;
+        for (const Item& item : items_) {
+            if (!item.Is<Violated>()) continue;
+            if (first_violation_ == nullptr) first_violation_ = &item;
+            if ((ViolatedProperty(item) == Property::kStateMachineSafety ||
+                 ViolatedProperty(item) == Property::kLinearizability) &&
+                (outcome_ == nullptr || item.at > outcome_->at))
+                outcome_ = &item;
+        }
+        for (const auto is_outcome : std::initializer_list<bool (RunFact::*)() const>{
+                 &RunFact::Is<Violated>, &RunFact::is_stale_read, &RunFact::Is<Stalled>}) {
+            for (const Item& item : items_) {
+                if (!(item.*is_outcome)()) continue;
+                if (outcome_ == nullptr) outcome_ = &item;
+                if (outcome_ == &item || !outcome_->Is<Violated>())
+                    subject_.insert(subject_.end(), item.entries.begin(), item.entries.end());
+            }
+        }
+        const auto is_noop = [](const NamedEntry& entry) { return entry.content.is_noop(); };
+        if (!std::ranges::all_of(subject_, is_noop)) std::erase_if(subject_, is_noop);
+        if (first_violation_ != nullptr && first_violation_->is_about_noops())
+            subject_.push_back(first_violation_->entries.back());
+        is_violation_ = outcome_ != nullptr && outcome_->Is<Violated>();
+        concerns_client_ =
+            outcome_ != nullptr && (outcome_->is_stale_read() ||
+                                    ViolatedProperty(*outcome_) == Property::kLinearizability);
+    }
+
+    // The story ends with the outcome.
+    void FindEnd() {
+        end_ = items_.size();
+        if (outcome_ == nullptr) return;
+        const auto is_end = [&](const Item& item) {
+            return &item == outcome_ || !item.bugs.empty() ||
+                   (item.is_required && !item.is_action()) ||
+                   (item.Is<facts::Overwritten>() && HasSubject(item));
+        };
+        while (!is_end(items_[end_ - 1])) end_ -= 1;
+    }
+
+    // Whether `item` has an entry of the outcome, or a rival for its index.
+    [[nodiscard]] bool HasSubject(const Item& item) const {
+        return !item.Is<facts::Crashed>() &&
+               std::ranges::any_of(item.entries, [&](const NamedEntry& entry) {
+                   return (is_violation_ || !entry.content.is_noop()) &&
+                          std::ranges::any_of(subject_, [&](const NamedEntry& concerned) {
+                              return concerned.id.index == entry.id.index;
+                          });
+               });
+    }
+
+    [[nodiscard]] bool HasRelevantEntry(const Item& item) const {
+        if (HasSubject(item)) return true;
+        // No write has a part in it if leaders keep changing.
+        const auto* const stalled = outcome_ != nullptr ? outcome_->As<facts::Stalled>() : nullptr;
+        const auto is_write = [](const NamedEntry& entry) {
+            return entry.content.command() != nullptr;
+        };
+        if (stalled != nullptr && stalled->stall.kind == Stall::kLeaderChurn &&
+            std::ranges::all_of(item.entries, is_write))
+            return false;
+        if (item.is_about_noops()) {
+            // A shrunk run's last note says that the cluster runs by itself from there on.
+            return !is_violation_ && (item.Is<facts::Stuck, facts::HeldBack>() ||
+                                      std::any_of(&item, items_.data() + items_.size(), IsNote));
+        }
+        return true;
+    }
+
+    [[nodiscard]] bool ActionMatters(const Item& item) const {
+        // Equal writes can be told from retries only by their proposals.
+        if (item.Is<facts::Requested>()) return concerns_client_ && IsIncrement(item);
+        return !item.Is(ActionKind::kSetting) && !item.Is(ActionKind::kTiming) &&
+               !item.Is(ActionKind::kHold) && !item.Is(ActionKind::kMessageFault);
+    }
+
+    [[nodiscard]] bool Matters(const Item& item) const {
+        using namespace facts;
+        if (item.is_action()) return ActionMatters(item);
+        if (item.is_stale_read() || item.commits_configuration()) return true;
+        if (item.Is<Campaigned>())
+            return Deposes(item) || SpansMark(item) || (!HasFocus() && !HasResult(item));
+        // A voter that restarts can still decide a split vote.
+        if (item.Is<VoteSplit>()) return WinnerOf(item.term) == NodeId{};
+        if (item.Is<CannotWin>()) return !HasFocus();
+        if (item.Is<Waiting, Stalled>()) return !is_violation_;
+        if (item.Is<VoteDenied>()) return WinnerOf(item.term) != item.peer;
+        if (item.Is<Voted>())
+            return item.is_anomaly() || (HasSubject(item) && IsFirstVoteFor(item));
+        if (item.Is<SteppedDown>()) return !is_violation_;
+        if (item.Is<Answered>())
+            return item.is_detail ? concerns_client_ && HasRelevantEntry(item)
+                                  : concerns_client_ || !HasFocus();
+        if (item.Is<Violated>()) {
+            return &item == outcome_ || (&item == first_violation_ &&
+                                         ViolatedProperty(item) != ViolatedProperty(*outcome_));
+        }
+        if (item.Is<Overwritten>()) return item.entries.empty() || HasRelevantEntry(item);
+        if (IsUseOfEntries(item)) return item.is_anomaly() && HasRelevantEntry(item);
+        // The stall says the same, with a reason.
+        if (item.Is<Stuck>() && item.As<Stuck>()->why.cause == StallCause::kNotKnown &&
+            outcome_ != nullptr && outcome_->Is<Stalled>())
+            return false;
+        if (item.Is<Appended, Replicated, Committed, Stuck, HeldBack>())
+            return HasRelevantEntry(item) && (is_violation_ || !IsRetry(item));
+        return !item.is_detail;
+    }
+
+    // Returns `NodeId{}` if the story has no leader of `term`.
+    [[nodiscard]] NodeId WinnerOf(Term term) const {
+        for (const Item& item : items_) {
+            if (item.Is<facts::Elected>() && item.term == term) return item.server();
+        }
+        return {};
+    }
+
+    // Whether the outcome singles out some entries or a term, so that routine steps are omitted.
+    [[nodiscard]] bool HasFocus() const { return is_violation_ || !subject_.empty(); }
+
+    // Whether an earlier step has told the same about the same write. A client that gets no reply
+    // sends its write again and again.
+    [[nodiscard]] bool IsRetry(const Item& item) const {
+        return !item.entries.empty() && std::any_of(items_.data(), &item, [&](const Item& earlier) {
+            return earlier.body.index() == item.body.index() && earlier.peer == item.peer &&
+                   earlier.servers == item.servers && !earlier.entries.empty() &&
+                   earlier.entries.back().content == item.entries.back().content;
+        });
+    }
+
+    // Whether `item` is the second append of a write, whose copies a picture of the logs shows.
+    // Only a run with a mark is known to have no two equal writes.
+    [[nodiscard]] bool IsFirstRetryOfStall(const Item& item) const {
+        const auto is_write = [](const Item& one) {
+            return one.Is<facts::Appended>() && !one.entries.empty() &&
+                   one.entries.back().content.command() != nullptr;
+        };
+        const auto is_same_write = [&](const Item& earlier) {
+            return is_write(earlier) && *earlier.entries.back().content.command() ==
+                                            *item.entries.back().content.command();
+        };
+        return !is_violation_ && is_write(item) && HasRelevantEntry(item) &&
+               std::ranges::any_of(items_, [](const Item& one) { return !one.bugs.empty(); }) &&
+               std::count_if(items_.data(), &item, is_same_write) == 1;
+    }
+
+    // Whether a leader steps down because of `candidacy`, before that has a winner.
+    [[nodiscard]] bool Deposes(const Item& candidacy) const {
+        const auto next = std::find_if(&candidacy, items_.data() + end_, [&](const Item& item) {
+            return item.Is<facts::SteppedDown, facts::Elected>();
+        });
+        return !is_violation_ && next != items_.data() + end_ && next->Is<facts::SteppedDown>() &&
+               next->term == candidacy.term && !IsDisruption(*next);
+    }
+
+    // Whether a changed rule acts on the candidate between `candidacy` and its victory.
+    [[nodiscard]] bool SpansMark(const Item& candidacy) const {
+        bool is_marked = false;
+        for (const Item& item : std::span(&candidacy, items_.data() + end_)) {
+            if (item.servers != candidacy.servers) continue;
+            if (item.Is<facts::Elected>()) return is_marked && item.term == candidacy.term;
+            is_marked = is_marked || !item.bugs.empty();
+        }
+        return false;
+    }
+
+    // Whether another step says what came of `candidacy`. It must precede the next note, which may
+    // speak of the candidate's messages.
+    [[nodiscard]] bool HasResult(const Item& candidacy) const {
+        using namespace facts;
+        const Item* const note = std::find_if(&candidacy, items_.data() + items_.size(), IsNote);
+        return std::any_of(items_.data(), note, [&](const Item& item) {
+            return (item.Is<CannotWin>() &&
+                    (item.servers == candidacy.servers || item.event > candidacy.event)) ||
+                   (item.event > candidacy.event && (item.Is<Elected, VoteSplit>()));
+        });
+    }
+
+    // The other voters that have the entry would repeat the same reason.
+    [[nodiscard]] bool IsFirstVoteFor(const Item& vote) const {
+        return std::none_of(items_.data(), &vote, [&](const Item& earlier) {
+            return earlier.Is<facts::Voted>() && earlier.term == vote.term &&
+                   earlier.peer == vote.peer && HasSubject(earlier);
+        });
+    }
+
+    const Items& items_;
+    const Item* outcome_ = nullptr;
+    const Item* first_violation_ = nullptr;
+    std::vector<NamedEntry> subject_{};  // The entries that the outcome is about.
+    bool is_violation_ = false;
+    bool concerns_client_ = false;  // The outcome is a wrong answer.
+    std::size_t end_ = 0;           // Of the story, in `items_`.
+};
+
+// ---- Merging ----
+
+// Between two faults or required items, keeps only the first few and the last of the facts of one
+// kind. One stall, or one server that cannot win, stands for all.
+void DropRepetitions(Items& items) {
+    using namespace facts;
+    const auto is_fault = [](const Item& item) {
+        return (item.is_action() && !item.Is<Requested>()) || item.is_required;
+    };
+    const auto kind_of = [](const Item& item) {
+        return std::tuple(item.body.index(), item.is_stale_read(), item.commits_configuration());
+    };
+    Items kept;
+    std::map<std::tuple<std::size_t, bool, bool>, int> counts;
+    for (auto item = items.begin(); item != items.end(); ++item) {
+        if (is_fault(*item)) counts.clear();
+        const int count = ++counts[kind_of(*item)];
+        const auto next = std::find_if(item + 1, items.end(), [&](const Item& later) {
+            return kind_of(later) == kind_of(*item) || is_fault(later);
+        });
+        const bool is_last = next == items.end() || is_fault(*next);
+        const int kept_count = item->Is<Requested, Committed>()            ? 3
+                               : item->Is<VoteSplit, Stalled, CannotWin>() ? 1
+                                                                           : 2;
+        if (item->commits_configuration() || count <= kept_count) {
+            kept.push_back(*item);
+        } else if (is_last && !item->Is<Stalled, CannotWin>()) {
+            kept.emplace_back(*item).follows_omission = count > kept_count + 1;
+        }
+    }
+    items = std::move(kept);
+}
+
+// After its last mark, a shrunk stall only goes round in a cycle. A few steps of that are enough.
+void ShortenStall(Items& items) {
+    constexpr std::ptrdiff_t kKeptCount = 5;
+    const auto last_mark = std::find_if(items.rbegin(), items.rend(),
+                                        [](const Item& item) { return !item.bugs.empty(); });
+    if (last_mark == items.rend() || !items.back().Is<facts::Stalled>() ||
+        last_mark - items.rbegin() <= kKeptCount + 1)
+        return;
+    items.erase(last_mark.base() + kKeptCount, items.end() - 1);
+    items.back().follows_omission = true;
+}
+
+// Whether `item` has nothing that a list of such facts would hide.
+bool IsListable(const Item& item) {
+    const auto has_size = [](const NamedEntry& entry) {
+        return entry.content.command() != nullptr && entry.content.command()->operation.size != 0;
+    };
+    if (!item.bugs.empty() || item.is_anomaly()) return false;
+    if (const auto* const crash = item.As<facts::Crashed>()) {
+        const LifecycleEvent& how = crash->how;
+        return !how.graceful && !how.after_failed_write && !how.crash_stage &&
+               how.unsaved.term == 0 && how.unsaved.vote == NodeId{} && how.unsaved.last_index == 0;
+    }
+    if (const auto* const restart = item.As<facts::Restarted>()) {
+        return !restart->includes_crash && restart->forgotten_term == 0 &&
+               restart->forgotten_vote == NodeId{} && item.entries.empty();
+    }
+    if (item.entries.empty()) return false;
+    // Who had stored an entry matters if the outcome depends on it.
+    if (item.Is<facts::Committed>()) return !item.is_required && !item.commits_configuration();
+    const auto* const append = item.As<facts::Appended>();
+    return (item.Is<facts::Requested>() || (append != nullptr && append->stays_alone)) &&
+           std::ranges::none_of(item.entries, has_size);
+}
+
+// Returns whether `next` could be added to the servers or the entries that `item` lists.
+bool Enumerate(Item& item, const Item& next) {
+    if (item.body.index() != next.body.index() || !IsListable(item) || !IsListable(next))
+        return false;
+    if (!item.Is<facts::Crashed, facts::Restarted>()) {
+        const auto* const request = item.As<facts::Requested>();
+        if (item.servers != next.servers ||
+            (request != nullptr && request->client != next.As<facts::Requested>()->client))
+            return false;
+        if (auto* const committed = item.As<facts::Committed>())
+            committed->commit.stored_by_mask = 0;
+        item.entries.insert(item.entries.end(), next.entries.begin(), next.entries.end());
+        item.last_index =
+            item.last_index != 0 && item.last_index + 1 == next.first_index ? next.last_index : 0;
+    }
+    AddServers(item, next);
+    return true;
+}
+
+// Returns whether `next` continues `item`, and could be added to it.
+bool Absorb(Item& item, const Item& next) {
+    if (!item.bugs.empty()) return false;
+    const auto* const crash = item.As<facts::Crashed>();
+    if (crash != nullptr && !crash->how.graceful && next.Is<facts::Restarted>() &&
+        item.servers == next.servers) {
+        item = next;
+        item.As<facts::Restarted>()->includes_crash = true;
+        return true;
+    }
+    if (item.body.index() != next.body.index() ||
+        !item.Is<facts::Replicated, facts::Overwritten>() || !next.bugs.empty() ||
+        item.peer == NodeId{} || item.peer != next.peer || item.entries.empty() ||
+        item.entries != next.entries || item.first_index != next.first_index ||
+        item.last_index != next.last_index)
+        return false;
+    if (auto* const copy = item.As<facts::Replicated>())
+        copy->catches_up &= next.As<facts::Replicated>()->catches_up;
+    AddServers(item, next);
+    return true;
+}
+
+bool SharesEntry(const Item& item, const Item& other) {
+    return std::ranges::find_first_of(item.entries, other.entries) != item.entries.end();
+}
+
+// Returns the items of `list` between `item` and the next election.
+std::span<const Item> UntilNextElection(const Items& list, const Item& item) {
+    const auto next = std::ranges::upper_bound(list, item.event, {}, &Item::event);
+    return {next, std::ranges::find_if(next, list.end(), &Item::Is<facts::Elected>)};
+}
+
+// Whether `item`, an append or a replication, adds nothing to its leader's commit, which names the
+// replicas.
+bool IsImpliedByCommit(const Item& item, const Items& items, const Items& told) {
+    using namespace facts;
+    const auto commits = [&](const Item& other) {
+        return other.Is<Committed>() &&
+               other.server() == (item.Is<Replicated>() ? item.peer : item.server()) &&
+               SharesEntry(item, other);
+    };
+    if (!item.bugs.empty() || (!told.empty() && told.back().event == item.cause)) return false;
+    if (std::ranges::any_of(told, commits)) return true;
+    const std::span<const Item> later = UntilNextElection(items, item);
+    const auto next = std::ranges::find_if(
+        later, [](const Item& other) { return !other.Is<Replicated>() || !other.bugs.empty(); });
+    // Only the append gives the index, which tells no-ops and the entries of one commit apart.
+    return next != later.end() && commits(*next) && next->bugs.empty() && !next->is_anomaly() &&
+           (item.Is<Replicated>() || (!item.is_about_noops() && next->entries.size() == 1));
+}
+
+// Whether another leader follows the one of `item`, and its entry is in no other log to the end.
+bool StaysAlone(const Item& item, const Items& all) {
+    const std::span<const Item> later(std::ranges::upper_bound(all, item.event, {}, &Item::event),
+                                      all.end());
+    const auto may_spread = [&](const Item& other) {
+        return other.Is<facts::Omitted, facts::Misplaced>() ||
+               (other.Is<facts::Replicated>() && SharesEntry(item, other));
+    };
+    return std::ranges::any_of(later, &Item::Is<facts::Elected>) &&
+           std::ranges::none_of(later, may_spread);
+}
+
+// Says once how far an entry got, and in which logs it was overwritten.
+Items Merged(const Items& items, const Items& all) {
+    using namespace facts;
+    Items merged;
+    for (const Item& item : items) {
+        if ((item.Is<Appended, Replicated>()) && IsImpliedByCommit(item, items, merged)) continue;
+        if (!merged.empty() && Absorb(merged.back(), item)) continue;
+        // The old leader may step down between two overwrites of its entry.
+        if (merged.size() >= 2 && merged.back().Is<SteppedDown>() &&
+            Absorb(merged[merged.size() - 2], item)) {
+            std::swap(merged[merged.size() - 2], merged.back());
+            continue;
+        }
+        Item told = item;
+        const auto tells_loss = [&](const Item& restart) {
+            return restart.needs == item.event && !IsListable(restart);
+        };
+        if (item.Is<Crashed>() && std::ranges::any_of(items, tells_loss)) {
+            told.As<Crashed>()->how.unsaved = {};
+            told.last_index = 0;
+        }
+        if (auto* const append = told.As<Appended>()) append->stays_alone = StaysAlone(item, all);
+        if (merged.empty() || !Enumerate(merged.back(), told)) merged.push_back(std::move(told));
+    }
+    return merged;
+}
+
+// ---- Wording ----
+
+// Returns a sentence on the message that has caused `item`; empty if `item` says enough.
+LocalizedText DescribeInput(const Message& message, const Item& item) {
+    using namespace facts;
+    const FormatArg from{"from", PrintServer(message.from)};
+    const FormatArg to{"to", PrintServer(message.to)};
+    const auto* const reply = std::get_if<AppendEntriesReply>(&message.body);
+    if (reply != nullptr && reply->success && item.Is<Committed>() && item.is_anomaly()) {
+        return FormatText(_("{to} received a reply in which {from} confirmed its log up to index "
+                            "{index}."),
+                          {from, to, {"index", reply->match_index}});
+    }
+    if (item.Is<Replicated, SnapshotInstalled>()) return {};
+    if (std::holds_alternative<InstallSnapshot>(message.body))
+        return FormatText(_("{to} received an InstallSnapshot from {from}."), {from, to});
+    const auto* const request = std::get_if<AppendEntries>(&message.body);
+    if (request == nullptr) return {};
+    return FormatText(
+        request->entries.empty()
+            ? _("{to} received a heartbeat from {from}, with prevLogIndex {index} and leaderCommit "
+                "{commit}.")
+            : _("{to} received entries from {from}, with prevLogIndex {index} and leaderCommit "
+                "{commit}."),
+        {from, to, {"index", request->prev_log.index}, {"commit", request->leader_commit}});
+}
+
+// Whether `item` starts an election, and is marked because of how the candidate stores its vote.
+bool IsMarkOfOwnVote(const Item& item) {
+    const auto* const campaign = item.As<facts::Campaigned>();
+    return campaign != nullptr && !campaign->is_pre_vote &&
+           std::ranges::any_of(item.bugs, [](Bug bug) {
+               return bug == Bug::kForgetVote || bug == Bug::kVoteBeforeDisk;
+           });
+}
+
+// Whether `item` prepares what follows it, and so begins a step.
+bool LeadsIn(const Item& item) {
+    using namespace facts;
+    // A shrunk run has a proposal only beside its entry.
+    if (item.Is<Requested>() && item.is_required) return false;
+    return item.is_action() || item.Is<CameLate, Voted, Campaigned, SteppedDown>();
+}
+
+// `step` has the items of the step so far, and is not empty.
+bool BeginsStep(const Item& item, std::span<const Item> step) {
+    using namespace facts;
+    constexpr std::ptrdiff_t kSentencesMax = 4;
+    const Item& previous = step.back();
+    // A step is identified by its last event.
+    if (item.event == previous.event && !item.Is<Noted>() && !previous.Is<Noted>()) return false;
+    if (!previous.bugs.empty()) return true;
+    // An acknowledgement belongs to its cause, and a late message to its effect.
+    if ((item.Is<Answered>() && item.is_detail) || previous.Is<CameLate>()) return false;
+    const auto has_explanation = [](const Item& one) {
+        return !DescribeFact(one).explanation.empty();
+    };
+    if (std::ssize(step) + std::ranges::count_if(step, has_explanation) >= kSentencesMax)
+        return true;
+    if (item.Is<Violated>()) return false;
+    if (item.Is<Overwritten>() || item.is_stale_read() || item.Is<Stalled>())
+        return (previous.body.index() != item.body.index() ||
+                previous.is_stale_read() != item.is_stale_read()) &&
+               !previous.Is<SnapshotInstalled>();
+    return !LeadsIn(previous) && (LeadsIn(item) || item.Is<Elected>());
+}
+
+// Like `BeginsStep`, for the panels of a summary.
+bool BeginsPanel(const Item& item, std::span<const Item> panel, const OutlineOptions& options) {
+    const bool is_full = panel.size() >= 2 || !DescribeFact(panel.back()).explanation.empty() ||
+                         !DescribeFact(item).explanation.empty();
+    return (is_full || BeginsStep(item, panel)) &&
+           options.end_of_input(panel.back().event) < item.event;
+}
+
+// Tells `items` in at most two sentences. The last item, which the picture shows, has its own.
+LocalizedText TextOfPanel(std::span<const Item> items) {
+    LocalizedText lead;
+    for (const Item& item : items.first(items.size() - 1))
+        lead = JoinSentences(lead, DescribeFact(item).WithExplanation());
+    const FactText last = DescribeFact(items.back());
+    const auto as_one = [](const LocalizedText& text) {
+        return text.empty() ? text : JoinAsClauses({text});
+    };
+    return lead.empty() ? JoinSentences(as_one(last.sentence), as_one(last.explanation))
+                        : JoinSentences(as_one(lead), as_one(last.WithExplanation()));
+}
+
+SummaryStep StepOf(std::span<const Item> items, EventId first_event,
+                   const OutlineOptions& options) {
+    SummaryStep step{first_event, items.back().event, items.back().at};
+    int importance = -1;
+    for (const Item& item : items) {
+        const FactText text = DescribeFact(item);
+        if (item.input) step.text = JoinSentences(step.text, DescribeInput(*item.input, item));
+        step.text = JoinSentences(step.text, text.WithExplanation());
+        if (IsMarkOfOwnVote(item)) step.text = JoinSentences(step.text, _("It voted for itself."));
+        if (Importance(item) >= importance && !text.sentence.empty()) {
+            importance = Importance(item);
+            step.title = TitleOfFact(item);
+        }
+        for (const Bug bug : item.bugs) {
+            const BugSpec& spec = SpecOf(bug);
+            step.text =
+                JoinSentences(step.text, FormatText(_("Here the changed rule took effect: {what}"),
+                                                    {{"what", spec.description}}));
+            step.correct_text = JoinSentences(
+                step.correct_text,
+                FormatText(_("In correct Raft: {what}"), {{"what", spec.correct_rule_text}}));
+        }
+    }
+    if (options.end_of_input) {
+        step.last_event = options.end_of_input(step.last_event);
+        step.text = TextOfPanel(items);
+    }
+    if (std::ranges::any_of(items, &Item::follows_omission))
+        step.text = JoinSentences(step.text, _("Some earlier steps are omitted."));
+    return step;
+}
+
+}  // namespace
+
+std::vector<SummaryStep> OutlineOf(const FactLog& log, const OutlineOptions& options) {
+    const Items all = Collect(log, options);
+    Items items = Merged(Selection(all).Selected(), all);
+    ShortenStall(items);
+    DropRepetitions(items);
+    // The last notice covers all that is omitted before it.
+    bool is_covered = false;
+    for (auto item = items.rbegin(); item != items.rend(); ++item) {
+        if (item->follows_omission && std::exchange(is_covered, true))
+            item->follows_omission = false;
+    }
+    std::vector<SummaryStep> steps;
+    auto first = items.begin();
+    for (auto item = items.begin(); item != items.end(); ++item) {
+        const std::span<const Item> step(first, item + 1);
+        if (item + 1 != items.end() && !(options.end_of_input ? BeginsPanel(item[1], step, options)
+                                                              : BeginsStep(item[1], step)))
+            continue;
+        steps.push_back(StepOf(
+            step, (steps.empty() ? options.after_event : steps.back().last_event) + 1, options));
+        first = item + 1;
+    }
+    return steps;
+}
+
+}  // namespace raft::sim

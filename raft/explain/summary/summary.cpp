@@ -1,0 +1,610 @@
+// Collects the key moments of a run, and chooses those that become its steps.
+#include "raft/explain/summary/summary.h"
+
+#include <algorithm>
+#include <cctype>
+
+#include "raft/explain/summary/draft_step.h"
+#include "raft/explain/summary/outline.h"
+#include "raft/sim/commands/protocol_commands.h"
+#include "raft/sim/commands/setup_commands.h"
+#include "raft/sim/types/print.h"
+
+namespace raft::sim {
+
+namespace {
+
+// ---- Facts ----
+
+// Of a long run, a summary looks only at the last facts and phases, and at its failures.
+constexpr std::size_t kSummaryFactsMax = 1000;
+constexpr std::ptrdiff_t kPhasesMax = 30;
+
+// Whether a summary may tell `event`, of which a `FactLog` has no fact, or not always.
+bool IsUnlogged(const Event& event) {
+    if (const auto* const request = std::get_if<RequestEvent>(&event.body)) {
+        return request->step == RequestStep::kRedirected ||
+               request->step == RequestStep::kForwarded ||
+               (request->step == RequestStep::kReplyInTransit &&
+                (request->fate == MessageFate::kLost || request->fate == MessageFate::kDropped));
+    }
+    if (const auto* const vote = NodeEventAs<VoteJudged>(event))
+        return vote->verdict != VoteVerdict::kGranted;
+    if (const auto* const progress = NodeEventAs<ProgressJudged>(event))
+        return progress->reason == ProgressReason::kBackedOff;
+    if (const auto* const read = NodeEventAs<ReadJudged>(event))
+        return read->reason == ReadReason::kRoundBegun || read->reason == ReadReason::kConfirmed;
+    return NodeEventAs<LeaderChanged>(event) != nullptr ||
+           NodeEventAs<SnapshotTaken>(event) != nullptr;
+}
+
+// The facts of a range of events.
+struct FactsOfRange {
+    FactLog log{/*keeps_details=*/true};
+    std::vector<RunFact> facts{};  // Those that a summary may tell, in order.
+    EventId after_event = 0;       // They are complete in (`after_event`, `last_event`].
+    EventId last_event = 0;
+    bool has_violation = false;
+};
+
+// Feeds `range.log` and adds the facts that it lacks.
+void ReplayFacts(History& history, FactsOfRange& range) {
+    // This many events are replayed at a time, and before the range for the names of its entries.
+    constexpr EventId kSliceEvents = 50'000;
+    EventId seen = std::max(history.branches().front().fork_event,
+                            range.after_event - std::min(range.after_event, kSliceEvents));
+    for (; seen < range.last_event && !range.has_violation; seen += kSliceEvents) {
+        const EventId last = std::min(seen + kSliceEvents, range.last_event);
+        for (const Event& event : history.Events(history.branch(), seen + 1, last)) {
+            range.log.Add(event);
+            if (event.id <= range.after_event || range.has_violation) continue;
+            if (std::holds_alternative<ViolationEvent>(event.body)) {
+                range.has_violation = true;
+                range.last_event = event.id;
+            }
+            if (!IsUnlogged(event)) continue;
+            if (auto fact = PlainFactOf(event, {})) range.facts.push_back(*std::move(fact));
+            if (range.facts.size() > 2 * kSummaryFactsMax)
+                range.facts.erase(range.facts.begin(), range.facts.begin() + kSummaryFactsMax);
+        }
+    }
+}
+
+// Between two actions, the first automatic snapshot of each server stands for its later ones.
+void DropRepeatedSnapshots(std::vector<RunFact>& list) {
+    std::set<NodeId> servers;
+    std::erase_if(list, [&](const RunFact& fact) {
+        if (fact.is_action() && !fact.Is<facts::Requested>()) servers.clear();
+        return ReportedNodeEvent<SnapshotTaken>(fact) != nullptr &&
+               !servers.insert(fact.server()).second;
+    });
+}
+
+// Returns the event after which a summary reads the run. A replay takes longer than the run did, so
+// without a violation it starts a bounded way before the last action.
+EventId StartOfReplay(History& history, EventId after_event, EventId last_event) {
+    constexpr EventId kLeadEventsMax = 200'000;
+    if (last_event - after_event <= kLeadEventsMax) return after_event;
+    const auto end = history.CursorOf(history.branch(), last_event);
+    if (!end || !history.At(*end).violations().empty()) return after_event;
+    Position last_action = history.StartOf(end->branch);
+    for (const BranchId branch : history.PathTo(end->branch)) {
+        const Position limit = std::min(end->position, history.EndPositionOn(branch, end->branch));
+        for (const HistoryAction& action : history.branches()[branch].actions) {
+            if (action.position_after <= limit)
+                last_action = std::max(last_action, action.position_after);
+        }
+    }
+    const EventId event = history.At({end->branch, last_action}).last_event();
+    return std::max(after_event, event - std::min(event, kLeadEventsMax));
+}
+
+FactsOfRange CollectFacts(History& history, EventId after_event, EventId last_event) {
+    using namespace facts;
+    FactsOfRange range{.after_event = StartOfReplay(history, after_event, last_event),
+                       .last_event = last_event};
+    ReplayFacts(history, range);
+    std::vector<RunFact> list;
+    for (const RunFact& fact : range.log.milestones()) {
+        if (fact.Is<VoteDenied>() ||
+            (fact.Is<Committed>() && !fact.commits_configuration() && !fact.is_anomaly()))
+            continue;
+        list.push_back(fact);
+    }
+    // The timing of a run is its point if that makes it stall.
+    const bool tells_timing = std::ranges::any_of(list, [](const RunFact& fact) {
+        return fact.Is<Stalled>() &&
+               (fact.As<Stalled>()->stall.cause == StallCause::kShortTimeout ||
+                fact.As<Stalled>()->stall.cause == StallCause::kSlowRoundTrip);
+    });
+    for (const RunFact& fact : range.log.details()) {
+        if (fact.Is<Voted>() || fact.is_anomaly() || fact.Is(Acted::Kind::kHold) ||
+            (fact.Is(Acted::Kind::kTiming) && tells_timing) ||
+            (fact.Is<Acted>() && fact.As<Acted>()->command.Is<SetBug>()))
+            list.push_back(fact);
+    }
+    list.insert(list.end(), range.facts.begin(), range.facts.end());
+    std::erase_if(list, [&](const RunFact& fact) {
+        return fact.event <= after_event || fact.event > range.last_event;
+    });
+    std::ranges::stable_sort(list, {}, &RunFact::event);
+    DropRepeatedSnapshots(list);
+    std::ptrdiff_t phase_count = 0;
+    for (std::size_t i = list.size(); i-- > 0;) {
+        phase_count += BeginsPhase(list[i]) ? 1 : 0;
+        if (phase_count <= kPhasesMax && list.size() - i <= kSummaryFactsMax &&
+            !list[i].Is<Omitted>())
+            continue;
+        range.after_event = std::max(range.after_event, list[i].event);
+        break;
+    }
+    std::erase_if(list, [&](const RunFact& fact) {
+        return fact.event <= range.after_event && !fact.is_anomaly() && !fact.is_stale_read();
+    });
+    range.facts = std::move(list);
+    return range;
+}
+
+// ---- Phases ----
+
+// The writes at `split_events` also begin a phase.
+std::vector<RunPhase> PhasesOf(const FactsOfRange& range, StateFinder& states,
+                               std::span<const EventId> split_events) {
+    const auto committed_in = [](const Cluster& state) {
+        return state.simulation().safety_monitor.committed_log().last_index();
+    };
+    std::vector<RunPhase> phases;
+    Cluster start = states.After(range.after_event);
+    if (!start.Knows(Knowledge::kInternals)) return phases;
+    Index committed = committed_in(start);
+    auto first = range.facts.begin();
+    for (auto fact = first; fact != range.facts.end(); ++fact) {
+        if (fact->event <= start.last_event() ||
+            !(BeginsPhase(*fact) || std::ranges::count(split_events, fact->event) > 0))
+            continue;
+        phases.push_back(
+            {std::move(start),
+             states.Before(fact->event),
+             {first, fact},
+             committed,
+             fact->Is<facts::Crashed, facts::Elected>() || fact->Is(facts::Acted::Kind::kCut)});
+        committed = committed_in(phases.back().end);
+        start = states.After(fact->event);
+        first = fact;
+    }
+    phases.push_back({std::move(start),
+                      states.After(range.last_event),
+                      {first, range.facts.end()},
+                      committed,
+                      true});
+    return phases;
+}
+
+// Returns the moments in order of time.
+std::vector<KeyMoment> KeyMomentsOf(const SummaryContext& context, const FactsOfRange& range,
+                                    std::span<const EventId> split_events = {}) {
+    const std::vector<RunPhase> phases = PhasesOf(range, context.states, split_events);
+    std::vector<KeyMoment> moments = MomentsOfPhases(context, phases);
+    // What is already so at the start did not happen in the range.
+    std::erase_if(moments, [&](const KeyMoment& one) { return one.event <= range.after_event; });
+    // Within one input, a commit comes before what follows from it, such as a reply or a snapshot.
+    for (KeyMoment& moment : moments) {
+        if (moment.is_commit) moment.event = context.states.Before(moment.event).last_event() + 1;
+    }
+    std::ranges::move(MomentsOfFacts(context), std::back_inserter(moments));
+    std::ranges::stable_sort(moments, {}, &KeyMoment::event);
+    if (range.has_violation) {
+        std::erase_if(moments, [&](const KeyMoment& one) { return one.event > range.last_event; });
+    } else if (!phases.empty()) {
+        const auto last = std::find_if_not(moments.rbegin(), moments.rend(),
+                                           std::mem_fn(&KeyMoment::is_optional));
+        auto outcome =
+            MomentOfOutcome(context, phases.back().end, last == moments.rend() ? nullptr : &*last);
+        if (!outcome) return moments;
+        // A last fault that changes nothing else would give the same picture twice.
+        if (!moments.empty() && moments.back().weight == KeyMoment::Weight::kFault &&
+            moments.back().undoes == 0 && !moments.back().mark && !outcome->mark) {
+            moments.back().weight = KeyMoment::Weight::kAside;
+            outcome->title = moments.back().title;
+        }
+        moments.push_back(*std::move(outcome));
+    }
+    return moments;
+}
+
+// A run of one election or one write is told by its rounds, and one of a few writes by each write.
+// Sets `context.is_plain` and `context.tells_rounds`.
+std::vector<KeyMoment> MomentsInDetail(SummaryContext& context, const FactsOfRange& range) {
+    std::vector<KeyMoment> moments = KeyMomentsOf(context, range);
+    const auto is_main = [](const KeyMoment& moment) {
+        return moment.weight >= KeyMoment::Weight::kRoutine;
+    };
+    const auto main = std::ranges::find_if(moments, is_main);
+    if (std::ranges::count_if(moments, is_main) > 1 ||
+        (context.shows_logs && (main == moments.end() || !main->is_commit)))
+        return moments;
+    // Something else follows the write, such as a candidate that cannot win.
+    if (context.shows_logs && moments.back().weight == KeyMoment::Weight::kRound) return moments;
+    context.is_plain = true;
+    std::vector<EventId> writes;
+    Micros last_write_at = -1;
+    for (const RunFact& fact : range.facts) {
+        if (fact.Is<facts::Requested>() && std::exchange(last_write_at, fact.at) != fact.at)
+            writes.push_back(fact.event);
+    }
+    context.tells_rounds = writes.size() < 2 || writes.size() > 4;
+    if (context.tells_rounds && !writes.empty()) writes = {writes.back()};
+    return KeyMomentsOf(context, range, writes);
+}
+
+// ---- Steps ----
+
+// The moments of one step. Its picture shows the state after the last.
+struct StepDraft {
+    std::vector<KeyMoment> moments{};
+    KeyMoment main{};  // The weightiest of those of the last input.
+    bool follows_omission = false;
+};
+
+// Returns a step for each input that has moments.
+std::vector<StepDraft> DraftsOf(const std::vector<KeyMoment>& moments, StateFinder& states) {
+    std::vector<StepDraft> drafts;
+    EventId input_end = 0;
+    for (const KeyMoment& moment : moments) {
+        if (moment.event > input_end) {
+            input_end = states.After(moment.event).last_event();
+            drafts.emplace_back();
+        }
+        StepDraft& draft = drafts.back();
+        if (moment.weight >= draft.main.weight) {
+            std::erase_if(draft.moments, std::mem_fn(&KeyMoment::is_optional));
+            // A violation has no mark, and keeps that of the failure that reveals it.
+            const KeyMoment previous = std::exchange(draft.main, moment);
+            if (!moment.mark && previous.weight == KeyMoment::Weight::kFailure)
+                draft.main.mark = previous.mark;
+        } else if (moment.is_optional()) {
+            continue;
+        }
+        draft.moments.push_back(moment);
+    }
+    return drafts;
+}
+
+// A moment keeps its own step only in a summary of at most this many.
+std::size_t StepCountFor(KeyMoment::Weight weight) {
+    if (weight == KeyMoment::Weight::kAside) return 1;
+    if (weight <= KeyMoment::Weight::kFault) return 3;
+    return weight <= KeyMoment::Weight::kElection ? 4 : 6;
+}
+
+// Leaves the step `i` to the next one, and returns true, if that can tell its moments and, unless
+// it `may_hide` one, show them.
+bool MergeIntoNext(std::vector<StepDraft>& drafts, std::size_t i, bool may_hide) {
+    constexpr std::size_t kMomentsMax = 4;
+    // The notice of an omission takes the place of a step's clauses.
+    if (drafts[i].follows_omission || (i + 1 < drafts.size() && drafts[i + 1].follows_omission))
+        return false;
+    std::vector<KeyMoment> merged = drafts[i].moments;
+    std::erase_if(merged, std::mem_fn(&KeyMoment::is_optional));
+    if (!merged.empty()) {
+        if (i + 1 == drafts.size()) return false;
+        std::vector<KeyMoment>& next = drafts[i + 1].moments;
+        const bool hides_one = std::ranges::any_of(next, [&](const KeyMoment& later) {
+            return std::ranges::count(merged, later.undoes, &KeyMoment::event) > 0;
+        });
+        if (merged.size() + next.size() > kMomentsMax || (hides_one && !may_hide)) return false;
+        next.insert(next.begin(), merged.begin(), merged.end());
+    }
+    drafts.erase(drafts.begin() + static_cast<std::ptrdiff_t>(i));
+    return true;
+}
+
+// Gives up the lightest and earliest steps first.
+void ReduceSteps(std::vector<StepDraft>& drafts) {
+    using enum KeyMoment::Weight;
+    for (const KeyMoment::Weight weight :
+         {kAside, kDetail, kFault, kReplyRound, kRound, kRoutine, kElection, kResult}) {
+        for (std::size_t i = 0; i < drafts.size() && drafts.size() > StepCountFor(weight);) {
+            if (drafts[i].main.weight > weight || !MergeIntoNext(drafts, i, weight == kResult))
+                i += 1;
+        }
+    }
+    constexpr std::size_t kStepsMax = 8;
+    while (drafts.size() > kStepsMax) {
+        // The first failure is the likeliest cause of the outcome.
+        const bool keeps_first = drafts.front().main.weight == kFailure;
+        drafts.erase(drafts.begin() + (keeps_first ? 1 : 0))->follows_omission = true;
+    }
+}
+
+// Removes the clauses that only repeat one of `told_actions` from before the step's own input.
+void OmitToldActions(StepDraft& draft, std::span<const EventId> told_actions, StateFinder& states) {
+    std::erase_if(draft.moments, [&](const KeyMoment& moment) {
+        return moment.weight < KeyMoment::Weight::kResult &&
+               std::ranges::binary_search(told_actions, moment.event) &&
+               states.After(moment.event).last_event() < draft.main.event;
+    });
+}
+
+// Splits each step that would tell a moment only after a later one of `told_actions`.
+std::vector<StepDraft> SplitAtToldActions(std::vector<StepDraft> drafts,
+                                          std::span<const EventId> told_actions,
+                                          StateFinder& states) {
+    if (told_actions.empty()) return drafts;
+    const auto end_of_input = [&](EventId event) { return states.After(event).last_event(); };
+    std::vector<StepDraft> parts;
+    for (StepDraft& draft : drafts) {
+        std::vector<KeyMoment>& moments = draft.moments;
+        // After an omission, a step tells only its main moment.
+        while (!draft.follows_omission && moments.size() > 1) {
+            const auto action =
+                std::ranges::upper_bound(told_actions, end_of_input(moments.front().event));
+            if (action == told_actions.end() || end_of_input(*action) >= draft.main.event) break;
+            const auto later = std::ranges::lower_bound(moments, *action, {}, &KeyMoment::event);
+            const std::vector<KeyMoment> earlier(moments.begin(), later);
+            parts.push_back({earlier, DraftsOf(earlier, states).back().main});
+            moments.erase(moments.begin(), later);
+        }
+        parts.push_back(std::move(draft));
+    }
+    return parts;
+}
+
+LocalizedText TextOfStep(const StepDraft& draft) {
+    const KeyMoment& last = draft.follows_omission ? draft.main : draft.moments.back();
+    const LocalizedText result =
+        JoinAsClauses({last.sentence.empty() ? last.brief : last.sentence});
+    if (draft.follows_omission) return JoinSentences(_("Some earlier steps are omitted."), result);
+    std::vector<LocalizedText> causes;
+    causes.reserve(draft.moments.size());
+    for (const KeyMoment& moment : draft.moments) causes.push_back(moment.brief);
+    causes.pop_back();
+    if (!causes.empty()) return JoinSentences(JoinAsClauses(causes), result);
+    return last.reason.empty() ? result : JoinSentences(result, JoinAsClauses({last.reason}));
+}
+
+// Returns the first state from `state` on, and before the event `limit`, in which the followers
+// have applied what they are going to, if nothing else has changed by then. Otherwise, `state`.
+Cluster Settled(StateFinder& states, const Cluster& state, EventId limit) {
+    const auto has_changed = [&](const Cluster& now) {
+        return std::ranges::any_of(now.servers(), [&](const Server& server) {
+            const Node& node = server.node();
+            const Node& earlier = state.server(server.id()).node();
+            return server.up() != state.server(server.id()).up() ||
+                   node.log().last() != earlier.log().last() ||
+                   node.log().base() != earlier.log().base() || node.role() != earlier.role() ||
+                   node.current_term() != earlier.current_term() ||
+                   (node.role() == Role::kLeader && node.commit_index() != earlier.commit_index());
+        });
+    };
+    EventId settled = state.last_event();
+    std::optional<Index> applied;
+    static_cast<void>(states.First(settled, limit, [&](const Cluster& now) {
+        if (now.last_event() >= limit || has_changed(now)) return true;
+        Index sum = 0;
+        for (const Server& server : now.servers()) sum += server.node().last_applied();
+        if (std::exchange(applied, sum) != sum) settled = now.last_event();
+        return false;
+    }));
+    return states.After(settled);
+}
+
+std::optional<Annotation> MarkOfStep(const KeyMoment& main) {
+    if (!main.mark || main.mark->targets.empty()) return {};
+    std::map<NodeId, Index> counts;
+    std::vector<NodeId> servers;
+    bool is_too_long = false;
+    for (const ScreenTargets::EntryOf& entry : main.mark->targets.entries) {
+        if (++counts[entry.server] == 1) servers.push_back(entry.server);
+        is_too_long |= counts[entry.server] > kBoxedMax;
+    }
+    return is_too_long ? NoteOn(servers, main.mark->text) : main.mark;
+}
+
+bool ConcernsValues(const RunFact& fact) {
+    const auto* const answer = fact.As<facts::Answered>();
+    return fact.Is<facts::ExecutedTwice, facts::Applied>() ||
+           (answer != nullptr && (answer->operation.is_read || answer->reply->is_duplicate));
+}
+
+Summary SummaryOfOutline(const FactLog& log, EventId after_event, StateFinder& states,
+                         bool shows_logs) {
+    const auto end_of_input = [&](EventId event) { return states.After(event).last_event(); };
+    return {.steps = OutlineOf(log, {.after_event = after_event, .end_of_input = end_of_input}),
+            .shows_logs = shows_logs,
+            .shows_commit_indexes = true};
+}
+
+// Removes the capital of the sentence that starts at `start`.
+void LowerFirstWord(std::string& text, std::size_t start) {
+    // A name, such as "S1" or "CheckQuorum", has a digit or a second capital.
+    const bool is_word =
+        text.find_first_not_of("abcdefghijklmnopqrstuvwxyz-", start + 1) == text.find(' ', start);
+    if (is_word && start < text.size())
+        text[start] = static_cast<char>(std::tolower(static_cast<unsigned char>(text[start])));
+}
+
+// Replaces the full stops within `text` with semicolons, except in a quoted key or value.
+void JoinWithSemicolons(std::string& text) {
+    constexpr std::string_view kWideStop = "。";
+    bool is_quoted = false;
+    for (std::size_t at = 0; at < text.size(); ++at) {
+        if (text[at] == '"') is_quoted = !is_quoted;
+        if (is_quoted) continue;
+        if (text.compare(at, kWideStop.size(), kWideStop) == 0) {
+            text.replace(at, kWideStop.size(), "；");
+        } else if (text.compare(at, 2, ". ") == 0) {
+            text[at] = ';';
+            LowerFirstWord(text, at + 2);
+        }
+    }
+}
+
+// Returns "S1 " if that server alone is the subject of `sentence` and begins it in each language,
+// or else nothing.
+std::string SubjectOfSentence(const LocalizedText& sentence) {
+    const std::string text = sentence.english();
+    const std::size_t end = text.find_first_not_of("0123456789", 1);
+    const bool has_one = text.starts_with('S') && end > 1 && end == text.find(' ') &&
+                         text.compare(end, 5, " and ") != 0 && text.compare(end, 4, " to ") != 0;
+    std::string subject = has_one ? text.substr(0, end + 1) : "";
+    for (std::size_t i = 0; i < Languages().size(); ++i) {
+        if (!sentence.In(static_cast<Language>(i)).starts_with(subject)) return "";
+    }
+    return subject;
+}
+
+// Returns `sentence` without full stops and, unless it `is_first`, without its capital. It also
+// loses a leading `known_subject`.
+LocalizedText AsClause(const LocalizedText& sentence, bool is_first,
+                       std::string_view known_subject = "") {
+    LocalizedText clause;
+    for (std::size_t i = 0; i < Languages().size(); ++i) {
+        std::string text = sentence.In(static_cast<Language>(i));
+        for (const std::string_view stop : {".", "。"}) {
+            if (text.ends_with(stop)) text.resize(text.size() - stop.size());
+        }
+        JoinWithSemicolons(text);
+        if (text.starts_with(known_subject)) text.erase(0, known_subject.size());
+        // In Chinese, a Latin word is always a name.
+        if (!is_first && !sentence.In(static_cast<Language>(i)).ends_with("。"))
+            LowerFirstWord(text, 0);
+        clause.Write(static_cast<Language>(i), std::move(text));
+    }
+    return clause;
+}
+
+}  // namespace
+
+LocalizedText JoinAsClauses(const std::vector<LocalizedText>& sentences, const MsgId& last_joint) {
+    LocalizedText clauses = AsClause(sentences.front(), /*is_first=*/true);
+    // "S1 resumed, and stepped down."
+    std::string subject = SubjectOfSentence(sentences.front());
+    if (sentences.size() != 2 || subject != SubjectOfSentence(sentences.back()) ||
+        sentences.front().english().find_first_of(":;") != std::string::npos)
+        subject.clear();
+    for (std::size_t i = 1; i < sentences.size(); ++i) {
+        clauses = FormatText(
+            i + 1 < sentences.size() ? _("{clause}, {next}") : last_joint,
+            {{"clause", clauses}, {"next", AsClause(sentences[i], /*is_first=*/false, subject)}});
+    }
+    return FormatText(_("{what}."), {{"what", clauses}});
+}
+
+HistoryCursor StateFinder::CursorAfter(EventId event) {
+    const HistoryCursor start{history_.branch(), history_.StartOf(history_.branch())};
+    return {start.branch, std::max(history_.CursorOf(start.branch, event).value_or(start).position,
+                                   start.position)};
+}
+
+Cluster StateFinder::After(EventId event) {
+    return history_.At(CursorAfter(event));
+}
+
+Cluster StateFinder::Before(EventId event) {
+    return After(std::min(After(event).rounds().start(StepSize::kInput).event, event - 1));
+}
+
+std::vector<Message> StateFinder::MessagesOf(EventId event, MessageFate fate) {
+    const EventId first = Before(event).last_event() + 1;
+    const EventId last = After(event).last_event();
+    std::vector<Message> messages;
+    for (const Event& one : history_.Events(history_.branch(), first, last)) {
+        const auto* const transit = std::get_if<MessageEvent>(&one.body);
+        if (transit != nullptr && transit->fate == fate) messages.push_back(transit->message);
+    }
+    return messages;
+}
+
+Cluster StateFinder::Last() {
+    return After(history_.branches()[history_.branch()].end_event);
+}
+
+Cluster StateFinder::First(EventId from, EventId to,
+                           const std::function<bool(const Cluster&)>& test) {
+    history_.Go(CursorAfter(from));
+    do {
+        history_.ClearEvents();
+    } while (!test(history_.cluster()) && history_.cluster().last_event() < to &&
+             !history_.at_end() && history_.StepEvent());
+    return history_.cluster();
+}
+
+EventId StateFinder::SkipAhead(EventId from, EventId to,
+                               const std::function<bool(const Cluster&)>& test) const {
+    for (const BranchId branch : history_.PathTo(history_.branch())) {
+        const EventId end = std::min(to, history_.LastEventOn(branch, history_.branch()));
+        for (const Checkpoint& checkpoint : history_.branches()[branch].checkpoints) {
+            const EventId event = checkpoint.cluster->last_event();
+            if (event <= from || event >= end) continue;
+            if (test(*checkpoint.cluster)) return from;
+            from = event;
+        }
+    }
+    return from;
+}
+
+Summary Summarize(History& history, EventId after_event, EventId last_event,
+                  std::span<const EventId> told_actions) {
+    if (after_event >= last_event) return {};
+    const FactsOfRange range = CollectFacts(history, after_event, last_event);
+    StateFinder states(history);
+    SummaryContext context{states, range.facts};
+    const Cluster start = states.After(0);
+    for (const Server& server : start.servers())
+        context.last_given_term =
+            std::max(context.last_given_term, server.node().log().last().term);
+    context.shows_logs =
+        context.HasEntriesToShow(states.After(range.last_event)) ||
+        std::ranges::any_of(range.facts, &RunFact::Is<facts::Overwritten, facts::Requested>);
+    if (range.has_violation && range.log.is_hand_delivered())
+        return SummaryOfOutline(range.log, after_event, states, context.shows_logs);
+
+    std::vector<StepDraft> drafts = DraftsOf(MomentsInDetail(context, range), states);
+    const auto first_complete = std::ranges::find_if(
+        drafts, [&](const StepDraft& draft) { return draft.main.event > range.after_event; });
+    if (range.after_event > after_event && first_complete != drafts.end())
+        first_complete->follows_omission = true;
+    ReduceSteps(drafts);
+    for (StepDraft& draft : drafts) OmitToldActions(draft, told_actions, states);
+    drafts = SplitAtToldActions(std::move(drafts), told_actions, states);
+    Summary summary{
+        .shows_logs = context.shows_logs,
+        .shows_messages = !context.shows_logs && context.tells_rounds,
+        .shows_commit_indexes = context.shows_logs && (context.is_plain || range.has_violation),
+        .shows_values = std::ranges::any_of(range.facts, ConcernsValues) ||
+                        (!drafts.empty() && drafts.back().main.is_about_values) ||
+                        (context.shows_logs && context.is_plain)};
+    for (std::size_t i = 0; i < drafts.size(); ++i) {
+        const KeyMoment& main = drafts[i].main;
+        Cluster state = states.After(main.event);
+        const bool is_last = i + 1 == drafts.size();
+        if (summary.shows_values && !summary.shows_commit_indexes &&
+            (main.is_commit || (main.mark && !main.mark->targets.entries.empty()))) {
+            EventId limit = is_last ? range.last_event + 1 : drafts[i + 1].moments.front().event;
+            const auto action = std::ranges::upper_bound(told_actions, state.last_event());
+            if (action != told_actions.end()) limit = std::min(limit, *action);
+            state = Settled(states, state, limit);
+        }
+        summary.steps.push_back(
+            {.first_event = (i == 0 ? after_event : summary.steps.back().last_event) + 1,
+             .last_event = state.last_event(),
+             .at = state.now(),
+             .title = main.title,
+             .text = TextOfStep(drafts[i]),
+             .mark = MarkOfStep(main)});
+    }
+    return summary;
+}
+
+std::vector<LocalizedText> NumberedLines(std::span<const SummaryStep> steps) {
+    std::vector<LocalizedText> lines;
+    for (const SummaryStep& step : steps) {
+        lines.push_back(FormatText(
+            _("({n}) {what}", "a step of a run"),
+            {{"n", lines.size() + 1}, {"what", JoinSentences(step.text, step.correct_text)}}));
+    }
+    return lines;
+}
+
+}  // namespace raft::sim

@@ -1,0 +1,284 @@
+// Tests where Step stops in the basic demonstrations, and what it tells there. The main facts are
+// stated here, and their wording is in the golden files.
+#include "raft/explain/captions/step_caption.h"
+
+#include <doctest/doctest.h>
+
+#include <filesystem>
+#include <fstream>
+#include <set>
+
+#include "tests/harness.h"
+#include "tests/raft/explain/captions/recorded_run.h"
+
+namespace raft::sim::step_caption_test {
+
+namespace {
+
+using namespace facts;  // NOLINT(google-build-using-namespace)
+
+// The main fact of a round.
+struct MainFact {
+    Body kind;  // Only its type is compared.
+    std::string servers;
+};
+
+RecordedRun RunAfter(const std::string& setup) {
+    Cluster cluster({}, 3);
+    DoAll(cluster, "set latency 7ms; " + setup);
+    return RecordedRun(std::move(cluster));
+}
+
+std::string TranscriptOf(const std::vector<RecordedStep>& rounds) {
+    std::string text;
+    for (const RecordedStep& round : rounds) {
+        const StepCaption& caption = round.caption;
+        if (round.facts.empty()) continue;
+        text += caption.sentence.empty() ? "(the situation)" : caption.sentence.english();
+        if (!caption.ElapsedText().empty()) text += " [" + caption.ElapsedText().english() + "]";
+        if (!caption.details.empty()) text += "\n    " + caption.details.english();
+        text += "\n";
+    }
+    return text;
+}
+
+// Steps until `run` has one round for each of `stops`, after which nothing may be in flight.
+std::vector<RecordedStep> CheckStops(const std::string& name, RecordedRun& run,
+                                     const std::vector<MainFact>& stops) {
+    for (std::size_t n = run.Steps(StepSize::kRound).size(); n < stops.size(); ++n) run.StepRound();
+    std::vector<RecordedStep> rounds = run.Steps(StepSize::kRound);
+    CheckGolden("text/rounds-" + name + ".txt", TranscriptOf(rounds));
+    REQUIRE(rounds.size() == stops.size());
+    for (std::size_t i = 0; i < stops.size(); ++i) {
+        INFO("stop ", i + 1, ": ", rounds[i].caption.sentence.english());
+        const RunFact& main = NonEmpty(rounds[i].facts).front();
+        CHECK(main.body.index() == stops[i].kind.index());
+        CHECK(Join(main.servers, " ", [](NodeId id) { return PrintServer(id); }) ==
+              stops[i].servers);
+    }
+    CHECK(run.cluster().network().empty());
+    return rounds;
+}
+
+template <class Kind>
+const Kind& MainOf(const RecordedStep& round) {
+    return std::get<Kind>(round.facts.at(0).body);
+}
+
+// Returns the next round whose main fact is a `Kind`.
+template <class Kind>
+RecordedStep StepTo(RecordedRun& run) {
+    for (int count = 0;; ++count) {
+        REQUIRE(count < 10);
+        run.StepRound();
+        RecordedStep round = run.Steps(StepSize::kRound).back();
+        if (!round.facts.empty() && round.facts.front().Is<Kind>()) return round;
+    }
+}
+
+// Returns the small line of the caption of a crash.
+std::string LossOf(RecordedRun run, const std::string& server) {
+    run.DoAll("crash " + server);
+    return run.Steps(StepSize::kRound).back().caption.details.english();
+}
+
+const std::string kFollowers = "S2 S3 S4 S5";
+const std::string kS1IsFirst = "timer S1 140ms; ";
+const std::string kAtRest = kS1IsFirst + "run until leader; run 14ms; ";
+
+}  // namespace
+
+TEST_CASE("rounds: an election") {
+    RecordedRun run = RunAfter(kS1IsFirst);
+    const auto rounds = CheckStops("election", run,
+                                   {{Campaigned{}, "S1"},
+                                    {Voted{}, kFollowers},
+                                    {Elected{}, "S1"},
+                                    {LeaderLearned{}, kFollowers},
+                                    {Messaged{}, kFollowers}});
+    CHECK(MainOf<Elected>(rounds[2]).change.vote_count == 3);
+    // From now on, a step is one heartbeat with its replies.
+    run.StepRound();
+    const StepCaption idle = run.Steps(StepSize::kRound).back().caption;
+    CHECK((idle.is_idle && idle.sentence.empty() && idle.heartbeat_count == 1));
+    CHECK(run.cluster().network().empty());
+}
+
+TEST_CASE("rounds: a split vote") {
+    RecordedRun run = RunAfter(
+        "crash S5; latency S1 S2 9ms; latency S3 S4 9ms; latency S1 S4 12ms; latency S3 S2 12ms");
+    run.DoAll("timeout S1; timeout S3");
+    const auto rounds = CheckStops("split-vote", run,
+                                   {{Campaigned{}, "S1"},
+                                    {Campaigned{}, "S3"},
+                                    {Voted{}, "S2"},
+                                    {VoteSplit{}, "S1 S3"},
+                                    {Campaigned{}, "S3"},
+                                    {Voted{}, "S1 S2 S4"},
+                                    {Elected{}, "S3"},
+                                    {LeaderLearned{}, "S1 S2 S4"},
+                                    {Messaged{}, "S1 S2 S4"}});
+    CHECK(MainOf<Voted>(rounds[2]).rival_voters == std::vector{kS4});
+    CHECK(MainOf<VoteSplit>(rounds[3]).vote_count == 2);
+    CHECK(MainOf<VoteSplit>(rounds[3]).votes_needed == 3);
+}
+
+TEST_CASE("rounds: candidates that time out together share a stop") {
+    RecordedRun run = RunAfter("timer S1 100ms; timer S3 100ms");
+    CHECK(StepTo<Campaigned>(run).facts.front().servers == std::vector{kS1, kS3});
+}
+
+TEST_CASE("rounds: a write") {
+    RecordedRun run = RunAfter(kAtRest);
+    run.DoAll("put x 1 to S1");
+    const auto rounds = CheckStops("write", run,
+                                   {{Requested{}, "S1"},
+                                    {Appended{}, "S1"},
+                                    {Replicated{}, kFollowers},
+                                    {Committed{}, "S1"},
+                                    {Answered{}, "S1"},
+                                    {CommitLearned{}, kFollowers},
+                                    {Messaged{}, kFollowers}});
+    CHECK(MainOf<Committed>(rounds[3]).commit.stored_by_mask == 0b111);
+    CHECK(MainOf<CommitLearned>(rounds[5]).is_applied);
+}
+
+TEST_CASE("rounds: the repair of a log") {
+    std::string logs = "given S5 term 3 log [1 2 2]; ";
+    for (const std::string server : {"S1", "S2", "S3", "S4"})
+        logs += "given " + server + " term 3 log [1 3 3]; ";
+    RecordedRun run = RunAfter(logs + "timeout S1; run until leader");
+    const auto rounds = CheckStops("repair", run,
+                                   {{AppendRejected{}, "S5"},
+                                    {BackedOff{}, "S5"},
+                                    {AppendRejected{}, "S5"},
+                                    {BackedOff{}, "S5"},
+                                    {Overwritten{}, "S5"},
+                                    {Acknowledged{}, "S5"}});
+    CHECK(MainOf<BackedOff>(rounds[1]).next_index == 3);
+    CHECK(MainOf<BackedOff>(rounds[3]).next_index == 2);
+    CHECK(MainOf<Acknowledged>(rounds[5]).match_index == 3);
+}
+
+TEST_CASE("rounds: a snapshot") {
+    RecordedRun run = RunAfter(kAtRest +
+                               "crash S5; put x 1 to S1; run 50ms; put y 2 to S1; run 50ms; put x "
+                               "3 to S1; run 100ms; snapshot S1; restart S5");
+    const auto rounds = CheckStops(
+        "snapshot", run, {{Messaged{}, "S5"}, {SnapshotInstalled{}, "S5"}, {Acknowledged{}, "S5"}});
+    CHECK(MainOf<Messaged>(rounds[0]).type == MessageType::kInstallSnapshot);
+    CHECK(MainOf<Acknowledged>(rounds[2]).match_index == 3);
+}
+
+TEST_CASE("rounds: adding a server") {
+    RecordedRun run = RunAfter(kAtRest + "put x 1 to S1; run 100ms");
+    run.DoAll("add S6");
+    const std::string others = kFollowers + " S6";
+    // The nextIndex of a new server starts at 1, so S6 rejects nothing.
+    CheckStops("add-server", run,
+               {{Acted{}, "S1"},
+                {Replicated{}, kFollowers},
+                {Committed{}, "S1"},
+
+                {Appended{}, "S1"},
+                {Replicated{}, others},
+                {Committed{}, "S1"},
+                {Replicated{}, "S2 S3 S4"},
+                {Committed{}, "S1"},
+                {Acknowledged{}, "S5 S6"},
+                {CommitLearned{}, others},
+                {Messaged{}, others}});
+}
+
+TEST_CASE("rounds: the ordinary demonstrations") {
+    const std::filesystem::directory_iterator folder("tests/paper/demos");
+    std::string text;
+    for (const auto& path : std::set<std::filesystem::path>(begin(folder), end(folder))) {
+        std::ifstream file(path);
+        std::string line;
+        while (std::getline(file, line) && line.starts_with('#')) {
+        }
+        Cluster cluster;
+        DoAll(cluster, line);  // It replaces the cluster, and so is not a step.
+        RecordedRun run(cluster);
+        while (std::getline(file, line)) run.DoAll(line);
+        if (!run.cluster().rounds().has_ended()) run.StepRound();
+        text += "== " + path.stem().string() + "\n" + TranscriptOf(run.Steps(StepSize::kRound));
+    }
+    CheckGolden("text/rounds-demos.txt", text);
+}
+
+TEST_CASE("step caption: a vote is told as not yet saved, and a crash then loses it") {
+    RecordedRun run = RunAfter(kS1IsFirst + "set fsync 20ms");
+    CHECK(StepTo<Campaigned>(run).facts.front().is_unsaved);
+    CHECK(HasSubstring(LossOf(run, "S1"), "lost its term 1 and its vote for itself"));
+    const RecordedStep votes = StepTo<Voted>(run);
+    CHECK(votes.facts.front().is_unsaved);
+    CHECK(HasSubstring(votes.caption.sentence.english(), "saved"));
+    CHECK(HasSubstring(LossOf(run, "S2"), "lost its term 1 and its vote for S1"));
+    CHECK(StepTo<Saved>(run).facts.front().servers.size() == 4);
+    CHECK_FALSE(HasSubstring(LossOf(run, "S2"), "lost its"));
+}
+
+TEST_CASE("step caption: an entry is told as not yet saved, and a crash then loses it") {
+    RecordedRun run = RunAfter(kAtRest + "set fsync 20ms; put x 1 to S1");
+    for (const RecordedStep& round : {StepTo<Appended>(run), StepTo<Replicated>(run)}) {
+        CHECK(round.facts.front().is_unsaved);
+        CHECK(HasSubstring(round.caption.sentence.english(), "saved"));
+    }
+    CHECK(HasSubstring(LossOf(run, "S2"), "lost x=1"));
+    StepTo<Committed>(run);
+    CHECK_FALSE(HasSubstring(LossOf(run, "S2"), "lost x=1"));
+}
+
+TEST_CASE("step caption: a server whose disk is wiped is not said to have kept its state") {
+    RecordedRun run = RunAfter(kAtRest);
+    run.DoAll("wipe S2");
+    const StepCaption caption = run.Steps(StepSize::kRound).back().caption;
+    CHECK(HasSubstring(caption.sentence.english(), "wiped"));
+    CHECK_FALSE(HasSubstring(caption.details.english(), "lost only"));
+}
+
+TEST_CASE("step caption: a server's answer to a weak read is a step of either size") {
+    for (const char* const mode : {"local", "snapshot", "validated"}) {
+        RecordedRun run = RunAfter(kAtRest + "get x from S2 mode " + mode);
+        StepTo<Answered>(run);
+        const auto tells_answer = [](const RecordedStep& step) {
+            return !step.caption.is_idle &&
+                   HasSubstring(step.caption.sentence.english(),
+                                "S2 answered C1's \"read x\" from its own state");
+        };
+        for (const StepSize size : {StepSize::kInput, StepSize::kRound})
+            CHECK(std::ranges::count_if(run.Steps(size), tells_answer) == 1);
+    }
+}
+
+TEST_CASE("step caption: a crash that costs the majority says so") {
+    CHECK_FALSE(HasSubstring(LossOf(RunAfter(kAtRest + "crash S5"), "S4"), "majority"));
+    CHECK(HasSubstring(LossOf(RunAfter(kAtRest + "crash S5; crash S4"), "S3"), "2 of 5 voters"));
+}
+
+TEST_CASE("step caption: no majority is lost under a configuration that no running server has") {
+    Cluster cluster({.voter_count = 3}, 3);
+    DoAll(cluster, "timeout S1; run 50ms; put x 1; run 50ms; isolate S1; remove S3; run 20ms");
+    REQUIRE(cluster.servers()[0].node().configuration().voters.size() == 2);
+    CHECK_FALSE(HasSubstring(LossOf(RecordedRun(std::move(cluster)), "S1"), "majority"));
+}
+
+TEST_CASE("step caption: a win is not told with an earlier tally") {
+    // S2's vote arrives twice before the vote that wins, and is not counted the second time.
+    RecordedRun run = RunAfter("latency S1 S2 6500us; set duplicate 100%; timeout S1");
+    CHECK_FALSE(HasSubstring(StepTo<Elected>(run).caption.details.english(), "still"));
+}
+
+TEST_CASE("step caption: the receiver of a write is named once") {
+    for (const char* const write : {"put x 1", "put x 1 to S1"}) {
+        RecordedRun run = RunAfter(kAtRest);
+        run.DoAll(write);
+        const StepCaption caption = run.Steps(StepSize::kRound).back().caption;
+        CHECK(HasSubstring(caption.sentence.english(), "asked S1") !=
+              HasSubstring(caption.details.english(), "to S1"));
+    }
+}
+
+}  // namespace raft::sim::step_caption_test

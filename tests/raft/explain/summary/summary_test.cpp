@@ -1,0 +1,306 @@
+// Transcript tests of the short form: the commands of a run, and the steps that tell it.
+#include "raft/explain/summary/summary.h"
+
+#include <doctest/doctest.h>
+
+#include <filesystem>
+#include <fstream>
+#include <set>
+#include <string>
+
+#include "raft/base/text.h"
+#include "tests/harness.h"
+#include "tests/raft/sim/helpers.h"
+
+namespace raft::sim::summary_test {
+
+namespace {
+
+// Servers whose timers do not expire by themselves.
+const std::string kStaging = "set election-timeout 100s..200s; set latency 10ms; ";
+const std::string kStaged = "cluster 3; " + kStaging;
+
+void Type(History& history, std::string_view line) {
+    if (const auto parsed = ParseLine(Trim(line)))
+        REQUIRE_MESSAGE(history.Do(std::get<Command>(*parsed)).ok(), line);
+    history.ClearEvents();
+}
+
+Summary SummaryOf(const std::string& commands, const std::string& setup = kStaged) {
+    History history;
+    const std::string script = setup + commands;
+    for (const std::string_view line : SplitAt(script, ';')) Type(history, line);
+    return Summarize(history, 0, history.cluster().last_event());
+}
+
+std::string TextOf(const std::string& commands, const std::string& setup = kStaged) {
+    std::string text;
+    for (const SummaryStep& step : SummaryOf(commands, setup).steps) {
+        CheckChinese(step.text);
+        text += step.text.english() + "\n";
+    }
+    return text;
+}
+
+std::string TranscriptOf(const Summary& summary, Language language) {
+    std::string text;
+    for (const SummaryStep& step : summary.steps) {
+        text += "[" + step.title.In(language) + "] " + step.text.In(language);
+        text += step.mark ? " {" + step.mark->text.In(language) + "}\n" : "\n";
+    }
+    return text;
+}
+
+const std::string kWritten = "timeout S1; run 100ms; put x 1 to S1; run 100ms; ";
+const std::string kOverwrite = kWritten +
+                               "isolate S1; put x 2 to S1; run 20ms; timeout S2; run 300ms; put y "
+                               "1 to S2 as C2; run 100ms; heal; run 200ms";
+
+}  // namespace
+
+TEST_CASE("summary: the copies of a configuration of an earlier term are not counted") {
+    std::string setup = "cluster 5; " + kStaging;
+    for (const std::string server : {"S1", "S2", "S3", "S4", "S5"})
+        setup += "given " + server + " log [1:config{S1 S2 S3}->{S1 S4 S5}]; ";
+    const std::string text =
+        TranscriptOf(SummaryOf("crash S1; timeout S2; run 200ms", setup), Language::kEnglish);
+    INFO(text);
+    CHECK(text.find("committed the joint configuration") != text.npos);
+    CHECK(text.find("new voters") == text.npos);
+}
+
+TEST_CASE("summary: the transcripts of the ordinary demonstrations") {
+    std::set<std::filesystem::path> paths;
+    for (const auto& entry : std::filesystem::directory_iterator("tests/paper/demos"))
+        paths.insert(entry.path());
+    std::string text;
+    for (const std::filesystem::path& path : NonEmpty(paths)) {
+        History history;
+        std::ifstream file(path);
+        for (std::string line; std::getline(file, line);) Type(history, line);
+        const Summary summary = Summarize(history, 0, history.cluster().last_event());
+        text += "== " + path.stem().string() + (summary.shows_logs ? ": logs" : ": ring");
+        if (summary.shows_messages) text += ", messages";
+        if (summary.shows_commit_indexes) text += ", commit indexes";
+        if (summary.shows_values) text += ", values";
+        text += "\n" + TranscriptOf(summary, Language{}) + TranscriptOf(summary, kChinese);
+    }
+    CheckGolden("text/summary-demos.txt", text);
+}
+
+TEST_CASE("summary: with room for one round of a read, it tells the first") {
+    const std::string text = TextOf("set noop on; " + kWritten +
+                                    "crash S1; timeout S2; run 100ms; get x from S2; run 100ms");
+    CHECK(HasSubstring(text, "To serve a read"));
+    CHECK_FALSE(HasSubstring(text, "a majority had confirmed"));
+}
+
+TEST_CASE("summary: the picture of a commit does not show the first of the next crashes") {
+    const Summary summary = SummaryOf(
+        "set noop on; " + kWritten +
+        "run 300ms; crash S2; crash S3; crash S1; restart S1; restart S2; timeout S2; run 200ms");
+    CHECK(NonEmpty(summary.steps).back().title.english() == "The state is rebuilt");
+    CHECK(summary.shows_values);
+    CHECK(summary.steps.front().at < 500 * kMillisecond);
+}
+
+TEST_CASE("summary: a catch-up does not hide how an entry of an earlier term was committed") {
+    CHECK(HasSubstring(TextOf("set noop on; given S1 term 1 log [1:u=3]; given S2 term 1 log "
+                              "[1:u=3]; timeout S2; run 200ms"),
+                       "S2 committed a no-op in its own term, and thereby also u=3.\n"));
+}
+
+TEST_CASE("summary: an overwrite ends its story, which has no no-ops") {
+    const std::string commands = "set noop on; " + kOverwrite;
+    CHECK(TextOf(commands) ==
+          "S1 committed x=1, and was cut off from all other servers. Without a majority, S1 "
+          "could not commit x=2.\n"
+          "S2 was elected leader of term 2, while S1 had not stepped down.\n"
+          "S2 and S3 were a majority, so S2 committed y=1.\n"
+          "The network was healed, and S1 stepped down. S2 overwrote x=2 on S1; that entry was "
+          "never committed.\n");
+    const SummaryStep last = NonEmpty(SummaryOf(commands).steps).back();
+    CHECK(last.title.english() == "S2 overwrites x=2");
+    CHECK(last.mark.value().targets.entries == std::vector<ScreenTargets::EntryOf>{{kS1, 3}});
+}
+
+TEST_CASE("summary: faults that were over before the first election are left out") {
+    const std::string text =
+        TextOf("crash S3; cut S2 S3; run 10ms; restart S3; heal; " + kOverwrite);
+    CHECK(text == TextOf(kOverwrite));
+}
+
+TEST_CASE("summary: a stale read is told with the write that it misses") {
+    const std::string text =
+        TextOf(kWritten +
+               "put y 1 to S1; run 100ms; isolate S1; timeout S2; run 100ms; put x 2 to S2 as C2; "
+               "run 100ms; get x from S1 as C3 mode local; run 100ms");
+    INFO(text);
+    for (const char* const part : {"S1 was cut off", "S2 committed x=2", "stale read"})
+        CHECK(HasSubstring(text, part));
+    CHECK_FALSE(HasSubstring(text, "no-op"));
+}
+
+TEST_CASE("summary: a request that waits is told with its cause") {
+    CHECK(TextOf("set client-sessions on; set client-retry on; timeout S1; run 100ms; crash S2; "
+                 "crash S3; put x 9; run 1s") ==
+          ("S2 and S3 crashed. C1's write x=9 had to wait, because "
+           "S1 could not commit the entry that opens its session: only 1 of the "
+           "voters was running, and a majority is 2.\n"));
+    const std::string read = TextOf("break noop-as-heartbeat; set noop off; " + kWritten +
+                                    "timeout S2; run 100ms; get x from S2; run 1s");
+    CHECK(HasSubstring(read, "was changed: A new leader sends a heartbeat instead"));
+    CHECK(HasSubstring(
+        read, "S2 could not answer C1's read of x: it had no entry from its current term."));
+    // The read is told, and not only the no-op that was appended for it.
+    CHECK(HasSubstring(TextOf("timeout S1; run 100ms; isolate S1; get x from S1; run 1s"),
+                       "S1 could not answer C1's read of x: it was connected to only 1"));
+}
+
+TEST_CASE("summary: a server that is cut off cannot win, and then deposes the leader") {
+    const std::string text = TextOf(
+        kWritten + "isolate S3; timeout S3; run 50ms; timeout S3; run 50ms; heal; run 200ms");
+    INFO(text);
+    CHECK(HasSubstring(text, "S1 learned of term 3, which S3 had reached by timing out"));
+    CHECK_FALSE(HasSubstring(TextOf(kOverwrite), "had reached"));
+    CHECK(HasSubstring(TextOf("timer S3 200ms; isolate S3; run 1s"),
+                       "S3's term, but it was not connected to a majority"));
+}
+
+TEST_CASE("summary: a retried write is committed once, and its duplicate is explained") {
+    const std::string text = TextOf("set client-sessions on; " + kWritten + "retry C1; run 200ms");
+    INFO(text);
+    CHECK(text.find("committed x=1") == text.rfind("committed x=1"));
+    CHECK(HasSubstring(text, "C1's write x=1 was in the log twice"));
+}
+
+TEST_CASE("summary: lost entries are not called uncommitted by an index that is committed") {
+    std::string commands = kWritten + "isolate S1; ";
+    for (int i = 2; i <= 6; ++i) commands += "put x " + std::to_string(i) + " to S1; ";
+    CHECK(
+        TextOf(commands + "timeout S2; run 100ms; put y 1 to S2 as C2; run 200ms; heal; run 200ms")
+            .ends_with("S2 overwrote entries 2 to 6 on S1; those entries were never committed.\n"));
+}
+
+TEST_CASE("summary: a hold is told only if something waits") {
+    const std::string held = kWritten + "hold AppendEntries; put x 2 to S1; ";
+    CHECK(HasSubstring(TextOf(held + "run 1s"), "A hold was placed on every AppendEntries."));
+    CHECK_FALSE(HasSubstring(TextOf(held + "run 5ms; timeout S2; run 30ms"), "hold"));
+}
+
+TEST_CASE("summary: plain writes are told by the rounds of the last, and none is left out") {
+    CHECK(TextOf("run 100ms").empty());
+    CHECK(SummaryOf(kWritten).steps.size() == 4);
+    std::string many = kWritten;
+    for (int i = 0; i < 50; ++i) many += "put y " + std::to_string(i) + "; run 50ms; ";
+    CHECK(SummaryOf(many).steps.size() == 4);
+    CHECK(HasSubstring(TextOf(many), "committed entries 1 to 50"));
+    CHECK(HasSubstring(TextOf(many), "y=49"));
+}
+
+TEST_CASE("summary: a long story says that it omits steps") {
+    for (const int count : {15, 50}) {
+        std::string commands = kWritten;
+        for (int i = 0; i < count; ++i)
+            commands += "crash S3; put y 1; run 100ms; restart S3; run 200ms; ";
+        CHECK(SummaryOf(commands).steps.size() <= 8);
+        CHECK(TextOf(commands).starts_with("Some earlier steps are omitted."));
+    }
+}
+
+TEST_CASE("summary: of a long run under load, only the end is replayed") {
+    History history;
+    for (const char* const line : {"cluster 3 extended", "run 1s", "load 200/s for 100s"})
+        Type(history, line);
+    for (int second = 0; second < 40; ++second) Type(history, "run 1s");
+    for (const char* const line : {"crash leader", "run 1s"}) Type(history, line);
+    const std::string text =
+        TranscriptOf(Summarize(history, 0, history.cluster().last_event()), Language{});
+    INFO(text);
+    for (const char* const part : {"omitted", "crashed", "committed"})
+        CHECK(HasSubstring(text, part));
+}
+
+TEST_CASE("summary: a write that was retried and committed is not called uncommitted") {
+    const std::string text = TextOf(
+        "run 500ms; put x 1; run 200ms; isolate leader; put x 2; run 1500ms; expect answered \"put "
+        "x 2\"; heal; run 500ms",
+        "cluster 5 extended; ");
+    INFO(text);
+    CHECK(HasSubstring(text, "overwrote x=2"));
+    CHECK(HasSubstring(text, "a retry of x=2 was committed"));
+    CHECK_FALSE(HasSubstring(text, "never committed"));
+}
+
+TEST_CASE(
+    "summary: the term of a disruptive server is not called leaderless, since it can be won") {
+    const std::string text = TextOf(
+        "timeout S1; run 100ms; isolate S3; timeout S3; run 50ms; heal; timeout S3; run 100ms");
+    INFO(text);
+    CHECK(HasSubstring(text, "which S3 had reached"));
+    CHECK(HasSubstring(text, "S3 was elected leader of term 3"));
+    CHECK_FALSE(HasSubstring(text, "no leader"));
+}
+
+TEST_CASE("summary: a violation is told however many elections follow it") {
+    const Summary summary = SummaryOf(
+        "break vote-for-all; timeout S1; timeout S2; run 100ms; fix vote-for-all; set heartbeat "
+        "400ms; run 200s",
+        "");
+    CHECK(HasSubstring(NonEmpty(summary.steps).back().text.english(), "Election Safety"));
+}
+
+TEST_CASE("summary: a restart has its crash, even if that settles a split vote") {
+    const std::string commands =
+        "timeout S1; run 100ms; isolate S1; put x 2 to S1; run 20ms; timeout S2; timeout S3; run "
+        "50ms; crash S1; run 50ms; timeout S2; run 100ms; heal; restart S1; run 300ms";
+    // With a no-op, x=2 is overwritten, and the story leaves out the split vote.
+    for (const std::string noop : {"on", "off"}) {
+        const std::string text = TextOf("set noop " + noop + "; " + commands);
+        INFO(text);
+        CHECK(HasSubstring(text, "S1 restarted"));
+        CHECK(text.find("S1 crashed") < text.find("S1 restarted"));
+    }
+}
+
+TEST_CASE("summary: a graceful stop is not called a crash") {
+    CHECK_FALSE(HasSubstring(TextOf(kWritten + "stop S3; restart S3"), "crashed"));
+}
+
+TEST_CASE("summary: an entry that is replicated after the next election did reach another log") {
+    const std::string text = TextOf(
+        "set noop on; timeout S1; run 100ms; partition {S1} {S2} {S3 S4 S5}; put x 2 to S1; run "
+        "20ms; timeout S3; run 50ms; heal S1 S2; run 200ms; heal; run 300ms",
+        "cluster 5; " + kStaging);
+    INFO(text);
+    CHECK(HasSubstring(text, "S1 could not commit x=2"));
+    CHECK(HasSubstring(text, "x=2 from S1"));
+    CHECK_FALSE(HasSubstring(text, "no other log"));
+}
+
+TEST_CASE("summary: a client's arrow is drawn only for a message that has arrived") {
+    const auto last_mark = [](const std::string& commands) {
+        return NonEmpty(SummaryOf(kWritten + commands).steps).back().mark.value();
+    };
+    CHECK(last_mark("get x from S1; run 100ms").arrow_targets.clients.size() == 1);
+    CHECK_FALSE(last_mark("crash S3; get x from S3; run 1000s").has_clients());
+}
+
+TEST_CASE("summary: writes that overlap are told with their clients") {
+    CHECK(HasSubstring(TextOf("timeout S1; run 100ms; put x 1; run 3ms; put x 2 as C2; run 200ms"),
+                       "C1 and C2 sent x=1 and x=2"));
+}
+
+TEST_CASE("summary: all the writes that are stuck are told") {
+    std::string commands = "timeout S1; run 100ms; isolate S1; ";
+    for (int i = 1; i <= 5; ++i) commands += "put x " + std::to_string(i) + " to S1; ";
+    CHECK(HasSubstring(TextOf(commands + "run 1s"), "S1 could not commit entries 1 to 5."));
+}
+
+TEST_CASE("summary: a box never covers only a part of the entries that its step names") {
+    const SummaryStep last =
+        NonEmpty(SummaryOf(kWritten + "crash S3; load 100/s for 1s; run 2s").steps).back();
+    CHECK(last.mark.value().targets == ScreenTargets{.servers = {kS1, kS2}});
+}
+
+}  // namespace raft::sim::summary_test
