@@ -14,7 +14,6 @@
 #include "raft/sim/types/print.h"
 #include "render/picture/annotations.h"
 #include "render/picture/log_row.h"
-#include "render/picture/ring_labels.h"
 
 namespace render::views {
 
@@ -518,6 +517,31 @@ StatusLook LookOf(const Theme& theme, Tone tone) {
     if (tone == Tone::kGood) return {Icon::kCheck, theme.success, theme.success_soft};
     if (tone == Tone::kPlain) return {Icon::kQuestion, theme.text_muted, theme.track_fill};
     return {Icon::kWarning, theme.alarm, theme.alarm_soft};
+}
+
+std::vector<Slot> OutsidersOf(const View& view) {
+    // After a violation, two sides may each have committed a different configuration.
+    if (!view.cluster.Knows(Knowledge::kInternals) || !view.cluster.violations().empty()) return {};
+    const raft::Configuration& committed = raft::sim::CommittedMembers(view.cluster);
+    const auto leader = view.cluster.leader();
+    std::vector<Slot> outsiders;
+    for (Slot slot = 0; slot < view.cluster.servers().size(); ++slot) {
+        const raft::NodeId id = NodeAt(slot);
+        // A server that an uncommitted entry adds already takes part.
+        const auto is_adding_server = [&](const raft::sim::Server& other) {
+            const raft::Node& node = other.node();
+            const bool counts_quorums =
+                RoleOf(other) == DisplayRole::kLeader || RoleOf(other) == DisplayRole::kCandidate;
+            return (leader ? counts_quorums : other.id() != id) &&
+                   node.configuration().IsMember(id) &&
+                   !node.committed_configuration().IsMember(id);
+        };
+        if (!committed.IsMember(id) &&
+            std::ranges::none_of(view.cluster.servers(), is_adding_server))
+            outsiders.push_back(slot);
+    }
+    if (outsiders.size() == view.cluster.servers().size()) outsiders.clear();
+    return outsiders;
 }
 
 }  // namespace render::views

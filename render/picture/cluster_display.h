@@ -141,6 +141,9 @@ struct StatusLook {
 [[nodiscard]] std::optional<Micros> LeaseLeft(const raft::sim::Cluster& cluster,
                                               const raft::sim::Server& server);
 
+// Returns the slots of the servers that are in neither the committed configuration nor a leader's.
+[[nodiscard]] std::vector<Slot> OutsidersOf(const View& view);
+
 // Formats `term`. Returns "?" for term 0 where it means unknown.
 [[nodiscard]] std::string TermNumber(const View& view, raft::Term term);
 // If the cluster lacks what a view needs, draws an explanation in `area` and returns true.

@@ -8,7 +8,6 @@
 #include "raft/sim/types/print.h"
 #include "render/picture/annotations.h"
 #include "render/picture/cluster_display.h"
-#include "render/picture/ring_labels.h"
 
 namespace render::views {
 
@@ -121,7 +120,39 @@ const raft::sim::InFlightMessage* MessagePointedAt(const View& view) {
     return nullptr;
 }
 
+// Returns whether the page highlights servers or entries, but neither end of `message`.
+bool PageIsAboutOthers(const View& view, const raft::Message& message) {
+    const raft::sim::ScreenTargets& focus = view.app_state.narration.highlighted_targets;
+    std::vector<raft::NodeId> servers = focus.servers;
+    for (const auto& entry : focus.entries) servers.push_back(entry.server);
+    return !servers.empty() && std::ranges::count(servers, message.from) == 0 &&
+           std::ranges::count(servers, message.to) == 0;
+}
+
 }  // namespace
+
+const raft::sim::Event* FocusedMessageEvent(const View& view) {
+    const raft::sim::Event* const focus = view.app_state.focused_event;
+    // During playback or an animation, the picture shows no message that has already arrived.
+    if (view.app_state.playing || view.app_state.is_animating_step) return nullptr;
+    // A comparison draws other clusters than the one that the focus belongs to.
+    if (&view.cluster != &view.app_state.history.cluster()) return nullptr;
+    if (focus == nullptr || !view.style.shows_focused_message) return nullptr;
+    const auto* const message_event = std::get_if<raft::sim::MessageEvent>(&focus->body);
+    const bool is_past =
+        (message_event != nullptr && message_event->fate == raft::sim::MessageFate::kLost) ||
+        view.cluster.now() - focus->at > view.cluster.options().latency.high;
+    if (is_past && !view.style.focuses_past_messages) return nullptr;
+    for (const auto* event = focus; event != nullptr && event->at == focus->at;
+         event = view.app_state.recent_events.Find(event->cause)) {
+        if (const auto* const about = std::get_if<raft::sim::MessageEvent>(&event->body))
+            return PageIsAboutOthers(view, about->message) ? nullptr : event;
+        if (std::holds_alternative<raft::sim::TimerFired>(event->body) ||
+            std::holds_alternative<raft::sim::CommandEvent>(event->body))
+            break;
+    }
+    return nullptr;
+}
 
 MessageDescription DescribeMessage(const View& view, const raft::Message& message,
                                    const std::string* raw_fields, raft::sim::MessageFate fate) {

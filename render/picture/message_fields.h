@@ -19,6 +19,9 @@ struct MessageDescription {
                                                  const std::string* raw_fields,
                                                  raft::sim::MessageFate fate);
 
+// Returns `AppState::focused_event` if it is a message event, else the one that caused it, or null.
+[[nodiscard]] const raft::sim::Event* FocusedMessageEvent(const View& view);
+
 // Describes the message that the user points at, else the one that the lesson highlights, else the
 // focused event's. The result is empty if there is none, or if the script hides it.
 [[nodiscard]] MessageDescription DescribeFocusedMessage(const View& view);

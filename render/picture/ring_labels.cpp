@@ -598,15 +598,6 @@ void AddSideHeadings(const View& view, std::vector<RingLabel>& labels) {
     for (const std::size_t index : indexes) labels.push_back(HeadingOf(view, sides, index));
 }
 
-// Returns whether the page highlights servers or entries, but neither end of `message`.
-bool PageIsAboutOthers(const View& view, const raft::Message& message) {
-    const raft::sim::ScreenTargets& focus = view.app_state.narration.highlighted_targets;
-    std::vector<raft::NodeId> servers = focus.servers;
-    for (const auto& entry : focus.entries) servers.push_back(entry.server);
-    return !servers.empty() && std::ranges::count(servers, message.from) == 0 &&
-           std::ranges::count(servers, message.to) == 0;
-}
-
 }  // namespace
 
 bool IsProminent(const View& view, Slot slot) {
@@ -687,54 +678,6 @@ void DrawRingLabel(const View& view, Canvas& canvas, const RingLabel& label, flo
     }
     for (const Line& line : label.lines)
         bounds.min.y += DrawLabelLine(view, canvas, line, column_widths, font_size, bounds);
-}
-
-std::vector<Slot> OutsidersOf(const View& view) {
-    // After a violation, two sides may each have committed a different configuration.
-    if (!view.cluster.Knows(Knowledge::kInternals) || !view.cluster.violations().empty()) return {};
-    const raft::Configuration& committed = raft::sim::CommittedMembers(view.cluster);
-    const auto leader = view.cluster.leader();
-    std::vector<Slot> outsiders;
-    for (Slot slot = 0; slot < view.cluster.servers().size(); ++slot) {
-        const raft::NodeId id = NodeAt(slot);
-        // A server that an uncommitted entry adds already takes part.
-        const auto is_adding_server = [&](const Server& other) {
-            const raft::Node& node = other.node();
-            const bool counts_quorums =
-                RoleOf(other) == DisplayRole::kLeader || RoleOf(other) == DisplayRole::kCandidate;
-            return (leader ? counts_quorums : other.id() != id) &&
-                   node.configuration().IsMember(id) &&
-                   !node.committed_configuration().IsMember(id);
-        };
-        if (!committed.IsMember(id) &&
-            std::ranges::none_of(view.cluster.servers(), is_adding_server))
-            outsiders.push_back(slot);
-    }
-    if (outsiders.size() == view.cluster.servers().size()) outsiders.clear();
-    return outsiders;
-}
-
-const raft::sim::Event* FocusedMessageEvent(const View& view) {
-    const raft::sim::Event* const focus = view.app_state.focused_event;
-    // During playback or an animation, the picture shows no message that has already arrived.
-    if (view.app_state.playing || view.app_state.is_animating_step) return nullptr;
-    // A comparison draws other clusters than the one that the focus belongs to.
-    if (&view.cluster != &view.app_state.history.cluster()) return nullptr;
-    if (focus == nullptr || !view.style.shows_focused_message) return nullptr;
-    const auto* const message_event = std::get_if<raft::sim::MessageEvent>(&focus->body);
-    const bool is_past =
-        (message_event != nullptr && message_event->fate == raft::sim::MessageFate::kLost) ||
-        view.cluster.now() - focus->at > view.cluster.options().latency.high;
-    if (is_past && !view.style.focuses_past_messages) return nullptr;
-    for (const auto* event = focus; event != nullptr && event->at == focus->at;
-         event = view.app_state.recent_events.Find(event->cause)) {
-        if (const auto* const about = std::get_if<raft::sim::MessageEvent>(&event->body))
-            return PageIsAboutOthers(view, about->message) ? nullptr : event;
-        if (std::holds_alternative<raft::sim::TimerFired>(event->body) ||
-            std::holds_alternative<raft::sim::CommandEvent>(event->body))
-            break;
-    }
-    return nullptr;
 }
 
 bool IsHeld(const raft::sim::Network& network, raft::NodeId from, raft::NodeId to) {

@@ -60,11 +60,6 @@ struct LabelMetrics {
 void DrawRingLabel(const View& view, Canvas& canvas, const RingLabel& label, float font_size,
                    const Rect& box, const std::vector<float>& column_widths);
 
-// Returns the slots of the servers that are in neither the committed configuration nor a leader's.
-[[nodiscard]] std::vector<Slot> OutsidersOf(const View& view);
-
-// Returns `AppState::focused_event` if it is a message event, else the one that caused it, or null.
-[[nodiscard]] const raft::sim::Event* FocusedMessageEvent(const View& view);
 // Returns whether messages from `from` to `to` are held, at least those of some type.
 [[nodiscard]] bool IsHeld(const raft::sim::Network& network, raft::NodeId from, raft::NodeId to);
 // Returns a label such as "loss 10%, 20..40ms" for a link with its own settings. Shows one
