@@ -12,33 +12,33 @@ raftarium_library(render_views
     state/picture_style.cpp
     state/ui_state.cpp
     state/view.cpp
-    picture/annotations.cpp
-    picture/clients_view.cpp
-    picture/cluster_display.cpp
-    picture/diagram.cpp
-    picture/diagram_scene.cpp
-    picture/internals.cpp
-    picture/lanes.cpp
-    picture/log_folding.cpp
-    picture/log_paint.cpp
-    picture/log_row.cpp
-    picture/log_rules.cpp
-    picture/log_scene.cpp
-    picture/logs.cpp
-    picture/members.cpp
-    picture/message_fields.cpp
-    picture/ring.cpp
-    picture/ring_labels.cpp
-    picture/ring_layout.cpp
-    picture/ring_messages.cpp
-    picture/ring_paint.cpp
-    picture/ring_scene.cpp
-    picture/roles.cpp
-    picture/shapes.cpp
-    picture/symbols.cpp
-    picture/tally.cpp
-    picture/terms.cpp
-    picture/time_axis.cpp
+    picture/parts/annotations.cpp
+    picture/parts/cluster_display.cpp
+    picture/parts/lanes.cpp
+    picture/parts/log_row.cpp
+    picture/parts/message_fields.cpp
+    picture/parts/shapes.cpp
+    picture/parts/symbols.cpp
+    picture/parts/tally.cpp
+    picture/ring/ring.cpp
+    picture/ring/ring_labels.cpp
+    picture/ring/ring_layout.cpp
+    picture/ring/ring_messages.cpp
+    picture/ring/ring_paint.cpp
+    picture/ring/ring_scene.cpp
+    picture/logs/log_folding.cpp
+    picture/logs/log_paint.cpp
+    picture/logs/log_rules.cpp
+    picture/logs/log_scene.cpp
+    picture/logs/logs.cpp
+    picture/timelines/clients_view.cpp
+    picture/timelines/diagram.cpp
+    picture/timelines/diagram_scene.cpp
+    picture/timelines/terms.cpp
+    picture/timelines/time_axis.cpp
+    picture/details/internals.cpp
+    picture/details/members.cpp
+    picture/details/roles.cpp
     actions/actions.cpp
     actions/cluster_actions.cpp
     actions/context_menu.cpp

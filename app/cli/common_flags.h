@@ -10,7 +10,7 @@
 
 #include "app/cli/command_line.h"
 #include "app/cli/seed_runner.h"
-#include "app/export/image.h"
+#include "app/export/images/image.h"
 #include "app/session/scripts/parse_values.h"
 #include "app/session/scripts/scenarios.h"
 #include "raft/base/text.h"

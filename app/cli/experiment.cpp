@@ -8,7 +8,7 @@
 #include "app/cli/common_flags.h"
 #include "app/cli/seed_runner.h"
 #include "app/cli/subcommands.h"
-#include "app/export/figure_files.h"
+#include "app/export/figures/figure_files.h"
 #include "app/os/files.h"
 #include "app/os/json_line.h"
 #include "app/os/terminal.h"

@@ -13,7 +13,7 @@
 #include "app/session/scripts/scenarios.h"
 #include "app/session/workspace/learning.h"
 #include "raft/base/text.h"
-#include "raft/course/practice.h"
+#include "raft/course/practice/practice.h"
 #include "raft/explain/events/translator.h"
 #include "raft/sim/script/bug_table.h"
 #include "render/course/search.h"

@@ -6,7 +6,7 @@
 #include "app/cli/common_flags.h"
 #include "app/cli/round_list.h"
 #include "app/cli/subcommands.h"
-#include "app/export/output_files.h"
+#include "app/export/figures/output_files.h"
 #include "app/os/files.h"
 #include "app/os/terminal.h"
 #include "app/session/scripts/input_files.h"

@@ -8,8 +8,8 @@
 
 #include "app/cli/common_flags.h"
 #include "app/cli/subcommands.h"
-#include "app/export/figure_files.h"
-#include "app/export/slide_files.h"
+#include "app/export/figures/figure_files.h"
+#include "app/export/figures/slide_files.h"
 #include "app/os/files.h"
 #include "app/os/terminal.h"
 #include "app/session/workspace/open_script.h"

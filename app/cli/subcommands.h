@@ -10,7 +10,7 @@
 #include <vector>
 
 #include "app/cli/command_line.h"
-#include "app/export/image.h"
+#include "app/export/images/image.h"
 #include "app/session/workspace/start.h"
 #include "render/widgets/theme.h"
 

@@ -18,9 +18,9 @@
 
 #include "app/cli/subcommands.h"
 #include "app/desktop/monitors.h"
-#include "app/export/figure_files.h"
-#include "app/export/image.h"
-#include "app/export/window_recorder.h"
+#include "app/export/figures/figure_files.h"
+#include "app/export/images/image.h"
+#include "app/export/video/window_recorder.h"
 #include "app/os/desktop.h"
 #include "app/os/files.h"
 #include "app/os/locale.h"

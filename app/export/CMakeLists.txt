@@ -1,28 +1,28 @@
 # Screenshots, figures and videos. The web app needs only the layout of figures and slides, and
 # the rasterizer.
 target_sources(app PRIVATE
-    export_setup.cpp
-    figure.cpp
-    headless_imgui.cpp
-    slides.cpp)
-raftarium_hot_sources(app rasterizer.cpp)
+    figures/export_setup.cpp
+    figures/figure.cpp
+    figures/slides.cpp
+    images/headless_imgui.cpp)
+raftarium_hot_sources(app images/rasterizer.cpp)
 if(EMSCRIPTEN)
     # The rest of the web app is optimized for size.
-    set_source_files_properties(rasterizer.cpp TARGET_DIRECTORY app PROPERTIES COMPILE_OPTIONS -O2)
+    set_source_files_properties(images/rasterizer.cpp TARGET_DIRECTORY app PROPERTIES COMPILE_OPTIONS -O2)
 else()
     target_sources(app PRIVATE
-        cairo_canvas.cpp
-        event_player.cpp
-        ffmpeg_encoder.cpp
-        figure_files.cpp
-        offscreen.cpp
-        output_files.cpp
-        slide_files.cpp
-        video.cpp
-        video_timeline.cpp
-        window_recorder.cpp
-        zip_archive.cpp)
-    raftarium_hot_sources(app gif_encoder.cpp image.cpp video_palette.cpp)
+        figures/figure_files.cpp
+        figures/output_files.cpp
+        figures/slide_files.cpp
+        figures/zip_archive.cpp
+        images/cairo_canvas.cpp
+        images/offscreen.cpp
+        video/event_player.cpp
+        video/ffmpeg_encoder.cpp
+        video/video.cpp
+        video/video_timeline.cpp
+        video/window_recorder.cpp)
+    raftarium_hot_sources(app video/gif_encoder.cpp images/image.cpp video/video_palette.cpp)
     target_link_libraries(app PRIVATE GIF::GIF PkgConfig::cairo PkgConfig::freetype PkgConfig::libpng
         PkgConfig::minizip)
 endif()

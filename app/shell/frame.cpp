@@ -11,7 +11,7 @@
 #include "app/shell/follow_workspace.h"
 #include "app/shell/view_input.h"
 #include "imgui.h"
-#include "render/picture/annotations.h"
+#include "render/picture/parts/annotations.h"
 #include "render/screen/screen.h"
 
 namespace app::shell {

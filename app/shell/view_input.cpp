@@ -21,8 +21,8 @@
 #include "imgui.h"
 #include "raft/base/text.h"
 #include "raft/sim/commands/fault_commands.h"
-#include "render/picture/annotations.h"
-#include "render/picture/cluster_display.h"
+#include "render/picture/parts/annotations.h"
+#include "render/picture/parts/cluster_display.h"
 #include "render/state/view.h"
 
 namespace app::shell {

@@ -12,8 +12,8 @@
 #include <string>
 #include <utility>
 
-#include "app/export/headless_imgui.h"
-#include "app/export/rasterizer.h"
+#include "app/export/images/headless_imgui.h"
+#include "app/export/images/rasterizer.h"
 #include "app/os/files.h"
 #include "app/os/json_line.h"
 #include "app/os/locale.h"

@@ -79,7 +79,7 @@ def language_name():
 def chinese():
     """Returns the Chinese catalog without the messages that only the desktop program uses."""
     patterns = ("raft/**/*", "render/**/*", "app/session/**/*", "app/web/*",
-                "app/os/files.*", "app/export/figure.*", "app/export/slides.*")
+                "app/os/files.*", "app/export/figures/figure.*", "app/export/figures/slides.*")
     used = sorted(path for pattern in patterns for path in root.glob(pattern)
                   if path.suffix in (".h", ".cpp"))
     run("xgettext", "--language=C++", "--keyword", "--keyword=_:1", "--keyword=_:1,2c",

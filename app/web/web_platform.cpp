@@ -9,9 +9,9 @@
 #include <string>
 #include <utility>
 
-#include "app/export/export_setup.h"
-#include "app/export/figure.h"
-#include "app/export/slides.h"
+#include "app/export/figures/export_setup.h"
+#include "app/export/figures/figure.h"
+#include "app/export/figures/slides.h"
 #include "app/os/files.h"
 #include "app/session/scripts/assets.h"
 #include "app/session/storage/export_paths.h"

@@ -11,7 +11,7 @@
 #include "raft/sim/commands/setup_commands.h"
 #include "render/actions/cluster_actions.h"
 #include "render/actions/narration_actions.h"
-#include "render/picture/cluster_display.h"
+#include "render/picture/parts/cluster_display.h"
 #include "render/state/view_kinds.h"
 
 namespace render::views {

@@ -10,7 +10,7 @@
 #include "raft/sim/commands/protocol_commands.h"
 #include "raft/sim/monitors/diagnosis.h"
 #include "raft/sim/script/command_table.h"
-#include "render/picture/cluster_display.h"
+#include "render/picture/parts/cluster_display.h"
 
 namespace render::views {
 

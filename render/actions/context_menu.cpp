@@ -7,16 +7,16 @@
 #include <utility>
 
 #include "imgui_internal.h"
-#include "raft/course/requested_action.h"
+#include "raft/course/lessons/requested_action.h"
 #include "raft/sim/commands/client_commands.h"
 #include "raft/sim/commands/fault_commands.h"
 #include "raft/sim/commands/protocol_commands.h"
 #include "raft/sim/commands/setup_commands.h"
 #include "render/actions/actions.h"
 #include "render/actions/cluster_actions.h"
-#include "render/picture/cluster_display.h"
+#include "render/picture/parts/cluster_display.h"
 #include "render/picture/picture.h"
-#include "render/picture/ring_scene.h"
+#include "render/picture/ring/ring_scene.h"
 #include "render/state/view_kinds.h"
 
 namespace render::views {

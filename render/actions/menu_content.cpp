@@ -11,7 +11,7 @@
 #include "raft/sim/commands/message_commands.h"
 #include "raft/sim/commands/protocol_commands.h"
 #include "raft/sim/commands/setup_commands.h"
-#include "render/picture/cluster_display.h"
+#include "render/picture/parts/cluster_display.h"
 
 namespace render::views {
 

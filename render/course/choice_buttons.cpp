@@ -8,8 +8,8 @@
 #include "render/actions/context_menu.h"
 #include "render/actions/narration_actions.h"
 #include "render/course/page_content.h"
-#include "render/picture/log_row.h"
-#include "render/picture/shapes.h"
+#include "render/picture/parts/log_row.h"
+#include "render/picture/parts/shapes.h"
 
 namespace render::views {
 

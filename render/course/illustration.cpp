@@ -12,11 +12,11 @@
 #include "render/course/course.h"
 #include "render/course/page_content.h"
 #include "render/panels/panels.h"
-#include "render/picture/cluster_display.h"
-#include "render/picture/log_row.h"
-#include "render/picture/message_fields.h"
+#include "render/picture/parts/cluster_display.h"
+#include "render/picture/parts/log_row.h"
+#include "render/picture/parts/message_fields.h"
+#include "render/picture/parts/shapes.h"
 #include "render/picture/picture.h"
-#include "render/picture/shapes.h"
 #include "render/state/html_state.h"
 
 namespace render::views {

@@ -19,7 +19,7 @@
 #include "render/course/slide.h"
 #include "render/panels/definitions.h"
 #include "render/panels/panels.h"
-#include "render/picture/shapes.h"
+#include "render/picture/parts/shapes.h"
 #include "render/state/html_state.h"
 
 namespace render::views {

@@ -7,12 +7,12 @@
 #include <vector>
 
 #include "raft/base/text.h"
-#include "raft/course/exam.h"
+#include "raft/course/practice/exam.h"
 #include "render/actions/actions.h"
 #include "render/actions/narration_actions.h"
 #include "render/course/course.h"
 #include "render/course/large_text.h"
-#include "render/picture/cluster_display.h"
+#include "render/picture/parts/cluster_display.h"
 #include "render/state/form.h"
 
 namespace render::views {

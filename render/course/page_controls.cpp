@@ -11,7 +11,7 @@
 #include "render/course/course.h"
 #include "render/course/large_text.h"
 #include "render/picture/picture.h"
-#include "render/picture/ring_scene.h"
+#include "render/picture/ring/ring_scene.h"
 
 namespace render::views {
 

@@ -6,7 +6,7 @@
 #include <cstdlib>
 #include <span>
 
-#include "raft/course/page_track.h"
+#include "raft/course/lessons/page_track.h"
 #include "raft/explain/facts/fact_log.h"
 #include "render/actions/actions.h"
 #include "render/course/large_text.h"

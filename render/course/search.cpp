@@ -9,7 +9,7 @@
 #include <variant>
 
 #include "raft/base/text.h"
-#include "raft/course/glossary.h"
+#include "raft/course/help/glossary.h"
 #include "raft/sim/commands/lesson_commands.h"
 #include "raft/sim/commands/setup_commands.h"
 #include "raft/sim/script/bug_table.h"

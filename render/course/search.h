@@ -10,9 +10,9 @@
 #include <vector>
 
 #include "raft/base/i18n.h"
-#include "raft/course/faq.h"
-#include "raft/course/scenario.h"
-#include "raft/course/search_index.h"
+#include "raft/course/catalog/scenario.h"
+#include "raft/course/help/faq.h"
+#include "raft/course/help/search_index.h"
 #include "raft/protocol/bugs.h"
 
 namespace render::views {

@@ -10,7 +10,7 @@
 #include <utility>
 #include <vector>
 
-#include "raft/course/narration.h"
+#include "raft/course/lessons/narration.h"
 #include "raft/explain/events/translator.h"
 #include "render/state/figure_panel.h"
 #include "render/widgets/display_list.h"

@@ -11,7 +11,7 @@
 #include "raft/base/text.h"
 #include "raft/sim/commands/lesson_commands.h"
 #include "render/course/course.h"
-#include "render/picture/shapes.h"
+#include "render/picture/parts/shapes.h"
 
 namespace render::views {
 

@@ -14,7 +14,7 @@
 #include "render/course/course.h"
 #include "render/course/slide.h"
 #include "render/panels/panels.h"
-#include "render/picture/log_row.h"
+#include "render/picture/parts/log_row.h"
 #include "render/picture/picture.h"
 #include "render/state/view_kinds.h"
 

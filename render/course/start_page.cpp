@@ -12,8 +12,8 @@
 #include <vector>
 
 #include "raft/base/text.h"
-#include "raft/course/practice.h"
-#include "raft/course/scenario.h"
+#include "raft/course/catalog/scenario.h"
+#include "raft/course/practice/practice.h"
 #include "raft/sim/commands/fault_commands.h"
 #include "raft/sim/history/script_runner.h"
 #include "render/actions/actions.h"
@@ -23,7 +23,7 @@
 #include "render/course/search.h"
 #include "render/panels/panels.h"
 #include "render/picture/picture.h"
-#include "render/picture/ring_scene.h"
+#include "render/picture/ring/ring_scene.h"
 #include "render/state/form.h"
 #include "render/state/html_state.h"
 #include "render/state/layout.h"

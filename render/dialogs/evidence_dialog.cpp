@@ -8,7 +8,7 @@
 #include "raft/sim/monitors/property_verdict.h"
 #include "raft/sim/script/bug_table.h"
 #include "render/dialogs/dialogs.h"
-#include "render/picture/cluster_display.h"
+#include "render/picture/parts/cluster_display.h"
 #include "render/picture/picture.h"
 #include "render/state/form.h"
 

@@ -15,7 +15,7 @@
 #include <vector>
 
 #include "raft/base/text.h"
-#include "raft/course/script_pages.h"
+#include "raft/course/lessons/script_pages.h"
 #include "raft/explain/facts/fact_log.h"
 #include "raft/explain/summary/summary.h"
 #include "raft/sim/history/history_queries.h"
@@ -23,9 +23,9 @@
 #include "raft/sim/script/command_table.h"
 #include "render/dialogs/dialogs.h"
 #include "render/panels/panels.h"
-#include "render/picture/annotations.h"
-#include "render/picture/diagram_scene.h"
-#include "render/picture/time_axis.h"
+#include "render/picture/parts/annotations.h"
+#include "render/picture/timelines/diagram_scene.h"
+#include "render/picture/timelines/time_axis.h"
 #include "render/state/edited_panel.h"
 #include "render/state/export_options.h"
 #include "render/state/form.h"

@@ -7,9 +7,9 @@
 
 #include "render/actions/actions.h"
 #include "render/dialogs/dialogs.h"
-#include "render/picture/cluster_display.h"
-#include "render/picture/symbols.h"
-#include "render/picture/tally.h"
+#include "render/picture/parts/cluster_display.h"
+#include "render/picture/parts/symbols.h"
+#include "render/picture/parts/tally.h"
 #include "render/state/form.h"
 #include "render/state/html_state.h"
 

@@ -18,7 +18,7 @@
 #include "render/actions/actions.h"
 #include "render/course/search.h"
 #include "render/dialogs/dialogs.h"
-#include "render/picture/cluster_display.h"
+#include "render/picture/parts/cluster_display.h"
 #include "render/state/form.h"
 #include "render/state/html_state.h"
 

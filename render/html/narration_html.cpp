@@ -12,7 +12,7 @@
 #include "render/course/scrubber.h"
 #include "render/html/html_page.h"
 #include "render/panels/definitions.h"
-#include "render/picture/cluster_display.h"
+#include "render/picture/parts/cluster_display.h"
 #include "render/state/html_state.h"
 
 namespace render::views {

@@ -8,14 +8,14 @@
 #include "raft/sim/types/print.h"
 #include "render/course/course.h"
 #include "render/html/html_page.h"
-#include "render/picture/annotations.h"
-#include "render/picture/cluster_display.h"
-#include "render/picture/log_row.h"
-#include "render/picture/log_rules.h"
-#include "render/picture/message_fields.h"
-#include "render/picture/ring_labels.h"
-#include "render/picture/ring_scene.h"
-#include "render/picture/shapes.h"
+#include "render/picture/logs/log_rules.h"
+#include "render/picture/parts/annotations.h"
+#include "render/picture/parts/cluster_display.h"
+#include "render/picture/parts/log_row.h"
+#include "render/picture/parts/message_fields.h"
+#include "render/picture/parts/shapes.h"
+#include "render/picture/ring/ring_labels.h"
+#include "render/picture/ring/ring_scene.h"
 
 namespace render::views {
 

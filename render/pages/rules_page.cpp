@@ -16,7 +16,7 @@
 #include "raft/verify/fuzz/rule_search.h"
 #include "render/course/large_text.h"
 #include "render/pages/pages.h"
-#include "render/picture/cluster_display.h"
+#include "render/picture/parts/cluster_display.h"
 #include "render/picture/picture.h"
 #include "render/state/form.h"
 #include "render/state/layout.h"

@@ -7,13 +7,13 @@
 #include <string>
 #include <vector>
 
-#include "raft/course/suggestion.h"
+#include "raft/course/help/suggestion.h"
 #include "raft/explain/facts/fact_log.h"
 #include "raft/sim/commands/time_commands.h"
 #include "render/actions/actions.h"
 #include "render/actions/cluster_actions.h"
 #include "render/panels/panels.h"
-#include "render/picture/shapes.h"
+#include "render/picture/parts/shapes.h"
 
 namespace render::views {
 

@@ -13,7 +13,7 @@
 #include "render/actions/menu_content.h"
 #include "render/panels/panels.h"
 #include "render/panels/why_not_card.h"
-#include "render/picture/cluster_display.h"
+#include "render/picture/parts/cluster_display.h"
 #include "render/picture/picture.h"
 #include "render/state/form.h"
 #include "render/state/html_state.h"

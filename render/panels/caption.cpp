@@ -23,8 +23,8 @@
 #include "render/actions/cluster_actions.h"
 #include "render/panels/definitions.h"
 #include "render/panels/panels.h"
-#include "render/picture/annotations.h"
-#include "render/picture/message_fields.h"
+#include "render/picture/parts/annotations.h"
+#include "render/picture/parts/message_fields.h"
 #include "render/picture/picture.h"
 
 namespace render::views {

@@ -6,8 +6,8 @@
 #include <utility>
 
 #include "raft/base/text.h"
-#include "raft/course/glossary.h"
-#include "render/picture/shapes.h"
+#include "raft/course/help/glossary.h"
+#include "render/picture/parts/shapes.h"
 #include "render/state/form.h"
 #include "render/state/html_state.h"
 

@@ -13,8 +13,8 @@
 #include "raft/explain/facts/fact_log.h"
 #include "raft/sim/history/history_queries.h"
 #include "render/panels/panels.h"
-#include "render/picture/cluster_display.h"
-#include "render/picture/shapes.h"
+#include "render/picture/parts/cluster_display.h"
+#include "render/picture/parts/shapes.h"
 #include "render/state/view_kinds.h"
 
 namespace render::views {

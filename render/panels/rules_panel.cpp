@@ -14,7 +14,7 @@
 #include "raft/sim/script/bug_table.h"
 #include "render/panels/definitions.h"
 #include "render/panels/panels.h"
-#include "render/picture/cluster_display.h"
+#include "render/picture/parts/cluster_display.h"
 #include "render/widgets/canvas.h"
 #include "render/widgets/icons.h"
 #include "render/widgets/widgets.h"

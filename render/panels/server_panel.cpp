@@ -10,7 +10,7 @@
 #include "raft/explain/events/describe.h"
 #include "render/panels/definitions.h"
 #include "render/panels/panels.h"
-#include "render/picture/cluster_display.h"
+#include "render/picture/parts/cluster_display.h"
 
 namespace render::views {
 

@@ -17,10 +17,10 @@
 #include "raft/json_trace/trace_replay.h"
 #include "raft/sim/commands/client_commands.h"
 #include "render/panels/panels.h"
-#include "render/picture/cluster_display.h"
-#include "render/picture/lanes.h"
-#include "render/picture/shapes.h"
-#include "render/picture/time_axis.h"
+#include "render/picture/parts/cluster_display.h"
+#include "render/picture/parts/lanes.h"
+#include "render/picture/parts/shapes.h"
+#include "render/picture/timelines/time_axis.h"
 
 namespace render::views {
 

@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "raft/course/narration.h"
+#include "raft/course/lessons/narration.h"
 #include "raft/explain/captions/playback.h"
 #include "raft/explain/captions/step_caption.h"
 #include "raft/explain/events/recent_events.h"

@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "raft/base/i18n.h"
-#include "raft/course/narration.h"
+#include "raft/course/lessons/narration.h"
 #include "raft/explain/captions/playback.h"
 #include "raft/sim/types/command_args.h"
 #include "raft/sim/types/time.h"

@@ -10,7 +10,7 @@
 #include <vector>
 
 #include "raft/base/i18n.h"
-#include "raft/course/narration.h"
+#include "raft/course/lessons/narration.h"
 #include "raft/sim/types/command_args.h"
 #include "raft/sim/types/time.h"
 #include "render/widgets/display_list.h"

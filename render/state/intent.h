@@ -10,7 +10,7 @@
 #include <variant>
 #include <vector>
 
-#include "raft/course/narration.h"
+#include "raft/course/lessons/narration.h"
 #include "raft/protocol/bugs.h"
 #include "raft/sim/cluster/rounds.h"
 #include "raft/sim/commands/figure_commands.h"

@@ -1,4 +1,5 @@
-// Computes the rectangles of the window's panels. See render/picture/ring_layout.h for servers.
+// Computes the rectangles of the window's panels. See render/picture/ring/ring_layout.h for
+// servers.
 #pragma once
 
 #include <cstddef>

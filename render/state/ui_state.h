@@ -13,9 +13,9 @@
 #include <vector>
 
 #include "raft/base/i18n.h"
-#include "raft/course/exam.h"
-#include "raft/course/glossary.h"
-#include "raft/course/student_progress.h"
+#include "raft/course/catalog/student_progress.h"
+#include "raft/course/help/glossary.h"
+#include "raft/course/practice/exam.h"
 #include "raft/protocol/safety.h"
 #include "raft/sim/monitors/goal.h"
 #include "render/state/intent.h"

@@ -4,7 +4,7 @@
 #include <cmath>
 
 #include "imgui_internal.h"
-#include "raft/course/requested_action.h"
+#include "raft/course/lessons/requested_action.h"
 #include "raft/explain/facts/fact_log.h"
 #include "render/state/html_state.h"
 

@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "raft/base/i18n.h"
-#include "raft/course/exam.h"
+#include "raft/course/practice/exam.h"
 
 namespace {
 

@@ -68,6 +68,10 @@ bool AsksForMode(std::string_view path, const std::string& line) {
 
 constexpr std::size_t kColumnsMax = 100;
 
+bool IsSource(std::string_view path) {
+    return path.ends_with(".h") || path.ends_with(".cpp");
+}
+
 bool HasChinese(const std::string& code) {  // UTF-8: the first bytes of U+4000 to U+9FFF.
     return code.find_first_of("\xE4\xE5\xE6\xE7\xE8\xE9") != std::string::npos;
 }
@@ -81,9 +85,13 @@ constexpr std::string_view kLayers[] = {
     "raft/sim/script raft/sim/commands", "raft/sim/history",
     "raft/explain/verdicts", "raft/explain/events", "raft/explain/rules", "raft/explain/facts",
     "raft/explain/captions", "raft/explain/summary", "raft/explain/why_not",
-    "raft/json_trace", "raft/verify", "raft/course",
-    "render/widgets", "render/state", "render/picture", "render/actions", "render/panels",
-    "render/course", "render/dialogs", "render/pages", "render/html", "render/screen",
+    "raft/json_trace", "raft/verify",
+    "raft/course/catalog", "raft/course/practice", "raft/course/lessons", "raft/course/help",
+    "render/widgets", "render/state",
+    "render/picture/picture.h render/picture/parts", "render/picture/ring", "render/picture/logs",
+    "render/picture/timelines", "render/picture/details",
+    "render/actions", "render/panels", "render/course", "render/dialogs", "render/pages",
+    "render/html", "render/screen",
     "app/os",
     "app/session/scripts", "app/session/storage", "app/session/runs", "app/session/workspace",
     "app/shell", "app/export", "app/lab_tester", "app/cli", "app/desktop", "app/web",
@@ -95,7 +103,7 @@ std::optional<std::size_t> LayerOf(std::string_view path) {
     for (std::size_t layer = 0; layer < std::size(kLayers); ++layer) {
         std::istringstream folders{std::string(kLayers[layer])};
         for (std::string folder; folders >> folder;) {
-            if (path.starts_with(folder + "/")) return layer;
+            if (path.starts_with(folder)) return layer;
         }
     }
     return std::nullopt;
@@ -197,8 +205,8 @@ TEST_CASE("lint: every source file obeys its folder's bans and the layout limits
         if (!std::filesystem::exists(folder)) continue;
         for (const auto& file : std::filesystem::recursive_directory_iterator(folder)) {
             const std::string path = file.path().generic_string();
-            const bool source = path.ends_with(".h") || path.ends_with(".cpp");
-            if (source && !path.ends_with("source_rules_test.cpp")) errors += CountErrors(path);
+            if (IsSource(path) && !path.ends_with("source_rules_test.cpp"))
+                errors += CountErrors(path);
         }
     }
     CHECK(errors == 0);
@@ -220,10 +228,11 @@ TEST_CASE("lint: a file includes no higher layer, and only the subcommands inclu
 TEST_CASE("lint: the picture may not ask where it is drawn, but its hosts may") {
     for (const char* line : {"if (view.InLesson()) return;", "view_.figure_panel != nullptr",
                              "ui_.slide", "!view.shows_controls"}) {
-        CHECK_MESSAGE(AsksForMode("render/picture/ring.cpp", line), line);
+        CHECK_MESSAGE(AsksForMode("render/picture/ring/ring.cpp", line), line);
         CHECK_FALSE(AsksForMode("render/state/picture_style.cpp", line));
     }
-    CHECK_FALSE(AsksForMode("render/picture/ring.cpp", "if (!view.style.shows_controls) return;"));
+    CHECK_FALSE(
+        AsksForMode("render/picture/ring/ring.cpp", "if (!view.style.shows_controls) return;"));
 }
 
 TEST_CASE("lint: every file that documents and comments mention exists") {
@@ -235,10 +244,31 @@ TEST_CASE("lint: every file that documents and comments mention exists") {
     for (const char* folder : {"raft", "render", "app", "tests"}) {
         for (const auto& file : std::filesystem::recursive_directory_iterator(folder)) {
             const std::string path = file.path().generic_string();
-            if (path.ends_with(".h") || path.ends_with(".cpp")) missing += MissingFiles(path);
+            if (IsSource(path)) missing += MissingFiles(path);
         }
     }
     CHECK(missing == 0);
+}
+
+TEST_CASE("lint: a folder has few files, and the folders of its tests have the same names") {
+    constexpr std::ptrdiff_t kFilesMax = 30;
+    for (const char* top : {"raft", "render", "app"}) {
+        for (const auto& entry : std::filesystem::recursive_directory_iterator(top)) {
+            const std::string path = entry.path().generic_string();
+            // The protocol is one class, whose README maps each rule to its file.
+            if (!entry.is_directory() || path == "raft/protocol") continue;
+            const auto count = std::ranges::count_if(
+                std::filesystem::directory_iterator(path),
+                [](const auto& file) { return IsSource(file.path().generic_string()); });
+            CHECK_MESSAGE(count <= kFilesMax, path, " needs subfolders");
+        }
+        const std::filesystem::path tests = std::filesystem::path("tests") / top;
+        for (const auto& file : std::filesystem::recursive_directory_iterator(tests)) {
+            if (!IsSource(file.path().generic_string())) continue;
+            const auto folder = file.path().parent_path().lexically_relative("tests");
+            CHECK_MESSAGE(std::filesystem::is_directory(folder), file.path().generic_string());
+        }
+    }
 }
 
 TEST_CASE("lint: file names are unique") {

@@ -38,8 +38,8 @@ expect() {
     status=1
 }
 
-expect "dev: render_tests; 0" tests/run --dev tests/render/picture/ring_test.cpp
-grep -qF '*tests/render/picture/ring_test.cpp' files || { echo "The file was not selected." && status=1; }
+expect "dev: render_tests; 0" tests/run --dev tests/render/picture/ring/ring_test.cpp
+grep -qF '*tests/render/picture/ring/ring_test.cpp' files || { echo "The file was not selected." && status=1; }
 expect "release: base_tests sim_tests; 0" tests/run tests/raft/sim/cluster/ ./tests/raft/base
 expect "release: raftarium; 0" tests/run --slow -R export/video
 expect "release: locate_text raftarium; 0" tests/run tests/screen/quit_test.sh

@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <cmath>
 #include <numbers>
-#include "render/picture/cluster_display.h"
+#include "render/picture/parts/cluster_display.h"
 
 namespace render::views {
 

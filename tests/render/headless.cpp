@@ -10,7 +10,7 @@
 #include "raft/explain/facts/fact_log.h"
 #include "raft/sim/script/script.h"
 #include "render/actions/actions.h"
-#include "render/picture/ring_scene.h"
+#include "render/picture/ring/ring_scene.h"
 #include "render/screen/screen.h"
 #include "render/widgets/theme.h"
 #include "tests/screen/digest.h"

@@ -8,7 +8,7 @@
 #include "app/session/runs/analyses.h"
 #include "imgui.h"
 #include "raft/explain/captions/step_caption.h"
-#include "render/picture/ring_layout.h"
+#include "render/picture/ring/ring_layout.h"
 #include "render/state/intent.h"
 #include "render/state/layout.h"
 #include "render/state/ui_state.h"

@@ -9,10 +9,10 @@
 #include <vector>
 
 #include "app/cli/subcommands.h"
-#include "app/export/export_setup.h"
-#include "app/export/figure_files.h"
-#include "app/export/output_files.h"
-#include "app/export/slides.h"
+#include "app/export/figures/export_setup.h"
+#include "app/export/figures/figure_files.h"
+#include "app/export/figures/output_files.h"
+#include "app/export/figures/slides.h"
 #include "app/os/files.h"
 #include "app/os/system.h"
 #include "app/session/runs/export_script.h"

@@ -12,13 +12,13 @@
 #include <random>
 #include <string>
 
-#include "app/export/offscreen.h"
+#include "app/export/images/offscreen.h"
 #include "app/session/runs/time_spec.h"
 #include "app/session/scripts/scenarios.h"
 #include "app/session/workspace/open_script.h"
 #include "imgui.h"
 #include "raft/sim/script/script.h"
-#include "render/picture/ring_scene.h"
+#include "render/picture/ring/ring_scene.h"
 #include "render/state/view_kinds.h"
 #include "tests/harness.h"
 #include "tests/screen/frame_text.h"

@@ -11,7 +11,7 @@
 #include "imgui_internal.h"
 #include "raft/base/random.h"
 #include "raft/sim/history/history_script.h"
-#include "render/picture/ring_scene.h"
+#include "render/picture/ring/ring_scene.h"
 #include "tests/app/helpers.h"
 #include "tests/screen/frame_text.h"
 #include "tests/screen/input_driver.h"

@@ -7,7 +7,7 @@
 
 #include <string_view>
 
-#include "app/export/figure_files.h"
+#include "app/export/figures/figure_files.h"
 #include "app/session/workspace/workspace.h"
 #include "app/shell/main_loop.h"
 #include "imgui.h"

@@ -10,7 +10,7 @@
 #include <string>
 #include <vector>
 
-#include "app/export/offscreen.h"
+#include "app/export/images/offscreen.h"
 #include "app/session/scripts/scenarios.h"
 #include "app/session/workspace/open_script.h"
 #include "raft/sim/script/bug_table.h"

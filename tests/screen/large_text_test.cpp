@@ -6,12 +6,12 @@
 #include <string>
 #include <vector>
 
-#include "app/export/offscreen.h"
+#include "app/export/images/offscreen.h"
 #include "app/session/scripts/scenarios.h"
 #include "app/session/workspace/open_script.h"
 #include "imgui_internal.h"
 #include "render/picture/picture.h"
-#include "render/picture/ring_scene.h"
+#include "render/picture/ring/ring_scene.h"
 #include "tests/screen/frame_text.h"
 #include "tests/screen/gallery.h"
 #include "tests/translation_checks.h"

@@ -12,7 +12,7 @@
 #include "app/session/workspace/open_script.h"
 #include "raft/base/text.h"
 #include "render/actions/context_menu.h"
-#include "render/picture/annotations.h"
+#include "render/picture/parts/annotations.h"
 #include "render/picture/picture.h"
 #include "render/state/layout.h"
 #include "tests/app/helpers.h"

@@ -7,11 +7,11 @@
 #include <string>
 #include <vector>
 
-#include "app/export/headless_imgui.h"
-#include "app/export/offscreen.h"
-#include "app/export/slides.h"
+#include "app/export/figures/slides.h"
+#include "app/export/images/headless_imgui.h"
+#include "app/export/images/offscreen.h"
 #include "app/session/scripts/scenarios.h"
-#include "render/picture/cluster_display.h"
+#include "render/picture/parts/cluster_display.h"
 #include "render/picture/picture.h"
 #include "tests/app/helpers.h"
 #include "tests/screen/frame_text.h"

@@ -10,7 +10,7 @@
 #include <cstdio>
 #include <string>
 
-#include "app/export/offscreen.h"
+#include "app/export/images/offscreen.h"
 #include "app/session/scripts/scenarios.h"
 #include "app/session/workspace/open_script.h"
 #include "render/actions/cluster_actions.h"

@@ -32,7 +32,7 @@
 #include "app/session/workspace/start.h"
 #include "imgui_internal.h"
 #include "raft/base/random.h"
-#include "raft/course/practice.h"
+#include "raft/course/practice/practice.h"
 #include "raft/sim/script/command_table.h"
 #include "raft/sim/script/script.h"
 #include "render/actions/actions.h"

@@ -14,7 +14,7 @@
 #include "imgui_internal.h"
 #include "raft/base/random.h"
 #include "raft/base/text.h"
-#include "raft/course/faq.h"
+#include "raft/course/help/faq.h"
 #include "raft/sim/commands/lesson_commands.h"
 #include "render/state/view_kinds.h"
 #include "tests/app/session_fixtures.h"

@@ -7,8 +7,8 @@
 
 #include "app/session/scripts/scenarios.h"
 #include "app/session/workspace/open_script.h"
-#include "raft/course/exercise_scheduler.h"
-#include "raft/course/practice.h"
+#include "raft/course/practice/exercise_scheduler.h"
+#include "raft/course/practice/practice.h"
 #include "raft/sim/commands/lesson_commands.h"
 #include "tests/screen/input_driver.h"
 

@@ -3,8 +3,8 @@
 
 #include <string>
 
-#include "app/export/figure_files.h"
-#include "app/export/headless_imgui.h"
+#include "app/export/figures/figure_files.h"
+#include "app/export/images/headless_imgui.h"
 #include "app/session/scripts/link.h"
 #include "app/session/workspace/run_links.h"
 #include "app/shell/main_loop.h"

@@ -4,7 +4,7 @@
 #include <cstdlib>
 #include <string>
 
-#include "app/export/offscreen.h"
+#include "app/export/images/offscreen.h"
 #include "app/session/workspace/open_script.h"
 #include "raft/base/text.h"
 #include "raft/sim/script/bug_table.h"

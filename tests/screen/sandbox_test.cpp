@@ -3,7 +3,7 @@
 
 #include <string>
 
-#include "app/export/offscreen.h"
+#include "app/export/images/offscreen.h"
 #include "app/session/scripts/scenarios.h"
 #include "app/session/workspace/open_script.h"
 #include "render/state/view_kinds.h"

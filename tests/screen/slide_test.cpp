@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "app/cli/render_command.h"
-#include "app/export/export_setup.h"
+#include "app/export/figures/export_setup.h"
 #include "app/session/workspace/open_script.h"
 #include "app/shell/frame.h"
 #include "render/screen/screen.h"

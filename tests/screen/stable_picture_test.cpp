@@ -17,7 +17,7 @@
 #include "raft/sim/types/print.h"
 #include "render/course/course.h"
 #include "render/picture/picture.h"
-#include "render/picture/ring_scene.h"
+#include "render/picture/ring/ring_scene.h"
 #include "tests/app/helpers.h"
 #include "tests/screen/frame_text.h"
 #include "tests/screen/input_driver.h"

@@ -4,8 +4,8 @@
 
 #include <string>
 
-#include "app/export/export_setup.h"
-#include "app/export/figure.h"
+#include "app/export/figures/export_setup.h"
+#include "app/export/figures/figure.h"
 #include "app/session/scripts/link.h"
 #include "app/session/storage/settings.h"
 #include "app/session/workspace/address.h"

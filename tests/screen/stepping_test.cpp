@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "app/export/offscreen.h"
+#include "app/export/images/offscreen.h"
 #include "render/state/html_state.h"
 #include "render/state/view_kinds.h"
 #include "tests/app/helpers.h"

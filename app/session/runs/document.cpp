@@ -7,7 +7,7 @@
 
 #include "app/session/storage/export_paths.h"
 #include "raft/base/text.h"
-#include "raft/course/narrator.h"
+#include "raft/course/lessons/lesson_runner.h"
 #include "raft/sim/commands/history_commands.h"
 #include "raft/sim/commands/lesson_commands.h"
 #include "raft/sim/commands/message_commands.h"

@@ -13,7 +13,7 @@
 
 #include "app/session/runs/run_text.h"
 #include "app/session/runs/time_spec.h"
-#include "raft/course/scenario.h"
+#include "raft/course/catalog/scenario.h"
 #include "raft/explain/events/translator.h"
 #include "raft/explain/summary/summary.h"
 #include "raft/sim/commands/figure_commands.h"
@@ -24,7 +24,7 @@
 #include "raft/sim/script/command_table.h"
 #include "raft/sim/script/display_settings.h"
 #include "raft/sim/script/script.h"
-#include "render/picture/cluster_display.h"
+#include "render/picture/parts/cluster_display.h"
 #include "render/state/view_kinds.h"
 
 namespace app::session {

@@ -5,8 +5,8 @@
 #include <algorithm>
 #include <utility>
 
-#include "raft/course/example.h"
-#include "raft/course/what_if_title.h"
+#include "raft/course/lessons/example.h"
+#include "raft/course/lessons/what_if_title.h"
 #include "raft/sim/commands/history_commands.h"
 #include "raft/sim/commands/lesson_commands.h"
 #include "raft/sim/commands/setup_commands.h"

@@ -7,7 +7,7 @@
 
 #include "app/session/runs/document.h"
 #include "app/session/runs/page_scrubber.h"
-#include "raft/course/narrator.h"
+#include "raft/course/lessons/lesson_runner.h"
 #include "render/state/intent.h"
 
 namespace app::session {

@@ -6,8 +6,8 @@
 #include <optional>
 
 #include "app/session/runs/document.h"
-#include "raft/course/narrator.h"
-#include "raft/course/page_track.h"
+#include "raft/course/lessons/lesson_runner.h"
+#include "raft/course/lessons/page_track.h"
 #include "raft/explain/events/recent_events.h"
 #include "render/state/app_state.h"
 

@@ -13,7 +13,7 @@
 #include "raft/sim/commands/lesson_commands.h"
 #include "raft/sim/commands/setup_commands.h"
 #include "raft/sim/script/command_table.h"
-#include "render/picture/lanes.h"
+#include "render/picture/parts/lanes.h"
 
 namespace app::session {
 

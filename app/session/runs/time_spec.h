@@ -10,7 +10,7 @@
 #include "raft/sim/commands/history_commands.h"
 #include "raft/sim/script/script.h"
 #include "raft/sim/types/time.h"
-#include "render/picture/annotations.h"
+#include "render/picture/parts/annotations.h"
 #include "render/state/export_options.h"
 
 namespace app::session {

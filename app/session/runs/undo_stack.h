@@ -12,7 +12,7 @@
 #include <string>
 #include <vector>
 
-#include "raft/course/narrator.h"
+#include "raft/course/lessons/lesson_runner.h"
 #include "raft/sim/commands/history_commands.h"
 #include "raft/sim/history/history.h"
 #include "raft/sim/types/command.h"

@@ -13,7 +13,7 @@
 #include "app/session/scripts/assets.h"
 #include "app/session/scripts/input_files.h"
 #include "raft/base/text.h"
-#include "raft/course/practice.h"
+#include "raft/course/practice/practice.h"
 #include "raft/sim/commands/lesson_commands.h"
 #include "raft/sim/commands/setup_commands.h"
 #include "raft/sim/script/token_reader.h"

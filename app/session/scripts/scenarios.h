@@ -10,7 +10,7 @@
 #include <vector>
 
 #include "app/os/result.h"
-#include "raft/course/scenario.h"
+#include "raft/course/catalog/scenario.h"
 #include "raft/sim/script/script.h"
 
 namespace app::session {

@@ -1,4 +1,4 @@
-// Updates the student model (raft/course/exercise_scheduler.h) from a run.
+// Updates the student model (raft/course/practice/exercise_scheduler.h) from a run.
 
 #include "app/session/workspace/learning.h"
 
@@ -10,7 +10,7 @@
 #include "app/os/system.h"
 #include "app/session/workspace/clicker.h"
 #include "raft/base/text.h"
-#include "raft/course/exercise_scheduler.h"
+#include "raft/course/practice/exercise_scheduler.h"
 
 namespace app::session {
 

@@ -12,7 +12,7 @@
 
 #include "app/session/runs/analyses.h"
 #include "app/session/workspace/open_run.h"
-#include "raft/course/student_progress.h"
+#include "raft/course/catalog/student_progress.h"
 #include "render/state/intent.h"
 
 namespace app::session {

@@ -1,4 +1,4 @@
-// The question generators, one for each `Exercise` in raft/course/practice.h.
+// The question generators, one for each `Exercise` in raft/course/practice/practice.h.
 //
 // Each simulates a random history, finds the answer by running the protocol on copies of the
 // cluster, and writes both forms of the question from that answer. It returns nullopt if the

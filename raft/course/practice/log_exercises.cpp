@@ -13,7 +13,7 @@
 #include <vector>
 
 #include "raft/course/practice/exercise_generators.h"
-#include "raft/course/quiz.h"
+#include "raft/course/practice/quiz.h"
 #include "raft/sim/commands/manual_commands.h"
 #include "raft/sim/given/given_state.h"
 

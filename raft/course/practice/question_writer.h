@@ -8,8 +8,8 @@
 #include <string>
 #include <vector>
 
+#include "raft/course/practice/question.h"
 #include "raft/course/practice/script_draft.h"
-#include "raft/course/question.h"
 
 namespace raft::course::practice {
 

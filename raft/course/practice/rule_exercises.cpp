@@ -3,8 +3,8 @@
 #include <map>
 #include <utility>
 
-#include "raft/course/practice.h"
 #include "raft/course/practice/exercise_generators.h"
+#include "raft/course/practice/practice.h"
 #include "raft/sim/commands/lesson_commands.h"
 #include "raft/sim/script/bug_table.h"
 #include "raft/sim/types/print.h"

@@ -16,7 +16,7 @@
 
 #include "app/cli/common_flags.h"
 #include "app/cli/subcommands.h"
-#include "app/export/output_files.h"
+#include "app/export/figures/output_files.h"
 #include "app/os/files.h"
 
 namespace app::check_options_test {

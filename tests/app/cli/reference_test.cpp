@@ -17,7 +17,7 @@
 #include "app/session/scripts/link.h"
 #include "app/session/workspace/learning.h"
 #include "raft/base/text.h"
-#include "raft/course/faq.h"
+#include "raft/course/help/faq.h"
 #include "raft/explain/events/describe.h"
 #include "raft/sim/commands/setup_commands.h"
 #include "raft/sim/script/bug_table.h"

@@ -6,7 +6,7 @@
 #include <string>
 
 #include "app/cli/subcommands.h"
-#include "app/export/output_files.h"
+#include "app/export/figures/output_files.h"
 #include "app/os/files.h"
 #include "app/session/runs/export_script.h"
 #include "app/session/runs/time_spec.h"

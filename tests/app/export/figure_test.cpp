@@ -2,7 +2,7 @@
 //
 // A figure must show its view without controls, be deterministic, and be well-formed for any run.
 // SVG files of known runs are compared with tests/golden/figures.
-#include "app/export/figure.h"
+#include "app/export/figures/figure.h"
 
 #include <doctest/doctest.h>
 

@@ -10,14 +10,14 @@
 #include <utility>
 #include <vector>
 
-#include "app/export/slide_files.h"
-#include "app/export/slides.h"
+#include "app/export/figures/slide_files.h"
+#include "app/export/figures/slides.h"
 #include "app/os/files.h"
 #include "app/session/scripts/one_language.h"
 #include "app/session/workspace/open_script.h"
 #include "raft/base/random.h"
 #include "raft/sim/script/server_names.h"
-#include "render/picture/annotations.h"
+#include "render/picture/parts/annotations.h"
 #include "tests/app/helpers.h"
 #include "tests/translation_checks.h"
 

@@ -1,5 +1,5 @@
 // Tests the CPU rasterizer: coverage, blending, clipping, and that partial redraws are exact.
-#include "app/export/rasterizer.h"
+#include "app/export/images/rasterizer.h"
 
 #include <doctest/doctest.h>
 
@@ -8,8 +8,8 @@
 #include <functional>
 #include <limits>
 
-#include "app/export/headless_imgui.h"
-#include "app/export/offscreen.h"
+#include "app/export/images/headless_imgui.h"
+#include "app/export/images/offscreen.h"
 #include "app/session/scripts/scenarios.h"
 #include "app/session/workspace/open_script.h"
 #include "app/shell/frame.h"

@@ -1,6 +1,6 @@
 // Tests slides: their steps, captions and notes, that their layout does not move, and that several
 // files are written together or not at all.
-#include "app/export/slides.h"
+#include "app/export/figures/slides.h"
 
 #include <doctest/doctest.h>
 
@@ -15,8 +15,8 @@
 #include <tuple>
 #include <vector>
 
-#include "app/export/figure_files.h"
-#include "app/export/slide_files.h"
+#include "app/export/figures/figure_files.h"
+#include "app/export/figures/slide_files.h"
 #include "app/os/files.h"
 #include "app/session/workspace/open_script.h"
 #include "raft/base/text.h"

@@ -1,5 +1,5 @@
 // Tests the pace and the captions of videos frame by frame, without drawing them.
-#include "app/export/video_timeline.h"
+#include "app/export/video/video_timeline.h"
 
 #include <doctest/doctest.h>
 
@@ -11,7 +11,7 @@
 #include <string>
 #include <vector>
 
-#include "app/export/video.h"
+#include "app/export/video/video.h"
 #include "app/session/scripts/scenarios.h"
 #include "app/session/workspace/open_script.h"
 #include "raft/sim/commands/lesson_commands.h"

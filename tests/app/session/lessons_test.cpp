@@ -13,7 +13,7 @@
 #include "app/session/workspace/open_script.h"
 #include "raft/base/random.h"
 #include "raft/base/text.h"
-#include "raft/course/practice.h"
+#include "raft/course/practice/practice.h"
 #include "raft/explain/rules/rules.h"
 #include "raft/sim/commands/lesson_commands.h"
 #include "raft/sim/commands/setup_commands.h"

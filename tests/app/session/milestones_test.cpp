@@ -5,7 +5,7 @@
 #include <span>
 #include <string>
 
-#include "raft/course/suggestion.h"
+#include "raft/course/help/suggestion.h"
 #include "raft/explain/facts/fact_log.h"
 #include "tests/app/helpers.h"
 

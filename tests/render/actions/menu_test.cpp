@@ -11,7 +11,7 @@
 #include "raft/sim/script/script.h"
 #include "render/actions/menu_content.h"
 #include "render/panels/panels.h"
-#include "render/picture/cluster_display.h"
+#include "render/picture/parts/cluster_display.h"
 #include "tests/render/find_item.h"
 #include "tests/render/recording_canvas.h"
 

@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "raft/base/i18n.h"
-#include "raft/course/glossary.h"
+#include "raft/course/help/glossary.h"
 #include "render/state/view_kinds.h"
 #include "tests/render/headless.h"
 #include "tests/translation_checks.h"

@@ -5,7 +5,7 @@
 #include <optional>
 #include <string>
 
-#include "render/picture/annotations.h"
+#include "render/picture/parts/annotations.h"
 #include "render/picture/picture.h"
 #include "render/widgets/imgui_canvas.h"
 #include "tests/render/color_metrics.h"

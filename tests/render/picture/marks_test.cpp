@@ -12,8 +12,8 @@
 
 #include "raft/sim/history/stepping.h"
 #include "render/dialogs/dialogs.h"
-#include "render/picture/log_scene.h"
-#include "render/picture/ring_scene.h"
+#include "render/picture/logs/log_scene.h"
+#include "render/picture/ring/ring_scene.h"
 #include "render/state/view_kinds.h"
 #include "tests/render/picture/random_commands.h"
 #include "tests/render/recording_canvas.h"

@@ -1,0 +1,1176 @@
+// Lays out figures: runs views in a headless ImGui context and records them in a display list.
+
+#include "app/export/figures/figure.h"
+
+#include <algorithm>
+#include <cmath>
+#include <ctime>
+#include <iterator>
+#include <map>
+#include <set>
+#include <tuple>
+#include <utility>
+
+#include "app/export/images/headless_imgui.h"
+#include "app/session/scripts/assets.h"
+#include "app/shell/frame.h"
+#include "imgui.h"
+#include "raft/explain/summary/summary.h"
+#include "raft/sim/commands/history_commands.h"
+#include "raft/sim/commands/lesson_commands.h"
+#include "raft/sim/commands/setup_commands.h"
+#include "raft/sim/script/bug_table.h"
+#include "raft/sim/script/script.h"
+#include "raft/sim/types/print.h"
+#include "raft/verify/experiment/experiment_report.h"
+#include "render/pages/experiment_charts.h"
+#include "render/panels/panels.h"
+#include "render/picture/parts/annotations.h"
+#include "render/picture/parts/cluster_display.h"
+#include "render/picture/picture.h"
+#include "render/state/view_kinds.h"
+#include "render/widgets/svg_canvas.h"
+
+namespace app::exports {
+
+namespace {
+
+using render::Clamp;
+using render::Rect;
+using render::Vec2;
+
+// Points per drawing unit, chosen so that the smallest text is 8 points high.
+constexpr double kPointsPerUnit = 0.775;
+// Leaves room for a caption on A4 and on letter paper.
+constexpr std::size_t kPageHeightMm = 220;
+
+// ---- The times shown in a figure ----
+
+using session::AnnotationLines;
+using session::AnnotationsBefore;
+using session::AnnotationsHere;
+using session::WithoutPageAnnotations;
+
+// One point in time that the figure shows.
+struct Shot {
+    // REQUIRES: `at` is positioned at that time.
+    Shot(session::Run& at, const FigureOptions& options, raft::Language language)
+        : run(&at),
+          settings(session::FigureSettingsHere(at, language)),
+          views(options.views),
+          hidden_parts(options.hidden_parts) {
+        for (std::size_t type = 0; type < raft::kMessageTypeCount; ++type) {
+            settings_without_messages.hidden_messages.push_back(
+                {.type = static_cast<raft::MessageType>(type)});
+        }
+    }
+
+    session::Run* run;
+    // A lesson or lecture can hide other servers or fields from one page to the next.
+    views::FigureSettings settings;
+    views::FigureSettings settings_without_messages = settings;
+    std::string heading{};  // "(b) S1 crashed."; for an only panel, its title or nothing.
+    std::string caption{};  // Stands below the panel.
+    AnnotationLines annotations{};
+    const raft::sim::Cluster* earlier_cluster = nullptr;  // As in `FigurePanel`.
+    std::vector<views::ViewKind> views;
+    std::vector<raft::sim::ScreenPart> hidden_parts;
+    bool hides_messages = false;    // From the ring and, on a slide, with the event in focus.
+    bool has_client_lanes = false;  // In a sequence diagram, even if `hidden_parts` has the cards.
+    bool folds_logs = false;        // As in `FigureStep`.
+    bool has_red_annotations = true;
+};
+
+constexpr std::size_t kTimesMax = 26;
+
+std::string LetterOf(std::size_t panel) {
+    return std::string(1, static_cast<char>('a' + panel));
+}
+
+// Expands "bookmarks" to one entry per bookmark of the script.
+Result<std::vector<session::TimeSpec>> ExpandBookmarks(
+    const session::LoadedScript& script, const std::vector<session::TimeSpec>& requested_times) {
+    std::vector<session::TimeSpec> times;
+    for (const session::TimeSpec& time : requested_times) {
+        if (time != session::TimeSpec{.kind = session::TimeSpec::Kind::kBookmark}) {
+            times.push_back(time);
+            continue;
+        }
+        const std::size_t count_before = times.size();
+        for (const session::ScriptBookmark& bookmark : session::LastingBookmarks(script))
+            times.push_back({.kind = time.kind, .bookmark_name = bookmark.name});
+        if (times.size() > count_before) continue;
+        return Error{
+            _("this script has no bookmarks; add one with a line such as bookmark \"S1 elected\", "
+              "or choose Save script in the Export dialog")};
+    }
+    if (times.size() <= kTimesMax) return times;
+    return Error{raft::FormatText(_("a figure can show at most {most} points in time, not {n}; "
+                                    "split it into several figures"),
+                                  {{"most", kTimesMax}, {"n", times.size()}})};
+}
+
+// Says what has happened last in `shot` since the event `previous`, or else gives its time.
+std::string TitleOf(const Shot& shot, raft::sim::EventId previous, raft::Language language) {
+    raft::sim::History& history = shot.run->history();
+    // The last milestone alone would not do: only a comparison of states finds "S3 catches up".
+    const auto steps = Summarize(history, previous, history.cluster().last_event()).steps;
+    if (steps.empty()) return raft::sim::TimeText(history.now());
+    return raft::sim::Translator(language, false, &shot.settings.server_names)
+        .Say(steps.back().title);
+}
+
+// Returns the cluster of the last of `shots` that lies in the past of `run`, or null. A script can
+// go back in time, or start another cluster. REQUIRES: all runs are of one script.
+const raft::sim::Cluster* EarlierClusterOf(session::Run& run, const std::vector<Shot>& shots) {
+    const raft::sim::History& history = run.history();
+    for (auto shot = shots.rbegin(); shot != shots.rend(); ++shot) {
+        const raft::sim::History& earlier = shot->run->history();
+        const raft::sim::BranchId branch = earlier.OwnerOf(earlier.cursor());
+        if (earlier.restart_count() == history.restart_count() &&
+            history.HasReached({branch, earlier.position()}))
+            return &earlier.cluster();
+    }
+    return nullptr;
+}
+
+using Runs = std::vector<std::unique_ptr<session::Run>>;
+
+// Returns a run of `script` at each of `times`.
+Result<Runs> RunsAt(const session::LoadedScript& script,
+                    const std::vector<session::TimeSpec>& times) {
+    raft::sim::HistoryLimits limits;
+    limits.max_bytes /= std::max<std::size_t>(times.size(), 1);
+    // A run cannot seek back to a cluster that its script has replaced.
+    const bool has_one_cluster =
+        std::ranges::count_if(script.script.lines, &raft::sim::Command::Is<raft::sim::MakeCluster>,
+                              &raft::sim::Script::Line::command) <= 1;
+    std::optional<session::Run> finished;
+    Runs runs;
+    for (const session::TimeSpec& time : times) {
+        const bool seeks_back = has_one_cluster && !time.is_absolute();
+        if (seeks_back && !finished) {
+            finished.emplace(script, limits);
+            finished->document().FinishScript();
+        }
+        session::Run& run = *runs.emplace_back(
+            seeks_back ? finished->Copy() : std::make_unique<session::Run>(script, limits));
+        if (const auto moved = session::GoToTime(run, time); !moved.ok())
+            return Error{moved.error()};
+        if (run.document().script_problem()) return Error{run.document().script_problem()->message};
+        if (run.history().is_budget_exhausted()) {
+            return Error{
+                _("reaching these points in time takes too many events; choose fewer or earlier "
+                  "ones")};
+        }
+    }
+    return runs;
+}
+
+// Returns the shots of the times in `options`, and stores their runs in `runs`.
+Result<std::vector<Shot>> ShotsOf(session::Run& run, const FigureOptions& options,
+                                  raft::Language language, Runs& runs) {
+    const raft::sim::Script& script = run.script().script;
+    const auto times = ExpandBookmarks(run.script(), options.times);
+    if (!times.ok()) return Error{times.error()};
+    auto reached = RunsAt(run.script(), times.value());
+    if (!reached.ok()) return Error{reached.error()};
+    runs = std::move(reached.value());
+    std::vector<Shot> shots;
+    for (const session::TimeSpec& time : times.value()) {
+        session::Run& shot_run = *runs[shots.size()];
+        const raft::sim::EventId previous =
+            shots.empty() ? 0 : shots.back().run->cluster().last_event();
+        const raft::sim::Cluster* const earlier_cluster = EarlierClusterOf(shot_run, shots);
+        Shot& shot = shots.emplace_back(shot_run, options, language);
+        shot.earlier_cluster = earlier_cluster;
+        if (!time.bookmark_name.empty())
+            shot.annotations = AnnotationsBefore(script, time.bookmark_name);
+        const raft::sim::SetBookmark bookmark =
+            shot_run.history().BookmarkCommand(time.offset == 0 ? time.bookmark_name : "");
+        shot.heading = bookmark.title.In(language);
+        shot.caption = bookmark.caption.In(language);
+        if (times.value().size() == 1) break;
+        const std::string letter = LetterOf(shots.size() - 1);
+        // By default, the window names a bookmark after its time.
+        const bool is_unnamed =
+            bookmark.name.empty() || bookmark.name == raft::sim::TimeText(shot_run.history().now());
+        const std::string name = !shot.heading.empty() ? shot.heading
+                                 : is_unnamed          ? TitleOf(shot, previous, language)
+                                                       : bookmark.name;
+        shot.heading = name == letter || name == std::to_string(shots.size())
+                           ? "(" + name + ")"
+                           : "(" + letter + ") " + name;
+    }
+    if (shots.empty()) {
+        shots.emplace_back(run, options, language).annotations =
+            run.lesson().narrator().active() ? AnnotationsHere(run) : AnnotationsBefore(script, "");
+        return shots;
+    }
+    // In the compact style of the Raft paper, the script's own marks leave no room for others.
+    if (std::ranges::any_of(shots, [](const Shot& shot) {
+            return shot.settings.hides_commands && !shot.annotations.empty();
+        })) {
+        for (Shot& shot : shots) shot.earlier_cluster = &shot.run->cluster();
+    }
+    // The annotations of the last page may be false at the chosen time.
+    for (const auto* line : WithoutPageAnnotations(script, AnnotationsBefore(script, "")))
+        shots.back().annotations.push_back(line);
+    return shots;
+}
+
+std::vector<const raft::sim::Annotation*> AnnotationsIn(const AnnotationLines& lines) {
+    std::vector<const raft::sim::Annotation*> annotations;
+    for (const auto* line : lines) annotations.push_back(line->command.As<raft::sim::Annotation>());
+    return annotations;
+}
+
+// ---- Alt text ----
+
+// "S1: 1 1 4; S2: 1"
+std::string TermsInLogs(const raft::sim::Cluster& cluster, const views::FigureSettings& settings,
+                        raft::Language language) {
+    std::string text;
+    for (const raft::sim::Server& server : cluster.servers()) {
+        if (raft::Contains(settings.hidden_servers, server.id())) continue;
+        const raft::Log& log = server.node().log();
+        text += (text.empty() ? "" : "; ") + raft::PrintServer(server.id()) + ":";
+        if (log.last_index() == 0) text.append(" ").append(_("none").In(language));
+        if (log.base().index > 0) text += " …";
+        for (raft::Index index = log.first_index(); index <= log.last_index(); ++index) {
+            text +=
+                raft::sim::IsHole(log.At(index)) ? " _" : " " + std::to_string(log.At(index).term);
+        }
+    }
+    return text;
+}
+
+std::string AltTextOfShots(const std::vector<Shot>& shots, bool include_logs,
+                           const AnnotationLines& omitted_annotations, raft::Language language) {
+    std::string text;
+    const auto add_verbatim = [&](const std::string& sentence) {
+        if (!sentence.empty()) text += (text.empty() ? "" : " ") + sentence;
+    };
+    const raft::sim::Translator translator(language, false, &shots.front().settings.server_names);
+    const auto add = [&](const std::string& sentence) {
+        add_verbatim(translator.Relabel(sentence));
+    };
+    for (const Shot& shot : shots) {
+        const raft::sim::Cluster& cluster = shot.run->cluster();
+        if (shot.caption.empty()) {
+            const bool has_title = !shot.heading.empty() && !shot.heading.ends_with(')');
+            add_verbatim(has_title && !shot.heading.ends_with('.') ? shot.heading + ":"
+                                                                   : shot.heading);
+            add(AltTextOf(cluster, language));
+        } else {
+            add_verbatim(shot.heading.empty() ? shot.caption : shot.heading + ": " + shot.caption);
+        }
+        if (include_logs) {
+            add(raft::FormatText(
+                    _("Terms of the log entries: {logs}."),
+                    {{"logs", raft::LocalizedText(TermsInLogs(cluster, shot.settings, language))}})
+                    .In(language));
+        }
+        for (const auto* line : shot.annotations) {
+            const auto& note = *line->command.template As<raft::sim::Annotation>();
+            if (note.text.empty() || std::ranges::count(omitted_annotations, line) > 0) continue;
+            add(render::views::SubjectOf(note).In(language) + ": " + note.text.In(language) + ".");
+        }
+    }
+    return text;
+}
+
+// ---- Layout ----
+
+// Returns where the objects of `panel` can be clicked. An entry comes before the row of its server,
+// and a server before a message that covers it.
+std::vector<views::HitArea> HitAreasOf(const views::FigurePanel& panel) {
+    using raft::course::TargetKind;
+    std::vector<views::HitArea> areas;
+    for (const views::Anchor& anchor : panel.anchors) {
+        const raft::sim::ScreenTargets& target = anchor.target;
+        if (anchor.is_empty_slot || target.message_filter) continue;
+        const bool is_entry = !target.entries.empty();
+        const raft::NodeId server = is_entry ? target.entries[0].server : target.servers[0];
+        const float radius = std::min(anchor.box.width(), anchor.box.height()) / 2;
+        const Vec2 half{anchor.box.width() / 2 - radius, 0};
+        areas.push_back({{is_entry ? TargetKind::kEntry : TargetKind::kServer,
+                          raft::Number(server) - 1, is_entry ? target.entries[0].index : 0},
+                         anchor.box.center() - half,
+                         anchor.box.center() + half,
+                         radius});
+    }
+    std::stable_partition(areas.begin(), areas.end(), [](const views::HitArea& area) {
+        return area.target.kind == TargetKind::kEntry;
+    });
+    areas.insert(areas.end(), panel.hit_areas.begin(), panel.hit_areas.end());
+    return areas;
+}
+
+constexpr float kEntryWidthMin = 21;  // For a command such as "x=1".
+
+bool HasEntriesOfWidth(const views::FigurePanel& panel, float width) {
+    return std::ranges::all_of(panel.anchors, [&](const views::Anchor& anchor) {
+        return anchor.target.entries.empty() || anchor.box.width() >= width;
+    });
+}
+
+constexpr float kPanelGap = 14;
+
+// The place of a panel in its row.
+struct PanelCell {
+    float left = 0;
+    float width = 0;
+};
+using PanelRow = std::vector<PanelCell>;
+
+// Divides `width` as evenly as the `needs` of the panels allow. Returns no cells if they do not
+// fit.
+PanelRow RowFor(std::span<const float> needs, float width, float gap) {
+    // More than half a page would only tear the figure apart.
+    for (int share = views::kHalfPageWidth; share >= 0; --share) {
+        PanelRow row;
+        float left = 0;
+        for (const float need : needs) {
+            row.push_back({left, Clamp(static_cast<float>(share), std::min(need, width), width)});
+            // As a last resort, the gaps shrink.
+            left += row.back().width + gap * (share > 0 ? 1 : 0.65F);
+        }
+        if (row.back().left + row.back().width <= width) return row;
+    }
+    return {};
+}
+
+// Breaks panels that need these widths into the fewest rows of about equal length. Their columns
+// line up if that leaves at most one cell free, which the last caption then takes.
+std::vector<PanelRow> RowsFor(std::span<const float> needs, float width, float gap) {
+    for (std::size_t row_count = 1;; ++row_count) {
+        const std::size_t length = needs.size() / row_count;
+        const std::size_t longer_count = needs.size() % row_count;
+        const std::size_t columns = length + (longer_count > 0 ? 1 : 0);
+        const std::size_t free_count = columns * row_count - needs.size();
+        std::vector<float> column_needs(columns);
+        for (std::size_t i = 0; i < needs.size(); ++i)
+            column_needs[i % columns] = std::max(column_needs[i % columns], needs[i]);
+        if (const PanelRow aligned = RowFor(column_needs, width, gap);
+            free_count <= 1 && !aligned.empty()) {
+            std::vector grid(row_count, aligned);
+            grid.back().resize(columns - free_count);
+            return grid;
+        }
+        std::vector<PanelRow> rows;
+        for (std::size_t row = 0; row < row_count; ++row) {
+            const std::size_t first = row * length + std::min(row, longer_count);
+            rows.push_back(
+                RowFor(needs.subspan(first, length + (row < longer_count ? 1 : 0)), width, gap));
+        }
+        if (std::ranges::none_of(rows, &PanelRow::empty)) return rows;
+    }
+}
+
+// Arranges the panels in a grid with as many columns as stay legible. It draws only one figure.
+class FigureLayout {
+  public:
+    FigureLayout(const std::vector<Shot>& shots, views::UiState& ui, const FigureOptions& options,
+                 const session::ResolvedTimeRange& range, bool is_for_slides = false)
+        : drawing_slides_(is_for_slides),
+          shots_(shots),
+          ui_(ui),
+          options_(options),
+          range_(range),
+          width_(static_cast<float>(options.width_mm * kPointsPerMillimetre / kPointsPerUnit)),
+          theme_(is_for_slides ? render::UnscaledTheme(ui.theme) : render::MakeTheme(ui.theme)),
+          imgui_({width_, kHeightMax}, options.use_serif_font),
+          draw_list_(ImGui::GetDrawListSharedData()),
+          metrics_(draw_list_, imgui_.fonts()) {}
+
+    // With `forced_columns`, the grid has that many, even if they are crowded.
+    [[nodiscard]] Result<Figure> Draw(std::optional<std::size_t> forced_columns = {}) {
+        const std::vector<PanelRow> rows =
+            HasOwnWidths() ? RowsOfOwnWidths() : GridOf(ChooseColumns(forced_columns));
+        PanelRow cells;
+        for (const PanelRow& row : rows) cells.insert(cells.end(), row.begin(), row.end());
+        if (Has(views::ViewById("ring"))) ChooseRingHeight(cells.front().width);
+        std::vector<Drawing> panels;
+        for (const Shot& shot : shots_) {
+            // Rings must have one width, so that no server moves.
+            auto drawn = PanelsOf(shot, cells[HasLogs() ? panels.size() : 0].width);
+            if (!drawn.ok()) return Error{drawn.error()};
+            std::ranges::move(drawn.value(), std::back_inserter(panels));
+        }
+        const auto arrange = [&](bool is_tight) {
+            render::DisplayList combined(metrics_);
+            std::size_t first = 0;
+            for (PanelRow row : rows) {
+                // A caption beside a lone panel would seem to belong to the panel above it.
+                if (HasOwnWidths() && !is_tight && row.size() == 1 && rows.front().size() > 1)
+                    row.front().left = std::round((width_ - row.front().width) / 2);
+                DrawRow(panels, first, row, is_tight, combined);
+                first += row.size();
+            }
+            return Finish(combined);
+        };
+        const Figure figure = arrange(false);
+        return HasOwnWidths() && figure.height_mm() > kPageHeightMm ? arrange(true) : figure;
+    }
+
+    [[nodiscard]] Result<FigureSteps> DrawSteps(Vec2 logs_size) {
+        slide_size_ = {std::min(logs_size.x, width_), logs_size.y + kLegendHeight};
+        views::FigurePanel panel{
+            .log_columns = {.slide_size = shots_.front().folds_logs ? Vec2{} : logs_size}};
+        if (HasLogs()) {
+            for (const Shot& shot : shots_)
+                RunView(shot, panel, &views::DrawLogs, {width_, kHeightMax});
+            log_columns_ = panel.log_columns;
+        }
+        // The steps of a what-if are not known yet. Its rows stay in place for up to two tallies.
+        if (shots_.front().run->narration().has_left_page()) {
+            log_columns_.tally_count = 2;
+            log_columns_.overwritten_servers.clear();
+        }
+        if (Has(views::ViewById("ring"))) ShowRingAllShots(slide_size_);
+        FigureSteps result;
+        for (const Shot& shot : shots_) {
+            auto step = StepOf(shot);
+            if (!step.ok()) return Error{step.error()};
+            result.steps.emplace_back(std::move(step.value())).alt_text =
+                AltTextOfShots({shot}, HasLogs(), omitted_annotations_, ui_.language);
+        }
+        // Only now are all the marks known that a legend may have to explain.
+        for (std::size_t i = 0; i < shots_.size(); ++i)
+            result.steps[i].legend = LegendOf(shots_[i]);
+        result.warnings = warnings_;
+        return result;
+    }
+
+    // See `FigureSteps::draw_other_state`. REQUIRES: `DrawSteps` has succeeded.
+    [[nodiscard]] Result<FigureSteps::Step> DrawOtherState(session::Run& run) {
+        follows_motion_ = true;
+        // What the views learn from this state must not change the layout of the next one.
+        const auto measured = std::tuple(log_columns_, ui_.view_state, range_);
+        if (range_.to) range_.to = std::max(*range_.to, run.history().now());
+        const Shot shot(run, options_, ui_.language);
+        auto step = StepOf(shot);
+        if (step.ok()) step.value().legend = LegendOf(shot);
+        std::tie(log_columns_, ui_.view_state, range_) = measured;
+        return step;
+    }
+
+    // Logs and rings that are labeled in place know what width they need. Others fill a grid.
+    [[nodiscard]] bool HasOwnWidths() const {
+        return !HasLegend() && options_.views.size() == 1 &&
+               (HasLogs() || Has(views::ViewById("ring")));
+    }
+
+  private:
+    using Drawing = std::unique_ptr<render::DisplayList>;
+
+    static constexpr float kRowGap = 10;
+    static constexpr float kCaptionWidthMin = 136;
+    static constexpr float kRingLabelsHeight = 200;  // Ample; what is unused is cropped.
+    // What the cluster can use of the strip below the logs.
+    static constexpr float kLegendHeight = 8;
+    static constexpr float kHeightMax = 8000;  // Maximum panel height, about two metres.
+
+    static void DrawBannerAlone(const views::View& view, const Rect& area) {
+        views::DrawBugBanner(view, *view.export_canvas, area);
+    }
+    [[nodiscard]] static bool Has(const Shot& shot, views::ViewKind view) {
+        return std::ranges::count(shot.views, view) > 0;
+    }
+    [[nodiscard]] bool Has(views::ViewKind view) const {
+        return std::ranges::any_of(shots_, [&](const Shot& shot) { return Has(shot, view); });
+    }
+    [[nodiscard]] bool HasLogs() const { return Has(views::ViewById("logs")); }
+    [[nodiscard]] bool HasLegend() const {
+        return std::ranges::count(shots_.front().hidden_parts, raft::sim::ScreenPart::kLegend) == 0;
+    }
+    [[nodiscard]] float ColumnWidth(std::size_t columns) const {
+        return (width_ + kPanelGap) / static_cast<float>(columns) - kPanelGap;
+    }
+
+    // The cluster chooses one layout for all shots, so it must have seen them all. Returns whether
+    // one of them is crowded.
+    bool ShowRingAllShots(Vec2 size) {
+        bool is_crowded = false;
+        for (const Shot& shot : shots_) {
+            if (!Has(shot, views::ViewById("ring"))) continue;
+            views::FigurePanel panel{.log_columns = log_columns_};
+            RunView(shot, panel, &views::DrawRing, {size.x, size.y - FieldsHeight(shot)});
+            log_columns_.partitions = panel.log_columns.partitions;
+            is_crowded |= panel.is_crowded;
+        }
+        return is_crowded;
+    }
+
+    // Finds the least height at which the text of the cluster has its full size, as far as height
+    // helps. The first guess is enough for the discs alone.
+    void ChooseRingHeight(float panel_width) {
+        ring_height_ = width_ + kRingLabelsHeight;
+        if (!HasLegend()) return;
+        const float height_max = panel_width * 0.85F + 85;
+        const auto server_count = shots_.back().run->cluster().servers().size();
+        ring_height_ = std::min(70 + 32 * static_cast<float>(server_count), height_max);
+        while (ShowRingAllShots({panel_width, ring_height_}) && ring_height_ < height_max)
+            ring_height_ = std::min(ring_height_ * 1.12F, height_max);
+    }
+
+    // Returns the least width of each panel. Also sets `log_columns_`. REQUIRES: `HasOwnWidths`.
+    std::vector<float> NeededWidths() {
+        if (!HasLogs()) {
+            float width = 153;  // Four fit across a page, and three after two steps.
+            ShowRingAllShots({width_, width_});  // A later partition decides the seats.
+            // A ring with less than this for each server is always crowded.
+            constexpr float kWidthPerServer = 22;
+            constexpr float kStep = 28;
+            const auto count = static_cast<float>(shots_.back().run->cluster().servers().size());
+            while (width < std::min(width_, kWidthPerServer * (count + 1))) width += kStep;
+            while (width < width_ && ShowRingAllShots({width, width_ + kRingLabelsHeight}))
+                width += kStep;
+            return std::vector(shots_.size(), width);
+        }
+        views::FigurePanel panel;
+        for (const Shot& shot : shots_)
+            RunView(shot, panel, &views::DrawLogs, {width_, kHeightMax});
+        log_columns_ = panel.log_columns;
+        // Only now is known what the panels share.
+        std::vector<float> widths;
+        for (const Shot& shot : shots_) {
+            RunView(shot, panel, &views::DrawLogs, {width_, kHeightMax});
+            widths.push_back(std::max(panel.needed_width, kCaptionWidthMin));
+        }
+        return widths;
+    }
+
+    // Close to the next panel, the rule before the states would seem to divide the panels.
+    [[nodiscard]] float ColumnGap() const {
+        return kPanelGap * (log_columns_.state_width > 0 ? 2.5F : 1);
+    }
+
+    // Returns a cell for each shot. REQUIRES: `HasOwnWidths`.
+    std::vector<PanelRow> RowsOfOwnWidths() {
+        const std::vector<float> needs = NeededWidths();
+        return RowsFor(needs, width_, ColumnGap());
+    }
+
+    // Returns a cell for each view of each shot. The views of one time start a new row.
+    [[nodiscard]] std::vector<PanelRow> GridOf(std::size_t columns) const {
+        const std::size_t view_count = options_.views.size();
+        const std::size_t group_size = view_count > 1 ? view_count : shots_.size();
+        const float width = ColumnWidth(columns);
+        std::vector<PanelRow> rows;
+        for (std::size_t i = 0; i < view_count * shots_.size(); ++i) {
+            const std::size_t index = i % group_size;
+            const std::size_t column = index % columns;
+            if (column == 0) rows.emplace_back();
+            // A row that is not full is centered, so that it leaves no hole.
+            const std::size_t row_size = std::min(columns, group_size - (index - column));
+            const float indent = static_cast<float>(columns - row_size) / 2;
+            rows.back().push_back(
+                {(static_cast<float>(column) + indent) * (width + kPanelGap), width});
+        }
+        return rows;
+    }
+
+    // Returns the bounds of all `panels` of the view of `panels[i]`, which are placed alike so that
+    // their servers line up.
+    [[nodiscard]] Rect ExtentOf(const std::vector<Drawing>& panels, std::size_t i) const {
+        const std::size_t view_count = options_.views.size();
+        Rect extent = panels[i]->Bounds();
+        for (std::size_t other = i % view_count; other < panels.size(); other += view_count)
+            extent = Union(extent, panels[other]->Bounds());
+        return extent;
+    }
+
+    // Draws the `panels` from `first` on in `row`, below the rest of `figure`. The views of one
+    // time share a heading and a caption. `is_tight` saves height at the cost of white space.
+    void DrawRow(const std::vector<Drawing>& panels, std::size_t first, const PanelRow& row,
+                 bool is_tight, render::DisplayList& figure) {
+        const std::size_t view_count = options_.views.size();
+        const bool is_flush_left =
+            HasOwnWidths() ||
+            std::ranges::any_of(shots_, [](const Shot& shot) { return !shot.caption.empty(); });
+        const auto margin_of = [&](std::size_t i) {
+            return is_flush_left
+                       ? 0
+                       : std::round((row[i].width - ExtentOf(panels, first + i).width()) / 2);
+        };
+        const render::TextStyle bold{theme_.text, theme_.font_size.small,
+                                     render::FontKind::kSemiBold};
+        const float gap = kRowGap * (is_tight ? 0.8F : is_flush_left ? 1.6F : 1);
+        const float top = first == 0 ? 0 : figure.Bounds().max.y + gap;
+        float picture_top = top;
+        for (std::size_t i = 0; i < row.size(); ++i) {
+            if ((first + i) % view_count != 0) continue;
+            const std::string& heading = shots_[(first + i) / view_count].heading;
+            const float indent = Clamp(row[i].width - metrics_.MeasureText(heading, bold).x, 0.0F,
+                                       std::max(margin_of(i), 0.0F));
+            const float bottom =
+                DrawParagraph(figure, heading, bold, {row[i].left + indent, top}, row[i].width);
+            picture_top = std::max(picture_top, bottom + (is_flush_left ? theme_.spacing.tight
+                                                                        : theme_.spacing.hairline));
+        }
+        for (std::size_t i = 0; i < row.size(); ++i)
+            panels[first + i]->DrawOn(figure, Vec2{row[i].left + margin_of(i), picture_top} -
+                                                  ExtentOf(panels, first + i).min);
+        const float caption_top = figure.Bounds().max.y + 1.5F * theme_.spacing.tight;
+        for (std::size_t i = 0; i < row.size(); ++i) {
+            if ((first + i + 1) % view_count != 0) continue;
+            const float right = row[i].left + row[i].width;
+            Rect box{{row[view_count > 1 ? 0 : i].left, caption_top}, {right, kHeightMax}};
+            // The last caption of a short row takes the place that would be blank.
+            const float free_left =
+                ColumnGap() +
+                (is_tight && row.size() == 1 ? panels[first]->Bounds().width() : right);
+            if (i + 1 == row.size() && (i == 0 ? row[i].left == 0 : first > 0) && HasOwnWidths() &&
+                free_left + kCaptionWidthMin <= width_)
+                box = {{free_left, picture_top + 1.4F * theme_.font_size.tiny},
+                       {width_, kHeightMax}};
+            DrawParagraph(figure, shots_[(first + i) / view_count].caption,
+                          {theme_.text, theme_.font_size.tiny}, box.min, box.width());
+        }
+    }
+
+    // A slide has the fields of the message in focus only in a lesson, or if its script selects
+    // them. With a title it has no room for them.
+    [[nodiscard]] bool HasFields(const Shot& shot) const {
+        if (shot.hides_messages || !shot.run->narration().slide.title.empty()) return false;
+        return !drawing_slides_ || shot.settings.has_explicit_fields ||
+               shot.run->lesson().InLesson();
+    }
+    // Returns the height that the cluster leaves to three lines of them. A figure grows instead.
+    [[nodiscard]] float FieldsHeight(const Shot& shot) const {
+        return drawing_slides_ && HasFields(shot) ? 4 * theme_.font_size.tiny : 0;
+    }
+
+    // Draws the views of a slide and its banner.
+    Result<FigureSteps::Step> StepOf(const Shot& shot) {
+        auto panels = PanelsOf(shot, width_);
+        if (!panels.ok()) return Error{panels.error()};
+        FigureSteps::Step step{.hit_areas = hit_areas_};
+        for (Drawing& drawing : panels.value()) step.views.push_back(std::move(drawing));
+        // The ring names the bugs itself, except in a lesson or on a slide with a title.
+        const bool ring_shows_bugs = Has(views::ViewById("ring")) &&
+                                     !shot.run->lesson().InLesson() &&
+                                     shot.run->narration().slide.title.empty();
+        views::FigurePanel panel;
+        step.bug_banner = ring_shows_bugs ? std::make_unique<render::DisplayList>(metrics_)
+                                          : RunView(shot, panel, &DrawBannerAlone, {width_, 28});
+        return step;
+    }
+
+    Drawing LegendOf(const Shot& shot) {
+        views::FigurePanel panel{.log_columns = log_columns_};
+        // Folded logs label their other marks themselves.
+        if (shots_.front().folds_logs)
+            panel.log_columns = {.has_entries = log_columns_.has_entries};
+        return RunView(shot, panel, &views::DrawLogsLegend, {kHeightMax, 28});
+    }
+
+    // Log panels can be narrow and report when they are too crowded. Three clusters fit across a
+    // page; other views need half of it. Also sets `log_columns_` to sizes that fit all logs.
+    std::size_t ChooseColumns(std::optional<std::size_t> forced_columns) {
+        const std::size_t count = options_.views.size() > 1 ? options_.views.size() : shots_.size();
+        const bool only_logs = options_.views == std::vector{views::ViewById("logs")};
+        const bool has_rows_of_three =
+            options_.views == std::vector{views::ViewById("ring")} && count % 3 == 0;
+        const float width_min = only_logs ? 110 : has_rows_of_three ? 200 : 250;
+        std::size_t columns = std::clamp<std::size_t>(
+            static_cast<std::size_t>(width_ / width_min), 1,
+            only_logs ? count : std::min<std::size_t>(count, has_rows_of_three ? 3 : 2));
+        for (columns = forced_columns.value_or(columns); HasLogs(); --columns) {
+            views::FigurePanel panel;
+            // Full rows are worth shortening the longer commands, but not crowding annotations.
+            bool may_be_crowded = count % columns == 0;
+            for (const Shot& shot : shots_) {
+                RunView(shot, panel, &views::DrawLogs, {ColumnWidth(columns), kHeightMax});
+                may_be_crowded &=
+                    HasEntriesOfWidth(panel, kEntryWidthMin) && shot.annotations.empty();
+            }
+            log_columns_ = panel.log_columns;
+            if (columns == 1 || forced_columns ||
+                ((may_be_crowded || !panel.is_crowded) && panel.fit_error.empty()))
+                break;
+        }
+        // Balance the rows.
+        const std::size_t rows = (count + columns - 1) / columns;
+        return (count + rows - 1) / rows;
+    }
+
+    [[nodiscard]] float HeightOf(views::ViewKind view, const Shot& shot, float panel_width) const {
+        const auto server_count = static_cast<float>(shot.run->cluster().servers().size());
+        if (view == views::ViewById("terms")) return 110 + server_count * 20;
+        if (view == views::ViewById("roles")) return 240 + server_count * 4;
+        if (view == views::ViewById("clients")) return 210;
+        if (view == views::ViewById("internals")) return std::max(panel_width, 700.0F);
+        if (view == views::ViewById("ring")) return ring_height_;
+        // Other views draw from the top, and the unused space is cropped.
+        return kHeightMax;
+    }
+
+    // Annotated logs, and those in the style of the Raft paper, have no tallies. The ring comes
+    // last, because it shrinks for them.
+    [[nodiscard]] static views::TallyPlace TallyPlaceOf(const Shot& shot,
+                                                        const views::FigurePanel& panel) {
+        using enum views::TallyPlace;
+        const bool is_paper_style = !panel.is_slide && shot.settings.hides_commands;
+        if (panel.has_logs && panel.annotations.empty() && !is_paper_style) return kLogs;
+        return Has(shot, views::ViewById("members")) ? kMembers : kServers;
+    }
+
+    Drawing RunView(const Shot& shot, views::FigurePanel& panel, views::DrawView draw, Vec2 size) {
+        if (!follows_motion_) ui_.session_view_state = {};
+        const bool hides_messages = shot.hides_messages && draw == &views::DrawRing;
+        panel.settings = hides_messages ? &shot.settings_without_messages : &shot.settings;
+        panel.has_logs = std::ranges::count(shot.views, views::ViewById("logs")) > 0;
+        panel.lists_fields = options_.lists_fields;
+        // Folded logs are laid out as in print, and the slide enlarges them.
+        panel.is_slide = panel.names_groups_inside =
+            drawing_slides_ && !(shots_.front().folds_logs && draw == &views::DrawLogs);
+        // The rules are those of the event in focus.
+        panel.hides_focus = (drawing_slides_ ? shot.hides_messages : !options_.shows_focus) &&
+                            draw != &views::DrawRules;
+        panel.annotations = AnnotationsIn(shot.annotations);
+        panel.earlier_cluster = shot.earlier_cluster;
+        panel.tally_place = TallyPlaceOf(shot, panel);
+        panel.omitted_parts = shot.hidden_parts;
+        if (draw == &views::DrawDiagram && shot.has_client_lanes)
+            std::erase(panel.omitted_parts, raft::sim::ScreenPart::kClients);
+        const views::FigurePanel initial_panel = panel;
+        Drawing drawing;
+        // The layout settles in the second frame; only the last frame is used.
+        for (int frame = 0; frame < 3; ++frame) {
+            drawing = std::make_unique<render::DisplayList>(metrics_);
+            panel = initial_panel;
+            imgui_.Frame([&] {
+                shell::RunFigureView(*shot.run, ui_, ContextFor(*drawing), panel, draw, {{}, size});
+            });
+        }
+        return drawing;
+    }
+    [[nodiscard]] render::UiContext ContextFor(render::DisplayList& drawing) const {
+        return {.theme = theme_,
+                .fonts = imgui_.fonts(),
+                .shows_tooltips = false,
+                .shows_controls = false,
+                .export_canvas = &drawing};
+    }
+
+    // Draws one panel, increasing its height until the view fits.
+    Result<Drawing> PanelOf(const Shot& shot, views::ViewKind view, float panel_width,
+                            views::FigurePanel& panel) {
+        const raft::sim::Micros to =
+            range_.to.value_or(std::max<raft::sim::Micros>(shot.run->history().now(), 1));
+        // A caption tells what has happened since the previous panel. An annotation may not.
+        const bool continues =
+            view == views::ViewById("diagram") && !shot.caption.empty() &&
+            shot.earlier_cluster != nullptr && shot.earlier_cluster->now() < to &&
+            std::ranges::none_of(AnnotationsIn(shot.annotations), [](const auto* note) {
+                return note->time_range || note->targets.message_filter;
+            });
+        const raft::sim::Micros from =
+            range_.from.value_or(continues ? shot.earlier_cluster->now() : 0);
+        if (to <= from) {
+            return Error{
+                raft::FormatText(_("--from must be earlier than the time of the figure, {time}"),
+                                 {{"time", raft::sim::TimeText(to)}})};
+        }
+        ui_.stage_view = view;
+        // A slide is wider than it is high.
+        const bool use_half_height = drawing_slides_ && view == views::ViewById("internals");
+        // On a slide, the cluster has the scale of the logs, so that its text is as large.
+        const bool use_slide_size = drawing_slides_ && view == views::ViewById("ring");
+        if (use_slide_size) panel_width = slide_size_.x;
+        const bool fills_slide = drawing_slides_ && !shot.run->narration().slide.view_id.empty();
+        for (float height = use_slide_size    ? slide_size_.y - FieldsHeight(shot)
+                            : fills_slide     ? slide_size_.y
+                            : use_half_height ? panel_width / 2
+                                              : HeightOf(view, shot, panel_width);
+             height <= kHeightMax; height *= 1.2F) {
+            panel = {.start_time = from,
+                     .end_time = to,
+                     .has_explicit_start = range_.from.has_value(),
+                     .shows_legend = drawing_slides_ || &shot == &shots_.front(),
+                     .log_columns = log_columns_};
+            Drawing drawing =
+                RunView(shot, panel, views::DrawFunctionOf(view), {panel_width, height});
+            if (!panel.fit_error.empty()) return Error{panel.fit_error};
+            if (drawing->overflows()) continue;
+            log_columns_ = panel.log_columns;
+            log_columns_.has_truncated_commands |= panel.omitted_command_count > 0;
+            omitted_command_count_ += panel.omitted_command_count;
+            omitted_label_count_ += panel.omitted_label_count;
+            return drawing;
+        }
+        return Error{
+            raft::FormatText(_("{view} is too tall for a figure; choose a shorter time range"),
+                             {{"view", views::RowOf(view).id}})};
+    }
+
+    // Prints the message in focus below the cluster.
+    void AddFields(const Shot& shot, render::DisplayList& cluster, float panel_width) {
+        if (!HasFields(shot)) return;
+        views::FigurePanel panel;
+        const Vec2 size{drawing_slides_ ? slide_size_.x : panel_width, kHeightMax};
+        RunView(shot, panel, &views::DrawFocusedMessage, size)
+            ->DrawOn(cluster, {0, cluster.Bounds().max.y + theme_.spacing.small});
+    }
+
+    // Draws one panel per view. Each note goes on the first panel that shows its target.
+    Result<std::vector<Drawing>> PanelsOf(const Shot& shot, float panel_width) {
+        const auto is_hidden = [&](const raft::sim::Server& server) {
+            return raft::Contains(shot.settings.hidden_servers, server.id());
+        };
+        if (std::ranges::all_of(shot.run->cluster().servers(), is_hidden))
+            return Error{_("the script hides all servers; remove one from its hide commands")};
+        std::vector<Drawing> panels;
+        hit_areas_.clear();
+        AnnotationLines unplaced_annotations = shot.annotations;
+        for (const views::ViewKind view : shot.views) {
+            views::FigurePanel panel;
+            auto panel_result = PanelOf(shot, view, panel_width, panel);
+            if (!panel_result.ok()) return Error{panel_result.error()};
+            render::DisplayList& drawing = *panels.emplace_back(std::move(panel_result.value()));
+            hit_areas_.push_back(HitAreasOf(panel));
+            panel.annotations = AnnotationsIn(unplaced_annotations);
+            const auto context = ContextFor(drawing);
+            render::Theme theme = context.theme;
+            if (!shot.has_red_annotations) theme.alarm = theme.text;
+            const auto missed_annotations =
+                views::Annotate({theme, context.fonts}, drawing, panel_width, panel,
+                                shot.run->cluster(), ui_.language);
+            std::erase_if(unplaced_annotations, [&](const raft::sim::Script::Line* line) {
+                return std::ranges::count(missed_annotations,
+                                          line->command.As<raft::sim::Annotation>()) == 0;
+            });
+            if (view == views::ViewById("ring")) AddFields(shot, drawing, panel_width);
+        }
+        for (const auto* line : unplaced_annotations) {
+            omitted_annotations_.push_back(line);
+            warnings_.push_back(
+                raft::FormatText(_("line {line} annotates something that the figure does not show "
+                                   "at {time}: {text}"),
+                                 {{"line", line->line_number},
+                                  {"time", raft::sim::TimeText(shot.run->history().now())},
+                                  {"text", line->text}}));
+        }
+        return panels;
+    }
+
+    // Wraps `text` to `width`, and returns the y below it.
+    float DrawParagraph(render::Canvas& drawing, const std::string& text,
+                        const render::TextStyle& style, Vec2 corner, float width) {
+        for (const std::string_view line : render::WrapLines(
+                 render::FontOf(imgui_.fonts(), style.font), style.size, text, width)) {
+            render::DrawWithSubscripts(drawing, corner + Vec2{0, style.size / 2}, line, style);
+            corner.y += style.size;
+        }
+        return corner.y;
+    }
+
+    // Says below `panels` which rules are changed in any of them.
+    void DrawChangedRules(render::DisplayList& panels) {
+        std::set<raft::Bug> bugs;
+        for (const Shot& shot : shots_) {
+            for (const raft::sim::Server& server : shot.run->cluster().servers()) {
+                for (const raft::Bug bug : server.node().options().bugs.List()) bugs.insert(bug);
+            }
+        }
+        for (const raft::Bug bug : bugs) {
+            DrawParagraph(panels,
+                          raft::FormatText(_("The changed rule: {what}"),
+                                           {{"what", raft::sim::SpecOf(bug).description}})
+                              .In(ui_.language),
+                          {theme_.bug_banner, theme_.font_size.tiny},
+                          {0, panels.Bounds().max.y + theme_.spacing.small}, width_);
+        }
+    }
+
+    // Adds the legend and the banner below `panels`, and crops them.
+    [[nodiscard]] Figure Finish(render::DisplayList& panels) {
+        const auto draw_below = [&](views::DrawView draw) {
+            views::FigurePanel panel{.log_columns = log_columns_};
+            const Drawing drawing = RunView(shots_.back(), panel, draw, {width_, 28});
+            const Rect bounds = drawing->Bounds();
+            drawing->DrawOn(panels, {width_ / 2 - bounds.center().x,
+                                     panels.Bounds().max.y + theme_.spacing.tight - bounds.min.y});
+        };
+        if (HasLogs() && HasLegend()) {
+            draw_below(&views::DrawLogsLegend);
+        } else if (log_columns_.has_entries) {
+            DrawParagraph(panels,
+                          std::string(_("The number in an entry is its term.").In(ui_.language)),
+                          {theme_.text_muted, theme_.font_size.tiny},
+                          {0, panels.Bounds().max.y + theme_.spacing.small}, width_);
+        }
+        // A run with an injected bug must be marked as such. A ring with a legend does that itself.
+        if (!HasLegend()) {
+            DrawChangedRules(panels);
+        } else if (!Has(views::ViewById("ring"))) {
+            draw_below(&DrawBannerAlone);
+        }
+        const Rect drawn_bounds = panels.Bounds();
+        // Centre a drawing that is narrower than the figure.
+        const float left = std::round((drawn_bounds.min.x + drawn_bounds.max.x - width_) / 2);
+        const Rect area{{left, std::floor(drawn_bounds.min.y)},
+                        {left + width_, std::ceil(drawn_bounds.max.y + 1)}};
+        const auto combined = std::make_shared<render::DisplayList>(metrics_);
+        combined->set_area(drawn_bounds.width() > width_ ? render::Union(area, drawn_bounds)
+                                                         : area);
+        if (theme_.is_dark) {
+            // Light text needs a dark background on a white page.
+            combined->set_area(combined->area().Inset(-theme_.spacing.small));
+            combined->FillRect(combined->area(), 0, theme_.panel_fill);
+        }
+        panels.DrawOn(*combined);
+        Figure figure{combined,
+                      options_.width_mm,
+                      options_.use_serif_font,
+                      shots_.front().run->script().title.In(ui_.language),
+                      AltTextOfShots(shots_, HasLogs(), omitted_annotations_, ui_.language),
+                      warnings_};
+        const bool hides_servers = std::ranges::any_of(
+            shots_, [](const Shot& shot) { return !shot.settings.hidden_servers.empty(); });
+        for (const views::ViewKind view : options_.views) {
+            if (!hides_servers || views::CanHideServers(view)) continue;
+            figure.warnings.push_back(raft::FormatText(
+                _("the {view} view cannot hide servers; only ring, logs, diagram and terms can"),
+                {{"view", views::RowOf(view).id}}));
+        }
+        if (omitted_label_count_ > 0) {
+            figure.warnings.push_back(raft::FormatText(
+                shots_.size() == 1 && std::ranges::any_of(options_.views, views::HasTimeAxis)
+                    ? _("the figure has no room for {n} of its labels; choose a shorter time range "
+                        "or a wider figure")
+                    : _("the figure has no room for {n} of its labels; choose a wider figure"),
+                {{"n", omitted_label_count_}}));
+        }
+        if (omitted_command_count_ > 0) {
+            figure.warnings.push_back(
+                raft::FormatText(_("the logs shorten or omit {n} of their commands; choose a wider "
+                                   "figure, or hide the commands"),
+                                 {{"n", omitted_command_count_}}));
+        }
+        return figure;
+    }
+
+    const bool drawing_slides_;  // Each shot is a figure of its own.
+    const std::vector<Shot>& shots_;
+    views::UiState& ui_;
+    const FigureOptions& options_;
+    session::ResolvedTimeRange range_;
+    const float width_;  // In drawing units, like all lengths here.
+    const render::Theme theme_;
+    HeadlessImgui imgui_;
+    ImDrawList draw_list_;
+    render::ImguiCanvas metrics_;
+    views::LogColumns log_columns_{};
+    AnnotationLines omitted_annotations_{};
+    std::vector<raft::LocalizedText> warnings_{};
+    std::size_t omitted_label_count_ = 0;
+    std::size_t omitted_command_count_ = 0;
+    float ring_height_ = 0;  // In print.
+    Vec2 slide_size_{};      // The size of the cluster on a slide.
+    // Of the panels that `PanelsOf` has returned last.
+    std::vector<std::vector<views::HitArea>> hit_areas_{};
+    bool follows_motion_ = false;  // Views keep their layout from one call to the next.
+};
+
+// Returns whether the script's `show` lists `part`: on the page of `shot` or, without pages, in its
+// last `show` line.
+bool ScriptAsksFor(const Shot& shot, raft::sim::ScreenPart part) {
+    auto parts = shot.run->narration().visible_parts;
+    for (const raft::sim::Script::Line& line : shot.run->script().script.lines) {
+        const auto* const show = line.command.As<raft::sim::Show>();
+        if (show != nullptr && !shot.run->lesson().narrator().active()) parts = show->parts;
+    }
+    return parts && std::ranges::count(*parts, part) > 0;
+}
+
+// Hides the marks that nobody has asked for, and switches on those that only `ui` can. Gives each
+// shot its marks.
+void ChooseContent(std::vector<Shot>& shots, views::UiState& ui, FigureOptions& options) {
+    using enum raft::sim::ScreenPart;
+    const bool has_client_lanes = std::ranges::count(options.hidden_parts, kClients) == 0;
+    for (const views::FigureMark& mark : views::kFigureMarks) {
+        const auto asks = [&](const Shot& shot) { return ScriptAsksFor(shot, mark.part); };
+        if (!mark.is_default && std::ranges::count(options.added_parts, mark.part) == 0 &&
+            std::ranges::none_of(shots, asks))
+            options.hidden_parts.push_back(mark.part);
+    }
+    ui.show_state_machines = std::ranges::count(options.hidden_parts, kValues) == 0;
+    ui.show_disks = std::ranges::count(options.hidden_parts, kDisks) == 0;
+    for (Shot& shot : shots) {
+        shot.hidden_parts = options.hidden_parts;
+        shot.has_client_lanes = has_client_lanes;
+        shot.hides_messages = options.hides_messages;
+    }
+}
+
+std::size_t RoundedHeightMm(const Figure& figure) {
+    return static_cast<std::size_t>(std::ceil(figure.height_mm()));
+}
+
+}  // namespace
+
+std::string AltTextOf(const raft::sim::Cluster& cluster, raft::Language language) {
+    const raft::sim::Translator translator(language);
+    const auto say = [&](const raft::MsgId& text, const raft::Node& node) {
+        return translator.Say(text, {{"n", std::to_string(cluster.servers().size())},
+                                     {"time", raft::sim::TimeText(cluster.now())},
+                                     {"server", raft::PrintServer(node.id())},
+                                     {"term", std::to_string(node.current_term())},
+                                     {"highest", std::to_string(cluster.highest_term())},
+                                     {"last", std::to_string(node.log().last_index())},
+                                     {"commit", std::to_string(node.commit_index())}});
+    };
+    const auto leader = cluster.leader();
+    if (!leader) {
+        return say(cluster.imported_trace()
+                       ? _("A recording of {n} servers at {time}: no leader is known.")
+                       : _("A Raft cluster of {n} servers at {time}: there is no leader, and the "
+                           "highest term is {highest}."),
+                   cluster.servers().front().node());
+    }
+    std::string text =
+        say(cluster.imported_trace()
+                ? _("A recording of {n} servers at {time}: {server} is the leader.")
+                : _("A Raft cluster of {n} servers at {time}: {server} is the leader of term "
+                    "{term} and has committed {commit} of {last} entries."),
+            cluster.server(*leader).node());
+    for (const raft::sim::Server& server : cluster.servers()) {
+        if (views::RoleOf(server) == views::DisplayRole::kLeader && server.id() != *leader)
+            text += " " + say(_("{server} is also a leader, in term {term}."), server.node());
+    }
+    return text;
+}
+
+Result<Figure> DrawFigure(session::Run& run, views::UiState& ui, const FigureOptions& options) {
+    if (options.use_serif_font && !session::FindAsset("fonts/Serif-Regular.ttf")) {
+        return Error{
+            _("this raftarium was built without a serif font; install Debian's package "
+              "fonts-liberation2 and rebuild it, or omit --font")};
+    }
+    Runs runs;
+    auto shots = ShotsOf(run, options, ui.language, runs);
+    if (!shots.ok()) return Error{shots.error()};
+    const auto range = session::RangeOf(shots.value().front().run->script(), options.range_start,
+                                        options.range_end);
+    if (!range.ok()) return Error{range.error()};
+    ui.reduced_motion = true;  // Otherwise a commit could be caught mid-animation.
+    FigureOptions chosen_options = options;
+    ChooseContent(shots.value(), ui, chosen_options);
+    bool has_grid = false;
+    const auto draw = [&](std::optional<std::size_t> columns) {
+        FigureLayout layout(shots.value(), ui, chosen_options, range.value());
+        has_grid = !layout.HasOwnWidths();
+        return layout.Draw(columns);
+    };
+    auto figure = draw(std::nullopt);
+    if (!figure.ok() || RoundedHeightMm(figure.value()) <= kPageHeightMm) return figure;
+    // Clusters and logs stay legible in narrow panels, with less detail.
+    constexpr double kPanelWidthMinMm = 40;
+    const bool may_be_narrow =
+        has_grid && std::ranges::all_of(options.views, [](views::ViewKind view) {
+            return view == views::ViewById("ring") || view == views::ViewById("logs");
+        });
+    const auto columns_max = static_cast<std::size_t>(options.width_mm / kPanelWidthMinMm);
+    for (std::size_t columns = 2; may_be_narrow && columns <= columns_max; ++columns) {
+        auto narrower = draw(columns);
+        if (narrower.ok() && RoundedHeightMm(narrower.value()) <= kPageHeightMm) return narrower;
+    }
+    figure.value().warnings.push_back(raft::FormatText(
+        _("the figure is {height} mm high, but a page has room for about {most} mm; choose fewer "
+          "panels or servers, or a wider figure"),
+        {{"height", RoundedHeightMm(figure.value())}, {"most", kPageHeightMm}}));
+    return figure;
+}
+
+raft::LocalizedText SizeTextOf(const Figure& figure) {
+    return raft::FormatText(_("The figure is {width} mm wide and {height} mm high."),
+                            {{"width", raft::LocalizedText(views::ShortDecimal(figure.width_mm))},
+                             {"height", RoundedHeightMm(figure)}});
+}
+
+Result<FigureSteps> DrawFigureSteps(const std::vector<FigureStep>& steps, const views::UiState& ui,
+                                    const FigureOptions& options, Vec2 logs_size) {
+    // What `FigureSteps::draw_other_state` keeps alive. It never reads the runs of `shots`.
+    struct State {
+        views::UiState ui{};
+        FigureOptions options{};
+        std::vector<Shot> shots{};
+        std::optional<FigureLayout> layout{};
+    };
+    const auto state = std::make_shared<State>();
+    state->ui = ui;
+    state->ui.reduced_motion = true;
+    state->options = options;
+    std::vector<Shot>& shots = state->shots;
+    raft::sim::Micros last_time = 1;
+    for (const FigureStep& step : steps) {
+        const raft::sim::Cluster* const earlier_cluster =
+            step.is_panel ? EarlierClusterOf(*step.run, shots) : nullptr;
+        Shot& shot = shots.emplace_back(*step.run, options, ui.language);
+        shot.earlier_cluster = earlier_cluster;
+        shot.folds_logs = step.folds_logs;
+        shot.has_red_annotations = step.has_red_annotations;
+        for (std::size_t i = step.first_line; i < step.end_line; ++i) {
+            const raft::sim::Script::Line& line = step.run->script().script.lines[i];
+            if (line.command.Is<raft::sim::Annotation>()) shot.annotations.push_back(&line);
+        }
+        const auto points_at_message = [](const raft::sim::Annotation* note) {
+            return note->targets.message_filter || note->arrow_targets.message_filter;
+        };
+        shot.hides_messages =
+            !step.is_about_messages && !shot.settings.has_explicit_fields &&
+            std::ranges::none_of(AnnotationsIn(shot.annotations), points_at_message);
+        last_time = std::max(last_time, step.run->history().now());
+    }
+    // All steps share one time axis, except in the sequence diagram, which follows the step.
+    session::ResolvedTimeRange range;
+    if (std::ranges::count(options.views, views::ViewById("diagram")) == 0) range.to = last_time;
+    const shell::ImguiContextScope scope;
+    auto drawn =
+        state->layout.emplace(shots, state->ui, state->options, range, true).DrawSteps(logs_size);
+    if (!drawn.ok()) return drawn;
+    drawn.value().draw_other_state = [state](session::Run& run) {
+        const shell::ImguiContextScope inner_scope;
+        return state->layout->DrawOtherState(run);
+    };
+    return drawn;
+}
+
+Figure DrawFigure(const raft::verify::ExperimentRunner& experiment, raft::Language language,
+                  double width, bool serif) {
+    constexpr float kMargin = 4;
+    const auto width_in_units = static_cast<float>(width * kPointsPerMillimetre / kPointsPerUnit);
+    HeadlessImgui imgui({width_in_units, width_in_units}, serif);
+    ImDrawList list(ImGui::GetDrawListSharedData());
+    render::ImguiCanvas metrics(list, imgui.fonts());
+    Figure figure{.drawing = std::make_shared<render::DisplayList>(metrics),
+                  .width_mm = width,
+                  .use_serif_font = serif,
+                  .title = RowOf(experiment.plan().metric).axis_label.In(language),
+                  .alt_text = "raftarium " + experiment.command_line(),
+                  .csv = CsvOf(experiment)};
+    const render::Theme theme = render::MakeTheme(render::ThemeKind::kLight);
+    const render::UiContext ui_context{theme, imgui.fonts()};
+    imgui.Frame([&] {
+        const Rect area{
+            {},
+            {width_in_units, views::ExperimentChartsHeight(ui_context, experiment, language,
+                                                           width_in_units - 2 * kMargin)}};
+        views::DrawExperimentCharts(ui_context, *figure.drawing, experiment, language,
+                                    area.Inset(kMargin));
+        figure.drawing->set_area(area);
+    });
+    return figure;
+}
+
+std::string SvgOf(const Figure& figure) {
+    render::SvgCanvas svg(*figure.drawing, figure.use_serif_font);
+    figure.drawing->DrawOn(svg);
+    return svg.File(figure.drawing->area(), figure.width_mm, figure.title, figure.alt_text);
+}
+
+}  // namespace app::exports

@@ -1,0 +1,117 @@
+// Metadata of the built-in lessons and scenarios, and the order in which they are taught.
+//
+// A scenario is a script whose leading comments describe it. A lesson is a scenario with a number.
+//
+//     # title: A leader crashes
+//     # title-zh: 领导者崩溃
+//     # covers: A1 forget-vote   (topic keys and bugs; see docs/teaching/writing-lessons.md)
+//     # names: class             (only if the servers are named after pupils of a class)
+//     # view: members            (the view that the dock shows)
+//     # source: https://...      (the public report that it reproduces; listed by symptom)
+//     # open: complete           (a saved run: the window runs it to its end, and rewinds it)
+//     # example: yes             (slides that are not listed as a lecture of the user's)
+//     # lesson: 1                (lessons only: the number in the course)
+//     # exercise: yes            (only in a generated exercise)
+//     # topic: election          (lessons only: the topic under which the course lists it)
+//     # section: §5.2            (where the paper, or the dissertation, states its rule)
+//     # rule: up-to-date         (the id of that rule on the page of rules)
+//     # taught-in: 8             (exercises only: the lesson that teaches their rule)
+//     # core: yes                (only if it is on the core path)
+//     # learned: The rule that it teaches, stated precisely (also learned-zh).
+//     # in-code: The rule's formula, or a trap in implementing it (also in-code-zh).
+//     # next: The question that leads to the next lesson (also next-zh).
+//     # about: A description of one or two sentences, for the scenario list.
+//     # A comment line without a field name continues it.
+//     # about-zh: The same in Chinese.
+#pragma once
+
+#include <cstddef>
+#include <span>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "raft/base/i18n.h"
+#include "raft/course/catalog/run_kind.h"
+
+namespace raft::sim {
+struct Script;
+}  // namespace raft::sim
+
+namespace raft::course {
+
+// A script and its parsed header comments.
+struct Scenario {
+    std::string id{};  // The name by which it is opened: "first-election".
+    LocalizedText title{};
+    LocalizedText summary{};
+    // Topic keys, bug names and, for a lesson, misconception keys; the main one first.
+    std::vector<std::string> topic_and_misconception_codes{};
+    bool use_student_names = false;  // "names: class": the servers are named after pupils.
+    std::string dock_view_id{};      // The view to open in the dock; empty for no change.
+    bool opens_complete = false;     // "open: complete".
+    std::string lesson_number{};     // The lesson number, such as "1b"; empty if not a lesson.
+    bool is_exercise = false;
+    bool is_example = false;         // Its slides are a tool's result, and not a lecture.
+    std::string topic_id{};          // The id of a lesson's topic: "election".
+    std::string paper_section{};     // "§5.3" or "dissertation §4.1"; empty if there is none.
+    bool is_core = false;            // Whether the lesson is on the core path, which covers §5.
+    LocalizedText takeaway{};        // The rule that a lesson teaches.
+    LocalizedText coding_advice{};   // What an implementation of that rule must do; may be empty.
+    std::string rule_id{};           // Its `sim::RuleSpec::id`; may be empty.
+    std::string taught_in_lesson{};  // For an exercise: the number of the lesson on its rule.
+    LocalizedText next_lesson_teaser{};  // The question that leads to the next lesson.
+    std::string source_url{};            // URL of the report that it reproduces, or empty.
+    std::string_view script_text{};      // The whole script. Not owned.
+
+    [[nodiscard]] bool IsBuiltInLecture() const { return id.starts_with("lecture-"); }
+    // Returns whether it is in the main sequence of lessons, unlike an alternative such as "1b".
+    [[nodiscard]] bool InCourse() const {
+        return !lesson_number.empty() && lesson_number.back() <= '9';
+    }
+};
+
+// The scenario id "practice:who-can-win:7:2" is that kind of exercise with seed 7 at level 2. With
+// "practice:who-can-win" the program chooses one to suit the student, and with "practice:" also the
+// kind.
+constexpr std::string_view kPracticePrefix = "practice:";
+
+// The header line that sets `Scenario::opens_complete`.
+constexpr std::string_view kOpensCompleteLine = "# open: complete";
+
+// The lesson that follows the course, in which the student chooses the rules.
+constexpr std::string_view kFinalLessonId = "your-raft";
+
+// Parses the header comments. The title defaults to `id`. `text` must outlive the result.
+[[nodiscard]] Scenario ReadScenario(std::string id, std::string_view text);
+// Returns the kind of run that `script`, with the header `scenario`, makes.
+[[nodiscard]] RunKind RunKindOf(const Scenario& scenario, const sim::Script& script);
+// Returns a header comment for each language: "# title: ...", "# title-zh: ...".
+[[nodiscard]] std::string HeaderComments(std::string_view field, const LocalizedText& text);
+
+// A group of related scenarios, such as all about elections.
+struct Topic {
+    char code_letter = 'A';  // The first character of its topic keys; 'G' for bugs.
+    MsgId title{};
+    std::vector<std::size_t> scenario_indexes{};  // Indexes into the list passed to `TopicsOf`.
+};
+// Groups the scenarios that are not lessons by their first topic key, in teaching order. Those
+// with a source are grouped under 'T', and those named "lecture-..." under 'L'.
+[[nodiscard]] std::vector<Topic> TopicsOf(const std::vector<Scenario>& scenarios);
+
+// A group of consecutive lessons.
+struct LessonTopic {
+    std::string_view id{};  // As in `Scenario::topic_id`.
+    MsgId title{};
+    const char* paper_section = "";  // In the Raft paper; empty for the appendix.
+};
+// Returns the topics of the course, in order.
+[[nodiscard]] std::span<const LessonTopic> LessonTopics();
+
+// Returns the id of the lesson after the one with this number, or "" if there is none. From a core
+// lesson, it follows the core path to its end. `kFinalLessonId` follows the last of the course.
+// REQUIRES: the lessons in `scenarios` are in course order.
+[[nodiscard]] std::string LessonAfter(const std::vector<Scenario>& scenarios,
+                                      const std::string& lesson);
+
+}  // namespace raft::course

@@ -1,0 +1,288 @@
+// The wording of unmet facts.
+
+#include "raft/course/lessons/advice.h"
+
+#include <algorithm>
+
+#include "raft/explain/why_not/why_not.h"
+#include "raft/sim/types/print.h"
+
+namespace raft::course {
+
+namespace {
+
+// Returns the command of a `kAnswered` fact as the picture shows it, if a client has requested it.
+std::string ShownCommand(const sim::Fact& fact, const sim::Cluster& cluster) {
+    for (const sim::Request& request : cluster.requests()) {
+        const auto* const command = std::get_if<LogCommand>(request.payload.get());
+        if (command != nullptr && sim::PrintOperation(command->operation) == fact.property_name)
+            return sim::PrintEntryContent(command->operation);
+    }
+    return fact.property_name;
+}
+
+MsgId UnmetNegationText(const sim::Fact& fact, const sim::Cluster& cluster) {
+    using enum sim::Fact::Kind;
+    if (fact.kind == kAnswered) {
+        return fact.property_name.empty()
+                   ? _("A client's request was acknowledged too early. Reset the task to try "
+                       "again.")
+                   : _("“{command}” completed too early. Reset the task to try again.");
+    }
+    if (fact.kind == kLeader) return _("There is still a leader.");
+    if (fact.kind == kLeaderIs) return _("{server} is still the leader.");
+    if (fact.kind == kHolds && cluster.Has(fact.server)) return _("{server} still has {entry}.");
+    return {};
+}
+
+// For `leaders N` and `running N`.
+MsgId UnmetCountText(const sim::Fact& fact, const sim::Cluster& cluster) {
+    sim::Fact upper_bound = fact;
+    upper_bound.count_bound = sim::Fact::Bound::kAtMost;
+    const bool too_many = !cluster.Holds(upper_bound);
+    if (fact.kind == sim::Fact::Kind::kLeaders) {
+        return too_many ? _("More servers consider themselves leader than the task allows ({n}).")
+                        : _("Fewer than {n} servers consider themselves leader.");
+    }
+    return too_many && fact.count_bound != sim::Fact::Bound::kAtLeast
+               ? _("Crash a server: the goal is to have only {n} running.")
+               : _("Restart a server: the goal is to have {n} running.");
+}
+
+MsgId UnmetCommitText(const sim::Fact& fact) {
+    if (fact.operand == sim::Fact::kWholeLog)
+        return _("Not every running server has committed the whole log yet.");
+    return _("Not every running server has committed entry {n} yet.");
+}
+
+// Returns whether `fact` asks for a log that the server's log has since extended.
+bool HasOutgrown(const sim::Fact& fact, const sim::Cluster& cluster) {
+    if (fact.kind != sim::Fact::Kind::kLog || fact.negated || fact.log.empty() ||
+        !cluster.Has(fact.server) || cluster.Holds(fact))
+        return false;
+    const Log& log = cluster.server(fact.server).node().log();
+    return log.last_index() > fact.log.size() &&
+           log.TermAt(fact.log.size()) == fact.log.back().term;
+}
+
+// Returns "S1", "S1 or S2", "S1 or S2 or S3".
+LocalizedText AnyOf(const std::vector<NodeId>& servers) {
+    LocalizedText text;
+    for (const NodeId server : servers) {
+        text = text.empty() ? LocalizedText(PrintServer(server))
+                            : FormatText(_("{servers} or {server}"),
+                                         {{"servers", text}, {"server", PrintServer(server)}});
+    }
+    return text;
+}
+
+MsgId UnmetViolationText(const sim::Fact& fact) {
+    return fact.property_name == NameOf(Property::kElectionSafety)
+               ? _("No term has had two leaders yet.")
+           : fact.property_name == NameOf(Property::kLeaderCompleteness)
+               ? _("No leader lacks a committed entry yet.")
+           : fact.property_name == NameOf(Property::kLinearizability)
+               ? _("No request has violated linearizability yet.")
+               : _("The violation has not occurred yet.");
+}
+
+// Returns empty if there is no special wording; the caller then uses that of `expect`.
+MsgId UnmetFactText(const sim::Fact& fact, const sim::Cluster& cluster) {
+    using enum sim::Fact::Kind;
+    constexpr MsgId kNoLeader = _("There is no leader yet.");
+    constexpr MsgId kNotLeader = _("{server} is not the leader yet.");
+    if (fact.negated) return UnmetNegationText(fact, cluster);
+    const bool must_lead =
+        fact.kind == kLeaderIs || (fact.kind == kRole && fact.role == sim::Fact::RoleWord::kLeader);
+    if (must_lead && cluster.Has(fact.server) && !cluster.server(fact.server).up())
+        return _("{server} crashed.");
+    switch (fact.kind) {
+        case kLeader:
+            return kNoLeader;
+        case kLeaderFor:
+            return cluster.leader() ? _("The leader has not stayed in office long enough yet.")
+                                    : kNoLeader;
+        case kCommitted:
+            return _("No server has committed {entry} yet.");
+        case kLeaderIs:
+            return kNotLeader;
+        case kRole:
+            return fact.role == sim::Fact::RoleWord::kLeader    ? kNotLeader
+                   : fact.role == sim::Fact::RoleWord::kCrashed ? _("{server} is still running.")
+                                                                : MsgId();
+        case kLeaders:
+        case kRunning:
+            return UnmetCountText(fact, cluster);
+        case kAnswered:
+            if (!fact.property_name.empty() && cluster.Holds(fact))
+                return _(
+                    "“{command}” was acknowledged before the rest of the goal was met. Reset the "
+                    "task to try again.");
+            return !fact.property_name.empty() ? _("“{command}” has not been acknowledged yet.")
+                   : !fact.replying_servers.empty()
+                       ? _("No client's write has been acknowledged by {servers} yet.")
+                       : _("No client request has been acknowledged in this task yet.");
+        case kWaiting:
+            return _("No client request has been waiting long enough yet.");
+        case kCommit:
+            return UnmetCommitText(fact);
+        case kServerCommit:
+            return _("{server} has not committed entry {n} yet.");
+        case kServerApplied:
+            return _("{server} has not applied entry {n} yet.");
+        case kLog:
+            if (!fact.log.empty()) return _("{server}'s log does not match the goal yet.");
+            return cluster.server(fact.server).node().log().base().index == 0
+                       ? _("{server} has not taken a snapshot yet.")
+                       : _("{server}'s snapshot was taken too early: it lacks the latest entry. "
+                           "Take another one.");
+        case kHolds:
+            return cluster.Has(fact.server) ? _("{server} does not have {entry} yet.")
+                   : cluster.leader()
+                       ? _("{leader}, the leader of term {term}, does not have {entry}.")
+                       : kNoLeader;
+        case kViolation:
+            return UnmetViolationText(fact);
+        case kSent:
+        case kDelivered:
+            return _("There has been no {type} yet.");
+        case kTerm:
+            return _("No election has been held in term {n} yet.");
+        case kServerTerm:
+        case kVoted:
+        case kNext:
+        case kMatch:
+        case kTimer:
+        case kIdle:
+            return {};
+    }
+    return {};
+}
+
+// Returns what `why not` must explain if `fact` does not hold, or nullopt if it has no such goal.
+std::optional<sim::Goal> GoalBehind(const sim::Fact& fact, const sim::Cluster& cluster) {
+    using enum sim::Fact::Kind;
+    using Kind = sim::Goal::Kind;
+    if (fact.negated) return std::nullopt;
+    if (fact.kind == kLeaderIs) return sim::Goal{Kind::kLeader, fact.server};
+    if (fact.kind == kServerCommit) return sim::Goal{Kind::kCommit, fact.server, fact.operand};
+    if (fact.kind == kServerApplied) return sim::Goal{Kind::kApplied, fact.server, fact.operand};
+    const auto& requests = cluster.requests();
+    if (const auto request = std::ranges::find_if(requests, &sim::Request::waiting);
+        fact.kind == kAnswered && request != requests.end())
+        return sim::Goal{.kind = Kind::kAnswered, .client = request->client};
+    // Logs change, and properties fail, only under a leader.
+    const bool needs_leader = fact.kind == kLeader || fact.kind == kLeaderFor ||
+                              fact.kind == kHolds || fact.kind == kCommit ||
+                              fact.kind == kCommitted || fact.kind == kViolation;
+    return needs_leader ? std::optional(sim::Goal{}) : std::nullopt;
+}
+
+// Returns the server that rejected the latest request, if that is a write and the server a
+// follower.
+std::optional<NodeId> RejectingFollower(const sim::Cluster& cluster) {
+    if (cluster.requests().empty()) return std::nullopt;
+    const sim::Request& last = cluster.requests().back();
+    if (last.status != sim::RequestStatus::kRefused ||
+        std::get_if<LogCommand>(last.payload.get()) == nullptr ||
+        !cluster.Has(last.last_contacted_server))
+        return std::nullopt;
+    const sim::Server& server = cluster.server(last.last_contacted_server);
+    if (!server.up() || server.node().role() != Role::kFollower) return std::nullopt;
+    return server.id();
+}
+
+// Returns `text`, followed by the first obstacles to `fact` that `why not` finds.
+LocalizedText WithObstacles(LocalizedText text, const sim::Fact& fact,
+                            const sim::Cluster& cluster) {
+    using enum sim::Obstacle::Kind;
+    constexpr std::size_t kObstaclesMax = 2;
+    const auto goal = GoalBehind(fact, cluster);
+    if (!goal) return text;
+    std::vector<sim::Obstacle> obstacles;
+    for (const sim::Precondition& precondition : ExplainWhyNot(cluster, *goal).preconditions) {
+        for (const sim::Obstacle& obstacle : precondition.obstacles) {
+            // The page itself says that timers are held, and which rule is broken.
+            const bool is_known =
+                obstacle.kind == kTime || obstacle.kind == kHeld || obstacle.kind == kSetting ||
+                std::ranges::count(obstacles, obstacle.text, &sim::Obstacle::text) > 0;
+            // How fast a crashed server would answer is beside the point.
+            const bool is_moot = obstacle.kind == kSlow && cluster.Has(obstacle.other_server) &&
+                                 !cluster.server(obstacle.other_server).up();
+            if (!is_known && !is_moot) obstacles.push_back(obstacle);
+        }
+    }
+    // A crashed server is evident in the picture.
+    std::stable_partition(obstacles.begin(), obstacles.end(),
+                          [](const sim::Obstacle& obstacle) { return obstacle.kind != kDown; });
+    for (std::size_t i = 0; i < std::min(obstacles.size(), kObstaclesMax); ++i)
+        text = sim::JoinSentences(text, obstacles[i].text);
+    return text;
+}
+
+}  // namespace
+
+LocalizedText DescribeUnmetFact(const sim::Fact& fact, const sim::Cluster& cluster) {
+    if (const sim::Status status = cluster.CheckServersExist({{fact}}); !status.ok())
+        return status.error();
+    const MsgId text = UnmetFactText(fact, cluster);
+    if (text.empty()) {
+        return FormatText(_("Not yet: {found}."),
+                          {{"found", sim::DescribeActual(cluster.simulation(), fact)}});
+    }
+    LocalizedText entry;
+    if (fact.kind == sim::Fact::Kind::kHolds || fact.kind == sim::Fact::Kind::kCommitted) {
+        const Entry& wanted_entry = *fact.log.front().entry;
+        entry = LocalizedText(sim::PrintEntryContent(wanted_entry));
+        if (const Configuration* const wanted = wanted_entry.configuration())
+            entry = wanted->joint() ? _("the joint configuration") : _("the new configuration");
+    }
+    const auto leader = cluster.leader();
+    const Term leader_term = leader ? cluster.server(*leader).node().current_term() : 0;
+    return FormatText(text, {{"server", PrintServer(fact.server)},
+                             {"leader", PrintServer(leader.value_or(fact.server))},
+                             {"term", leader_term},
+                             {"n", fact.operand},
+                             {"entry", entry},
+                             sim::VerbatimArg("command", ShownCommand(fact, cluster)),
+                             {"servers", AnyOf(fact.replying_servers)},
+                             {"type", NameOf(fact.message_type)}});
+}
+
+LocalizedText DescribeUnmetGoal(const sim::ConditionWatch& watch, const sim::Cluster& cluster,
+                                bool expects_requests) {
+    using enum sim::Fact::Kind;
+    const sim::Fact& unmet = *watch.first_unmet_fact();
+    const bool was_answered = unmet.kind == kAnswered && !unmet.negated &&
+                              !unmet.property_name.empty() && cluster.Holds(unmet);
+    for (const sim::Fact& fact : watch.condition().facts) {
+        // An acknowledgment cannot be taken back, so the rest of the goal no longer matters.
+        if (fact.kind == kAnswered && fact.negated && !fact.property_name.empty() &&
+            !cluster.Holds(fact))
+            return DescribeUnmetFact(fact, cluster);
+        if (HasOutgrown(fact, cluster)) {
+            return sim::About(fact.server, _("{server}'s log now has more entries than the goal "
+                                             "allows. Reset the task to try again."));
+        }
+        if (was_answered && fact.kind == kRunning && !fact.negated &&
+            fact.count_bound == sim::Fact::Bound::kAtMost) {
+            return FormatText(_("“{command}” was acknowledged, but fewer running servers would "
+                                "have been enough. Reset the task to try again."),
+                              {sim::VerbatimArg("command", ShownCommand(unmet, cluster))});
+        }
+    }
+    const bool needs_wrong_result = unmet.kind == kViolation && !unmet.negated &&
+                                    unmet.property_name == NameOf(Property::kLinearizability);
+    if (needs_wrong_result && !expects_requests && !cluster.Holds(unmet) &&
+        std::ranges::none_of(cluster.requests(), &sim::Request::waiting))
+        return _(
+            "Every request has finished without an incorrect result. Reset the task to try again.");
+    if (unmet.kind == kAnswered && !unmet.negated && unmet.property_name.empty()) {
+        if (const auto server = RejectingFollower(cluster))
+            return sim::About(*server,
+                              _("{server} rejected the last write. Only a leader accepts writes."));
+    }
+    return WithObstacles(DescribeUnmetFact(unmet, cluster), unmet, cluster);
+}
+
+}  // namespace raft::course

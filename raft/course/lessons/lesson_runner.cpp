@@ -1,0 +1,1532 @@
+// Lesson playback: look-ahead, animation pacing, answers, tasks and side runs.
+
+#include "raft/course/lessons/lesson_runner.h"
+
+#include <algorithm>
+#include <span>
+#include <variant>
+
+#include "raft/base/text.h"
+#include "raft/course/lessons/choices.h"
+#include "raft/course/lessons/requested_action.h"
+#include "raft/course/lessons/script_pages.h"
+#include "raft/course/practice/quiz.h"
+#include "raft/sim/commands/history_commands.h"
+#include "raft/sim/commands/message_commands.h"
+#include "raft/sim/commands/setup_commands.h"
+#include "raft/sim/commands/time_commands.h"
+#include "raft/sim/history/history_script.h"
+#include "raft/sim/history/recorded_lines.h"
+#include "raft/sim/script/command_table.h"
+
+namespace raft::course {
+
+namespace {
+
+bool SendsRequest(const sim::Command& command) {
+    return CommandSpecOf(Unscheduled(command)).category == sim::CommandCategory::kClients;
+}
+
+void MarkOpenQuestion(Narration& narration, bool text_is_question) {
+    const bool is_text_page =
+        narration.state == Narration::State::kWaiting && narration.feedback.empty();
+    narration.is_open_question =
+        narration.state == Narration::State::kQuestion || (is_text_page && text_is_question);
+    narration.asks_about_commit =
+        narration.is_open_question && narration.IsAbout(sim::ScreenPart::kCommit);
+}
+
+// Look-ahead slices run in one call. No built-in lesson needs more.
+constexpr std::size_t kSlicesPerCall = 25;
+// Limits the messages considered for "be the server" questions.
+constexpr std::size_t kArrivalsMax = 10'000;
+
+}  // namespace
+
+// ---- Finding pages ----
+
+Narrator::Narrator(sim::Script script) : script_(std::move(script)) {
+    for (std::size_t i = 0; i < script_.lines.size(); ++i) {
+        const sim::Script::Line& line = script_.lines[i];
+        const bool is_text_page = SayIn(line) != nullptr && !AskedNext(script_, i + 1);
+        const bool is_prompt = line.command.Is<sim::Question, sim::Task, sim::ActionPrompt>();
+        page_count_ += is_text_page || is_prompt ? 1 : 0;
+    }
+    const auto generates_pages = [](const sim::Script::Line& line) {
+        return line.command.Is<sim::PlayAsServer>();
+    };
+    if (std::ranges::any_of(script_.lines, generates_pages)) CountGeneratedPages();
+}
+
+void Narrator::CountGeneratedPages() {
+    Narrator copy = *this;
+    sim::History history;
+    sim::ScriptRunner runner(script_);
+    // A script that takes long to simulate must not delay its first page. Its count grows later.
+    while (copy.active() && !copy.ended() && !copy.is_looking_ahead())
+        copy.Continue({history, runner});
+    page_count_ = copy.page_count_;
+    generated_page_counts_ = std::move(copy.generated_page_counts_);
+}
+
+std::optional<Narrator::Page> Narrator::PageAt(std::size_t line) {
+    const sim::Script::Line& executed_line = script_.lines[line];
+    Page page{.end_line = line + 1};
+    const sim::Say* const own_say = SayIn(executed_line);
+    if (const sim::Say* const say = own_say != nullptr ? own_say : SayAbove(script_, line)) {
+        if (!say->text.english().empty()) page.text = say->text;
+        page.text_is_question = say->is_question;
+        page.departs_from_raft = say->departs_from_raft;
+        page.subjects = say->subjects;
+    }
+    if (own_say != nullptr) {
+        if (AskedNext(script_, line + 1)) return std::nullopt;
+    } else if (const auto* const act = executed_line.command.As<sim::ActionPrompt>()) {
+        // Only a script that was put together without the parser can lack the action.
+        if (page.end_line == script_.lines.size()) return std::nullopt;
+        page.solution = {script_.lines[page.end_line].command};
+        page.requested_action = Narration::RequestedAction{act->text, page.solution.front()};
+    } else if (const auto* const question = executed_line.command.As<sim::Question>()) {
+        page.kind = Page::Kind::kQuestion;
+        page.prompt = question->text;
+        page.subjects.insert(page.subjects.end(), question->subjects.begin(),
+                             question->subjects.end());
+        page.is_multi_select = question->is_multi_select;
+        page.is_step = question->is_step;
+        page.choices = ChoicesAfter(script_, line);
+        page.end_line += page.choices.size();
+        page.tried_choices.resize(page.choices.size());
+    } else if (const auto* const task = executed_line.command.As<sim::Task>()) {
+        page.kind = Page::Kind::kTask;
+        page.prompt = task->text;
+        page.goal = task->goal;
+        page.forbidden_words = task->forbidden_words;
+        page.deadline = TaskDeadline(script_, line);
+        page.line_after_task = page.end_line;
+        while (page.line_after_task < script_.lines.size()) {
+            const sim::Script::Line& next_line = script_.lines[page.line_after_task++];
+            if (const auto* const hint = next_line.command.As<sim::Hint>())
+                page.hints.push_back(hint->text);
+            if (const auto* const button = next_line.command.As<sim::OptionButton>())
+                page.option_buttons.push_back(*button);
+            if (next_line.command.Is<sim::EndOfTask>()) break;
+            page.solution.push_back(next_line.command);
+        }
+    } else {
+        return std::nullopt;
+    }
+    return page;
+}
+
+void Narrator::Resume(Run run) {
+    auto& [history, runner] = run;
+    const auto& lines = script_.lines;
+    const auto executed = std::span(lines).first(
+        runner.finished(history) ? lines.size() : runner.next_line_index(history));
+    for (const sim::RecordedLine& line : FindRecordedLines(history, history.branch(), executed)) {
+        std::optional<Page> page = PageAt(line.line_index);
+        if (!page) continue;
+        page->cursor = {history.branch(), line.position_after};
+        page->is_finished =
+            page->kind == Page::Kind::kTask && page->line_after_task <= executed.size();
+        pages_.push_back(std::move(*page));
+    }
+    page_count_ = pages_.size();
+    if (pages_.empty()) return;
+    page_count_ +=
+        Narrator(sim::Script{.lines = {lines.begin() + std::ssize(executed), lines.end()}})
+            .page_count_;
+    while (page_index_ + 1 < pages_.size() &&
+           pages_[page_index_ + 1].cursor.position <= history.position())
+        page_index_ += 1;
+    NumberExamples(history, 0, history.cursor());
+    Arrive(run);
+    if (!Is<OpenTask>()) return;
+    // A goal can depend on any event since the task began.
+    sim::History replay = history;
+    replay.Go(current_page().cursor);
+    Wait(replay);
+    while (Is<OpenTask>() && replay.cluster().last_event() < history.cluster().last_event()) {
+        const bool has_stepped = replay.StepEvent();
+        CheckTaskDone(replay);
+        replay.ClearEvents();
+        if (!has_stepped) break;
+    }
+}
+
+struct Narrator::LookAheadState {
+    sim::HistoryCursor start_cursor{};
+    PaceRecorder pace;
+    bool skips_animation = false;  // The page will be reached without animation.
+    std::size_t slice_count = 0;   // Slices run so far.
+
+    // After a `be` command: the student's server, the messages delivered to it, and the questions.
+    struct Arrival {
+        sim::EventId event_id = 0;
+        sim::MessageId message_id = 0;
+        Micros at = 0;
+    };
+    std::optional<NodeId> played_server{};
+    std::vector<Arrival> arrivals{};
+    std::optional<sim::HistoryCursor> end_cursor{};  // Set once all messages have arrived.
+    std::size_t next_arrival = 0;
+    std::vector<LocalizedText> explanations{};  // Explanations already given.
+    std::vector<Page> question_pages{};
+
+    void Take(const std::vector<sim::Event>& events);
+};
+
+void Narrator::LookAheadState::Take(const std::vector<sim::Event>& events) {
+    if (!played_server) {
+        // Skip the animation if the student has already waited for the simulation.
+        skips_animation = skips_animation || slice_count >= kSlicesPerCall;
+        if (!skips_animation) pace.Take(events);
+        return;
+    }
+    for (const sim::Event& event : events) {
+        const auto* const message = std::get_if<sim::MessageEvent>(&event.body);
+        if (message != nullptr && message->fate == sim::MessageFate::kDelivered &&
+            message->message.to == *played_server && arrivals.size() < kArrivalsMax) {
+            arrivals.push_back({event.id, message->id, event.at});
+        }
+    }
+}
+
+void Narrator::RunAhead(Run run) {
+    sim::History& history = run.history;
+    if (!Is<LookingAhead>()) {
+        // Before the first text there is nothing to see yet.
+        state_ = std::make_shared<LookAheadState>(LookAheadState{
+            .start_cursor = history.cursor(),
+            .pace = PaceRecorder(history,
+                                 MovingPartsAfter(script_, run.runner.next_line_index(history))),
+            .skips_animation = pages_.empty()});
+    }
+    const LookingAhead look_ahead = *As<LookingAhead>();
+    std::optional<std::size_t> target_page;
+    const std::uint64_t work_limit = history.total_work() + sim::kWorkPerFrameMax;
+    while (!target_page) {
+        target_page =
+            look_ahead->end_cursor ? AskAsServer(run, *look_ahead) : LookAhead(run, *look_ahead);
+        look_ahead->slice_count += 1;
+        if (history.total_work() > work_limit)
+            look_ahead->slice_count = std::max(look_ahead->slice_count, kSlicesPerCall);
+        if (!target_page && look_ahead->slice_count >= kSlicesPerCall) return;
+    }
+    NumberExamples(history, *target_page, look_ahead->start_cursor);
+    const sim::HistoryCursor& destination_cursor = pages_[*target_page].cursor;
+    if (look_ahead->skips_animation || !pages_[*target_page].shows_cluster ||
+        destination_cursor.branch != look_ahead->start_cursor.branch ||
+        destination_cursor.position == look_ahead->start_cursor.position) {
+        pages_[*target_page].skips_animation = true;
+        if (history.position() != destination_cursor.position) history.Go(destination_cursor);
+        page_index_ = *target_page;
+        return Arrive(run);
+    }
+    Animation animation{.pace = look_ahead->pace.End(destination_cursor.position.at),
+                        .target_page = *target_page};
+    if (IsOnSlide(script_, pages_[*target_page].end_line))
+        pages_[*target_page].slide_pace = animation.pace;
+    history.Go(look_ahead->start_cursor);
+    state_ = std::move(animation);
+}
+
+std::optional<std::size_t> Narrator::LookAhead(Run run, LookAheadState& look_ahead) {
+    using End = sim::ScriptRunner::Stop;
+    auto& [history, runner] = run;
+    End stop = runner.RunSlice(history, true);
+    look_ahead.Take(history.cluster().events());
+    history.ClearEvents();
+    if (look_ahead.played_server) {
+        if (stop != End::kReachedLimit && stop != End::kPauseHere)
+            look_ahead.end_cursor = history.cursor();
+        return std::nullopt;
+    }
+    look_ahead.skips_animation = look_ahead.skips_animation || stop == End::kJumped;
+    const bool starts_new_cluster =
+        stop == End::kAboutToJump && StartsNewCluster(script_, runner.next_line_index(history));
+    constexpr std::size_t kKeptBytesMax = std::size_t{128} << 20U;
+    std::size_t retained_bytes = history.retained_bytes();
+    for (std::size_t i = 0; starts_new_cluster && i < cluster_index_; ++i)
+        retained_bytes += clusters_[i].history.retained_bytes();
+    if (starts_new_cluster && retained_bytes > kKeptBytesMax) {
+        runner.RefuseNextLine(history, _("the earlier clusters need too much memory to be kept; "
+                                         "split the script into several"));
+        stop = End::kProblem;
+    } else if (starts_new_cluster) {
+        clusters_.resize(cluster_index_ + 2);
+        SavedCluster& saved = clusters_[cluster_index_++];
+        saved = {history, runner};
+        // On returning to this cluster, the runner must execute that line afresh.
+        saved.runner.Jump(saved.history, runner.next_line_index(history));
+        cluster_changed_ = true;
+    }
+    std::optional<Page> next_page;
+    if (stop == End::kFinished || stop == End::kProblem || history.is_budget_exhausted()) {
+        next_page = Page{.kind = Page::Kind::kEnd, .end_line = script_.lines.size()};
+    } else if (stop == End::kNarrated) {
+        const std::size_t line = runner.next_line_index(history) - 1;
+        const auto* const play_as_server = script_.lines[line].command.As<sim::PlayAsServer>();
+        if (play_as_server != nullptr) look_ahead.played_server = play_as_server->server;
+        next_page = PageAt(line);
+    }
+    if (!next_page) return std::nullopt;
+    // If "leader" names no server, the script reports that when it reaches the action.
+    if (auto& action = next_page->requested_action;
+        action && NameLeader(history.cluster().simulation(), action->command).ok())
+        action->targets = TargetsOfAction(action->command, history.cluster());
+    next_page->cursor = history.cursor();
+    next_page->cluster_index = cluster_index_;
+    pages_.push_back(std::move(*next_page));
+    return pages_.size() - 1;
+}
+
+std::optional<std::size_t> Narrator::AskAsServer(Run run, LookAheadState& look_ahead) {
+    constexpr std::size_t kMessagesPerSlice = 10;
+    auto& [history, runner] = run;
+    for (std::size_t i = 0;
+         i < kMessagesPerSlice && look_ahead.next_arrival < look_ahead.arrivals.size(); ++i) {
+        const auto& [event_id, message_id, at] = look_ahead.arrivals[look_ahead.next_arrival++];
+        const auto delivery_cursor = history.CursorOf(look_ahead.end_cursor->branch, event_id);
+        if (!delivery_cursor) continue;
+        history.Go(*delivery_cursor);
+        if (!history.Do(sim::GoBack{}).ok()) continue;
+        // Stop just before the message is delivered.
+        if (history.now() + 1 < at) history.RunUntil(at - 1);
+        for (const Question& question : QuizAbout(history.cluster(), message_id)) {
+            const bool repeated =
+                std::ranges::find(look_ahead.explanations, question.explanation) !=
+                look_ahead.explanations.end();
+            if (question.is_situation_independent && repeated) continue;
+            look_ahead.explanations.push_back(question.explanation);
+            Page page{.cluster_index = cluster_index_,
+                      .cursor = history.cursor(),
+                      .kind = Page::Kind::kQuestion,
+                      .end_line = runner.next_line_index(history),
+                      .prompt = question.text,
+                      .played_server = look_ahead.played_server,
+                      .message_id = message_id,
+                      .explanation = question.explanation};
+            for (const Question::Choice& choice : question.choices) {
+                page.choices.push_back({.text = choice.text,
+                                        .verdict = choice.is_correct
+                                                       ? sim::Choice::Verdict::kRight
+                                                       : sim::Choice::Verdict::kWrong});
+                page.choice_details.push_back(choice.detail);
+            }
+            page.tried_choices.resize(page.choices.size());
+            look_ahead.question_pages.push_back(std::move(page));
+        }
+    }
+    if (look_ahead.next_arrival < look_ahead.arrivals.size()) return std::nullopt;
+    history.Go(*std::exchange(look_ahead.end_cursor, std::nullopt));
+    look_ahead.played_server.reset();
+    look_ahead.arrivals.clear();
+    const std::size_t first_page_index = pages_.size();
+    std::size_t& count = generated_page_counts_[runner.next_line_index(history)];
+    page_count_ -= std::exchange(count, look_ahead.question_pages.size());
+    page_count_ += count;
+    pages_.insert(pages_.end(), std::make_move_iterator(look_ahead.question_pages.begin()),
+                  std::make_move_iterator(look_ahead.question_pages.end()));
+    return look_ahead.question_pages.empty() ? std::nullopt : std::optional(first_page_index);
+}
+
+void Narrator::RestorePage(Run run, const Page& page) {
+    if (page.cluster_index != cluster_index_) {
+        clusters_.resize(std::max(clusters_.size(), cluster_index_ + 1));
+        clusters_[cluster_index_] = {run.history, run.runner};
+        cluster_index_ = page.cluster_index;
+        run.history.ReplaceWith(clusters_[cluster_index_].history);
+        run.runner = clusters_[cluster_index_].runner;
+        cluster_changed_ = true;
+    }
+    run.history.Go(page.cursor);
+}
+
+void Narrator::JumpTo(Run run, std::size_t page) {
+    RestorePage(run, pages_[page]);
+    // The text of a solved task describes its result.
+    if (const auto& solved = pages_[page].solved_cursor) run.history.Go(*solved);
+    page_index_ = page;
+    Arrive(run);
+}
+
+void Narrator::MoveTo(Run run, std::size_t page) {
+    sim::History& history = run.history;
+    const sim::HistoryCursor from = current_page().solved_cursor.value_or(current_page().cursor);
+    if (pages_[page].cluster_index != cluster_index_ || pages_[page].skips_animation ||
+        pages_[page].solved_cursor || !GoesThrough(history, pages_[page].cursor, from))
+        return JumpTo(run, page);
+    const sim::HistoryCursor& to = pages_[page].cursor;
+    if (to.branch != history.branch()) history.Go({to.branch, from.position});
+    PaceRecorder pace(history);
+    state_ = Animation{.pace = pages_[page].slide_pace.value_or(pace.End(to.position.at)),
+                       .target_page = page};
+}
+
+void Narrator::Arrive(Run run) {
+    has_returned_ = std::exchange(returns_on_arrival_, false);
+    current_page().supposed_choice.reset();
+    selected_targets_.clear();
+    selected_choices_.assign(current_page().choices.size(), false);
+    if (DisplayedPageIndex() != page_index_) RestorePage(run, pages_[DisplayedPageIndex()]);
+    Wait(run.history);
+}
+
+void Narrator::Wait(const sim::History& history) {
+    const Page& page = current_page();
+    if (page.kind == Page::Kind::kTask && !page.is_finished) {
+        state_ = OpenTask{sim::ConditionWatch(page.goal, history.cluster().last_event())};
+    } else {
+        state_ = Waiting{};
+    }
+}
+
+std::size_t Narrator::ShownPageIndex() const {
+    if (const auto* const animation = As<Animation>()) return animation->target_page;
+    return Is<LeftPage>() ? As<LeftPage>()->page_index : DisplayedPageIndex();
+}
+
+std::size_t Narrator::DisplayedPageIndex() const {
+    if (!ended()) return page_index_;
+    const auto main_line = std::ranges::find_if(script_.lines, [](const sim::Script::Line& line) {
+        return SayIn(line) != nullptr && SayIn(line)->is_main_page;
+    });
+    const auto main_page = std::ranges::find_if(pages_, [&](const Page& page) {
+        return std::cmp_greater(page.end_line, main_line - script_.lines.begin());
+    });
+    return main_page == pages_.end() ? page_index_
+                                     : static_cast<std::size_t>(main_page - pages_.begin());
+}
+
+// ---- Time ----
+
+void Narrator::Advance(Run run, Micros elapsed) {
+    if (Is<SolutionPlayback>()) return AdvanceSolutionPlayback(run, elapsed);
+    if (Is<OpenTask>()) return AdvanceTask(run.history, elapsed);
+    auto* const animation = As<Animation>();
+    if (animation == nullptr) return;
+    animation->elapsed += elapsed;
+    const std::optional<Micros> sim_time = animation->pace.SimTimeAt(animation->elapsed);
+    if (!sim_time) return Finish(run);
+    run.history.RunUntil(*sim_time);
+}
+
+void Narrator::AdvanceTask(sim::History& history, Micros real_elapsed) {
+    // Delay the hint after the task starts and after each action.
+    constexpr Micros kHintDelay = 5 * kSecond;
+    OpenTask& task = *As<OpenTask>();
+    const Page& page = current_page();
+    // The analysis of what blocks the goal is too slow for every frame.
+    const bool is_due = task.unmet_goal_text.empty() ||
+                        (task.idle_time + real_elapsed) / kSecond > task.idle_time / kSecond;
+    task.idle_time += real_elapsed;
+    if (is_due && task.idle_time > kHintDelay && !(task.is_running && task.time_until_solved)) {
+        sim::ConditionWatch watch = task.goal_watch;
+        const bool expects_requests =
+            page.deadline.has_value() || std::ranges::any_of(page.solution, SendsRequest);
+        if (!watch.Holds(history.cluster().simulation())) {
+            task.unmet_goal_text = WhySettingFails(history.cluster());
+            if (task.unmet_goal_text.empty())
+                task.unmet_goal_text =
+                    DescribeUnmetGoal(watch, history.cluster(), expects_requests);
+        }
+    }
+    if (!task.is_running) return;
+    real_time_remainder_ += real_elapsed;
+    const Micros slowdown =
+        history.cluster().network().empty() ? kSlowdownWhenIdle : kSlowdownWithMessages;
+    // A student who has solved the task should not have to wait long to hear it.
+    constexpr Micros kWaitMax = 5 * kSecond;
+    const Micros target_time =
+        history.now() + std::max(real_time_remainder_ / slowdown,
+                                 task.time_until_solved.value_or(0) * real_elapsed / kWaitMax);
+    real_time_remainder_ %= slowdown;
+    while (history.NextDue() && *history.NextDue() <= target_time) {
+        task.is_running = history.StepEvent();  // It fails at a limit.
+        CheckTaskDone(history);
+        if (!playing()) return;
+    }
+    history.RunUntil(target_time);
+    if (page.deadline && history.now() >= *page.deadline) FailTask(history);
+}
+
+void Narrator::Finish(Run run) {
+    sim::History& history = run.history;
+    page_index_ = ShownPageIndex();
+    const sim::HistoryCursor destination_cursor = current_page().cursor;
+    while (history.position() < destination_cursor.position) {
+        const auto due = history.NextDue();
+        const sim::Position position_before = history.position();
+        if ((due && *due <= destination_cursor.position.at) ||
+            history.now() >= destination_cursor.position.at) {
+            history.StepEvent();
+        } else {
+            history.RunUntil(destination_cursor.position.at);
+        }
+        if (history.position() == position_before) break;  // A limit was hit.
+    }
+    if (history.position() != destination_cursor.position) history.Go(destination_cursor);
+    Arrive(run);
+}
+
+// ---- Navigation and answers ----
+
+void Narrator::Continue(Run run) {
+    if (!active()) return;
+    if (Is<LookingAhead>()) return RunAhead(run);
+    if (Is<Animation>()) return Finish(run);
+    if (Is<SolutionPlayback>()) return EndSolutionPlayback(run);
+    if (TaskFailed()) return RestartTask(run);
+    if (!pages_.empty()) {
+        Page& page = current_page();
+        if (ended()) return;
+        if (Is<Feedback>()) {
+            state_ = Waiting{};
+            if (!page.is_finished) return;
+        } else if (std::ranges::count(selected_choices_, true) > 0) {
+            return JudgeSelection(run);
+        } else if (!selected_targets_.empty()) {
+            return AnswerClicked(run);
+        } else if (page.kind == Page::Kind::kQuestion && !page.is_finished) {
+            if (page.is_step) return ShowAnswer(run);
+            if (IsOnSlide(script_, page.end_line) && RightChoice() && !AnsweredByClick(page) &&
+                !ChoosesRules(page))
+                return MarkAnswer(true);
+            if (std::exchange(page.voting_closed, true)) ShowAnswer(run);
+            return;
+        } else if (page.kind == Page::Kind::kTask &&
+                   // Rewinding has left the student's solution, and no later page keeps it.
+                   (!page.is_finished || (page_index_ + 1 == pages_.size() &&
+                                          run.history.position() == page.cursor.position))) {
+            RecordAttempt(std::nullopt, false);
+            RestartTask(run);  // The author's solution comes next.
+        }
+        if (page_index_ + 1 < pages_.size()) return MoveTo(run, page_index_ + 1);
+        if (page.kind == Page::Kind::kTask && page.is_finished) {
+            run.runner.Jump(run.history, page.line_after_task);
+            run.runner.IgnoreFailures(run.history.branch());
+        }
+    }
+    RunAhead(run);
+}
+
+void Narrator::MarkAnswer(bool is_marked) {
+    if (is_marked) RecordAttempt(std::nullopt, false);
+    Page& page = current_page();
+    page.is_answer_marked = page.is_finished = is_marked;
+    page.verdict = is_marked ? Narration::Verdict::kShown : Narration::Verdict::kNone;
+    page.chosen_index.assign(page.choices.size(), false);
+}
+
+void Narrator::ShowAnswer(Run run) {
+    if (current_page().is_step) {
+        const std::size_t step_page_index = page_index_;
+        Answer(run, *RightChoice());
+        pages_[step_page_index].verdict = Narration::Verdict::kNone;  // The student did not choose.
+        return;
+    }
+    RecordAttempt(std::nullopt, false);
+    state_ = Waiting{};
+    selected_targets_.clear();
+    const std::size_t question_page_index = page_index_;
+    if (current_page().is_multi_select) {
+        for (std::size_t i = 0; i < selected_choices_.size(); ++i)
+            selected_choices_[i] =
+                current_page().choices[i].verdict == sim::Choice::Verdict::kRight;
+        JudgeSelection(run);
+    } else if (const auto own_choice = RecordOfCurrentPage()->choice_index;
+               own_choice && ChoosesRules(current_page())) {
+        Answer(run, *own_choice);  // The lesson is being resumed.
+    } else {
+        Answer(run, RightChoice().value_or(0));
+    }
+    if (pages_[question_page_index].verdict == Narration::Verdict::kRight)
+        pages_[question_page_index].verdict = Narration::Verdict::kShown;
+}
+
+void Narrator::JudgeSelection(Run run) {
+    Page& page = current_page();
+    page.chosen_index = std::exchange(selected_choices_, std::vector<bool>(page.choices.size()));
+    // A wrong choice that was selected is a worse mistake than a right one that was missed.
+    std::vector<std::size_t> mistakes;
+    for (const bool was_selected : {true, false}) {
+        for (std::size_t i = 0; i < page.choices.size(); ++i) {
+            const bool is_correct = page.choices[i].verdict == sim::Choice::Verdict::kRight;
+            if (page.chosen_index[i] == was_selected && is_correct != was_selected)
+                mistakes.push_back(i);
+        }
+    }
+    const std::size_t reported_choice = mistakes.empty() ? *RightChoice() : mistakes.front();
+    RecordAttempt(reported_choice, mistakes.empty());
+    page.verdict = mistakes.empty()                     ? Narration::Verdict::kRight
+                   : page.chosen_index[reported_choice] ? Narration::Verdict::kWrong
+                                                        : Narration::Verdict::kPartlyRight;
+    const std::string scene_name = mistakes.empty() ? "" : page.choices[reported_choice].scene_name;
+    page.is_finished = true;
+    FollowVerdict(run, scene_name, page.choices[reported_choice].feedback);
+}
+
+bool Narrator::PlayScene(const std::string& name) {
+    const auto scene = std::ranges::find(script_.scenes, name, &sim::Script::NamedScene::name);
+    if (scene == script_.scenes.end()) return false;
+    pending_scene_ = sim::Script{.lines = scene->lines};
+    current_page().played_scene_names.push_back(name);
+    return true;
+}
+
+std::optional<std::size_t> Narrator::OfferedWrongChoice() const {
+    if (page_index_ == 0 || !Is<Waiting>() || current_page().verdict != Narration::Verdict::kNone)
+        return std::nullopt;
+    const Page& page = pages_[page_index_ - 1];
+    if (page.verdict != Narration::Verdict::kRight) return std::nullopt;
+    for (std::size_t i = 0; i < page.choices.size(); ++i) {
+        const sim::Choice& choice = page.choices[i];
+        if (choice.verdict != sim::Choice::Verdict::kRight && !choice.scene_name.empty() &&
+            std::ranges::count(page.played_scene_names, choice.scene_name) == 0)
+            return i;
+    }
+    return std::nullopt;
+}
+
+void Narrator::ShowWrongAnswer(Run run) {
+    const auto choice_index = OfferedWrongChoice();
+    if (!choice_index) return;
+    JumpTo(run, page_index_ - 1);
+    Page& page = current_page();
+    page.supposed_choice = choice_index;
+    PlayScene(page.choices[*choice_index].scene_name);
+    if (!page.prompt.empty()) state_ = Feedback{page.prompt};
+}
+
+void Narrator::ContinueAfterScene(Run run) {
+    if (!Is<Feedback>()) return;
+    const Page& page = current_page();
+    if (!page.is_finished || As<Feedback>()->text != page.prompt ||
+        !ExplainedNext(script_, page.end_line))
+        return;
+    returns_on_arrival_ = has_returned_;
+    Continue(run);
+}
+
+void Narrator::FollowVerdict(Run run, const std::string& scene_name, LocalizedText feedback) {
+    Page& page = current_page();
+    page.supposed_choice.reset();
+    const bool has_scene = PlayScene(scene_name);
+    state_ = feedback.empty() ? State(Waiting{}) : Feedback{std::move(feedback)};
+    if (!page.is_finished || Is<Feedback>()) return;
+    if (page.is_step || (!has_scene && ExplainedNext(script_, page.end_line))) return Continue(run);
+    // The verdict is displayed with the question: the next page is about something else, or the
+    // student may leave the scene early.
+    if (!page.prompt.empty()) state_ = Feedback{page.prompt};
+}
+
+void Narrator::GoBack(Run run) {
+    if (Is<SolutionPlayback>()) return EndSolutionPlayback(run);
+    if (!active() || pages_.empty()) return;
+    if (TaskFailed()) return RestartTask(run);
+    const bool stays_on_page = Is<LookingAhead, Animation, Feedback>();
+    if (!stays_on_page && current_page().is_answer_marked) return MarkAnswer(false);
+    if (!stays_on_page && page_index_ == 0) return;
+    JumpTo(run, stays_on_page ? page_index_ : page_index_ - 1);
+}
+
+bool Narrator::ReturnToPage(Run run, std::size_t number) {
+    if (!active() || pages_.empty() || number == 0) return false;
+    if (Is<SolutionPlayback>()) EndSolutionPlayback(run);
+    if (pages_.back().kind == Page::Kind::kEnd) number = std::min(number, pages_.size());
+    // The questions of a `be` block exist before the student has reached them.
+    const auto is_open = [this](const Page& page) { return AwaitsFirstAttempt(page); };
+    if (number > pages_.size() || std::ranges::any_of(std::span(pages_).first(number - 1), is_open))
+        return false;
+    if (number - 1 != page_index_ || Is<Animation>()) JumpTo(run, number - 1);
+    return true;
+}
+
+bool Narrator::AnsweredByClick(const Page& page) {
+    return std::any_of(page.choices.begin(), page.choices.end(),
+                       [](const sim::Choice& choice) { return !choice.targets.empty(); });
+}
+
+bool Narrator::SelectsSeveral(const Page& page) {
+    return std::any_of(page.choices.begin(), page.choices.end(), [](const sim::Choice& choice) {
+        return choice.targets.servers.size() + choice.targets.entries.size() > 1;
+    });
+}
+
+bool Narrator::ChoosesRules(const Page& page) {
+    return std::any_of(page.choices.begin(), page.choices.end(),
+                       [](const sim::Choice& choice) { return choice.injected_bug.has_value(); });
+}
+
+std::optional<BugSet> Narrator::ChosenBugs() const {
+    std::optional<BugSet> bugs;
+    for (const Page& page : pages_) {
+        if (!ChoosesRules(page)) continue;
+        if (!bugs) bugs.emplace();
+        for (std::size_t i = 0; i < page.choices.size(); ++i) {
+            if (page.tried_choices[i] && page.choices[i].injected_bug)
+                bugs->Set(*page.choices[i].injected_bug, true);
+        }
+    }
+    return bugs;
+}
+
+std::optional<std::size_t> Narrator::RightChoice() const {
+    const auto& choices = current_page().choices;
+    const auto correct_choice = std::find_if(
+        choices.begin(), choices.end(),
+        [](const sim::Choice& choice) { return choice.verdict == sim::Choice::Verdict::kRight; });
+    if (correct_choice == choices.end()) return std::nullopt;
+    return static_cast<std::size_t>(correct_choice - choices.begin());
+}
+
+void Narrator::Answer(Run run, std::size_t which) {
+    Page& page = current_page();
+    if (!Is<Waiting, Feedback>() || page.kind != Page::Kind::kQuestion ||
+        which >= page.choices.size())
+        return;
+    if (page.is_multi_select) {
+        if (Is<Waiting>()) selected_choices_[which] = !selected_choices_[which];
+        return;
+    }
+    const sim::Choice& choice = page.choices[which];
+    RecordAttempt(which, choice.verdict == sim::Choice::Verdict::kRight);
+    page.clicked_targets = std::exchange(selected_targets_, {});
+    if (ChoosesRules(page)) {
+        page.tried_choices.assign(page.choices.size(), false);
+        page.tried_choices[which] = page.is_finished = true;
+        // A student who came back to change one answer has already given the others.
+        const bool is_revising = pages_.back().kind == Page::Kind::kEnd;
+        return is_revising ? MoveTo(run, pages_.size() - 1) : Continue(run);
+    }
+    page.tried_choices[which] = true;
+    // A scene or the feedback on a button gives the answer away. Only a stray click and an
+    // incomplete selection in the picture get another try: their feedback says where to look.
+    const bool is_stray_click = choice.targets.empty() && !choice.feedback.empty() &&
+                                choice.verdict == sim::Choice::Verdict::kWrong;
+    const bool allows_retry = choice.text.empty() && choice.scene_name.empty() &&
+                              (is_stray_click || choice.verdict == sim::Choice::Verdict::kHalf);
+    page.is_finished =
+        page.is_step ? choice.verdict == sim::Choice::Verdict::kRight : !allows_retry;
+    page.chosen_index.assign(page.choices.size(), false);
+    page.chosen_index[which] = true;
+    page.verdict = choice.verdict == sim::Choice::Verdict::kRight ? Narration::Verdict::kRight
+                   : choice.verdict == sim::Choice::Verdict::kHalf
+                       ? Narration::Verdict::kPartlyRight
+                       : Narration::Verdict::kWrong;
+    // Trying another step is no mistake.
+    if (page.is_step && !page.is_finished) page.verdict = Narration::Verdict::kShown;
+    FollowVerdict(run, std::string(choice.scene_name),
+                  page.played_server ? page.explanation : choice.feedback);
+}
+
+namespace {
+
+using Targets = std::vector<Target>;
+
+Targets TargetsOf(const sim::ScreenTargets& screen_targets) {
+    Targets targets;
+    for (const NodeId server : screen_targets.servers) {
+        targets.push_back({TargetKind::kServer, Number(server) - 1, 0});
+    }
+    for (const auto& entry : screen_targets.entries) {
+        targets.push_back({TargetKind::kEntry, Number(entry.server) - 1, entry.index});
+    }
+    return targets;
+}
+
+// Returns the kinds of objects that `choices` name.
+std::vector<TargetKind> TargetKindsOf(const std::vector<sim::Choice>& choices) {
+    std::vector<TargetKind> kinds;
+    for (const sim::Choice& choice : choices) {
+        if (!choice.targets.servers.empty()) kinds.push_back(TargetKind::kServer);
+        if (!choice.targets.entries.empty()) kinds.push_back(TargetKind::kEntry);
+        if (choice.targets.message_filter) kinds.push_back(TargetKind::kMessage);
+    }
+    return kinds;
+}
+
+// Returns the server whose entries `choices` name, if several do and none names another's.
+std::optional<NodeId> OnlyLogOf(const std::vector<sim::Choice>& choices) {
+    std::vector<NodeId> servers;
+    for (const sim::Choice& choice : choices) {
+        for (const auto& entry : choice.targets.entries) servers.push_back(entry.server);
+    }
+    const bool is_one_log =
+        servers.size() > 1 && std::ranges::count(servers, servers[0]) == std::ssize(servers);
+    return is_one_log ? std::optional(servers[0]) : std::nullopt;
+}
+
+bool SameTargets(const Targets& a, const Targets& b) {
+    return a.size() == b.size() && std::is_permutation(a.begin(), a.end(), b.begin());
+}
+
+}  // namespace
+
+void Narrator::AnswerClicked(Run run) {
+    const auto& choices = current_page().choices;
+    auto found = std::find_if(choices.begin(), choices.end(), [&](const sim::Choice& choice) {
+        return !choice.targets.empty() && SameTargets(TargetsOf(choice.targets), selected_targets_);
+    });
+    if (found == choices.end()) {
+        found = std::find_if(choices.begin(), choices.end(), [](const sim::Choice& choice) {
+            return choice.text.empty() && choice.targets.empty();
+        });
+    }
+    if (found == choices.end()) return selected_targets_.clear();
+    Answer(run, static_cast<std::size_t>(found - choices.begin()));
+}
+
+bool Narrator::AnswerByClick(Run run, const Target& target) {
+    if (!Is<Waiting, Feedback>() || pages_.empty()) return false;
+    const Page& page = current_page();
+    if (page.kind != Page::Kind::kQuestion || !AnsweredByClick(page)) return false;
+    // A finished question can be answered again after Back, like one with buttons.
+    if (page.is_finished && Is<Feedback>()) return false;
+    // An entry can stand for its server. Any other object of the wrong kind is no answer at all.
+    const std::vector<TargetKind> kinds = TargetKindsOf(page.choices);
+    if (std::ranges::count(kinds, target.kind) == 0) {
+        return target.kind != TargetKind::kEntry ||
+               AnswerByClick(run, {TargetKind::kServer, target.id, 0});
+    }
+    const sim::InFlightMessage* const flight = target.kind == TargetKind::kMessage
+                                                   ? run.history.cluster().network().Find(target.id)
+                                                   : nullptr;
+    for (std::size_t i = 0; i < page.choices.size() && flight != nullptr; ++i) {
+        const auto& message_filter = page.choices[i].targets.message_filter;
+        if (!message_filter || !sim::Matches(*message_filter, flight->message)) continue;
+        Answer(run, i);
+        return true;
+    }
+    const auto clicked = std::find(selected_targets_.begin(), selected_targets_.end(), target);
+    if (clicked != selected_targets_.end()) {
+        selected_targets_.erase(clicked);
+    } else {
+        selected_targets_.push_back(target);
+    }
+    if (!SelectsSeveral(page) && !selected_targets_.empty()) AnswerClicked(run);
+    return true;
+}
+
+void Narrator::ShowHint() {
+    if (pages_.empty()) return;
+    current_page().shown_hint_count =
+        std::min(current_page().shown_hint_count + 1, current_page().hints.size());
+}
+
+std::optional<sim::Script> Narrator::TakeScene() {
+    return std::exchange(pending_scene_, std::nullopt);
+}
+
+// ---- Building the narration ----
+
+namespace {
+
+// Adds what the page that ends before `line` shows, and what it leaves room for.
+void AddPartsTo(Narration& narration, const sim::Script& script, std::size_t line) {
+    narration.visible_parts = PartsAt(script, line);
+    narration.example_parts = ExampleParts(script, line);
+}
+
+// Removes the parts that belong to the script, and adds those that the student acts on or waits
+// for.
+void AdaptToSideRun(std::vector<sim::ScreenPart>& parts) {
+    std::erase(parts, sim::ScreenPart::kBranches);
+    std::erase(parts, sim::ScreenPart::kWaiting);
+    parts.insert(parts.end(), {sim::ScreenPart::kRing, sim::ScreenPart::kLinks,
+                               sim::ScreenPart::kTimers, sim::ScreenPart::kClients});
+}
+
+}  // namespace
+
+std::optional<Narrator::Way> Narrator::WayToPage(const sim::History& history) const {
+    if (pages_.empty() || Is<LookingAhead, SolutionPlayback, LeftPage>()) return std::nullopt;
+    const std::size_t index = Is<Animation>() ? ShownPageIndex() : page_index_;
+    const Page& page = pages_[index];
+    const auto parts = PartsAt(script_, page.end_line);
+    if (!page.shows_cluster || (parts && std::ranges::count(*parts, sim::ScreenPart::kWaiting) > 0))
+        return std::nullopt;
+    const sim::HistoryCursor to = Is<Animation>() ? page.cursor : history.cursor();
+    const bool has_moved_on = to.position != page.cursor.position;
+    if (has_moved_on && page.kind == Page::Kind::kTask && page.is_finished)
+        return Way{to.branch, page.cursor.position, to.position};
+    if (has_moved_on || (Is<OpenTask>() && playing()) || index == 0 ||
+        page.kind == Page::Kind::kEnd)
+        return std::nullopt;
+    const Page& previous = pages_[index - 1];
+    if (previous.cluster_index != page.cluster_index || !GoesThrough(history, to, previous.cursor))
+        return std::nullopt;
+    return Way{to.branch, previous.cursor.position, to.position,
+               page.text_is_question || (page.kind == Page::Kind::kQuestion && !page.is_finished)};
+}
+
+void Narrator::NumberExamples(const sim::History& history, std::size_t first,
+                              const sim::HistoryCursor& seen) {
+    using View = sim::SlideTitle::View;
+    Example example =
+        first > 0 ? pages_[first - 1].example : Example{.is_numbered = HasSeveralExamples(script_)};
+    // A task has gone on beyond its page.
+    if (first > 0 && pages_[first - 1].kind == Page::Kind::kTask) example.cursor = seen;
+    for (Page& page : std::span(pages_).subspan(first)) {
+        const Narration::Slide slide =
+            page.kind == Page::Kind::kEnd ? Narration::Slide() : SlideAt(script_, page.end_line);
+        page.shows_cluster = slide.bullet_points.empty() &&
+                             slide.view_id != NameOf(View::kArchitecture) &&
+                             slide.view_id != NameOf(View::kJointConsensus);
+        // A script that has failed ends before its last cluster.
+        const bool ends_here = page.kind == Page::Kind::kEnd && first > 0 &&
+                               pages_[first - 1].shows_cluster &&
+                               page.cluster_index == pages_[first - 1].cluster_index;
+        const auto cluster_id =
+            ends_here ? example.cluster_id : ClusterCountAt(script_, page.end_line);
+        if (page.shows_cluster) example = example.Next(cluster_id, history, page.cursor);
+        const Page* const previous = &page == pages_.data() ? nullptr : &page - 1;
+        example.is_evidently_new = previous != nullptr &&
+                                   example.change == Example::Change::kNewCluster &&
+                                   (!previous->shows_cluster ||
+                                    LooksUnrelated(script_, previous->end_line, page.end_line));
+        page.example = example;
+    }
+}
+
+Example Narrator::CurrentExample() const {
+    const Page& page = pages_[ShownPageIndex()];
+    if (!page.shows_cluster) return {};
+    Example example = page.example;
+    const bool has_moved_on = Is<Animation, LeftPage, SolutionPlayback, Feedback>() ||
+                              (page.kind == Page::Kind::kTask && page.is_finished);
+    if (has_moved_on) example.change = Example::Change::kNone;
+    if (DisplayedPageIndex() != page_index_) {
+        // The closing page repeats an earlier picture, unless that is still the current one.
+        const Example& last = pages_[page_index_ - 1].example;
+        const bool is_same = last.number == example.number &&
+                             last.cursor.branch == example.cursor.branch &&
+                             last.cursor.position == example.cursor.position;
+        example.change = is_same ? Example::Change::kNone : Example::Change::kBackInTime;
+    }
+    if (has_returned_ && !Is<Animation, LeftPage, SolutionPlayback>())
+        example.change = Example::Change::kBackInTime;
+    return example;
+}
+
+Narration::JudgedAnswer Narrator::JudgedAt(const Page& page) {
+    Narration::JudgedAnswer judged{.verdict = page.verdict,
+                                   .is_multi_select = page.is_multi_select};
+    if (page.verdict == Narration::Verdict::kNone) return judged;
+    judged.question = page.prompt;
+    judged.allows_retry = !page.is_finished;
+    if (page.is_finished) judged.correct_answer = DescribeRightChoices(page.choices);
+    if (page.is_finished && page.verdict != Narration::Verdict::kShown)
+        judged.missed_part =
+            DescribeMissedPart(page.choices, page.chosen_index, page.clicked_targets);
+    if (AnsweredByClick(page)) return judged;
+    for (std::size_t i = 0; i < page.choices.size(); ++i) {
+        const sim::Choice& choice = page.choices[i];
+        judged.choices.push_back(
+            {.text = choice.text,
+             .detail = i < page.choice_details.size() ? page.choice_details[i] : LocalizedText(),
+             .was_chosen = page.chosen_index[i] &&
+                           (page.verdict != Narration::Verdict::kShown || !page.is_finished),
+             // Until the question is finished, only the student's own selection is marked.
+             .is_correct = (page.is_finished || page.chosen_index[i]) &&
+                           choice.verdict == sim::Choice::Verdict::kRight,
+             .is_partly_right =
+                 page.chosen_index[i] && choice.verdict == sim::Choice::Verdict::kHalf});
+    }
+    return judged;
+}
+
+static Narration::JudgedAnswer WithoutRightAnswer(Narration::JudgedAnswer answer) {
+    answer.correct_answer = {};
+    for (auto& choice : answer.choices) choice.is_correct = choice.is_correct && choice.was_chosen;
+    return answer;
+}
+
+const sim::HistoryCursor* Narrator::PreviousPageCursor() const {
+    if (!active() || ended() || page_index_ == 0) return nullptr;
+    const Page& page = pages_[page_index_];
+    const Page& previous = pages_[page_index_ - 1];
+    const bool continues = page.example.change == Example::Change::kNone &&
+                           previous.cluster_index == page.cluster_index;
+    return continues ? &previous.cursor : nullptr;
+}
+
+Narration::JudgedAnswer Narrator::AnswerOfScene() const {
+    const Page& page = current_page();
+    if (!page.supposed_choice) return WithoutRightAnswer(JudgedAt(page));
+    return {
+        .verdict = Narration::Verdict::kShown,
+        .question = FormatText(_("{question} If you had answered “{answer}”:"),
+                               {{"question", page.prompt},
+                                {"answer", DescribeChoice(page.choices[*page.supposed_choice])}})};
+}
+
+void Narrator::AddPromptTo(Narration& narration) const {
+    const Page& page = current_page();
+    for (std::size_t line = page_start_line(); line < page_end_line(); ++line) {
+        if (const auto* const say = script_.lines[line].command.As<sim::Say>())
+            narration.is_invitation = say->is_invitation;
+    }
+    narration.prompt = page.prompt;
+    narration.requested_action = page.requested_action;
+    narration.allows_multiple_selection = SelectsSeveral(page);
+    narration.is_multi_select = page.is_multi_select;
+    narration.voting_closed = page.voting_closed;
+    narration.offers_answer = page.verdict != Narration::Verdict::kNone && !page.is_finished;
+    narration.asks_for_step = page.is_step && !page.is_finished;
+    narration.answer_chooses_rule = ChoosesRules(page);
+    narration.selected_targets = selected_targets_;
+    narration.answer_target_kinds = TargetKindsOf(page.choices);
+    narration.answer_log_server = OnlyLogOf(page.choices);
+    for (std::size_t i = 0; i < page.choices.size() && !AnsweredByClick(page); ++i) {
+        const sim::Choice& choice = page.choices[i];
+        // A chosen rule stays in force, so it is shown as selected and not as tried.
+        const bool is_chosen_rule = page.tried_choices[i] && ChoosesRules(page);
+        narration.choices.push_back(
+            {.text = choice.text,
+             .detail = i < page.choice_details.size() ? page.choice_details[i] : LocalizedText(),
+             .was_chosen = page.tried_choices[i] && !is_chosen_rule,
+             .is_correct = page.is_finished && choice.verdict == sim::Choice::Verdict::kRight,
+             .is_selected =
+                 is_chosen_rule || (i < selected_choices_.size() && selected_choices_[i])});
+    }
+    for (const sim::OptionButton& button : page.option_buttons) {
+        if (!page.is_finished)
+            narration.choices.push_back({.text = button.text, .option_command = button.option});
+    }
+    if (!page.is_finished) {
+        narration.hints.assign(page.hints.begin(), page.hints.begin() + static_cast<std::ptrdiff_t>(
+                                                                            page.shown_hint_count));
+    }
+    narration.solution = page.solution;
+    if (ended()) narration.chosen_bugs = ChosenBugs();
+    if (ended() && !narration.chosen_bugs) narration.score = ResultSoFar();
+    narration.has_more_hints = page.shown_hint_count < page.hints.size();
+    narration.task_was_solved = page.was_solved;
+    narration.solution_was_shown = page.solution_was_shown;
+    if (const auto* const task = As<OpenTask>()) narration.unmet_goal_text = task->unmet_goal_text;
+}
+
+void Narrator::AddFeedbackTo(Narration& narration) const {
+    const Page& page = current_page();
+    narration.feedback = As<Feedback>()->text;
+    narration.task_failed = TaskFailed();
+    narration.judged_answer = JudgedAt(page);
+    // The right answer is given once, on the page that explains it.
+    const bool is_missed = page.verdict == Narration::Verdict::kWrong ||
+                           page.verdict == Narration::Verdict::kPartlyRight;
+    if (is_missed && narration.feedback != page.prompt && !page.played_server &&
+        ExplainedNext(script_, page.end_line))
+        narration.judged_answer = WithoutRightAnswer(narration.judged_answer);
+    narration.state = Narration::State::kWaiting;
+    narration.selected_targets = page.clicked_targets;
+    const auto right_choice = RightChoice();
+    if (page.verdict != Narration::Verdict::kWrong || !right_choice) return;
+    const Targets right_targets = TargetsOf(page.choices[*right_choice].targets);
+    for (const Target& target : page.clicked_targets) {
+        if (std::ranges::count(right_targets, target) == 0)
+            narration.wrong_targets.push_back(target);
+    }
+}
+
+bool Narrator::DepartsFromRaft() const {
+    const std::size_t last = DisplayedPageIndex();
+    return std::ranges::any_of(std::span(pages_).first(last + 1), [&](const Page& page) {
+        return page.cluster_index == cluster_index_ && page.departs_from_raft;
+    });
+}
+
+Narration::Result Narrator::ResultSoFar() const {
+    Narration::Result result;
+    bool has_attempted = false;
+    for (const AnswerRecord& record : answers_) {
+        result.attempt_count += 1;
+        result.right_count += record.is_correct ? 1 : 0;
+        has_attempted = has_attempted || record.is_correct || record.choice_index;
+    }
+    return has_attempted ? result : Narration::Result{};
+}
+
+static void AdaptNarrationToSideRun(Narration& narration, Micros start_time) {
+    auto& parts = narration.visible_parts;
+    if (!parts) return;
+    if (!narration.slide.title.empty() &&
+        std::ranges::count(*parts, sim::ScreenPart::kClients) == 0)
+        narration.first_shown_request_time = start_time;
+    AdaptToSideRun(*parts);
+    if (narration.slide.title.empty()) return;
+    // The captions name terms and commits, whatever the slide has left out.
+    parts->insert(parts->end(), {sim::ScreenPart::kTerms, sim::ScreenPart::kCommit});
+    // A slide's annotations told of its votes, and they no longer apply.
+    if (std::ranges::count(*parts, sim::ScreenPart::kLogs) > 0)
+        parts->push_back(sim::ScreenPart::kVotes);
+}
+
+// Returns whether a chosen answer is not right, and has a reply or a scene that says so.
+static bool HasRefutedChoice(const std::vector<sim::Choice>& choices,
+                             const std::vector<bool>& is_chosen) {
+    for (std::size_t i = 0; i < is_chosen.size(); ++i) {
+        const sim::Choice& choice = choices[i];
+        if (is_chosen[i] && choice.verdict != sim::Choice::Verdict::kRight &&
+            (!choice.feedback.empty() || !choice.scene_name.empty()))
+            return true;
+    }
+    return false;
+}
+
+Narration Narrator::CurrentNarration() const {
+    Narration narration{.page_count = page_count_, .in_side_run = Is<LeftPage>()};
+    if (Is<LookingAhead>()) narration.state = Narration::State::kAnimating;
+    if (pages_.empty()) return narration;
+    const Page& page = current_page();
+    const auto line = pages_[ShownPageIndex()].end_line;
+    AddPartsTo(narration, script_, line);
+    narration.departs_from_raft = DepartsFromRaft();
+    narration.example = CurrentExample();
+    if (!ended()) narration.slide = SlideAt(script_, line);
+    narration.page = std::min(page_index_ + 1, page_count_);
+    narration.can_go_back = page_index_ > 0 || Is<Animation, Feedback>() || page.is_answer_marked;
+    if (const auto* const left = As<LeftPage>()) {
+        AdaptNarrationToSideRun(narration, left->start.at);
+        return narration;
+    }
+    narration.allows_side_run = AllowsSideRun();
+    narration.side_run_awaits_answer = !narration.allows_side_run && HasClusterForSideRun() &&
+                                       current_page().kind == Page::Kind::kQuestion;
+    if (const auto* const cursor = PreviousPageCursor())
+        narration.previous_page_time = cursor->position.at;
+    // The text above a task describes the state before it.
+    const bool is_solved = page.kind == Page::Kind::kTask && page.is_finished;
+    narration.text = is_solved ? FeedbackOnTask(script_, page.line_after_task) : page.text;
+    narration.subjects = page.subjects;
+    using Shown = Narration::State;
+    if (const auto* const playback = As<SolutionPlayback>()) {
+        AddPromptTo(narration);
+        const ShownStep& step = playback->steps.front();
+        narration.solution_step = {step.command, static_cast<float>(playback->elapsed) /
+                                                     static_cast<float>(step.display_time)};
+        narration.state = Shown::kAnimating;
+        return narration;
+    }
+    // The text after a question explains its answer. A new question keeps only the verdict.
+    if (Is<Animation>()) narration.judged_answer = JudgedAt(page);
+    if (!Is<Animation>() && page_index_ > 0 && !pages_[page_index_ - 1].played_server &&
+        ExplainedNext(script_, pages_[page_index_ - 1].end_line) &&
+        page.verdict == Narration::Verdict::kNone) {
+        const Page& question_page = pages_[page_index_ - 1];
+        narration.judged_answer = JudgedAt(question_page);
+        // A reply or a scene has marked it wrong. Repeating that would seem to refer to this text.
+        if (HasRefutedChoice(question_page.choices, question_page.chosen_index))
+            narration.judged_answer.verdict = Narration::Verdict::kShown;
+        if (page.kind != Page::Kind::kText || page.requested_action)
+            narration.judged_answer.choices.clear();
+        if (const auto offered = OfferedWrongChoice())
+            narration.offered_wrong_answer = DescribeChoice(question_page.choices[*offered]);
+    }
+    if (Is<Animation, LookingAhead>()) {
+        narration.state = Shown::kAnimating;
+        narration.has_unseen_future = HasUnseenFuture();
+        return narration;
+    }
+    narration.played_server = page.played_server;
+    narration.message_id = page.message_id;
+    if (!is_solved) narration.highlighted_targets = FocusAt(script_, line);
+    narration.lesson_link = PageLinkAt(script_, page.end_line);
+    narration.why_not_goal = GoalAt(script_, page.end_line);
+    narration.state = ended()                              ? Shown::kEnded
+                      : page.kind == Page::Kind::kText     ? Shown::kWaiting
+                      : page.kind == Page::Kind::kQuestion ? Shown::kQuestion
+                      : page.is_finished                   ? Shown::kTaskDone
+                                                           : Shown::kTask;
+    AddPromptTo(narration);
+    if (Is<Feedback>()) AddFeedbackTo(narration);
+    MarkOpenQuestion(narration, page.text_is_question);
+    return narration;
+}
+
+// ---- Tasks and side runs ----
+
+namespace {
+
+// Creates a branch named `name` plus the first free number, such as "try-1".
+void BranchOff(sim::History& history, const std::string& name) {
+    for (int number = 1; number < 1000; ++number) {
+        const sim::MakeBranch branch{name + std::to_string(number)};
+        if (history.Do(branch).ok()) return;
+    }
+}
+
+}  // namespace
+
+void Narrator::RestartTask(Run run) {
+    auto& [history, runner] = run;
+    pages_.resize(page_index_ + 1);
+    Page& page = current_page();
+    const bool goes_back = history.position() != page.cursor.position;
+    RestorePage(run, page);
+    if (!history.at_end()) {
+        runner.Follow(history, std::nullopt);
+        // A new branch keeps the script position of its fork point.
+        BranchOff(history, "again-");
+        runner.Follow(history, std::nullopt);
+        page.cursor = history.cursor();
+    }
+    page.is_finished = false;
+    page.solved_cursor.reset();
+    Arrive(run);
+    has_returned_ = goes_back;
+}
+
+void Narrator::ShowSolution(Run run) {
+    // Long enough to see the pointer move, the menu open and the click.
+    constexpr Micros kDisplayTimePerAction = 2400 * kMillisecond;
+    if (Is<Waiting, Feedback>() && !pages_.empty() &&
+        current_page().kind == Page::Kind::kQuestion && !current_page().is_finished)
+        return ShowAnswer(run);
+    if (!waits_for_action()) return;
+    auto& [history, runner] = run;
+    RecordAttempt(std::nullopt, false);
+    RestartTask(run);
+    const auto script_branch = runner.BranchAtScript(history);
+    const sim::EventId event_limit = history.cluster().last_event() + sim::kQuickCheckEvents;
+    std::vector<ShownStep> steps;
+    for (const sim::Command& command : current_page().solution) {
+        const bool is_action = sim::KindOf(command) == sim::CommandKind::kAction;
+        if (!is_action && sim::KindOf(command) != sim::CommandKind::kTime) continue;
+        const sim::HistoryCursor start_cursor = history.cursor();
+        if (is_action && !history.Do(command).ok()) break;
+        if (!is_action) {
+            const sim::History::IncrementalRun incremental_run = history.Begin(command);
+            const bool finished = incremental_run.advance(history, event_limit);
+            if (!finished) history.CancelRun(incremental_run);
+            if (!finished || !history.TakeFailure().ok()) break;
+        }
+        const Micros display_time =
+            (history.now() - start_cursor.position.at) * kSlowdownWithMessages;
+        steps.push_back({command, start_cursor, history.cursor(),
+                         is_action ? kDisplayTimePerAction
+                                   : std::clamp(display_time, kSecond / 2, kAnimationMax)});
+    }
+    steps.push_back(
+        {sim::Command(), history.cursor(), history.cursor(), 2 * kSecond});  // A final pause.
+    runner.Follow(history, script_branch);
+    history.ClearEvents();
+    history.Go(current_page().cursor);
+    state_ = SolutionPlayback{std::move(steps)};
+}
+
+void Narrator::AdvanceSolutionPlayback(Run run, Micros elapsed) {
+    SolutionPlayback& playback = *As<SolutionPlayback>();
+    const ShownStep& step = playback.steps.front();
+    playback.elapsed += elapsed;
+    if (playback.elapsed < step.display_time) {
+        const Micros length = step.to.position.at - step.from.position.at;
+        if (length > 0)
+            run.history.RunUntil(step.from.position.at +
+                                 length * playback.elapsed / step.display_time);
+        return;
+    }
+    run.history.Go(step.to);
+    playback.elapsed = 0;
+    playback.steps.erase(playback.steps.begin());
+    if (playback.steps.empty()) EndSolutionPlayback(run);
+}
+
+void Narrator::EndSolutionPlayback(Run run) {
+    RestartTask(run);
+    current_page().solution_was_shown = true;
+}
+
+void Narrator::TryAgain(Run run) {
+    if (!active() || pages_.empty()) return;
+    if (current_page().kind == Page::Kind::kTask) RestartTask(run);
+}
+
+bool Narrator::IsRequestedAction(const sim::Command& command, const sim::Cluster& cluster) const {
+    if (pages_.empty() || Is<Animation, LookingAhead, LeftPage>()) return false;
+    const auto& action = current_page().requested_action;
+    return action && IsSameAction(command, action->command, cluster);
+}
+
+bool Narrator::HasClusterForSideRun() const {
+    if (pages_.empty() || Is<LookingAhead, LeftPage>()) return false;
+    const Page& shown_page = pages_[ShownPageIndex()];
+    const auto parts = PartsAt(script_, shown_page.end_line);
+    return shown_page.shows_cluster &&
+           (!parts || std::ranges::count(*parts, sim::ScreenPart::kWaiting) == 0);
+}
+
+bool Narrator::AllowsSideRun() const {
+    if (!HasClusterForSideRun()) return false;
+    const Page& page = current_page();
+    if (Is<Animation>() || page.kind == Page::Kind::kText || page.kind == Page::Kind::kEnd)
+        return true;
+    // After Back, a click in the picture answers a finished question again.
+    return page.is_finished && (!AnsweredByClick(page) || Is<Feedback>());
+}
+
+bool Narrator::StopForSideRun(Run run) {
+    if (pages_.empty() || Is<LeftPage>()) return false;
+    if (Is<LookingAhead>()) GoBack(run);
+    if (Is<SolutionPlayback>()) EndSolutionPlayback(run);
+    SetRunning(false);
+    return true;
+}
+
+void Narrator::LeavePage(Run run, bool starts_branch) {
+    auto& [history, runner] = run;
+    runner = sim::ScriptRunner();
+    if (starts_branch) BranchOff(history, "what-if-");
+    if (history.cluster().has_held_timers()) static_cast<void>(history.Do(sim::ReleaseTimers{}));
+    state_ = LeftPage{history.position(), ShownPageIndex()};
+}
+
+void Narrator::AnchorToCurrentState(Run run) {
+    if (pages_.empty()) return;
+    pages_.resize(page_index_ + 1);
+    current_page().cursor = run.history.cursor();
+    current_page().solved_cursor.reset();
+    run.runner.Jump(run.history, current_page().end_line);
+    Arrive(run);
+}
+
+bool Narrator::HasUnseenFuture() const {
+    return Is<Animation>() && ShownPageIndex() + 1 == pages_.size();
+}
+
+void Narrator::BeforeAct(Run run) {
+    // An action replaces look-ahead that the student has not seen, but not history up to the page.
+    const sim::History& history = run.history;
+    const bool is_future_unseen = HasUnseenFuture() &&
+                                  history.branch() == pages_[ShownPageIndex()].cursor.branch &&
+                                  GoesThrough(history, history.cursor(), current_page().cursor);
+    if (is_future_unseen) run.history.MarkUndone();
+    truncation_count_ = run.history.branches()[run.history.branch()].overwrite_count;
+}
+
+void Narrator::AfterAct(Run run) {
+    if (!active() || pages_.empty()) return;
+    has_returned_ = false;
+    if (Is<Animation>()) Wait(run.history);
+    const auto branch = run.history.branch();
+    const sim::Branch& current_branch = run.history.branches()[branch];
+    // Returns whether the branch leads from the page at `index` to the next one.
+    const auto leads_on = [&](std::size_t index) {
+        if (index + 1 == pages_.size()) return false;
+        const Page& from = pages_[index];
+        const Page& to = pages_[index + 1];
+        const sim::HistoryCursor on_branch{branch, to.cursor.position};
+        return current_branch.overwrite_count == truncation_count_ &&
+               from.cluster_index == to.cluster_index && from.kind != Page::Kind::kTask &&
+               to.kind != Page::Kind::kEnd && from.cursor.position < to.cursor.position &&
+               GoesThrough(run.history, on_branch, to.cursor);
+    };
+    // Undo, Redo and seeks pass pages. The one to show is the last that the cursor has reached.
+    const auto is_reached = [&](std::size_t index) {
+        return pages_[index].cursor.position <= run.history.position();
+    };
+    std::size_t reached = page_index_;
+    while (reached > 0 && pages_[reached].kind != Page::Kind::kTask && !is_reached(reached) &&
+           leads_on(reached - 1))
+        reached -= 1;
+    while (leads_on(reached) && is_reached(reached + 1)) reached += 1;
+    if (std::exchange(page_index_, reached) != reached) Arrive(run);
+    // The runner does not repeat lines that the branch still has, so their pages must stay.
+    if (!leads_on(page_index_)) pages_.resize(page_index_ + 1);
+    // If the branch was truncated, move the pages beyond its end to the truncation point.
+    for (Page& page : pages_) {
+        const auto is_cut_off = [&](const sim::HistoryCursor& cursor) {
+            return page.cluster_index == cluster_index_ && cursor.branch == branch &&
+                   current_branch.overwrite_count != truncation_count_ &&
+                   cursor.position > current_branch.overwrite_position;
+        };
+        if (is_cut_off(page.cursor)) page.cursor.position = current_branch.overwrite_position;
+        if (page.solved_cursor && is_cut_off(*page.solved_cursor)) page.solved_cursor.reset();
+    }
+    auto* const task = As<OpenTask>();
+    if (task == nullptr) return;
+    // The student cannot rewind to before the start of the task.
+    if (!GoesThrough(run.history, run.history.cursor(), current_page().cursor)) {
+        return RestorePage(run, current_page());
+    }
+    *task = {.goal_watch = std::move(task->goal_watch), .is_running = true};
+    CheckTaskDone(run.history);
+    if (Is<OpenTask>()) ForecastTask(run.history);
+}
+
+void Narrator::ForecastTask(const sim::History& history) {
+    constexpr sim::EventId kEventsMax = 20'000;  // A few milliseconds of work.
+    OpenTask& task = *As<OpenTask>();
+    sim::Cluster future_cluster = history.cluster();
+    sim::ConditionWatch watch = task.goal_watch;
+    const Micros span = 2 * sim::StableLeaderDuration(future_cluster);
+    const Micros horizon = current_page().deadline.value_or(history.now() + span);
+    while (future_cluster.last_event() < history.cluster().last_event() + kEventsMax &&
+           future_cluster.NextDue().value_or(horizon) < horizon && future_cluster.StepEvent()) {
+        if (watch.Holds(future_cluster.simulation())) {
+            task.time_until_solved = future_cluster.now() - history.now();
+            return;
+        }
+        future_cluster.ClearEvents();
+    }
+}
+
+void Narrator::ObserveEvents(const sim::History& history) {
+    if (auto* const task = As<OpenTask>())
+        static_cast<void>(task->goal_watch.Holds(history.cluster().simulation()));
+}
+
+namespace {
+
+// Returns the words of a command as it is written: "partition", "S1", "S2".
+std::vector<std::string> WordsOf(const sim::Command& command) {
+    std::string line = sim::Print(command);
+    std::ranges::replace_if(
+        line, [](char c) { return c == '{' || c == '}'; }, ' ');
+    const auto words = SplitWords(line);
+    return {words.begin(), words.end()};
+}
+
+}  // namespace
+
+LocalizedText Narrator::WhyTaskForbids(const sim::Command& command) const {
+    if (command.Is<sim::At>()) return WhyTaskForbids(Unscheduled(command));
+    const Page& page = current_page();
+    const sim::CommandSpec& spec = CommandSpecOf(command);
+    const std::vector<std::string> words = WordsOf(command);
+    const bool in_solution = std::ranges::any_of(page.solution, [&](const sim::Command& step) {
+        return &CommandSpecOf(Unscheduled(step)) == &spec;
+    });
+    auto forbidden_word = std::ranges::find_first_of(words, page.forbidden_words);
+    if (!in_solution && spec.is_outside_model) forbidden_word = words.begin();
+    if (forbidden_word != words.end())
+        return FormatText(_("This task must be solved without “{word}”."),
+                          {{"word", *forbidden_word}});
+    const bool is_action = sim::KindOf(command) == sim::CommandKind::kAction;
+    if (!page.option_buttons.empty() && is_action && !in_solution &&
+        spec.effect != sim::CommandEffect::kSetting)
+        return _("This task must be solved by changing a setting.");
+    return {};
+}
+
+void Narrator::SetRunning(bool running) {
+    if (auto* const task = As<OpenTask>()) task->is_running = running;
+}
+
+void Narrator::Step(Run run) {
+    if (!Is<OpenTask>()) return;
+    SetRunning(false);
+    run.history.StepEvent();
+    CheckTaskDone(run.history);
+}
+
+void Narrator::CheckTaskDone(const sim::History& history) {
+    if (!As<OpenTask>()->goal_watch.Holds(history.cluster().simulation())) return;
+    KeepTaskAttempt(history);
+    current_page().solved_cursor = history.cursor();
+    current_page().was_solved = true;
+    current_page().is_finished = true;
+    state_ = Waiting{};
+    RecordAttempt(std::nullopt, true,
+                  sim::ScriptTo(history, history.cursor(), {}, current_page().cursor.position));
+}
+
+void Narrator::FailTask(const sim::History& history) {
+    sim::ConditionWatch& watch = As<OpenTask>()->goal_watch;
+    if (watch.Holds(history.cluster().simulation())) return CheckTaskDone(history);
+    LocalizedText reason = WhySettingFails(history.cluster());
+    if (reason.empty()) {
+        reason = FormatText(
+            _("The scheduled events have all happened, and the goal was not reached. {unmet}"),
+            {{"unmet", DescribeUnmetFact(*watch.first_unmet_fact(), history.cluster())}});
+    }
+    state_ = Feedback{std::move(reason)};
+    ShowHint();
+}
+
+LocalizedText Narrator::WhySettingFails(const sim::Cluster& cluster) const {
+    if (As<OpenTask>()->time_until_solved) return {};
+    for (const sim::OptionButton& button : current_page().option_buttons) {
+        if (sim::ValueOf(cluster.options(), button.option.name) == button.option)
+            return button.feedback;
+    }
+    return {};
+}
+
+bool Narrator::TaskFailed() const {
+    return Is<Feedback>() && current_page().kind == Page::Kind::kTask;
+}
+
+const AnswerRecord* Narrator::RecordOfCurrentPage() const {
+    const Page& page = current_page();
+    return FirstAnswerTo({page.end_line, page.message_id, page.prompt}, answers_);
+}
+
+bool Narrator::AwaitsFirstAttempt() const {
+    return active() && !pages_.empty() && !Is<Animation>() && AwaitsFirstAttempt(current_page());
+}
+
+bool Narrator::AwaitsFirstAttempt(const Page& page) const {
+    return !page.is_step &&
+           (page.kind == Page::Kind::kQuestion || page.kind == Page::Kind::kTask) &&
+           FirstAnswerTo({page.end_line, page.message_id, page.prompt}, answers_) == nullptr;
+}
+
+void Narrator::RecordAttempt(std::optional<std::size_t> choice, bool is_correct,
+                             std::vector<std::string> commands) {
+    if (current_page().is_step || RecordOfCurrentPage() != nullptr) return;
+    answers_.push_back({current_page().end_line, current_page().message_id, current_page().prompt,
+                        choice, is_correct, std::move(commands)});
+}
+
+std::vector<std::string> Narrator::SavedSolution() const {
+    const AnswerRecord* const saved_record = RecordOfCurrentPage();
+    return saved_record != nullptr ? saved_record->commands : std::vector<std::string>();
+}
+
+std::size_t Narrator::TaskActionCount(const sim::History& history) const {
+    const auto is_in_task = [this](const sim::HistoryAction* action) {
+        return action->position >= current_page().cursor.position && IsAction(action->command);
+    };
+    return static_cast<std::size_t>(
+        std::ranges::count_if(ActionsTo(history, history.cursor()), is_in_task));
+}
+
+bool Narrator::HasTaskActions(const sim::History& history) const {
+    return waits_for_action() && TaskActionCount(history) > 0;
+}
+
+std::vector<std::string> Narrator::TaskCommandsSoFar(const sim::History& history) const {
+    if (pages_.empty() || current_page().kind != Page::Kind::kTask || !Is<OpenTask, Waiting>() ||
+        !GoesThrough(history, history.cursor(), current_page().cursor))
+        return {};
+    return sim::ScriptTo(history, history.cursor(), {}, current_page().cursor.position);
+}
+
+void Narrator::KeepTaskAttempt(const sim::History& history) {
+    if (!HasTaskActions(history)) return;
+    TaskAttempt attempt{current_page().end_line, TaskActionCount(history),
+                        TaskCommandsSoFar(history)};
+    const auto is_start_of = [&](const std::vector<std::string>& commands) {
+        return std::ranges::mismatch(attempt.commands, commands).in1 == attempt.commands.end();
+    };
+    // A seek to a later page replays the recorded solution, which is no new attempt.
+    if (is_start_of(SavedSolution())) return;
+    const auto kept = std::ranges::find(task_attempts_, attempt.script_line_index,
+                                        &TaskAttempt::script_line_index);
+    if (kept == task_attempts_.end()) return task_attempts_.push_back(std::move(attempt));
+    // Undo and resuming replay the beginning of an attempt, which must not cut off the rest.
+    if (!is_start_of(kept->commands)) *kept = std::move(attempt);
+}
+
+const TaskAttempt* Narrator::RewoundAttempt(const sim::History& history) const {
+    if (!waits_for_action()) return nullptr;
+    const auto kept =
+        std::ranges::find(task_attempts_, current_page().end_line, &TaskAttempt::script_line_index);
+    if (kept == task_attempts_.end() || kept->action_count <= TaskActionCount(history))
+        return nullptr;
+    return &*kept;
+}
+
+}  // namespace raft::course

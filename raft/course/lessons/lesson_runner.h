@@ -1,0 +1,446 @@
+// Plays a lesson script interactively, stopping at each text, action, question and task (a
+// "page").
+//
+// To reach the next page, the narrator first simulates ahead to it, then rewinds and replays that
+// stretch as an animation of bounded length. Each page is thus tied to a position in the history.
+// Actions that the student takes during a task replace the author's solution. On other pages they
+// belong to a side run, which cannot affect any page.
+#pragma once
+
+#include <cstddef>
+#include <map>
+#include <memory>
+#include <optional>
+#include <string>
+#include <utility>
+#include <variant>
+#include <vector>
+
+#include "raft/course/catalog/answer_record.h"
+#include "raft/course/lessons/advice.h"
+#include "raft/course/lessons/animation_pace.h"
+#include "raft/course/lessons/narration.h"
+#include "raft/protocol/bugs.h"
+#include "raft/sim/commands/lesson_commands.h"
+#include "raft/sim/history/history.h"
+#include "raft/sim/history/script_runner.h"
+#include "raft/sim/monitors/conditions.h"
+#include "raft/sim/script/script.h"
+#include "raft/sim/types/command.h"
+
+namespace raft::course {
+
+// The student's latest attempt at a task. It does not count for the score, but can be restored
+// after a rewind.
+struct TaskAttempt {
+    std::size_t script_line_index = 0;    // As in `AnswerRecord`.
+    std::size_t action_count = 0;         // Among `commands`. The others let time pass.
+    std::vector<std::string> commands{};  // From the start of the task.
+};
+
+// The state machine of a lesson. It owns the pages; the caller owns the history and script runner.
+class Narrator {
+  public:
+    // Animation speed while messages are in flight, in simulated microseconds per real millisecond.
+    static constexpr std::int64_t kAnimationMicrosPerRealMs = 20;
+
+    // Creates an inactive narrator.
+    Narrator() = default;
+    explicit Narrator(sim::Script script);
+
+    // Returns whether the script has pages and this is no side run. Otherwise the user controls
+    // time.
+    [[nodiscard]] bool active() const { return page_count_ > 0 && !Is<LeftPage>(); }
+    // Returns the position at which the side run left its page; nullopt if this is no side run.
+    [[nodiscard]] std::optional<sim::Position> side_run_start() const {
+        return Is<LeftPage>() ? std::optional(As<LeftPage>()->start) : std::nullopt;
+    }
+    // Returns whether the page shows a cluster that a side run could copy.
+    [[nodiscard]] bool HasClusterForSideRun() const;
+    // Returns whether it does, and neither a question nor a task is open.
+    [[nodiscard]] bool AllowsSideRun() const;
+    // Returns whether the page asks for an action, and `command` is that action.
+    [[nodiscard]] bool IsRequestedAction(const sim::Command& command,
+                                         const sim::Cluster& cluster) const;
+    // Returns what to display now.
+    [[nodiscard]] Narration CurrentNarration() const;
+    // Returns the script line (from 1) at which the page in the picture ends, or 0 if there is
+    // none.
+    [[nodiscard]] std::size_t page_end_line() const {
+        return pages_.empty() ? 0 : pages_[DisplayedPageIndex()].end_line;
+    }
+    // Returns the `page_end_line` of the previous page, or 0 if there is none.
+    [[nodiscard]] std::size_t page_start_line() const {
+        return DisplayedPageIndex() == 0 ? 0 : pages_[DisplayedPageIndex() - 1].end_line;
+    }
+    // Returns whether an unfinished task is waiting for the student.
+    [[nodiscard]] bool waits_for_action() const { return Is<OpenTask>(); }
+    // Returns whether the page has a graded question or task that was never attempted.
+    [[nodiscard]] bool AwaitsFirstAttempt() const;
+    // Returns whether the student has acted in the unfinished task.
+    [[nodiscard]] bool HasTaskActions(const sim::History& history) const;
+    // Returns whether `history` is still where the unfinished task began.
+    [[nodiscard]] bool IsAtTaskStart(const sim::History& history) const {
+        return waits_for_action() && history.position() == current_page().cursor.position;
+    }
+    // Returns whether simulating to the next page is taking several frames. Each `Continue` then
+    // runs another slice, and `GoBack` cancels.
+    [[nodiscard]] bool is_looking_ahead() const { return Is<LookingAhead>(); }
+    // Returns whether simulated time is advancing.
+    [[nodiscard]] bool playing() const {
+        return Is<Animation, SolutionPlayback>() || (Is<OpenTask>() && As<OpenTask>()->is_running);
+    }
+
+    // Returns the position that the running animation leads to; nullopt if there is none.
+    [[nodiscard]] std::optional<sim::Position> animation_end_position() const {
+        return Is<Animation>() ? std::optional(pages_[ShownPageIndex()].cursor.position)
+                               : std::nullopt;
+    }
+
+    // The part of the run between the previous page and a page.
+    struct Way {
+        sim::BranchId branch = 0;
+        sim::Position from{};
+        sim::Position to{};
+        // The page asks a question, which an account of the way could answer.
+        bool ends_at_question = false;
+
+        bool operator==(const Way&) const = default;
+    };
+    // Returns the way to the current page, or to the one that is being approached. For a completed
+    // task, that is the student's solution. Returns nullopt if the page does not show the run, if
+    // it is reached by a jump, or if `history` has moved on from it.
+    [[nodiscard]] std::optional<Way> WayToPage(const sim::History& history) const;
+
+    // The caller's history and script runner, on which the methods below operate.
+    struct Run {
+        sim::History& history;
+        sim::ScriptRunner& runner;
+    };
+
+    // Takes over a run that has come this far without this narrator. The pages are those whose
+    // texts the current branch has recorded; without any, it becomes inactive. REQUIRES: it has no
+    // page yet, the script has no `act` or `be`, and the runner has the same line indexes.
+    void Resume(Run run);
+    // Advances animations and running tasks by `elapsed` microseconds of wall-clock time.
+    void Advance(Run run, Micros elapsed);
+    // Continues to the next page, or finishes the running animation. At an open question, submits
+    // the selection if there is one; otherwise the first call closes voting and the second reveals
+    // the answer. On a slide, the first call marks the answer, and the second moves on. At an
+    // unfinished task or a step to choose, continues with the author's own.
+    void Continue(Run run);
+    // Returns to the previous page. If an animation, a reply, or a marked answer is pending, undoes
+    // that instead.
+    void GoBack(Run run);
+    // Jumps to the page `number` (from 1; any higher one is the closing page). Returns false if the
+    // student has not reached it yet.
+    bool ReturnToPage(Run run, std::size_t number);
+    // Answers the current question, or toggles a choice if several can be selected.
+    // REQUIRES: the current page is a question with more than `choice` choices.
+    void Answer(Run run, std::size_t choice);
+    // Handles a click on an object. Returns false if the page does not expect one.
+    bool AnswerByClick(Run run, const Target& target);
+    // Reveals the next hint of the current task.
+    void ShowHint();
+    // Plays the author's solution step by step, then restarts the task for the student. At an open
+    // question, reveals the answer.
+    void ShowSolution(Run run);
+    // Goes back to the question that was just answered correctly, and triggers the scene of
+    // `Narration::offered_wrong_answer`. The answer stays as it is.
+    void ShowWrongAnswer(Run run);
+    // Restarts the current task.
+    void TryAgain(Run run);
+    // Stops the look-ahead, the author's solution and a running task, before a side run copies
+    // this narrator and its run. Returns false if there is no page, or this is a side run.
+    bool StopForSideRun(Run run);
+    // Call on that copy. Drops the script, and lets the user run the cluster from its present
+    // state, with all timers running. With `starts_branch`, their run is a new branch.
+    void LeavePage(Run run, bool starts_branch);
+    // Attaches the current page to the history's current position and discards the later pages.
+    void AnchorToCurrentState(Run run);
+    // Must be called before and after each user command that changes the cluster.
+    void BeforeAct(Run run);
+    void AfterAct(Run run);
+    // Returns why the current task does not allow `command`, or empty if it does.
+    [[nodiscard]] LocalizedText WhyTaskForbids(const sim::Command& command) const;
+    // Must be called before the events of a user command that is still running are cleared.
+    void ObserveEvents(const sim::History& history);
+    // Runs or pauses the simulation during a task.
+    void SetRunning(bool running);
+    // Simulates one event during a task.
+    void Step(Run run);
+
+    // Marks the current page as a jump back in time, after a scene has shown what came next.
+    void MarkReturn() { has_returned_ = true; }
+    // Call when the scene of an answer has been read to its end. Goes on to the page that explains
+    // the answer, unless this page has more to say.
+    void ContinueAfterScene(Run run);
+    // Returns whether the cluster has been replaced by another since the last call.
+    [[nodiscard]] bool TakeClusterChanged() { return std::exchange(cluster_changed_, false); }
+    // Returns and clears the scene that the last answer triggered, if any.
+    [[nodiscard]] std::optional<sim::Script> TakeScene();
+    // Returns the verdict on the last answer to the current question.
+    [[nodiscard]] Narration::JudgedAnswer judged_answer() const { return JudgedAt(current_page()); }
+    // Returns what the scene of the current question responds to, without the right answer.
+    [[nodiscard]] Narration::JudgedAnswer AnswerOfScene() const;
+    // Where the previous page ended, if the page on screen continues its run; otherwise null.
+    [[nodiscard]] const sim::HistoryCursor* PreviousPageCursor() const;
+    // Returns the first attempt at each question and task, in the order of answering.
+    [[nodiscard]] const std::vector<AnswerRecord>& answers() const { return answers_; }
+    // Replaces the records by those of an earlier visit.
+    void SetAnswers(std::vector<AnswerRecord> answers) { answers_ = std::move(answers); }
+    // Returns the rules of the student's own Raft, with the rules broken that their answers break.
+    // Returns nullopt if no question so far chooses a rule.
+    [[nodiscard]] std::optional<BugSet> ChosenBugs() const;
+    // Returns the commands with which the student completed the current task earlier, if recorded.
+    [[nodiscard]] std::vector<std::string> SavedSolution() const;
+    // Returns the commands given so far in the current task, which may have solved it.
+    [[nodiscard]] std::vector<std::string> TaskCommandsSoFar(const sim::History& history) const;
+    // Call after each action of the user, before `AfterAct`. In an open task, it keeps the
+    // attempt, unless the commands so far only repeat the beginning of the kept attempt
+    // or of the `SavedSolution`.
+    void KeepTaskAttempt(const sim::History& history);
+    // Returns the latest attempt at the open task if `history` lacks some of its actions, as after
+    // Back, Undo, Reset or the author's solution. Otherwise returns null.
+    [[nodiscard]] const TaskAttempt* RewoundAttempt(const sim::History& history) const;
+    // Returns whether the student has continued past the last page.
+    [[nodiscard]] bool ended() const {
+        return !pages_.empty() && current_page().kind == Page::Kind::kEnd;
+    }
+
+  private:
+    // One point at which the script waits for the student.
+    struct Page {
+        enum class Kind : std::uint8_t { kText, kQuestion, kTask, kEnd };
+
+        std::size_t cluster_index = 0;     // Index into `clusters_`.
+        bool skips_animation = false;      // Reached from the previous page without animation.
+        std::optional<Pace> slide_pace{};  // For a slide: the pace of the way to it.
+        sim::HistoryCursor cursor{};
+        bool shows_cluster = true;  // False for a slide with only text or a schematic diagram.
+        Example example{};          // Of the last page up to this one that shows a cluster.
+        Kind kind = Kind::kText;
+        std::size_t end_line = 0;  // Index of the script line after the page.
+        LocalizedText text{};
+        // As in `sim::Say`. The subjects include those of the question.
+        bool text_is_question = false;
+        bool departs_from_raft = false;
+        std::vector<sim::ScreenPart> subjects{};
+        LocalizedText prompt{};                                        // The question, or the task.
+        std::optional<Narration::RequestedAction> requested_action{};  // Only with `kText`.
+        std::vector<sim::Choice> choices{};
+        std::vector<LocalizedText> hints{};
+        std::size_t shown_hint_count = 0;
+        std::vector<sim::OptionButton> option_buttons{};
+        std::size_t line_after_task = 0;       // For a task: index of the line after its `done`.
+        std::vector<sim::Command> solution{};  // The author's solution.
+        sim::Condition goal{};
+        // Where the student has reached the goal. `cursor` remains the start of the task.
+        std::optional<sim::HistoryCursor> solved_cursor{};
+        bool was_solved = false;  // Unlike `solved_cursor`, it outlasts another try.
+        std::vector<std::string> forbidden_words{};  // As in `sim::Task`.
+        // The time after which the task can no longer be completed.
+        std::optional<Micros> deadline{};
+        std::vector<bool> tried_choices{};  // Indexed by choice.
+        bool voting_closed = false;         // Class voting is closed.
+        bool is_finished = false;           // The question or task is finished.
+        bool is_answer_marked = false;      // On a slide, the right choices have been revealed.
+        bool solution_was_shown = false;
+        Narration::Verdict verdict = Narration::Verdict::kNone;  // On the last answer.
+        bool is_multi_select = false;
+        bool is_step = false;
+        std::vector<bool> chosen_index{};              // Indexed by choice: the last answer.
+        std::optional<std::size_t> supposed_choice{};  // The wrong choice being watched on request.
+        std::vector<std::string> played_scene_names{};
+        std::vector<Target> clicked_targets{};  // The last answer, if it was given by clicking.
+
+        // For a "be the server" question: the server, the message, and the explanations.
+        std::optional<NodeId> played_server{};
+        sim::MessageId message_id = 0;
+        std::vector<LocalizedText> choice_details{};  // Indexed by choice.
+        LocalizedText explanation{};
+    };
+
+    // ---- The states. Each has the data that has a meaning only there. ----
+
+    // The page waits for Continue or for an answer.
+    struct Waiting {};
+
+    // The simulation is running ahead to the next page.
+    struct LookAheadState;
+    using LookingAhead = std::shared_ptr<LookAheadState>;
+
+    // The way to the page with index `target_page` is being played.
+    struct Animation {
+        Pace pace{};
+        Micros elapsed = 0;  // Real time.
+        std::size_t target_page = 0;
+    };
+
+    // The response to an answer, or the reason why a task has failed, is shown until Continue.
+    struct Feedback {
+        LocalizedText text{};  // Not empty.
+    };
+
+    // The student is working on the page's task.
+    struct OpenTask {
+        sim::ConditionWatch goal_watch;
+        bool is_running = false;
+        // Set if the task will be completed without another action: the simulated time until then.
+        std::optional<Micros> time_until_solved{};
+        Micros idle_time = 0;  // Real time since the task began, or since the last action.
+        LocalizedText unmet_goal_text{};
+    };
+
+    // One command of the author's solution, and the stretch of history that it covers.
+    struct ShownStep {
+        sim::Command command{};
+        sim::HistoryCursor from{};
+        sim::HistoryCursor to{};
+        Micros display_time = 0;  // Display duration in real time.
+    };
+    // The author's solution to the task is being played.
+    struct SolutionPlayback {
+        std::vector<ShownStep> steps{};  // The remaining ones; not empty.
+        Micros elapsed = 0;              // Real time spent on the first of them.
+    };
+
+    // This is the narrator of a side run. It only says which parts of the picture to show.
+    struct LeftPage {
+        sim::Position start{};       // After the release of the timers.
+        std::size_t page_index = 0;  // The `ShownPageIndex` when the side run began.
+    };
+
+    using State = std::variant<Waiting, LookingAhead, Animation, Feedback, OpenTask,
+                               SolutionPlayback, LeftPage>;
+
+    template <class... States>
+    [[nodiscard]] bool Is() const {
+        return (std::holds_alternative<States>(state_) || ...);
+    }
+    // Returns null in any other state. The pointer is valid until the state changes.
+    template <class One>
+    [[nodiscard]] One* As() {
+        return std::get_if<One>(&state_);
+    }
+    template <class One>
+    [[nodiscard]] const One* As() const {
+        return std::get_if<One>(&state_);
+    }
+
+    [[nodiscard]] Page& current_page() { return pages_[page_index_]; }
+    [[nodiscard]] const Page& current_page() const { return pages_[page_index_]; }
+    // Returns the index of the page whose cluster is displayed: at the end, that of the main page
+    // (`sim::Say::is_main_page`), if there is one.
+    [[nodiscard]] std::size_t DisplayedPageIndex() const;
+    // The same, but on the way to a page, the index of that page.
+    [[nodiscard]] std::size_t ShownPageIndex() const;
+    [[nodiscard]] Narration::Result ResultSoFar() const;
+    // Simulates towards the next page, over several calls if needed, then starts moving to it.
+    void RunAhead(Run run);
+    // Sets the examples of the new pages from index `first` on. The student has last seen `seen`.
+    void NumberExamples(const sim::History& history, std::size_t first,
+                        const sim::HistoryCursor& seen);
+    [[nodiscard]] Example CurrentExample() const;
+    // Runs one slice of the look-ahead. Returns the index of the page, if one was reached.
+    std::optional<std::size_t> LookAhead(Run run, LookAheadState& look_ahead);
+    // Returns the page for the line just executed, or nullopt if that line does not wait.
+    [[nodiscard]] std::optional<Page> PageAt(std::size_t line);
+    // After a `be` command, adds a page for each question about the delivered messages. Returns the
+    // first one's index, or nullopt if there are none or more slices are needed.
+    std::optional<std::size_t> AskAsServer(Run run, LookAheadState& look_ahead);
+    void MoveTo(Run run, std::size_t page);  // Starts the animation, or jumps.
+    void JumpTo(Run run, std::size_t page);
+    // Skips to the end of the animation.
+    void Finish(Run run);
+    void Arrive(Run run);  // Resets what belongs to one visit of the page, and calls `Wait`.
+    // Enters the state in which the current page waits for the student.
+    void Wait(const sim::History& history);
+    // Restores the cluster and the history position of `page`.
+    void RestorePage(Run run, const Page& page);
+    void AnswerClicked(Run run);
+    // Judges `selected_choices_` as the answer to a multiple-selection question.
+    void JudgeSelection(Run run);
+    // After a verdict: plays `scene_name`, if it names one. Shows `feedback` or, if that is empty
+    // and the next page explains the answer, moves on.
+    void FollowVerdict(Run run, const std::string& scene_name, LocalizedText feedback);
+    // Triggers the scene with this name. Returns false if there is none.
+    bool PlayScene(const std::string& name);
+    // Returns the index of `Narration::offered_wrong_answer` among the previous page's choices.
+    [[nodiscard]] std::optional<std::size_t> OfferedWrongChoice() const;
+    // Plays a copy to the end, to count the questions that `be` commands will generate.
+    void CountGeneratedPages();
+    // Reveals the answer to the current question.
+    void ShowAnswer(Run run);
+    // Reveals or hides the right choices of a question on a slide, and stays there.
+    void MarkAnswer(bool is_marked);
+    void AdvanceSolutionPlayback(Run run, Micros elapsed);
+    void EndSolutionPlayback(Run run);  // Also restarts the task.
+    [[nodiscard]] static Narration::JudgedAnswer JudgedAt(const Page& page);
+    // Adds the current question or task, with its choices and hints.
+    void AddPromptTo(Narration& narration) const;
+    // Adds the feedback on the last answer or on a failed task.
+    void AddFeedbackTo(Narration& narration) const;
+    // Returns whether a text up to the displayed page marks its cluster's run as `not-raft`.
+    [[nodiscard]] bool DepartsFromRaft() const;
+    // Returns the author's explanation of why the offered setting now in effect does not solve the
+    // task; empty if there is none. REQUIRES: the state is `OpenTask`.
+    [[nodiscard]] LocalizedText WhySettingFails(const sim::Cluster& cluster) const;
+    // Return whether the page is answered by clicking objects, and whether by more than one.
+    [[nodiscard]] static bool AnsweredByClick(const Page& page);
+    [[nodiscard]] static bool SelectsSeveral(const Page& page);
+    // Returns whether the page's answers choose rules instead of being judged.
+    [[nodiscard]] static bool ChoosesRules(const Page& page);
+    // Returns whether the animation leads to the newest page.
+    [[nodiscard]] bool HasUnseenFuture() const;
+    // The next four require the state `OpenTask`.
+    // If the task's condition holds, marks it done and records the student's commands.
+    void CheckTaskDone(const sim::History& history);
+    // Simulates a copy of the cluster, to set `OpenTask::time_until_solved`.
+    void ForecastTask(const sim::History& history);
+    void AdvanceTask(sim::History& history, Micros real_elapsed);
+    // Stops a task that has missed its deadline, and says which part of the goal is unmet.
+    void FailTask(const sim::History& history);
+    // Returns whether the task has failed and its explanation is displayed.
+    [[nodiscard]] bool TaskFailed() const;
+    // Records an answer for the current page, unless it already has one.
+    void RecordAttempt(std::optional<std::size_t> choice, bool is_correct,
+                       std::vector<std::string> commands = {});
+    // Returns the first attempt at the current page's question or task, or null.
+    [[nodiscard]] const AnswerRecord* RecordOfCurrentPage() const;
+    [[nodiscard]] bool AwaitsFirstAttempt(const Page& page) const;
+    // Counts the student's actions between the start of the task and the cursor.
+    [[nodiscard]] std::size_t TaskActionCount(const sim::History& history) const;
+    // Returns to the start of the task, on a new branch if anything has happened since.
+    void RestartTask(Run run);
+    [[nodiscard]] std::optional<std::size_t> RightChoice() const;
+
+    sim::Script script_{};
+    std::size_t page_count_ = 0;  // How many pages the script will have.
+    // How many of them each `be` command generates, by the index of the line after its `done`.
+    std::map<std::size_t, std::size_t> generated_page_counts_{};
+    State state_{};
+    // A script can create several clusters. Earlier ones are saved so that the student can go back.
+    struct SavedCluster {
+        sim::History history{};
+        sim::ScriptRunner runner{};
+    };
+    std::vector<SavedCluster> clusters_{};  // The element at `cluster_index_` is stale.
+    std::size_t cluster_index_ = 0;
+    bool cluster_changed_ = false;
+    bool has_returned_ = false;  // The page's state is back, after a scene or an attempt at a task.
+    bool returns_on_arrival_ = false;  // The same will be true of the next page that is reached.
+    std::vector<Page> pages_{};
+    std::size_t page_index_ = 0;  // Index of the current page.
+    // Real time of a task that is left over after rounding to simulated microseconds.
+    Micros real_time_remainder_ = 0;
+    std::uint32_t truncation_count_ = 0;  // The branch's `overwrite_count` at the last `BeforeAct`.
+    std::vector<Target> selected_targets_{};
+    // Indexed by choice, in a multiple-selection question.
+    std::vector<bool> selected_choices_{};
+    std::optional<sim::Script> pending_scene_{};
+    std::vector<AnswerRecord> answers_{};
+    std::vector<TaskAttempt> task_attempts_{};
+};
+
+}  // namespace raft::course

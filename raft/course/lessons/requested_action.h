@@ -1,0 +1,43 @@
+// The step of a lesson that the student performs (`act`): its targets, and the commands that count.
+//
+// requested_action_test.cpp has a row for each action, so a new one cannot be overlooked here.
+#pragma once
+
+#include <cstdint>
+#include <span>
+#include <vector>
+
+#include "raft/course/lessons/narration.h"
+#include "raft/sim/cluster/cluster.h"
+
+namespace raft::course {
+
+// Returns the server, the link or the messages in flight that `command` would act on. Empty if it
+// has no such object, as with a request to any server, a partition or a server that does not exist
+// yet.
+[[nodiscard]] std::vector<Target> TargetsOfAction(const sim::Command& command,
+                                                  const sim::Cluster& cluster);
+
+// Returns whether the user's `command` is the action `requested`, as far as a menu or a key can
+// express it. For example, any write counts as the script's write, unless it goes to another
+// server.
+[[nodiscard]] bool IsSameAction(const sim::Command& command, const sim::Command& requested,
+                                const sim::Cluster& cluster);
+
+// Returns whether `commands`, such as those of a drag across links, cut and heal the same links as
+// `requested`.
+[[nodiscard]] bool ChangeSameLinks(std::span<const sim::Command> commands,
+                                   const sim::Command& requested, const sim::Cluster& cluster);
+
+// Returns whether the targets of `command` say all about it, so that it has no value of its own.
+[[nodiscard]] bool IsDeterminedByTargets(const sim::Command& command);
+
+// When the menus of a lesson offer a type of command.
+enum class LessonOffer : std::uint8_t {
+    kIfNeeded,  // If the task's solution uses it.
+    kInOwnRun,  // Also where the student may try things out.
+    kAlways,
+};
+[[nodiscard]] LessonOffer OfferInLessons(const sim::Command& command);
+
+}  // namespace raft::course

@@ -1,0 +1,146 @@
+// The scene of the logs: a row per server and a column per index, with the box of every part. One
+// function lays it out for windows, slides and print. Painting, hit tests and tests only read it.
+#pragma once
+
+#include <cstddef>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "render/picture/logs/log_rules.h"
+#include "render/picture/parts/log_row.h"
+#include "render/picture/parts/tally.h"
+#include "render/state/view.h"
+
+namespace render::views {
+
+// As multiples of `LogScene::font_size`.
+inline constexpr float kNameGap = 0.8F;             // Between a server's name and its first entry.
+inline constexpr float kLabeledStripHeight = 1.9F;  // For a progress mark above its label.
+
+// With `PictureStyle::labels_in_place`, the extra pixels for a commitIndex and for a partition.
+inline constexpr float kCommitBarRoom = 7;
+inline constexpr float kPartitionRoom = 11;
+
+// The text in the head of a row: the server's name and its currentTerm.
+struct RowHeadStyle {
+    TextStyle name{};
+    TextStyle term{};
+    bool stacked = false;  // The term is below the name, not beside it.
+    float padding = 0;
+};
+
+// Lengths are in pixels. The pointers are valid as long as the view's cluster does not change.
+struct LogScene {
+    float font_size = 0;  // Of indexes and the key.
+    float left = 0;       // The left edge of the servers' names.
+    float right = 0;      // The right edge of the room for entries.
+
+    // ---- From top to bottom ----
+    Rect title{};      // Without height if there is none.
+    Rect header{};     // For the indexes.
+    Rect body{};       // The rows scroll within it if they are higher.
+    Rect tally_box{};  // For `tally_line_count` lines, which may be 0.
+    Rect footer{};     // For the key or the text of a comparison; without height if there is none.
+
+    // ---- Columns ----
+    // The columns and sizes of all rows once scrolling has ended; `top_left` is the first row's.
+    LogRowLayout row{};
+    LogRowLayout header_row{};     // The same columns, as far as they have scrolled.
+    raft::Index oldest_index = 1;  // The columns that the user can scroll through.
+    raft::Index last_index = 0;
+    raft::Index last_numbered_index = 0;
+    raft::Index slot_count = 0;  // The columns in which a missing entry is drawn as an empty slot.
+    // The summary of the entries before the first column; 0 and 0 if there is none.
+    float fold_width = 0;
+    std::size_t fold_block_count = 0;
+    float state_left = 0;  // The column of state machines; without width if there is none.
+    float state_width = 0;
+
+    // ---- Rows ----
+    std::vector<PlacedLog> logs{};  // From top to bottom.
+    float rows_height = 0;
+    RowHeadStyle head_style{};
+    float progress_strip_height = 0;  // Extra height below each row for matchIndex and nextIndex.
+    bool shows_progress = false;      // Whether those are drawn.
+    bool is_paper_style = false;  // Only names and entries, as in the figures of the Raft paper.
+    bool scrolls = false;  // Otherwise all entries are drawn, and annotations may use the slots.
+
+    // ---- Marks ----
+    std::vector<QuorumTally> tallies{};
+    std::size_t tally_line_count = 0;
+    std::optional<LogComparison> comparison{};
+    std::optional<LogConflict> conflict{};
+    raft::Index committed_index = 0;  // The end of the bracket below the logs; 0 for none.
+    LogColumns used_marks{};          // For the key.
+
+    // The free height between two rows.
+    [[nodiscard]] float gap() const {
+        return row.row_pitch - row.cell_height - progress_strip_height;
+    }
+    // The x at which the entries begin, folded or not.
+    [[nodiscard]] float entries_left() const { return row.top_left.x - fold_width; }
+    // Whether each progress mark has its name and value below it.
+    [[nodiscard]] bool labels_progress() const {
+        return progress_strip_height >= font_size * kLabeledStripHeight;
+    }
+};
+
+// The layout's state between frames: how far the columns have scrolled, and the values that are
+// animated toward their targets. A static picture needs only a default one.
+struct LogMotion {
+    // The real time since the previous frame. Without it, every value is at its target.
+    std::optional<float> elapsed_seconds{};
+    bool is_moving = false;  // Set if a value has not reached its target.
+    // Set by scrolling; otherwise the newest entries are shown.
+    std::optional<raft::Index> scrolled_first_index{};
+    // The first column while a comparison lies before the newest entries, and the last index then.
+    std::optional<raft::Index> comparison_first_index{};
+    raft::Index comparison_last_index = 0;
+
+    float cell_height = 0;
+    float row_pitch = 0;
+    float tab_room = 0;
+    float column_pitch = 0;
+    float head_width = 0;
+    float left_margin = 0;
+    raft::Index shown_first_index = 1;
+    // Columns by which the view is still to the right of `shown_first_index`.
+    float scroll_offset = 0;
+};
+
+// Lays out the view's logs in `area`, and advances `motion`. `metrics` only measures text. With
+// `PictureStyle::shared_log_columns`, extends those columns to show all entries; if they do not
+// fit, sets `FigurePanel::fit_error` and returns nullopt.
+[[nodiscard]] std::optional<LogScene> LogSceneOf(const View& view, Canvas& metrics,
+                                                 const Rect& area, LogMotion& motion);
+// Chooses the columns for `PictureStyle::labels_in_place`, so that the logs, their labels and the
+// state machines end at x = `right` if possible. Sets `FigurePanel::needed_width`.
+void FoldColumns(const View& view, Canvas& metrics, float right, LogScene& scene);
+// Moves the rows up by `distance`, and removes those that are then outside `scene.body`.
+void ScrollRows(LogScene& scene, float distance);
+// Extends the indexes and the marks in `columns` to cover the view's logs.
+void MeasureLogs(const View& view, LogColumns& columns);
+
+// Returns whether no server that is shown has an entry or a snapshot.
+[[nodiscard]] bool AreAllLogsEmpty(const View& view);
+// Returns "term 2", or "t2" beside the name. Empty if the scene does not show terms.
+[[nodiscard]] std::string HeadTermText(const View& view, const LogScene& scene,
+                                       const std::string& number);
+// Returns what the leader knows about `follower`; null if there is no leader, or it knows nothing.
+[[nodiscard]] const raft::Progress* LeaderProgressOf(const View& view, raft::NodeId follower);
+// Reports where the server and the slots of `log` are, for annotations.
+void AnchorRow(const View& view, const LogScene& scene, const PlacedLog& log);
+
+// Paints the title and the indexes.
+void PaintLogHeader(const View& view, Canvas& canvas, const LogScene& scene);
+// Paints the rows and their marks. Returns how many commands were shortened or omitted.
+std::size_t PaintLogRows(const View& view, Canvas& canvas, const LogScene& scene);
+// Paints the tallies, and the text of the comparison or, in a window, the key, up to x = `right`.
+void PaintLogFooter(const View& view, Canvas& canvas, const LogScene& scene, float right);
+// Draws the key to `used_marks`, at font size `size`. Items beyond `right` go to the next line if
+// it `wraps`, and are otherwise omitted.
+void DrawLogsKey(const View& view, Canvas& canvas, Vec2 start, float right, float size,
+                 const LogColumns& used_marks, bool wraps);
+
+}  // namespace render::views

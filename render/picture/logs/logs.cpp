@@ -1,0 +1,338 @@
+// The logs view: draws the scene of the logs, and handles scrolling, the pointer and the keyboard.
+#include <algorithm>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "render/picture/logs/log_scene.h"
+#include "render/picture/parts/annotations.h"
+#include "render/picture/parts/cluster_display.h"
+#include "render/picture/picture.h"
+
+namespace render::views {
+
+namespace {
+
+using raft::Index;
+using Part = raft::sim::ScreenPart;
+
+// Returns the logs' animation state. They animate only if the previous frame drew them in `area`.
+LogMotion& MotionOf(const View& view, const Rect& area) {
+    struct State {
+        int last_drawn_frame = -1;
+        Rect area{};
+        std::uint64_t restart_count = 0;
+        LogMotion motion{};
+    };
+    State& state = view.SessionViewState<State>();
+    const std::uint64_t restart_count = view.app_state.history.restart_count();
+    const bool animates = view.style.glides && state.area == area &&
+                          state.last_drawn_frame == ImGui::GetFrameCount() - 1 &&
+                          state.restart_count == restart_count;
+    state.last_drawn_frame = ImGui::GetFrameCount();
+    state.area = area;
+    state.restart_count = restart_count;
+    state.motion.elapsed_seconds =
+        animates ? std::optional(ImGui::GetIO().DeltaTime) : std::nullopt;
+    return state.motion;
+}
+
+// The interactive parts of scrolling logs: the rows, and the buttons in the footer.
+class LogsWindow {
+  public:
+    LogsWindow(const View& view, LogScene& scene, LogMotion& motion)
+        : view_(view), style_(view.style), theme_(view.theme), scene_(scene), motion_(motion) {}
+
+    void DrawRows() {
+        BeginPanel("###log-rows", scene_.body, style_.log_background, true);
+        ScrollRows(scene_, ImGui::GetScrollY());
+        // Without the last gap, so that rounding does not add a scrollbar.
+        const float height = scene_.font_size / 2 + scene_.rows_height - 2;
+        ImGui::InvisibleButton("###log-cells", {scene_.body.width(), std::max(height, 1.0F)});
+        if (ImGui::IsItemHovered()) HandlePointer(height <= scene_.body.height());
+        if (style_.has_all_tab_stops && style_.shows_controls) AddTabStops();
+        ImguiCanvas canvas = WindowCanvas(view_);
+        const bool omits_commands = PaintLogRows(view_, canvas, scene_) > 0;
+        EndPanel();
+        if (omits_commands && style_.stretches_entries && !SettingsOf(view_).hides_commands)
+            DrawHoveredCommand();
+    }
+
+    // Draws the scroll buttons and the links at the end of the footer. Returns their left x.
+    float DrawTools(Canvas& canvas) {
+        Vec2 right{scene_.footer.max.x, scene_.footer.center().y};
+        if (!style_.shows_controls || scene_.footer.height() <= 0) return right.x;
+        const auto button = [&](const char* id, Icon icon, bool enabled) {
+            const float side = scene_.footer.height() - theme_.spacing.hairline;
+            const Rect box{right - Vec2{side, side / 2}, right + Vec2{0, side / 2}};
+            right.x -= side + theme_.spacing.tight;
+            return IconButton(view_, id, icon, box, {.enabled = enabled});
+        };
+        const auto link = [&](const char* id, const MsgId& text) {
+            const TextStyle style{theme_.accent, scene_.font_size, FontKind::kSemiBold};
+            right.x -= canvas.MeasureText(view_.Say(text), style).x + theme_.spacing.small;
+            return TextLink(view_, id, view_.Say(text), right + Vec2{theme_.spacing.tight, 0},
+                            style)
+                .clicked;
+        };
+        if (MoreLeft() || MoreRight() || motion_.scrolled_first_index) {
+            if (button("###log-right", Icon::kCaretRight, MoreRight()))
+                motion_.scrolled_first_index = scene_.row.first_index + 1;
+            if (button("###log-left", Icon::kCaretLeft, MoreLeft()))
+                motion_.scrolled_first_index = scene_.row.first_index - 1;
+        }
+        if (motion_.scrolled_first_index && link("###log-newest", _("Latest", "log entries")))
+            motion_.scrolled_first_index.reset();
+        if (style_.shows_detail_links && view_.Shows(Part::kProgress) &&
+            link("###log-progress",
+                 view_.ui.logs_show_progress ? _("Hide nextIndex") : _("Show nextIndex")))
+            view_.ui.logs_show_progress = !view_.ui.logs_show_progress;
+        return right.x - theme_.spacing.tight;
+    }
+
+  private:
+    [[nodiscard]] bool MoreLeft() const { return scene_.row.first_index > scene_.oldest_index; }
+    [[nodiscard]] bool MoreRight() const {
+        return scene_.row.first_index + scene_.row.column_count <= scene_.last_index;
+    }
+
+    // Shows only the command, because an entry's usual tooltip could give an answer away.
+    void DrawHoveredCommand() const {
+        const Target& target = view_.ui.hovered_target;
+        if (!view_.shows_tooltips || target.kind != TargetKind::kEntry) return;
+        const raft::Node& node = view_.cluster.servers()[target.id].node();
+        const std::string command = CellOf(view_, node, target.secondary_id).label;
+        if (!command.empty()) DrawTooltip(view_, std::vector{command});
+    }
+
+    // Picks the server as an answer or, if the page accepts actions, opens its menu at `at`.
+    void ActivateRowHead(Slot slot, Vec2 at) const {
+        const Target target{TargetKind::kServer, slot, 0};
+        if (style_.selects_on_click || !style_.accepts_actions)
+            return view_.PostIntent(Select{target});
+        view_.ui.OpenMenu(target, at);
+    }
+
+    // Lets the keyboard pick entries, and also servers if the cluster is not shown.
+    void AddTabStops() const {
+        const bool picks_servers = view_.AsksFor(TargetKind::kServer) || style_.accepts_actions;
+        for (const PlacedLog& placed_log : scene_.logs) {
+            const LogRowLayout& row = placed_log.row_layout;
+            const Slot slot = SlotOf(view_.cluster, placed_log.server->id());
+            const std::string number = std::to_string(slot + 1);
+            const Rect row_header{{scene_.left, row.top_left.y},
+                                  {scene_.entries_left(), row.top_left.y + row.cell_height}};
+            MarkIfActionTarget(view_, {TargetKind::kServer, slot, 0}, row_header);
+            if (picks_servers && !view_.Shows(Part::kRing) &&
+                AddTabStop(("###server-" + number).c_str(), row_header).activated)
+                ActivateRowHead(slot, row_header.max);
+            const raft::Log& log = placed_log.server->node().log();
+            for (Index index = std::max(row.first_index, log.first_index());
+                 view_.AsksFor(TargetKind::kEntry) && index <= log.last_index() &&
+                 index < row.first_index + row.column_count;
+                 ++index) {
+                const std::string id = "###entry-" + number + "-" + std::to_string(index);
+                if (AddTabStop(id.c_str(), CellRect(theme_, row, index)).activated)
+                    view_.PostIntent(Select{{TargetKind::kEntry, slot, index}});
+            }
+        }
+    }
+
+    void HandlePointer(bool rows_fit) {
+        // The horizontal or shifted wheel scrolls the indices; so does the plain wheel if all rows
+        // fit.
+        const ImGuiIO& io = ImGui::GetIO();
+        float wheel_delta = io.MouseWheelH;
+        if (rows_fit || io.KeyShift) wheel_delta += io.MouseWheel;
+        if (wheel_delta > 0 && MoreLeft())
+            motion_.scrolled_first_index = scene_.row.first_index - 1;
+        if (wheel_delta < 0 && MoreRight())
+            motion_.scrolled_first_index = scene_.row.first_index + 1;
+
+        const Vec2 p = FromImgui(ImGui::GetMousePos());
+        const auto placed_log = std::ranges::find_if(scene_.logs, [&](const PlacedLog& log) {
+            return p.y >= log.row_layout.top_left.y &&
+                   p.y < log.row_layout.top_left.y + log.row_layout.row_pitch;
+        });
+        if (placed_log == scene_.logs.end()) return;
+        const raft::NodeId id = placed_log->server->id();
+        const Slot slot = SlotOf(view_.cluster, id);
+        const bool clicked = ImGui::IsItemClicked();
+        const float column = (p.x - scene_.row.top_left.x) / scene_.row.column_pitch;
+        if (p.x < scene_.entries_left() && clicked) ActivateRowHead(slot, p);
+        // A click on the folded entries shows the latest of them.
+        if (p.x >= scene_.entries_left() && column < 0 && clicked) {
+            motion_.scrolled_first_index =
+                scene_.row.first_index - std::min(scene_.row.first_index, scene_.row.column_count);
+        }
+        if (column < 0 || column >= static_cast<float>(scene_.row.column_count)) return;
+        const Index index = scene_.row.first_index + static_cast<Index>(column);
+        const raft::Log& log = placed_log->server->node().log();
+        if (index >= log.first_index() && index <= log.last_index() &&
+            !raft::sim::IsHole(log.At(index))) {
+            view_.ui.hovered_target = {TargetKind::kEntry, slot, index};
+            if (clicked) view_.PostIntent(Select{view_.ui.hovered_target});
+        }
+        // A click on an uncommitted entry or an empty cell asks "why not?".
+        using Kind = raft::sim::Goal::Kind;
+        if (clicked && index <= scene_.last_index && !view_.cluster.is_draw_only() &&
+            !view_.cluster.IsCommitted(log, index))
+            OpenWhyNot(view_,
+                       {index > log.last_index() ? Kind::kApplied : Kind::kCommit, id, index});
+    }
+
+    const View& view_;
+    const PictureStyle& style_;
+    const Theme& theme_;
+    LogScene& scene_;
+    LogMotion& motion_;
+};
+
+void DrawScene(const View& view, const Rect& area) {
+    ImguiCanvas canvas = WindowCanvas(view);
+    LogMotion still;
+    LogMotion& motion = view.style.shared_log_columns != nullptr ? still : MotionOf(view, area);
+    std::optional<LogScene> scene = LogSceneOf(view, canvas, area, motion);
+    if (!scene) return;
+    if (motion.is_moving) view.ui.needs_another_frame = true;
+    PaintLogHeader(view, canvas, *scene);
+    if (!scene->scrolls) {
+        const std::size_t truncated_count = PaintLogRows(view, canvas, *scene);
+        if (!SettingsOf(view).hides_commands) view.report->omitted_command_count = truncated_count;
+        return PaintLogFooter(view, canvas, *scene, scene->footer.max.x);
+    }
+    LogsWindow window(view, *scene, motion);
+    window.DrawRows();
+    // Annotations may also use the margins above and below the rows.
+    if (FigurePanel* const panel = view.report; panel != nullptr && panel->bounds)
+        panel->bounds = Union(*panel->bounds, area);
+    PaintLogFooter(view, canvas, *scene, window.DrawTools(canvas));
+}
+
+void DrawStillLogs(const View& view, Canvas& canvas, const Rect& area) {
+    LogColumns columns;
+    MeasureLogs(view, columns);
+    LogMotion still;
+    if (const auto conflict = ConflictIn(view, columns.first_index, columns.last_index))
+        still.scrolled_first_index = conflict->index - 1;
+    std::optional<LogScene> scene = LogSceneOf(view, canvas, area, still);
+    if (!scene) return;
+    scene->comparison.reset();  // This picture is not about the event in focus.
+    PaintLogHeader(view, canvas, *scene);
+    PaintLogRows(view, canvas, *scene);
+    PaintLogFooter(view, canvas, *scene, area.max.x);
+}
+
+// Returns the terms of each server's latest entries, for a screen reader.
+std::string DescribeLogs(const View& view) {
+    constexpr Index kEntriesMax = 10;
+    std::string text = view.Say(_("The logs."));
+    for (const Slot slot : ShownSlots(view)) {
+        const raft::Log& log = view.cluster.servers()[slot].node().log();
+        const Index last = log.last_index();
+        const Index first = std::max(log.first_index(), last - std::min(last, kEntriesMax) + 1);
+        std::string terms;
+        for (Index index = first; index <= last; ++index) {
+            if (index > first) terms += ", ";
+            terms += raft::sim::IsHole(log.At(index)) ? "?" : std::to_string(log.At(index).term);
+        }
+        const MsgId sentence = terms.empty() ? _("{server} has no entries.")
+                                             : _("{server}, terms from index {index} on: {terms}.");
+        text +=
+            " " + view.translator.Say(sentence, {{"server", view.translator.Server(NodeAt(slot))},
+                                                 {"index", std::to_string(first)},
+                                                 {"terms", terms}});
+    }
+    return text;
+}
+
+}  // namespace
+
+void DrawLogs(const View& view, const Rect& area) {
+    if (DrawNotRecorded(view, area, Knowledge::kLogs)) return;
+    BeginPanel("###logs", area, view.style.log_background);
+    DrawScene(view, area);
+    EndPanel();
+}
+
+void AddLogsPicture(Form& form, const View& view) {
+    constexpr float kHeightPerRow = 44;  // In unscaled pixels.
+    constexpr float kHeaderAndKeyHeight = 48;
+    View still = view;
+    still.style = {.parts = view.style.parts,
+                   .settings = view.style.settings,
+                   .shows_majorities = false,
+                   .shows_selection = false,
+                   .log_font_size = view.theme.font_size.tiny};
+    still.report = nullptr;
+    const auto row_count = static_cast<float>(ShownSlots(still).size());
+    form.NewLine();
+    form.Picture(
+        {.size = {form.room().x,
+                  (kHeightPerRow * row_count + kHeaderAndKeyHeight) * view.theme.scale},
+         .description = DescribeLogs(still),
+         .draw = [&](Canvas& canvas, const Rect& area) { DrawStillLogs(still, canvas, area); }});
+}
+
+void AddLogsPanel(Form& form, const View& view, std::span<const raft::sim::Cluster> clusters,
+                  std::size_t index, LogColumns& columns) {
+    constexpr float kHeightPerRow = 3.4F;  // In font sizes.
+    constexpr float kHeaderAndFooterHeight = 3;
+    RecentEvents no_events;
+    const AppState app_state{.history = view.app_state.history, .recent_events = no_events};
+    FigurePanel panel;
+    const auto view_of = [&](std::size_t i) {
+        View still{view, clusters[i], app_state, view.translator, view.ui, view.intents};
+        still.report = &panel;
+        still.style = {
+            .shows_selection = false, .shows_disk_writes = false, .shared_log_columns = &columns};
+        for (const Part part : {Part::kLogs, Part::kTerms, Part::kCommit})
+            still.style.parts |= 1U << static_cast<unsigned>(part);
+        panel.earlier_cluster = i > 0 ? &clusters[i - 1] : nullptr;
+        return still;
+    };
+    const auto draw = [&](Canvas& canvas, const Rect& area) {
+        LogMotion motion;
+        if (columns.slide_size.x == 0) {
+            columns.slide_size = {area.width(), area.height()};
+            // Laying out a panel widens the shared columns.
+            for (std::size_t i = 0; i < clusters.size(); ++i)
+                (void)LogSceneOf(view_of(i), canvas, area, motion);
+        }
+        View still = view_of(index);
+        if (const std::optional<LogScene> scene = LogSceneOf(still, canvas, area, motion)) {
+            PaintLogHeader(still, canvas, *scene);
+            PaintLogRows(still, canvas, *scene);
+            return;
+        }
+        still.style.shared_log_columns = nullptr;
+        still.style.log_font_size = view.theme.font_size.tiny;
+        DrawStillLogs(still, canvas, area);
+    };
+    const auto row_count = static_cast<float>(clusters[index].servers().size());
+    form.NewLine();
+    form.Picture({.size = {form.room().x, (kHeightPerRow * row_count + kHeaderAndFooterHeight) *
+                                              view.theme.font_size.tiny},
+                  .description = DescribeLogs(view_of(index)),
+                  .draw = draw});
+}
+
+void DrawLogsLegend(const View& view, const Rect& area) {
+    const Vec2 start = area.min + Vec2{view.theme.spacing.small, view.theme.font_size.tiny};
+    LogColumns used_marks = *view.style.shared_log_columns;
+    // Other slides of the same cluster may have marks that this one omits.
+    used_marks.has_outlines = used_marks.has_outlines && !HidesCommitment(view);
+    used_marks.has_progress_marks = used_marks.has_progress_marks && view.Shows(Part::kProgress);
+    used_marks.has_commit_mark = used_marks.has_commit_mark && view.Shows(Part::kCommit);
+    // Slides have a key each.
+    if (used_marks.slide_size.x > 0) {
+        LogColumns own;
+        MeasureLogs(view, own);
+        used_marks.has_shaded_rows = own.has_shaded_rows;
+        used_marks.has_lost_entries = own.has_lost_entries;
+    }
+    DrawLogsKey(view, *view.export_canvas, start, area.max.x, view.theme.font_size.tiny, used_marks,
+                /*wraps=*/true);
+}
+
+}  // namespace render::views

@@ -1,0 +1,152 @@
+// Draws one server's log as a row of cells, so that a log looks the same in every view.
+#pragma once
+
+#include <cstddef>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "render/picture/parts/cluster_display.h"
+#include "render/state/view.h"
+
+namespace render::views {
+
+inline constexpr float kEntryCornerRadius = 0.12F;  // Divided by the shorter side of the cell.
+// In font sizes of commands: the least height of a cell with the command below the term, and the
+// least width, beyond its height, of a cell with the command beside the term.
+inline constexpr float kStackedHeightMin = 2.3F;
+inline constexpr float kBesideWidthMin = 2;
+
+// The font sizes in the cell of an entry, in pixels.
+struct CellFonts {
+    float command = 0;              // 0 omits the command, as the Raft paper does.
+    float min_command = 0;          // If not 0, the size to which a long command may shrink.
+    float min_term = 0;             // The least size of the term, as far as it fits.
+    bool stresses_command = false;  // The command is bold, below a small term.
+};
+
+// Draws an entry, in a log or in a message: its term, and below it its command. In a low cell, the
+// command follows the term. A command that does not fit is replaced by its kind, or omitted.
+// Returns whether the command was drawn.
+bool DrawEntry(Canvas& canvas, const Theme& theme, const EntryCell& cell, const Rect& box,
+               const CellFonts& fonts);
+
+// Draws an entry that no simulated server holds, as in a question or a table. It has no outline,
+// which would say whether it is committed. `command` may be empty, and shrinks to fit.
+void DrawPlainEntry(Canvas& canvas, const Theme& theme, raft::Term term, const std::string& command,
+                    const Rect& box);
+
+// What the block of a snapshot shows.
+struct SnapshotBlock {
+    raft::EntryId last_included{};
+    std::string name{};                // "snapshot", or the word for a part of one.
+    std::string extent{};              // "last index 3, term 1"
+    std::vector<std::string> items{};  // Of its state machine, as from `StateItems`; may be empty.
+};
+
+// Describes a snapshot without its contents.
+[[nodiscard]] SnapshotBlock BlockOf(const View& view, raft::EntryId last_included);
+// Draws a snapshot, in a log or in a message, as one block in the color of its last term. It has as
+// much of its text as fits at `font_size`.
+void DrawSnapshot(Canvas& canvas, const Theme& theme, const SnapshotBlock& block, const Rect& box,
+                  float font_size);
+
+// An earlier state of a log. A row shows how the log differs from it.
+struct EarlierLog {
+    const raft::Log* log = nullptr;   // Null if there is nothing to show.
+    bool marks_new_entries = false;   // Otherwise only the lost ones are shown.
+    raft::sim::EventId deletion = 0;  // The event that has ended this state, if there is just one.
+
+    // Return whether the entry at `index` is only in the earlier log, or only in `current`. Entries
+    // that a snapshot has replaced are neither.
+    [[nodiscard]] bool IsLost(const raft::Log& current, raft::Index index) const;
+    [[nodiscard]] bool IsNew(const raft::Log& current, raft::Index index) const;
+};
+
+// A column with its own width. It holds all entries before those of the next column.
+struct LogColumn {
+    raft::Index first_index = 0;
+    float left = 0;  // From `LogRowLayout::top_left`.
+    float right = 0;
+};
+
+// The position, cell size and visible index range of one log row. Lengths are in pixels.
+struct LogRowLayout {
+    Vec2 top_left{};              // Top left of the first column.
+    raft::Index first_index = 1;  // The log index of that column.
+    raft::Index column_count = 1;
+    float column_pitch = 0;
+    float row_pitch = 0;
+    float cell_height = 0;
+    CellFonts fonts{};
+    EarlierLog earlier{};
+    // An overwritten entry is a tab on top of the new one, with text of this size. The tab begins
+    // `tab_overhang` above the row, and takes the rest of its height from the new entry.
+    float tab_font_size = 0;
+    float tab_overhang = 0;
+    // If not empty, these hold the `column_count` indexes. The last one only marks their end.
+    std::vector<LogColumn> columns{};
+};
+
+// The height of a tab, divided by the size of its text.
+inline constexpr float kTabHeight = 1.1F;
+
+// One server's row among the logs.
+struct PlacedLog {
+    const raft::sim::Server* server = nullptr;
+    LogRowLayout row_layout{};
+    bool is_shaded = false;  // Its side of a partition has no majority.
+};
+
+// Draws the log of `node`, and its commitIndex as a bar. An entry is dashed until this server knows
+// that it is committed, and pale until it is on this server's disk. A snapshot is one block. Data
+// that the disk has lost is crossed out, and a deleted entry is red and struck out. Returns how
+// many commands were shortened or omitted for lack of space. With `snapshot_left`, the block of a
+// snapshot begins at that x, to cover folded entries too.
+std::size_t DrawLog(const View& view, Canvas& canvas, const raft::Node& node,
+                    const LogRowLayout& layout, std::optional<float> snapshot_left = std::nullopt);
+
+// Summarizes the entries of `node` before index `end` in `box`, as at most `max_blocks` blocks such
+// as "term 2 ×6". The first block combines the terms for which there is no room. A log that ends
+// earlier fills only its share of `box`. A commitIndex among them may split off one more block.
+// REQUIRES: the terms of the log do not decrease.
+void DrawFoldedEntries(const View& view, Canvas& canvas, const raft::Node& node, raft::Index end,
+                       std::size_t max_blocks, const Rect& box, float font_size);
+// Draws the indexes of `row` up to `last` in `strip`. `fold_xs` are the left and right edges of the
+// folded entries, or twice the x at which the columns begin.
+void DrawLogHeader(const View& view, Canvas& canvas, const LogRowLayout& row, raft::Index last,
+                   const Rect& strip, std::pair<float, float> fold_xs, float font_size);
+// Highlights the entries that `node` has stored, saved, compacted or learned to be committed in the
+// latest step. Call it for all rows before `DrawLog`. `left` is the x at which its entries begin.
+void HighlightLogChanges(const View& view, Canvas& canvas, const raft::Node& node,
+                         const LogRowLayout& layout, float left);
+
+// Draws the place of entries that a log does not have.
+void DrawEmptySlot(Canvas& canvas, const Theme& theme, const Rect& box);
+// Returns whether two entries are known to differ. An imported trace may not show an entry.
+[[nodiscard]] bool AreDifferent(const raft::Entry& a, const raft::Entry& b);
+// Returns whether the example starts with logs that need more width than the cluster picture.
+[[nodiscard]] bool HasLongLogs(const View& view);
+// Returns whether entries are drawn without an outline, so that they do not say what is committed.
+// A question may ask exactly that, and a figure may omit it.
+[[nodiscard]] bool HidesCommitment(const View& view);
+// Returns whether `node` has an entry at `index` that is drawn with a dashed outline.
+[[nodiscard]] bool IsDashed(const View& view, const raft::Node& node, raft::Index index);
+// Sets the font size of the commands to what the cells and their terms leave room for.
+void FitCommands(LogRowLayout& layout, float min_font_size);
+// Sets the column pitch and the font size so that the columns fill the width `available_width`, up
+// to a limit.
+void FitColumns(LogRowLayout& layout, float available_width, const Theme& theme);
+// Return the x of the left edge of the column for `index`, and the cell in it. `index` may be
+// outside the row.
+[[nodiscard]] float ColumnLeftX(const LogRowLayout& layout, raft::Index index);
+[[nodiscard]] Rect CellRect(const Theme& theme, const LogRowLayout& layout, raft::Index index);
+// Returns the first index of the column after that of `index`.
+[[nodiscard]] raft::Index NextColumn(const LogRowLayout& layout, raft::Index index);
+// Returns "3–7", or "3" if both are 3.
+[[nodiscard]] std::string RangeText(std::uint64_t first, std::uint64_t last);
+
+// Returns the values in the node's snapshot, as from `StateItems`, or the size of a large one.
+[[nodiscard]] std::vector<std::string> SnapshotItems(const View& view, const raft::Node& node);
+
+}  // namespace render::views

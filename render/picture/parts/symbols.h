@@ -1,0 +1,136 @@
+// The symbols of the cluster picture and the logs: messages, replies, cuts and change highlights.
+//
+// Every reply is a yes or a no: a solid disc with a check, or a hollow one with a cross, so that
+// neither depends on color.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "raft/protocol/configuration.h"
+#include "render/picture/parts/cluster_display.h"
+#include "render/picture/parts/log_row.h"
+#include "render/state/view.h"
+
+namespace render::views {
+
+// The marks that the legend explains while they are on screen.
+enum class LegendMark : std::uint8_t {
+    kChange,
+    kTally,
+    // Messages.
+    kVoteRequest,
+    kPreVote,
+    kEntries,
+    kHeartbeat,
+    kSnapshot,
+    kReadIndex,
+    kTimeoutNow,
+    kYes,
+    kNo,
+    kClientMessage,
+    kLostMessage,
+    kHeldMessage,
+    kMessageCount,
+    // Servers.
+    kTermColor,
+    kLeader,
+    kStaleLeader,
+    kCrown,
+    kBallot,
+    kCrashed,
+    kPaused,
+    kTimer,
+    kDiskWrite,
+    kFadedServer,
+    kViolation,
+    kCut,
+    kClient,
+    kSubject,
+    // Logs.
+    kDashedEntry,
+    kSolidEntry,
+    kCommitIndex,
+    kUnsavedEntry,
+    kSkippedEntry,
+    kLostEntry,
+    kDamagedEntry,
+    kSubjectEntry,
+    kSnapshotBlock,
+    kFoldedEntries,
+    kStateColumn,
+    kProgress,
+    kComparison,
+    kConflict,
+    kShadedRow,
+};
+
+// Record that `mark` has been drawn, and return whether it is on screen. During playback, a mark
+// counts for a few seconds longer, so that the legend can be read.
+void NoteShown(const View& view, LegendMark mark);
+[[nodiscard]] bool IsShown(const View& view, LegendMark mark);
+
+// Draws a reply in a square of side `size` around `center`. `kNone` is an empty outline.
+void DrawAnswer(Canvas& canvas, const Theme& theme, raft::VoteResponse answer, Vec2 center,
+                float size);
+
+// What the symbol of a message shows.
+struct MessageSymbol {
+    raft::MessageType type = raft::MessageType::kAppendEntries;
+    raft::Term term = 0;
+    bool is_success = true;                   // For a reply.
+    bool is_routine = false;                  // A heartbeat, or a reply that accepts one.
+    std::vector<EntryCell> cells{};           // The first entries of an AppendEntries,
+    bool has_more_entries = false;            // and whether there are others.
+    std::optional<SnapshotBlock> snapshot{};  // What an InstallSnapshot carries.
+    // If set, the message is a client's request or the reply to it, and the rest does not apply.
+    std::optional<raft::sim::ClientMessageType> client_type{};
+    std::string candidate{};  // Who asks for a vote or a pre-vote: "S1", or an initial.
+};
+
+// Describes `message`, with at most `max_cells` of its entries.
+[[nodiscard]] MessageSymbol SymbolOf(const View& view, const raft::Message& message,
+                                     std::size_t max_cells = 3);
+
+[[nodiscard]] LegendMark MarkOf(const MessageSymbol& symbol);
+
+// Where a message's symbol is drawn, and in which state.
+struct MessagePlacement {
+    Vec2 center{};
+    float size = 24;              // The side of a square symbol.
+    Vec2 direction{};             // A unit vector toward the receiver; zero for no arrowhead.
+    float fade_fraction = 0;      // From 0, fully visible, to 1, invisible.
+    bool held = false;            // Waits on its link.
+    bool lost = false;            // Struck through.
+    bool is_outlined = false;     // By a lesson. The arrowhead then lies beyond the outline.
+    float command_font_size = 0;  // In the entries that it carries; 0 omits their commands.
+    std::size_t count = 1;        // The number of messages that the symbol stands for.
+    float count_font_size_min = 0;
+};
+
+// Returns the size of the symbol without its arrowhead.
+[[nodiscard]] Vec2 SizeOf(const MessageSymbol& symbol, const MessagePlacement& placement);
+
+// Draws `symbol`, and returns its bounds without the arrowhead.
+Rect DrawMessage(Canvas& canvas, const Theme& theme, const MessageSymbol& symbol,
+                 const MessagePlacement& placement);
+
+// Fills `box` with the color that marks a change. Call it before drawing the changed content.
+void HighlightChange(const View& view, Canvas& canvas, const Rect& box);
+// Draws `text`, on the highlight if it `has_changed`.
+void DrawValue(const View& view, Canvas& canvas, Vec2 at, std::string_view text, TextStyle style,
+               bool has_changed);
+
+// Outlines the server or the message that a lesson's page is about. The user's own selection looks
+// different; see `DrawSelection`. It is not for entries, whose outline says what is committed.
+void DrawSubjectOutline(const View& view, Canvas& canvas, const Rect& rect, float corner_radius);
+
+// Draws the zigzag line between two sides of a partition. `segment_length` is the length of one
+// segment.
+void DrawPartitionLine(Canvas& canvas, const Theme& theme, Vec2 from, Vec2 to,
+                       float segment_length);
+
+}  // namespace render::views

@@ -1,0 +1,711 @@
+// Composes, measures and draws the text of the cluster picture.
+#include "render/picture/ring/ring_labels.h"
+
+#include <algorithm>
+#include <cmath>
+#include <map>
+#include <set>
+#include <utility>
+#include <variant>
+
+#include "raft/explain/events/event_rank.h"
+#include "raft/sim/monitors/diagnosis.h"
+#include "raft/sim/monitors/goal.h"
+#include "raft/sim/script/script.h"
+#include "raft/sim/types/print.h"
+#include "render/picture/parts/annotations.h"
+#include "render/picture/parts/cluster_display.h"
+#include "render/picture/parts/shapes.h"
+
+namespace render::views {
+
+namespace {
+
+using Line = RingLabel::Line;
+using raft::sim::ScreenPart;
+using raft::sim::Server;
+
+constexpr std::size_t kAllLabeledMax = 9;  // More servers have no room for a label each.
+
+// ---- Measuring and drawing; all distances are multiples of the font size ----
+
+constexpr Vec2 kCardPadding{0.5F, 0.25F};
+constexpr float kLabelLineHeight = 1.08F;
+constexpr float kLabelGaugeHeight = 0.45F;
+constexpr float kLabelGaugeWidthMin = 6;
+constexpr float kColumnGap = 0.55F;
+
+TextStyle LabelStyle(bool is_bold, float font_size, Color color = {}, Align align = Align::kLeft) {
+    return {color, font_size, is_bold ? FontKind::kSemiBold : FontKind::kRegular, align};
+}
+
+// Draws `line` at the top of `bounds`, and returns its height.
+float DrawLabelLine(const View& view, Canvas& canvas, const Line& line,
+                    const std::vector<float>& column_widths, float font_size, const Rect& bounds) {
+    if (line.tally) {
+        const float height = font_size * kTallyLineHeight;
+        DrawTally(
+            view, canvas, *line.tally,
+            {bounds.center().x - TallyWidth(*line.tally, font_size) / 2, bounds.min.y + height / 2},
+            font_size);
+        return height;
+    }
+    const float y = bounds.min.y + kLabelLineHeight * font_size / 2;
+    const bool is_table_row = !line.cells.empty();
+    DrawValue(view, canvas, {is_table_row ? bounds.min.x : bounds.center().x, y}, line.text,
+              LabelStyle(line.is_bold, font_size, line.color,
+                         is_table_row ? Align::kLeft : Align::kCenter),
+              line.has_changed && !is_table_row);
+    float right = bounds.max.x;
+    for (const float column : column_widths) right -= column;
+    for (std::size_t i = 0; i < line.cells.size(); ++i) {
+        const Line::Cell& cell = line.cells[i];
+        right += column_widths[i];
+        DrawValue(view, canvas, {right, y}, cell.text,
+                  LabelStyle(cell.is_bold, font_size, cell.color, Align::kRight), line.has_changed);
+    }
+    if (!line.gauge_fraction) return kLabelLineHeight * font_size;
+    const float top = bounds.min.y + kLabelLineHeight * font_size;
+    Rect bar{{bounds.min.x, top}, {bounds.max.x, top + kLabelGaugeHeight * font_size * 0.7F}};
+    FramedRect(canvas, bar, 0, view.theme.track_fill,
+               {view.theme.link_color, view.theme.thin_stroke});
+    bar.max.x = bar.min.x + bar.width() * *line.gauge_fraction;
+    if (*line.gauge_fraction > 0) canvas.FillRect(bar, 0, view.theme.success);
+    return (kLabelLineHeight + kLabelGaugeHeight) * font_size;
+}
+
+// ---- A server's caption: its votes, its lease and its clock ----
+
+void AddTallyLines(const View& view, const raft::Node& node,
+                   const std::vector<QuorumTally>& tallies, RingLabel& label) {
+    constexpr std::size_t kNamedVotersMax = 7;
+    constexpr std::size_t kBarBoxes = 4;
+    std::string title;
+    for (const QuorumTally& tally : tallies) {
+        if (tally.counter != node.id()) continue;
+        if (std::exchange(title, tally.title) != tally.title)
+            label.lines.push_back({tally.title, view.theme.text_muted, true});
+        label.lines.push_back({.tally = tally});
+        // A large cluster has no room for the voters' names, so it gets a short bar.
+        if (tally.voters.size() > kNamedVotersMax)
+            label.lines.back().tally->box_count_max = kBarBoxes;
+        label.tooltip_lines.push_back(TallyText(view, tally));
+    }
+}
+
+// Adds the latest step's changes that nothing else shows: a follower's new leader, a decreased
+// nextIndex, or an increased matchIndex that the leader's tally does not count.
+void AddStepLines(const View& view, const raft::Node& node, RingLabel& label) {
+    constexpr std::size_t kLinesMax = 4;
+    const Server* const earlier = ServerBeforeStep(view, node.id());
+    if (earlier == nullptr || view.app_state.step == nullptr || !view.Shows(ScreenPart::kProgress))
+        return;
+    const auto add = [&](std::string text) {
+        if (label.lines.size() <= kLinesMax)
+            label.lines.push_back({.text = label.lines.size() < kLinesMax ? std::move(text) : "…",
+                                   .is_bold = true,
+                                   .has_changed = true});
+    };
+    if (node.leading() == nullptr && node.leader() && node.leader() != earlier->node().leader())
+        add(view.translator.Say(_("follows {server}"),
+                                {{"server", view.translator.Server(*node.leader())}}));
+    if (node.leading() == nullptr || earlier->node().leading() == nullptr) return;
+    for (const raft::Progress& now : node.leading()->progress) {
+        const raft::Progress* const before = earlier->node().leading()->ProgressOf(now.id);
+        if (before == nullptr) continue;
+        const std::string subscript = "[" + view.translator.Server(now.id) + "] = ";
+        const bool is_counted = earlier->node().configuration().IsVoter(now.id) &&
+                                now.match_index >= earlier->node().log().last_index();
+        if (now.next_index < before->next_index) {
+            add("nextIndex" + subscript + std::to_string(now.next_index));
+        } else if (now.match_index > before->match_index && !is_counted) {
+            add("matchIndex" + subscript + std::to_string(now.match_index));
+        }
+    }
+}
+
+// A step that only completes a heartbeat would otherwise leave no trace in the picture.
+void AddHeartbeatLines(const View& view, const raft::Node& node, RingLabel& label) {
+    constexpr std::size_t kNamedFollowersMax = 4;
+    const AppState& state = view.app_state;
+    if (node.leading() == nullptr || state.step == nullptr || !state.step->is_idle ||
+        state.playing || state.is_animating_step || &view.cluster != &state.history.cluster() ||
+        !view.Shows(ScreenPart::kProgress))
+        return;
+    std::set<raft::NodeId> followers;
+    for (auto id = view.cluster.last_event();
+         id > view.cluster.rounds().start(state.step_size).event; --id) {
+        const raft::sim::Event* const event = state.recent_events.Find(id);
+        const auto* const reply =
+            event != nullptr ? std::get_if<raft::sim::MessageEvent>(&event->body) : nullptr;
+        if (reply != nullptr && reply->fate == raft::sim::MessageFate::kDelivered &&
+            reply->message.to == node.id() && raft::IsReply(raft::TypeOf(reply->message)) &&
+            raft::sim::IsRoutine(reply->message))
+            followers.insert(reply->message.from);
+    }
+    if (followers.empty() || followers.size() > kNamedFollowersMax) return;
+    const std::string names =
+        view.translator.Servers(std::vector(followers.begin(), followers.end()));
+    label.lines = {
+        {view.Say(_("heartbeat answered")), view.theme.text_muted, true},
+        {view.translator.Say(_("by {servers}", "after: heartbeat answered"), {{"servers", names}}),
+         view.theme.text_muted}};
+}
+
+void AddVoteLine(const View& view, const raft::Node& node, RingLabel& label) {
+    if (node.role() != raft::Role::kFollower) return;
+    const Server* const earlier = ServerBeforeStep(view, node.id());
+    const bool is_new =
+        earlier != nullptr && (earlier->node().voted_for() != node.voted_for() ||
+                               earlier->node().current_term() != node.current_term());
+    // A vote matters while the election of its term is undecided.
+    const auto term_has = [&](DisplayRole role) {
+        return std::ranges::any_of(view.cluster.servers(), [&](const Server& other) {
+            return RoleOf(other) == role && other.node().current_term() == node.current_term();
+        });
+    };
+    const bool is_undecided = term_has(DisplayRole::kCandidate) && !term_has(DisplayRole::kLeader);
+    if (!node.voted_for() || !(is_undecided || (is_new && view.app_state.step != nullptr))) return;
+    label.spec.is_optional = label.lines.empty();
+    label.lines.push_back(
+        {view.translator.Say(_("voted for {server}"),
+                             {{"server", view.translator.Server(*node.voted_for())}}),
+         view.theme.text_muted, true});
+    label.lines.back().has_changed = is_new;
+}
+
+void AddLeaseLine(const View& view, const Server& server, RingLabel& label) {
+    const raft::NodeOptions& options = server.node().options();
+    const bool is_leader = server.node().leading() != nullptr;
+    const Micros time_left = LeaseLeft(view.cluster, server).value_or(0);
+    if (time_left == 0 && !(is_leader && options.HasLeases())) return;
+    const Micros lease_duration =
+        std::max({is_leader ? options.election_timeout_min : options.follower_lease_duration,
+                  time_left, Micros{1}});
+    label.lines.push_back(
+        {.text = time_left == 0 ? view.translator.Say(_("No lease"))
+                                : view.translator.Say(_("Lease: {length}"),
+                                                      {{"length", DurationText(time_left)}}),
+         .color = view.theme.text,
+         .gauge_fraction = static_cast<float>(time_left) / static_cast<float>(lease_duration)});
+}
+
+void AddDiskFaultLines(const View& view, const Server& server, RingLabel& label) {
+    for (std::string& fault : DiskFaultTexts(server.disk(), view.translator))
+        label.lines.push_back({std::move(fault), view.theme.alarm, true});
+}
+
+RingLabel CaptionLabel(const View& view, const Server& server, bool is_non_member,
+                       const std::vector<QuorumTally>& tallies) {
+    const Theme& theme = view.theme;
+    const Slot slot = SlotOf(view.cluster, server.id());
+    RingLabel label{{LabelSpec::Kind::kCaption, slot}};
+    if (view.style.labels_in_place) {
+        if (server.paused() && RoleOf(server) == DisplayRole::kLeader)
+            label.lines.push_back({view.Say(_("leader")), theme.text});
+        if (const std::string role = RoleLabel(view, server); !role.empty())
+            label.lines.push_back({role, server.up() ? theme.text : theme.alarm});
+        for (std::string& line : NoteLinesOf(view, server.id()))
+            label.lines.push_back({std::move(line), theme.text, true});
+        // A small disc has its name outside, in the place that this label takes.
+        if (!label.lines.empty() && view.cluster.servers().size() > kAllLabeledMax)
+            label.lines.insert(label.lines.begin(),
+                               Line{view.translator.Server(server.id()), theme.text, true});
+        return label;
+    }
+    if (view.app_state.narration.played_server == server.id())
+        label.lines.push_back({view.translator.Say(_("You", "the server that the student plays")),
+                               theme.accent, true});
+    // The line is for a removed server whose disc does not say so. A new server has no log.
+    const raft::Node& node = server.node();
+    if (is_non_member && !IsTitledNonMember(view.cluster, server) &&
+        (node.log().last_index() > 0 || node.configuration().IsMember(server.id())))
+        label.lines.push_back({view.translator.Say(_("Not a member")), theme.alarm, true});
+    if (const auto names = view.cluster.real_names(); !names.empty()) {
+        const std::string& name = names[slot];
+        // A figure has the name in the disc, where a long one is hard to read.
+        const bool legible = name.size() <= 10 && name == view.translator.Server(server.id());
+        if (!name.empty() && !legible) label.lines.push_back({name, theme.text});
+        if (const auto last_applied = view.cluster.ReportedLastApplied(server.id()))
+            label.lines.push_back({"lastApplied " + std::to_string(*last_applied), theme.text});
+    }
+    AddTallyLines(view, node, tallies, label);
+    if (server.up() && view.Shows(ScreenPart::kVotes)) AddVoteLine(view, node, label);
+    // A lease matters only to client reads.
+    if (server.up() && view.Shows(ScreenPart::kClients) && view.Shows(ScreenPart::kLeases))
+        AddLeaseLine(view, server, label);
+    if (const auto bytes = node.snapshot_bytes_stored();
+        bytes && server.up() && view.Shows(ScreenPart::kValues)) {
+        label.lines.push_back({view.translator.Say(_("Partial snapshot: {size} B"),
+                                                   {{"size", std::to_string(*bytes)}}),
+                               theme.text, true});
+    }
+    if (!view.Shows(ScreenPart::kDisks)) AddDiskFaultLines(view, server, label);
+    if (server.clock().rate() != raft::kRatioOne) {
+        label.lines.push_back(
+            {view.translator.Say(_("Clock rate: {rate}×"),
+                                 {{"rate", raft::sim::PrintRate(server.clock().rate())}}),
+             theme.text, true});
+    }
+    if (label.lines.size() > 1) label.spec.is_optional = false;
+    return label;
+}
+
+// ---- A server's state machine, memory and disk ----
+
+// Adds a table of the server's variables in memory and on disk. Those that a crash would change
+// are emphasized.
+void AddDiskLines(const View& view, const Server& server, RingLabel& label) {
+    const Theme& theme = view.theme;
+    const raft::Node& node = server.node();
+    const raft::DiskState& disk = server.disk().durable();
+    const auto vote = [&](std::optional<raft::NodeId> id) {
+        return id ? view.translator.Server(*id) : "–";
+    };
+    Line header_line;
+    Line memory_line{view.translator.Say(_("Memory")), theme.text_muted};
+    Line disk_line{view.translator.Say(_("Disk")), theme.text_muted};
+    const bool is_brief = view.style.abbreviates_disk_table;
+    const auto add = [&](const char* name, const MsgId& brief, const std::string& memory_value,
+                         const std::string& disk_value, bool differs_from_disk) {
+        header_line.cells.push_back(
+            {is_brief ? view.translator.Say(brief) : name, theme.text_muted});
+        memory_line.cells.push_back({server.up() ? memory_value : "–",
+                                     server.up() && differs_from_disk ? theme.accent : theme.text,
+                                     true});
+        disk_line.cells.push_back({disk_value, theme.text, true});
+    };
+    if (is_brief || !view.Shows(ScreenPart::kLogs)) {
+        add("currentTerm", _("term"), std::to_string(node.current_term()),
+            std::to_string(disk.hard_state.term), node.current_term() != disk.hard_state.term);
+        add("votedFor", _("vote", "a column for votedFor"), vote(node.voted_for()),
+            vote(disk.hard_state.voted_for), node.voted_for() != disk.hard_state.voted_for);
+    }
+    if (view.Shows(ScreenPart::kLogs) || is_brief) {
+        const auto format_log_range = [&](raft::Index last) {
+            return (!is_brief && last > 1 ? "1–" : "") + std::to_string(last);
+        };
+        add("log", _("log"), format_log_range(node.log().last_index()),
+            format_log_range(disk.log.last_index()), node.log().last() != disk.log.last());
+    }
+    if (view.Shows(ScreenPart::kCommit)) {
+        add("commitIndex", _("commit", "a column for commitIndex"),
+            std::to_string(node.commit_index()), "–", false);
+    }
+    label.lines.insert(label.lines.end(), {header_line, memory_line, disk_line});
+    AddDiskFaultLines(view, server, label);
+    label.tooltip_lines = {
+        view.translator.Say(_("Memory and disk")),
+        view.translator.Say(_("currentTerm, votedFor and the last log index. A crash keeps only "
+                              "what is on disk."))};
+}
+
+// Adds each session's latest serial number and its saved result, such as "Session C1: #1 → 5".
+void AddSessionLines(const View& view, const Server& server, RingLabel& label) {
+    constexpr std::size_t kSessionsMax = 3;
+    std::size_t count = 0;
+    for (const auto& [client, session] : server.state_machine().sessions()) {
+        if (++count > kSessionsMax) {
+            label.lines.push_back({"…", view.theme.text_muted});
+            break;
+        }
+        std::string text =
+            view.translator.Say(_("Session {client}"), {{"client", raft::PrintClient(client)}});
+        if (session.last_serial > 0) text += ":" + SerialSuffix(view, session.last_serial);
+        if (session.last_value) text += " → " + Abbreviated(*session.last_value);
+        label.lines.push_back({std::move(text), view.theme.text});
+    }
+}
+
+RingLabel StateLabel(const View& view, const Server& server) {
+    const Theme& theme = view.theme;
+    const Slot slot = SlotOf(view.cluster, server.id());
+    RingLabel label{
+        {LabelSpec::Kind::kState, slot}, {}, {theme.no_term_hue.outline, theme.thin_stroke}};
+    if (view.Shows(ScreenPart::kDisks)) AddDiskLines(view, server, label);
+    if (!view.Shows(ScreenPart::kValues) || !view.cluster.Knows(Knowledge::kInternals) ||
+        (HasStateColumn(view) && !view.Shows(ScreenPart::kSessions)))
+        return label;
+    const std::string values_text = StateMachineText(view, server);
+    const bool has_values = server.up() && !server.state_machine().values().empty();
+    if (!label.lines.empty()) {
+        label.lines.push_back(
+            {view.translator.Say(_("State machine: {values}"), {{"values", values_text}}),
+             theme.text});
+    } else {
+        label.lines = {{view.translator.Say(_("State machine")), theme.text_muted},
+                       {values_text, has_values ? theme.text : theme.text_muted, has_values}};
+    }
+    label.lines.back().has_changed = HasStateChanged(view, server);
+    if (server.up() && view.Shows(ScreenPart::kSessions)) AddSessionLines(view, server, label);
+    return label;
+}
+
+// ---- Clients ----
+
+Line::Cell StatusOf(const View& view, const raft::sim::Request& request) {
+    const Theme& theme = view.theme;
+    if (request.waiting()) {
+        if (request.awaits_leader)
+            return {view.translator.Say(_("waiting for a leader")), theme.text_muted, true};
+        if (!request.was_sent)
+            return {view.translator.Say(_("queued", "a request")), theme.text_muted, true};
+        if (request.lost_on) {
+            const bool is_reply = request.lost_on->type == raft::sim::ClientMessageType::kReply;
+            return {view.Say(is_reply ? _("reply lost") : _("request lost")), theme.alarm, true};
+        }
+        if (request.attempt_count <= 1)
+            return {view.translator.Say(_("waiting", "a request")), theme.accent, true};
+        return {
+            view.translator.Say(_("retry {n}"), {{"n", std::to_string(request.attempt_count - 1)}}),
+            theme.accent, true};
+    }
+    if (request.status != raft::sim::RequestStatus::kDone)
+        return {view.translator.Say(StatusTitle(request.status)), theme.alarm, true};
+    const raft::LogCommand* const command =
+        request.payload ? std::get_if<raft::LogCommand>(request.payload.get()) : nullptr;
+    const bool is_increment = command != nullptr &&
+                              command->operation.kind == raft::Operation::Kind::kIncrement &&
+                              request.result_value;
+    if (!request.read_mode && !is_increment)
+        return {view.translator.Say(StatusTitle(request.status)), theme.success, true};
+    const std::string value =
+        "→ " + Abbreviated(request.result_value.value_or(view.translator.Say(_("none"))));
+    if (request.is_stale)
+        return {value + " " + view.translator.Say(_("(stale)")), theme.alarm, true};
+    if (request.violates_linearizability)
+        return {value + " " + view.translator.Say(_("(wrong)")), theme.alarm, true};
+    return {value, theme.success, true};
+}
+
+bool HasNewStatus(const View& view, const raft::sim::Request& request) {
+    if (view.style.earlier_cluster == nullptr) return false;
+    const auto& requests = view.style.earlier_cluster->requests();
+    const auto earlier = std::ranges::find(requests, request.id, &raft::sim::Request::id);
+    return earlier == requests.end() ||
+           StatusOf(view, *earlier).text != StatusOf(view, request).text;
+}
+
+// Removes each acknowledged put that a later acknowledged put of the same key has replaced.
+void EraseReplacedWrites(std::vector<const raft::sim::Request*>& requests) {
+    std::set<std::string> later_keys;
+    for (auto it = requests.end(); it != requests.begin();) {
+        const raft::sim::Request& request = **--it;
+        const auto* const command = std::get_if<raft::LogCommand>(request.payload.get());
+        if (command != nullptr && command->operation.kind == raft::Operation::Kind::kPut &&
+            !request.read_mode && request.status == raft::sim::RequestStatus::kDone &&
+            !later_keys.insert(command->operation.key).second)
+            it = requests.erase(it);
+    }
+}
+
+// `requests` are recent ones of a client, oldest first, and not empty. Those that are waiting have
+// gone to one server. The card is placed beside that server, or else the one that answered last.
+RingLabel ClientLabel(const View& view, std::vector<const raft::sim::Request*> requests) {
+    const Theme& theme = view.theme;
+    const auto first_sent = std::ranges::find_if(requests, [](const raft::sim::Request* candidate) {
+        return candidate->waiting() && candidate->was_sent;
+    });
+    const raft::sim::Request& current =
+        first_sent != requests.end() ? **first_sent : *requests.back();
+    const raft::NodeId server = view.cluster.Has(current.last_contacted_server)
+                                    ? current.last_contacted_server
+                                    : view.cluster.leader().value_or(NodeAt(0));
+    RingLabel label{{LabelSpec::Kind::kClient, SlotOf(view.cluster, server)},
+                    {},
+                    {current.waiting() ? theme.accent : theme.text_muted, theme.normal_stroke},
+                    {},
+                    &current};
+    const PictureStyle& style = view.style;
+    if (!style.lists_finished_requests)
+        std::erase_if(requests, [&](const auto* candidate) {
+            return candidate != &current && !candidate->waiting();
+        });
+    EraseReplacedWrites(requests);
+    const std::size_t request_count = requests.size();
+    const std::size_t max_rows = style.lists_finished_requests ? 3 : 2;
+    while (requests.size() > max_rows && requests.front() != &current)
+        requests.erase(requests.begin());
+    requests.resize(std::min(requests.size(), max_rows));
+    const std::size_t omitted_count = request_count - requests.size();
+
+    const std::string name = raft::PrintClient(current.client);
+    if (requests.size() == 1) {
+        const Line::Cell status = StatusOf(view, current);
+        label.lines = {{name + ": " + Abbreviated(view.translator.Say(current.Name())) +
+                            SerialSuffix(view, current.serial),
+                        theme.text, true},
+                       {status.text, status.color, true}};
+        label.lines.back().has_changed = HasNewStatus(view, current);
+        return label;
+    }
+    label.lines = {
+        {view.translator.Say(_("Client {client}"), {{"client", name}}), theme.text, true}};
+    for (const raft::sim::Request* request : requests) {
+        std::string command =
+            Abbreviated(view.translator.Say(request->Name())) + SerialSuffix(view, request->serial);
+        if (request->was_sent && request->last_contacted_server != server &&
+            view.cluster.Has(request->last_contacted_server))
+            command += " (" + view.translator.Server(request->last_contacted_server) + ")";
+        label.lines.push_back({command, theme.text, false, {StatusOf(view, *request)}});
+        label.lines.back().has_changed = HasNewStatus(view, *request);
+    }
+    if (omitted_count > 0) {
+        label.lines.push_back({view.translator.Say(_("and {n} more", "requests"),
+                                                   {{"n", std::to_string(omitted_count)}}),
+                               theme.text_muted});
+    }
+    return label;
+}
+
+// A client that still waits for one server after it has asked another gets a card beside each.
+void AddLabelsOfClient(const View& view, std::vector<const raft::sim::Request*> requests,
+                       std::vector<RingLabel>& labels) {
+    const auto last_sent =
+        std::find_if(requests.rbegin(), requests.rend(),
+                     [](const raft::sim::Request* request) { return request->was_sent; });
+    const raft::NodeId latest_server =
+        last_sent == requests.rend() ? raft::NodeId{} : (*last_sent)->last_contacted_server;
+    std::map<raft::NodeId, std::vector<const raft::sim::Request*>> waiting_by_server;
+    std::erase_if(requests, [&](const raft::sim::Request* request) {
+        // Retries try each server in turn, and would put a card beside every crashed one.
+        const bool retries_crashed_server =
+            request->attempt_count > 1 && view.cluster.Has(request->last_contacted_server) &&
+            !view.cluster.server(request->last_contacted_server).up();
+        const bool waits_elsewhere = request->waiting() && request->was_sent &&
+                                     !retries_crashed_server &&
+                                     request->last_contacted_server != latest_server;
+        if (waits_elsewhere) waiting_by_server[request->last_contacted_server].push_back(request);
+        return waits_elsewhere;
+    });
+    labels.push_back(ClientLabel(view, std::move(requests)));
+    for (auto& [server, waiting] : waiting_by_server)
+        labels.push_back(ClientLabel(view, std::move(waiting)));
+}
+
+// Returns whether a lesson's page may refer to the finished `request`, or needs it as evidence.
+bool PageNeeds(const View& view, const raft::sim::Request& request) {
+    if (view.style.keeps_clients_of_earlier_pages || !view.cluster.violations().empty())
+        return true;
+    // The earlier writes are needed to see why a result is wrong.
+    return !request.read_mode &&
+           std::ranges::any_of(view.cluster.requests(), [](const raft::sim::Request& other) {
+               return other.is_stale || other.violates_linearizability;
+           });
+}
+
+// Returns whether `request` finished a while ago, and no text or figure may refer to it.
+bool HasExpired(const View& view, const raft::sim::Request& request) {
+    if (request.waiting() || view.style.keeps_finished) return false;
+    const raft::sim::Event* const reply = view.app_state.recent_events.Find(request.cause);
+    const Micros finish_time = reply != nullptr ? reply->at : request.created_at;
+    const std::optional<Micros> duration = FinishedDuration(view);
+    if (!duration)
+        return view.app_state.narration.previous_page_time >= finish_time &&
+               !PageNeeds(view, request);
+    // A wrong result is the evidence of a violation.
+    return !request.is_stale && !request.violates_linearizability &&
+           view.cluster.now() - finish_time > *duration;
+}
+
+// Adds the most recently active clients, and says on the last one how many others there are.
+void AddClientLabels(const View& view, std::vector<RingLabel>& labels) {
+    // Under load there can be a thousand requests; older results would not be shown anyway.
+    constexpr std::size_t kScannedMax = 64;
+    constexpr std::size_t kClientsMax = 4;
+    const std::vector<raft::sim::Request>& all_requests = view.cluster.requests();
+    std::map<raft::ClientId, std::vector<const raft::sim::Request*>> requests_by_client;
+    std::set<raft::ClientId> omitted_clients;
+    for (std::size_t age = 0; age < all_requests.size(); ++age) {
+        const raft::sim::Request& request = all_requests[all_requests.size() - 1 - age];
+        const bool is_old_load = age >= kScannedMax && request.is_generated_load &&
+                                 !request.waiting() && !request.is_stale &&
+                                 !request.violates_linearizability && !view.style.keeps_finished;
+        if (is_old_load || request.is_implicit_registration ||
+            request.created_at < view.app_state.narration.first_shown_request_time)
+            continue;
+        const bool is_listed = requests_by_client.contains(request.client);
+        if (!is_listed && (omitted_clients.contains(request.client) || HasExpired(view, request)))
+            continue;
+        if (!is_listed && requests_by_client.size() == kClientsMax) {
+            omitted_clients.insert(request.client);
+        } else if (auto& client_requests = requests_by_client[request.client];
+                   client_requests.empty() || request.waiting() || view.style.keeps_finished ||
+                   age < kScannedMax) {
+            client_requests.push_back(&request);
+        }
+    }
+    const std::size_t old_label_count = labels.size();
+    for (const auto& [client, requests] : requests_by_client)
+        AddLabelsOfClient(view, {requests.rbegin(), requests.rend()}, labels);
+    std::erase_if(labels, [&](const RingLabel& label) {
+        return IsHidden(view, NodeAt(label.spec.owner)) ||
+               (label.latest_request != nullptr && HasExpired(view, *label.latest_request));
+    });
+    if (omitted_clients.empty() || labels.size() == old_label_count) return;
+    labels.back().lines.push_back(
+        {view.translator.Count(omitted_clients.size(), _("{n} more client"), _("{n} more clients")),
+         view.theme.text_muted});
+}
+
+// ---- The sides of a partition ----
+
+// Says whether side `index` can elect a leader and commit, and how many voters it has for that.
+RingLabel HeadingOf(const View& view, const std::vector<std::size_t>& sides, std::size_t index) {
+    const PartitionSide side = SideOf(view.cluster, sides, index);
+    const Color color = side.has_majority ? view.theme.text : view.theme.text_muted;
+    RingLabel label{
+        .spec = {LabelSpec::Kind::kHeading, index},
+        .lines = {{view.Say(side.has_majority ? _("Majority") : _("No majority")), color, true}},
+        .is_majority = side.has_majority};
+    const raft::Node& node = side.representative->node();
+    const auto connected_count = [&](const std::vector<raft::NodeId>& ids) {
+        return std::to_string(std::ranges::count_if(ids, [&](raft::NodeId id) {
+            return AreConnected(view.cluster.simulation(), side.best_connected, id);
+        }));
+    };
+    const auto& voters = node.configuration().voters;
+    const auto& old_voters = node.configuration().outgoing_voters;
+    std::string count = view.translator.Say(
+        old_voters.empty() ? _("{yes} of {all}")
+                           : _("old {old_yes} of {old_all}, new {yes} of {all}"),
+        {{"old_yes", connected_count(old_voters)},
+         {"old_all", std::to_string(old_voters.size())},
+         {"yes", connected_count(voters)},
+         {"all", std::to_string(voters.size())}});
+    if (side.has_majority && RoleOf(*side.representative) != DisplayRole::kLeader)
+        count = view.translator.Say(_("{majority}, no leader"), {{"majority", count}});
+    // A cut within the side can cost its leader the majority that another server has.
+    if (side.has_majority && RoleOf(*side.representative) == DisplayRole::kLeader &&
+        !side.representative->paused() && !ReachesMajority(view.cluster.simulation(), node.id())) {
+        count = view.translator.Say(
+            _("{majority}, but not for {leader}"),
+            {{"majority", count}, {"leader", view.translator.Server(node.id())}});
+    }
+    if (!voters.empty()) label.lines.push_back({std::move(count), color});
+    return label;
+}
+
+void AddSideHeadings(const View& view, std::vector<RingLabel>& labels) {
+    constexpr std::size_t kSidesMax = 5;
+    // A lesson without votes or terms has not explained majorities yet.
+    if (!view.style.shows_majorities || view.style.labels_in_place ||
+        !(view.Shows(ScreenPart::kVotes) || view.Shows(ScreenPart::kTerms)))
+        return;
+    const std::vector<std::size_t> sides = PartitionSidesOf(view.cluster);
+    const std::set<std::size_t> indexes(sides.begin(), sides.end());
+    if (indexes.size() > kSidesMax) return;
+    for (const std::size_t index : indexes) labels.push_back(HeadingOf(view, sides, index));
+}
+
+}  // namespace
+
+bool IsProminent(const View& view, Slot slot) {
+    const DisplayRole role = RoleOf(view.cluster.servers()[slot]);
+    return role == DisplayRole::kLeader || role == DisplayRole::kCandidate ||
+           role == DisplayRole::kPreCandidate || view.IsSelected({TargetKind::kServer, slot, 0});
+}
+
+std::vector<RingLabel> RingLabelsOf(const View& view, const std::vector<Slot>& outsiders) {
+    const std::vector<Server>& servers = view.cluster.servers();
+    const auto tallies = view.style.tally_place == TallyPlace::kServers
+                             ? TalliesOf(view)
+                             : std::vector<QuorumTally>();
+    std::vector<RingLabel> labels;
+    for (const Slot slot : ShownSlots(view)) {
+        if (servers.size() > kAllLabeledMax && !IsProminent(view, slot) &&
+            !view.style.labels_in_place)
+            continue;
+        labels.push_back(
+            CaptionLabel(view, servers[slot], std::ranges::count(outsiders, slot) > 0, tallies));
+        labels.push_back(StateLabel(view, servers[slot]));
+    }
+    std::erase_if(labels, [](const RingLabel& label) { return label.lines.empty(); });
+    if (view.Shows(ScreenPart::kClients)) AddClientLabels(view, labels);
+    AddSideHeadings(view, labels);
+    // "voted for" labels may shrink the ring only in a lesson, or along with clients or headings.
+    const bool needs_all = view.app_state.narration.state != Narration::State::kInactive ||
+                           std::ranges::any_of(labels, [](const RingLabel& label) {
+                               return label.spec.kind > LabelSpec::Kind::kCaption;
+                           });
+    for (RingLabel& label : labels) label.spec.is_optional = label.spec.is_optional && !needs_all;
+    // The following labels last for one step, so they only use the remaining room.
+    for (const Slot slot : ShownSlots(view)) {
+        if (servers.size() > kAllLabeledMax && !IsProminent(view, slot)) continue;
+        RingLabel label{{.owner = slot, .is_optional = true, .repeats_caption = true}};
+        AddHeartbeatLines(view, servers[slot].node(), label);
+        AddStepLines(view, servers[slot].node(), label);
+        if (!label.lines.empty()) labels.push_back(std::move(label));
+    }
+    std::ranges::stable_sort(labels, {}, [](const RingLabel& label) { return label.spec.kind; });
+    return labels;
+}
+
+LabelMetrics MeasureLabel(Canvas& canvas, const RingLabel& label, float font_size) {
+    LabelMetrics metrics;
+    float table_width = 0;  // The width of the table's first column.
+    for (const Line& line : label.lines) {
+        Vec2 size{canvas.MeasureText(line.text, LabelStyle(line.is_bold, font_size)).x,
+                  kLabelLineHeight * font_size};
+        if (line.tally) size = {TallyWidth(*line.tally, font_size), font_size * kTallyLineHeight};
+        // A gauge has a fixed width, so that it does not jitter as its number counts down.
+        if (line.gauge_fraction)
+            size = {std::max(size.x, kLabelGaugeWidthMin * font_size),
+                    size.y + kLabelGaugeHeight * font_size};
+        if (!line.cells.empty()) table_width = std::max(table_width, size.x);
+        metrics.column_widths.resize(std::max(metrics.column_widths.size(), line.cells.size()));
+        for (std::size_t i = 0; i < line.cells.size(); ++i) {
+            const Line::Cell& cell = line.cells[i];
+            const float width =
+                canvas.MeasureText(cell.text, LabelStyle(cell.is_bold, font_size)).x;
+            metrics.column_widths[i] =
+                std::max(metrics.column_widths[i], width + kColumnGap * font_size);
+        }
+        metrics.size = {std::max(metrics.size.x, size.x), metrics.size.y + size.y};
+    }
+    for (const float column : metrics.column_widths) table_width += column;
+    metrics.size.x = std::max(metrics.size.x, table_width);
+    if (label.border.width > 0) metrics.size = metrics.size + kCardPadding * (2 * font_size);
+    return metrics;
+}
+
+void DrawRingLabel(const View& view, Canvas& canvas, const RingLabel& label, float font_size,
+                   const Rect& box, const std::vector<float>& column_widths) {
+    Rect bounds = box;
+    if (label.border.width > 0) {
+        FramedRect(canvas, box, view.theme.corner_radius, view.theme.panel_fill, label.border);
+        bounds = {box.min + kCardPadding * font_size, box.max - kCardPadding * font_size};
+    }
+    for (const Line& line : label.lines)
+        bounds.min.y += DrawLabelLine(view, canvas, line, column_widths, font_size, bounds);
+}
+
+bool IsHeld(const raft::sim::Network& network, raft::NodeId from, raft::NodeId to) {
+    return std::ranges::any_of(network.hold_filters(), [&](const auto& hold) {
+        return !hold.client_type && (!hold.from || *hold.from == from) &&
+               (!hold.to || *hold.to == to);
+    });
+}
+
+std::string LinkNote(const View& view, raft::NodeId a, raft::NodeId b) {
+    for (const auto& link_setting : view.cluster.network().link_settings()) {
+        if (std::minmax(link_setting.from, link_setting.to) != std::minmax(a, b)) continue;
+        std::string note;
+        if (link_setting.loss_rate) {
+            note = view.translator.Say(
+                _("{share} loss"), {{"share", raft::sim::PrintPercent(*link_setting.loss_rate)}});
+        }
+        if (link_setting.latency) {
+            if (!note.empty()) note += view.translator.Say(_(", "));
+            note += raft::sim::PrintRange(*link_setting.latency);
+        }
+        if (link_setting.bandwidth.value_or(0) != 0) {
+            if (!note.empty()) note += view.translator.Say(_(", "));
+            note += raft::sim::PrintBandwidth(*link_setting.bandwidth);
+        }
+        if (!note.empty()) return note;
+    }
+    return {};
+}
+
+}  // namespace render::views
