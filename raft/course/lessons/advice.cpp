@@ -1,4 +1,4 @@
-// The wording of unmet facts.
+// The wording of unmet predicates.
 
 #include "raft/course/lessons/advice.h"
 
@@ -11,58 +11,61 @@ namespace raft::course {
 
 namespace {
 
-// Returns the command of a `kAnswered` fact as the picture shows it, if a client has requested it.
-std::string ShownCommand(const sim::Fact& fact, const sim::Cluster& cluster) {
+// Returns the command of a `kAnswered` predicate as the picture shows it, if a client has requested
+// it.
+std::string ShownCommand(const sim::Predicate& predicate, const sim::Cluster& cluster) {
     for (const sim::Request& request : cluster.requests()) {
         const auto* const command = std::get_if<LogCommand>(request.payload.get());
-        if (command != nullptr && sim::PrintOperation(command->operation) == fact.property_name)
+        if (command != nullptr &&
+            sim::PrintOperation(command->operation) == predicate.property_name)
             return sim::PrintEntryContent(command->operation);
     }
-    return fact.property_name;
+    return predicate.property_name;
 }
 
-MsgId UnmetNegationText(const sim::Fact& fact, const sim::Cluster& cluster) {
-    using enum sim::Fact::Kind;
-    if (fact.kind == kAnswered) {
-        return fact.property_name.empty()
+MsgId UnmetNegationText(const sim::Predicate& predicate, const sim::Cluster& cluster) {
+    using enum sim::Predicate::Kind;
+    if (predicate.kind == kAnswered) {
+        return predicate.property_name.empty()
                    ? _("A client's request was acknowledged too early. Reset the task to try "
                        "again.")
                    : _("“{command}” completed too early. Reset the task to try again.");
     }
-    if (fact.kind == kLeader) return _("There is still a leader.");
-    if (fact.kind == kLeaderIs) return _("{server} is still the leader.");
-    if (fact.kind == kHolds && cluster.Has(fact.server)) return _("{server} still has {entry}.");
+    if (predicate.kind == kLeader) return _("There is still a leader.");
+    if (predicate.kind == kLeaderIs) return _("{server} is still the leader.");
+    if (predicate.kind == kHolds && cluster.Has(predicate.server))
+        return _("{server} still has {entry}.");
     return {};
 }
 
 // For `leaders N` and `running N`.
-MsgId UnmetCountText(const sim::Fact& fact, const sim::Cluster& cluster) {
-    sim::Fact upper_bound = fact;
-    upper_bound.count_bound = sim::Fact::Bound::kAtMost;
+MsgId UnmetCountText(const sim::Predicate& predicate, const sim::Cluster& cluster) {
+    sim::Predicate upper_bound = predicate;
+    upper_bound.count_bound = sim::Predicate::Bound::kAtMost;
     const bool too_many = !cluster.Holds(upper_bound);
-    if (fact.kind == sim::Fact::Kind::kLeaders) {
+    if (predicate.kind == sim::Predicate::Kind::kLeaders) {
         return too_many ? _("More servers consider themselves leader than the task allows ({n}).")
                         : _("Fewer than {n} servers consider themselves leader.");
     }
-    return too_many && fact.count_bound != sim::Fact::Bound::kAtLeast
+    return too_many && predicate.count_bound != sim::Predicate::Bound::kAtLeast
                ? _("Crash a server: the goal is to have only {n} running.")
                : _("Restart a server: the goal is to have {n} running.");
 }
 
-MsgId UnmetCommitText(const sim::Fact& fact) {
-    if (fact.operand == sim::Fact::kWholeLog)
+MsgId UnmetCommitText(const sim::Predicate& predicate) {
+    if (predicate.operand == sim::Predicate::kWholeLog)
         return _("Not every running server has committed the whole log yet.");
     return _("Not every running server has committed entry {n} yet.");
 }
 
-// Returns whether `fact` asks for a log that the server's log has since extended.
-bool HasOutgrown(const sim::Fact& fact, const sim::Cluster& cluster) {
-    if (fact.kind != sim::Fact::Kind::kLog || fact.negated || fact.log.empty() ||
-        !cluster.Has(fact.server) || cluster.Holds(fact))
+// Returns whether `predicate` asks for a log that the server's log has since extended.
+bool HasOutgrown(const sim::Predicate& predicate, const sim::Cluster& cluster) {
+    if (predicate.kind != sim::Predicate::Kind::kLog || predicate.negated ||
+        predicate.log.empty() || !cluster.Has(predicate.server) || cluster.Holds(predicate))
         return false;
-    const Log& log = cluster.server(fact.server).node().log();
-    return log.last_index() > fact.log.size() &&
-           log.TermAt(fact.log.size()) == fact.log.back().term;
+    const Log& log = cluster.server(predicate.server).node().log();
+    return log.last_index() > predicate.log.size() &&
+           log.TermAt(predicate.log.size()) == predicate.log.back().term;
 }
 
 // Returns "S1", "S1 or S2", "S1 or S2 or S3".
@@ -76,27 +79,28 @@ LocalizedText AnyOf(const std::vector<NodeId>& servers) {
     return text;
 }
 
-MsgId UnmetViolationText(const sim::Fact& fact) {
-    return fact.property_name == NameOf(Property::kElectionSafety)
+MsgId UnmetViolationText(const sim::Predicate& predicate) {
+    return predicate.property_name == NameOf(Property::kElectionSafety)
                ? _("No term has had two leaders yet.")
-           : fact.property_name == NameOf(Property::kLeaderCompleteness)
+           : predicate.property_name == NameOf(Property::kLeaderCompleteness)
                ? _("No leader lacks a committed entry yet.")
-           : fact.property_name == NameOf(Property::kLinearizability)
+           : predicate.property_name == NameOf(Property::kLinearizability)
                ? _("No request has violated linearizability yet.")
                : _("The violation has not occurred yet.");
 }
 
 // Returns empty if there is no special wording; the caller then uses that of `expect`.
-MsgId UnmetFactText(const sim::Fact& fact, const sim::Cluster& cluster) {
-    using enum sim::Fact::Kind;
+MsgId UnmetPredicateText(const sim::Predicate& predicate, const sim::Cluster& cluster) {
+    using enum sim::Predicate::Kind;
     constexpr MsgId kNoLeader = _("There is no leader yet.");
     constexpr MsgId kNotLeader = _("{server} is not the leader yet.");
-    if (fact.negated) return UnmetNegationText(fact, cluster);
+    if (predicate.negated) return UnmetNegationText(predicate, cluster);
     const bool must_lead =
-        fact.kind == kLeaderIs || (fact.kind == kRole && fact.role == sim::Fact::RoleWord::kLeader);
-    if (must_lead && cluster.Has(fact.server) && !cluster.server(fact.server).up())
+        predicate.kind == kLeaderIs ||
+        (predicate.kind == kRole && predicate.role == sim::Predicate::RoleWord::kLeader);
+    if (must_lead && cluster.Has(predicate.server) && !cluster.server(predicate.server).up())
         return _("{server} crashed.");
-    switch (fact.kind) {
+    switch (predicate.kind) {
         case kLeader:
             return kNoLeader;
         case kLeaderFor:
@@ -107,42 +111,44 @@ MsgId UnmetFactText(const sim::Fact& fact, const sim::Cluster& cluster) {
         case kLeaderIs:
             return kNotLeader;
         case kRole:
-            return fact.role == sim::Fact::RoleWord::kLeader    ? kNotLeader
-                   : fact.role == sim::Fact::RoleWord::kCrashed ? _("{server} is still running.")
-                                                                : MsgId();
+            return predicate.role == sim::Predicate::RoleWord::kLeader ? kNotLeader
+                   : predicate.role == sim::Predicate::RoleWord::kCrashed
+                       ? _("{server} is still running.")
+                       : MsgId();
         case kLeaders:
         case kRunning:
-            return UnmetCountText(fact, cluster);
+            return UnmetCountText(predicate, cluster);
         case kAnswered:
-            if (!fact.property_name.empty() && cluster.Holds(fact))
+            if (!predicate.property_name.empty() && cluster.Holds(predicate))
                 return _(
                     "“{command}” was acknowledged before the rest of the goal was met. Reset the "
                     "task to try again.");
-            return !fact.property_name.empty() ? _("“{command}” has not been acknowledged yet.")
-                   : !fact.replying_servers.empty()
+            return !predicate.property_name.empty()
+                       ? _("“{command}” has not been acknowledged yet.")
+                   : !predicate.replying_servers.empty()
                        ? _("No client's write has been acknowledged by {servers} yet.")
                        : _("No client request has been acknowledged in this task yet.");
         case kWaiting:
             return _("No client request has been waiting long enough yet.");
         case kCommit:
-            return UnmetCommitText(fact);
+            return UnmetCommitText(predicate);
         case kServerCommit:
             return _("{server} has not committed entry {n} yet.");
         case kServerApplied:
             return _("{server} has not applied entry {n} yet.");
         case kLog:
-            if (!fact.log.empty()) return _("{server}'s log does not match the goal yet.");
-            return cluster.server(fact.server).node().log().base().index == 0
+            if (!predicate.log.empty()) return _("{server}'s log does not match the goal yet.");
+            return cluster.server(predicate.server).node().log().base().index == 0
                        ? _("{server} has not taken a snapshot yet.")
                        : _("{server}'s snapshot was taken too early: it lacks the latest entry. "
                            "Take another one.");
         case kHolds:
-            return cluster.Has(fact.server) ? _("{server} does not have {entry} yet.")
+            return cluster.Has(predicate.server) ? _("{server} does not have {entry} yet.")
                    : cluster.leader()
                        ? _("{leader}, the leader of term {term}, does not have {entry}.")
                        : kNoLeader;
         case kViolation:
-            return UnmetViolationText(fact);
+            return UnmetViolationText(predicate);
         case kSent:
         case kDelivered:
             return _("There has been no {type} yet.");
@@ -159,22 +165,25 @@ MsgId UnmetFactText(const sim::Fact& fact, const sim::Cluster& cluster) {
     return {};
 }
 
-// Returns what `why not` must explain if `fact` does not hold, or nullopt if it has no such goal.
-std::optional<sim::Goal> GoalBehind(const sim::Fact& fact, const sim::Cluster& cluster) {
-    using enum sim::Fact::Kind;
+// Returns what `why not` must explain if `predicate` does not hold, or nullopt if it has no such
+// goal.
+std::optional<sim::Goal> GoalBehind(const sim::Predicate& predicate, const sim::Cluster& cluster) {
+    using enum sim::Predicate::Kind;
     using Kind = sim::Goal::Kind;
-    if (fact.negated) return std::nullopt;
-    if (fact.kind == kLeaderIs) return sim::Goal{Kind::kLeader, fact.server};
-    if (fact.kind == kServerCommit) return sim::Goal{Kind::kCommit, fact.server, fact.operand};
-    if (fact.kind == kServerApplied) return sim::Goal{Kind::kApplied, fact.server, fact.operand};
+    if (predicate.negated) return std::nullopt;
+    if (predicate.kind == kLeaderIs) return sim::Goal{Kind::kLeader, predicate.server};
+    if (predicate.kind == kServerCommit)
+        return sim::Goal{Kind::kCommit, predicate.server, predicate.operand};
+    if (predicate.kind == kServerApplied)
+        return sim::Goal{Kind::kApplied, predicate.server, predicate.operand};
     const auto& requests = cluster.requests();
     if (const auto request = std::ranges::find_if(requests, &sim::Request::waiting);
-        fact.kind == kAnswered && request != requests.end())
+        predicate.kind == kAnswered && request != requests.end())
         return sim::Goal{.kind = Kind::kAnswered, .client = request->client};
     // Logs change, and properties fail, only under a leader.
-    const bool needs_leader = fact.kind == kLeader || fact.kind == kLeaderFor ||
-                              fact.kind == kHolds || fact.kind == kCommit ||
-                              fact.kind == kCommitted || fact.kind == kViolation;
+    const bool needs_leader = predicate.kind == kLeader || predicate.kind == kLeaderFor ||
+                              predicate.kind == kHolds || predicate.kind == kCommit ||
+                              predicate.kind == kCommitted || predicate.kind == kViolation;
     return needs_leader ? std::optional(sim::Goal{}) : std::nullopt;
 }
 
@@ -192,12 +201,12 @@ std::optional<NodeId> RejectingFollower(const sim::Cluster& cluster) {
     return server.id();
 }
 
-// Returns `text`, followed by the first obstacles to `fact` that `why not` finds.
-LocalizedText WithObstacles(LocalizedText text, const sim::Fact& fact,
+// Returns `text`, followed by the first obstacles to `predicate` that `why not` finds.
+LocalizedText WithObstacles(LocalizedText text, const sim::Predicate& predicate,
                             const sim::Cluster& cluster) {
     using enum sim::Obstacle::Kind;
     constexpr std::size_t kObstaclesMax = 2;
-    const auto goal = GoalBehind(fact, cluster);
+    const auto goal = GoalBehind(predicate, cluster);
     if (!goal) return text;
     std::vector<sim::Obstacle> obstacles;
     for (const sim::Precondition& precondition : ExplainWhyNot(cluster, *goal).preconditions) {
@@ -222,50 +231,52 @@ LocalizedText WithObstacles(LocalizedText text, const sim::Fact& fact,
 
 }  // namespace
 
-LocalizedText DescribeUnmetFact(const sim::Fact& fact, const sim::Cluster& cluster) {
-    if (const sim::Status status = cluster.CheckServersExist({{fact}}); !status.ok())
+LocalizedText DescribeUnmetPredicate(const sim::Predicate& predicate, const sim::Cluster& cluster) {
+    if (const sim::Status status = cluster.CheckServersExist({{predicate}}); !status.ok())
         return status.error();
-    const MsgId text = UnmetFactText(fact, cluster);
+    const MsgId text = UnmetPredicateText(predicate, cluster);
     if (text.empty()) {
         return FormatText(_("Not yet: {found}."),
-                          {{"found", sim::DescribeActual(cluster.simulation(), fact)}});
+                          {{"found", sim::DescribeActual(cluster.simulation(), predicate)}});
     }
     LocalizedText entry;
-    if (fact.kind == sim::Fact::Kind::kHolds || fact.kind == sim::Fact::Kind::kCommitted) {
-        const Entry& wanted_entry = *fact.log.front().entry;
+    if (predicate.kind == sim::Predicate::Kind::kHolds ||
+        predicate.kind == sim::Predicate::Kind::kCommitted) {
+        const Entry& wanted_entry = *predicate.log.front().entry;
         entry = LocalizedText(sim::PrintEntryContent(wanted_entry));
         if (const Configuration* const wanted = wanted_entry.configuration())
             entry = wanted->joint() ? _("the joint configuration") : _("the new configuration");
     }
     const auto leader = cluster.leader();
     const Term leader_term = leader ? cluster.server(*leader).node().current_term() : 0;
-    return FormatText(text, {{"server", PrintServer(fact.server)},
-                             {"leader", PrintServer(leader.value_or(fact.server))},
+    return FormatText(text, {{"server", PrintServer(predicate.server)},
+                             {"leader", PrintServer(leader.value_or(predicate.server))},
                              {"term", leader_term},
-                             {"n", fact.operand},
+                             {"n", predicate.operand},
                              {"entry", entry},
-                             sim::VerbatimArg("command", ShownCommand(fact, cluster)),
-                             {"servers", AnyOf(fact.replying_servers)},
-                             {"type", NameOf(fact.message_type)}});
+                             sim::VerbatimArg("command", ShownCommand(predicate, cluster)),
+                             {"servers", AnyOf(predicate.replying_servers)},
+                             {"type", NameOf(predicate.message_type)}});
 }
 
 LocalizedText DescribeUnmetGoal(const sim::ConditionWatch& watch, const sim::Cluster& cluster,
                                 bool expects_requests) {
-    using enum sim::Fact::Kind;
-    const sim::Fact& unmet = *watch.first_unmet_fact();
+    using enum sim::Predicate::Kind;
+    const sim::Predicate& unmet = *watch.first_unmet_predicate();
     const bool was_answered = unmet.kind == kAnswered && !unmet.negated &&
                               !unmet.property_name.empty() && cluster.Holds(unmet);
-    for (const sim::Fact& fact : watch.condition().facts) {
+    for (const sim::Predicate& predicate : watch.condition().predicates) {
         // An acknowledgment cannot be taken back, so the rest of the goal no longer matters.
-        if (fact.kind == kAnswered && fact.negated && !fact.property_name.empty() &&
-            !cluster.Holds(fact))
-            return DescribeUnmetFact(fact, cluster);
-        if (HasOutgrown(fact, cluster)) {
-            return sim::About(fact.server, _("{server}'s log now has more entries than the goal "
-                                             "allows. Reset the task to try again."));
+        if (predicate.kind == kAnswered && predicate.negated && !predicate.property_name.empty() &&
+            !cluster.Holds(predicate))
+            return DescribeUnmetPredicate(predicate, cluster);
+        if (HasOutgrown(predicate, cluster)) {
+            return sim::About(predicate.server,
+                              _("{server}'s log now has more entries than the goal "
+                                "allows. Reset the task to try again."));
         }
-        if (was_answered && fact.kind == kRunning && !fact.negated &&
-            fact.count_bound == sim::Fact::Bound::kAtMost) {
+        if (was_answered && predicate.kind == kRunning && !predicate.negated &&
+            predicate.count_bound == sim::Predicate::Bound::kAtMost) {
             return FormatText(_("“{command}” was acknowledged, but fewer running servers would "
                                 "have been enough. Reset the task to try again."),
                               {sim::VerbatimArg("command", ShownCommand(unmet, cluster))});
@@ -282,7 +293,7 @@ LocalizedText DescribeUnmetGoal(const sim::ConditionWatch& watch, const sim::Clu
             return sim::About(*server,
                               _("{server} rejected the last write. Only a leader accepts writes."));
     }
-    return WithObstacles(DescribeUnmetFact(unmet, cluster), unmet, cluster);
+    return WithObstacles(DescribeUnmetPredicate(unmet, cluster), unmet, cluster);
 }
 
 }  // namespace raft::course

@@ -6,10 +6,10 @@
 
 namespace raft::course {
 
-// Describes why `fact` does not hold, such as "Nobody leads yet.", without saying how to achieve
-// it.
-// REQUIRES: `fact` does not hold.
-[[nodiscard]] LocalizedText DescribeUnmetFact(const sim::Fact& fact, const sim::Cluster& cluster);
+// Describes why `predicate` does not hold, such as "Nobody leads yet.", without saying how to
+// achieve it. REQUIRES: `predicate` does not hold.
+[[nodiscard]] LocalizedText DescribeUnmetPredicate(const sim::Predicate& predicate,
+                                                   const sim::Cluster& cluster);
 
 // Describes what a task's goal still lacks and what blocks it, or why the task must be reset.
 // `expects_requests` is whether further client requests are part of the task.

@@ -1439,7 +1439,7 @@ void Narrator::FailTask(const sim::History& history) {
     if (reason.empty()) {
         reason = FormatText(
             _("The scheduled events have all happened, and the goal was not reached. {unmet}"),
-            {{"unmet", DescribeUnmetFact(*watch.first_unmet_fact(), history.cluster())}});
+            {{"unmet", DescribeUnmetPredicate(*watch.first_unmet_predicate(), history.cluster())}});
     }
     state_ = Feedback{std::move(reason)};
     ShowHint();

@@ -147,9 +147,11 @@ class Cluster {
     [[nodiscard]] std::optional<NodeId> leader() const { return sim_.servers.leader(); }
     // The highest term of any server.
     [[nodiscard]] Term highest_term() const { return sim_.servers.highest_term(); }
-    // Whether `fact` holds now or, for a fact about events (`IsEventFact`), whether one ever
-    // occurred.
-    [[nodiscard]] bool Holds(const Fact& fact) const { return FactHolds(sim_, fact); }
+    // Whether `predicate` holds now or, for a predicate about events (`IsEventPredicate`), whether
+    // one ever occurred.
+    [[nodiscard]] bool Holds(const Predicate& predicate) const {
+        return PredicateHolds(sim_, predicate);
+    }
     [[nodiscard]] const Simulation& simulation() const { return sim_; }
 
   private:

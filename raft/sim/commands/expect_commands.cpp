@@ -145,13 +145,13 @@ constexpr CommandSpec kExpectCommand{
 
 Status ExpectCondition::Do(Simulation& sim) const {
     RAFT_RETURN_IF_ERROR(CheckServersExist(sim, condition));
-    for (const Fact& fact : condition.facts) {
-        if (FactHolds(sim, fact)) continue;
-        if (fact.kind == Fact::Kind::kLog && !fact.negated)
-            return NotExpected(DescribeActual(sim, fact));
+    for (const Predicate& predicate : condition.predicates) {
+        if (PredicateHolds(sim, predicate)) continue;
+        if (predicate.kind == Predicate::Kind::kLog && !predicate.negated)
+            return NotExpected(DescribeActual(sim, predicate));
         return NotExpected(FormatText(_("expected \"{condition}\", but {found}"),
-                                      {VerbatimArg("condition", PrintCondition({{fact}})),
-                                       {"found", DescribeActual(sim, fact)}}));
+                                      {VerbatimArg("condition", PrintCondition({{predicate}})),
+                                       {"found", DescribeActual(sim, predicate)}}));
     }
     return Status::Ok();
 }

@@ -12,27 +12,27 @@
 
 namespace raft::sim {
 
-// ---- Evaluating facts ----
+// ---- Evaluating predicates ----
 
-Fact::RoleWord RoleWordOf(const Node& node) {
+Predicate::RoleWord RoleWordOf(const Node& node) {
     switch (node.role()) {
         case Role::kLeader:
-            return Fact::RoleWord::kLeader;
+            return Predicate::RoleWord::kLeader;
         case Role::kCandidate:
-            return Fact::RoleWord::kCandidate;
+            return Predicate::RoleWord::kCandidate;
         case Role::kPreCandidate:
-            return Fact::RoleWord::kPreCandidate;
+            return Predicate::RoleWord::kPreCandidate;
         case Role::kFollower:
             break;
     }
-    return node.configuration().IsLearner(node.id()) ? Fact::RoleWord::kLearner
-                                                     : Fact::RoleWord::kFollower;
+    return node.configuration().IsLearner(node.id()) ? Predicate::RoleWord::kLearner
+                                                     : Predicate::RoleWord::kFollower;
 }
 
 namespace {
 
-Fact::RoleWord RoleOf(const Server& server) {
-    return server.up() ? RoleWordOf(server.node()) : Fact::RoleWord::kCrashed;
+Predicate::RoleWord RoleOf(const Server& server) {
+    return server.up() ? RoleWordOf(server.node()) : Predicate::RoleWord::kCrashed;
 }
 
 // Null unless `leader` is a leader that replicates to `follower`.
@@ -41,28 +41,28 @@ const Progress* KnownBy(const Server& leader, NodeId follower) {
     return leader_state == nullptr ? nullptr : leader_state->ProgressOf(follower);
 }
 
-MsgId FoundRole(Fact::RoleWord word) {
+MsgId FoundRole(Predicate::RoleWord word) {
     switch (word) {
-        case Fact::RoleWord::kFollower:
+        case Predicate::RoleWord::kFollower:
             return _("{server} is a follower");
-        case Fact::RoleWord::kPreCandidate:
+        case Predicate::RoleWord::kPreCandidate:
             return _("{server} is a pre-candidate");
-        case Fact::RoleWord::kCandidate:
+        case Predicate::RoleWord::kCandidate:
             return _("{server} is a candidate");
-        case Fact::RoleWord::kLeader:
+        case Predicate::RoleWord::kLeader:
             return _("{server} is the leader");
-        case Fact::RoleWord::kLearner:
+        case Predicate::RoleWord::kLearner:
             return _("{server} is a learner");
-        case Fact::RoleWord::kCrashed:
+        case Predicate::RoleWord::kCrashed:
             return _("{server} is down");
     }
     RAFT_CHECK(false);
 }
 
-bool Concerns(const Fact& fact, const Message& message) {
-    return TypeOf(message) == fact.message_type &&
-           (!fact.from.has_value() || *fact.from == message.from) &&
-           (!fact.to.has_value() || *fact.to == message.to);
+bool Concerns(const Predicate& predicate, const Message& message) {
+    return TypeOf(message) == predicate.message_type &&
+           (!predicate.from.has_value() || *predicate.from == message.from) &&
+           (!predicate.to.has_value() || *predicate.to == message.to);
 }
 
 std::string TermsOf(const Log& log, bool with_contents) {
@@ -75,56 +75,60 @@ std::string TermsOf(const Log& log, bool with_contents) {
     return text + "]";
 }
 
-// Whether `server`'s acknowledgment of `command` is one that the `kAnswered` fact asks for.
-bool IsWantedAnswer(const Fact& fact, const std::string& command, std::optional<NodeId> server) {
-    return (fact.property_name.empty() || fact.property_name == command ||
-            command.starts_with(fact.property_name + " size ")) &&
-           (fact.replying_servers.empty() || std::ranges::count(fact.replying_servers, server) > 0);
+// Whether `server`'s acknowledgment of `command` is one that the `kAnswered` predicate asks for.
+bool IsWantedAnswer(const Predicate& predicate, const std::string& command,
+                    std::optional<NodeId> server) {
+    return (predicate.property_name.empty() || predicate.property_name == command ||
+            command.starts_with(predicate.property_name + " size ")) &&
+           (predicate.replying_servers.empty() ||
+            std::ranges::count(predicate.replying_servers, server) > 0);
 }
 
 }  // namespace
 
-// Whether `event` is an occurrence of `fact`, ignoring negation. REQUIRES: `IsEventFact(fact)`.
-static bool MatchesEvent(const Fact& fact, const Event& event) {
-    if (fact.kind == Fact::Kind::kAnswered) {
+// Whether `event` is an occurrence of `predicate`, ignoring negation. REQUIRES:
+// `IsEventPredicate(predicate)`.
+static bool MatchesEvent(const Predicate& predicate, const Event& event) {
+    if (predicate.kind == Predicate::Kind::kAnswered) {
         const auto* request = std::get_if<RequestEvent>(&event.body);
         return request != nullptr && request->step == RequestStep::kAnswered &&
                request->status == RequestStatus::kDone && !request->read_mode &&
                !request->is_implicit_registration &&
-               IsWantedAnswer(fact, request->command, event.server);
+               IsWantedAnswer(predicate, request->command, event.server);
     }
-    if (fact.kind == Fact::Kind::kViolation) {
-        if (fact.property_name == kLivenessName)
+    if (predicate.kind == Predicate::Kind::kViolation) {
+        if (predicate.property_name == kLivenessName)
             return std::holds_alternative<StallEvent>(event.body);
         const auto* violation = std::get_if<ViolationEvent>(&event.body);
-        return violation != nullptr && (fact.property_name.empty() ||
-                                        fact.property_name == raft::NameOf(violation->property));
+        return violation != nullptr &&
+               (predicate.property_name.empty() ||
+                predicate.property_name == raft::NameOf(violation->property));
     }
     const auto* message = std::get_if<MessageEvent>(&event.body);
-    if (message == nullptr || !Concerns(fact, message->message)) return false;
-    return message->fate ==
-           (fact.kind == Fact::Kind::kSent ? MessageFate::kSent : MessageFate::kDelivered);
+    if (message == nullptr || !Concerns(predicate, message->message)) return false;
+    return message->fate == (predicate.kind == Predicate::Kind::kSent ? MessageFate::kSent
+                                                                      : MessageFate::kDelivered);
 }
 
 namespace {
 
-bool EverHappened(const Simulation& sim, const Fact& fact) {
-    if (fact.kind == Fact::Kind::kAnswered) {
+bool EverHappened(const Simulation& sim, const Predicate& predicate) {
+    if (predicate.kind == Predicate::Kind::kAnswered) {
         return std::any_of(sim.clients.requests().begin(), sim.clients.requests().end(),
                            [&](const Request& request) {
                                return request.status == RequestStatus::kDone &&
                                       !request.read_mode && !request.is_implicit_registration &&
-                                      IsWantedAnswer(fact, request.command(),
+                                      IsWantedAnswer(predicate, request.command(),
                                                      request.last_contacted_server);
                            });
     }
-    if (fact.kind != Fact::Kind::kViolation)
-        return sim.message_sightings.Saw(fact, sim.servers.size());
-    if (fact.property_name == kLivenessName) return !sim.stall_detector.all().empty();
+    if (predicate.kind != Predicate::Kind::kViolation)
+        return sim.message_sightings.Saw(predicate, sim.servers.size());
+    if (predicate.property_name == kLivenessName) return !sim.stall_detector.all().empty();
     return std::any_of(sim.safety_monitor.violations().begin(),
                        sim.safety_monitor.violations().end(), [&](const Violation& violation) {
-                           return fact.property_name.empty() ||
-                                  fact.property_name == raft::NameOf(violation.property);
+                           return predicate.property_name.empty() ||
+                                  predicate.property_name == raft::NameOf(violation.property);
                        });
 }
 
@@ -146,7 +150,7 @@ bool CommittedEverywhere(const Simulation& sim, Index index) {
     }
     if (const auto leader_id = sim.servers.leader()) latest_server = &sim.servers[*leader_id];
     if (latest_server == nullptr) return false;
-    if (index == Fact::kWholeLog) index = latest_server->node().log().last_index();
+    if (index == Predicate::kWholeLog) index = latest_server->node().log().last_index();
     bool any_member_up = false;
     for (const NodeId id : latest_server->node().configuration().Members()) {
         if (!sim.servers.Has(id) || !sim.servers[id].up()) continue;
@@ -190,21 +194,21 @@ bool IsCommitted(const Simulation& sim, const LogItem& item) {
     return HoldsEntry(committed_log, item, committed_log.last_index());
 }
 
-bool IsWithinBound(std::uint64_t count, const Fact& fact) {
-    return fact.count_bound == Fact::Bound::kAtMost    ? count <= fact.operand
-           : fact.count_bound == Fact::Bound::kAtLeast ? count >= fact.operand
-                                                       : count == fact.operand;
+bool IsWithinBound(std::uint64_t count, const Predicate& predicate) {
+    return predicate.count_bound == Predicate::Bound::kAtMost    ? count <= predicate.operand
+           : predicate.count_bound == Predicate::Bound::kAtLeast ? count >= predicate.operand
+                                                                 : count == predicate.operand;
 }
 
-// Whether the number of leaders or of running servers is within the fact's bound.
-bool HasServerCount(const Simulation& sim, const Fact& fact) {
+// Whether the number of leaders or of running servers is within the predicate's bound.
+bool HasServerCount(const Simulation& sim, const Predicate& predicate) {
     const auto count = static_cast<std::uint64_t>(
         std::count_if(sim.servers.begin(), sim.servers.end(), [&](const Server& server) {
             return server.up() &&
-                   (fact.kind == Fact::Kind::kLeaders ? server.node().leading() != nullptr
-                                                      : !server.paused());
+                   (predicate.kind == Predicate::Kind::kLeaders ? server.node().leading() != nullptr
+                                                                : !server.paused());
         }));
-    return IsWithinBound(count, fact);
+    return IsWithinBound(count, predicate);
 }
 
 bool HasLedFor(const Simulation& sim, Micros duration) {
@@ -216,85 +220,85 @@ bool HasLedFor(const Simulation& sim, Micros duration) {
 
 }  // namespace
 
-bool FactHolds(const Simulation& sim, const Fact& fact) {
+bool PredicateHolds(const Simulation& sim, const Predicate& predicate) {
     const Server* const subject =
-        sim.servers.Has(fact.server) ? &sim.servers[fact.server] : nullptr;
+        sim.servers.Has(predicate.server) ? &sim.servers[predicate.server] : nullptr;
     const auto holds = [&] {
-        switch (fact.kind) {
-            case Fact::Kind::kLeader:
+        switch (predicate.kind) {
+            case Predicate::Kind::kLeader:
                 return sim.servers.RunningLeader() != nullptr;
-            case Fact::Kind::kTerm:
-                return sim.servers.highest_term() >= fact.operand;
-            case Fact::Kind::kCommit:
-                return CommittedEverywhere(sim, fact.operand);
-            case Fact::Kind::kIdle:
+            case Predicate::Kind::kTerm:
+                return sim.servers.highest_term() >= predicate.operand;
+            case Predicate::Kind::kCommit:
+                return CommittedEverywhere(sim, predicate.operand);
+            case Predicate::Kind::kIdle:
                 return Idle(sim);
-            case Fact::Kind::kSent:
-            case Fact::Kind::kDelivered:
-            case Fact::Kind::kViolation:
-            case Fact::Kind::kAnswered:
-                return EverHappened(sim, fact);
-            case Fact::Kind::kLog:
-                return subject != nullptr && HasLog(sim, fact.server, fact.log);
-            case Fact::Kind::kHolds: {
+            case Predicate::Kind::kSent:
+            case Predicate::Kind::kDelivered:
+            case Predicate::Kind::kViolation:
+            case Predicate::Kind::kAnswered:
+                return EverHappened(sim, predicate);
+            case Predicate::Kind::kLog:
+                return subject != nullptr && HasLog(sim, predicate.server, predicate.log);
+            case Predicate::Kind::kHolds: {
                 const auto owner = subject != nullptr ? subject->id() : sim.servers.leader();
                 return owner &&
-                       ServerHolds(sim, sim.servers[*owner].node().log(), fact.log.front());
+                       ServerHolds(sim, sim.servers[*owner].node().log(), predicate.log.front());
             }
-            case Fact::Kind::kCommitted:
-                return IsCommitted(sim, fact.log.front());
-            case Fact::Kind::kLeaderFor:
-                return HasLedFor(sim, static_cast<Micros>(fact.operand));
-            case Fact::Kind::kLeaders:
-            case Fact::Kind::kRunning:
-                return HasServerCount(sim, fact);
-            case Fact::Kind::kWaiting:
+            case Predicate::Kind::kCommitted:
+                return IsCommitted(sim, predicate.log.front());
+            case Predicate::Kind::kLeaderFor:
+                return HasLedFor(sim, static_cast<Micros>(predicate.operand));
+            case Predicate::Kind::kLeaders:
+            case Predicate::Kind::kRunning:
+                return HasServerCount(sim, predicate);
+            case Predicate::Kind::kWaiting:
                 return std::any_of(sim.clients.requests().begin(), sim.clients.requests().end(),
                                    [&](const Request& request) {
                                        return request.waiting() &&
                                               sim.now - request.created_at >=
-                                                  static_cast<Micros>(fact.operand);
+                                                  static_cast<Micros>(predicate.operand);
                                    });
-            case Fact::Kind::kLeaderIs:
-                return subject != nullptr && RoleOf(*subject) == Fact::RoleWord::kLeader;
-            case Fact::Kind::kRole:
-                return subject != nullptr && RoleOf(*subject) == fact.role;
-            case Fact::Kind::kServerTerm:
-                return subject != nullptr && subject->node().current_term() == fact.operand;
-            case Fact::Kind::kServerCommit:
-                return subject != nullptr && subject->node().commit_index() >= fact.operand;
-            case Fact::Kind::kServerApplied:
+            case Predicate::Kind::kLeaderIs:
+                return subject != nullptr && RoleOf(*subject) == Predicate::RoleWord::kLeader;
+            case Predicate::Kind::kRole:
+                return subject != nullptr && RoleOf(*subject) == predicate.role;
+            case Predicate::Kind::kServerTerm:
+                return subject != nullptr && subject->node().current_term() == predicate.operand;
+            case Predicate::Kind::kServerCommit:
+                return subject != nullptr && subject->node().commit_index() >= predicate.operand;
+            case Predicate::Kind::kServerApplied:
                 return subject != nullptr &&
-                       subject->state_machine().last_applied() >= fact.operand;
-            case Fact::Kind::kVoted:
-                return subject != nullptr && subject->node().voted_for() == fact.to;
-            case Fact::Kind::kNext:
-            case Fact::Kind::kMatch: {
+                       subject->state_machine().last_applied() >= predicate.operand;
+            case Predicate::Kind::kVoted:
+                return subject != nullptr && subject->node().voted_for() == predicate.to;
+            case Predicate::Kind::kNext:
+            case Predicate::Kind::kMatch: {
                 const Progress* const progress =
-                    subject != nullptr ? KnownBy(*subject, *fact.to) : nullptr;
-                return progress != nullptr &&
-                       (fact.kind == Fact::Kind::kNext ? progress->next_index
-                                                       : progress->match_index) == fact.operand;
+                    subject != nullptr ? KnownBy(*subject, *predicate.to) : nullptr;
+                return progress != nullptr && (predicate.kind == Predicate::Kind::kNext
+                                                   ? progress->next_index
+                                                   : progress->match_index) == predicate.operand;
             }
-            case Fact::Kind::kTimer:
+            case Predicate::Kind::kTimer:
                 return subject != nullptr && subject->TimeUntilTimer(sim.now).value_or(-1) >=
-                                                 static_cast<Micros>(fact.operand);
+                                                 static_cast<Micros>(predicate.operand);
         }
         return false;
     };
-    return holds() != fact.negated;
+    return holds() != predicate.negated;
 }
 
 // ---- Describing the actual state ----
 
 namespace {
 
-LocalizedText FoundLog(const Simulation& sim, const Fact& fact) {
+LocalizedText FoundLog(const Simulation& sim, const Predicate& predicate) {
     const auto owner =
-        sim.servers.Has(fact.server) ? std::optional(fact.server) : sim.servers.leader();
+        sim.servers.Has(predicate.server) ? std::optional(predicate.server) : sim.servers.leader();
     if (!owner) return _("there is no leader");
     const bool with_contents =
-        std::any_of(fact.log.begin(), fact.log.end(),
+        std::any_of(predicate.log.begin(), predicate.log.end(),
                     [](const LogItem& item) { return item.entry.has_value(); });
     return FormatText(
         _("{server}'s log is {log}"),
@@ -302,36 +306,37 @@ LocalizedText FoundLog(const Simulation& sim, const Fact& fact) {
          VerbatimArg("log", TermsOf(sim.servers[*owner].node().log(), with_contents))});
 }
 
-LocalizedText FoundServers(const Simulation& sim, const Fact& fact) {
+LocalizedText FoundServers(const Simulation& sim, const Predicate& predicate) {
     std::string server_names;
     for (const Server& server : sim.servers) {
         if (!server.up() || server.paused()) continue;
-        if (fact.kind == Fact::Kind::kLeaders && server.node().leading() == nullptr) continue;
+        if (predicate.kind == Predicate::Kind::kLeaders && server.node().leading() == nullptr)
+            continue;
         server_names += (server_names.empty() ? "" : " ") + PrintServer(server.id());
     }
     return server_names.empty() ? LocalizedText(_("there are none"))
                                 : FormatText(_("found {servers}"), {{"servers", server_names}});
 }
 
-// Handles facts about votes, follower progress and timers.
-LocalizedText FoundIn(const Server& server, const Fact& fact, Micros now) {
+// Handles predicates about votes, follower progress and timers.
+LocalizedText FoundIn(const Server& server, const Predicate& predicate, Micros now) {
     const FormatArg name = {"server", PrintServer(server.id())};
-    if (fact.kind == Fact::Kind::kVoted) {
+    if (predicate.kind == Predicate::Kind::kVoted) {
         const auto voted_for = server.node().voted_for();
         if (!voted_for) return FormatText(_("{server} has not voted in its current term"), {name});
         return FormatText(_("{server} has voted for {candidate}"),
                           {name, {"candidate", PrintServer(*voted_for)}});
     }
-    if (fact.kind == Fact::Kind::kTimer) {
+    if (predicate.kind == Predicate::Kind::kTimer) {
         const auto remaining = server.TimeUntilTimer(now);
         if (!remaining) return FormatText(_("{server} has no timer running"), {name});
         return FormatText(_("{server}'s timer has {time} left"),
                           {name, {"time", PrintDuration(*remaining)}});
     }
-    const Progress* const progress = KnownBy(server, *fact.to);
+    const Progress* const progress = KnownBy(server, *predicate.to);
     if (progress == nullptr) {
         return FormatText(_("{server} has no nextIndex or matchIndex for {follower}"),
-                          {name, {"follower", PrintServer(*fact.to)}});
+                          {name, {"follower", PrintServer(*predicate.to)}});
     }
     return FormatText(_("nextIndex is {next} and matchIndex is {match}"),
                       {{"next", progress->next_index}, {"match", progress->match_index}});
@@ -349,8 +354,8 @@ LocalizedText FoundCommitIndexes(const Simulation& sim) {
                : FormatText(_("the commitIndex values are {indices}"), {{"indices", indices}});
 }
 
-LocalizedText FoundViolation(const Simulation& sim, const Fact& fact) {
-    if (fact.property_name == kLivenessName) {
+LocalizedText FoundViolation(const Simulation& sim, const Predicate& predicate) {
+    if (predicate.property_name == kLivenessName) {
         return sim.stall_detector.all().empty() ? _("no stall was detected")
                                                 : _("a stall was detected");
     }
@@ -363,16 +368,17 @@ LocalizedText FoundViolation(const Simulation& sim, const Fact& fact) {
 
 }  // namespace
 
-LocalizedText DescribeActual(const Simulation& sim, const Fact& fact) {
+LocalizedText DescribeActual(const Simulation& sim, const Predicate& predicate) {
     // The cluster may have been replaced by a smaller one since the wait began.
-    if (const Status status = CheckServersExist(sim, {{fact}}); !status.ok()) return status.error();
-    const FormatArg name = {"server", PrintServer(fact.server)};
+    if (const Status status = CheckServersExist(sim, {{predicate}}); !status.ok())
+        return status.error();
+    const FormatArg name = {"server", PrintServer(predicate.server)};
     const Server* const subject =
-        sim.servers.Has(fact.server) ? &sim.servers[fact.server] : nullptr;
-    switch (fact.kind) {
-        case Fact::Kind::kLeader:
-        case Fact::Kind::kLeaderFor:
-        case Fact::Kind::kLeaderIs: {
+        sim.servers.Has(predicate.server) ? &sim.servers[predicate.server] : nullptr;
+    switch (predicate.kind) {
+        case Predicate::Kind::kLeader:
+        case Predicate::Kind::kLeaderFor:
+        case Predicate::Kind::kLeaderIs: {
             const auto leader_id = sim.servers.leader();
             if (!leader_id.has_value()) return _("there is no leader");
             return FormatText(sim.servers[*leader_id].paused()
@@ -381,76 +387,80 @@ LocalizedText DescribeActual(const Simulation& sim, const Fact& fact) {
                               {{"leader", PrintServer(*leader_id)},
                                {"term", sim.servers[*leader_id].node().current_term()}});
         }
-        case Fact::Kind::kRole:
+        case Predicate::Kind::kRole:
             return FormatText(FoundRole(RoleOf(*subject)), {name});
-        case Fact::Kind::kTerm:
+        case Predicate::Kind::kTerm:
             return FormatText(_("the highest term is {term}"),
                               {{"term", sim.servers.highest_term()}});
-        case Fact::Kind::kServerTerm:
+        case Predicate::Kind::kServerTerm:
             return FormatText(_("{server} is in term {term}"),
                               {name, {"term", subject->node().current_term()}});
-        case Fact::Kind::kServerCommit:
+        case Predicate::Kind::kServerCommit:
             return FormatText(_("{server} has committed up to index {index}"),
                               {name, {"index", subject->node().commit_index()}});
-        case Fact::Kind::kServerApplied:
+        case Predicate::Kind::kServerApplied:
             return FormatText(_("{server} has applied up to index {index}"),
                               {name, {"index", subject->state_machine().last_applied()}});
-        case Fact::Kind::kVoted:
-        case Fact::Kind::kNext:
-        case Fact::Kind::kMatch:
-        case Fact::Kind::kTimer:
-            return FoundIn(*subject, fact, sim.now);
-        case Fact::Kind::kCommit:
-        case Fact::Kind::kCommitted:
+        case Predicate::Kind::kVoted:
+        case Predicate::Kind::kNext:
+        case Predicate::Kind::kMatch:
+        case Predicate::Kind::kTimer:
+            return FoundIn(*subject, predicate, sim.now);
+        case Predicate::Kind::kCommit:
+        case Predicate::Kind::kCommitted:
             return FoundCommitIndexes(sim);
-        case Fact::Kind::kAnswered:
-            return fact.negated ? _("a client received such a reply")
-                                : _("no client received such a reply");
-        case Fact::Kind::kLog:
-        case Fact::Kind::kHolds:
-            return FoundLog(sim, fact);
-        case Fact::Kind::kLeaders:
-        case Fact::Kind::kRunning:
-            return FoundServers(sim, fact);
-        case Fact::Kind::kWaiting:
-            return fact.negated ? _("a client is waiting")
-                                : _("no client has been waiting that long");
-        case Fact::Kind::kIdle:
+        case Predicate::Kind::kAnswered:
+            return predicate.negated ? _("a client received such a reply")
+                                     : _("no client received such a reply");
+        case Predicate::Kind::kLog:
+        case Predicate::Kind::kHolds:
+            return FoundLog(sim, predicate);
+        case Predicate::Kind::kLeaders:
+        case Predicate::Kind::kRunning:
+            return FoundServers(sim, predicate);
+        case Predicate::Kind::kWaiting:
+            return predicate.negated ? _("a client is waiting")
+                                     : _("no client has been waiting that long");
+        case Predicate::Kind::kIdle:
             return FormatText(sim.network.size() == 1 ? _("1 message is in flight")
                                                       : _("{count} messages are in flight"),
                               {{"count", sim.network.size()}});
-        case Fact::Kind::kSent:
-        case Fact::Kind::kDelivered:
-            return fact.negated ? _("there was such a message") : _("there was no such message");
-        case Fact::Kind::kViolation:
-            return FoundViolation(sim, fact);
+        case Predicate::Kind::kSent:
+        case Predicate::Kind::kDelivered:
+            return predicate.negated ? _("there was such a message")
+                                     : _("there was no such message");
+        case Predicate::Kind::kViolation:
+            return FoundViolation(sim, predicate);
     }
     return {};
 }
 
 Status CheckServersExist(const Simulation& sim, const Condition& condition) {
-    using Kind = Fact::Kind;
-    for (const Fact& fact : condition.facts) {
+    using Kind = Predicate::Kind;
+    for (const Predicate& predicate : condition.predicates) {
         const bool names_server =
-            fact.kind == Kind::kLeaderIs || fact.kind == Kind::kRole ||
-            fact.kind == Kind::kServerTerm || fact.kind == Kind::kServerCommit ||
-            fact.kind == Kind::kServerApplied || fact.kind == Kind::kVoted ||
-            fact.kind == Kind::kNext || fact.kind == Kind::kMatch || fact.kind == Kind::kTimer ||
-            fact.kind == Kind::kLog || (fact.kind == Kind::kHolds && fact.server != NodeId{});
+            predicate.kind == Kind::kLeaderIs || predicate.kind == Kind::kRole ||
+            predicate.kind == Kind::kServerTerm || predicate.kind == Kind::kServerCommit ||
+            predicate.kind == Kind::kServerApplied || predicate.kind == Kind::kVoted ||
+            predicate.kind == Kind::kNext || predicate.kind == Kind::kMatch ||
+            predicate.kind == Kind::kTimer || predicate.kind == Kind::kLog ||
+            (predicate.kind == Kind::kHolds && predicate.server != NodeId{});
         if (names_server) {
-            RAFT_RETURN_IF_ERROR(sim.servers.CheckExists(fact.server));
+            RAFT_RETURN_IF_ERROR(sim.servers.CheckExists(predicate.server));
         }
-        RAFT_RETURN_IF_ERROR(sim.servers.CheckExists(fact.to));
+        RAFT_RETURN_IF_ERROR(sim.servers.CheckExists(predicate.to));
     }
     return Status::Ok();
 }
 
 // ---- ConditionWatch ----
 
-// Whether `fact` is about an event (sent, delivered, violation, answered) rather than a state.
-static bool IsEventFact(const Fact& fact) {
-    return fact.kind == Fact::Kind::kSent || fact.kind == Fact::Kind::kDelivered ||
-           fact.kind == Fact::Kind::kViolation || fact.kind == Fact::Kind::kAnswered;
+// Whether `predicate` is about an event (sent, delivered, violation, answered) rather than a state.
+static bool IsEventPredicate(const Predicate& predicate) {
+    return predicate.kind == Predicate::Kind::kSent ||
+           predicate.kind == Predicate::Kind::kDelivered ||
+           predicate.kind == Predicate::Kind::kViolation ||
+           predicate.kind == Predicate::Kind::kAnswered;
 }
 
 // Whether `server` was running at event `when`, judging by its nearest change among the uncleared
@@ -472,41 +482,42 @@ static bool WasRunning(const Simulation& sim, const Server& server, EventId when
 // In "answered and running 3", the reply must come while three servers are running. Otherwise the
 // condition could be met by crashing servers afterwards.
 static bool CountsHold(const Simulation& sim, const Condition& condition, EventId when) {
-    return std::ranges::all_of(condition.facts, [&](const Fact& fact) {
-        if (fact.kind != Fact::Kind::kRunning) return true;
+    return std::ranges::all_of(condition.predicates, [&](const Predicate& predicate) {
+        if (predicate.kind != Predicate::Kind::kRunning) return true;
         const auto count =
             std::count_if(sim.servers.begin(), sim.servers.end(),
                           [&](const Server& server) { return WasRunning(sim, server, when); });
-        return IsWithinBound(static_cast<std::uint64_t>(count), fact) != fact.negated;
+        return IsWithinBound(static_cast<std::uint64_t>(count), predicate) != predicate.negated;
     });
 }
 
 ConditionWatch::ConditionWatch(Condition condition, EventId since)
     : condition_(std::move(condition)),
       last_examined_event_(since),
-      event_seen_(condition_.facts.size(), 0) {}
+      event_seen_(condition_.predicates.size(), 0) {}
 
 bool ConditionWatch::Holds(const Simulation& sim) {
-    const std::vector<Fact>& facts = condition_.facts;
+    const std::vector<Predicate>& predicates = condition_.predicates;
     for (EventId& matched_event : event_seen_) {
         if (matched_event > sim.last_event) matched_event = 0;
     }
     for (auto event = sim.events.rbegin(); event != sim.events.rend(); ++event) {
         if (event->id <= last_examined_event_) break;
-        for (std::size_t i = 0; i < facts.size(); ++i) {
+        for (std::size_t i = 0; i < predicates.size(); ++i) {
             const bool is_earliest_match = event_seen_[i] == 0 || event->id < event_seen_[i];
-            if (is_earliest_match && IsEventFact(facts[i]) && MatchesEvent(facts[i], *event) &&
-                (facts[i].negated || CountsHold(sim, condition_, event->id)))
+            if (is_earliest_match && IsEventPredicate(predicates[i]) &&
+                MatchesEvent(predicates[i], *event) &&
+                (predicates[i].negated || CountsHold(sim, condition_, event->id)))
                 event_seen_[i] = event->id;
         }
     }
     last_examined_event_ = sim.last_event;
     first_unmet_index_ = 0;
-    while (first_unmet_index_ < facts.size()) {
-        const Fact& fact = facts[first_unmet_index_];
-        const bool holds = IsEventFact(fact)
-                               ? (event_seen_[first_unmet_index_] != 0) != fact.negated
-                               : FactHolds(sim, fact);
+    while (first_unmet_index_ < predicates.size()) {
+        const Predicate& predicate = predicates[first_unmet_index_];
+        const bool holds = IsEventPredicate(predicate)
+                               ? (event_seen_[first_unmet_index_] != 0) != predicate.negated
+                               : PredicateHolds(sim, predicate);
         if (!holds) return false;
         first_unmet_index_ += 1;
     }
@@ -522,7 +533,7 @@ Status ConditionTimeoutError(const ConditionWatch& watch, Micros timeout, const 
             FormatText(no_events_left ? no_events_text : timeout_text,
                        {VerbatimArg("condition", PrintCondition(watch.condition())),
                         {"length", PrintDuration(timeout)},
-                        {"found", DescribeActual(sim, *watch.first_unmet_fact())}})};
+                        {"found", DescribeActual(sim, *watch.first_unmet_predicate())}})};
 }
 
 // ---- MessageSightings ----
@@ -542,15 +553,15 @@ void MessageSightings::Mark(bool delivered, MessageType type, std::size_t link_i
     seen_type_bits_by_link_[link_index] |= BitOf(delivered, type);
 }
 
-bool MessageSightings::Saw(const Fact& fact, std::size_t server_count) const {
-    const bool delivered = fact.kind == Fact::Kind::kDelivered;
+bool MessageSightings::Saw(const Predicate& predicate, std::size_t server_count) const {
+    const bool delivered = predicate.kind == Predicate::Kind::kDelivered;
     for (std::uint32_t from = 1; from <= server_count; ++from) {
-        if (fact.from.has_value() && Number(*fact.from) != from) continue;
+        if (predicate.from.has_value() && Number(*predicate.from) != from) continue;
         for (std::uint32_t to = 1; to <= server_count; ++to) {
-            if (fact.to.has_value() && Number(*fact.to) != to) continue;
+            if (predicate.to.has_value() && Number(*predicate.to) != to) continue;
             const std::size_t link = LinkIndex(NodeId{from}, NodeId{to});
             if (link < seen_type_bits_by_link_.size() &&
-                (seen_type_bits_by_link_[link] & BitOf(delivered, fact.message_type)) != 0)
+                (seen_type_bits_by_link_[link] & BitOf(delivered, predicate.message_type)) != 0)
                 return true;
         }
     }

@@ -17,17 +17,18 @@ namespace raft::sim {
 struct Simulation;
 
 // The role of a running server as scripts name it, which distinguishes learners from followers.
-[[nodiscard]] Fact::RoleWord RoleWordOf(const Node& node);
+[[nodiscard]] Predicate::RoleWord RoleWordOf(const Node& node);
 
-// Whether `fact` holds now or, for a fact about events (`IsEventFact`), whether one ever occurred.
-[[nodiscard]] bool FactHolds(const Simulation& sim, const Fact& fact);
-// Describes the actual state for an error message about `fact`: "S1 is a follower".
-[[nodiscard]] LocalizedText DescribeActual(const Simulation& sim, const Fact& fact);
+// Whether `predicate` holds now or, for a predicate about events (`IsEventPredicate`), whether one
+// ever occurred.
+[[nodiscard]] bool PredicateHolds(const Simulation& sim, const Predicate& predicate);
+// Describes the actual state for an error message about `predicate`: "S1 is a follower".
+[[nodiscard]] LocalizedText DescribeActual(const Simulation& sim, const Predicate& predicate);
 // Returns an error if `condition` names a server that does not exist.
 [[nodiscard]] Status CheckServersExist(const Simulation& sim, const Condition& condition);
 
-// Waits for a condition. A fact about events ("sent AppendEntries") is satisfied by any matching
-// event since the watch began, even if the cluster's events have been cleared since.
+// Waits for a condition. A predicate about events ("sent AppendEntries") is satisfied by any
+// matching event since the watch began, even if the cluster's events have been cleared since.
 
 class ConditionWatch {
   public:
@@ -38,18 +39,18 @@ class ConditionWatch {
     // that it has undone no longer count. REQUIRES: no event was cleared before a call could see
     // it.
     [[nodiscard]] bool Holds(const Simulation& sim);
-    // The first fact that did not hold at the last call of `Holds`; null if all held.
-    [[nodiscard]] const Fact* first_unmet_fact() const {
-        return first_unmet_index_ == condition_.facts.size()
+    // The first predicate that did not hold at the last call of `Holds`; null if all held.
+    [[nodiscard]] const Predicate* first_unmet_predicate() const {
+        return first_unmet_index_ == condition_.predicates.size()
                    ? nullptr
-                   : &condition_.facts[first_unmet_index_];
+                   : &condition_.predicates[first_unmet_index_];
     }
     [[nodiscard]] const Condition& condition() const { return condition_; }
 
   private:
     Condition condition_{};
     EventId last_examined_event_ = 0;
-    std::vector<EventId> event_seen_{};  // Per fact: the first matching event, or 0.
+    std::vector<EventId> event_seen_{};  // Per predicate: the first matching event, or 0.
     std::size_t first_unmet_index_ = 0;
 };
 
@@ -65,9 +66,9 @@ class MessageSightings {
   public:
     // `link_index` is a `LinkIndex`.
     void Mark(bool delivered, MessageType type, std::size_t link_index);
-    // Whether a matching message passed among S1 to S<servers>. REQUIRES: `fact.kind` is `kSent` or
-    // `kDelivered`.
-    [[nodiscard]] bool Saw(const Fact& fact, std::size_t server_count) const;
+    // Whether a matching message passed among S1 to S<servers>. REQUIRES: `predicate.kind` is
+    // `kSent` or `kDelivered`.
+    [[nodiscard]] bool Saw(const Predicate& predicate, std::size_t server_count) const;
 
     void MarkVoteRejected(NodeId voter, NodeId candidate, VoteVerdict verdict);
     // Why `voter` last rejected `candidate`; nullopt if it never did.

@@ -948,10 +948,10 @@ namespace {
 
 // Reads the rest of "sent AppendEntries S1 S3". An arrow may precede the receiver, with or without
 // a sender.
-void ReadMessageFact(TokenReader& reader, Fact& fact) {
-    fact.message_type = ReadMessageType(reader);
-    if (NextIsServer(reader)) fact.from = ReadAnyServer(reader);
-    if (reader.TakeSymbol("->") || NextIsServer(reader)) fact.to = ReadServer(reader);
+void ReadMessagePredicate(TokenReader& reader, Predicate& predicate) {
+    predicate.message_type = ReadMessageType(reader);
+    if (NextIsServer(reader)) predicate.from = ReadAnyServer(reader);
+    if (reader.TakeSymbol("->") || NextIsServer(reader)) predicate.to = ReadServer(reader);
 }
 
 // Reads an optional property name in any language and returns its English name. "Liveness" means a
@@ -980,125 +980,126 @@ std::string ReadProperty(TokenReader& reader) {
     return {};
 }
 
-void ReadHeldEntry(TokenReader& reader, Fact& fact) {
-    fact.kind = Fact::Kind::kHolds;
+void ReadHeldEntry(TokenReader& reader, Predicate& predicate) {
+    predicate.kind = Predicate::Kind::kHolds;
     const Term term = reader.TakeWord("*") ? 0 : ReadEntryTerm(reader);
     if (!reader.TakeAdjacent(':')) reader.FailExpected(_("an entry like 2:x=2"));
-    fact.log = {{term, ReadEntryAfterTerm(reader, term)}};
+    predicate.log = {{term, ReadEntryAfterTerm(reader, term)}};
 }
 
-Fact::Bound ReadBound(TokenReader& reader) {
-    if (reader.TakeWord("at-most")) return Fact::Bound::kAtMost;
-    return reader.TakeWord("at-least") ? Fact::Bound::kAtLeast : Fact::Bound::kExactly;
+Predicate::Bound ReadBound(TokenReader& reader) {
+    if (reader.TakeWord("at-most")) return Predicate::Bound::kAtMost;
+    return reader.TakeWord("at-least") ? Predicate::Bound::kAtLeast : Predicate::Bound::kExactly;
 }
 
-void ReadServerFact(TokenReader& reader, Fact& fact) {
-    fact.server = ReadServer(reader);
+void ReadServerPredicate(TokenReader& reader, Predicate& predicate) {
+    predicate.server = ReadServer(reader);
     if (reader.TakeWord("holds")) {
-        ReadHeldEntry(reader, fact);
+        ReadHeldEntry(reader, predicate);
     } else if (reader.TakeWord("term")) {
-        fact.kind = Fact::Kind::kServerTerm;
-        fact.operand = ReadNumber(reader, kATerm);
+        predicate.kind = Predicate::Kind::kServerTerm;
+        predicate.operand = ReadNumber(reader, kATerm);
     } else if (reader.TakeWord("commit")) {
-        fact.kind = Fact::Kind::kServerCommit;
-        fact.operand = ReadNumber(reader, kAnIndex);
+        predicate.kind = Predicate::Kind::kServerCommit;
+        predicate.operand = ReadNumber(reader, kAnIndex);
     } else if (reader.TakeWord("applied")) {
-        fact.kind = Fact::Kind::kServerApplied;
-        fact.operand = ReadNumber(reader, kAnIndex);
+        predicate.kind = Predicate::Kind::kServerApplied;
+        predicate.operand = ReadNumber(reader, kAnIndex);
     } else if (reader.TakeWord("voted")) {
-        fact.kind = Fact::Kind::kVoted;
-        fact.to = ReadServer(reader);
+        predicate.kind = Predicate::Kind::kVoted;
+        predicate.to = ReadServer(reader);
     } else if (reader.TakeWord("next")) {
-        fact.kind = Fact::Kind::kNext;
-        fact.to = ReadServer(reader);
-        fact.operand = ReadNumber(reader, kAnIndex);
+        predicate.kind = Predicate::Kind::kNext;
+        predicate.to = ReadServer(reader);
+        predicate.operand = ReadNumber(reader, kAnIndex);
     } else if (reader.TakeWord("match")) {
-        fact.kind = Fact::Kind::kMatch;
-        fact.to = ReadServer(reader);
-        fact.operand = ReadNumber(reader, kAnIndex);
+        predicate.kind = Predicate::Kind::kMatch;
+        predicate.to = ReadServer(reader);
+        predicate.operand = ReadNumber(reader, kAnIndex);
     } else if (reader.TakeWord("timer")) {
-        fact.kind = Fact::Kind::kTimer;
-        fact.operand = static_cast<std::uint64_t>(ReadDuration(reader));
+        predicate.kind = Predicate::Kind::kTimer;
+        predicate.operand = static_cast<std::uint64_t>(ReadDuration(reader));
     } else {
-        std::vector<const char*> words = AllEnumNames<Fact::RoleWord>();
+        std::vector<const char*> words = AllEnumNames<Predicate::RoleWord>();
         // These never match; they are only listed in the error message.
         words.insert(words.end(), {"term N", "commit N", "applied N", "holds ENTRY", "voted S",
                                    "next S N", "match S N", "timer TIME"});
-        fact.kind = Fact::Kind::kRole;
-        fact.role = static_cast<Fact::RoleWord>(reader.TakeOneOf(words));
+        predicate.kind = Predicate::Kind::kRole;
+        predicate.role = static_cast<Predicate::RoleWord>(reader.TakeOneOf(words));
     }
 }
 
-Fact ReadFact(TokenReader& reader) {
-    Fact fact;
-    while (reader.TakeWord("not")) fact.negated = !fact.negated;
+Predicate ReadPredicate(TokenReader& reader) {
+    Predicate predicate;
+    while (reader.TakeWord("not")) predicate.negated = !predicate.negated;
 
-    constexpr std::array kServerFactWords{"term", "commit", "applied", "voted",
-                                          "next", "match",  "timer"};
+    constexpr std::array kServerPredicateWords{"term", "commit", "applied", "voted",
+                                               "next", "match",  "timer"};
     if (NextIsLeaderBefore(
-            reader, kServerFactWords)) {  // NOLINT(bugprone-branch-clone): precedes "leader".
-        ReadServerFact(reader, fact);
+            reader, kServerPredicateWords)) {  // NOLINT(bugprone-branch-clone): precedes "leader".
+        ReadServerPredicate(reader, predicate);
     } else if (reader.TakeWord("no")) {
         if (!reader.TakeWord("leader")) reader.FailExpected(_("leader", "a word to be typed"));
-        fact.kind = Fact::Kind::kLeader;
-        fact.negated = !fact.negated;
+        predicate.kind = Predicate::Kind::kLeader;
+        predicate.negated = !predicate.negated;
     } else if (reader.TakeWord("leader")) {
         if (NextIsServer(reader)) {
-            fact.kind = Fact::Kind::kLeaderIs;
-            fact.server = ReadServer(reader);
+            predicate.kind = Predicate::Kind::kLeaderIs;
+            predicate.server = ReadServer(reader);
         } else if (reader.TakeWord("holds")) {
-            ReadHeldEntry(reader, fact);
+            ReadHeldEntry(reader, predicate);
         } else if (reader.TakeWord("for")) {
-            fact.kind = Fact::Kind::kLeaderFor;
-            fact.operand = static_cast<std::uint64_t>(ReadDuration(reader));
+            predicate.kind = Predicate::Kind::kLeaderFor;
+            predicate.operand = static_cast<std::uint64_t>(ReadDuration(reader));
         }
     } else if (reader.TakeWord("committed")) {
-        ReadHeldEntry(reader, fact);
-        fact.kind = Fact::Kind::kCommitted;
+        ReadHeldEntry(reader, predicate);
+        predicate.kind = Predicate::Kind::kCommitted;
     } else if (reader.TakeWord("leaders")) {
-        fact.kind = Fact::Kind::kLeaders;
-        fact.count_bound = ReadBound(reader);
-        fact.operand = ReadCount(reader, _("the number of leaders"), 0);
+        predicate.kind = Predicate::Kind::kLeaders;
+        predicate.count_bound = ReadBound(reader);
+        predicate.operand = ReadCount(reader, _("the number of leaders"), 0);
     } else if (reader.TakeWord("running")) {
-        fact.kind = Fact::Kind::kRunning;
-        fact.count_bound = ReadBound(reader);
-        fact.operand = ReadCount(reader, _("the number of running servers"), 0);
+        predicate.kind = Predicate::Kind::kRunning;
+        predicate.count_bound = ReadBound(reader);
+        predicate.operand = ReadCount(reader, _("the number of running servers"), 0);
     } else if (reader.TakeWord("waiting")) {
-        fact.kind = Fact::Kind::kWaiting;
-        fact.operand = static_cast<std::uint64_t>(ReadDuration(reader));
+        predicate.kind = Predicate::Kind::kWaiting;
+        predicate.operand = static_cast<std::uint64_t>(ReadDuration(reader));
     } else if (reader.TakeWord("answered")) {
-        fact.kind = Fact::Kind::kAnswered;
-        if (reader.NextIs('"')) fact.property_name = reader.TakeText(_("a command in quotes"));
-        if (reader.TakeWord("by")) fact.replying_servers = ReadSet(reader);
+        predicate.kind = Predicate::Kind::kAnswered;
+        if (reader.NextIs('"')) predicate.property_name = reader.TakeText(_("a command in quotes"));
+        if (reader.TakeWord("by")) predicate.replying_servers = ReadSet(reader);
     } else if (reader.TakeWord("log")) {
-        fact.kind = Fact::Kind::kLog;
-        fact.server = ReadServer(reader);
-        fact.log = ReadLogItems(reader);
+        predicate.kind = Predicate::Kind::kLog;
+        predicate.server = ReadServer(reader);
+        predicate.log = ReadLogItems(reader);
     } else if (reader.TakeWord("term")) {
-        fact.kind = Fact::Kind::kTerm;
-        fact.operand = ReadNumber(reader, kATerm);
+        predicate.kind = Predicate::Kind::kTerm;
+        predicate.operand = ReadNumber(reader, kATerm);
     } else if (reader.TakeWord("commit")) {
-        fact.kind = Fact::Kind::kCommit;
-        fact.operand = reader.TakeWord("all") ? Fact::kWholeLog : ReadNumber(reader, kAnIndex);
+        predicate.kind = Predicate::Kind::kCommit;
+        predicate.operand =
+            reader.TakeWord("all") ? Predicate::kWholeLog : ReadNumber(reader, kAnIndex);
     } else if (reader.TakeWord("idle")) {
-        fact.kind = Fact::Kind::kIdle;
+        predicate.kind = Predicate::Kind::kIdle;
     } else if (reader.TakeWord("sent")) {
-        fact.kind = Fact::Kind::kSent;
-        ReadMessageFact(reader, fact);
+        predicate.kind = Predicate::Kind::kSent;
+        ReadMessagePredicate(reader, predicate);
     } else if (reader.TakeWord("delivered")) {
-        fact.kind = Fact::Kind::kDelivered;
-        ReadMessageFact(reader, fact);
+        predicate.kind = Predicate::Kind::kDelivered;
+        ReadMessagePredicate(reader, predicate);
     } else if (reader.TakeWord("violation")) {
-        fact.kind = Fact::Kind::kViolation;
-        fact.property_name = ReadProperty(reader);
+        predicate.kind = Predicate::Kind::kViolation;
+        predicate.property_name = ReadProperty(reader);
     } else if (NextIsServer(reader)) {
-        ReadServerFact(reader, fact);
+        ReadServerPredicate(reader, predicate);
     } else {
         reader.FailExpected(
             _("a condition (leader, no leader, S1 leader, term 4, commit 3, idle, sent TYPE, "
               "delivered TYPE, violation or not ...)"));
     }
-    return fact;
+    return predicate;
 }
 
 }  // namespace
@@ -1226,7 +1227,7 @@ LocalizedText ReadLocalizedText(TokenReader& reader) {
 Condition ReadCondition(TokenReader& reader) {
     Condition condition;
     do {
-        condition.facts.push_back(ReadFact(reader));
+        condition.predicates.push_back(ReadPredicate(reader));
     } while (!reader.failed() && reader.TakeWord("and"));
     return condition;
 }

@@ -24,7 +24,7 @@ struct LogItem {
 };
 
 // One predicate about a cluster. `kind` determines which other fields are used.
-struct Fact {
+struct Predicate {
     // The operand of "commit all", which stands for the last index of the leader's log.
     static constexpr std::uint64_t kWholeLog = UINT64_MAX;
 
@@ -83,12 +83,12 @@ struct Fact {
     // For `kAnswered`: one of these replied; empty for any server.
     std::vector<NodeId> replying_servers{};
 
-    bool operator==(const Fact&) const = default;
+    bool operator==(const Predicate&) const = default;
 };
 
-// A conjunction of facts ("A and B"). Invariant: not empty.
+// A conjunction of predicates ("A and B"). Invariant: not empty.
 struct Condition {
-    std::vector<Fact> facts{};
+    std::vector<Predicate> predicates{};
 
     bool operator==(const Condition&) const = default;
 };

@@ -56,10 +56,13 @@ constexpr EnumName<StepUnit> kStepUnitNames[] = {
     {StepUnit::kViolation, "violation"}, {StepUnit::kBookmark, "bookmark"},
 };
 
-constexpr EnumName<Fact::RoleWord> kRoleWordNames[] = {
-    {Fact::RoleWord::kFollower, "follower"},   {Fact::RoleWord::kPreCandidate, "precandidate"},
-    {Fact::RoleWord::kCandidate, "candidate"}, {Fact::RoleWord::kLeader, "leader"},
-    {Fact::RoleWord::kLearner, "learner"},     {Fact::RoleWord::kCrashed, "crashed"},
+constexpr EnumName<Predicate::RoleWord> kRoleWordNames[] = {
+    {Predicate::RoleWord::kFollower, "follower"},
+    {Predicate::RoleWord::kPreCandidate, "precandidate"},
+    {Predicate::RoleWord::kCandidate, "candidate"},
+    {Predicate::RoleWord::kLeader, "leader"},
+    {Predicate::RoleWord::kLearner, "learner"},
+    {Predicate::RoleWord::kCrashed, "crashed"},
 };
 
 constexpr EnumName<ScreenPart> kScreenPartNames[] = {
@@ -103,7 +106,7 @@ NameTable<DiskFault> TableOf(EnumTag<DiskFault>) {
 NameTable<StepUnit> TableOf(EnumTag<StepUnit>) {
     return CompleteTable<kStepUnitNames>();
 }
-NameTable<Fact::RoleWord> TableOf(EnumTag<Fact::RoleWord>) {
+NameTable<Predicate::RoleWord> TableOf(EnumTag<Predicate::RoleWord>) {
     return CompleteTable<kRoleWordNames>();
 }
 NameTable<ScreenPart> TableOf(EnumTag<ScreenPart>) {

@@ -34,7 +34,7 @@ using NameTable = std::span<const EnumName<Enum>>;
 [[nodiscard]] NameTable<Stage> TableOf(EnumTag<Stage>);
 [[nodiscard]] NameTable<DiskFault> TableOf(EnumTag<DiskFault>);
 [[nodiscard]] NameTable<StepUnit> TableOf(EnumTag<StepUnit>);
-[[nodiscard]] NameTable<Fact::RoleWord> TableOf(EnumTag<Fact::RoleWord>);
+[[nodiscard]] NameTable<Predicate::RoleWord> TableOf(EnumTag<Predicate::RoleWord>);
 [[nodiscard]] NameTable<ScreenPart> TableOf(EnumTag<ScreenPart>);
 [[nodiscard]] NameTable<MessageSelector::Which> TableOf(EnumTag<MessageSelector::Which>);
 

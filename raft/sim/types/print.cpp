@@ -224,69 +224,73 @@ std::string PrintWantedEntry(const LogItem& item) {
     return "*" + PrintEntryWithClient(entry).substr(1);
 }
 
-std::string PrintFact(const Fact& fact) {
-    const std::string number = (fact.count_bound == Fact::Bound::kAtMost    ? "at-most "
-                                : fact.count_bound == Fact::Bound::kAtLeast ? "at-least "
-                                                                            : "") +
-                               std::to_string(fact.operand);
-    switch (fact.kind) {
-        case Fact::Kind::kLeader:
+std::string PrintPredicate(const Predicate& predicate) {
+    const std::string number = (predicate.count_bound == Predicate::Bound::kAtMost    ? "at-most "
+                                : predicate.count_bound == Predicate::Bound::kAtLeast ? "at-least "
+                                                                                      : "") +
+                               std::to_string(predicate.operand);
+    switch (predicate.kind) {
+        case Predicate::Kind::kLeader:
             return "leader";
-        case Fact::Kind::kLeaderIs:
-            return "leader " + PrintServer(fact.server);
-        case Fact::Kind::kRole:
-            return PrintServer(fact.server) + " " + NameOf(fact.role);
-        case Fact::Kind::kTerm:
+        case Predicate::Kind::kLeaderIs:
+            return "leader " + PrintServer(predicate.server);
+        case Predicate::Kind::kRole:
+            return PrintServer(predicate.server) + " " + NameOf(predicate.role);
+        case Predicate::Kind::kTerm:
             return "term " + number;
-        case Fact::Kind::kServerTerm:
-            return PrintServer(fact.server) + " term " + number;
-        case Fact::Kind::kServerCommit:
-            return PrintServer(fact.server) + " commit " + number;
-        case Fact::Kind::kServerApplied:
-            return PrintServer(fact.server) + " applied " + number;
-        case Fact::Kind::kVoted:
-            return PrintServer(fact.server) + " voted " + PrintServer(*fact.to);
-        case Fact::Kind::kNext:
-            return PrintServer(fact.server) + " next " + PrintServer(*fact.to) + " " + number;
-        case Fact::Kind::kMatch:
-            return PrintServer(fact.server) + " match " + PrintServer(*fact.to) + " " + number;
-        case Fact::Kind::kTimer:
-            return PrintServer(fact.server) + " timer " +
-                   PrintDuration(static_cast<Micros>(fact.operand));
-        case Fact::Kind::kCommit:
-            return fact.operand == Fact::kWholeLog ? "commit all" : "commit " + number;
-        case Fact::Kind::kIdle:
+        case Predicate::Kind::kServerTerm:
+            return PrintServer(predicate.server) + " term " + number;
+        case Predicate::Kind::kServerCommit:
+            return PrintServer(predicate.server) + " commit " + number;
+        case Predicate::Kind::kServerApplied:
+            return PrintServer(predicate.server) + " applied " + number;
+        case Predicate::Kind::kVoted:
+            return PrintServer(predicate.server) + " voted " + PrintServer(*predicate.to);
+        case Predicate::Kind::kNext:
+            return PrintServer(predicate.server) + " next " + PrintServer(*predicate.to) + " " +
+                   number;
+        case Predicate::Kind::kMatch:
+            return PrintServer(predicate.server) + " match " + PrintServer(*predicate.to) + " " +
+                   number;
+        case Predicate::Kind::kTimer:
+            return PrintServer(predicate.server) + " timer " +
+                   PrintDuration(static_cast<Micros>(predicate.operand));
+        case Predicate::Kind::kCommit:
+            return predicate.operand == Predicate::kWholeLog ? "commit all" : "commit " + number;
+        case Predicate::Kind::kIdle:
             return "idle";
-        case Fact::Kind::kSent:
-        case Fact::Kind::kDelivered:
+        case Predicate::Kind::kSent:
+        case Predicate::Kind::kDelivered:
             break;
-        case Fact::Kind::kViolation:
-            return fact.property_name.empty() ? "violation"
-                                              : "violation " + Quote(fact.property_name);
-        case Fact::Kind::kAnswered:
+        case Predicate::Kind::kViolation:
+            return predicate.property_name.empty() ? "violation"
+                                                   : "violation " + Quote(predicate.property_name);
+        case Predicate::Kind::kAnswered:
             return "answered" +
-                   (fact.property_name.empty() ? "" : " " + Quote(fact.property_name)) +
-                   (fact.replying_servers.empty() ? "" : " by " + PrintSet(fact.replying_servers));
-        case Fact::Kind::kLog:
-            return "log " + PrintServer(fact.server) + " " + PrintLogItems(fact.log);
-        case Fact::Kind::kHolds:
-            return (fact.server == NodeId{} ? "leader" : PrintServer(fact.server)) + " holds " +
-                   PrintWantedEntry(fact.log.front());
-        case Fact::Kind::kCommitted:
-            return "committed " + PrintWantedEntry(fact.log.front());
-        case Fact::Kind::kLeaderFor:
-            return "leader for " + PrintDuration(static_cast<Micros>(fact.operand));
-        case Fact::Kind::kLeaders:
+                   (predicate.property_name.empty() ? "" : " " + Quote(predicate.property_name)) +
+                   (predicate.replying_servers.empty()
+                        ? ""
+                        : " by " + PrintSet(predicate.replying_servers));
+        case Predicate::Kind::kLog:
+            return "log " + PrintServer(predicate.server) + " " + PrintLogItems(predicate.log);
+        case Predicate::Kind::kHolds:
+            return (predicate.server == NodeId{} ? "leader" : PrintServer(predicate.server)) +
+                   " holds " + PrintWantedEntry(predicate.log.front());
+        case Predicate::Kind::kCommitted:
+            return "committed " + PrintWantedEntry(predicate.log.front());
+        case Predicate::Kind::kLeaderFor:
+            return "leader for " + PrintDuration(static_cast<Micros>(predicate.operand));
+        case Predicate::Kind::kLeaders:
             return "leaders " + number;
-        case Fact::Kind::kRunning:
+        case Predicate::Kind::kRunning:
             return "running " + number;
-        case Fact::Kind::kWaiting:
-            return "waiting " + PrintDuration(static_cast<Micros>(fact.operand));
+        case Predicate::Kind::kWaiting:
+            return "waiting " + PrintDuration(static_cast<Micros>(predicate.operand));
     }
-    std::string text = fact.kind == Fact::Kind::kSent ? "sent " : "delivered ";
-    text += NameOf(fact.message_type);
-    if (fact.from) text += " " + PrintServer(*fact.from);
-    if (fact.to) text += (fact.from ? " " : " -> ") + PrintServer(*fact.to);
+    std::string text = predicate.kind == Predicate::Kind::kSent ? "sent " : "delivered ";
+    text += NameOf(predicate.message_type);
+    if (predicate.from) text += " " + PrintServer(*predicate.from);
+    if (predicate.to) text += (predicate.from ? " " : " -> ") + PrintServer(*predicate.to);
     return text;
 }
 
@@ -294,11 +298,11 @@ std::string PrintFact(const Fact& fact) {
 
 std::string PrintCondition(const Condition& condition) {
     std::string text;
-    for (const Fact& fact : condition.facts) {
+    for (const Predicate& predicate : condition.predicates) {
         if (!text.empty()) text += " and ";
-        const bool no_leader = fact.negated && fact.kind == Fact::Kind::kLeader;
-        if (fact.negated) text += no_leader ? "no " : "not ";
-        text += PrintFact(fact);
+        const bool no_leader = predicate.negated && predicate.kind == Predicate::Kind::kLeader;
+        if (predicate.negated) text += no_leader ? "no " : "not ";
+        text += PrintPredicate(predicate);
     }
     return text;
 }

@@ -35,17 +35,18 @@ sim::Command ProbeRead(NodeId server, ClientId client) {
     return sim::GetValue{kProbeKeys[0], server, client, ReadMode::kReadIndex, true};
 }
 
-sim::Fact FactOf(sim::Fact::Kind kind, NodeId server = {}, std::uint64_t number = 0) {
-    sim::Fact fact;
-    fact.kind = kind;
-    fact.server = server;
-    fact.operand = number;
-    return fact;
+sim::Predicate PredicateOf(sim::Predicate::Kind kind, NodeId server = {},
+                           std::uint64_t number = 0) {
+    sim::Predicate predicate;
+    predicate.kind = kind;
+    predicate.server = server;
+    predicate.operand = number;
+    return predicate;
 }
 
-sim::Fact Not(sim::Fact fact) {
-    fact.negated = true;
-    return fact;
+sim::Predicate Not(sim::Predicate predicate) {
+    predicate.negated = true;
+    return predicate;
 }
 
 // Returns true if `test` holds for the committed configuration, and for every later one that may
@@ -336,7 +337,8 @@ class Recovery {
     }
 
     [[nodiscard]] FuzzFailure Failure(const char* name, const MsgId& stall_text,
-                                      const std::string& detail, std::vector<sim::Fact> evidence,
+                                      const std::string& detail,
+                                      std::vector<sim::Predicate> evidence,
                                       const sim::Goal& goal) const {
         const std::optional<sim::Goal> overdue = OverdueGoal(cluster_);
         const bool is_noticed = overdue && overdue->kind == goal.kind &&
@@ -365,7 +367,8 @@ class Recovery {
     [[nodiscard]] std::optional<FuzzFailure> Instability() const {
         return Failure("Leaders Change", _("no leader lasts"),
                        "the leader has changed " + std::to_string(kLeadersMax) + " times",
-                       {FactOf(sim::Fact::Kind::kTerm, {}, term_)}, {sim::Goal::Kind::kStable});
+                       {PredicateOf(sim::Predicate::Kind::kTerm, {}, term_)},
+                       {sim::Goal::Kind::kStable});
     }
 
     // Describes a membership change that waits for a new server, or else for its next entry.
@@ -375,20 +378,20 @@ class Recovery {
         if (const auto& change = leader().leading()->pending_change)
             goal = {sim::Goal::Kind::kMember, change->newcomers().front().server};
         return Failure("Unfinished Change", _("a membership change never ends"), detail,
-                       {FactOf(sim::Fact::Kind::kLeaderIs, leader_),
-                        Not(FactOf(sim::Fact::Kind::kServerCommit, leader_, next_index))},
+                       {PredicateOf(sim::Predicate::Kind::kLeaderIs, leader_),
+                        Not(PredicateOf(sim::Predicate::Kind::kServerCommit, leader_, next_index))},
                        goal);
     }
 
     // Describes a read that still waits after `elapsed`, or was refused.
     [[nodiscard]] FuzzFailure ReadStall(Micros elapsed) {
-        using enum sim::Fact::Kind;
+        using enum sim::Predicate::Kind;
         const sim::Request& read = *UnservedRead();
         const NodeId server = read.last_contacted_server;
-        std::vector evidence{FactOf(kLeaderIs, leader_)};
+        std::vector evidence{PredicateOf(kLeaderIs, leader_)};
         sim::Goal goal{.kind = sim::Goal::Kind::kAnswered, .client = kProbeClient};
         if (read.waiting()) {
-            evidence.push_back(FactOf(kWaiting, {}, static_cast<std::uint64_t>(elapsed)));
+            evidence.push_back(PredicateOf(kWaiting, {}, static_cast<std::uint64_t>(elapsed)));
         } else {
             // `why not` asks about a client's last request, so this one needs a client of its own.
             goal.client = kRefusedClient;
@@ -405,17 +408,17 @@ class Recovery {
 
     // Describes the current step, which has run out of time.
     [[nodiscard]] FuzzFailure Stall() {
-        using enum sim::Fact::Kind;
+        using enum sim::Predicate::Kind;
         const Micros elapsed = cluster_.now() - step_started_at_;
         const std::string within_text = " within " + sim::PrintDuration(elapsed);
         if (leader_ == NodeId{}) {
             FuzzFailure failure =
                 Failure("No Leader", _("no leader is elected"), "no leader lasts" + within_text,
-                        {Not(FactOf(kLeader))}, {sim::Goal::Kind::kLeader});
+                        {Not(PredicateOf(kLeader))}, {sim::Goal::Kind::kLeader});
             failure.lacks_leader = true;
             return failure;
         }
-        const sim::Fact is_leader_fact = FactOf(kLeaderIs, leader_);
+        const sim::Predicate is_leader_predicate = PredicateOf(kLeaderIs, leader_);
         const std::string leader_text =
             PrintServer(leader_) + ", the leader of term " + std::to_string(term_) + ",";
         if (step_ == Step::kChange)
@@ -424,20 +427,21 @@ class Recovery {
         if (step_ == Step::kRead) return ReadStall(elapsed);
         const std::string index_text = " index " + std::to_string(goal_index_) + within_text;
         if (step_ != Step::kReplicate && leader().commit_index() < goal_index_) {
-            return Failure(
-                "No Commit", _("the leader cannot commit"),
-                leader_text + " does not commit" + index_text,
-                {is_leader_fact, Not(FactOf(kServerCommit, leader_, leader().commit_index() + 1))},
-                {sim::Goal::Kind::kCommit, leader_, goal_index_});
+            return Failure("No Commit", _("the leader cannot commit"),
+                           leader_text + " does not commit" + index_text,
+                           {is_leader_predicate,
+                            Not(PredicateOf(kServerCommit, leader_, leader().commit_index() + 1))},
+                           {sim::Goal::Kind::kCommit, leader_, goal_index_});
         }
         const NodeId lagging_server = step_ == Step::kReplicate ? LaggingMember() : leader_;
         const auto goal_kind = cluster_.server(lagging_server).node().commit_index() < goal_index_
                                    ? sim::Goal::Kind::kCommit
                                    : sim::Goal::Kind::kApplied;
-        return Failure("Not Caught Up", _("a follower never applies the committed entries"),
-                       PrintServer(lagging_server) + " does not apply" + index_text,
-                       {is_leader_fact, Not(FactOf(kServerApplied, lagging_server, goal_index_))},
-                       {goal_kind, lagging_server, goal_index_});
+        return Failure(
+            "Not Caught Up", _("a follower never applies the committed entries"),
+            PrintServer(lagging_server) + " does not apply" + index_text,
+            {is_leader_predicate, Not(PredicateOf(kServerApplied, lagging_server, goal_index_))},
+            {goal_kind, lagging_server, goal_index_});
     }
 
     sim::Cluster& cluster_;
@@ -517,7 +521,7 @@ bool HasTolerableClock(const sim::Cluster& cluster, const sim::Server& server) {
 std::optional<FuzzFailure> SafetyFailureOf(const sim::Cluster& cluster) {
     if (cluster.violations().empty()) return std::nullopt;
     const Violation& violation = cluster.violations().front();
-    sim::Fact evidence = FactOf(sim::Fact::Kind::kViolation);
+    sim::Predicate evidence = PredicateOf(sim::Predicate::Kind::kViolation);
     evidence.property_name = NameOf(violation.property);
     return FuzzFailure{FuzzFailure::Kind::kSafety, evidence.property_name,
                        violation.detail.english(), sim::Condition{{evidence}}, violation.property};

@@ -202,10 +202,10 @@ Difference DifferenceOf(const sim::Cluster& buggy, const sim::Cluster& correct,
 }
 
 sim::Command ExpectViolation(const char* property_name) {
-    sim::Fact fact;
-    fact.kind = sim::Fact::Kind::kViolation;
-    fact.property_name = property_name;
-    return sim::ExpectCondition{{{fact}}};
+    sim::Predicate predicate;
+    predicate.kind = sim::Predicate::Kind::kViolation;
+    predicate.property_name = property_name;
+    return sim::ExpectCondition{{{predicate}}};
 }
 
 // Replays a trace, and then again on copies of the cluster in which one changed rule is restored.

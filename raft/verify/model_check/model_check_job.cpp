@@ -70,7 +70,7 @@ ModelCheckQuery QueryOfText(std::string_view text, const sim::Cluster& current_c
     const auto target = ParseSearchTarget(query.target_text, current_cluster);
     const bool seeks_violation_or_loss =
         std::holds_alternative<SearchTarget>(target) &&
-        std::get<SearchTarget>(target).kind != SearchTarget::Kind::kFacts;
+        std::get<SearchTarget>(target).kind != SearchTarget::Kind::kPredicates;
     if (seeks_violation_or_loss && current_cluster.servers().size() > 3 &&
         current_cluster.options().node.bugs.empty())
         query.bounds.max_heartbeats = 0;

@@ -117,7 +117,7 @@ std::vector<Omission> OmissionsOf(const sim::Cluster& cluster, const sim::Cluste
         {NeedsUnfinishedWork(cluster, start, space),
          {"unfinished",
           _("runs in which a server does not first finish its queued inputs and disk writes")}},
-        {observed.changed_by_write && space.target().kind == SearchTarget::Kind::kFacts,
+        {observed.changed_by_write && space.target().kind == SearchTarget::Kind::kPredicates,
          {"disk", _("the state of a sole voter while it writes to its disk")}},
         {options.node.bugs.Has(Bug::kContinueAfterFailedWrite) ||
              options.node.bugs.Has(Bug::kDiscardDamagedEntries),

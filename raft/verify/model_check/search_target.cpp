@@ -15,47 +15,48 @@ namespace {
 
 constexpr std::uint32_t kHoldsEntry = 1;
 constexpr std::uint32_t kCommitsOther = 2;
-constexpr std::size_t kTargetFactsMax = 32;
+constexpr std::size_t kTargetPredicatesMax = 32;
 
 bool IsLogItem(const Entry& entry, const sim::LogItem& item) {
     return entry.term == item.term &&
            (!item.entry || sim::PrintEntry(entry) == sim::PrintEntry(*item.entry));
 }
 
-// Returns whether this server makes `fact` true, or nullopt if no single server's state decides it.
-std::optional<bool> SatisfiesFact(const sim::Fact& fact, const Node& node, bool up) {
-    using enum sim::Fact::Kind;
-    const bool is_subject = fact.server == node.id();
+// Returns whether this server makes `predicate` true, or nullopt if no single server's state
+// decides it.
+std::optional<bool> SatisfiesPredicate(const sim::Predicate& predicate, const Node& node, bool up) {
+    using enum sim::Predicate::Kind;
+    const bool is_subject = predicate.server == node.id();
     const bool is_leader = up && node.leading() != nullptr;
     const Log& log = node.log();
     const auto entries = [&] {
         return log.Slice(log.first_index(), static_cast<std::size_t>(log.last_index()));
     };
-    switch (fact.kind) {
+    switch (predicate.kind) {
         case kLeader:
         case kLeaders:
             return is_leader;
         case kLeaderIs:
             return is_subject && is_leader;
         case kRole:
-            if (fact.role == sim::Fact::RoleWord::kCrashed) return std::nullopt;
-            return is_subject && up && sim::RoleWordOf(node) == fact.role;
+            if (predicate.role == sim::Predicate::RoleWord::kCrashed) return std::nullopt;
+            return is_subject && up && sim::RoleWordOf(node) == predicate.role;
         case kTerm:
-            return node.current_term() >= fact.operand;
+            return node.current_term() >= predicate.operand;
         case kServerTerm:
-            return is_subject && node.current_term() == fact.operand;
+            return is_subject && node.current_term() == predicate.operand;
         case kServerCommit:
-            return is_subject && node.commit_index() >= fact.operand;
+            return is_subject && node.commit_index() >= predicate.operand;
         case kServerApplied:
-            return is_subject && node.last_applied() >= fact.operand;
+            return is_subject && node.last_applied() >= predicate.operand;
         case kVoted:
-            return is_subject && node.voted_for() == fact.to;
+            return is_subject && node.voted_for() == predicate.to;
         case kLog:
-            return is_subject && std::ranges::equal(entries(), fact.log, IsLogItem);
+            return is_subject && std::ranges::equal(entries(), predicate.log, IsLogItem);
         case kHolds:
-            if (fact.server == NodeId{}) return std::nullopt;
+            if (predicate.server == NodeId{}) return std::nullopt;
             return is_subject && std::ranges::any_of(entries(), [&](const Entry& entry) {
-                       return IsLogItem(entry, fact.log.front());
+                       return IsLogItem(entry, predicate.log.front());
                    });
         default:
             return std::nullopt;
@@ -80,26 +81,27 @@ std::variant<SearchTarget, LocalizedText> LossOfEntry(Index index, const sim::Cl
 
 std::variant<SearchTarget, LocalizedText> SearchTargetOf(const sim::Condition& condition,
                                                          const sim::Cluster& cluster) {
-    const sim::Fact& first_fact = condition.facts.front();
-    if (condition.facts.size() == 1 && first_fact.kind == sim::Fact::Kind::kViolation &&
-        !first_fact.negated) {
-        if (first_fact.property_name.empty()) return SearchTarget{};
+    const sim::Predicate& first_predicate = condition.predicates.front();
+    if (condition.predicates.size() == 1 &&
+        first_predicate.kind == sim::Predicate::Kind::kViolation && !first_predicate.negated) {
+        if (first_predicate.property_name.empty()) return SearchTarget{};
         for (std::size_t i = 0; i < kPropertyCount; ++i) {
             const auto property = static_cast<Property>(i);
-            if (first_fact.property_name == raft::NameOf(property))
+            if (first_predicate.property_name == raft::NameOf(property))
                 return SearchTarget{.property_mask = ViolationBit(property)};
         }
     }
-    for (std::size_t i = 0; i < condition.facts.size(); ++i) {
-        const sim::Fact& fact = condition.facts[i];
-        if (i < kTargetFactsMax &&
-            SatisfiesFact(fact, cluster.servers().front().node(), true).has_value())
+    for (std::size_t i = 0; i < condition.predicates.size(); ++i) {
+        const sim::Predicate& predicate = condition.predicates[i];
+        if (i < kTargetPredicatesMax &&
+            SatisfiesPredicate(predicate, cluster.servers().front().node(), true).has_value())
             continue;
         return FormatText(_("cannot search for \"{fact}\" here; use a server's role, term, vote, "
                             "log or commit, or \"violation\" on its own"),
-                          {{"fact", sim::PrintCondition({{fact}})}});
+                          {{"fact", sim::PrintCondition({{predicate}})}});
     }
-    return SearchTarget{.kind = SearchTarget::Kind::kFacts, .facts = condition.facts};
+    return SearchTarget{.kind = SearchTarget::Kind::kPredicates,
+                        .predicates = condition.predicates};
 }
 
 }  // namespace
@@ -118,8 +120,8 @@ std::uint32_t SearchTarget::ContributionOf(const Node& node, bool up) const {
         return node.commit_index() >= lost_entry.index ? kCommitsOther : 0;
     }
     std::uint32_t contribution = 0;
-    for (std::size_t i = 0; i < facts.size(); ++i) {
-        if (SatisfiesFact(facts[i], node, up) == true) contribution |= 1U << i;
+    for (std::size_t i = 0; i < predicates.size(); ++i) {
+        if (SatisfiesPredicate(predicates[i], node, up) == true) contribution |= 1U << i;
     }
     return contribution;
 }
@@ -132,20 +134,20 @@ bool SearchTarget::Holds(std::span<const std::uint32_t> contributions,
             contributions, [&](std::uint32_t contribution) { return (contribution & bit) != 0; }));
     };
     if (kind == Kind::kLost) return count(kHoldsEntry) == 0 || count(kCommitsOther) > 0;
-    for (std::size_t i = 0; i < facts.size(); ++i) {
+    for (std::size_t i = 0; i < predicates.size(); ++i) {
         const std::uint64_t server_count = count(1U << i);
-        const bool holds = facts[i].kind == sim::Fact::Kind::kLeaders
-                               ? server_count == facts[i].operand
+        const bool holds = predicates[i].kind == sim::Predicate::Kind::kLeaders
+                               ? server_count == predicates[i].operand
                                : server_count > 0;
-        if (holds == facts[i].negated) return false;
+        if (holds == predicates[i].negated) return false;
     }
     return true;
 }
 
 bool SearchTarget::HoldsIn(const sim::Cluster& cluster) const {
-    if (kind == Kind::kFacts)
-        return std::ranges::all_of(facts,
-                                   [&](const sim::Fact& fact) { return cluster.Holds(fact); });
+    if (kind == Kind::kPredicates)
+        return std::ranges::all_of(
+            predicates, [&](const sim::Predicate& predicate) { return cluster.Holds(predicate); });
     std::vector<std::uint32_t> contributions;
     for (const sim::Server& server : cluster.servers())
         contributions.push_back(ContributionOf(server.node(), server.up()));
@@ -157,9 +159,9 @@ bool SearchTarget::Mentions(NodeId server) const {
     const auto names_members = [](const sim::LogItem& item) {
         return item.entry && item.entry->configuration() != nullptr;
     };
-    return std::ranges::any_of(facts, [&](const sim::Fact& fact) {
-        return fact.server == server || fact.to == server ||
-               std::ranges::any_of(fact.log, names_members);
+    return std::ranges::any_of(predicates, [&](const sim::Predicate& predicate) {
+        return predicate.server == server || predicate.to == server ||
+               std::ranges::any_of(predicate.log, names_members);
     });
 }
 

@@ -22,14 +22,14 @@ inline constexpr ViolationMask kAnyViolation = (1U << kPropertyCount) - 1;
 
 struct SearchTarget {
     enum class Kind : std::uint8_t {
-        kViolation,  // One of the properties in `property_mask` is violated.
-        kFacts,      // All `facts` hold.
-        kLost,       // No log contains `lost_entry`, or a server has committed another entry at its
-                     // index.
+        kViolation,   // One of the properties in `property_mask` is violated.
+        kPredicates,  // All `predicates` hold.
+        kLost,  // No log contains `lost_entry`, or a server has committed another entry at its
+                // index.
     };
     Kind kind = Kind::kViolation;
     ViolationMask property_mask = kAnyViolation;
-    std::vector<sim::Fact> facts{};
+    std::vector<sim::Predicate> predicates{};
     EntryId lost_entry{};
 
     // Returns one server's contribution to the predicate as a bit mask, which can be cached per

@@ -185,7 +185,7 @@ StateSpace::Effect StateSpace::EffectOf(std::uint32_t state, const Move& move) {
     Replica replica = replicas_[state];
     // A pre-vote in the last term leads to no election, but a goal can ask for the pre-candidate.
     const bool pre_vote_matters =
-        options_.prevote != PreVote::kOff && search_target_.kind == SearchTarget::Kind::kFacts;
+        options_.prevote != PreVote::kOff && search_target_.kind == SearchTarget::Kind::kPredicates;
     if (move.kind == Move::Kind::kTimeout && replica.node().current_term() >= max_term_ &&
         !pre_vote_matters)
         return {};

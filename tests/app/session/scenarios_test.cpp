@@ -32,7 +32,7 @@ namespace app::scenarios_test {
 namespace {
 
 using raft::sim::ExpectCondition;
-using raft::sim::Fact;
+using raft::sim::Predicate;
 using raft::sim::Script;
 using raft::sim::SetBug;
 
@@ -50,9 +50,9 @@ session::LoadedScript Shipped(const raft::course::Scenario& scenario) {
 bool ExpectsViolation(const Script::Line& line) {
     const auto* const expect = line.command.As<ExpectCondition>();
     if (expect == nullptr) return false;
-    const auto& facts = expect->condition.facts;
-    return std::any_of(facts.begin(), facts.end(), [](const Fact& fact) {
-        return fact.kind == Fact::Kind::kViolation && !fact.negated;
+    const auto& predicates = expect->condition.predicates;
+    return std::any_of(predicates.begin(), predicates.end(), [](const Predicate& predicate) {
+        return predicate.kind == Predicate::Kind::kViolation && !predicate.negated;
     });
 }
 

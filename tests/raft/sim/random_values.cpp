@@ -165,78 +165,78 @@ sim::ScreenTargets ValueGenerator::AnyScreenTargets() {
     return things;
 }
 
-sim::Fact ValueGenerator::AnyFact() {
-    Fact fact{.kind = OneOf(Fact::Kind::kWaiting), .negated = Maybe()};
-    switch (fact.kind) {
-        case Fact::Kind::kLeader:
-        case Fact::Kind::kIdle:
+sim::Predicate ValueGenerator::AnyPredicate() {
+    Predicate predicate{.kind = OneOf(Predicate::Kind::kWaiting), .negated = Maybe()};
+    switch (predicate.kind) {
+        case Predicate::Kind::kLeader:
+        case Predicate::Kind::kIdle:
             break;
-        case Fact::Kind::kAnswered:
-            if (Maybe()) fact.property_name = "put x 7";
-            if (Maybe()) fact.replying_servers = Set(1, kServers);
+        case Predicate::Kind::kAnswered:
+            if (Maybe()) predicate.property_name = "put x 7";
+            if (Maybe()) predicate.replying_servers = Set(1, kServers);
             break;
-        case Fact::Kind::kLog:
-            fact.server = Server();
-            fact.log = LogItems();
+        case Predicate::Kind::kLog:
+            predicate.server = Server();
+            predicate.log = LogItems();
             break;
-        case Fact::Kind::kCommitted:
-        case Fact::Kind::kHolds: {
-            if (fact.kind == Fact::Kind::kHolds && Maybe()) fact.server = Server();
+        case Predicate::Kind::kCommitted:
+        case Predicate::Kind::kHolds: {
+            if (predicate.kind == Predicate::Kind::kHolds && Maybe()) predicate.server = Server();
             Entry entry = LogEntry();
             if (Maybe()) entry.term = 0;
-            fact.log = {{entry.term, entry}};
+            predicate.log = {{entry.term, entry}};
             break;
         }
-        case Fact::Kind::kLeaders:
-        case Fact::Kind::kRunning:
-            fact.operand = Count();
-            fact.count_bound = OneOf(Fact::Bound::kAtLeast);
+        case Predicate::Kind::kLeaders:
+        case Predicate::Kind::kRunning:
+            predicate.operand = Count();
+            predicate.count_bound = OneOf(Predicate::Bound::kAtLeast);
             break;
-        case Fact::Kind::kTimer:
-            fact.server = Server();
+        case Predicate::Kind::kTimer:
+            predicate.server = Server();
             [[fallthrough]];
-        case Fact::Kind::kLeaderFor:
-        case Fact::Kind::kWaiting:
-            fact.operand = static_cast<std::uint64_t>(AnyDuration());
+        case Predicate::Kind::kLeaderFor:
+        case Predicate::Kind::kWaiting:
+            predicate.operand = static_cast<std::uint64_t>(AnyDuration());
             break;
-        case Fact::Kind::kRole:
-            fact.role = OneOf(Fact::RoleWord::kCrashed);
+        case Predicate::Kind::kRole:
+            predicate.role = OneOf(Predicate::RoleWord::kCrashed);
             [[fallthrough]];
-        case Fact::Kind::kLeaderIs:
-            fact.server = Server();
+        case Predicate::Kind::kLeaderIs:
+            predicate.server = Server();
             break;
-        case Fact::Kind::kVoted:
-        case Fact::Kind::kNext:
-        case Fact::Kind::kMatch:
-            fact.server = Server();
-            fact.to = Server();
-            if (fact.kind != Fact::Kind::kVoted) fact.operand = Number();
+        case Predicate::Kind::kVoted:
+        case Predicate::Kind::kNext:
+        case Predicate::Kind::kMatch:
+            predicate.server = Server();
+            predicate.to = Server();
+            if (predicate.kind != Predicate::Kind::kVoted) predicate.operand = Number();
             break;
-        case Fact::Kind::kServerTerm:
-        case Fact::Kind::kServerCommit:
-        case Fact::Kind::kServerApplied:
-            fact.server = Server();
+        case Predicate::Kind::kServerTerm:
+        case Predicate::Kind::kServerCommit:
+        case Predicate::Kind::kServerApplied:
+            predicate.server = Server();
             [[fallthrough]];
-        case Fact::Kind::kTerm:
-        case Fact::Kind::kCommit:
-            fact.operand = Number();
+        case Predicate::Kind::kTerm:
+        case Predicate::Kind::kCommit:
+            predicate.operand = Number();
             break;
-        case Fact::Kind::kSent:
-        case Fact::Kind::kDelivered:
-            fact.message_type = OneOf(MessageType::kReadIndexReply);
-            fact.from = MaybeValue(AnyServerId());
-            fact.to = MaybeValue(Server());
+        case Predicate::Kind::kSent:
+        case Predicate::Kind::kDelivered:
+            predicate.message_type = OneOf(MessageType::kReadIndexReply);
+            predicate.from = MaybeValue(AnyServerId());
+            predicate.to = MaybeValue(Server());
             break;
-        case Fact::Kind::kViolation:
-            if (Maybe()) fact.property_name = NameOf(OneOf(Property::kLinearizability));
+        case Predicate::Kind::kViolation:
+            if (Maybe()) predicate.property_name = NameOf(OneOf(Property::kLinearizability));
             break;
     }
-    return fact;
+    return predicate;
 }
 
 sim::Condition ValueGenerator::AnyCondition() {
     sim::Condition condition;
-    for (std::int64_t i = In(1, 3); i > 0; --i) condition.facts.push_back(AnyFact());
+    for (std::int64_t i = In(1, 3); i > 0; --i) condition.predicates.push_back(AnyPredicate());
     return condition;
 }
 

@@ -75,7 +75,7 @@ class ValueGenerator {
     std::vector<LogItem> LogItems();
     sim::ScreenTargets AnyScreenTargets();
     sim::Condition AnyCondition();
-    sim::Fact AnyFact();
+    sim::Predicate AnyPredicate();
     SetOption Option();
 
   private:

@@ -77,8 +77,8 @@ TEST_CASE("watch: remembers past events after they are cleared") {
     ConditionWatch watch(ConditionOf("sent RequestVote and leader"), cluster.last_event());
     bool asked = false;
     while (!watch.Holds(cluster.simulation())) {
-        REQUIRE(watch.first_unmet_fact() != nullptr);
-        const bool leader_missing = watch.first_unmet_fact()->kind == Fact::Kind::kLeader;
+        REQUIRE(watch.first_unmet_predicate() != nullptr);
+        const bool leader_missing = watch.first_unmet_predicate()->kind == Predicate::Kind::kLeader;
         asked = asked || leader_missing;
         // Once seen it stays seen.
         CHECK(leader_missing == asked);
@@ -86,7 +86,7 @@ TEST_CASE("watch: remembers past events after they are cleared") {
         REQUIRE(cluster.StepEvent());
     }
     CHECK(asked);
-    CHECK(watch.first_unmet_fact() == nullptr);
+    CHECK(watch.first_unmet_predicate() == nullptr);
     CHECK(cluster.leader().has_value());
 }
 
@@ -118,7 +118,7 @@ TEST_CASE("watch: ignores earlier events, and a negated fact stays false once br
     cluster.ClearEvents();
     Do(cluster, {"run 10ms"});
     CHECK_FALSE(no_vote_request.Holds(cluster.simulation()));
-    CHECK(no_vote_request.first_unmet_fact() != nullptr);
+    CHECK(no_vote_request.first_unmet_predicate() != nullptr);
 }
 
 }  // namespace raft::sim::waiting_test

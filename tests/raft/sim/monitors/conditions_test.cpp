@@ -60,7 +60,7 @@ TEST_CASE("expect: a failure reports the actual state") {
           "the configuration of S1 is {S1 S2 S3}");
     CHECK(ErrorFrom(cluster, "expect refused S1 S2 because log") ==
           "S1 has never rejected a vote request from S2");
-    CHECK(cluster.Do(ExpectCondition{{{Fact{}}}}).ok());
+    CHECK(cluster.Do(ExpectCondition{{{Predicate{}}}}).ok());
     CHECK(Try(cluster, "expect term 9").code() == Status::Code::kExpect);
     CHECK(cluster.last_event() == last);
 }

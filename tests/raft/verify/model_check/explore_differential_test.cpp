@@ -200,26 +200,28 @@ ParseContext KindsOf(const Cluster& cluster) {
 }
 
 // Everything that a goal can say about the servers.
-std::vector<Fact> FactsOf(const Cluster& cluster) {
-    using enum Fact::Kind;
-    std::vector<Fact> facts;
+std::vector<Predicate> PredicatesOf(const Cluster& cluster) {
+    using enum Predicate::Kind;
+    std::vector<Predicate> predicates;
     for (const Server& server : cluster.servers()) {
         const Node& node = server.node();
         const NodeId id = server.id();
-        if (server.up()) facts.push_back({.kind = kRole, .server = id, .role = RoleWordOf(node)});
-        facts.push_back({.kind = kServerTerm, .server = id, .operand = node.current_term()});
+        if (server.up())
+            predicates.push_back({.kind = kRole, .server = id, .role = RoleWordOf(node)});
+        predicates.push_back({.kind = kServerTerm, .server = id, .operand = node.current_term()});
         if (node.voted_for())
-            facts.push_back({.kind = kVoted, .server = id, .to = node.voted_for()});
+            predicates.push_back({.kind = kVoted, .server = id, .to = node.voted_for()});
         for (const auto& [kind, index] : {std::pair(kServerCommit, node.commit_index()),
                                           std::pair(kServerApplied, node.last_applied())}) {
-            facts.push_back({.kind = kind, .server = id, .operand = index});
-            facts.push_back({.kind = kind, .negated = true, .server = id, .operand = index + 1});
+            predicates.push_back({.kind = kind, .server = id, .operand = index});
+            predicates.push_back(
+                {.kind = kind, .negated = true, .server = id, .operand = index + 1});
         }
-        Fact& log = facts.emplace_back(Fact{.kind = kLog, .server = id});
+        Predicate& log = predicates.emplace_back(Predicate{.kind = kLog, .server = id});
         for (Index i = node.log().first_index(); i <= node.log().last_index(); ++i)
             log.log.push_back({node.log().At(i).term, node.log().At(i)});
     }
-    return facts;
+    return predicates;
 }
 
 // Returns how often each step of snapshots and leadership transfers occurs in `later`'s events.
@@ -387,11 +389,12 @@ void CompareContinuation(std::uint64_t seed, Tally& tally, bool is_extended = tr
             bounds.max_snapshots + bounds.max_transfers > 3)
             return;
         INFO(run.script);
-        // A goal of few facts leaves servers unnamed, and so lets the search use their symmetry.
-        const std::vector<Fact> all = FactsOf(run.cluster);
-        std::vector<Fact> few;
-        std::ranges::copy_if(all, std::back_inserter(few), [&](const Fact& fact) {
-            return run.Below(start.Holds(fact) ? 12 : 2) == 0;
+        // A goal of few predicates leaves servers unnamed, and so lets the search use their
+        // symmetry.
+        const std::vector<Predicate> all = PredicatesOf(run.cluster);
+        std::vector<Predicate> few;
+        std::ranges::copy_if(all, std::back_inserter(few), [&](const Predicate& predicate) {
+            return run.Below(start.Holds(predicate) ? 12 : 2) == 0;
         });
         verify::ScriptLines goals{PrintCondition({all})};
         if (!few.empty() && !reached.contains(goals.front()))
@@ -461,7 +464,7 @@ TEST_CASE("explore: it finds every state of simulated snapshots and leadership t
             run.Do(lines);
             INFO(run.script);
             REQUIRE_MESSAGE(run.script.size() > before, lines);
-            CHECK(Compare(first, run.cluster, PrintCondition({FactsOf(run.cluster)}), tally));
+            CHECK(Compare(first, run.cluster, PrintCondition({PredicatesOf(run.cluster)}), tally));
         }
     }
     for (const std::string step : {"snapshot taken", "snapshot installed", "snapshot acknowledged",
