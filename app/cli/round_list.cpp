@@ -30,7 +30,7 @@ class RoundWriter {
             cluster, [&](raft::sim::EventId id) { return feed.Find(history, id); });
         const bool is_idle = step.is_idle && large_line.empty();
         if (large_line.empty()) large_line = step.sentence;
-        if (large_line.empty()) large_line = DescribeSituation(cluster);
+        if (large_line.empty()) large_line = DescribeState(cluster);
         round_count_ += 1;
         if (is_idle && large_line == idle_line_) {
             repeat_count_ += 1;

@@ -19,8 +19,8 @@ raftarium_library(raft_explain
     captions/playback.cpp
     captions/state_caption.cpp
     captions/step_caption.cpp
-    summary/drafts_from_facts.cpp
-    summary/drafts_from_states.cpp
+    summary/items_from_facts.cpp
+    summary/items_from_states.cpp
     summary/outline.cpp
     summary/summary.cpp
     why_not/why_not.cpp

@@ -15,12 +15,12 @@ namespace render::views {
 
 namespace {
 
-using raft::sim::RunFact;
+using raft::sim::Fact;
 
 constexpr MsgId kScrubberName{_("Replay from the previous page")};
 
 // Returns the sentence for `milestone`, or "" if it is about something that the lesson hides.
-std::string SentenceInLesson(const View& view, const RunFact& milestone) {
+std::string SentenceInLesson(const View& view, const Fact& milestone) {
     using enum raft::sim::ScreenPart;
     using namespace raft::sim::facts;
     const auto without_term = [&](const MsgId& text) {
@@ -49,7 +49,7 @@ std::vector<float> MarksOf(const View& view) {
     const ScrubberState& scrubber = view.app_state.scrubber;
     std::vector<float> marks;
     if (scrubber.hides_milestones) return marks;
-    for (const RunFact& milestone : MilestonesOf(view).all()) {
+    for (const Fact& milestone : MilestonesOf(view).all()) {
         if (scrubber.track->Contains(milestone.event) && !SentenceInLesson(view, milestone).empty())
             marks.push_back(scrubber.track->FractionOf(milestone.event));
     }

@@ -228,7 +228,7 @@ void ProposeExportContent(const View& view) {
     }
 }
 
-PanelWording WordingOfFact(const raft::sim::RunFact& fact) {
+PanelWording WordingOfFact(const raft::sim::Fact& fact) {
     return {TitleOfFact(fact), DescribeFact(fact).sentence};
 }
 

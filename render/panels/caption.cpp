@@ -95,17 +95,17 @@ std::string DisruptionSentence(const View& view) {
 }
 
 // Returns a problem that only the user can solve, or else the situation.
-std::string SituationText(const View& view) {
+std::string StateCaption(const View& view) {
     if (view.IsQuestionOpen()) return {};
     if (std::string disruption = DisruptionSentence(view); !disruption.empty()) return disruption;
     const auto leader = view.cluster.leader();
     std::string advice = leader ? StalledPromotion(view, view.cluster.server(*leader).node()) : "";
     if (!advice.empty()) return advice;
-    return view.translator.Say(DescribeSituation(view.cluster, SettingsOf(view).hides_commands));
+    return view.translator.Say(DescribeState(view.cluster, SettingsOf(view).hides_commands));
 }
 
 // Most frames of Play only move the messages, and need not examine the cluster again.
-const std::string& SituationDuringPlay(const View& view) {
+const std::string& StateCaptionDuringPlay(const View& view) {
     struct Cache {
         std::array<std::uint64_t, 3> version{};
         std::string text{};
@@ -114,7 +114,7 @@ const std::string& SituationDuringPlay(const View& view) {
     const std::array<std::uint64_t, 3> version{view.cluster.last_event(),
                                                view.app_state.history.jump_count(),
                                                static_cast<std::uint64_t>(view.ui.language)};
-    if (cache.version != version || cache.text.empty()) cache = {version, SituationText(view)};
+    if (cache.version != version || cache.text.empty()) cache = {version, StateCaption(view)};
     return cache.text;
 }
 
@@ -395,8 +395,8 @@ std::string CaptionText(const View& view) {
     if (const std::optional<std::string> text = OverridingText(view)) return *text;
     const raft::sim::StepCaption* const step = view.ShowsPageText() ? nullptr : StepToTell(view);
     if (step != nullptr && !step->sentence.empty()) return view.translator.Say(step->sentence);
-    return view.HidesDetails() && !view.IsQuestionOpen() ? SituationDuringPlay(view)
-                                                         : SituationText(view);
+    return view.HidesDetails() && !view.IsQuestionOpen() ? StateCaptionDuringPlay(view)
+                                                         : StateCaption(view);
 }
 
 std::string DetailText(const View& view) {
@@ -425,7 +425,7 @@ MsgId CaptionSwitchLabel(const UiState& ui) {
 
 std::string VideoCaptionText(const View& view, const raft::LocalizedText& step) {
     if (const std::optional<std::string> text = OverridingText(view)) return *text;
-    return step.empty() || view.IsQuestionOpen() ? SituationText(view) : view.translator.Say(step);
+    return step.empty() || view.IsQuestionOpen() ? StateCaption(view) : view.translator.Say(step);
 }
 
 bool CaptionIsError(const View& view) {

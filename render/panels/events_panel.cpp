@@ -146,7 +146,7 @@ struct MilestoneTexts {
 };
 
 // Adds a line with a link to the lesson about `milestone`, if there is one and the user may leave.
-void DrawLessonLink(const View& view, const sim::RunFact& milestone, float indent, float width) {
+void DrawLessonLink(const View& view, const sim::Fact& milestone, float indent, float width) {
     if (LessonAbout(milestone).empty() || !view.shows_controls || view.ui.in_present_mode) return;
     const auto& scenarios = view.app_state.scenarios;
     const auto lesson = std::ranges::find(scenarios, LessonAbout(milestone), &Scenario::id);
@@ -167,16 +167,16 @@ void DrawLessonLink(const View& view, const sim::RunFact& milestone, float inden
     ImGui::Dummy({1, style.size + view.theme.spacing.tight});
 }
 
-raft::LocalizedText TextOfEvent(std::span<const sim::RunFact> milestones, sim::EventId event) {
+raft::LocalizedText TextOfEvent(std::span<const sim::Fact> milestones, sim::EventId event) {
     raft::LocalizedText text;
-    for (const sim::RunFact& fact : milestones) {
+    for (const sim::Fact& fact : milestones) {
         if (fact.event == event)
             text = sim::JoinSentences(text, DescribeFact(fact).WithExplanation());
     }
     return text;
 }
 
-void DrawMilestones(const View& view, std::span<const sim::RunFact> milestones, const Rect& body) {
+void DrawMilestones(const View& view, std::span<const sim::Fact> milestones, const Rect& body) {
     const Theme& theme = view.theme;
     const sim::BranchMilestones& branch = MilestonesOf(view);
     auto& texts = view.SessionViewState<MilestoneTexts>();
@@ -192,7 +192,7 @@ void DrawMilestones(const View& view, std::span<const sim::RunFact> milestones, 
         std::exchange(texts.followed_state, state) != state || ImGui::IsWindowAppearing();
     ImguiCanvas canvas = WindowCanvas(view);
     EventRows rows(view, body, text_width, theme.font_size.body);
-    for (const sim::RunFact& milestone : milestones) {
+    for (const sim::Fact& milestone : milestones) {
         // The facts of one event share the line of the last.
         if (&milestone != &milestones.back() && (&milestone)[1].event == milestone.event) continue;
         std::string& text = texts.by_event[milestone.event];
@@ -326,7 +326,7 @@ void DrawEvents(const View& view, const Rect& rect) {
     const Theme& theme = view.theme;
     std::vector<const EventLine*> all_lines;
     std::span<const EventLine* const> lines;
-    std::span<const sim::RunFact> milestones;
+    std::span<const sim::Fact> milestones;
     std::string note;
     if (ListsEvents(view)) {
         RecentEvents& recent_events = view.app_state.recent_events;
@@ -350,13 +350,13 @@ void DrawEvents(const View& view, const Rect& rect) {
         milestones = milestones.subspan(past_count - std::min(past_count, RecentEvents::kLinesMax));
         milestones = LinesToList(
             view, milestones.first(std::min(milestones.size(), 2 * RecentEvents::kLinesMax)),
-            &sim::RunFact::at);
+            &sim::Fact::at);
         if (branch.omits_start() || milestones.data() != branch.all().data())
             note = view.Say(_("Earlier milestones are not listed."));
     }
     if (HidesStep(view)) {
         lines = LinesBeforeStep(view, lines, [](const EventLine* line) { return line->event.id; });
-        milestones = LinesBeforeStep(view, milestones, &sim::RunFact::event);
+        milestones = LinesBeforeStep(view, milestones, &sim::Fact::event);
         note = view.Say(kHiddenStepNote);
     }
     BeginPanel("###events", rect, theme.panel_fill);

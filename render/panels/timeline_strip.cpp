@@ -378,7 +378,7 @@ class TimelineStrip {
     void DrawFirstViolation() {
         const auto milestones = MilestonesOf(view_).all();
         const auto first =
-            std::ranges::find_if(milestones, &raft::sim::RunFact::Is<raft::sim::facts::Violated>);
+            std::ranges::find_if(milestones, &raft::sim::Fact::Is<raft::sim::facts::Violated>);
         if (first == milestones.end() || first->at > run_end_) return;
         const Vec2 center{XAt(first->at), track_.min.y - 14 * theme_.scale};
         violation_sign_ = Rect{center, center}.Inset(-8 * theme_.scale);

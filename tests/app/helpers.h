@@ -93,7 +93,7 @@ inline raft::sim::Summary SummaryAfterActions(raft::sim::History& history) {
     raft::sim::FactLog log;
     for (const raft::sim::Event& event : history.Events(history.branch(), 1, last)) log.Add(event);
     std::vector<raft::sim::EventId> actions;
-    for (const raft::sim::RunFact& fact : log.milestones()) {
+    for (const raft::sim::Fact& fact : log.milestones()) {
         if (fact.is_action()) actions.push_back(fact.event);
     }
     return Summarize(history, 0, last, actions);

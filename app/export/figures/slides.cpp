@@ -802,7 +802,7 @@ bool IsAboutMessages(const SlideStep& step, const FigureStep* previous) {
     raft::sim::BranchMilestones milestones;
     milestones.Update(step.run->history(), step.run->document().recent_events());
     if (milestones.past().empty()) return true;
-    const raft::sim::RunFact& latest = milestones.past().back();
+    const raft::sim::Fact& latest = milestones.past().back();
     if (latest.event <= step.previous_event) {
         return previous == nullptr || previous->is_about_messages ||
                previous->run->history().now() != step.run->history().now();

@@ -191,12 +191,12 @@ const raft::sim::Event* Document::EventOfStep() {
     if (step.caption == nullptr || Find(step.caption->event) == nullptr) return nullptr;
     // A cluster that was paused while it was idle has nothing to point at.
     if (step.caption->is_idle && last_stop_ != paused_caption_place_) return nullptr;
-    focus_event_ = *Find(MomentOfInput(Finder(), step.caption->event, cluster().last_event()));
+    focus_event_ = *Find(TopEventOfInput(Finder(), step.caption->event, cluster().last_event()));
     return &focus_event_;
 }
 
 void Document::UpdateFixedSpeedCaption(Micros elapsed) {
-    constexpr Micros kSituationReadingTime = 2 * raft::sim::kSecond;
+    constexpr Micros kStateReadingTime = 2 * raft::sim::kSecond;
     const raft::sim::RoundTracker& rounds = cluster().rounds();
     const EventId round_start = rounds.start(StepSize::kRound).event;
     const std::uint64_t jump_count = CurrentPlace().jump_count;
@@ -210,14 +210,12 @@ void Document::UpdateFixedSpeedCaption(Micros elapsed) {
     if (caption.reading_time_left > 0 || last_event <= caption.last_event) return;
     std::optional<StepCaption> step =
         StepToTellAfter(std::exchange(caption.last_event, last_event));
-    caption.reading_time_left = step           ? ReadingTime(*step)
-                                : caption.step ? kSituationReadingTime
-                                               : 0;
+    caption.reading_time_left = step ? ReadingTime(*step) : caption.step ? kStateReadingTime : 0;
     caption.step = std::move(step);
 }
 
 // How much a viewer who has missed `fact` needs to be told of it; 0 if the picture is enough.
-static int UrgencyOf(const raft::sim::RunFact& fact) {
+static int UrgencyOf(const raft::sim::Fact& fact) {
     using namespace raft::sim::facts;
     if (fact.Is<Violated>() || fact.is_stale_read()) return 4;
     if (fact.Is<Overwritten, Stalled>() || fact.is_anomaly()) return 3;
@@ -232,9 +230,9 @@ static int UrgencyOf(const raft::sim::RunFact& fact) {
 std::optional<StepCaption> Document::StepToTellAfter(EventId event) {
     const raft::sim::RoundTracker& rounds = cluster().rounds();
     feed_.milestones().Update(history_, recent_events());
-    const raft::sim::RunFact* fact = nullptr;
+    const raft::sim::Fact* fact = nullptr;
     const auto hidden = feed_.hidden_commands();
-    for (const raft::sim::RunFact& missed : feed_.milestones().past()) {
+    for (const raft::sim::Fact& missed : feed_.milestones().past()) {
         if (hidden && hidden->Covers(missed)) continue;
         if (missed.event > event && UrgencyOf(missed) >= (fact != nullptr ? UrgencyOf(*fact) : 1))
             fact = &missed;
@@ -243,7 +241,7 @@ std::optional<StepCaption> Document::StepToTellAfter(EventId event) {
         const raft::sim::Event* const cause = Find(fact->event);
         if (!IsUnderLoad(cluster()) ||
             (cause != nullptr && IsNotable(*cause, /*under_load=*/true))) {
-            raft::sim::RunFact told = *fact;
+            raft::sim::Fact told = *fact;
             if (hidden) NameEntriesByIndex(told);
             const raft::sim::FactText text = DescribeFact(told);
             return StepCaption{.sentence = text.sentence,

@@ -31,7 +31,7 @@ struct ActionSentence {
 };
 
 // A step tells the crashes, restarts or snapshots of one instant together, at the last of them.
-bool AreToldTogether(const raft::sim::RunFact& action, const raft::sim::RunFact& next) {
+bool AreToldTogether(const raft::sim::Fact& action, const raft::sim::Fact& next) {
     namespace facts = raft::sim::facts;
     if (action.at != next.at || action.event == next.event ||
         action.body.index() != next.body.index())
@@ -62,8 +62,8 @@ std::map<raft::sim::EventId, ActionSentence> ActionSentences(raft::sim::History&
                                        done->command.Is<sim::FireTimeout>()};
         }
     }
-    const sim::RunFact* previous = nullptr;
-    for (const sim::RunFact& fact : log.milestones()) {
+    const sim::Fact* previous = nullptr;
+    for (const sim::Fact& fact : log.milestones()) {
         if (!fact.is_action()) continue;
         const bool is_write = fact.Is<sim::facts::Requested>() && !fact.entries.empty();
         sentences[fact.event] = {DescribeFact(fact).sentence,

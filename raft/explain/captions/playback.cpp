@@ -146,7 +146,7 @@ std::optional<StepCaption> RoundToTell(const Cluster& cluster, const FindEvent& 
                                        const DescribeRound& describe) {
     const bool under_load = IsUnderLoad(cluster);
     // Load has too many rounds to put each into words.
-    if (under_load && LastMomentOfRound(find_event, cluster) == 0) return std::nullopt;
+    if (under_load && LastNotableEventOfRound(find_event, cluster) == 0) return std::nullopt;
     StepCaption caption = describe();
     if (caption.is_idle || caption.sentence.empty()) return std::nullopt;
     const Event* const event = find_event(caption.event);
@@ -228,7 +228,7 @@ bool Pacer::TellRound(const Source& source) {
     } else if (auto step = RoundToTell(cluster, source.find_event, source.describe)) {
         const Event* const event = source.find_event(step->event);
         const int repeats =
-            CountRepeats(cluster, step->pattern, event != nullptr ? MomentRank(*event) : 0);
+            CountRepeats(cluster, step->pattern, event != nullptr ? EventRank(*event) : 0);
         if (repeats >= kRepeatsMax) {
             caption_.reset();
             return false;

@@ -120,8 +120,8 @@ auto SentenceAbout(const Node& leader) {
     };
 }
 
-LocalizedText SituationWithoutMajority(const Cluster& cluster, const Node& leader,
-                                       bool hides_commands) {
+LocalizedText StateWithoutMajority(const Cluster& cluster, const Node& leader,
+                                   bool hides_commands) {
     const Simulation& sim = cluster.simulation();
     const auto say = SentenceAbout(leader);
     const Diagnosis unheard = WhyUnheard(sim, leader.id());
@@ -145,15 +145,14 @@ LocalizedText SituationWithoutMajority(const Cluster& cluster, const Node& leade
                    : _("{leader} is the leader of term {term}, but cannot reach a majority."));
 }
 
-LocalizedText SituationOfOneLeader(const Cluster& cluster, const Node& leader,
-                                   bool hides_commands) {
+LocalizedText StateOfOneLeader(const Cluster& cluster, const Node& leader, bool hides_commands) {
     const Simulation& sim = cluster.simulation();
     const NodeId id = leader.id();
     const auto say = SentenceAbout(leader);
     constexpr MsgId kPlainSentence = _("{leader} is the leader of term {term}.");
     if (!IsRunning(sim, id)) return say(_("{leader}, the leader of term {term}, is paused."));
     if (!cluster.Knows(Knowledge::kInternals)) return say(kPlainSentence);
-    if (!ReachesMajority(sim, id)) return SituationWithoutMajority(cluster, leader, hides_commands);
+    if (!ReachesMajority(sim, id)) return StateWithoutMajority(cluster, leader, hides_commands);
     if (leader.options().bugs.ChangesCommitQuorum()) return say(kPlainSentence);
     const auto would_follow = [&](NodeId voter) {
         return AreConnected(sim, id, voter) &&
@@ -196,8 +195,8 @@ LocalizedText SituationOfOneLeader(const Cluster& cluster, const Node& leader,
 }
 
 // `leaders` are at least two, with the highest term first.
-LocalizedText SituationOfLeaders(const Cluster& cluster, const std::vector<const Node*>& leaders,
-                                 bool hides_commands) {
+LocalizedText StateOfLeaders(const Cluster& cluster, const std::vector<const Node*>& leaders,
+                             bool hides_commands) {
     const Simulation& sim = cluster.simulation();
     const Node& latest = *leaders[0];
     const Node& other = *leaders[1];
@@ -233,7 +232,7 @@ LocalizedText SituationOfLeaders(const Cluster& cluster, const std::vector<const
         entry);
 }
 
-LocalizedText SituationWithoutLeader(const Cluster& cluster) {
+LocalizedText StateWithoutLeader(const Cluster& cluster) {
     const Simulation& sim = cluster.simulation();
     if (!cluster.Knows(Knowledge::kInternals)) return _("No leader is known.");
     if (std::ranges::none_of(cluster.servers(), &Server::up)) return _("All servers are down.");
@@ -264,13 +263,13 @@ LocalizedText SituationWithoutLeader(const Cluster& cluster) {
 
 }  // namespace
 
-LocalizedText DescribeSituation(const Cluster& cluster, bool hides_commands) {
+LocalizedText DescribeState(const Cluster& cluster, bool hides_commands) {
     if (cluster.is_draw_only()) return _("This state is only a drawing. It cannot be run.");
     std::vector<const Node*> leaders;
     for (const Server& server : cluster.servers()) {
         if (server.up() && server.node().role() == Role::kLeader) leaders.push_back(&server.node());
     }
-    if (leaders.empty()) return SituationWithoutLeader(cluster);
+    if (leaders.empty()) return StateWithoutLeader(cluster);
     // An imported trace need not give terms, and nothing can be compared without them.
     if (std::ranges::count(leaders, Term{0}, &Node::current_term) > 0) {
         std::vector<NodeId> ids(leaders.size());
@@ -279,9 +278,9 @@ LocalizedText DescribeSituation(const Cluster& cluster, bool hides_commands) {
                                           : _("{servers} each consider themselves the leader."),
                           {{"servers", ListOfServers(ids)}});
     }
-    if (leaders.size() == 1) return SituationOfOneLeader(cluster, *leaders.front(), hides_commands);
+    if (leaders.size() == 1) return StateOfOneLeader(cluster, *leaders.front(), hides_commands);
     std::ranges::stable_sort(leaders, std::greater(), &Node::current_term);
-    return SituationOfLeaders(cluster, leaders, hides_commands);
+    return StateOfLeaders(cluster, leaders, hides_commands);
 }
 
 LocalizedText DescribeWaitForLeader(const Request& request) {

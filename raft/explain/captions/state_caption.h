@@ -13,7 +13,7 @@ namespace raft::sim {
 //
 // Every sentence about a simulated cluster needs a check in
 // tests/raft/explain/facts/stated_causes_test.cpp.
-[[nodiscard]] LocalizedText DescribeSituation(const Cluster& cluster, bool hides_commands = false);
+[[nodiscard]] LocalizedText DescribeState(const Cluster& cluster, bool hides_commands = false);
 
 // Says that there is no leader, and that the client of `request` waits for one.
 [[nodiscard]] LocalizedText DescribeWaitForLeader(const Request& request);

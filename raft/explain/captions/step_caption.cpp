@@ -15,7 +15,7 @@ namespace raft::sim {
 
 namespace {
 
-using StepFacts = std::vector<RunFact>;
+using StepFacts = std::vector<Fact>;
 
 // The events (`after`, `last`].
 struct StepEvents {
@@ -39,7 +39,7 @@ StepEvents EventsOfStep(const Cluster& cluster, StepSize size) {
 
 // Adds what the state at the end of the step shows: the names of committed entries, which no longer
 // change, and what is not on disk yet.
-void CompleteFromState(RunFact& fact, const Cluster& cluster) {
+void CompleteFromState(Fact& fact, const Cluster& cluster) {
     if (!cluster.Has(fact.server())) return;
     const Server& server = cluster.server(fact.server());
     const Log& log = server.node().log();
@@ -81,10 +81,10 @@ void CompleteFromState(RunFact& fact, const Cluster& cluster) {
 
 // A milestone knows more than the plain fact of its event, and replaces it.
 StepFacts CollectFacts(const StepEvents& events, const FindEvent& find_event,
-                       std::span<const RunFact> milestones) {
+                       std::span<const Fact> milestones) {
     StepFacts found;
     std::set<EventId> told;
-    for (auto one = std::ranges::upper_bound(milestones, events.after, {}, &RunFact::event);
+    for (auto one = std::ranges::upper_bound(milestones, events.after, {}, &Fact::event);
          one != milestones.end() && one->event <= events.last; ++one) {
         // The milestone of repeated candidacies stands for later ones too. That of a catch-up
         // would not merge with the plain facts of other followers.
@@ -101,30 +101,30 @@ StepFacts CollectFacts(const StepEvents& events, const FindEvent& find_event,
         if (const auto* const judged = NodeEventAs<AppendJudged>(*event)) append = *judged;
         if (std::holds_alternative<NodeEvent>(event->body)) inputs.insert(event->cause);
         const bool is_setup =
-            std::holds_alternative<CommandEvent>(event->body) && MomentRank(*event) == 0;
+            std::holds_alternative<CommandEvent>(event->body) && EventRank(*event) == 0;
         if (is_setup || told.contains(id)) continue;
-        std::optional<RunFact> fact = PlainFactOf(*event, append);
+        std::optional<Fact> fact = PlainFactOf(*event, append);
         // A write that begins and ends within the step was never seen to be under way. One that
         // takes no time has the cause of its input, which may be older than the step.
         const bool began_here = event->cause > events.after || inputs.contains(event->cause);
         if (fact && !(fact->Is<facts::Saved>() && began_here)) found.push_back(*std::move(fact));
     }
-    std::ranges::stable_sort(found, {}, &RunFact::event);
+    std::ranges::stable_sort(found, {}, &Fact::event);
     return found;
 }
 
 // The outcome is certain once the last vote is cast, but the tie shows only when the candidates
 // have counted them.
 void AddSplitVote(StepFacts& step, const StepEvents& events, const Cluster& cluster,
-                  std::span<const RunFact> milestones) {
+                  std::span<const Fact> milestones) {
     const std::span past(milestones.begin(),
-                         std::ranges::upper_bound(milestones, events.last, {}, &RunFact::event));
-    const auto latest = std::find_if(past.rbegin(), past.rend(), [](const RunFact& fact) {
+                         std::ranges::upper_bound(milestones, events.last, {}, &Fact::event));
+    const auto latest = std::find_if(past.rbegin(), past.rend(), [](const Fact& fact) {
         return fact.Is<facts::VoteSplit, facts::Elected>();
     });
     if (latest == past.rend() || !latest->Is<facts::VoteSplit>()) return;
-    RunFact split = *latest;
-    for (const RunFact& fact : step) {
+    Fact split = *latest;
+    for (const Fact& fact : step) {
         if (fact.Is<facts::VotesArrived>() && fact.term == split.term)
             split.event = std::max(split.event, fact.event);
     }
@@ -153,7 +153,7 @@ void AddSplitVote(StepFacts& step, const StepEvents& events, const Cluster& clus
     }
     if (tallies.size() == 1) {
         split.body = facts::VoteSplit{tallies.begin()->first, tallies.begin()->second};
-        std::erase_if(step, [&](const RunFact& fact) {
+        std::erase_if(step, [&](const Fact& fact) {
             return fact.Is<facts::VotesArrived>() && fact.term == split.term;
         });
     }
@@ -163,7 +163,7 @@ void AddSplitVote(StepFacts& step, const StepEvents& events, const Cluster& clus
 // ---- Merging ----
 
 // Returns whether `later` continues what one server did in `fact`, and has been added to it.
-bool MergeSequel(RunFact& fact, const RunFact& later) {
+bool MergeSequel(Fact& fact, const Fact& later) {
     if (fact.body.index() != later.body.index() || fact.peer != later.peer ||
         fact.term != later.term)
         return false;
@@ -194,7 +194,7 @@ bool MergeSequel(RunFact& fact, const RunFact& later) {
 }
 
 // A follower applies what it has learned to be committed.
-bool MergeApply(RunFact& fact, const RunFact& later) {
+bool MergeApply(Fact& fact, const Fact& later) {
     auto* const learned = fact.As<facts::CommitLearned>();
     if (learned == nullptr || !later.Is<facts::Applied>() || fact.has_changed_rules ||
         fact.servers != later.servers || fact.first_index != later.first_index ||
@@ -204,8 +204,8 @@ bool MergeApply(RunFact& fact, const RunFact& later) {
     return true;
 }
 
-bool MergeRivalVotes(RunFact& fact, const RunFact& later) {
-    const auto is_plain_vote = [](const RunFact& one) {
+bool MergeRivalVotes(Fact& fact, const Fact& later) {
+    const auto is_plain_vote = [](const Fact& one) {
         return one.Is<facts::Voted>() && *one.As<facts::Voted>() == facts::Voted{} &&
                !one.is_unsaved;
     };
@@ -215,10 +215,10 @@ bool MergeRivalVotes(RunFact& fact, const RunFact& later) {
 }
 
 // Offers each fact to the earlier ones, and removes it if one takes it.
-void MergeEach(StepFacts& step, bool (*merge)(RunFact& fact, const RunFact& later)) {
+void MergeEach(StepFacts& step, bool (*merge)(Fact& fact, const Fact& later)) {
     StepFacts merged;
-    for (RunFact& later : step) {
-        if (std::ranges::none_of(merged, [&](RunFact& fact) { return merge(fact, later); }))
+    for (Fact& later : step) {
+        if (std::ranges::none_of(merged, [&](Fact& fact) { return merge(fact, later); }))
             merged.push_back(std::move(later));
     }
     step = std::move(merged);
@@ -226,19 +226,19 @@ void MergeEach(StepFacts& step, bool (*merge)(RunFact& fact, const RunFact& late
 
 // ---- Selecting ----
 
-bool IsMessage(const RunFact& fact, MessageFate fate) {
+bool IsMessage(const Fact& fact, MessageFate fate) {
     return fact.Is<facts::Messaged>() && fact.As<facts::Messaged>()->fate == fate;
 }
 
 // Whether `fact` says that `candidate` has won an election or a pre-vote.
-bool IsWinOf(NodeId candidate, const RunFact& fact) {
+bool IsWinOf(NodeId candidate, const Fact& fact) {
     const auto* const campaign = fact.As<facts::Campaigned>();
     return fact.server() == candidate &&
            (fact.Is<facts::Elected>() ||
             (campaign != nullptr && campaign->reason == RoleReason::kPreVoteWon));
 }
 
-bool IsReportImpliedBy(const Event& event, const RunFact& other) {
+bool IsReportImpliedBy(const Event& event, const Fact& other) {
     // The report of a vote that was not counted has a tally, which the win has made obsolete.
     if (NodeEventAs<VoteCounted>(event) != nullptr) return IsWinOf(*event.server, other);
     // The sending of a write only adds its receiver, which the action may have named.
@@ -250,7 +250,7 @@ bool IsReportImpliedBy(const Event& event, const RunFact& other) {
 }
 
 // Whether a reader who is told `other` also knows `fact`. Each is still about one server.
-bool IsImpliedBy(const RunFact& fact, const RunFact& other) {
+bool IsImpliedBy(const Fact& fact, const Fact& other) {
     using namespace facts;
     if (const auto* const message = fact.As<Messaged>()) {
         if (other.Is<Messaged>()) {
@@ -298,7 +298,7 @@ bool IsImpliedBy(const RunFact& fact, const RunFact& other) {
 
 void RemoveImplied(StepFacts& step) {
     StepFacts kept;
-    for (const RunFact& fact : step) {
+    for (const Fact& fact : step) {
         if (!fact.Is<facts::Messaged, facts::TermAdopted, facts::VotesArrived, facts::Acknowledged,
                      facts::VotesCameLate, facts::Applied, facts::Acted, facts::Reported>() ||
             std::ranges::none_of(step, [&](const auto& other) { return IsImpliedBy(fact, other); }))
@@ -343,11 +343,11 @@ Weight WeightOfReport(const Event& event) {
     const auto* const catch_up = NodeEventAs<CatchUpEvent>(event);
     if (catch_up != nullptr && catch_up->reason != CatchUpReason::kRoundBegun)
         return Weight::kAnswer;
-    const int rank = MomentRank(event);
+    const int rank = EventRank(event);
     return rank >= 8 ? Weight::kDecision : rank >= 5 ? Weight::kAnswer : Weight::kAside;
 }
 
-Weight WeightOf(const RunFact& fact, const Simulation& sim) {
+Weight WeightOf(const Fact& fact, const Simulation& sim) {
     using namespace facts;
     if (const auto* const message = fact.As<Messaged>()) {
         const auto is_reached = [&](NodeId id) {
@@ -380,13 +380,13 @@ Weight WeightOf(const RunFact& fact, const Simulation& sim) {
 }
 
 // Whether a caption that has no room for `fact` must say that it is incomplete.
-bool MustBeTold(const RunFact& fact, const Simulation& sim) {
+bool MustBeTold(const Fact& fact, const Simulation& sim) {
     return WeightOf(fact, sim) > Weight::kSending && !fact.Is<facts::Acknowledged>();
 }
 
 // Whether the messages of `traffic` help to understand `main`. Others would mislead: the reply to
 // an earlier heartbeat looks like the acknowledgement of an entry.
-bool BelongsTo(const RunFact& traffic, const RunFact& main) {
+bool BelongsTo(const Fact& traffic, const Fact& main) {
     if (IsMessage(traffic, MessageFate::kLost))
         return main.Is<facts::Voted, facts::Replicated, facts::Stuck>() &&
                !IsReply(traffic.As<facts::Messaged>()->type);
@@ -466,7 +466,7 @@ LocalizedText DescribeNewEntry(const Node& leader) {
 }
 
 // Empty unless `node` uses an uncommitted configuration among the entries of `fact`.
-MsgId DescribeNewConfiguration(const Node& node, const RunFact& fact) {
+MsgId DescribeNewConfiguration(const Node& node, const Fact& fact) {
     const Index index = node.configuration_index();
     if (index < fact.first_index || index > fact.last_index || index <= node.commit_index())
         return {};
@@ -477,7 +477,7 @@ MsgId DescribeNewConfiguration(const Node& node, const RunFact& fact) {
 }
 
 // Returns what follows the count of a leader's commit; may be empty.
-MsgId DescribeCommitInState(const RunFact& commit, const Simulation& sim) {
+MsgId DescribeCommitInState(const Fact& commit, const Simulation& sim) {
     const Node& leader = sim.servers[commit.server()].node();
     if (leader.log().TermAt(commit.first_index).value_or(commit.term) < commit.term)
         return _("An entry of the leader's own term commits all earlier entries with it.");
@@ -523,8 +523,7 @@ LocalizedText DescribeLostMajority(const Simulation& sim) {
 }
 
 // Returns a better reason than the general `reason` of `main`, if the state after the step has one.
-LocalizedText ReasonInState(const RunFact& main, const LocalizedText& reason,
-                            const Simulation& sim) {
+LocalizedText ReasonInState(const Fact& main, const LocalizedText& reason, const Simulation& sim) {
     if (main.has_changed_rules || !sim.servers.Has(main.server())) return reason;
     const Node& node = sim.servers[main.server()].node();
     LocalizedText better;
@@ -549,8 +548,8 @@ LocalizedText ReasonInState(const RunFact& main, const LocalizedText& reason,
 
 // Returns the small line: the reason and the explanation of `main`, and then `others` in order of
 // time. REQUIRES: `others` are in order of weight.
-LocalizedText DetailsOf(const FactText& main, std::span<const RunFact> others,
-                        const Simulation& sim, bool is_cut) {
+LocalizedText DetailsOf(const FactText& main, std::span<const Fact> others, const Simulation& sim,
+                        bool is_cut) {
     // In characters of English. The same facts are told in every language.
     constexpr std::size_t kLengthMax = 200;
     // What may be left out is worth only a shorter line.
@@ -563,7 +562,7 @@ LocalizedText DetailsOf(const FactText& main, std::span<const RunFact> others,
     };
     std::multimap<EventId, LocalizedText> sentences;
     const auto add_all = [&](bool are_required, std::size_t limit) {
-        for (const RunFact& other : others) {
+        for (const Fact& other : others) {
             if (MustBeTold(other, sim) != are_required) continue;
             LocalizedText sentence = DescribeFact(other).sentence;
             // To tell only some of the leader's requests would suggest that it sent no others.
@@ -620,7 +619,7 @@ LocalizedText DescribeSilentTimer(const Simulation& sim, const StepEvents& event
 
 // Says why an idle step that has lost a leader's message will not stay idle; may be empty.
 LocalizedText DescribeRunningTimers(const StepFacts& step, const Simulation& sim) {
-    for (const RunFact& fact : step) {
+    for (const Fact& fact : step) {
         if (!IsMessage(fact, MessageFate::kLost) ||
             fact.As<facts::Messaged>()->type != MessageType::kAppendEntries)
             continue;
@@ -648,7 +647,7 @@ LocalizedText StepCaption::ElapsedText() const {
                       {{"time", time}, {"n", heartbeat_count}});
 }
 
-bool HiddenCommands::Covers(const RunFact& fact) const {
+bool HiddenCommands::Covers(const Fact& fact) const {
     const RequestEvent* request = nullptr;
     if (const auto* const answer = fact.As<facts::Answered>()) request = answer->reply.get();
     if (const auto* const report = fact.As<facts::Reported>())
@@ -656,7 +655,7 @@ bool HiddenCommands::Covers(const RunFact& fact) const {
     return request != nullptr && request->request_id <= last_setup_request;
 }
 
-void NameEntriesByIndex(RunFact& fact) {
+void NameEntriesByIndex(Fact& fact) {
     using namespace facts;
     if (!fact.Is<Messaged, Replicated, Committed, CommitLearned, Applied, HeldBack, Stuck,
                  Overwritten, Crashed>() ||
@@ -669,24 +668,23 @@ void NameEntriesByIndex(RunFact& fact) {
     fact.entries.clear();
 }
 
-std::vector<RunFact> FactsOfStep(const Cluster& cluster, StepSize size, const FindEvent& find_event,
-                                 std::span<const RunFact> milestones) {
+std::vector<Fact> FactsOfStep(const Cluster& cluster, StepSize size, const FindEvent& find_event,
+                              std::span<const Fact> milestones) {
     const StepEvents events = EventsOfStep(cluster, size);
     StepFacts step = CollectFacts(events, find_event, milestones);
-    for (RunFact& fact : step) CompleteFromState(fact, cluster);
+    for (Fact& fact : step) CompleteFromState(fact, cluster);
     RemoveImplied(step);
     AddSplitVote(step, events, cluster, milestones);
     for (const auto merge : {MergeSequel, MergeApply, MergeServers, MergeRivalVotes})
         MergeEach(step, merge);
-    std::ranges::stable_sort(step, std::greater(), [&](const RunFact& fact) {
+    std::ranges::stable_sort(step, std::greater(), [&](const Fact& fact) {
         return WeightOf(fact, cluster.simulation());
     });
     return step;
 }
 
 StepCaption DescribeStep(const Cluster& cluster, StepSize size, const FindEvent& find_event,
-                         std::span<const RunFact> milestones,
-                         std::optional<HiddenCommands> hidden) {
+                         std::span<const Fact> milestones, std::optional<HiddenCommands> hidden) {
     const Simulation& sim = cluster.simulation();
     const StepEvents events = EventsOfStep(cluster, size);
     const RoundTracker& rounds = cluster.rounds();
@@ -698,14 +696,14 @@ StepCaption DescribeStep(const Cluster& cluster, StepSize size, const FindEvent&
                         .heartbeat_count = CountHeartbeats(events, find_event)};
     StepFacts step = FactsOfStep(cluster, size, find_event, milestones);
     if (hidden) {
-        std::erase_if(step, [&](const RunFact& fact) { return hidden->Covers(fact); });
+        std::erase_if(step, [&](const Fact& fact) { return hidden->Covers(fact); });
         std::ranges::for_each(step, NameEntriesByIndex);
     }
     if (step.empty()) {
         caption.details = DescribeSilentTimer(sim, events, find_event);
         return caption;
     }
-    const RunFact main = step.front();
+    const Fact main = step.front();
     caption.event = main.event;
     caption.pattern = main.body.index();
     caption.is_idle = WeightOf(main, sim) == Weight::kTraffic;
@@ -719,7 +717,7 @@ StepCaption DescribeStep(const Cluster& cluster, StepSize size, const FindEvent&
         text.reason = {};
     } else {
         text.reason = ReasonInState(main, text.reason, sim);
-        std::erase_if(step, [&](const RunFact& fact) {
+        std::erase_if(step, [&](const Fact& fact) {
             return WeightOf(fact, sim) == Weight::kTraffic && !BelongsTo(fact, main);
         });
     }

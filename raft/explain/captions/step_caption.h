@@ -13,11 +13,11 @@
 
 namespace raft::sim {
 
-struct RunFact;
+struct Fact;
 
 struct StepCaption {
     // The main change, in one sentence. It is empty if the step has nothing to tell, as before the
-    // run or after an idle leader's heartbeat; `DescribeSituation` then takes its place.
+    // run or after an idle leader's heartbeat; `DescribeState` then takes its place.
     LocalizedText sentence{};
     // The reason and the other changes, in about two lines. If it leaves out a change, it says so.
     LocalizedText details{};
@@ -38,22 +38,22 @@ struct HiddenCommands {
     RequestId last_setup_request = 0;  // The requests up to this one only prepared the picture.
 
     // Returns whether `fact` is about one of those requests.
-    [[nodiscard]] bool Covers(const RunFact& fact) const;
+    [[nodiscard]] bool Covers(const Fact& fact) const;
 };
 // Makes `fact` refer to its entries by index. A fact that introduces a command keeps the name.
-void NameEntriesByIndex(RunFact& fact);
+void NameEntriesByIndex(Fact& fact);
 
 // Returns the merged facts of the latest round or input of `cluster`, as far as that has run, with
 // the main change first. `milestones` are those of its `FactLog`; any after the cluster's last
 // event are ignored. Without them, the result lacks only what no single event shows.
-[[nodiscard]] std::vector<RunFact> FactsOfStep(const Cluster& cluster, StepSize size,
-                                               const FindEvent& find_event,
-                                               std::span<const RunFact> milestones);
+[[nodiscard]] std::vector<Fact> FactsOfStep(const Cluster& cluster, StepSize size,
+                                            const FindEvent& find_event,
+                                            std::span<const Fact> milestones);
 
 // Words the same facts. It costs about as much as simulating the step, so a view should keep it.
 [[nodiscard]] StepCaption DescribeStep(const Cluster& cluster, StepSize size,
                                        const FindEvent& find_event,
-                                       std::span<const RunFact> milestones,
+                                       std::span<const Fact> milestones,
                                        std::optional<HiddenCommands> hidden = {});
 
 // Returns the script's text if that is what the latest input has shown; otherwise an empty text.

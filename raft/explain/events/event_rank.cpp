@@ -17,7 +17,7 @@ namespace {
 constexpr EventId kSearchMax = 20'000;
 constexpr EventId kSearchMaxUnderLoad = 1000;
 
-// The overloads of `MomentRank`. Ranks only compete among the events of one input.
+// The overloads of `EventRank`. Ranks only compete among the events of one input.
 struct Ranker {
     const Event& enclosing_event;
 
@@ -164,7 +164,7 @@ EventId HighestOfInput(const FindEvent& find_event, EventId last_event, bool und
         if (event == nullptr || event->at != at) break;
         const bool is_other_server = server && event->server && event->server != server;
         const bool starts_input = IsInput(*event);
-        const int rank = IsNotable(*event, under_load) ? MomentRank(*event) : 0;
+        const int rank = IsNotable(*event, under_load) ? EventRank(*event) : 0;
         if (rank > 0 && is_other_server) break;
         if (rank > best_rank) {
             best_event = id;
@@ -183,14 +183,14 @@ bool IsRoutine(const Message& message) {
     return reply->success && reply->match_index == reply->prev_log_index;
 }
 
-int MomentRank(const Event& event) {
+int EventRank(const Event& event) {
     return VisitBody(event, Ranker{event});
 }
 
 bool IsMainEvent(const Event& event, bool under_load) {
     constexpr int kMainRank = 7;
     return IsNotable(event, under_load) &&
-           (MomentRank(event) >= kMainRank || std::holds_alternative<CommandEvent>(event.body));
+           (EventRank(event) >= kMainRank || std::holds_alternative<CommandEvent>(event.body));
 }
 
 bool IsUnderLoad(const Cluster& cluster) {
@@ -199,37 +199,37 @@ bool IsUnderLoad(const Cluster& cluster) {
 }
 
 bool IsNotable(const Event& event, bool under_load) {
-    return MomentRank(event) > 0 && !(under_load && ServesRequests(event));
+    return EventRank(event) > 0 && !(under_load && ServesRequests(event));
 }
 
-EventId LastMoment(const FindEvent& find_event, EventId after_event, EventId last_event,
-                   Micros since, bool under_load) {
+EventId LastNotableEvent(const FindEvent& find_event, EventId after_event, EventId last_event,
+                         Micros since, bool under_load) {
     if (under_load)
         after_event = std::max(after_event, last_event - std::min(last_event, kSearchMaxUnderLoad));
     const EventId found =
         FindLast(find_event, after_event, last_event, since,
                  [&](const Event& event) { return IsNotable(event, under_load); });
-    const EventId moment = found == 0 ? 0 : HighestOfInput(find_event, found, under_load);
-    return moment > after_event ? moment : 0;
+    const EventId top_event = found == 0 ? 0 : HighestOfInput(find_event, found, under_load);
+    return top_event > after_event ? top_event : 0;
 }
 
-EventId LastMomentOfRound(const FindEvent& find_event, const Cluster& cluster) {
+EventId LastNotableEventOfRound(const FindEvent& find_event, const Cluster& cluster) {
     const RoundTracker& rounds = cluster.rounds();
-    return LastMoment(find_event, rounds.start(StepSize::kRound).event, rounds.end().event, 0,
-                      IsUnderLoad(cluster));
+    return LastNotableEvent(find_event, rounds.start(StepSize::kRound).event, rounds.end().event, 0,
+                            IsUnderLoad(cluster));
 }
 
-EventId MomentOfInput(const FindEvent& find_event, EventId event, EventId last_event) {
+EventId TopEventOfInput(const FindEvent& find_event, EventId event, EventId last_event) {
     const Micros at = find_event(event)->at;
     const std::optional<NodeId> server = find_event(event)->server;
     EventId end = event;
     for (; end < last_event && end - event < kSearchMax; ++end) {
         const Event* const next = find_event(end + 1);
         if (next == nullptr || next->at != at || IsInput(*next)) break;
-        if (server && next->server != server && MomentRank(*next) > 0) break;
+        if (server && next->server != server && EventRank(*next) > 0) break;
     }
-    const EventId moment = HighestOfInput(find_event, end, /*under_load=*/false);
-    return MomentRank(*find_event(moment)) > 0 ? moment : event;
+    const EventId top_event = HighestOfInput(find_event, end, /*under_load=*/false);
+    return EventRank(*find_event(top_event)) > 0 ? top_event : event;
 }
 
 Micros FocusDuration(const Cluster& cluster) {
@@ -241,10 +241,10 @@ Micros FocusDuration(const Cluster& cluster) {
 }
 
 EventId FocusOf(const FindEvent& find_event, const Cluster& cluster, bool paused) {
-    const EventId moment =
-        LastMoment(find_event, 0, cluster.last_event(), cluster.now() - FocusDuration(cluster),
-                   !paused && IsUnderLoad(cluster));
-    if (moment != 0 || !paused) return moment;
+    const EventId top_event =
+        LastNotableEvent(find_event, 0, cluster.last_event(),
+                         cluster.now() - FocusDuration(cluster), !paused && IsUnderLoad(cluster));
+    if (top_event != 0 || !paused) return top_event;
     return FindLast(find_event, 0, cluster.last_event(), cluster.now(), IsHeartbeatRound);
 }
 

@@ -19,7 +19,7 @@ using FindEvent = std::function<const Event*(EventId)>;
 [[nodiscard]] bool IsRoutine(const Message& message);
 
 // How much `event` matters, from 0 (routine, such as a heartbeat) to 10 (a safety violation).
-[[nodiscard]] int MomentRank(const Event& event);
+[[nodiscard]] int EventRank(const Event& event);
 
 // Whether generated client load is running. Its requests, entries and commits follow each other too
 // quickly to be watched, so playback treats them as routine.
@@ -35,15 +35,16 @@ using FindEvent = std::function<const Event*(EventId)>;
 // Returns the latest moment among the events (`after_event`, `last_event`] that happened at `since`
 // or later, or 0. Of the notable events that one input (a message, a timer or a command) causes,
 // only the one with the highest rank is a moment.
-[[nodiscard]] EventId LastMoment(const FindEvent& find_event, EventId after_event,
-                                 EventId last_event, Micros since, bool under_load = false);
+[[nodiscard]] EventId LastNotableEvent(const FindEvent& find_event, EventId after_event,
+                                       EventId last_event, Micros since, bool under_load = false);
 
 // Returns the latest moment of the latest round of `cluster` that playback shows, or 0.
-[[nodiscard]] EventId LastMomentOfRound(const FindEvent& find_event, const Cluster& cluster);
+[[nodiscard]] EventId LastNotableEventOfRound(const FindEvent& find_event, const Cluster& cluster);
 
 // Returns the moment of the input that emitted `event`, or `event` itself if that input has none.
 // No event after `last_event` is examined. REQUIRES: `find_event` finds `event`.
-[[nodiscard]] EventId MomentOfInput(const FindEvent& find_event, EventId event, EventId last_event);
+[[nodiscard]] EventId TopEventOfInput(const FindEvent& find_event, EventId event,
+                                      EventId last_event);
 
 // For how long a moment stays in focus: about two heartbeat intervals, or an election timeout while
 // there is no leader.

@@ -78,9 +78,9 @@ std::string Members(const EventFormatter& formatter, const ConfigurationChanged&
 }  // namespace
 
 LocalizedText NameOfConfiguration(const Event& event) {
-    if (event.circumstances == nullptr) return _("a configuration");
-    const Configuration& now = event.circumstances->configuration;
-    const Configuration& before = event.circumstances->previous_configuration;
+    if (event.ground_truth == nullptr) return _("a configuration");
+    const Configuration& now = event.ground_truth->configuration;
+    const Configuration& before = event.ground_truth->previous_configuration;
     if (now.joint()) return _("the joint configuration");
     if (before.joint() || now.voters != before.voters || now.learners == before.learners)
         return _("the new configuration");

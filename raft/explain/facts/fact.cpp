@@ -23,7 +23,7 @@ facts::Acted::Kind KindOfAction(const Command& command) {
 }
 
 // Names the entries of `fact` if they are few. `entries` begin at the index `first`.
-void NameEntries(RunFact& fact, const Entries& entries, Index first) {
+void NameEntries(Fact& fact, const Entries& entries, Index first) {
     if (fact.last_index - fact.first_index >= kNamedEntriesMax) return;
     for (Index index = std::max(first, fact.first_index);
          index <= fact.last_index && index - first < entries.size(); ++index) {
@@ -36,23 +36,23 @@ void NameEntries(RunFact& fact, const Entries& entries, Index first) {
 
 // The overloads of `PlainFactOf`.
 struct FactReader {
-    using Result = std::optional<RunFact>;
+    using Result = std::optional<Fact>;
 
     const Event& event;
     const AppendJudged& append;
 
-    [[nodiscard]] RunFact With(NodeId peer, facts::Body body, Term term = 0) const {
-        RunFact fact = FactAt(event, std::move(body), term);
+    [[nodiscard]] Fact With(NodeId peer, facts::Body body, Term term = 0) const {
+        Fact fact = FactAt(event, std::move(body), term);
         fact.peer = peer;
         return fact;
     }
     // For what the event's server has learned about `other`.
-    [[nodiscard]] RunFact Concerning(NodeId other, facts::Body body, Term term = 0) const {
-        RunFact fact = With(*event.server, std::move(body), term);
+    [[nodiscard]] Fact Concerning(NodeId other, facts::Body body, Term term = 0) const {
+        Fact fact = With(*event.server, std::move(body), term);
         fact.servers = {other};
         return fact;
     }
-    static RunFact InRange(Index first, Index last, RunFact fact) {
+    static Fact InRange(Index first, Index last, Fact fact) {
         fact.first_index = first;
         fact.last_index = last;
         return fact;
@@ -97,7 +97,7 @@ struct FactReader {
         if (count.verdict == CountVerdict::kNotCandidate)
             return Concerning(count.voter, facts::VotesCameLate{});
         if (count.verdict != CountVerdict::kCounted) return Report();
-        RunFact fact = Concerning(count.voter, facts::VotesArrived{count}, count.term);
+        Fact fact = Concerning(count.voter, facts::VotesArrived{count}, count.term);
         if (!count.granted) fact.servers.swap(fact.As<facts::VotesArrived>()->denied_by);
         return fact;
     }
@@ -109,7 +109,7 @@ struct FactReader {
                         judged.term);
         }
         if (verdict != kTooShort && verdict != kConflict)
-            return ReportIf(judged.appended_count == 0 && MomentRank(event) > 0);
+            return ReportIf(judged.appended_count == 0 && EventRank(event) > 0);
         return With(judged.leader,
                     facts::AppendRejected{verdict, judged.prev_log, judged.own_term_at_prev},
                     judged.term);
@@ -118,9 +118,9 @@ struct FactReader {
         using enum LogReason;
         const LogReason reason = change.reason;
         if (reason == kGiven || reason == kCompacted || reason == kInstalled) return {};
-        if (change.is_truncation() || reason == kKept || !event.circumstances) return Report();
-        RunFact fact = InRange(change.first_changed_index, change.last_changed_index,
-                               FactAt(event, facts::Appended{reason}, change.last_term));
+        if (change.is_truncation() || reason == kKept || !event.ground_truth) return Report();
+        Fact fact = InRange(change.first_changed_index, change.last_changed_index,
+                            FactAt(event, facts::Appended{reason}, change.last_term));
         if (reason == kReplicated) {
             fact.body = facts::Replicated{append.prev_log.index,
                                           fact.first_index <= append.leader_commit &&
@@ -128,7 +128,7 @@ struct FactReader {
             fact.peer = append.leader;
             fact.term = append.term;
         }
-        NameEntries(fact, event.circumstances->entries, event.circumstances->first_index);
+        NameEntries(fact, event.ground_truth->entries, event.ground_truth->first_index);
         return fact;
     }
     Result operator()(const ProgressJudged& progress) const {
@@ -145,8 +145,7 @@ struct FactReader {
         if (commit.reason == CommitReason::kGiven || commit.reason == CommitReason::kSnapshot)
             return {};
         if (commit.reason == CommitReason::kOwnLog) return Report();
-        const ServerMask miscounted =
-            event.circumstances ? event.circumstances->miscounted_mask : 0;
+        const ServerMask miscounted = event.ground_truth ? event.ground_truth->miscounted_mask : 0;
         return InRange(commit.from + 1, commit.to,
                        commit.is_by_leader()
                            ? FactAt(event, facts::Committed{commit, miscounted}, commit.entry_term)
@@ -175,8 +174,8 @@ struct FactReader {
         const Message& message = transit.message;
         if (transit.fate != kSent && transit.fate != kDelivered && transit.fate != kLost) return {};
         const MessageType type = TypeOf(message);
-        RunFact fact = With(message.from, facts::Messaged{type, transit.fate, transit.loss_reason},
-                            IsReply(type) ? 0 : message.term);
+        Fact fact = With(message.from, facts::Messaged{type, transit.fate, transit.loss_reason},
+                         IsReply(type) ? 0 : message.term);
         fact.servers = {message.to};
         if (IsReply(type)) std::swap(fact.servers.front(), fact.peer);
         const auto* const request = std::get_if<AppendEntries>(&message.body);
@@ -203,7 +202,7 @@ struct FactReader {
         const auto* const write = command.As<ClientCommand>();
         if (write == nullptr) return FactAt(event, facts::Acted{KindOfAction(command), command});
         const LogCommand content{write->operation, write->client.value_or(ClientId{1})};
-        RunFact fact = FactAt(event, facts::Requested{command, content.client});
+        Fact fact = FactAt(event, facts::Requested{command, content.client});
         fact.entries = {{.content = {.payload = std::make_shared<const Payload>(content)}}};
         if (write->to) fact.servers = {*write->to};
         return fact;
@@ -223,23 +222,23 @@ struct FactReader {
     }
     template <class Other>
     Result operator()(const Other& /*body*/) const {
-        return ReportIf(MomentRank(event) > 0);
+        return ReportIf(EventRank(event) > 0);
     }
 };
 
 }  // namespace
 
-bool RunFact::Is(facts::Acted::Kind kind) const {
+bool Fact::Is(facts::Acted::Kind kind) const {
     return Is<facts::Acted>() && As<facts::Acted>()->kind == kind;
 }
 
-bool RunFact::is_action() const {
+bool Fact::is_action() const {
     if (const auto* const note = As<facts::Noted>())
         return note->kind == facts::Noted::Kind::kSetup;
     return Is<facts::Acted, facts::Requested, facts::Crashed, facts::Restarted>();
 }
 
-bool RunFact::is_anomaly() const {
+bool Fact::is_anomaly() const {
     if (const auto* const vote = As<facts::Voted>())
         return vote->is_log_behind || vote->first_choice != NodeId{};
     if (const auto* const commit = As<facts::Committed>()) return commit->miscounted_mask != 0;
@@ -248,29 +247,29 @@ bool RunFact::is_anomaly() const {
     return Is<facts::Misplaced>();
 }
 
-bool RunFact::is_stale_read() const {
+bool Fact::is_stale_read() const {
     return Is<facts::Answered>() && As<facts::Answered>()->reply->is_stale;
 }
 
-bool RunFact::commits_configuration() const {
+bool Fact::commits_configuration() const {
     return Is<facts::Committed>() && std::ranges::any_of(entries, [](const NamedEntry& entry) {
                return entry.content.configuration() != nullptr;
            });
 }
 
-bool RunFact::is_about_noops() const {
+bool Fact::is_about_noops() const {
     const auto is_noop = [](const NamedEntry& entry) { return entry.content.is_noop(); };
     return !entries.empty() && std::ranges::all_of(entries, is_noop);
 }
 
-RunFact FactAt(const Event& event, facts::Body body, Term term) {
-    RunFact fact{.body = std::move(body),
-                 .first_event = event.id,
-                 .event = event.id,
-                 .cause = event.cause,
-                 .at = event.at,
-                 .term = term,
-                 .has_changed_rules = !event.bugs.empty() || event.hide_reasons};
+Fact FactAt(const Event& event, facts::Body body, Term term) {
+    Fact fact{.body = std::move(body),
+              .first_event = event.id,
+              .event = event.id,
+              .cause = event.cause,
+              .at = event.at,
+              .term = term,
+              .has_changed_rules = !event.bugs.empty() || event.hide_reasons};
     if (event.server) fact.servers = {*event.server};
     return fact;
 }
@@ -279,11 +278,11 @@ facts::Reported ReportOf(const Event& event) {
     return {std::make_shared<const Event>(event)};
 }
 
-std::optional<RunFact> PlainFactOf(const Event& event, const AppendJudged& append) {
+std::optional<Fact> PlainFactOf(const Event& event, const AppendJudged& append) {
     return VisitBody(event, FactReader{event, append});
 }
 
-void AddServers(RunFact& fact, const RunFact& later) {
+void AddServers(Fact& fact, const Fact& later) {
     for (const NodeId server : later.servers) {
         const auto place = std::ranges::lower_bound(fact.servers, server);
         if (place == fact.servers.end() || *place != server) fact.servers.insert(place, server);
@@ -293,7 +292,7 @@ void AddServers(RunFact& fact, const RunFact& later) {
     fact.has_changed_rules |= later.has_changed_rules;
 }
 
-bool MergeServers(RunFact& fact, const RunFact& later) {
+bool MergeServers(Fact& fact, const Fact& later) {
     const auto has_same_body = [&]<class Kind>(const Kind& body) {
         if constexpr (std::equality_comparable<Kind>) return body == *later.As<Kind>();
         return false;

@@ -47,7 +47,7 @@ struct ClientOperation {
     bool has_lost_reply = false;
 };
 
-// The kinds of fact. The comments use the fields of `RunFact`. Two facts of a kind that can be
+// The kinds of fact. The comments use the fields of `Fact`. Two facts of a kind that can be
 // compared become one if they differ only in `servers`; see `MergeServers`.
 namespace facts {
 
@@ -185,10 +185,10 @@ struct Acknowledged {
 };
 struct Committed {  // By a leader.
     CommitAdvanced commit{};
-    ServerMask miscounted_mask = 0;    // See `Circumstances`.
+    ServerMask miscounted_mask = 0;    // See `GroundTruth`.
     std::optional<NamedEntry> twin{};  // What those had, with the same index and term.
     // If set, the fact is about configurations only, of which this is the last.
-    std::shared_ptr<const Circumstances> configuration{};
+    std::shared_ptr<const GroundTruth> configuration{};
 };
 struct CommitLearned {
     Index leader_commit = 0;
@@ -208,7 +208,7 @@ struct Stuck {  // A leader cannot commit `entries`.
 };
 struct Overwritten {
     LogReason reason = LogReason::kConflict;
-    // The first two are about the first of the entries; see `Circumstances`.
+    // The first two are about the first of the entries; see `GroundTruth`.
     std::vector<NodeId> storing_majority{};
     std::optional<bool> was_committed{};
     bool is_figure_8 = false;
@@ -286,7 +286,7 @@ using Body =
 
 }  // namespace facts
 
-struct RunFact {
+struct Fact {
     facts::Body body{};
     EventId first_event = 0;  // For the effect of an action, its command.
     EventId event = 0;        // Its last event. Seeking there shows its result.
@@ -334,18 +334,18 @@ struct RunFact {
 };
 
 // Returns a fact with the time, the cause and the server of `event`.
-[[nodiscard]] RunFact FactAt(const Event& event, facts::Body body, Term term = 0);
+[[nodiscard]] Fact FactAt(const Event& event, facts::Body body, Term term = 0);
 [[nodiscard]] facts::Reported ReportOf(const Event& event);
 
 // Returns what `event` says by itself, or nullopt if another event of its input says it or nobody
 // would ask. `append` is the AppendEntries that the event's server has judged last. Committed and
 // applied entries have no names yet.
-[[nodiscard]] std::optional<RunFact> PlainFactOf(const Event& event, const AppendJudged& append);
+[[nodiscard]] std::optional<Fact> PlainFactOf(const Event& event, const AppendJudged& append);
 
 // Adds the servers of `later` to `fact`, and extends that to the event of `later`.
-void AddServers(RunFact& fact, const RunFact& later);
+void AddServers(Fact& fact, const Fact& later);
 // Does so and returns true if the two say the same about their servers.
-bool MergeServers(RunFact& fact, const RunFact& later);
+bool MergeServers(Fact& fact, const Fact& later);
 
 // What has happened is in the past tense, so that it stays true as the run goes on.
 struct FactText {
@@ -355,9 +355,9 @@ struct FactText {
 
     [[nodiscard]] LocalizedText WithExplanation() const;
 };
-[[nodiscard]] FactText DescribeFact(const RunFact& fact);
-[[nodiscard]] Tone ToneOf(const RunFact& fact);
+[[nodiscard]] FactText DescribeFact(const Fact& fact);
+[[nodiscard]] Tone ToneOf(const Fact& fact);
 // Returns the scenario id of the lesson about `fact`, or an empty string.
-[[nodiscard]] std::string_view LessonAbout(const RunFact& fact);
+[[nodiscard]] std::string_view LessonAbout(const Fact& fact);
 
 }  // namespace raft::sim

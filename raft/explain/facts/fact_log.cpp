@@ -35,22 +35,22 @@ void RememberOpen(std::vector<T>& items, T item, bool T::*is_settled) {
     Remember(items, std::move(item));
 }
 
-// Returns the entries of the circumstances of `event`, up to `last`.
-std::vector<NamedEntry> EntriesOfCircumstances(const Event& event, Index last) {
+// Returns the entries of the ground truth of `event`, up to `last`.
+std::vector<NamedEntry> EntriesOfGroundTruth(const Event& event, Index last) {
     std::vector<NamedEntry> entries;
-    if (!event.circumstances) return entries;
-    Index index = event.circumstances->first_index;
-    for (const Entry& entry : event.circumstances->entries) {
+    if (!event.ground_truth) return entries;
+    Index index = event.ground_truth->first_index;
+    for (const Entry& entry : event.ground_truth->entries) {
         if (index > last) break;
         entries.push_back({{entry.term, index++}, entry});
     }
     return entries;
 }
 
-bool CircumstancesHave(const Event& event, const NamedEntry& entry) {
-    if (!event.circumstances || entry.id.index < event.circumstances->first_index) return false;
-    const Index offset = entry.id.index - event.circumstances->first_index;
-    const Entries& entries = event.circumstances->entries;
+bool GroundTruthHave(const Event& event, const NamedEntry& entry) {
+    if (!event.ground_truth || entry.id.index < event.ground_truth->first_index) return false;
+    const Index offset = entry.id.index - event.ground_truth->first_index;
+    const Entries& entries = event.ground_truth->entries;
     return offset < entries.size() && entries[offset] == entry.content;
 }
 
@@ -58,8 +58,8 @@ bool CircumstancesHave(const Event& event, const NamedEntry& entry) {
 
 // ---- Writing ----
 
-RunFact FactLog::PlainFact(const Event& event) const {
-    std::optional<RunFact> fact = PlainFactOf(event, last_append_);
+Fact FactLog::PlainFact(const Event& event) const {
+    std::optional<Fact> fact = PlainFactOf(event, last_append_);
     RAFT_CHECK(fact.has_value());
     return *std::move(fact);
 }
@@ -68,15 +68,15 @@ bool FactLog::AwaitsEffect(const Event& event) const {
     return undescribed_command_ != 0 && milestones_.back().at == event.at;
 }
 
-void FactLog::MakeRoom(std::vector<RunFact>& list) const {
-    const auto outcome = std::ranges::max_element(milestones_, {}, [](const RunFact& fact) {
+void FactLog::MakeRoom(std::vector<Fact>& list) const {
+    const auto outcome = std::ranges::max_element(milestones_, {}, [](const Fact& fact) {
         return fact.Is<facts::Violated>()      ? 3
                : fact.is_stale_read()          ? 2
                : fact.Is<facts::Overwritten>() ? 1
                                                : 0;
     });
     auto first = std::ranges::upper_bound(list, outcome == milestones_.end() ? 0 : outcome->event,
-                                          {}, &RunFact::event);
+                                          {}, &Fact::event);
     // An outcome among the latest facts needs no protection yet.
     if (first - list.begin() > std::ssize(list) * 3 / 4) first = list.begin();
     const auto last = first + (list.end() - first) / 2 - 1;
@@ -87,22 +87,22 @@ void FactLog::MakeRoom(std::vector<RunFact>& list) const {
     list.erase(first, last);
 }
 
-RunFact& FactLog::Write(RunFact fact) {
+Fact& FactLog::Write(Fact fact) {
     if (milestones_.size() == kMilestonesMax) MakeRoom(milestones_);
     revision_ += 1;
     undescribed_command_ = 0;
     return milestones_.emplace_back(std::move(fact));
 }
 
-RunFact& FactLog::WriteDetail(RunFact fact) {
-    constexpr std::size_t kDetailsMax = 10 * kMilestonesMax;
-    if (details_.size() == kDetailsMax) MakeRoom(details_);
-    return details_.emplace_back(std::move(fact));
+Fact& FactLog::WriteMinorFact(Fact fact) {
+    constexpr std::size_t kMinorFactsMax = 10 * kMilestonesMax;
+    if (minor_facts_.size() == kMinorFactsMax) MakeRoom(minor_facts_);
+    return minor_facts_.emplace_back(std::move(fact));
 }
 
-RunFact& FactLog::WriteEffect(const Event& event, RunFact fact) {
+Fact& FactLog::WriteEffect(const Event& event, Fact fact) {
     if (AwaitsEffect(event)) {
-        RunFact& action = milestones_.back();
+        Fact& action = milestones_.back();
         fact.first_event = action.first_event;
         if (fact.Is<facts::Reported>() && action.Is<facts::Acted>()) {
             action.As<facts::Acted>()->effect = fact.As<facts::Reported>()->event;
@@ -147,7 +147,7 @@ void FactLog::Add(const Event& event) {
 }
 
 void FactLog::AddLifecycle(const Event& event, const LifecycleEvent& body) {
-    RunFact& fact = WriteEffect(event, PlainFact(event));
+    Fact& fact = WriteEffect(event, PlainFact(event));
     ServerRecord& record = servers_[*event.server];
     if (fact.Is<facts::Crashed>()) {
         record.crash_event = event.id;
@@ -170,12 +170,12 @@ void FactLog::AddLifecycle(const Event& event, const LifecycleEvent& body) {
 }
 
 void FactLog::AddViolation(const Event& event, const ViolationEvent& body) {
-    RunFact violation = PlainFact(event);
+    Fact violation = PlainFact(event);
     std::vector<NamedEntry>& entries = violation.entries;
     if (body.property == Property::kLinearizability) entries = last_answer_entries_;
-    for (const std::vector<RunFact>* const list : {&milestones_, &details_}) {
+    for (const std::vector<Fact>* const list : {&milestones_, &minor_facts_}) {
         for (const EventId id : {event.cause, body.conflicting_event}) {
-            for (auto fact = std::ranges::lower_bound(*list, id, {}, &RunFact::event);
+            for (auto fact = std::ranges::lower_bound(*list, id, {}, &Fact::event);
                  fact != list->end() && fact->event == id; ++fact) {
                 entries.insert(entries.end(), fact->entries.begin(), fact->entries.end());
                 violation.term = std::max(violation.term, fact->term);
@@ -240,7 +240,7 @@ void FactLog::AddCommand(const Event& event, const CommandEvent& body) {
     if (cut != nullptr && !cut->one_way && cut->client == ClientId{})
         return AddCut(event, cut->from, cut->to);
     RememberRequest(command);
-    RunFact& action = Write(PlainFact(event));
+    Fact& action = Write(PlainFact(event));
     if (action.Is(facts::Acted::Kind::kCut)) last_cut_event_ = event.id;
     if (action.Is(facts::Acted::Kind::kHeal)) action.needs = std::exchange(last_cut_event_, 0);
     if (listing == AsMilestone::kUntilEffect) undescribed_command_ = event.id;
@@ -248,7 +248,7 @@ void FactLog::AddCommand(const Event& event, const CommandEvent& body) {
 
 // These commands are not steps of the run, but may explain why it goes wrong.
 void FactLog::AddSetup(const Event& event, const Command& command) {
-    if (!keeps_details_) return;
+    if (!keeps_minor_facts_) return;
     using enum OptionName;
     const auto* const option = command.As<SetOption>();
     is_hand_delivered_ |= option != nullptr && option->name == kDelivery && !option->is_on;
@@ -261,11 +261,11 @@ void FactLog::AddSetup(const Event& event, const Command& command) {
         (option != nullptr &&
          std::ranges::count(std::array{kElectionTimeout, kHeartbeat, kLatency, kFsync},
                             option->name) > 0)) {
-        WriteDetail(FactAt(event, facts::Acted{facts::Acted::Kind::kTiming, command}));
+        WriteMinorFact(FactAt(event, facts::Acted{facts::Acted::Kind::kTiming, command}));
     } else if (holds_some) {
-        WriteDetail(FactAt(event, facts::Acted{facts::Acted::Kind::kHold, command}));
+        WriteMinorFact(FactAt(event, facts::Acted{facts::Acted::Kind::kHold, command}));
     } else if (DescribeAction(command).as_milestone != AsMilestone::kOmitted) {
-        WriteDetail(FactAt(event, facts::Acted{facts::Acted::Kind::kSetting, command}));
+        WriteMinorFact(FactAt(event, facts::Acted{facts::Acted::Kind::kSetting, command}));
     }
 }
 
@@ -316,7 +316,7 @@ void FactLog::AddRequest(const Event& event, const RequestEvent& body) {
     } else if (body.step == RequestStep::kAppended) {
         Remember(request->entry_ids, body.entry_id);
     } else if (body.step == RequestStep::kExecutedAgain) {
-        RunFact& execution = Write(FactAt(event, facts::ExecutedTwice{request->operation}));
+        Fact& execution = Write(FactAt(event, facts::ExecutedTwice{request->operation}));
         execution.first_index = execution.last_index = body.entry_id.index;
     } else if (body.read_mode) {
         request->awaited_server = event.server.value_or(NodeId{});
@@ -340,21 +340,21 @@ void FactLog::AddRegistration(const Event& event, const RequestEvent& body) {
 // `request` is null for generated load.
 void FactLog::AddAnswer(const Event& event, const RequestEvent& body, const Request* request) {
     if (request != nullptr) last_answer_entries_ = LatestWritesOf(request->key);
-    RunFact fact = PlainFact(event);
+    Fact fact = PlainFact(event);
     auto* const answer = fact.As<facts::Answered>();
     // The milestones of a write's entry already say whether it was overwritten or committed.
     if (answer == nullptr) return;
-    const bool is_detail =
+    const bool is_minor =
         !body.read_mode && body.status == RequestStatus::kDone && !body.is_duplicate;
     answer->used_lease = body.request_id == last_lease_read_;
     if (request != nullptr) {
         answer->operation = request->operation;
-        if (is_detail || body.is_stale) fact.entries = last_answer_entries_;
+        if (is_minor || body.is_stale) fact.entries = last_answer_entries_;
     }
-    if (!is_detail) {
+    if (!is_minor) {
         Write(std::move(fact));
-    } else if (keeps_details_) {
-        WriteDetail(std::move(fact));
+    } else if (keeps_minor_facts_) {
+        WriteMinorFact(std::move(fact));
     }
 }
 
@@ -397,7 +397,7 @@ void FactLog::AddMessage(const Event& event, const MessageEvent& body) {
     if (body.fate == MessageFate::kLost && TypeOf(message) == MessageType::kAppendEntries &&
         !IsHeartbeat(message))
         servers_[message.to].has_missed_entries = true;
-    if (keeps_details_ && !event.hide_reasons) AddDelivery(event, body);
+    if (keeps_minor_facts_ && !event.hide_reasons) AddDelivery(event, body);
     if (undescribed_command_ != 0 && event.cause == undescribed_command_ &&
         (body.fate == MessageFate::kDropped || body.fate == MessageFate::kDuplicated))
         WriteEffect(event, FactAt(event, ReportOf(event)));
@@ -424,7 +424,8 @@ void FactLog::AddDelivery(const Event& event, const MessageEvent& body) {
                     : id == newest               ? How::kTwice
                     : id < newest                ? How::kOvertaken
                                                  : How::kAfterSendersTerm;
-    WriteDetail(FactAt(event, facts::CameLate{how, TypeOf(message), message.term, receiver.term}))
+    WriteMinorFact(
+        FactAt(event, facts::CameLate{how, TypeOf(message), message.term, receiver.term}))
         .peer = message.from;
 }
 
@@ -438,11 +439,11 @@ void FactLog::AddRoleChange(const Event& event, const RoleChanged& body) {
         if (tracked.leader == server && tracked.entry.id.term < body.term)
             tracked.is_pending = false;
     }
-    if (body.reason == RoleReason::kStarted && event.circumstances) {
-        std::vector<NamedEntry> lost = RemoveHolder(event, event.circumstances->first_index);
+    if (body.reason == RoleReason::kStarted && event.ground_truth) {
+        std::vector<NamedEntry> lost = RemoveHolder(event, event.ground_truth->first_index);
         if (lost.empty() || milestones_.empty() || milestones_.back().event != event.cause) return;
         const auto crash =
-            std::ranges::find(milestones_, servers_[server].crash_event, &RunFact::event);
+            std::ranges::find(milestones_, servers_[server].crash_event, &Fact::event);
         milestones_.back().is_unsaved = crash != milestones_.end() && crash->last_index != 0 &&
                                         crash->first_index <= lost.front().id.index;
         milestones_.back().entries = std::move(lost);
@@ -455,7 +456,7 @@ void FactLog::AddRoleChange(const Event& event, const RoleChanged& body) {
 }
 
 void FactLog::AddStepDown(const Event& event, const RoleChanged& body) {
-    RunFact& step_down = Write(PlainFact(event));
+    Fact& step_down = Write(PlainFact(event));
     // A disruptive server (dissertation §4.2.3 and §9.6).
     if (body.reason != RoleReason::kHigherTerm || body.term < elected_term_ + 2) return;
     for (const auto& [id, record] : servers_) {
@@ -481,7 +482,7 @@ void FactLog::AddElection(const Event& event, Term term) {
         if (std::ranges::count(servers_[voter].votes, Vote{term, server}) == 0)
             election.miscounted.push_back(voter);
     }
-    if (event.circumstances) election.other_leaders = event.circumstances->other_leaders;
+    if (event.ground_truth) election.other_leaders = event.ground_truth->other_leaders;
 }
 
 // A server that is cut off starts elections forever, so only the first few are milestones.
@@ -505,13 +506,13 @@ void FactLog::AddVote(const Event& event, const VoteJudged& body) {
         std::exchange(refused_term_, term) != term)
         Write(PlainFact(event));
     if (body.verdict != VoteVerdict::kGranted || AddSecondVote(event, {term, candidate}) ||
-        !keeps_details_)
+        !keeps_minor_facts_)
         return;
     const EntryId own_last = body.voter_state.last_log_id;
-    RunFact& vote = WriteDetail(PlainFact(event));
+    Fact& vote = WriteMinorFact(PlainFact(event));
     vote.entries = NamedIn(*event.server, 1, own_last.index);
     std::erase_if(vote.entries,
-                  [&](const NamedEntry& entry) { return !CircumstancesHave(event, entry); });
+                  [&](const NamedEntry& entry) { return !GroundTruthHave(event, entry); });
     if (vote.entries.empty()) return;
     vote.As<facts::Voted>()->candidate_last_term = candidate_last.term;
     vote.As<facts::Voted>()->own_last_term = own_last.term;
@@ -554,7 +555,7 @@ std::vector<NamedEntry> FactLog::NamedIn(NodeId server, Index first, Index last)
     return found;
 }
 
-void FactLog::SetRange(RunFact& fact, Index first, Index last) const {
+void FactLog::SetRange(Fact& fact, Index first, Index last) const {
     fact.first_index = first;
     fact.last_index = last;
     fact.entries = NamedIn(fact.server(), first, last);
@@ -588,7 +589,7 @@ std::vector<NamedEntry> FactLog::LatestWritesOf(std::string_view key) const {
 
 std::vector<NamedEntry> FactLog::RemoveHolder(const Event& event, Index first) {
     std::vector<NamedEntry> lost = NamedIn(*event.server, first, kNumberMax);
-    std::erase_if(lost, [&](const NamedEntry& entry) { return CircumstancesHave(event, entry); });
+    std::erase_if(lost, [&](const NamedEntry& entry) { return GroundTruthHave(event, entry); });
     for (const NamedEntry& entry : lost) Find(entry)->holders.erase(*event.server);
     return lost;
 }
@@ -596,51 +597,52 @@ std::vector<NamedEntry> FactLog::RemoveHolder(const Event& event, Index first) {
 // Only a changed rule makes a follower store an entry at another index than its leader's.
 void FactLog::AddMisplacedEntry(const Event& event, const LogChanged& body) {
     if (event.bugs.empty()) return;
-    for (const NamedEntry& stored : EntriesOfCircumstances(event, body.last_changed_index)) {
+    for (const NamedEntry& stored : EntriesOfGroundTruth(event, body.last_changed_index)) {
         const auto original = std::ranges::find_if(entries_, [&](const TrackedEntry& tracked) {
             return tracked.entry.content == stored.content;
         });
         if (Find(stored) != nullptr || original == entries_.end()) continue;
-        WriteDetail(FactAt(event, facts::Misplaced{original->entry.id.index})).entries = {stored};
+        WriteMinorFact(FactAt(event, facts::Misplaced{original->entry.id.index})).entries = {
+            stored};
         return;
     }
 }
 
 void FactLog::AddLogChange(const Event& event, const LogChanged& body) {
     using enum LogReason;
-    if (!event.circumstances || body.reason == kKept) return;
+    if (!event.ground_truth || body.reason == kKept) return;
     const NodeId server = *event.server;
     if (body.reason == kConflict || body.reason == kInstalled) AddLostEntries(event, body);
     const std::vector<NamedEntry> lost = RemoveHolder(event, body.first_changed_index);
     if ((body.reason == kDropped || body.reason == kRolledBack) && !lost.empty()) {
-        RunFact& deletion = Write(FactAt(event, facts::Overwritten{body.reason}));
+        Fact& deletion = Write(FactAt(event, facts::Overwritten{body.reason}));
         // The range has the entries without a name too, but none that was appended again at once.
-        const Index end = event.circumstances->first_index + event.circumstances->entries.size();
+        const Index end = event.ground_truth->first_index + event.ground_truth->entries.size();
         deletion.first_index = std::min(lost.front().id.index, end);
         deletion.last_index = body.last_changed_index;
         deletion.entries = lost;
     }
     if (body.is_truncation() || body.reason == kInstalled) return;
     if (body.reason != kReplicated) {
-        for (const NamedEntry& entry : EntriesOfCircumstances(event, body.last_changed_index))
+        for (const NamedEntry& entry : EntriesOfGroundTruth(event, body.last_changed_index))
             AddNewEntry(event, entry, body.reason);
         return;
     }
     std::vector<NamedEntry> stored;
     for (TrackedEntry& tracked : entries_) {
-        if (CircumstancesHave(event, tracked.entry) && tracked.holders.insert(server).second)
+        if (GroundTruthHave(event, tracked.entry) && tracked.holders.insert(server).second)
             stored.push_back(tracked.entry);
     }
-    if (keeps_details_) AddMisplacedEntry(event, body);
+    if (keeps_minor_facts_) AddMisplacedEntry(event, body);
     if (stored.empty()) return;
-    RunFact fact = PlainFact(event);
+    Fact fact = PlainFact(event);
     SetRange(fact, body.first_changed_index, body.last_changed_index);
     // A follower that is merely slow catches up after every write.
     if (fact.As<facts::Replicated>()->catches_up &&
         std::exchange(servers_[server].has_missed_entries, false)) {
         Write(std::move(fact));
-    } else if (keeps_details_) {
-        WriteDetail(std::move(fact));
+    } else if (keeps_minor_facts_) {
+        WriteMinorFact(std::move(fact));
     }
 }
 
@@ -673,33 +675,33 @@ void FactLog::AddNewEntry(const Event& event, const NamedEntry& entry, LogReason
     }
     if (Find(entry) == nullptr) {
         // What becomes of a forgotten entry is unknown.
-        if (keeps_details_ && entries_.size() == kRememberedMax &&
+        if (keeps_minor_facts_ && entries_.size() == kRememberedMax &&
             std::ranges::none_of(entries_, &TrackedEntry::is_committed))
-            WriteDetail(FactAt(event, facts::Omitted{}));
+            WriteMinorFact(FactAt(event, facts::Omitted{}));
         RememberOpen(
             entries_,
             {.entry = entry,
-             .configuration = reason == LogReason::kConfiguration ? event.circumstances : nullptr,
+             .configuration = reason == LogReason::kConfiguration ? event.ground_truth : nullptr,
              .appended_at = event.at,
              .leader = is_given ? NodeId{} : *event.server,
              .is_pending = !is_given},
             &TrackedEntry::is_committed);
     }
     Find(entry)->holders.insert(*event.server);
-    if (is_given || !(keeps_details_ || IsNoopOnDemand(reason))) return;
+    if (is_given || !(keeps_minor_facts_ || IsNoopOnDemand(reason))) return;
     // No command explains a no-op in the middle of a term.
-    RunFact& append =
-        IsNoopOnDemand(reason) ? Write(PlainFact(event)) : WriteDetail(PlainFact(event));
+    Fact& append =
+        IsNoopOnDemand(reason) ? Write(PlainFact(event)) : WriteMinorFact(PlainFact(event));
     SetRange(append, entry.id.index, entry.id.index);
 }
 
 void FactLog::AddLostEntries(const Event& event, const LogChanged& body) {
-    const Circumstances& found = *event.circumstances;
+    const GroundTruth& found = *event.ground_truth;
     const EntryId lost = found.first_lost_entry;
     const bool by_snapshot = body.reason == LogReason::kInstalled;
     const Index first = by_snapshot ? lost.index : body.first_changed_index;
     if (first == 0 || first > body.last_changed_index) return;
-    RunFact& fact = Write(FactAt(event, facts::Overwritten{body.reason}));
+    Fact& fact = Write(FactAt(event, facts::Overwritten{body.reason}));
     SetRange(fact, first, body.last_changed_index);
     if (!by_snapshot) fact.peer = last_append_.leader;
     facts::Overwritten& removal = *fact.As<facts::Overwritten>();
@@ -732,8 +734,8 @@ void FactLog::AddCommit(const Event& event, const CommitAdvanced& body) {
         first = std::min(first, index);
     }
     if (is_leader && first <= body.to) return AddLeaderCommit(event, body, first);
-    if (uncommitted.empty() || body.reason == CommitReason::kGiven || !keeps_details_) return;
-    WriteDetail(FactAt(event, facts::CommitLearned{.is_unfounded = true})).entries = uncommitted;
+    if (uncommitted.empty() || body.reason == CommitReason::kGiven || !keeps_minor_facts_) return;
+    WriteMinorFact(FactAt(event, facts::CommitLearned{.is_unfounded = true})).entries = uncommitted;
 }
 
 void FactLog::AddLeaderCommit(const Event& event, const CommitAdvanced& body, Index first) {
@@ -747,7 +749,7 @@ void FactLog::AddLeaderCommit(const Event& event, const CommitAdvanced& body, In
     const auto is_configuration = [](const NamedEntry& entry) {
         return entry.content.configuration() != nullptr;
     };
-    RunFact fact = PlainFact(event);
+    Fact fact = PlainFact(event);
     SetRange(fact, first, body.to);
     facts::Committed& commit = *fact.As<facts::Committed>();
     const auto twin = std::ranges::find_if(entries_, [&](const TrackedEntry& other) {
@@ -762,9 +764,9 @@ void FactLog::AddLeaderCommit(const Event& event, const CommitAdvanced& body, In
 }
 
 void FactLog::AddApplied(const Event& event, const AppliedEvent& body) {
-    if (keeps_details_ && !body.restored_snapshot && !body.skipped() &&
+    if (keeps_minor_facts_ && !body.restored_snapshot && !body.skipped() &&
         !NamedIn(*event.server, body.index, body.index).empty())
-        SetRange(WriteDetail(PlainFact(event)), body.index, body.index);
+        SetRange(WriteMinorFact(PlainFact(event)), body.index, body.index);
 }
 
 void FactLog::AddHeldBack(const Event& event, const CommitHeldBack& body) {
@@ -801,7 +803,7 @@ void FactLog::AddStuckEntries(const Event& event, const Diagnosis& why_no_commit
         stuck.push_back(tracked.entry);
     }
     if (stuck.empty()) return;
-    RunFact& fact = Write(FactAt(event, facts::Stuck{why_no_commit}));
+    Fact& fact = Write(FactAt(event, facts::Stuck{why_no_commit}));
     // Older entries have been forgotten, and are just as stuck.
     if (stuck.size() == kRememberedMax) {
         fact.first_index = std::min(committed_index_ + 1, stuck.front().id.index);
@@ -848,7 +850,7 @@ void BranchMilestones::Update(History& history, const RecentEvents& recent_event
         last_event_ = last;
     }
     past_count_ = static_cast<std::size_t>(
-        std::ranges::upper_bound(all(), cursor, {}, &RunFact::event) - all().begin());
+        std::ranges::upper_bound(all(), cursor, {}, &Fact::event) - all().begin());
 }
 
 }  // namespace raft::sim

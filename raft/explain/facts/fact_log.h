@@ -1,6 +1,6 @@
 // The facts of a whole run. Its *milestones* are the facts that the Events tab lists: who was
-// elected, what was committed, what the user did and what is stuck. Its *details* are too small for
-// that list, but may explain an outcome. Summaries and outlines select from both.
+// elected, what was committed, what the user did and what is stuck. The other, minor facts are too
+// small for that list, but may explain an outcome. Summaries and outlines select from both.
 #pragma once
 
 #include <array>
@@ -31,16 +31,16 @@ class FactLog {
     // violation, or else stale read or overwritten entry, is kept, with what came before it.
     static constexpr std::size_t kMilestonesMax = 2000;
 
-    explicit FactLog(bool keeps_details = false) : keeps_details_(keeps_details) {}
+    explicit FactLog(bool keeps_minor_facts = false) : keeps_minor_facts_(keeps_minor_facts) {}
 
     // May append facts, or complete the last milestone if it has the same time.
     // REQUIRES: `event` follows the one added before, if any.
     void Add(const Event& event);
 
-    // Both are ordered by `RunFact::event`. One event can have several facts.
-    [[nodiscard]] const std::vector<RunFact>& milestones() const { return milestones_; }
-    [[nodiscard]] const std::vector<RunFact>& details() const { return details_; }
-    // Whether messages have been delivered by hand. It is known only if details are kept.
+    // Both are ordered by `Fact::event`. One event can have several facts.
+    [[nodiscard]] const std::vector<Fact>& milestones() const { return milestones_; }
+    [[nodiscard]] const std::vector<Fact>& minor_facts() const { return minor_facts_; }
+    // Whether messages have been delivered by hand. It is known only if minor facts are kept.
     [[nodiscard]] bool is_hand_delivered() const { return is_hand_delivered_; }
     // Increases whenever `milestones` changes.
     [[nodiscard]] std::uint64_t revision() const { return revision_; }
@@ -60,7 +60,7 @@ class FactLog {
     };
     struct TrackedEntry {
         NamedEntry entry{};
-        std::shared_ptr<const Circumstances> configuration{};  // Of its append, if it is one.
+        std::shared_ptr<const GroundTruth> configuration{};  // Of its append, if it is one.
         Micros appended_at = 0;
         NodeId leader{};             // The server that appended it, if any.
         std::set<NodeId> holders{};  // The servers that are known to have it.
@@ -121,29 +121,29 @@ class FactLog {
 
     [[nodiscard]] TrackedEntry* Find(const NamedEntry& entry);
     // Notes what the log of the event's server holds from `first` on, according to the event's
-    // circumstances. Returns the named entries that it no longer has.
+    // ground truth. Returns the named entries that it no longer has.
     std::vector<NamedEntry> RemoveHolder(const Event& event, Index first);
     // Returns the named entries of `server`'s log in [`first`, `last`].
     [[nodiscard]] std::vector<NamedEntry> NamedIn(NodeId server, Index first, Index last) const;
     // Makes `fact` concern that range of its server's log.
-    void SetRange(RunFact& fact, Index first, Index last) const;
+    void SetRange(Fact& fact, Index first, Index last) const;
     // Returns a committed entry that another attempt has made for the write of one of `entries`.
     [[nodiscard]] const NamedEntry* CommittedRetryOf(const std::vector<NamedEntry>& entries) const;
     [[nodiscard]] std::vector<NamedEntry> LatestWritesOf(std::string_view key) const;
     // REQUIRES: `event` has a plain fact.
-    [[nodiscard]] RunFact PlainFact(const Event& event) const;
+    [[nodiscard]] Fact PlainFact(const Event& event) const;
     // Whether the last milestone is that of a command at the time of `event`, and lacks its effect.
     [[nodiscard]] bool AwaitsEffect(const Event& event) const;
     // The result, like that of the next two, is valid until the next call.
-    RunFact& Write(RunFact fact);
-    RunFact& WriteDetail(RunFact fact);  // REQUIRES: `keeps_details_`.
+    Fact& Write(Fact fact);
+    Fact& WriteMinorFact(Fact fact);  // REQUIRES: `keeps_minor_facts_`.
     // Lets `fact` tell the command that caused `event` or, without one, be a milestone of its own.
-    RunFact& WriteEffect(const Event& event, RunFact fact);
-    void MakeRoom(std::vector<RunFact>& list) const;
+    Fact& WriteEffect(const Event& event, Fact fact);
+    void MakeRoom(std::vector<Fact>& list) const;
 
-    bool keeps_details_;
-    std::vector<RunFact> milestones_{};
-    std::vector<RunFact> details_{};
+    bool keeps_minor_facts_;
+    std::vector<Fact> milestones_{};
+    std::vector<Fact> minor_facts_{};
     bool is_hand_delivered_ = false;
     std::uint64_t revision_ = 0;
 
@@ -177,16 +177,16 @@ class BranchMilestones {
     // Makes the next `Update` start over. Call it before passing another history.
     void Invalidate() { first_event_ = 0; }
 
-    [[nodiscard]] std::span<const RunFact> all() const { return log_.milestones(); }
+    [[nodiscard]] std::span<const Fact> all() const { return log_.milestones(); }
     // Those at or before the cursor of the last `Update`.
-    [[nodiscard]] std::span<const RunFact> past() const { return all().first(past_count_); }
+    [[nodiscard]] std::span<const Fact> past() const { return all().first(past_count_); }
     // Whether the run may have milestones before the first of `all`.
     [[nodiscard]] bool omits_start() const { return starts_late_; }
     // Increases whenever `all` changes.
     [[nodiscard]] std::uint64_t revision() const { return earlier_revisions_ + log_.revision(); }
 
   private:
-    FactLog log_{/*keeps_details=*/false};
+    FactLog log_{/*keeps_minor_facts=*/false};
     std::uint64_t earlier_revisions_ = 0;     // Of the logs that were discarded.
     std::array<std::uint64_t, 4> version_{};  // Identifies the branch and its contents.
     EventId first_event_ = 0;                 // `log_` has seen [`first_event_`, `last_event_`].

@@ -21,7 +21,7 @@ LocalizedText ServersInSentence(const std::vector<NodeId>& servers) {
 }
 
 // Returns "x=1 and x=2", or nothing for many entries or for equal ones.
-LocalizedText NamesOfEntries(const RunFact& fact) {
+LocalizedText NamesOfEntries(const Fact& fact) {
     // The members of a configuration are listed when it is appended, and not on each of its ways.
     const bool is_on_its_way =
         fact.Is<facts::Replicated, facts::Messaged, facts::CommitLearned, facts::Applied>();
@@ -41,7 +41,7 @@ LocalizedText NamesOfEntries(const RunFact& fact) {
 }
 
 // Names all the entries of `fact`, never only some of them.
-LocalizedText EntriesOfFact(const RunFact& fact) {
+LocalizedText EntriesOfFact(const Fact& fact) {
     LocalizedText names = NamesOfEntries(fact);
     if (fact.last_index == 0) {
         if (!names.empty() || fact.entries.empty()) return names;
@@ -57,7 +57,7 @@ LocalizedText EntriesOfFact(const RunFact& fact) {
         {{"entries", EntriesByIndex(fact.first_index, fact.last_index)}, {"names", names}});
 }
 
-LocalizedText EntryOfFact(const RunFact& fact, Index index) {
+LocalizedText EntryOfFact(const Fact& fact, Index index) {
     for (const NamedEntry& entry : fact.entries) {
         if (entry.id.index == index) return entry.Name();
     }
@@ -117,7 +117,7 @@ LocalizedText DescribeCutLinks(const std::set<std::pair<NodeId, NodeId>>& links)
 // The overloads of `DescribeFact`.
 class FactWording {
   public:
-    explicit FactWording(const RunFact& fact) : fact_(fact) {}
+    explicit FactWording(const Fact& fact) : fact_(fact) {}
 
     // ---- Actions ----
 
@@ -777,7 +777,7 @@ class FactWording {
                                                : _("A learner receives entries, but has no vote.");
     }
     [[nodiscard]] LocalizedText DescribeCommittedConfiguration(
-        const std::shared_ptr<const Circumstances>& appended) const {
+        const std::shared_ptr<const GroundTruth>& appended) const {
         const Configuration& configuration = appended->configuration;
         const Configuration& previous = appended->previous_configuration;
         // The name then says which learners have changed.
@@ -789,7 +789,7 @@ class FactWording {
                    : configuration.learners.empty()
                        ? _("{server} committed {name} (voters: {voters}).")
                        : _("{server} committed {name} (voters: {voters}; learners: {learners})."),
-                   {{"name", NameOfConfiguration({.circumstances = appended})},
+                   {{"name", NameOfConfiguration({.ground_truth = appended})},
                     {"old", ListOfServers(configuration.outgoing_voters)},
                     {"voters", ListOfServers(configuration.voters)},
                     {"learners", ListOfServers(configuration.learners)}});
@@ -895,7 +895,7 @@ class FactWording {
         return reason == LossReason::kSenderDown ? _("sender down") : _("message lost");
     }
 
-    const RunFact& fact_;
+    const Fact& fact_;
 };
 
 }  // namespace
@@ -927,11 +927,11 @@ LocalizedText FactText::WithExplanation() const {
     return JoinSentences(sentence, explanation);
 }
 
-FactText DescribeFact(const RunFact& fact) {
+FactText DescribeFact(const Fact& fact) {
     return std::visit(FactWording(fact), fact.body);
 }
 
-Tone ToneOf(const RunFact& fact) {
+Tone ToneOf(const Fact& fact) {
     using namespace facts;
     if (const auto* const report = fact.As<Reported>()) return Describe(*report->event).tone;
     if (const auto* const action = fact.As<Acted>()) {
@@ -956,7 +956,7 @@ Tone ToneOf(const RunFact& fact) {
                : Tone::kPlain;
 }
 
-std::string_view LessonAbout(const RunFact& fact) {
+std::string_view LessonAbout(const Fact& fact) {
     if (fact.Is<facts::VoteSplit>()) return "lesson-02-split-votes";
     if (const auto* const election = fact.As<facts::Elected>())
         return election->other_leaders.empty() ? "" : "lesson-03-terms";

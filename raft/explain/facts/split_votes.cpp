@@ -47,10 +47,10 @@ bool SplitVoteDetector::AddNodeEvent(const Event& event, const NodeEvent& body) 
         EndCandidacy(server);
         if (role->to == Role::kLeader) elections_[role->term].is_decided = true;
     } else if (const auto* const own_vote = std::get_if<VotedForSelf>(&body)) {
-        if (event.circumstances == nullptr) return false;
+        if (event.ground_truth == nullptr) return false;
         Election& election = elections_[own_vote->term];
         election.last_candidacy = event.id;
-        election.candidates[server] = {event.circumstances->configuration};
+        election.candidates[server] = {event.ground_truth->configuration};
         election.candidate_by_voter[server] = server;
     } else if (const auto* const vote = std::get_if<VoteJudged>(&body)) {
         const auto found = elections_.find(vote->candidacy.term);

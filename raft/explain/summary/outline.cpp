@@ -6,7 +6,7 @@
 #include <tuple>
 
 #include "raft/explain/events/translator.h"
-#include "raft/explain/summary/draft_step.h"
+#include "raft/explain/summary/summary_item.h"
 #include "raft/sim/script/bug_table.h"
 #include "raft/sim/types/print.h"
 
@@ -16,9 +16,9 @@ namespace {
 
 using ActionKind = facts::Acted::Kind;
 
-// A milestone, a detail or a note, on its way into the outline.
-struct Item : RunFact {
-    bool is_detail = false;
+// A milestone, a minor fact or a note, on its way into the outline.
+struct Item : Fact {
+    bool is_minor = false;
     bool is_required = false;        // It is a note, or the outcome or a mark depends on it.
     bool follows_omission = false;   // Facts like it have been left out before it.
     std::vector<Bug> bugs{};         // The changed rules that make the difference here,
@@ -26,7 +26,7 @@ struct Item : RunFact {
 };
 using Items = std::vector<Item>;
 
-std::optional<Property> ViolatedProperty(const RunFact& fact) {
+std::optional<Property> ViolatedProperty(const Fact& fact) {
     const auto* const violated = fact.As<facts::Violated>();
     return violated != nullptr ? std::optional(violated->violation.property) : std::nullopt;
 }
@@ -36,19 +36,19 @@ bool IsNote(const Item& item) {
     return item.is_action() && item.is_required;
 }
 
-bool IsDisruption(const RunFact& fact) {
+bool IsDisruption(const Fact& fact) {
     return fact.Is<facts::SteppedDown>() && fact.peer != NodeId{};
 }
 
 // Whether `fact` is about what a server did with entries that it had already received.
-bool IsUseOfEntries(const RunFact& fact) {
+bool IsUseOfEntries(const Fact& fact) {
     const auto* const note = fact.As<facts::Noted>();
     return fact.Is<facts::Applied, facts::CommitLearned, facts::Misplaced>() ||
            (note != nullptr && note->kind == facts::Noted::Kind::kAnomaly);
 }
 
 // How much a fact says about a run, from 0 to 4.
-int Importance(const RunFact& fact) {
+int Importance(const Fact& fact) {
     using namespace facts;
     if (fact.Is<Violated>() || fact.is_stale_read()) return 4;
     if (fact.Is<Overwritten, Stalled>() || (fact.Is<Voted>() && fact.is_anomaly())) return 3;
@@ -99,11 +99,11 @@ void Attach(const RuleMark& mark, Items& items) {
 
 Items Collect(const FactLog& log, const OutlineOptions& options) {
     Items items;
-    for (const RunFact& note : options.notes) items.push_back({note, false, true});
-    for (const RunFact& milestone : log.milestones())
+    for (const Fact& note : options.notes) items.push_back({note, false, true});
+    for (const Fact& milestone : log.milestones())
         items.push_back(
-            {milestone, /*is_detail=*/milestone.Is<facts::Appended, facts::Replicated>()});
-    for (const RunFact& detail : log.details()) items.push_back({detail, true});
+            {milestone, /*is_minor=*/milestone.Is<facts::Appended, facts::Replicated>()});
+    for (const Fact& minor : log.minor_facts()) items.push_back({minor, true});
     std::erase_if(items, [&](const Item& item) {
         return item.event <= options.after_event && !item.is_required;
     });
@@ -185,8 +185,8 @@ class Selection {
                 (outcome_ == nullptr || item.at > outcome_->at))
                 outcome_ = &item;
         }
-        for (const auto is_outcome : std::initializer_list<bool (RunFact::*)() const>{
-                 &RunFact::Is<Violated>, &RunFact::is_stale_read, &RunFact::Is<Stalled>}) {
+        for (const auto is_outcome : std::initializer_list<bool (Fact::*)() const>{
+                 &Fact::Is<Violated>, &Fact::is_stale_read, &Fact::Is<Stalled>}) {
             for (const Item& item : items_) {
                 if (!(item.*is_outcome)()) continue;
                 if (outcome_ == nullptr) outcome_ = &item;
@@ -267,8 +267,8 @@ class Selection {
             return item.is_anomaly() || (HasSubject(item) && IsFirstVoteFor(item));
         if (item.Is<SteppedDown>()) return !is_violation_;
         if (item.Is<Answered>())
-            return item.is_detail ? concerns_client_ && HasRelevantEntry(item)
-                                  : concerns_client_ || !HasFocus();
+            return item.is_minor ? concerns_client_ && HasRelevantEntry(item)
+                                 : concerns_client_ || !HasFocus();
         if (item.Is<Violated>()) {
             return &item == outcome_ || (&item == first_violation_ &&
                                          ViolatedProperty(item) != ViolatedProperty(*outcome_));
@@ -281,7 +281,7 @@ class Selection {
             return false;
         if (item.Is<Appended, Replicated, Committed, Stuck, HeldBack>())
             return HasRelevantEntry(item) && (is_violation_ || !IsRetry(item));
-        return !item.is_detail;
+        return !item.is_minor;
     }
 
     // Returns `NodeId{}` if the story has no leader of `term`.
@@ -600,7 +600,7 @@ bool BeginsStep(const Item& item, std::span<const Item> step) {
     if (item.event == previous.event && !item.Is<Noted>() && !previous.Is<Noted>()) return false;
     if (!previous.bugs.empty()) return true;
     // An acknowledgement belongs to its cause, and a late message to its effect.
-    if ((item.Is<Answered>() && item.is_detail) || previous.Is<CameLate>()) return false;
+    if ((item.Is<Answered>() && item.is_minor) || previous.Is<CameLate>()) return false;
     const auto has_explanation = [](const Item& one) {
         return !DescribeFact(one).explanation.empty();
     };

@@ -28,14 +28,14 @@ struct RuleMark {
 struct OutlineOptions {
     EventId after_event = 0;  // Earlier events only supply the names of entries.
     std::vector<RuleMark> marks{};
-    std::vector<RunFact> notes{};  // Of the kind `facts::Noted`. These are always told.
+    std::vector<Fact> notes{};  // Of the kind `facts::Noted`. These are always told.
     // Returns the last event of the input that has this event. If it is set, the steps are the
     // panels of a summary: each ends with an input, and has at most two sentences.
     std::function<EventId(EventId)> end_of_input{};
 };
 
 // Returns the steps that lead to the violation, stale read or stall among the events that `log` has
-// seen, in order of time. REQUIRES: `log` keeps details.
+// seen, in order of time. REQUIRES: `log` keeps minor facts.
 [[nodiscard]] std::vector<SummaryStep> OutlineOf(const FactLog& log, const OutlineOptions& options);
 
 }  // namespace raft::sim

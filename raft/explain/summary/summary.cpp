@@ -1,11 +1,11 @@
-// Collects the key moments of a run, and chooses those that become its steps.
+// Collects the items of a run, and chooses those that become its steps.
 #include "raft/explain/summary/summary.h"
 
 #include <algorithm>
 #include <cctype>
 
-#include "raft/explain/summary/draft_step.h"
 #include "raft/explain/summary/outline.h"
+#include "raft/explain/summary/summary_item.h"
 #include "raft/sim/commands/protocol_commands.h"
 #include "raft/sim/commands/setup_commands.h"
 #include "raft/sim/types/print.h"
@@ -16,9 +16,9 @@ namespace {
 
 // ---- Facts ----
 
-// Of a long run, a summary looks only at the last facts and phases, and at its failures.
+// Of a long run, a summary looks only at the last facts and intervals, and at its failures.
 constexpr std::size_t kSummaryFactsMax = 1000;
-constexpr std::ptrdiff_t kPhasesMax = 30;
+constexpr std::ptrdiff_t kIntervalsMax = 30;
 
 // Whether a summary may tell `event`, of which a `FactLog` has no fact, or not always.
 bool IsUnlogged(const Event& event) {
@@ -40,9 +40,9 @@ bool IsUnlogged(const Event& event) {
 
 // The facts of a range of events.
 struct FactsOfRange {
-    FactLog log{/*keeps_details=*/true};
-    std::vector<RunFact> facts{};  // Those that a summary may tell, in order.
-    EventId after_event = 0;       // They are complete in (`after_event`, `last_event`].
+    FactLog log{/*keeps_minor_facts=*/true};
+    std::vector<Fact> facts{};  // Those that a summary may tell, in order.
+    EventId after_event = 0;    // They are complete in (`after_event`, `last_event`].
     EventId last_event = 0;
     bool has_violation = false;
 };
@@ -71,9 +71,9 @@ void ReplayFacts(History& history, FactsOfRange& range) {
 }
 
 // Between two actions, the first automatic snapshot of each server stands for its later ones.
-void DropRepeatedSnapshots(std::vector<RunFact>& list) {
+void DropRepeatedSnapshots(std::vector<Fact>& list) {
     std::set<NodeId> servers;
-    std::erase_if(list, [&](const RunFact& fact) {
+    std::erase_if(list, [&](const Fact& fact) {
         if (fact.is_action() && !fact.Is<facts::Requested>()) servers.clear();
         return ReportedNodeEvent<SnapshotTaken>(fact) != nullptr &&
                !servers.insert(fact.server()).second;
@@ -104,195 +104,195 @@ FactsOfRange CollectFacts(History& history, EventId after_event, EventId last_ev
     FactsOfRange range{.after_event = StartOfReplay(history, after_event, last_event),
                        .last_event = last_event};
     ReplayFacts(history, range);
-    std::vector<RunFact> list;
-    for (const RunFact& fact : range.log.milestones()) {
+    std::vector<Fact> list;
+    for (const Fact& fact : range.log.milestones()) {
         if (fact.Is<VoteDenied>() ||
             (fact.Is<Committed>() && !fact.commits_configuration() && !fact.is_anomaly()))
             continue;
         list.push_back(fact);
     }
     // The timing of a run is its point if that makes it stall.
-    const bool tells_timing = std::ranges::any_of(list, [](const RunFact& fact) {
+    const bool tells_timing = std::ranges::any_of(list, [](const Fact& fact) {
         return fact.Is<Stalled>() &&
                (fact.As<Stalled>()->stall.cause == StallCause::kShortTimeout ||
                 fact.As<Stalled>()->stall.cause == StallCause::kSlowRoundTrip);
     });
-    for (const RunFact& fact : range.log.details()) {
+    for (const Fact& fact : range.log.minor_facts()) {
         if (fact.Is<Voted>() || fact.is_anomaly() || fact.Is(Acted::Kind::kHold) ||
             (fact.Is(Acted::Kind::kTiming) && tells_timing) ||
             (fact.Is<Acted>() && fact.As<Acted>()->command.Is<SetBug>()))
             list.push_back(fact);
     }
     list.insert(list.end(), range.facts.begin(), range.facts.end());
-    std::erase_if(list, [&](const RunFact& fact) {
+    std::erase_if(list, [&](const Fact& fact) {
         return fact.event <= after_event || fact.event > range.last_event;
     });
-    std::ranges::stable_sort(list, {}, &RunFact::event);
+    std::ranges::stable_sort(list, {}, &Fact::event);
     DropRepeatedSnapshots(list);
-    std::ptrdiff_t phase_count = 0;
+    std::ptrdiff_t interval_count = 0;
     for (std::size_t i = list.size(); i-- > 0;) {
-        phase_count += BeginsPhase(list[i]) ? 1 : 0;
-        if (phase_count <= kPhasesMax && list.size() - i <= kSummaryFactsMax &&
+        interval_count += BeginsInterval(list[i]) ? 1 : 0;
+        if (interval_count <= kIntervalsMax && list.size() - i <= kSummaryFactsMax &&
             !list[i].Is<Omitted>())
             continue;
         range.after_event = std::max(range.after_event, list[i].event);
         break;
     }
-    std::erase_if(list, [&](const RunFact& fact) {
+    std::erase_if(list, [&](const Fact& fact) {
         return fact.event <= range.after_event && !fact.is_anomaly() && !fact.is_stale_read();
     });
     range.facts = std::move(list);
     return range;
 }
 
-// ---- Phases ----
+// ---- Intervals ----
 
-// The writes at `split_events` also begin a phase.
-std::vector<RunPhase> PhasesOf(const FactsOfRange& range, StateFinder& states,
-                               std::span<const EventId> split_events) {
+// The writes at `split_events` also begin an interval.
+std::vector<RunInterval> IntervalsOf(const FactsOfRange& range, StateFinder& states,
+                                     std::span<const EventId> split_events) {
     const auto committed_in = [](const Cluster& state) {
         return state.simulation().safety_monitor.committed_log().last_index();
     };
-    std::vector<RunPhase> phases;
+    std::vector<RunInterval> intervals;
     Cluster start = states.After(range.after_event);
-    if (!start.Knows(Knowledge::kInternals)) return phases;
+    if (!start.Knows(Knowledge::kInternals)) return intervals;
     Index committed = committed_in(start);
     auto first = range.facts.begin();
     for (auto fact = first; fact != range.facts.end(); ++fact) {
         if (fact->event <= start.last_event() ||
-            !(BeginsPhase(*fact) || std::ranges::count(split_events, fact->event) > 0))
+            !(BeginsInterval(*fact) || std::ranges::count(split_events, fact->event) > 0))
             continue;
-        phases.push_back(
+        intervals.push_back(
             {std::move(start),
              states.Before(fact->event),
              {first, fact},
              committed,
              fact->Is<facts::Crashed, facts::Elected>() || fact->Is(facts::Acted::Kind::kCut)});
-        committed = committed_in(phases.back().end);
+        committed = committed_in(intervals.back().end);
         start = states.After(fact->event);
         first = fact;
     }
-    phases.push_back({std::move(start),
-                      states.After(range.last_event),
-                      {first, range.facts.end()},
-                      committed,
-                      true});
-    return phases;
+    intervals.push_back({std::move(start),
+                         states.After(range.last_event),
+                         {first, range.facts.end()},
+                         committed,
+                         true});
+    return intervals;
 }
 
-// Returns the moments in order of time.
-std::vector<KeyMoment> KeyMomentsOf(const SummaryContext& context, const FactsOfRange& range,
-                                    std::span<const EventId> split_events = {}) {
-    const std::vector<RunPhase> phases = PhasesOf(range, context.states, split_events);
-    std::vector<KeyMoment> moments = MomentsOfPhases(context, phases);
+// Returns the items in order of time.
+std::vector<SummaryItem> ItemsOf(const SummaryContext& context, const FactsOfRange& range,
+                                 std::span<const EventId> split_events = {}) {
+    const std::vector<RunInterval> intervals = IntervalsOf(range, context.states, split_events);
+    std::vector<SummaryItem> items = ItemsOfIntervals(context, intervals);
     // What is already so at the start did not happen in the range.
-    std::erase_if(moments, [&](const KeyMoment& one) { return one.event <= range.after_event; });
+    std::erase_if(items, [&](const SummaryItem& one) { return one.event <= range.after_event; });
     // Within one input, a commit comes before what follows from it, such as a reply or a snapshot.
-    for (KeyMoment& moment : moments) {
-        if (moment.is_commit) moment.event = context.states.Before(moment.event).last_event() + 1;
+    for (SummaryItem& item : items) {
+        if (item.is_commit) item.event = context.states.Before(item.event).last_event() + 1;
     }
-    std::ranges::move(MomentsOfFacts(context), std::back_inserter(moments));
-    std::ranges::stable_sort(moments, {}, &KeyMoment::event);
+    std::ranges::move(ItemsOfFacts(context), std::back_inserter(items));
+    std::ranges::stable_sort(items, {}, &SummaryItem::event);
     if (range.has_violation) {
-        std::erase_if(moments, [&](const KeyMoment& one) { return one.event > range.last_event; });
-    } else if (!phases.empty()) {
-        const auto last = std::find_if_not(moments.rbegin(), moments.rend(),
-                                           std::mem_fn(&KeyMoment::is_optional));
+        std::erase_if(items, [&](const SummaryItem& one) { return one.event > range.last_event; });
+    } else if (!intervals.empty()) {
+        const auto last =
+            std::find_if_not(items.rbegin(), items.rend(), std::mem_fn(&SummaryItem::is_optional));
         auto outcome =
-            MomentOfOutcome(context, phases.back().end, last == moments.rend() ? nullptr : &*last);
-        if (!outcome) return moments;
+            ItemOfOutcome(context, intervals.back().end, last == items.rend() ? nullptr : &*last);
+        if (!outcome) return items;
         // A last fault that changes nothing else would give the same picture twice.
-        if (!moments.empty() && moments.back().weight == KeyMoment::Weight::kFault &&
-            moments.back().undoes == 0 && !moments.back().mark && !outcome->mark) {
-            moments.back().weight = KeyMoment::Weight::kAside;
-            outcome->title = moments.back().title;
+        if (!items.empty() && items.back().weight == SummaryItem::Weight::kContext &&
+            items.back().undoes == 0 && !items.back().mark && !outcome->mark) {
+            items.back().weight = SummaryItem::Weight::kAside;
+            outcome->title = items.back().title;
         }
-        moments.push_back(*std::move(outcome));
+        items.push_back(*std::move(outcome));
     }
-    return moments;
+    return items;
 }
 
 // A run of one election or one write is told by its rounds, and one of a few writes by each write.
 // Sets `context.is_plain` and `context.tells_rounds`.
-std::vector<KeyMoment> MomentsInDetail(SummaryContext& context, const FactsOfRange& range) {
-    std::vector<KeyMoment> moments = KeyMomentsOf(context, range);
-    const auto is_main = [](const KeyMoment& moment) {
-        return moment.weight >= KeyMoment::Weight::kRoutine;
+std::vector<SummaryItem> ItemsInDetail(SummaryContext& context, const FactsOfRange& range) {
+    std::vector<SummaryItem> items = ItemsOf(context, range);
+    const auto is_main = [](const SummaryItem& item) {
+        return item.weight >= SummaryItem::Weight::kRoutine;
     };
-    const auto main = std::ranges::find_if(moments, is_main);
-    if (std::ranges::count_if(moments, is_main) > 1 ||
-        (context.shows_logs && (main == moments.end() || !main->is_commit)))
-        return moments;
+    const auto main = std::ranges::find_if(items, is_main);
+    if (std::ranges::count_if(items, is_main) > 1 ||
+        (context.shows_logs && (main == items.end() || !main->is_commit)))
+        return items;
     // Something else follows the write, such as a candidate that cannot win.
-    if (context.shows_logs && moments.back().weight == KeyMoment::Weight::kRound) return moments;
+    if (context.shows_logs && items.back().weight == SummaryItem::Weight::kRound) return items;
     context.is_plain = true;
     std::vector<EventId> writes;
     Micros last_write_at = -1;
-    for (const RunFact& fact : range.facts) {
+    for (const Fact& fact : range.facts) {
         if (fact.Is<facts::Requested>() && std::exchange(last_write_at, fact.at) != fact.at)
             writes.push_back(fact.event);
     }
     context.tells_rounds = writes.size() < 2 || writes.size() > 4;
     if (context.tells_rounds && !writes.empty()) writes = {writes.back()};
-    return KeyMomentsOf(context, range, writes);
+    return ItemsOf(context, range, writes);
 }
 
 // ---- Steps ----
 
-// The moments of one step. Its picture shows the state after the last.
+// The items of one step. Its picture shows the state after the last.
 struct StepDraft {
-    std::vector<KeyMoment> moments{};
-    KeyMoment main{};  // The weightiest of those of the last input.
+    std::vector<SummaryItem> items{};
+    SummaryItem main{};  // The weightiest of those of the last input.
     bool follows_omission = false;
 };
 
-// Returns a step for each input that has moments.
-std::vector<StepDraft> DraftsOf(const std::vector<KeyMoment>& moments, StateFinder& states) {
+// Returns a step for each input that has items.
+std::vector<StepDraft> DraftsOf(const std::vector<SummaryItem>& items, StateFinder& states) {
     std::vector<StepDraft> drafts;
     EventId input_end = 0;
-    for (const KeyMoment& moment : moments) {
-        if (moment.event > input_end) {
-            input_end = states.After(moment.event).last_event();
+    for (const SummaryItem& item : items) {
+        if (item.event > input_end) {
+            input_end = states.After(item.event).last_event();
             drafts.emplace_back();
         }
         StepDraft& draft = drafts.back();
-        if (moment.weight >= draft.main.weight) {
-            std::erase_if(draft.moments, std::mem_fn(&KeyMoment::is_optional));
+        if (item.weight >= draft.main.weight) {
+            std::erase_if(draft.items, std::mem_fn(&SummaryItem::is_optional));
             // A violation has no mark, and keeps that of the failure that reveals it.
-            const KeyMoment previous = std::exchange(draft.main, moment);
-            if (!moment.mark && previous.weight == KeyMoment::Weight::kFailure)
+            const SummaryItem previous = std::exchange(draft.main, item);
+            if (!item.mark && previous.weight == SummaryItem::Weight::kFailure)
                 draft.main.mark = previous.mark;
-        } else if (moment.is_optional()) {
+        } else if (item.is_optional()) {
             continue;
         }
-        draft.moments.push_back(moment);
+        draft.items.push_back(item);
     }
     return drafts;
 }
 
-// A moment keeps its own step only in a summary of at most this many.
-std::size_t StepCountFor(KeyMoment::Weight weight) {
-    if (weight == KeyMoment::Weight::kAside) return 1;
-    if (weight <= KeyMoment::Weight::kFault) return 3;
-    return weight <= KeyMoment::Weight::kElection ? 4 : 6;
+// An item keeps its own step only in a summary of at most this many.
+std::size_t StepCountFor(SummaryItem::Weight weight) {
+    if (weight == SummaryItem::Weight::kAside) return 1;
+    if (weight <= SummaryItem::Weight::kContext) return 3;
+    return weight <= SummaryItem::Weight::kMajor ? 4 : 6;
 }
 
-// Leaves the step `i` to the next one, and returns true, if that can tell its moments and, unless
+// Leaves the step `i` to the next one, and returns true, if that can tell its items and, unless
 // it `may_hide` one, show them.
 bool MergeIntoNext(std::vector<StepDraft>& drafts, std::size_t i, bool may_hide) {
-    constexpr std::size_t kMomentsMax = 4;
+    constexpr std::size_t kItemsMax = 4;
     // The notice of an omission takes the place of a step's clauses.
     if (drafts[i].follows_omission || (i + 1 < drafts.size() && drafts[i + 1].follows_omission))
         return false;
-    std::vector<KeyMoment> merged = drafts[i].moments;
-    std::erase_if(merged, std::mem_fn(&KeyMoment::is_optional));
+    std::vector<SummaryItem> merged = drafts[i].items;
+    std::erase_if(merged, std::mem_fn(&SummaryItem::is_optional));
     if (!merged.empty()) {
         if (i + 1 == drafts.size()) return false;
-        std::vector<KeyMoment>& next = drafts[i + 1].moments;
-        const bool hides_one = std::ranges::any_of(next, [&](const KeyMoment& later) {
-            return std::ranges::count(merged, later.undoes, &KeyMoment::event) > 0;
+        std::vector<SummaryItem>& next = drafts[i + 1].items;
+        const bool hides_one = std::ranges::any_of(next, [&](const SummaryItem& later) {
+            return std::ranges::count(merged, later.undoes, &SummaryItem::event) > 0;
         });
-        if (merged.size() + next.size() > kMomentsMax || (hides_one && !may_hide)) return false;
+        if (merged.size() + next.size() > kItemsMax || (hides_one && !may_hide)) return false;
         next.insert(next.begin(), merged.begin(), merged.end());
     }
     drafts.erase(drafts.begin() + static_cast<std::ptrdiff_t>(i));
@@ -301,9 +301,9 @@ bool MergeIntoNext(std::vector<StepDraft>& drafts, std::size_t i, bool may_hide)
 
 // Gives up the lightest and earliest steps first.
 void ReduceSteps(std::vector<StepDraft>& drafts) {
-    using enum KeyMoment::Weight;
-    for (const KeyMoment::Weight weight :
-         {kAside, kDetail, kFault, kReplyRound, kRound, kRoutine, kElection, kResult}) {
+    using enum SummaryItem::Weight;
+    for (const SummaryItem::Weight weight :
+         {kAside, kMinor, kContext, kReplyRound, kRound, kRoutine, kMajor, kResult}) {
         for (std::size_t i = 0; i < drafts.size() && drafts.size() > StepCountFor(weight);) {
             if (drafts[i].main.weight > weight || !MergeIntoNext(drafts, i, weight == kResult))
                 i += 1;
@@ -319,14 +319,14 @@ void ReduceSteps(std::vector<StepDraft>& drafts) {
 
 // Removes the clauses that only repeat one of `told_actions` from before the step's own input.
 void OmitToldActions(StepDraft& draft, std::span<const EventId> told_actions, StateFinder& states) {
-    std::erase_if(draft.moments, [&](const KeyMoment& moment) {
-        return moment.weight < KeyMoment::Weight::kResult &&
-               std::ranges::binary_search(told_actions, moment.event) &&
-               states.After(moment.event).last_event() < draft.main.event;
+    std::erase_if(draft.items, [&](const SummaryItem& item) {
+        return item.weight < SummaryItem::Weight::kResult &&
+               std::ranges::binary_search(told_actions, item.event) &&
+               states.After(item.event).last_event() < draft.main.event;
     });
 }
 
-// Splits each step that would tell a moment only after a later one of `told_actions`.
+// Splits each step that would tell an item only after a later one of `told_actions`.
 std::vector<StepDraft> SplitAtToldActions(std::vector<StepDraft> drafts,
                                           std::span<const EventId> told_actions,
                                           StateFinder& states) {
@@ -334,16 +334,16 @@ std::vector<StepDraft> SplitAtToldActions(std::vector<StepDraft> drafts,
     const auto end_of_input = [&](EventId event) { return states.After(event).last_event(); };
     std::vector<StepDraft> parts;
     for (StepDraft& draft : drafts) {
-        std::vector<KeyMoment>& moments = draft.moments;
-        // After an omission, a step tells only its main moment.
-        while (!draft.follows_omission && moments.size() > 1) {
+        std::vector<SummaryItem>& items = draft.items;
+        // After an omission, a step tells only its main item.
+        while (!draft.follows_omission && items.size() > 1) {
             const auto action =
-                std::ranges::upper_bound(told_actions, end_of_input(moments.front().event));
+                std::ranges::upper_bound(told_actions, end_of_input(items.front().event));
             if (action == told_actions.end() || end_of_input(*action) >= draft.main.event) break;
-            const auto later = std::ranges::lower_bound(moments, *action, {}, &KeyMoment::event);
-            const std::vector<KeyMoment> earlier(moments.begin(), later);
+            const auto later = std::ranges::lower_bound(items, *action, {}, &SummaryItem::event);
+            const std::vector<SummaryItem> earlier(items.begin(), later);
             parts.push_back({earlier, DraftsOf(earlier, states).back().main});
-            moments.erase(moments.begin(), later);
+            items.erase(items.begin(), later);
         }
         parts.push_back(std::move(draft));
     }
@@ -351,13 +351,13 @@ std::vector<StepDraft> SplitAtToldActions(std::vector<StepDraft> drafts,
 }
 
 LocalizedText TextOfStep(const StepDraft& draft) {
-    const KeyMoment& last = draft.follows_omission ? draft.main : draft.moments.back();
+    const SummaryItem& last = draft.follows_omission ? draft.main : draft.items.back();
     const LocalizedText result =
         JoinAsClauses({last.sentence.empty() ? last.brief : last.sentence});
     if (draft.follows_omission) return JoinSentences(_("Some earlier steps are omitted."), result);
     std::vector<LocalizedText> causes;
-    causes.reserve(draft.moments.size());
-    for (const KeyMoment& moment : draft.moments) causes.push_back(moment.brief);
+    causes.reserve(draft.items.size());
+    for (const SummaryItem& item : draft.items) causes.push_back(item.brief);
     causes.pop_back();
     if (!causes.empty()) return JoinSentences(JoinAsClauses(causes), result);
     return last.reason.empty() ? result : JoinSentences(result, JoinAsClauses({last.reason}));
@@ -389,7 +389,7 @@ Cluster Settled(StateFinder& states, const Cluster& state, EventId limit) {
     return states.After(settled);
 }
 
-std::optional<Annotation> MarkOfStep(const KeyMoment& main) {
+std::optional<Annotation> MarkOfStep(const SummaryItem& main) {
     if (!main.mark || main.mark->targets.empty()) return {};
     std::map<NodeId, Index> counts;
     std::vector<NodeId> servers;
@@ -401,7 +401,7 @@ std::optional<Annotation> MarkOfStep(const KeyMoment& main) {
     return is_too_long ? NoteOn(servers, main.mark->text) : main.mark;
 }
 
-bool ConcernsValues(const RunFact& fact) {
+bool ConcernsValues(const Fact& fact) {
     const auto* const answer = fact.As<facts::Answered>();
     return fact.Is<facts::ExecutedTwice, facts::Applied>() ||
            (answer != nullptr && (answer->operation.is_read || answer->reply->is_duplicate));
@@ -556,11 +556,11 @@ Summary Summarize(History& history, EventId after_event, EventId last_event,
             std::max(context.last_given_term, server.node().log().last().term);
     context.shows_logs =
         context.HasEntriesToShow(states.After(range.last_event)) ||
-        std::ranges::any_of(range.facts, &RunFact::Is<facts::Overwritten, facts::Requested>);
+        std::ranges::any_of(range.facts, &Fact::Is<facts::Overwritten, facts::Requested>);
     if (range.has_violation && range.log.is_hand_delivered())
         return SummaryOfOutline(range.log, after_event, states, context.shows_logs);
 
-    std::vector<StepDraft> drafts = DraftsOf(MomentsInDetail(context, range), states);
+    std::vector<StepDraft> drafts = DraftsOf(ItemsInDetail(context, range), states);
     const auto first_complete = std::ranges::find_if(
         drafts, [&](const StepDraft& draft) { return draft.main.event > range.after_event; });
     if (range.after_event > after_event && first_complete != drafts.end())
@@ -576,12 +576,12 @@ Summary Summarize(History& history, EventId after_event, EventId last_event,
                         (!drafts.empty() && drafts.back().main.is_about_values) ||
                         (context.shows_logs && context.is_plain)};
     for (std::size_t i = 0; i < drafts.size(); ++i) {
-        const KeyMoment& main = drafts[i].main;
+        const SummaryItem& main = drafts[i].main;
         Cluster state = states.After(main.event);
         const bool is_last = i + 1 == drafts.size();
         if (summary.shows_values && !summary.shows_commit_indexes &&
             (main.is_commit || (main.mark && !main.mark->targets.entries.empty()))) {
-            EventId limit = is_last ? range.last_event + 1 : drafts[i + 1].moments.front().event;
+            EventId limit = is_last ? range.last_event + 1 : drafts[i + 1].items.front().event;
             const auto action = std::ranges::upper_bound(told_actions, state.last_event());
             if (action != told_actions.end()) limit = std::min(limit, *action);
             state = Settled(states, state, limit);

@@ -40,12 +40,12 @@ struct Summary {
 // happened. Only a counterexample that was saved as a script can have more than eight.
 // `told_actions` are the sorted events of actions that the caller tells as they happen. A later
 // step does not repeat these, unless it explains them. Unless it follows an omission, a step is
-// split at those that precede its main moment, even if that makes more than eight.
+// split at those that precede its main item, even if that makes more than eight.
 [[nodiscard]] Summary Summarize(History& history, EventId after_event, EventId last_event,
                                 std::span<const EventId> told_actions = {});
 
 // Returns a title in the present tense: "S3 crashes".
-[[nodiscard]] LocalizedText TitleOfFact(const RunFact& fact);
+[[nodiscard]] LocalizedText TitleOfFact(const Fact& fact);
 
 // Returns one line for each step: "(1) ...".
 [[nodiscard]] std::vector<LocalizedText> NumberedLines(std::span<const SummaryStep> steps);

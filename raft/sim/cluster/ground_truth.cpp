@@ -1,4 +1,4 @@
-// Reads the circumstances of an event from the state of the whole cluster.
+// Reads the ground truth of an event from the state of the whole cluster.
 
 #include "raft/sim/cluster/ground_truth.h"
 
@@ -50,9 +50,9 @@ std::vector<NodeId> StoringMajority(const Simulation& sim, const Configuration& 
     return voters;
 }
 
-Circumstances CircumstancesOfRemoval(const Simulation& sim, const Server& server,
-                                     const LogChanged& change) {
-    Circumstances found{.first_lost_entry = FirstLostEntry(sim, server, change)};
+GroundTruth GroundTruthOfRemoval(const Simulation& sim, const Server& server,
+                                 const LogChanged& change) {
+    GroundTruth found{.first_lost_entry = FirstLostEntry(sim, server, change)};
     // A message that was injected can come from a leader that does not exist.
     const std::optional<NodeId> leader = server.node().leader();
     const Node& node =
@@ -65,14 +65,14 @@ Circumstances CircumstancesOfRemoval(const Simulation& sim, const Server& server
     return found;
 }
 
-void SetEndOfLog(const Log& log, Index first, Circumstances& found) {
+void SetEndOfLog(const Log& log, Index first, GroundTruth& found) {
     found.first_index = std::clamp(first, log.first_index(), log.last_index() + 1);
     found.entries = log.Slice(found.first_index, log.last_index() + 1 - found.first_index);
 }
 
-Circumstances LatestEntriesAfter(Index index, const Log& log) {
+GroundTruth LatestEntriesAfter(Index index, const Log& log) {
     constexpr Index kEntriesMax = 1024;
-    Circumstances found;
+    GroundTruth found;
     const Index last_omitted = log.last_index() - std::min(log.last_index(), kEntriesMax);
     SetEndOfLog(log, std::max(index, last_omitted) + 1, found);
     return found;
@@ -87,14 +87,14 @@ std::vector<NodeId> OtherLeaders(const Simulation& sim, NodeId id) {
     return leaders;
 }
 
-Circumstances CircumstancesOfLogChange(const Simulation& sim, const Server& server,
-                                       const LogChanged& change) {
-    Circumstances found;
+GroundTruth GroundTruthOfLogChange(const Simulation& sim, const Server& server,
+                                   const LogChanged& change) {
+    GroundTruth found;
     if (change.reason == LogReason::kConfiguration) {
         found.configuration = server.node().ConfigurationAsOf(change.last_index);
         found.previous_configuration = server.node().ConfigurationAsOf(change.last_index - 1);
     } else if (change.reason == LogReason::kConflict || change.reason == LogReason::kInstalled) {
-        found = CircumstancesOfRemoval(sim, server, change);
+        found = GroundTruthOfRemoval(sim, server, change);
     }
     SetEndOfLog(server.node().log(), change.first_changed_index, found);
     return found;
@@ -117,15 +117,15 @@ ServerMask MiscountedReplicas(const Simulation& sim, const Log& log, const Commi
     return miscounted;
 }
 
-std::optional<Circumstances> FindCircumstances(const Simulation& sim, const Server& server,
-                                               const NodeEvent& event) {
+std::optional<GroundTruth> FindGroundTruth(const Simulation& sim, const Server& server,
+                                           const NodeEvent& event) {
     if (const auto* const change = std::get_if<LogChanged>(&event)) {
         if (sim.imported_trace || change->reason == LogReason::kCompacted) return std::nullopt;
-        return CircumstancesOfLogChange(sim, server, *change);
+        return GroundTruthOfLogChange(sim, server, *change);
     }
     if (const auto* const commit = std::get_if<CommitAdvanced>(&event)) {
         const ServerMask miscounted = MiscountedReplicas(sim, server.node().log(), *commit);
-        if (miscounted != 0) return Circumstances{.miscounted_mask = miscounted};
+        if (miscounted != 0) return GroundTruth{.miscounted_mask = miscounted};
     } else if (const auto* const vote = std::get_if<VoteJudged>(&event)) {
         const NodeId candidate = vote->candidacy.candidate_id;
         if (vote->verdict != VoteVerdict::kGranted || !sim.servers.Has(candidate))
@@ -136,19 +136,19 @@ std::optional<Circumstances> FindCircumstances(const Simulation& sim, const Serv
     } else if (const auto* const role = std::get_if<RoleChanged>(&event)) {
         if (role->reason == RoleReason::kStarted) return LatestEntriesAfter(0, server.node().log());
         if (role->to == Role::kLeader)
-            return Circumstances{.other_leaders = OtherLeaders(sim, server.id())};
+            return GroundTruth{.other_leaders = OtherLeaders(sim, server.id())};
     } else if (std::holds_alternative<VotedForSelf>(event)) {
-        return Circumstances{.configuration = server.node().configuration()};
+        return GroundTruth{.configuration = server.node().configuration()};
     }
     return std::nullopt;
 }
 
 }  // namespace
 
-std::shared_ptr<const Circumstances> CircumstancesOf(const Simulation& sim, NodeId id,
-                                                     const NodeEvent& event) {
-    std::optional<Circumstances> found = FindCircumstances(sim, sim.servers[id], event);
-    return found ? std::make_shared<const Circumstances>(*std::move(found)) : nullptr;
+std::shared_ptr<const GroundTruth> GroundTruthOf(const Simulation& sim, NodeId id,
+                                                 const NodeEvent& event) {
+    std::optional<GroundTruth> found = FindGroundTruth(sim, sim.servers[id], event);
+    return found ? std::make_shared<const GroundTruth>(*std::move(found)) : nullptr;
 }
 
 }  // namespace raft::sim

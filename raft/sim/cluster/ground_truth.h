@@ -9,9 +9,9 @@ namespace raft::sim {
 
 struct Simulation;
 
-// Returns the circumstances of `event`, or null if it has none. REQUIRES: server `id` has
+// Returns the ground truth of `event`, or null if it has none. REQUIRES: server `id` has
 // just emitted `event`, and has not yet passed the resulting changes to its disk.
-[[nodiscard]] std::shared_ptr<const Circumstances> CircumstancesOf(const Simulation& sim, NodeId id,
-                                                                   const NodeEvent& event);
+[[nodiscard]] std::shared_ptr<const GroundTruth> GroundTruthOf(const Simulation& sim, NodeId id,
+                                                               const NodeEvent& event);
 
 }  // namespace raft::sim

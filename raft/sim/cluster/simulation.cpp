@@ -235,7 +235,7 @@ EventId Simulation::EmitNodeEvent(NodeId server, EventId cause, const raft::Node
 
 void Simulation::RecordNodeEvent(NodeId server, EventId cause, const raft::NodeEvent& event) {
     events.push_back({last_event, cause, now, server, event, false, options.BugsOn(server),
-                      options.node.UsesPipelining(), CircumstancesOf(*this, server, event)});
+                      options.node.UsesPipelining(), GroundTruthOf(*this, server, event)});
 }
 
 EventId Simulation::EmitMessageEvent(MessageFate fate, const InFlightMessage& in_flight,

@@ -384,7 +384,7 @@ struct EventBody : AnyEventBody {
 
 // What the simulator knows about an event of a server, beyond what that server reports.
 // Each field is set only for the events that its comment names. Lists of servers are sorted.
-struct Circumstances {
+struct GroundTruth {
     // `VotedForSelf`: the candidate's configuration. `LogReason::kConfiguration`: the appended one.
     Configuration configuration{};
     Configuration previous_configuration{};  // `LogReason::kConfiguration`: the one before it.
@@ -421,7 +421,7 @@ struct Event {
     // have the bugs of all servers.
     BugSet bugs{};
     bool uses_pipelining = false;  // `NodeOptions::UsesPipelining` at the time.
-    std::shared_ptr<const Circumstances> circumstances{};  // Null for most kinds of event.
+    std::shared_ptr<const GroundTruth> ground_truth{};  // Null for most kinds of event.
 };
 
 // Returns the protocol event that `event` wraps if it is a `Body`, or else null.

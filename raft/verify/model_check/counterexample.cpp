@@ -288,7 +288,7 @@ class SideBySide {
 
   private:
     [[nodiscard]] std::vector<sim::SummaryStep> Outline() {
-        sim::FactLog log(/*keeps_details=*/true);
+        sim::FactLog log(/*keeps_minor_facts=*/true);
         bool has_told_anomaly = failure_.anomaly.empty();
         for (const sim::Cluster& state : std::span(states_).subspan(1)) {
             for (sim::Event event : state.events()) {

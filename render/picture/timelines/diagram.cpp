@@ -480,7 +480,7 @@ class Diagram {
             write("t" + number, style);
         if (!has_role && is_leader && bar.box.max.x > X(scene_.end_time))
             event_labels_.emplace_back(bar.box.center(), role);
-        const auto is_its_split_vote = [&](const sim::RunFact& milestone) {
+        const auto is_its_split_vote = [&](const sim::Fact& milestone) {
             return milestone.Is<sim::facts::VoteSplit>() && milestone.term == bar.term &&
                    milestone.at <= scene_.end_time;
         };

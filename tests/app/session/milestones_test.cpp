@@ -15,13 +15,13 @@ namespace {
 
 namespace facts = raft::sim::facts;
 namespace views = render::views;
+using raft::sim::Fact;
 using raft::sim::kSecond;
-using raft::sim::RunFact;
 using session::Workspace;
 
-std::string TextOf(std::span<const RunFact> milestones) {
+std::string TextOf(std::span<const Fact> milestones) {
     std::string text;
-    for (const RunFact& milestone : milestones)
+    for (const Fact& milestone : milestones)
         text += DescribeFact(milestone).WithExplanation().english() + "\n";
     return text;
 }
@@ -169,13 +169,13 @@ TEST_CASE("suggestions: following them shows all of Raft within three minutes") 
                                      "\nset noop " + (has_noop ? "on\n" : "off\n"))};
         workspace.run().document().Play();
         raft::sim::BranchMilestones milestones;
-        const auto count = [&](bool (RunFact::*is_counted)() const) {
+        const auto count = [&](bool (Fact::*is_counted)() const) {
             return std::ranges::count_if(milestones.past(), is_counted);
         };
         raft::sim::Micros real_time = 0;
         int step_count = 0;
         // The user looks at the button every two seconds.
-        for (; real_time < 300 * kSecond && count(&RunFact::commits_configuration) < 2;
+        for (; real_time < 300 * kSecond && count(&Fact::commits_configuration) < 2;
              real_time += 2 * kSecond) {
             for (int frame = 0; frame < 10; ++frame) workspace.Advance(kSecond / 5);
             milestones.Update(workspace.run().history(),
@@ -188,9 +188,9 @@ TEST_CASE("suggestions: following them shows all of Raft within three minutes") 
         INFO(TextOf(milestones.past()));
         CHECK(real_time < 180 * kSecond);
         CHECK(step_count == (has_noop ? 8 : 10));
-        CHECK(count(&RunFact::Is<facts::Elected>) >= 3);
-        CHECK(count(&RunFact::Is<facts::SnapshotInstalled>) >= 1);
-        CHECK(count(&RunFact::Is<facts::Stuck>) == 1);
+        CHECK(count(&Fact::Is<facts::Elected>) >= 3);
+        CHECK(count(&Fact::Is<facts::SnapshotInstalled>) >= 1);
+        CHECK(count(&Fact::Is<facts::Stuck>) == 1);
         CHECK(TextOf(milestones.past()).find(has_noop ? "overwrote x=2 in" : "overwrote x=3 in") !=
               std::string::npos);
     }

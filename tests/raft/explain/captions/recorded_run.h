@@ -16,7 +16,7 @@ namespace raft::sim {
 struct RecordedStep {
     // The state before the step, and after each of its stages that had an event.
     std::vector<const Cluster*> states{};
-    std::vector<RunFact> facts{};
+    std::vector<Fact> facts{};
     StepCaption caption{};
 
     [[nodiscard]] const Cluster& before() const { return *states.front(); }
@@ -104,7 +104,7 @@ class RecordedRun {
     std::deque<Cluster> states_{};
     std::vector<std::size_t> input_ends_{};  // Indexes into `states_`.
     std::map<EventId, Event> events_{};
-    FactLog log_{/*keeps_details=*/false};
+    FactLog log_{/*keeps_minor_facts=*/false};
 };
 
 }  // namespace raft::sim

@@ -51,7 +51,7 @@ std::vector<RecordedStep> CheckStops(const std::string& name, RecordedRun& run,
     REQUIRE(rounds.size() == stops.size());
     for (std::size_t i = 0; i < stops.size(); ++i) {
         INFO("stop ", i + 1, ": ", rounds[i].caption.sentence.english());
-        const RunFact& main = NonEmpty(rounds[i].facts).front();
+        const Fact& main = NonEmpty(rounds[i].facts).front();
         CHECK(main.body.index() == stops[i].kind.index());
         CHECK(Join(main.servers, " ", [](NodeId id) { return PrintServer(id); }) ==
               stops[i].servers);

@@ -32,7 +32,7 @@ inline std::size_t CountAmong(const std::vector<NodeId>& voters,
 }
 
 // Whether each "3 of 5" and each "majority" in the text of `fact` is true of `counted`.
-inline bool StatesTrueShares(const RunFact& fact, const Configuration& configuration,
+inline bool StatesTrueShares(const Fact& fact, const Configuration& configuration,
                              const std::vector<NodeId>& counted) {
     const FactText told = DescribeFact(fact);
     const std::string text =
@@ -58,7 +58,7 @@ inline bool StatesTrueShares(const RunFact& fact, const Configuration& configura
 // What `fact` says about one of its servers and, if it has a range, one of its indexes. `Holds`
 // returns whether the stage from `before` to `after` shows that.
 struct StageClaim {
-    const RunFact& fact;
+    const Fact& fact;
     NodeId id;
     Index index;
     const Cluster& before;

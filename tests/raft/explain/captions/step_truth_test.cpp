@@ -95,7 +95,7 @@ class TwinRuns {
 
 // ---- Each change has a fact ----
 
-std::vector<NodeId> SubjectsOf(const RunFact& fact) {
+std::vector<NodeId> SubjectsOf(const Fact& fact) {
     std::vector<NodeId> subjects;
     if (const auto* const vote = fact.As<Voted>()) subjects = vote->rival_voters;
     if (const auto* const votes = fact.As<VotesArrived>()) subjects = votes->denied_by;
@@ -105,18 +105,18 @@ std::vector<NodeId> SubjectsOf(const RunFact& fact) {
 }
 
 template <class Happening>
-bool Reports(const RunFact& fact) {
+bool Reports(const Fact& fact) {
     const Event* const event = fact.Is<Reported>() ? fact.As<Reported>()->event.get()
                                : fact.Is<Acted>()  ? fact.As<Acted>()->effect.get()
                                                    : nullptr;
     return event != nullptr && NodeEventAs<Happening>(*event) != nullptr;
 }
 
-bool Covers(const RunFact& fact, Index index) {
+bool Covers(const Fact& fact, Index index) {
     return fact.first_index <= index && index <= fact.last_index;
 }
 
-bool TellsRole(const RunFact& fact, Role from, Role to) {
+bool TellsRole(const Fact& fact, Role from, Role to) {
     if (to == Role::kLeader) return fact.Is<Elected>();
     if (to != Role::kFollower) return fact.Is<Campaigned>();
     return from == Role::kLeader ? fact.Is<SteppedDown>()
@@ -128,7 +128,7 @@ void CheckChangesOf(const Server& before, const Server& after, const RecordedSte
     const Node& is = after.node();
     const auto expect = [&](bool has_changed, const char* what, const auto& tells) {
         if (!has_changed) return;
-        const auto fact = std::ranges::find_if(step.facts, [&](const RunFact& one) {
+        const auto fact = std::ranges::find_if(step.facts, [&](const Fact& one) {
             return Contains(SubjectsOf(one), is.id()) && tells(one);
         });
         INFO(PrintServer(is.id()), "'s ", std::string(what));
@@ -142,38 +142,38 @@ void CheckChangesOf(const Server& before, const Server& after, const RecordedSte
                       "SILENTLY LEFT OUT");
     };
     expect(before.up() && !after.up(), "crash",
-           [](const RunFact& fact) { return fact.Is<Crashed>(); });
+           [](const Fact& fact) { return fact.Is<Crashed>(); });
     expect(!before.up() && after.up(), "restart",
-           [](const RunFact& fact) { return fact.Is<Restarted>(); });
+           [](const Fact& fact) { return fact.Is<Restarted>(); });
     // The state of a server that is down is that of its disk.
     if (!before.up() || !after.up()) return;
     const bool has_new_term = was.current_term() != is.current_term();
     expect(was.role() != is.role(), "role",
-           [&](const RunFact& fact) { return TellsRole(fact, was.role(), is.role()); });
-    expect(has_new_term, "term", [&](const RunFact& fact) {
+           [&](const Fact& fact) { return TellsRole(fact, was.role(), is.role()); });
+    expect(has_new_term, "term", [&](const Fact& fact) {
         return fact.term == is.current_term() &&
                fact.Is<Campaigned, Elected, Voted, SteppedDown, TermAdopted, LeaderLearned>();
     });
     expect(is.voted_for() && (has_new_term || was.voted_for() != is.voted_for()), "vote",
-           [&](const RunFact& fact) {
+           [&](const Fact& fact) {
                if (is.voted_for() == is.id()) return fact.Is<Campaigned, Elected>();
                return fact.Is<Voted>() &&
                       (fact.peer == is.voted_for() || fact.As<Voted>()->rival == is.voted_for());
            });
-    expect(was.commit_index() != is.commit_index(), "commitIndex", [&](const RunFact& fact) {
+    expect(was.commit_index() != is.commit_index(), "commitIndex", [&](const Fact& fact) {
         return Reports<CommitAdvanced>(fact) ||
                (fact.Is<Committed, CommitLearned, SnapshotInstalled>() &&
                 Covers(fact, is.commit_index()));
     });
-    expect(was.log().base() != is.log().base(), "snapshot", [](const RunFact& fact) {
+    expect(was.log().base() != is.log().base(), "snapshot", [](const Fact& fact) {
         return fact.Is<SnapshotInstalled>() || Reports<SnapshotTaken>(fact);
     });
     for (Index index = 1; index <= std::max(was.log().last_index(), is.log().last_index());
          ++index) {
-        expect(IsOnlyIn(is.log(), was.log(), index), "new entry", [&](const RunFact& fact) {
+        expect(IsOnlyIn(is.log(), was.log(), index), "new entry", [&](const Fact& fact) {
             return fact.Is<Appended, Replicated>() && Covers(fact, index);
         });
-        expect(IsOnlyIn(was.log(), is.log(), index), "lost entry", [&](const RunFact& fact) {
+        expect(IsOnlyIn(was.log(), is.log(), index), "lost entry", [&](const Fact& fact) {
             return (fact.Is<Overwritten>() && Covers(fact, index)) || Reports<LogChanged>(fact);
         });
     }
@@ -184,7 +184,7 @@ void CheckChangesOf(const Server& before, const Server& after, const RecordedSte
 // An action runs all its stages at once. Their states are missed if it lets a server work off its
 // queue, or run into a crash, or if it wipes the disk of a running server.
 bool HidesStates(const RecordedStep& step) {
-    for (const RunFact& fact : step.facts) {
+    for (const Fact& fact : step.facts) {
         const auto* const report = fact.As<Reported>();
         const auto* const lifecycle =
             report ? std::get_if<LifecycleEvent>(&report->event->body) : nullptr;
@@ -200,7 +200,7 @@ bool HidesStates(const RecordedStep& step) {
 }
 
 template <class Kind>
-void CheckClaims(const RunFact& fact, const Kind& body, const RecordedStep& step) {
+void CheckClaims(const Fact& fact, const Kind& body, const RecordedStep& step) {
     for (const NodeId id : SubjectsOf(fact)) {
         bool holds = true;
         for (Index index = fact.first_index; index <= fact.last_index && holds; ++index) {
@@ -214,7 +214,7 @@ void CheckClaims(const RunFact& fact, const Kind& body, const RecordedStep& step
 }
 
 // A vote or an entry is unsaved if a crash at the end of the step would lose it.
-void CheckUnsaved(const RunFact& fact, NodeId id, const Cluster& end) {
+void CheckUnsaved(const Fact& fact, NodeId id, const Cluster& end) {
     const bool is_vote = (fact.Is<Voted>() && !fact.As<Voted>()->is_pre_vote) ||
                          (fact.Is<Campaigned>() && !fact.As<Campaigned>()->is_pre_vote);
     const Node& node = end.server(id).node();
@@ -244,7 +244,7 @@ void CheckTally(const VoteCounted& tally, NodeId candidate, const RecordedStep& 
     }));
 }
 
-void CheckAtEnd(const RunFact& fact, const RecordedStep& step) {
+void CheckAtEnd(const Fact& fact, const RecordedStep& step) {
     if (fact.Is<VotesArrived>() && !fact.has_changed_rules)
         CheckTally(fact.As<VotesArrived>()->tally, fact.peer, step);
     for (const NodeId id : SubjectsOf(fact)) {
@@ -306,7 +306,7 @@ void CheckReason(const RecordedStep& step) {
         values.clear();
         return why_not_test::MatchPattern("{before}" + pattern + "{after}", text, values);
     };
-    const RunFact& main = step.facts.front();
+    const Fact& main = step.facts.front();
     if (main.Is<Acknowledged>() && (says("knew of {count} of the {needed} copies") ||
                                     says("was on {old} of the old voters ({old_needed} needed) and "
                                          "{count} of the new ({needed} needed)"))) {
@@ -371,7 +371,7 @@ struct Auditor {
                 CHECK_MESSAGE(!HasSubstring(version, gap), version);
         }
     }
-    void CheckFact(const RunFact& fact, const RecordedStep& step) {
+    void CheckFact(const Fact& fact, const RecordedStep& step) {
         const FactText text = DescribeFact(fact);
         INFO("fact: ", text.WithExplanation().english());
         for (const LocalizedText* const part : {&text.sentence, &text.explanation, &text.reason})
@@ -401,7 +401,7 @@ struct Auditor {
             for (const Server& before : step.states[i - 1]->servers())
                 CheckChangesOf(before, step.states[i]->server(before.id()), step);
         }
-        for (const RunFact& fact : step.facts) CheckFact(fact, step);
+        for (const Fact& fact : step.facts) CheckFact(fact, step);
         if (!step.facts.empty()) CheckReason(step);
         CheckText(step.caption.sentence);
         CheckText(step.caption.details);

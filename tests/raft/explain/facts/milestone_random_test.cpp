@@ -252,7 +252,7 @@ std::string AnyLines(Rng& rng, const Cluster& cluster, int number, bool is_new_l
 
 Situations ToldSince(const FactLog& fact_log, EventId first_event) {
     Situations told;
-    const std::vector<RunFact>& all = fact_log.milestones();
+    const std::vector<Fact>& all = fact_log.milestones();
     for (auto one = all.rbegin(); one != all.rend() && one->event >= first_event; ++one) {
         const std::string text = DescribeFact(*one).WithExplanation().english();
         const std::size_t old_size = told.size();
@@ -342,7 +342,7 @@ TEST_CASE("milestones: no fault of the fuzzer leads to script syntax or a missin
             cluster.ClearEvents();
         }
         EventId previous_event = 0;
-        for (const RunFact& milestone : fact_log.milestones()) {
+        for (const Fact& milestone : fact_log.milestones()) {
             INFO("seed ", seed, ": ", DescribeFact(milestone).WithExplanation().english());
             if (!has_awkward_values) {
                 const LocalizedText text = DescribeFact(milestone).WithExplanation();

@@ -22,7 +22,7 @@ std::string Transcript(const std::string& setup, const std::string& commands) {
     FactLog fact_log;
     for (const Event& event : cluster.events()) fact_log.Add(event);
     std::string text;
-    for (const RunFact& milestone : fact_log.milestones()) {
+    for (const Fact& milestone : fact_log.milestones()) {
         CheckChinese(DescribeFact(milestone).WithExplanation());
         if (milestone.event <= last_of_setup) continue;
         const std::string lesson(LessonAbout(milestone));

@@ -914,7 +914,7 @@ constexpr CauseKind kSituations[] = {
 
 // Checks the situation of `cluster` against the longest pattern that it has, and counts that.
 void CheckSituation(const Cluster& cluster, std::map<std::string, int>& counts) {
-    const std::string sentence = DescribeSituation(cluster).english();
+    const std::string sentence = DescribeState(cluster).english();
     Statement statement{cluster, {}, std::nullopt, cluster.leader().value_or(NodeId{})};
     if (!cluster.leader()) statement.stall = Stall::kNoLeader;
     const auto matched_length = [&](const CauseKind& kind) {
@@ -1050,7 +1050,7 @@ TEST_CASE("situation: heartbeats and writes do not change it") {
         std::set<std::string> sentences;
         Cluster copy = run.cluster();
         for (const Micros end = copy.now() + duration; copy.now() < end && copy.StepEvent();)
-            sentences.insert(DescribeSituation(copy).english());
+            sentences.insert(DescribeState(copy).english());
         return std::vector(sentences.begin(), sentences.end());
     };
     CHECK(sentences_within(kSecond) == std::vector<std::string>{"S1 is the leader of term 1."});
@@ -1068,7 +1068,7 @@ TEST_CASE("situation: it calls nothing impossible that a broken rule then does")
         REQUIRE(run.Type(script));
         Cluster copy = run.cluster();
         for (const Micros end = copy.now() + kSecond; copy.now() < end && copy.StepEvent();) {
-            const std::string sentence = DescribeSituation(copy).english();
+            const std::string sentence = DescribeState(copy).english();
             REQUIRE_MESSAGE(sentence.find(false_claim) == std::string::npos, sentence);
         }
     };

@@ -383,7 +383,7 @@ constexpr SentenceKind kSentenceKinds[] = {
 
 // Other tests check these: the causes in stated_causes_test.cpp, the situations of the lessons in
 // milestone_random_test.cpp, and the rest are the descriptions of single events and commands.
-bool IsCheckedElsewhere(const RunFact& milestone) {
+bool IsCheckedElsewhere(const Fact& milestone) {
     using namespace facts;
     return (milestone.is_action() && DescribeFact(milestone).explanation.empty()) ||
            milestone.Is<Campaigned, VoteSplit, CannotWin, Stuck, HeldBack, Waiting, Answered,
@@ -598,8 +598,8 @@ TEST_CASE("outline: each sentence about a random run is true") {
         for (const Cluster& state : auditor.states) {
             for (const Event& event : state.events()) fact_log.Add(event);
         }
-        for (const auto* const steps : {&fact_log.milestones(), &fact_log.details()}) {
-            for (const RunFact& step : *steps) {
+        for (const auto* const steps : {&fact_log.milestones(), &fact_log.minor_facts()}) {
+            for (const Fact& step : *steps) {
                 const int checked_count =
                     auditor.Check(DescribeFact(step).WithExplanation(), step.event, step.event);
                 CHECK_MESSAGE((checked_count > 0 || IsCheckedElsewhere(step)),

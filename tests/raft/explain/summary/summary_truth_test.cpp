@@ -44,7 +44,7 @@ class Auditor {
     // Adds the patterns that it has found true to `said`.
     Auditor(History history, std::set<std::string>& said) : said_(said) {
         const EventId end = history.cluster().last_event();
-        FactLog log(/*keeps_details=*/true);
+        FactLog log(/*keeps_minor_facts=*/true);
         for (const Event& event :
              history.Events(history.branch(), history.branches().front().fork_event + 1, end)) {
             log.Add(event);
@@ -53,8 +53,8 @@ class Auditor {
                 continue;
             if (const auto fact = PlainFactOf(event, {})) Remember(*fact);
         }
-        for (const RunFact& fact : log.milestones()) Remember(fact);
-        for (const RunFact& fact : log.details()) Remember(fact);
+        for (const Fact& fact : log.milestones()) Remember(fact);
+        for (const Fact& fact : log.minor_facts()) Remember(fact);
         history.Go({history.branch(), history.StartOf(history.branch())});
         do {
             if (states_.empty() || !history.cluster().events().empty())
@@ -87,7 +87,7 @@ class Auditor {
     }
 
   private:
-    void Remember(const RunFact& fact) {
+    void Remember(const Fact& fact) {
         const FactText text = DescribeFact(fact);
         const std::string all = JoinSentences(text.WithExplanation(), text.reason).english() + " ";
         for (std::size_t start = 0, end = 0; (end = all.find(". ", start)) != all.npos;

@@ -1,9 +1,9 @@
-// The key moments that states give: what is committed, what is stuck, who catches up and who leads.
+// The items that states give: what is committed, what is stuck, who catches up and who leads.
 #include <algorithm>
 #include <set>
 
 #include "raft/explain/events/translator.h"
-#include "raft/explain/summary/draft_step.h"
+#include "raft/explain/summary/summary_item.h"
 #include "raft/sim/monitors/diagnosis.h"
 #include "raft/sim/types/print.h"
 
@@ -88,42 +88,43 @@ struct LeaderEntries {
     Index last = 0;
 };
 
-class PhaseTeller {
+class IntervalReader {
   public:
-    explicit PhaseTeller(const SummaryContext& context) : context_(context) {}
+    explicit IntervalReader(const SummaryContext& context) : context_(context) {}
 
-    [[nodiscard]] std::vector<KeyMoment> Tell(std::span<const RunPhase> phases) && {
-        for (const RunPhase& phase : phases) {
-            phase_ = &phase;
-            if (const auto leader = phase.start.leader()) {
+    [[nodiscard]] std::vector<SummaryItem> Tell(std::span<const RunInterval> intervals) && {
+        for (const RunInterval& interval : intervals) {
+            interval_ = &interval;
+            if (const auto leader = interval.start.leader()) {
                 TellBackoff(*leader);
                 TellCatchUp(*leader);
             }
-            TellCommit(CommittedLogOf(phase.end).last() ==
-                       CommittedLogOf(phases.back().end).last());
-            for (const NodeId leader : ServersWhere(phase.start, IsLeading))
+            TellCommit(CommittedLogOf(interval.end).last() ==
+                       CommittedLogOf(intervals.back().end).last());
+            for (const NodeId leader : ServersWhere(interval.start, IsLeading))
                 TellUncommitted(leader);
             // Next to an election that another server wins, they would distract from it.
-            const auto has_election = [](const RunPhase& one) {
-                return std::ranges::any_of(one.facts, [](const RunFact& fact) {
+            const auto has_election = [](const RunInterval& one) {
+                return std::ranges::any_of(one.facts, [](const Fact& fact) {
                     return fact.Is<facts::Elected>() && fact.term > 1;
                 });
             };
-            if (!has_election(phase) && (&phase == &phases.back() || !has_election((&phase)[1])))
+            if (!has_election(interval) &&
+                (&interval == &intervals.back() || !has_election((&interval)[1])))
                 TellHopelessCandidates();
         }
-        return std::move(moments_);
+        return std::move(items_);
     }
 
   private:
-    using enum KeyMoment::Weight;
+    using enum SummaryItem::Weight;
 
-    // Returns the state of the phase from which `test` passes, or else its last.
+    // Returns the state of the interval from which `test` passes, or else its last.
     [[nodiscard]] Cluster First(const std::function<bool(const Cluster&)>& test) const {
-        if (test(phase_->start)) return phase_->start;
-        const EventId to = phase_->end.last_event();
+        if (test(interval_->start)) return interval_->start;
+        const EventId to = interval_->end.last_event();
         return context_.states.First(
-            context_.states.SkipAhead(phase_->start.last_event(), to, test), to, test);
+            context_.states.SkipAhead(interval_->start.last_event(), to, test), to, test);
     }
     [[nodiscard]] bool IsCommandLike(const Log& log, Index index) const {
         return index < log.first_index() ||
@@ -150,28 +151,28 @@ class PhaseTeller {
                                                                   : EntriesByIndex(first, last)}});
         return {text, std::move(args)};
     }
-    // Adds a moment that marks the copies of `entries`. The result is valid until the next call.
-    KeyMoment& Add(KeyMoment::Weight weight, const Cluster& state, const LeaderEntries& entries,
-                   const MsgId& title, const MsgId& brief,
-                   const std::vector<NodeId>& servers = {}) {
-        return moments_.emplace_back(
-            KeyMoment{.weight = weight,
-                      .event = state.last_event(),
-                      .title = Say(title, state, entries, servers),
-                      .brief = Say(brief, state, entries, servers),
-                      .mark = BoxAroundCopies(state, entries.leader, entries.first, entries.last)});
+    // Adds an item that marks the copies of `entries`. The result is valid until the next call.
+    SummaryItem& Add(SummaryItem::Weight weight, const Cluster& state, const LeaderEntries& entries,
+                     const MsgId& title, const MsgId& brief,
+                     const std::vector<NodeId>& servers = {}) {
+        return items_.emplace_back(SummaryItem{
+            .weight = weight,
+            .event = state.last_event(),
+            .title = Say(title, state, entries, servers),
+            .brief = Say(brief, state, entries, servers),
+            .mark = BoxAroundCopies(state, entries.leader, entries.first, entries.last)});
     }
 
     // ---- Followers that are behind ----
 
     // The leader's search for the last entry that it shares with a follower (§5.3).
     void TellBackoff(NodeId leader) {
-        const RunFact* last = nullptr;
+        const Fact* last = nullptr;
         std::set<NodeId> followers;
-        for (const RunFact& fact : phase_->facts) {
+        for (const Fact& fact : interval_->facts) {
             if (!fact.Is<facts::BackedOff>() || fact.peer != leader) continue;
-            const Index agreed =
-                CommonPrefix(LogIn(phase_->start, fact.server()), LogIn(phase_->start, leader));
+            const Index agreed = CommonPrefix(LogIn(interval_->start, fact.server()),
+                                              LogIn(interval_->start, leader));
             if (agreed == 0 || fact.As<facts::BackedOff>()->next_index != agreed + 1) continue;
             if (last != nullptr && *last->As<facts::BackedOff>() != *fact.As<facts::BackedOff>())
                 break;
@@ -186,40 +187,41 @@ class PhaseTeller {
             return CommonPrefix(LogIn(state, id), LogIn(state, leader)) != index;
         });
         if (followers.empty()) return;
-        KeyMoment& moment =
-            Add(context_.last_given_term != 0 ? kRound : kDetail, state, {leader, index, index},
+        SummaryItem& item =
+            Add(context_.last_given_term != 0 ? kRound : kMinor, state, {leader, index, index},
                 _("{leader} finds the match"),
                 _("{servers} rejected AppendEntries, so {leader} lowered nextIndex until the logs "
                   "matched, at {entries}."),
                 {followers.begin(), followers.end()});
         followers.insert(leader);
-        moment.mark = BoxAround({followers.begin(), followers.end()}, index, index,
-                                FormatText(_("last match: entry {index}"), {{"index", index}}));
+        item.mark = BoxAround({followers.begin(), followers.end()}, index, index,
+                              FormatText(_("last match: entry {index}"), {{"index", index}}));
     }
 
     // Returns the first entry of `leader` that `id` lacks, apart from those that a fact gives it.
     [[nodiscard]] Index FirstMissing(NodeId id, NodeId leader) const {
-        Log log = LogIn(phase_->start, id);
+        Log log = LogIn(interval_->start, id);
         // Until it is in the leader's term, entries can only come from an earlier leader.
-        const Term term = phase_->start.server(leader).node().current_term();
-        if (phase_->start.server(id).node().current_term() < term &&
-            log.last() != LogIn(phase_->end, id).last()) {
+        const Term term = interval_->start.server(leader).node().current_term();
+        if (interval_->start.server(id).node().current_term() < term &&
+            log.last() != LogIn(interval_->end, id).last()) {
             static_cast<void>(First([&](const Cluster& now) {
                 const bool is_in_term = now.server(id).node().current_term() >= term;
                 if (!is_in_term) log = LogIn(now, id);
                 return is_in_term;
             }));
         }
-        for (const RunFact& fact : phase_->facts) {
+        for (const Fact& fact : interval_->facts) {
             if (fact.Is<facts::Overwritten, facts::SnapshotInstalled>() && fact.server() == id)
                 log = LogIn(context_.states.After(fact.event), id);
         }
-        return CommonPrefix(log, LogIn(phase_->start, leader)) + 1;
+        return CommonPrefix(log, LogIn(interval_->start, leader)) + 1;
     }
 
-    // Followers get entries that were committed, or are of an earlier term, when the phase starts.
+    // Followers get entries that were committed, or are of an earlier term, when the interval
+    // starts.
     void TellCatchUp(NodeId leader) {
-        const Node& node = phase_->start.server(leader).node();
+        const Node& node = interval_->start.server(leader).node();
         const Log& log = node.log();
         Index last_old = log.last_index();
         while (last_old > node.commit_index() && log.TermAt(last_old) == node.current_term())
@@ -227,10 +229,10 @@ class PhaseTeller {
         while (last_old > 0 && !IsCommandLike(log, last_old)) last_old -= 1;
         std::vector<NodeId> followers;
         std::map<NodeId, std::pair<Index, Index>> ranges;
-        for (const Server& server : phase_->start.servers()) {
+        for (const Server& server : interval_->start.servers()) {
             const Index first = FirstMissing(server.id(), leader);
             const Index last =
-                std::min(last_old, CommonPrefix(LogIn(phase_->end, server.id()), log));
+                std::min(last_old, CommonPrefix(LogIn(interval_->end, server.id()), log));
             if (first > last) continue;
             followers.push_back(server.id());
             ranges[server.id()] = {first, last};
@@ -242,7 +244,7 @@ class PhaseTeller {
             });
         });
         if (CommonPrefix(LogIn(state, leader), log) < last_old) return;
-        const bool was_missed = ranges.begin()->second.second <= phase_->committed_before ||
+        const bool was_missed = ranges.begin()->second.second <= interval_->committed_before ||
                                 context_.last_given_term != 0;
         // The box also covers a no-op that has come with the entries.
         const auto has_next = [&](NodeId id) {
@@ -263,7 +265,7 @@ class PhaseTeller {
             is_complete &= range.second == last_old;
             ExtendBox(box, id, range.first, range.second);
         }
-        KeyMoment& moment = Add(was_missed ? kResult : kFault, state, {leader, first, last},
+        SummaryItem& item = Add(was_missed ? kResult : kContext, state, {leader, first, last},
                                 !is_complete || !was_missed ? _("Replication")
                                 : followers.size() == 1     ? _("{servers} catches up")
                                                             : _("{servers} catch up"),
@@ -272,12 +274,11 @@ class PhaseTeller {
                                     ? _("{servers} caught up by receiving {entries} from {leader}.")
                                     : _("{servers} received {entries} from {leader}."),
                                 followers);
-        moment.mark = std::move(box);
+        item.mark = std::move(box);
         if (followers.size() == 1 &&
             state.server(leader).node().configuration().IsLearner(followers.front())) {
-            moment.sentence =
-                Say(_("{servers} received {entries} as a learner, which has no vote."), state,
-                    {leader, first, last}, followers);
+            item.sentence = Say(_("{servers} received {entries} as a learner, which has no vote."),
+                                state, {leader, first, last}, followers);
         }
     }
 
@@ -285,8 +286,8 @@ class PhaseTeller {
 
     void TellCommit(bool is_last) {
         const bool tells_rounds = context_.tells_rounds && is_last;
-        const Log& log = CommittedLogOf(phase_->end);
-        Index first = phase_->committed_before + 1;
+        const Log& log = CommittedLogOf(interval_->end);
+        Index first = interval_->committed_before + 1;
         Index last = log.last_index();
         while (first <= last && !IsCommandLike(log, first)) first += 1;
         while (first <= last && !IsCommandLike(log, last)) last -= 1;
@@ -300,32 +301,32 @@ class PhaseTeller {
         const Cluster state =
             First([&](const Cluster& now) { return CommittedLogOf(now).last_index() >= last; });
         const std::vector<NodeId> leaders = ServersWhere(state, [&](const Server& server) {
-            return IsLeading(phase_->start.server(server.id())) &&
+            return IsLeading(interval_->start.server(server.id())) &&
                    server.node().commit_index() >= last;
         });
-        const auto is_miscounted = [&](const RunFact& fact) {
+        const auto is_miscounted = [&](const Fact& fact) {
             return fact.Is<facts::Committed>() && fact.is_anomaly() && fact.last_index >= last;
         };
-        if (leaders.empty() || std::ranges::any_of(phase_->facts, is_miscounted)) return;
+        if (leaders.empty() || std::ranges::any_of(interval_->facts, is_miscounted)) return;
         LeaderEntries entries{leaders.front(), first, last};
         TellAppend(entries, tells_rounds);
         if (context_.is_plain && (tells_rounds || !context_.tells_rounds))
             entries.first = TellEarlierCommits(entries, state) + 1;
         // Copies that are already on their way belong to the same picture.
         const Micros due = state.now() + state.options().latency.high;
-        const std::vector<NodeId> holders = VotersWith(phase_->end, entries.leader, last);
+        const std::vector<NodeId> holders = VotersWith(interval_->end, entries.leader, last);
         const Cluster complete = First([&](const Cluster& now) {
             return now.last_event() >= state.last_event() &&
                    AllBut(holders, VotersWith(now, entries.leader, last)).empty();
         });
         if (tells_rounds && entries.first == first)
             TellReplication(entries, context_.states.Before(state.last_event()));
-        const bool has_catch_up = std::ranges::any_of(moments_, [&](const KeyMoment& other) {
+        const bool has_catch_up = std::ranges::any_of(items_, [&](const SummaryItem& other) {
             return other.event == complete.last_event() && other.weight == kResult;
         });
         AddCommit(entries, complete.now() > due || tells_rounds || has_catch_up ? state : complete,
                   tells_rounds);
-        ExplainDeletion(moments_.back(), log, entries);
+        ExplainDeletion(items_.back(), log, entries);
         // A catch-up already tells of the entries of earlier terms.
         const bool is_old = log.TermAt(last) != state.server(entries.leader).node().current_term();
         if (complete.now() > due && !(has_catch_up && is_old))
@@ -334,7 +335,7 @@ class PhaseTeller {
     }
 
     // Unlike x=1, the notation -x does not explain itself.
-    static void ExplainDeletion(KeyMoment& commit, const Log& log, const LeaderEntries& entries) {
+    static void ExplainDeletion(SummaryItem& commit, const Log& log, const LeaderEntries& entries) {
         for (Index index = entries.first; index <= entries.last; ++index) {
             const LogCommand* const command = log.At(index).command();
             if (command == nullptr || command->operation.kind != Operation::Kind::kDelete) continue;
@@ -345,7 +346,7 @@ class PhaseTeller {
     }
 
     // Where each commitIndex is drawn, those of `entries` that were committed before `state` need a
-    // moment of their own. Returns the last index that has one.
+    // item of their own. Returns the last index that has one.
     Index TellEarlierCommits(LeaderEntries entries, const Cluster& state) {
         entries.last = CommittedLogOf(context_.states.Before(state.last_event())).last_index();
         if (entries.last < entries.first) return entries.first - 1;
@@ -363,72 +364,70 @@ class PhaseTeller {
         const bool is_on_all = AllBut(node.configuration().voters, holders).empty();
         const bool is_repetition = std::exchange(last_commit_, {entries.leader, holders}) ==
                                    std::pair(entries.leader, holders);
-        KeyMoment& moment = Add(is_on_all || is_repetition ? kRoutine : kResult, state, entries,
+        SummaryItem& item = Add(is_on_all || is_repetition ? kRoutine : kResult, state, entries,
                                 _("{leader} commits {entry}"), _("{leader} committed {entries}."));
-        moment.is_commit = true;
+        item.is_commit = true;
         // The mark of the committed prefix must then end before these entries.
         const auto conflicts = [&](const Server& server) {
             const Log& own = server.node().log();
             return CommonPrefix(own, log) < std::min(own.last_index(), entries.last);
         };
-        const FormatArg where{"where", moment.mark->text};
+        const FormatArg where{"where", item.mark->text};
         const bool is_joint =
             node.configuration().joint() ||
             node.ConfigurationAsOf(std::max(entries.last, node.log().base().index)).joint();
         if (!is_joint && std::ranges::any_of(state.servers(), conflicts)) {
-            moment.mark->text = FormatText(_("committed, {where}"), {where});
+            item.mark->text = FormatText(_("committed, {where}"), {where});
         } else if (!is_joint && entries.first == entries.last &&
                    node.log().last_index() > entries.last) {
             // The label then stands in the column of a later entry.
-            moment.mark->text =
+            item.mark->text =
                 FormatText(_("entry {index} {where}"), {{"index", entries.last}, where});
         }
         if (!IsOnMajority(state, entries.leader, entries.last)) return;
         Index own = entries.first;
         while (own <= log.last_index() && log.TermAt(own) != node.current_term()) own += 1;
         if (own > log.last_index()) {
-            moment.weight = kFailure;
-            moment.sentence =
-                Say(_("{leader} committed {entries} without an entry of its own term."), state,
-                    entries);
+            item.weight = kFailure;
+            item.sentence = Say(_("{leader} committed {entries} without an entry of its own term."),
+                                state, entries);
         } else if (own > entries.first) {
-            moment.weight = kResult;
+            item.weight = kResult;
             entries.last = std::max(entries.last, own);
-            moment.mark = BoxAroundCopies(state, entries.leader, entries.first, entries.last);
-            moment.brief =
+            item.mark = BoxAroundCopies(state, entries.leader, entries.first, entries.last);
+            item.brief =
                 Say(_("{leader} committed {own} in its own term, and thereby also {entries}."),
                     state, {entries.leader, entries.first, own - 1}, {},
                     {{"own", context_.NameEntries(log, own, entries.last)}});
         } else if (holders.size() > 1) {
             if (is_on_all) {
-                moment.sentence =
+                item.sentence =
                     Say(tells_rounds ? _("{leader} learned that a majority had {entries}, and "
                                          "advanced its commitIndex.")
                                      : _("{leader} replicated and committed {entries}."),
                         state, entries);
             } else {
-                DescribePartialCommit(moment, entries, state);
+                DescribePartialCommit(item, entries, state);
             }
             const std::vector<NodeId> followers = AllBut(holders, {entries.leader});
             if (std::ranges::all_of(followers, [&](NodeId id) {
                     return WasDropped(entries.leader, id, entries.last, state);
                 }))
-                moment.sentence =
-                    JoinAsClauses({Say(_("{leader} sent {entries} to {servers} again."), state,
-                                       entries, followers),
-                                   moment.brief});
+                item.sentence = JoinAsClauses({Say(_("{leader} sent {entries} to {servers} again."),
+                                                   state, entries, followers),
+                                               item.brief});
             const auto knows = [&](const Server& server) {
                 return server.node().commit_index() >= entries.first;
             };
             if (context_.is_plain && (tells_rounds || !is_repetition) &&
                 ServersWhere(state, knows).size() == 1)
-                moment.reason = _("The followers did not know yet.");
+                item.reason = _("The followers did not know yet.");
         }
     }
 
     // The leader commits as soon as it knows of a majority. So only a bare majority is named as the
     // cause: of a larger one, the leader may have counted any part.
-    void DescribePartialCommit(KeyMoment& commit, const LeaderEntries& entries,
+    void DescribePartialCommit(SummaryItem& commit, const LeaderEntries& entries,
                                const Cluster& state) const {
         const Node& node = state.server(entries.leader).node();
         const std::vector<NodeId> holders = VotersWith(state, entries.leader, entries.last);
@@ -456,16 +455,17 @@ class PhaseTeller {
             told_.contains({node.current_term(), entries.last}))
             return;
         const bool tells_each_write = context_.is_plain && !context_.tells_rounds;
-        Add(tells_rounds || tells_each_write ? kRound : kDetail, state, entries,
+        Add(tells_rounds || tells_each_write ? kRound : kMinor, state, entries,
             _("{leader} appends {entry}"), _("The leader {leader} appended {entries} to its log."))
             .reason = node.options().bugs.empty()
                           ? _("An entry is not committed until a majority has it.")
                           : MsgId();
-        NameClients(moments_.back(), entries, state);
+        NameClients(items_.back(), entries, state);
     }
 
     // Who has sent the entries matters if several clients have, or one had to find the leader.
-    void NameClients(KeyMoment& append, const LeaderEntries& entries, const Cluster& state) const {
+    void NameClients(SummaryItem& append, const LeaderEntries& entries,
+                     const Cluster& state) const {
         std::vector<ClientId> clients;
         std::vector<LocalizedText> names;
         for (Index index = entries.first; index <= entries.last; ++index) {
@@ -475,7 +475,7 @@ class PhaseTeller {
             clients.push_back(command->client);
             names.emplace_back(PrintClient(command->client));
         }
-        const bool was_refused = std::ranges::any_of(context_.facts, [&](const RunFact& fact) {
+        const bool was_refused = std::ranges::any_of(context_.facts, [&](const Fact& fact) {
             const auto* const answer = fact.As<facts::Answered>();
             return fact.event < append.event &&
                    (answer != nullptr ? answer->reply->status == RequestStatus::kRefused
@@ -520,8 +520,8 @@ class PhaseTeller {
                 late.first, CommonPrefix(LogIn(commit, id), LogIn(commit, entries.leader)) + 1);
         if (late.first > late.last) return;
         // The same request may have brought older entries.
-        std::erase_if(moments_, [&](const KeyMoment& other) {
-            return other.event == state.last_event() && other.weight == kFault;
+        std::erase_if(items_, [&](const SummaryItem& other) {
+            return other.event == state.last_event() && other.weight == kContext;
         });
         const bool is_resent = std::ranges::all_of(
             followers, [&](NodeId id) { return WasDropped(late.leader, id, late.last, state); });
@@ -534,8 +534,7 @@ class PhaseTeller {
             followers, late.first, late.last,
             FormatText(_("{time} later"), {{"time", DurationText(state.now() - commit.now())}}));
         if (is_resent)
-            moments_.back().reason =
-                _("A leader keeps sending entries until they are acknowledged.");
+            items_.back().reason = _("A leader keeps sending entries until they are acknowledged.");
     }
 
     // Whether a request from `leader` to `id` with the entry at `index` was dropped before `state`.
@@ -547,7 +546,7 @@ class PhaseTeller {
                    request->prev_log.index < index &&
                    index <= request->prev_log.index + request->entries.size();
         };
-        return std::ranges::any_of(context_.facts, [&](const RunFact& fact) {
+        return std::ranges::any_of(context_.facts, [&](const Fact& fact) {
             return fact.Is(facts::Acted::Kind::kMessageFault) && fact.event <= state.last_event() &&
                    std::ranges::any_of(
                        context_.states.MessagesOf(fact.event, MessageFate::kDropped), has_entry);
@@ -556,30 +555,30 @@ class PhaseTeller {
 
     void TellLearning(const LeaderEntries& entries) {
         const auto has_applied = [&](const Server& server) {
-            const auto installs = [&](const RunFact& fact) {
+            const auto installs = [&](const Fact& fact) {
                 return fact.Is<facts::SnapshotInstalled>() && fact.server() == server.id();
             };
             return server.id() != entries.leader && server.node().last_applied() >= entries.last &&
                    server.node().commit_index() >= entries.last &&
-                   std::ranges::none_of(phase_->facts, installs);
+                   std::ranges::none_of(interval_->facts, installs);
         };
-        const std::vector<NodeId> followers = ServersWhere(phase_->end, has_applied);
+        const std::vector<NodeId> followers = ServersWhere(interval_->end, has_applied);
         if (followers.empty()) return;
         const Cluster state =
             First([&](const Cluster& now) { return ServersWhere(now, has_applied) == followers; });
-        Add(kElection, state, entries, _("Followers apply {entry}"),
+        Add(kMajor, state, entries, _("Followers apply {entry}"),
             _("{servers} learned of the commit from a later AppendEntries, and applied {entries}."),
             followers)
             .mark = BoxAroundApplied(state, followers, entries.first, entries.last);
         if (entries.last > 1 && followers.size() + 1 == state.servers().size() &&
             state.server(entries.leader).node().last_applied() >= entries.last)
-            moments_.back().reason = _("All servers applied the same commands in the same order.");
+            items_.back().reason = _("All servers applied the same commands in the same order.");
     }
 
     // Returns the index of an earlier entry of the write at `index`, if its client has retried it.
     [[nodiscard]] std::optional<Index> OriginalOfRetry(const Log& log, Index index) const {
         const LogCommand* const command = log.At(index).command();
-        const auto is_duplicate = [&](const RunFact& fact) {
+        const auto is_duplicate = [&](const Fact& fact) {
             const auto* const answer = fact.As<facts::Answered>();
             return answer != nullptr
                        ? answer->reply->is_duplicate && answer->reply->entry_id.index == index
@@ -604,7 +603,7 @@ class PhaseTeller {
         const std::vector<NodeId> holders = ServersWhere(state, has_it);
         if (holders.size() != 1) return;
         const FormatArg client{"client", PrintClient(log.At(index).command()->client)};
-        moments_.push_back(
+        items_.push_back(
             {.weight = kResult,
              .event = state.last_event(),
              .title = FormatText(_("{client} retries"), {client}),
@@ -617,9 +616,9 @@ class PhaseTeller {
     // ---- What does not succeed ----
 
     void TellUncommitted(NodeId leader) {
-        // The leader may step down, and then lose the entries, within the phase.
-        const Cluster end = IsLeading(phase_->end.server(leader))
-                                ? phase_->end
+        // The leader may step down, and then lose the entries, within the interval.
+        const Cluster end = IsLeading(interval_->end.server(leader))
+                                ? interval_->end
                                 : context_.states.Before(First([&](const Cluster& now) {
                                                              return !IsLeading(now.server(leader));
                                                          }).last_event());
@@ -631,7 +630,7 @@ class PhaseTeller {
                 context_.IsBookkeeping(log.At(entries.first))))
             entries.first += 1;
         if (entries.first > entries.last || !IsLeading(end.server(leader)) ||
-            phase_->end.IsCommitted(log, entries.last))
+            interval_->end.IsCommitted(log, entries.last))
             return;
         const std::vector<NodeId> holders = VotersWith(end, leader, entries.last);
         const bool has_load = end.load().commands_per_second != 0;
@@ -639,8 +638,8 @@ class PhaseTeller {
         const Diagnosis why = WhyNoCommit(end.simulation(), leader);
         const bool is_stuck = why.cause <= StallCause::kMinority && !end.server(leader).paused() &&
                               !CanStillCommit(end, leader, entries.first) &&
-                              end.now() - phase_->start.now() >= end.options().latency.low;
-        const bool has_spread = holders != VotersWith(phase_->start, leader, entries.last);
+                              end.now() - interval_->start.now() >= end.options().latency.low;
+        const bool has_spread = holders != VotersWith(interval_->start, leader, entries.last);
         const bool gets_stuck = is_stuck && told_stuck_.insert(key).second;
         if (!gets_stuck && (has_load || (!has_spread && told_.contains(key)))) return;
         told_.insert(key);
@@ -650,9 +649,9 @@ class PhaseTeller {
                    VotersWith(now, leader, entries.last) == holders;
         });
         const std::vector<NodeId> followers = AllBut(holders, {leader});
-        const KeyMoment::Weight weight = is_stuck                 ? kAside
-                                         : phase_->is_interrupted ? kResult
-                                                                  : kRound;
+        const SummaryItem::Weight weight = is_stuck                    ? kAside
+                                           : interval_->is_interrupted ? kResult
+                                                                       : kRound;
         if (gets_stuck) {
             AddStuck(entries, state, end, why);
         } else if (followers.empty()) {
@@ -681,24 +680,24 @@ class PhaseTeller {
         state =
             context_.states.First(state.last_event(), end.last_event(),
                                   [&](const Cluster& now) { return learners_in(now) == learners; });
-        KeyMoment& moment = Add(kResult, state, entries, _("{leader} cannot commit"),
+        SummaryItem& item = Add(kResult, state, entries, _("{leader} cannot commit"),
                                 _("{leader} could not commit {entries}."));
         const bool is_stored = IsOnMajority(state, entries.leader, entries.first);
-        moment.sentence = Say(is_stored || why.counted_voters != CountedVoters::kAll
-                                  ? _("{leader} could not commit {entries}: {cause}.")
-                                  : _("Without a majority, {leader} could not commit {entries}."),
-                              state, entries, {}, {{"cause", DescribeCause(why)}});
+        item.sentence = Say(is_stored || why.counted_voters != CountedVoters::kAll
+                                ? _("{leader} could not commit {entries}: {cause}.")
+                                : _("Without a majority, {leader} could not commit {entries}."),
+                            state, entries, {}, {{"cause", DescribeCause(why)}});
         if (learners.empty()) return;
-        moment.sentence = JoinSentences(
-            moment.sentence, Say(_("{servers} had a copy, but a learner does not count."), state,
-                                 entries, learners));
+        item.sentence = JoinSentences(
+            item.sentence, Say(_("{servers} had a copy, but a learner does not count."), state,
+                               entries, learners));
     }
 
     void TellHopelessCandidates() {
-        const Cluster& end = phase_->end;
+        const Cluster& end = interval_->end;
         const std::vector<NodeId> candidates = ServersWhere(end, [&](const Server& server) {
             const Node& node = server.node();
-            const Node& earlier = phase_->start.server(server.id()).node();
+            const Node& earlier = interval_->start.server(server.id()).node();
             return IsRunning(end.simulation(), server.id()) &&
                    (node.role() == Role::kCandidate || node.role() == Role::kPreCandidate) &&
                    (node.role() != earlier.role() ||
@@ -715,7 +714,7 @@ class PhaseTeller {
         };
         const bool is_pre_vote = node.role() == Role::kPreCandidate;
         // Beside a leader, they matter only if the story has room.
-        moments_.push_back(
+        items_.push_back(
             {.weight = end.leader() ? kRound : kResult,
              .event = end.last_event(),
              .title = say(_("{servers} cannot win")),
@@ -727,17 +726,17 @@ class PhaseTeller {
         // With pre-votes, a candidate's term has risen only once.
         const bool has_risen_once =
             node.options().prevote != PreVote::kOff ||
-            node.current_term() <= phase_->start.server(node.id()).node().current_term() + 1;
+            node.current_term() <= interval_->start.server(node.id()).node().current_term() + 1;
         if (!is_pre_vote && has_risen_once)
-            moments_.back().sentence =
+            items_.back().sentence =
                 say(_("Without a majority, {servers} could not win an election."));
-        if (context_.shows_logs) moments_.back().mark = NoteOn(candidates, _("no majority"));
+        if (context_.shows_logs) items_.back().mark = NoteOn(candidates, _("no majority"));
     }
 
     const SummaryContext& context_;
-    const RunPhase* phase_ = nullptr;
-    std::vector<KeyMoment> moments_{};
-    // The last entries of the uncommitted ranges that have a moment, and of those that are stuck.
+    const RunInterval* interval_ = nullptr;
+    std::vector<SummaryItem> items_{};
+    // The last entries of the uncommitted ranges that have an item, and of those that are stuck.
     std::set<EntryId> told_{};
     std::set<EntryId> told_stuck_{};
     std::vector<NodeId> last_candidates_{};                 // That could not win.
@@ -745,7 +744,7 @@ class PhaseTeller {
 };
 
 // A write that no leader has appended.
-std::optional<KeyMoment> MomentOfWaitingWrite(const Cluster& end) {
+std::optional<SummaryItem> ItemOfWaitingWrite(const Cluster& end) {
     std::vector<LocalizedText> writes;
     for (const Request& request : end.requests()) {
         if (request.waiting() && !request.read_mode && !request.is_generated_load &&
@@ -757,12 +756,13 @@ std::optional<KeyMoment> MomentOfWaitingWrite(const Cluster& end) {
     const LocalizedText names = writes.size() <= kNamedEntriesMax
                                     ? JoinWithAnd(writes)
                                     : FormatText(_("{n} writes"), {{"n", writes.size()}});
-    return KeyMoment{KeyMoment::Weight::kRoutine, end.last_event(), _("The client waits"),
-                     FormatText(_("No leader had appended {entries} yet."), {{"entries", names}})};
+    return SummaryItem{
+        SummaryItem::Weight::kRoutine, end.last_event(), _("The client waits"),
+        FormatText(_("No leader had appended {entries} yet."), {{"entries", names}})};
 }
 
 // Entries beyond the end of the leader's log, which only its next entry will remove.
-std::optional<KeyMoment> MomentOfLeftovers(const SummaryContext& context, const Cluster& end,
+std::optional<SummaryItem> ItemOfLeftovers(const SummaryContext& context, const Cluster& end,
                                            NodeId leader) {
     const Log& leader_log = LogIn(end, leader);
     const Index first = leader_log.last_index() + 1;
@@ -776,8 +776,8 @@ std::optional<KeyMoment> MomentOfLeftovers(const SummaryContext& context, const 
     const Log& log = LogIn(end, holders.front());
     std::vector<NodeId> alike = holders;
     std::erase_if(alike, [&](NodeId id) { return LogIn(end, id).last() != log.last(); });
-    return KeyMoment{
-        .weight = KeyMoment::Weight::kResult,
+    return SummaryItem{
+        .weight = SummaryItem::Weight::kResult,
         .event = end.last_event(),
         .title = _("Not yet overwritten"),
         .brief = FormatText(
@@ -790,10 +790,10 @@ std::optional<KeyMoment> MomentOfLeftovers(const SummaryContext& context, const 
 }
 
 // All servers were down at once, and some have since applied their old commands again.
-std::optional<KeyMoment> MomentOfRebuiltState(const SummaryContext& context, const Cluster& end) {
+std::optional<SummaryItem> ItemOfRebuiltState(const SummaryContext& context, const Cluster& end) {
     const auto crash = std::find_if(context.facts.rbegin(), context.facts.rend(),
-                                    std::mem_fn(&RunFact::Is<facts::Crashed>));
-    const auto has_other_outcome = [](const RunFact& fact) {
+                                    std::mem_fn(&Fact::Is<facts::Crashed>));
+    const auto has_other_outcome = [](const Fact& fact) {
         return fact.Is<facts::Requested, facts::Acted, facts::SnapshotInstalled>();
     };
     if (crash == context.facts.rend() ||
@@ -812,8 +812,8 @@ std::optional<KeyMoment> MomentOfRebuiltState(const SummaryContext& context, con
         return server.up() && server.node().last_applied() >= last;
     });
     if (first > last || servers.empty()) return {};
-    return KeyMoment{
-        .weight = KeyMoment::Weight::kResult,
+    return SummaryItem{
+        .weight = SummaryItem::Weight::kResult,
         .event = end.last_event(),
         .title = _("The state is rebuilt"),
         .brief = FormatText(_("{servers} rebuilt the state by applying {entries} from the log."),
@@ -909,29 +909,29 @@ Annotation BoxAroundCopies(const Cluster& state, NodeId leader, Index first, Ind
                     {"old_all", configuration.outgoing_voters.size()}}));
 }
 
-std::vector<KeyMoment> MomentsOfPhases(const SummaryContext& context,
-                                       std::span<const RunPhase> phases) {
-    return PhaseTeller(context).Tell(phases);
+std::vector<SummaryItem> ItemsOfIntervals(const SummaryContext& context,
+                                          std::span<const RunInterval> intervals) {
+    return IntervalReader(context).Tell(intervals);
 }
 
-std::optional<KeyMoment> MomentOfOutcome(const SummaryContext& context, const Cluster& end,
-                                         const KeyMoment* last) {
-    const bool is_wait_told = std::ranges::any_of(context.facts, [&](const RunFact& fact) {
+std::optional<SummaryItem> ItemOfOutcome(const SummaryContext& context, const Cluster& end,
+                                         const SummaryItem* last) {
+    const bool is_wait_told = std::ranges::any_of(context.facts, [&](const Fact& fact) {
         return last != nullptr && fact.event == last->event && fact.Is<facts::Waiting>() &&
                !fact.As<facts::Waiting>()->operation.is_read;
     });
-    if (auto moment = MomentOfWaitingWrite(end); moment && !is_wait_told) return moment;
+    if (auto item = ItemOfWaitingWrite(end); item && !is_wait_told) return item;
     const auto leader = end.leader();
     if (!leader || last == nullptr) return {};
-    if (auto moment = MomentOfLeftovers(context, end, *leader)) return moment;
-    if (auto moment = MomentOfRebuiltState(context, end)) return moment;
+    if (auto item = ItemOfLeftovers(context, end, *leader)) return item;
+    if (auto item = ItemOfRebuiltState(context, end)) return item;
     const Term term = end.server(*leader).node().current_term();
     const std::vector<NodeId> followers = ServersWhere(end, [&](const Server& server) {
         return server.id() != leader && AreConnected(end.simulation(), server.id(), *leader) &&
                server.node().role() == Role::kFollower && server.node().leader() == leader &&
                server.node().current_term() == term;
     });
-    if (last->weight > KeyMoment::Weight::kFault || followers.empty() ||
+    if (last->weight > SummaryItem::Weight::kContext || followers.empty() ||
         context.states.After(last->event).now() == end.now())
         return {};
     const auto say = [&](const MsgId& text) {
@@ -939,8 +939,8 @@ std::optional<KeyMoment> MomentOfOutcome(const SummaryContext& context, const Cl
                                  {"term", term},
                                  {"servers", ListOfServers(followers)}});
     };
-    return KeyMoment{
-        KeyMoment::Weight::kResult, end.last_event(), say(_("{leader} stays leader")),
+    return SummaryItem{
+        SummaryItem::Weight::kResult, end.last_event(), say(_("{leader} stays leader")),
         say(_("{leader} remained the leader of term {term}, and {servers} followed it."))};
 }
 

@@ -1,9 +1,9 @@
-// The key moments that facts give: actions, elections, lost entries, snapshots and answers.
+// The items that facts give: actions, elections, lost entries, snapshots and answers.
 #include <algorithm>
 #include <set>
 
 #include "raft/explain/events/translator.h"
-#include "raft/explain/summary/draft_step.h"
+#include "raft/explain/summary/summary_item.h"
 #include "raft/sim/commands/client_commands.h"
 #include "raft/sim/commands/fault_commands.h"
 #include "raft/sim/commands/manual_commands.h"
@@ -18,17 +18,17 @@ namespace raft::sim {
 namespace {
 
 template <class Body>
-const Body* ReportedBody(const RunFact& fact) {
+const Body* ReportedBody(const Fact& fact) {
     const Event* const event = ReportedEvent(fact);
     return event != nullptr ? std::get_if<Body>(&event->body) : nullptr;
 }
 
-bool Violates(const RunFact& fact, Property property) {
+bool Violates(const Fact& fact, Property property) {
     return fact.Is<facts::Violated>() && fact.As<facts::Violated>()->violation.property == property;
 }
 
 // Fills the placeholders of `text` from `own_args`, or else from the fields of `fact`.
-LocalizedText SayOf(const RunFact& fact, const MsgId& text, FormatArgs own_args = {}) {
+LocalizedText SayOf(const Fact& fact, const MsgId& text, FormatArgs own_args = {}) {
     std::vector<FormatArg> args(own_args);
     args.insert(args.end(), {{"server", PrintServer(fact.server())},
                              {"servers", ListOfServers(fact.servers)},
@@ -39,7 +39,7 @@ LocalizedText SayOf(const RunFact& fact, const MsgId& text, FormatArgs own_args 
 
 // ---- Titles ----
 
-MsgId TitleOfEvent(const RunFact& fact) {
+MsgId TitleOfEvent(const Fact& fact) {
     if (const auto* const lifecycle = ReportedBody<LifecycleEvent>(fact)) {
         return lifecycle->change == LifecycleChange::kPaused    ? _("{server} pauses")
                : lifecycle->change == LifecycleChange::kResumed ? _("{server} resumes")
@@ -73,7 +73,7 @@ MsgId TitleOfAction(const facts::Acted& action) {
     return command.Is<SetBug>() ? _("A rule changes") : _("Conditions change");
 }
 
-MsgId TitleAboutRoles(const RunFact& fact) {
+MsgId TitleAboutRoles(const Fact& fact) {
     using namespace facts;
     const bool is_one = fact.servers.size() == 1;
     if (const auto* const crash = fact.As<Crashed>()) {
@@ -94,7 +94,7 @@ MsgId TitleAboutRoles(const RunFact& fact) {
     return fact.Is<SteppedDown>() ? _("{server} steps down") : MsgId();
 }
 
-MsgId TitleAboutEntries(const RunFact& fact) {
+MsgId TitleAboutEntries(const Fact& fact) {
     using namespace facts;
     if (fact.Is<Appended>()) return _("{server} appends");
     if (fact.Is<Replicated, Misplaced>()) return _("Replication");
@@ -126,16 +126,16 @@ LocalizedText TitleOfChange(const std::vector<NodeId>& old_voters,
 
 // ---- Groups ----
 
-// Facts that are one moment, in order of time.
-using FactGroup = std::vector<RunFact>;
+// Facts that are one item, in order of time.
+using FactGroup = std::vector<Fact>;
 
-bool IsPlainFault(const RunFact& fact) {
+bool IsPlainFault(const Fact& fact) {
     const auto* const crash = fact.As<facts::Crashed>();
     return (crash == nullptr || !crash->how.graceful) && DescribeFact(fact).explanation.empty();
 }
 
-// REQUIRES: no phase begins between the two.
-bool BelongTogether(const RunFact& fact, const RunFact& later) {
+// REQUIRES: no interval begins between the two.
+bool BelongTogether(const Fact& fact, const Fact& later) {
     using namespace facts;
     const auto* const snapshot = ReportedNodeEvent<SnapshotTaken>(fact);
     if (const auto* const other = ReportedNodeEvent<SnapshotTaken>(later))
@@ -168,12 +168,12 @@ bool BelongTogether(const RunFact& fact, const RunFact& later) {
            (fact.Is<Voted, LeaderLearned, HeldBack>() && fact.term == later.term);
 }
 
-std::vector<FactGroup> GroupsOf(std::span<const RunFact> facts) {
+std::vector<FactGroup> GroupsOf(std::span<const Fact> facts) {
     std::vector<FactGroup> groups;
-    std::ptrdiff_t phase_start = 0;
-    for (const RunFact& fact : facts) {
+    std::ptrdiff_t interval_start = 0;
+    for (const Fact& fact : facts) {
         auto group = std::find_if(
-            groups.begin() + phase_start, groups.end(),
+            groups.begin() + interval_start, groups.end(),
             [&](const FactGroup& earlier) { return BelongTogether(earlier.front(), fact); });
         // Another action between two crashes may get a picture that shows the first.
         if (fact.Is<facts::Crashed>() && group != groups.end() && group + 1 != groups.end() &&
@@ -183,94 +183,94 @@ std::vector<FactGroup> GroupsOf(std::span<const RunFact> facts) {
             group->push_back(fact);
             continue;
         }
-        if (BeginsPhase(fact)) phase_start = std::ssize(groups);
+        if (BeginsInterval(fact)) interval_start = std::ssize(groups);
         groups.push_back({fact});
     }
     return groups;
 }
 
-// Makes the moment of one group. Each `Refine` improves on what any fact can say of itself, and
+// Makes the item of one group. Each `Refine` improves on what any fact can say of itself, and
 // returns false if the group is not worth telling.
 class GroupTeller {
   public:
     GroupTeller(const SummaryContext& context, const FactGroup& group)
         : context_(context), group_(group), fact_(group.back()) {
-        for (const RunFact& part : group) {
+        for (const Fact& part : group) {
             if (!part.Is<facts::VoteSplit>()) AddServers(fact_, part);
         }
     }
 
-    [[nodiscard]] std::optional<KeyMoment> Tell() {
+    [[nodiscard]] std::optional<SummaryItem> Tell() {
         const FactText text = DescribeFact(fact_);
-        moment_ = {.weight = kResult,
-                   .event = fact_.event,
-                   .title = TitleOfFact(fact_),
-                   .brief = text.sentence,
-                   .reason = text.explanation};
+        item_ = {.weight = kResult,
+                 .event = fact_.event,
+                 .title = TitleOfFact(fact_),
+                 .brief = text.sentence,
+                 .reason = text.explanation};
         if (fact_.is_anomaly() || fact_.Is<facts::Violated>()) {
-            moment_.weight = kFailure;
+            item_.weight = kFailure;
             Explain();
-            // The moment of a stale read has the details.
-            const auto is_its_read = [&](const RunFact& other) {
+            // The item of a stale read has the details.
+            const auto is_its_read = [&](const Fact& other) {
                 return other.is_stale_read() && other.at == fact_.at;
             };
             if (Violates(fact_, Property::kLinearizability) && Earlier(is_its_read) != nullptr)
-                moment_.brief = _("Linearizability was violated.");
-            return moment_;
+                item_.brief = _("Linearizability was violated.");
+            return item_;
         }
         if (IsOverBeforeOpening()) return {};
         if (!std::visit([&](const auto& body) { return this->Refine(body); }, fact_.body))
             return {};
-        return moment_;
+        return item_;
     }
 
   private:
-    using enum KeyMoment::Weight;
+    using enum SummaryItem::Weight;
 
     [[nodiscard]] LocalizedText Say(const MsgId& text, FormatArgs args = {}) const {
         return SayOf(fact_, text, args);
     }
     // Makes the reason a part of the sentence, so that it is always told.
     void Explain() {
-        if (!moment_.reason.empty())
-            moment_.brief = JoinAsClauses({moment_.brief, std::exchange(moment_.reason, {})},
-                                          _("{clause}; {next}"));
+        if (!item_.reason.empty())
+            item_.brief = JoinAsClauses({item_.brief, std::exchange(item_.reason, {})},
+                                        _("{clause}; {next}"));
     }
     // The ring shows roles and votes itself.
     void NoteInLogs(std::vector<NodeId> servers, LocalizedText label) {
-        if (context_.shows_logs) moment_.mark = NoteOn(std::move(servers), std::move(label));
+        if (context_.shows_logs) item_.mark = NoteOn(std::move(servers), std::move(label));
     }
     void Arrows(std::vector<NodeId> from, std::vector<NodeId> to, LocalizedText label) {
         if (from.empty() || to.empty()) return;
-        moment_.mark = ArrowBetween({.servers = std::move(from)}, {.servers = std::move(to)},
-                                    std::move(label));
+        item_.mark = ArrowBetween({.servers = std::move(from)}, {.servers = std::move(to)},
+                                  std::move(label));
     }
     // Between `client` and the fact's server. The ring shows clients itself.
     void ArrowFrom(ClientId client, LocalizedText label) {
         if (!context_.shows_logs || fact_.servers.size() != 1) return;
-        moment_.mark =
+        item_.mark =
             ArrowBetween({.clients = {client}}, {.servers = fact_.servers}, std::move(label));
     }
     void ArrowTo(ClientId client, LocalizedText label) {
         ArrowFrom(client, std::move(label));
-        if (moment_.mark) std::swap(moment_.mark->targets, moment_.mark->arrow_targets);
+        if (item_.mark) std::swap(item_.mark->targets, item_.mark->arrow_targets);
     }
     // Returns the last fact before the group that passes `test`, or null.
-    [[nodiscard]] const RunFact* Earlier(const std::function<bool(const RunFact&)>& test) const {
-        const RunFact* found = nullptr;
-        for (const RunFact& other : context_.facts) {
+    [[nodiscard]] const Fact* Earlier(const std::function<bool(const Fact&)>& test) const {
+        const Fact* found = nullptr;
+        for (const Fact& other : context_.facts) {
             if (other.event < group_.front().event && test(other)) found = &other;
         }
         return found;
     }
-    [[nodiscard]] const RunFact* ElectionOf(Term term) const {
-        for (const RunFact& other : context_.facts) {
+    [[nodiscard]] const Fact* ElectionOf(Term term) const {
+        for (const Fact& other : context_.facts) {
             if (other.Is<facts::Elected>() && other.term == term) return &other;
         }
         return nullptr;
     }
     [[nodiscard]] EventId OwnElection() const {
-        const RunFact* const election = Earlier([&](const RunFact& other) {
+        const Fact* const election = Earlier([&](const Fact& other) {
             return other.Is<facts::Elected>() && Contains(fact_.servers, other.server());
         });
         return election != nullptr ? election->event : 0;
@@ -278,7 +278,7 @@ class GroupTeller {
     // Whether the fact belongs to an election that only gets the cluster started.
     [[nodiscard]] bool IsOfOpening() const {
         return fact_.term <= 1 && ElectionOf(1) != nullptr &&
-               Earlier(&RunFact::Is<facts::Elected>) == nullptr;
+               Earlier(&Fact::Is<facts::Elected>) == nullptr;
     }
 
     // Whether the fact belongs to a fault that has ended before any server has done anything.
@@ -288,8 +288,7 @@ class GroupTeller {
         if (!fact_.Is<Crashed, Restarted>() &&
             (action == nullptr || !action->command.Is<Cut, Isolate, Partition, Heal>()))
             return false;
-        const auto first =
-            std::ranges::find_if(context_.facts, &RunFact::Is<Campaigned, Requested>);
+        const auto first = std::ranges::find_if(context_.facts, &Fact::Is<Campaigned, Requested>);
         if (!context_.shows_logs || first == context_.facts.end() || first->term != 1 ||
             first->event < fact_.event)
             return false;
@@ -307,11 +306,11 @@ class GroupTeller {
 
     // ---- Actions ----
 
-    // Whether `command` only arranges what another moment tells.
+    // Whether `command` only arranges what another item tells.
     [[nodiscard]] bool IsStaging(const Command& command) const {
         if (command.Is<SetLinkLatency>()) return fact_.at == 0 && !context_.shows_logs;
         if (const auto* const drop = command.As<Drop>()) {
-            return std::ranges::any_of(context_.facts, [&](const RunFact& other) {
+            return std::ranges::any_of(context_.facts, [&](const Fact& other) {
                 return other.Is<facts::Crashed>() && other.at == fact_.at &&
                        other.server() == drop->selector.filter.from;
             });
@@ -319,66 +318,65 @@ class GroupTeller {
         if (command.Is<Hold, Release>()) {
             return std::ranges::none_of(
                 context_.facts,
-                &RunFact::Is<facts::Stuck, facts::Waiting, facts::CannotWin, facts::Stalled>);
+                &Fact::Is<facts::Stuck, facts::Waiting, facts::CannotWin, facts::Stalled>);
         }
         return command.Is<Register, Retry, Load>();
     }
     // Empty logs are not worth a panel.
-    [[nodiscard]] KeyMoment::Weight WeightOfFault() const {
+    [[nodiscard]] SummaryItem::Weight WeightOfFault() const {
         return context_.shows_logs && !context_.HasEntriesToShow(context_.states.After(fact_.event))
                    ? kAside
-                   : kFault;
+                   : kContext;
     }
     bool Refine(const facts::Acted& action) {
         const Command& command = action.command;
         if (ReportedNodeEvent<SnapshotTaken>(fact_) != nullptr) return RefineSnapshot();
 
         if (IsStaging(command)) return false;
-        moment_.weight = command.Is<Partition, Isolate, Pause, Wipe>() ? WeightOfFault() : kAside;
+        item_.weight = command.Is<Partition, Isolate, Pause, Wipe>() ? WeightOfFault() : kAside;
         if (const auto* const request = command.As<ChangeMembers>()) {
             const auto* const change = ReportedNodeEvent<ChangeJudged>(fact_);
             if (change != nullptr && change->verdict != ChangeVerdict::kAccepted) {
-                moment_.weight = kResult;
+                item_.weight = kResult;
                 return true;
             }
-            moment_.brief = Say(_("The leader was asked {change}."),
-                                {{"change", PurposeOfChange(request->change)}});
+            item_.brief = Say(_("The leader was asked {change}."),
+                              {{"change", PurposeOfChange(request->change)}});
             return !request->has_waited;
         }
         if (const auto* const cut = command.As<Cut>()) {
             if (group_.size() > 1) DescribeOneWayCuts();
-            if (!context_.shows_logs) moment_.weight = kFault;
+            if (!context_.shows_logs) item_.weight = kContext;
             return cut->client == ClientId{};  // The lost request or reply is told instead.
         }
         if (const auto* const heal = command.As<Heal>()) {
-            moment_.undoes = fact_.needs;
+            item_.undoes = fact_.needs;
             return !heal->link || heal->link->client == ClientId{};
         }
         if (const auto* const split = command.As<Partition>(); split && split->sides.size() == 2) {
             const bool is_first = split->sides[0].size() <= split->sides[1].size();
-            moment_.brief = Say(_("A partition separated {first} from {second}."),
-                                {{"first", NamesOfServers(split->sides[is_first ? 0 : 1])},
-                                 {"second", NamesOfServers(split->sides[is_first ? 1 : 0])}});
+            item_.brief = Say(_("A partition separated {first} from {second}."),
+                              {{"first", NamesOfServers(split->sides[is_first ? 0 : 1])},
+                               {"second", NamesOfServers(split->sides[is_first ? 1 : 0])}});
         } else if (const auto* const isolation = command.As<Isolate>()) {
-            moment_.title = About(isolation->server, _("{server} is cut off"));
+            item_.title = About(isolation->server, _("{server} is cut off"));
         } else if (const auto* const link = command.As<SetLinkLatency>();
                    link != nullptr && link->latency.low == link->latency.high) {
-            moment_.brief = Say(_("The link between {from} and {to} had a latency of {time}."),
-                                {{"from", PrintServer(link->from)},
-                                 {"to", PrintServer(link->to)},
-                                 {"time", DurationText(link->latency.low)}});
+            item_.brief = Say(_("The link between {from} and {to} had a latency of {time}."),
+                              {{"from", PrintServer(link->from)},
+                               {"to", PrintServer(link->to)},
+                               {"time", DurationText(link->latency.low)}});
         } else if (command.Is<Drop, Duplicate>()) {
             return RefineMessageFault(/*is_lost=*/command.Is<Drop>());
         } else if (command.Is<Pause, Resume>() && action.effect) {
-            moment_.brief =
-                Say(command.Is<Pause>() ? _("{server} paused.") : _("{server} resumed."));
+            item_.brief = Say(command.Is<Pause>() ? _("{server} paused.") : _("{server} resumed."));
         }
         return true;
     }
     bool RefineMessageFault(bool is_lost) {
         const std::vector<Message> messages = context_.states.MessagesOf(
             fact_.event, is_lost ? MessageFate::kDropped : MessageFate::kDuplicated);
-        // The loss of a client's reply has a moment of its own.
+        // The loss of a client's reply has an item of its own.
         if (messages.empty())
             return !is_lost ||
                    fact_.As<facts::Acted>()->command.As<Drop>()->selector.filter.client_type !=
@@ -390,71 +388,70 @@ class GroupTeller {
             receivers.insert(message.to);
         }
         const std::vector<NodeId> to(receivers.begin(), receivers.end());
-        moment_.brief = Say(is_lost ? _("{from}'s {message} to {to} was dropped.")
-                                    : _("{from}'s {message} to {to} was duplicated."),
-                            {{"from", PrintServer(first.from)},
-                             {"to", NamesOfServers(to)},
-                             {"message", NameOf(TypeOf(first))}});
+        item_.brief = Say(is_lost ? _("{from}'s {message} to {to} was dropped.")
+                                  : _("{from}'s {message} to {to} was duplicated."),
+                          {{"from", PrintServer(first.from)},
+                           {"to", NamesOfServers(to)},
+                           {"message", NameOf(TypeOf(first))}});
         // Of several faults, none is the point.
-        const auto is_other_fault = [&](const RunFact& other) {
+        const auto is_other_fault = [&](const Fact& other) {
             return other.is_action() && !other.Is<facts::Requested>() &&
                    !other.Is(facts::Acted::Kind::kHold) && other.event != fact_.event;
         };
         if (!context_.shows_logs || std::ranges::any_of(context_.facts, is_other_fault))
             return true;
-        moment_.weight = kRoutine;
+        item_.weight = kRoutine;
         Arrows({first.from}, to,
                Say(is_lost ? _("{message} lost") : _("duplicated", "an arrow"),
                    {{"message", NameOf(TypeOf(first))}}));
-        moment_.mark->is_lost = is_lost;
+        item_.mark->is_lost = is_lost;
         return true;
     }
     void DescribeOneWayCuts() {
         std::vector<LocalizedText> links;
-        for (const RunFact& part : group_) {
+        for (const Fact& part : group_) {
             const Cut& cut = *part.As<facts::Acted>()->command.As<Cut>();
             links.emplace_back(PrintServer(cut.from) + " → " + PrintServer(cut.to));
         }
-        moment_.title = _("Links are cut");
-        moment_.brief = Say(_("The links {links} were cut."), {{"links", JoinWithAnd(links)}});
+        item_.title = _("Links are cut");
+        item_.brief = Say(_("The links {links} were cut."), {{"links", JoinWithAnd(links)}});
     }
     bool Refine(const facts::Crashed& crash) {
-        const auto tells_loss = [&](const RunFact& restart) {
+        const auto tells_loss = [&](const Fact& restart) {
             return restart.needs == fact_.event && !IsPlainFault(restart);
         };
-        if (std::ranges::any_of(context_.facts, tells_loss)) moment_.reason = {};
-        moment_.weight = moment_.reason.empty() ? WeightOfFault() : kResult;
-        moment_.undoes = OwnElection();
+        if (std::ranges::any_of(context_.facts, tells_loss)) item_.reason = {};
+        item_.weight = item_.reason.empty() ? WeightOfFault() : kResult;
+        item_.undoes = OwnElection();
         if (!crash.how.graceful && !crash.how.after_failed_write)
-            moment_.brief = Say(_("{servers} crashed."));
+            item_.brief = Say(_("{servers} crashed."));
         Explain();
-        if (moment_.weight == kFault && context_.shows_logs && !fact_.has_changed_rules &&
+        if (item_.weight == kContext && context_.shows_logs && !fact_.has_changed_rules &&
             IsPlainFault(fact_) &&
             context_.states.After(fact_.event).server(fact_.server()).node().log().last_index() > 0)
-            moment_.reason = _("A crash does not erase the log, which is on disk.");
+            item_.reason = _("A crash does not erase the log, which is on disk.");
         return true;
     }
     bool Refine(const facts::Restarted& restart) {
         if (restart.forgotten_vote != NodeId{})
-            moment_.mark = NoteOn(fact_.servers, _("votedFor lost"));
-        moment_.weight = moment_.reason.empty() ? kAside : kResult;
+            item_.mark = NoteOn(fact_.servers, _("votedFor lost"));
+        item_.weight = item_.reason.empty() ? kAside : kResult;
         // What it has forgotten matters more than its time down.
-        if (moment_.reason.empty()) moment_.undoes = fact_.needs;
+        if (item_.reason.empty()) item_.undoes = fact_.needs;
         Explain();
         const Cluster state = context_.states.After(fact_.event);
         const Index last = state.server(fact_.server()).node().log().last_index();
         const Index committed = state.simulation().safety_monitor.committed_log().last_index();
-        if (moment_.weight != kAside || group_.size() > 1 || last >= committed) return true;
-        moment_.weight = kFault;
+        if (item_.weight != kAside || group_.size() > 1 || last >= committed) return true;
+        item_.weight = kContext;
         const FormatArg missing{"entries", EntriesByIndex(last + 1, committed)};
-        moment_.sentence =
-            Say(_("{server} restarted as a follower, without {entries}."), {missing});
+        item_.sentence = Say(_("{server} restarted as a follower, without {entries}."), {missing});
         NoteInLogs(fact_.servers, _("behind", "a log"));
         return true;
     }
     bool Refine(const facts::Requested& request) {
-        moment_.weight = kDetail;
-        moment_.title = Say(_("{client} asks to read"), {{"client", PrintClient(request.client)}});
+        item_.weight = kMinor;
+        item_.title = Say(_("{client} asks to read"), {{"client", PrintClient(request.client)}});
         return fact_.entries.empty();
     }
 
@@ -463,41 +460,41 @@ class GroupTeller {
     bool Refine(const facts::Campaigned& campaign) {
         if (campaign.is_repetition || (IsOfOpening() && !is_only_election())) return false;
         // Of the attempts that lead to nothing, the first stands for all.
-        const RunFact* const previous = Earlier([](const RunFact& other) {
-            return other.Is<facts::Campaigned>() || BeginsPhase(other);
+        const Fact* const previous = Earlier([](const Fact& other) {
+            return other.Is<facts::Campaigned>() || BeginsInterval(other);
         });
-        const RunFact* const election = ElectionOf(fact_.term);
+        const Fact* const election = ElectionOf(fact_.term);
         if (previous != nullptr && previous->Is<facts::Campaigned>() && election == nullptr)
             return false;
         const Cluster state = context_.states.After(fact_.event);
-        // The end of its phase shows a candidate that is cut off.
+        // The end of its interval shows a candidate that is cut off.
         if ((election == nullptr || campaign.is_pre_vote) &&
             WhyNoWin(state.simulation(), fact_.server()).cause == StallCause::kMinority)
             return false;
-        const bool is_undecided = std::ranges::none_of(context_.facts, [&](const RunFact& other) {
+        const bool is_undecided = std::ranges::none_of(context_.facts, [&](const Fact& other) {
             return other.Is<facts::Elected, facts::VoteSplit>() && other.event > fact_.event;
         });
-        moment_.weight = context_.shows_logs || is_undecided ? kDetail : kRound;
+        item_.weight = context_.shows_logs || is_undecided ? kMinor : kRound;
         if (campaign.reason == RoleReason::kTransfer) {
-            moment_.weight = kElection;
-            moment_.title = Say(_("{server} gets TimeoutNow"));
-            moment_.brief =
+            item_.weight = kMajor;
+            item_.title = Say(_("{server} gets TimeoutNow"));
+            item_.brief =
                 Say(_("The leader's TimeoutNow made {server} start an election at once."));
             if (const auto leader = state.leader(); leader && context_.shows_logs)
                 Arrows({*leader}, fact_.servers, LocalizedText("TimeoutNow"));
         } else if (campaign.is_pre_vote) {
-            moment_.reason = DescribeFact(fact_).reason;
+            item_.reason = DescribeFact(fact_).reason;
         } else if (campaign.reason != RoleReason::kPreVoteWon) {
-            moment_.brief = Say(_("{servers} timed out and started an election for term {term}."));
-            if (fact_.term == 1) moment_.reason = _("A candidate votes for itself.");
+            item_.brief = Say(_("{servers} timed out and started an election for term {term}."));
+            if (fact_.term == 1) item_.reason = _("A candidate votes for itself.");
             const auto leader =
                 context_.states.Before(fact_.event).server(fact_.server()).node().leader();
             if (group_.size() == 1 && leader &&
                 !(IsRunning(state.simulation(), *leader) &&
                   Reaches(state.simulation(), *leader, fact_.server()))) {
-                moment_.sentence = Say(_("Without heartbeats from {leader}, {server} timed out and "
-                                         "started an election for term {term}."),
-                                       {{"leader", PrintServer(*leader)}});
+                item_.sentence = Say(_("Without heartbeats from {leader}, {server} timed out and "
+                                       "started an election for term {term}."),
+                                     {{"leader", PrintServer(*leader)}});
             }
         }
         return true;
@@ -508,37 +505,37 @@ class GroupTeller {
     // Returns the sentences of the group as one, with a clause for each `key`.
     template <class Key>
     [[nodiscard]] LocalizedText ClausesBy(Key key) const {
-        std::vector<RunFact> merged;
-        for (const RunFact& part : group_) {
+        std::vector<Fact> merged;
+        for (const Fact& part : group_) {
             const auto same = std::ranges::find(merged, key(part), key);
             same == merged.end() ? merged.push_back(part) : AddServers(*same, part);
         }
         std::vector<LocalizedText> sentences;
         sentences.reserve(merged.size());
-        for (const RunFact& part : merged) sentences.push_back(DescribeFact(part).sentence);
+        for (const Fact& part : merged) sentences.push_back(DescribeFact(part).sentence);
         return JoinAsClauses(sentences);
     }
     bool Refine(const facts::Voted& /*vote*/) {
-        const RunFact* const election = ElectionOf(fact_.term);
-        const bool is_asked_again = std::ranges::any_of(context_.facts, [&](const RunFact& other) {
+        const Fact* const election = ElectionOf(fact_.term);
+        const bool is_asked_again = std::ranges::any_of(context_.facts, [&](const Fact& other) {
             return other.term == fact_.term && IsRememberedVote(other) &&
                    Contains(fact_.servers, other.server());
         });
-        moment_.weight = is_asked_again ? kResult : kRound;
-        moment_.brief = ClausesBy([](const RunFact& vote) { return vote.peer; });
-        if (!fact_.has_changed_rules) moment_.reason = _("A server votes only once in a term.");
-        const auto is_pre_vote = [](const RunFact& other) {
+        item_.weight = is_asked_again ? kResult : kRound;
+        item_.brief = ClausesBy([](const Fact& vote) { return vote.peer; });
+        if (!fact_.has_changed_rules) item_.reason = _("A server votes only once in a term.");
+        const auto is_pre_vote = [](const Fact& other) {
             return other.Is<facts::Campaigned>() && other.As<facts::Campaigned>()->is_pre_vote;
         };
         return is_asked_again || (is_only_election() && Earlier(is_pre_vote) == nullptr &&
                                   (election == nullptr || election->event > fact_.event));
     }
     // Whether `denial` rests on a vote that its server had cast before a restart.
-    [[nodiscard]] bool IsRememberedVote(const RunFact& denial) const {
+    [[nodiscard]] bool IsRememberedVote(const Fact& denial) const {
         const auto* const body = denial.As<facts::VoteDenied>();
         if (body == nullptr || body->verdict != VoteVerdict::kAlreadyVoted) return false;
         bool has_voted = false;
-        for (const RunFact& other : context_.facts) {
+        for (const Fact& other : context_.facts) {
             if (other.event > denial.event || other.servers != denial.servers) continue;
             has_voted |= other.Is<facts::Voted>() && other.term == denial.term;
             if (has_voted && other.Is<facts::Restarted>()) return true;
@@ -546,40 +543,40 @@ class GroupTeller {
         return false;
     }
     bool Refine(const facts::VoteDenied& denial) {
-        const auto verdict_of = [](const RunFact& part) {
+        const auto verdict_of = [](const Fact& part) {
             return part.As<facts::VoteDenied>()->verdict;
         };
-        const auto is_notable = [&](const RunFact& part) {
+        const auto is_notable = [&](const Fact& part) {
             return IsRememberedVote(part) || (verdict_of(part) != VoteVerdict::kAlreadyVoted &&
                                               verdict_of(part) != VoteVerdict::kStaleTerm);
         };
-        const RunFact* const election = ElectionOf(fact_.term);
-        const RunFact* const previous = Earlier([&](const RunFact& other) {
-            return BeginsPhase(other) ||
+        const Fact* const election = ElectionOf(fact_.term);
+        const Fact* const previous = Earlier([&](const Fact& other) {
+            return BeginsInterval(other) ||
                    (other.Is<facts::VoteDenied>() && other.peer == fact_.peer && is_notable(other));
         });
         if ((election != nullptr && election->server() == fact_.peer) ||
-            (previous != nullptr && !BeginsPhase(*previous)) ||
+            (previous != nullptr && !BeginsInterval(*previous)) ||
             std::ranges::none_of(group_, is_notable))
             return false;
-        if (denial.is_pre_vote) moment_.weight = kRound;
+        if (denial.is_pre_vote) item_.weight = kRound;
         // Further candidates that are refused make the same point.
-        const RunFact* const refusal = Earlier([&](const RunFact& other) {
-            return BeginsPhase(other) || (other.Is<facts::VoteDenied>() && is_notable(other));
+        const Fact* const refusal = Earlier([&](const Fact& other) {
+            return BeginsInterval(other) || (other.Is<facts::VoteDenied>() && is_notable(other));
         });
-        if (refusal != nullptr && !BeginsPhase(*refusal)) moment_.weight = kDetail;
-        moment_.brief = ClausesBy([](const RunFact& part) {
+        if (refusal != nullptr && !BeginsInterval(*refusal)) item_.weight = kMinor;
+        item_.brief = ClausesBy([](const Fact& part) {
             const facts::VoteDenied& one = *part.As<facts::VoteDenied>();
             return std::pair(one.verdict, one.candidate_last < one.own_last);
         });
         NoteInLogs(fact_.servers, Say(_("no vote for {peer}")));
-        const auto is_alike = [&](const RunFact& part) {
+        const auto is_alike = [&](const Fact& part) {
             return *part.As<facts::VoteDenied>() == denial;
         };
         if (denial.is_pre_vote || denial.verdict != VoteVerdict::kLogBehind ||
             !std::ranges::all_of(group_, is_alike) || denial.candidate_last >= denial.own_last)
             return true;
-        moment_.sentence =
+        item_.sentence =
             Say(denial.candidate_last.term < denial.own_last.term && denial.candidate_last.index > 0
                     ? _("{servers} refused to vote for {peer}, whose log ended in an earlier term: "
                         "{theirs} against {own}.")
@@ -590,29 +587,28 @@ class GroupTeller {
         return true;
     }
     bool Refine(const facts::VoteSplit& /*split*/) {
-        if (context_.shows_logs) moment_.weight = kRound;
-        moment_.brief =
-            Say(group_.size() == 1
-                    ? _("{servers} split the votes, so term {term} had no leader.")
-                    : _("The vote was split in {n} terms, of which the last was {term}."),
-                {{"n", group_.size()}});
+        if (context_.shows_logs) item_.weight = kRound;
+        item_.brief = Say(group_.size() == 1
+                              ? _("{servers} split the votes, so term {term} had no leader.")
+                              : _("The vote was split in {n} terms, of which the last was {term}."),
+                          {{"n", group_.size()}});
         return std::ranges::none_of(
-            group_, [&](const RunFact& part) { return ElectionOf(part.term) != nullptr; });
+            group_, [&](const Fact& part) { return ElectionOf(part.term) != nullptr; });
     }
     bool Refine(const facts::Elected& election) {
         const RoleChanged& change = election.change;
         if (!election.miscounted.empty() || change.won_without_majority()) {
-            moment_.weight = kFailure;
+            item_.weight = kFailure;
             return true;
         }
         const bool has_violation = context_.facts.back().Is<facts::Violated>();
         if (context_.shows_logs && IsOfOpening() &&
             !Violates(context_.facts.back(), Property::kElectionSafety))
             return false;
-        moment_.weight = has_violation && !context_.shows_logs ? kResult : kElection;
-        moment_.sentence = moment_.brief;
-        moment_.brief = Say(_("{server} won term {term}."));
-        moment_.reason = DescribeFact(fact_).reason;
+        item_.weight = has_violation && !context_.shows_logs ? kResult : kMajor;
+        item_.sentence = item_.brief;
+        item_.brief = Say(_("{server} won term {term}."));
+        item_.reason = DescribeFact(fact_).reason;
         if (change.outgoing_voter_count == 0) {
             NoteInLogs(fact_.servers,
                        Say(_("{count} of {all} votes"),
@@ -628,57 +624,57 @@ class GroupTeller {
         }
         if (!different.empty() && log.last().term < fact_.term) {
             // After a list of the voters, this would seem to say why the others did not vote.
-            moment_.sentence = {};
-            moment_.reason = Say(different.size() == 1
-                                     ? _("{others}'s log differed from the new leader's.")
-                                     : _("The logs of {others} differed from the new leader's."),
-                                 {{"others", ListOfServers(different)}});
+            item_.sentence = {};
+            item_.reason = Say(different.size() == 1
+                                   ? _("{others}'s log differed from the new leader's.")
+                                   : _("The logs of {others} differed from the new leader's."),
+                               {{"others", ListOfServers(different)}});
         }
         if (!election.other_leaders.empty()) {
-            moment_.reason = {};
-            moment_.sentence =
+            item_.reason = {};
+            item_.sentence =
                 Say(_("{server} was elected leader of term {term}, while {others} had not stepped "
                       "down."),
                     {{"others", ListOfServers(election.other_leaders)}});
         } else if (context_.HasEntriesToShow(committed) && log.Matches(committed.last())) {
-            moment_.sentence = Say(
+            item_.sentence = Say(
                 _("{server} was elected leader of term {term}, and had every committed entry."));
         }
         return true;
     }
     bool Refine(const facts::LeaderLearned& /*news*/) {
-        moment_.weight = kRound;
-        moment_.reason = _("Each heartbeat resets a follower's election timer.");
+        item_.weight = kRound;
+        item_.reason = _("Each heartbeat resets a follower's election timer.");
         const ClusterOptions options = context_.states.After(fact_.event).options();
-        if (fact_.has_changed_rules || options.node != NodeOptions{}) moment_.reason = {};
+        if (fact_.has_changed_rules || options.node != NodeOptions{}) item_.reason = {};
         return is_only_election();
     }
     bool Refine(const facts::SteppedDown& step_down) {
-        moment_.undoes = OwnElection();
-        moment_.mark = NoteOn(fact_.servers, _("steps down"));
+        item_.undoes = OwnElection();
+        item_.mark = NoteOn(fact_.servers, _("steps down"));
         if (step_down.change.reason != RoleReason::kHigherTerm) return true;
-        moment_.reason = {};
-        const RunFact* const election = ElectionOf(fact_.term);
+        item_.reason = {};
+        const Fact* const election = ElectionOf(fact_.term);
         if (election != nullptr && fact_.peer == NodeId{}) {
-            moment_.weight = election->event > fact_.event ? kAside
-                             : context_.shows_logs         ? kFault
-                                                           : kElection;
-            moment_.sentence = moment_.brief;
-            moment_.brief = Say(_("{server} stepped down."));
+            item_.weight = election->event > fact_.event ? kAside
+                           : context_.shows_logs         ? kContext
+                                                         : kMajor;
+            item_.sentence = item_.brief;
+            item_.brief = Say(_("{server} stepped down."));
         } else if (fact_.peer != NodeId{}) {
-            moment_.sentence =
+            item_.sentence =
                 Say(_("{server} learned of term {term}, which {peer} had reached by timing out "
                       "repeatedly, and had to step down."));
         } else {
-            moment_.weight = context_.shows_logs ? kFault : kElection;
-            const RunFact* const campaign = Earlier([&](const RunFact& other) {
+            item_.weight = context_.shows_logs ? kContext : kMajor;
+            const Fact* const campaign = Earlier([&](const Fact& other) {
                 return other.Is<facts::Campaigned>() && other.term == fact_.term &&
                        !other.As<facts::Campaigned>()->is_pre_vote;
             });
             if (campaign != nullptr) {
-                moment_.brief = Say(_("{server} stepped down on seeing term {term}, which "
-                                      "{candidate} had started."),
-                                    {{"candidate", PrintServer(campaign->server())}});
+                item_.brief = Say(_("{server} stepped down on seeing term {term}, which "
+                                    "{candidate} had started."),
+                                  {{"candidate", PrintServer(campaign->server())}});
             }
         }
 
@@ -708,26 +704,25 @@ class GroupTeller {
                               {"voters", NamesOfServers(now.voters)},
                               {"learners", NamesOfServers(now.learners)}});
         };
-        moment_.mark =
+        item_.mark =
             BoxAroundCopies(context_.states.After(fact_.event), fact_.server(), index, index);
         // A leader counts only the copies of an entry of its own term (§5.4.2).
         if (entry->id.term != before.server(fact_.server()).node().current_term())
-            moment_.mark.reset();
+            item_.mark.reset();
         if (now.joint()) {
-            moment_.title = _("Joint consensus");
-            moment_.brief = Say(_("{server} committed the joint configuration."));
+            item_.title = _("Joint consensus");
+            item_.brief = Say(_("{server} committed the joint configuration."));
             if (fact_.has_changed_rules || !IsOnMajority(before, fact_.server(), index))
                 return true;
-            moment_.sentence =
+            item_.sentence =
                 say(_("{server} committed the joint configuration with a majority of "
                       "the old voters ({old}) and of the new ({voters})."));
         } else if (old.joint() || old.voters != now.voters) {
-            moment_.title =
-                TitleOfChange(old.joint() ? old.outgoing_voters : old.voters, now.voters);
-            moment_.brief = say(_("{server} committed the new configuration (voters: {voters})."));
+            item_.title = TitleOfChange(old.joint() ? old.outgoing_voters : old.voters, now.voters);
+            item_.brief = say(_("{server} committed the new configuration (voters: {voters})."));
         } else {
-            moment_.weight = kDetail;
-            moment_.title = _("The learners change");
+            item_.weight = kMinor;
+            item_.title = _("The learners change");
         }
         return true;
     }
@@ -740,21 +735,21 @@ class GroupTeller {
         // The fact rests on the leader's count, which a changed rule or a lost disk makes wrong.
         if (!IsOnMajority(state, fact_.server(), fact_.last_index)) return false;
         if (log.TermAt(fact_.last_index) <= context_.last_given_term &&
-            std::ranges::none_of(context_.facts, [&](const RunFact& other) {
+            std::ranges::none_of(context_.facts, [&](const Fact& other) {
                 return other.is_action() && other.event > fact_.event;
             }))
             return false;
-        moment_.mark = BoxAroundCopies(state, fact_.server(), fact_.last_index, fact_.last_index);
+        item_.mark = BoxAroundCopies(state, fact_.server(), fact_.last_index, fact_.last_index);
         return true;
     }
     bool Refine(const facts::Overwritten& removal) {
-        moment_.reason = {};
-        if (fact_.is_about_noops()) moment_.weight = kRoutine;
-        const bool is_alike = std::ranges::all_of(group_, [&](const RunFact& part) {
+        item_.reason = {};
+        if (fact_.is_about_noops()) item_.weight = kRoutine;
+        const bool is_alike = std::ranges::all_of(group_, [&](const Fact& part) {
             return part.first_index == fact_.first_index && part.last_index == fact_.last_index &&
                    part.entries == fact_.entries;
         });
-        if (!is_alike) moment_.brief = Say(_("{servers} deleted log entries."));
+        if (!is_alike) item_.brief = Say(_("{servers} deleted log entries."));
         if (removal.reason != LogReason::kConflict) return true;
         const Log old_log =
             context_.states.Before(fact_.event).server(group_.back().server()).node().log();
@@ -765,19 +760,18 @@ class GroupTeller {
                               fact_.entries.size() == 1 &&
                               fact_.entries[0].content.command() != nullptr;
         const FormatArg lost{"entry", is_named ? fact_.entries[0].Name() : LocalizedText()};
-        moment_.title =
+        item_.title =
             Say(is_named ? _("{peer} overwrites {entry}") : _("{peer} repairs {servers}"), {lost});
-        moment_.mark =
-            BoxAround({}, 1, 0, Say(is_named ? _("was {entry}") : _("replaced"), {lost}));
-        for (const RunFact& part : group_) {
+        item_.mark = BoxAround({}, 1, 0, Say(is_named ? _("was {entry}") : _("replaced"), {lost}));
+        for (const Fact& part : group_) {
             const Index last = state.server(part.server()).node().log().last_index();
             for (const NodeId id : part.servers)
-                ExtendBox(*moment_.mark, id, part.first_index, std::min(part.last_index, last));
+                ExtendBox(*item_.mark, id, part.first_index, std::min(part.last_index, last));
         }
         if (is_alike) {
             DescribeLoss(*group_.front().As<facts::Overwritten>(), old_log);
         } else {
-            moment_.brief =
+            item_.brief =
                 Say(_("{peer} replaced the conflicting entries of {servers} with its own."));
         }
         return true;
@@ -789,23 +783,23 @@ class GroupTeller {
                        {{"entries", context_.NameEntries(log, fact_.first_index, fact_.last_index)},
                         {"index", fact_.first_index}});
         };
-        moment_.brief = say(_("{peer} overwrote {entries} on {servers}."));
+        item_.brief = say(_("{peer} overwrote {entries} on {servers}."));
         if (!removal.was_committed) return;
         if (*removal.was_committed) {
-            moment_.weight = kFailure;
-            moment_.sentence = say(_(
+            item_.weight = kFailure;
+            item_.sentence = say(_(
                 "{peer} overwrote {entries} on {servers}, although entry {index} was committed."));
             return;
         }
         if (const auto& retry = removal.committed_retry) {
-            moment_.sentence = JoinSentences(
-                moment_.brief,
+            item_.sentence = JoinSentences(
+                item_.brief,
                 Say(_("A retry of {entry} was committed instead."), {{"entry", retry->Name()}}));
             return;
         }
         // A copy on another server can still be committed.
         if (context_.states.Last().IsCommitted(log, fact_.first_index)) return;
-        moment_.sentence = say(
+        item_.sentence = say(
             fact_.first_index != fact_.last_index
                 ? _("{peer} overwrote {entries} on {servers}; those entries were never committed.")
             : removal.storing_majority.empty()
@@ -815,15 +809,15 @@ class GroupTeller {
     }
     bool RefineSnapshot() {
         const Index last = ReportedNodeEvent<SnapshotTaken>(fact_)->last_included.index;
-        moment_.brief = Say(_("{servers} replaced {entries} with a snapshot."),
-                            {{"entries", EntriesByIndex(1, last)}});
-        moment_.reason = _("A snapshot keeps the resulting state instead of the commands.");
-        moment_.mark = BoxAround(fact_.servers, last, last, {});
+        item_.brief = Say(_("{servers} replaced {entries} with a snapshot."),
+                          {{"entries", EntriesByIndex(1, last)}});
+        item_.reason = _("A snapshot keeps the resulting state instead of the commands.");
+        item_.mark = BoxAround(fact_.servers, last, last, {});
         return true;
     }
     bool Refine(const facts::SnapshotInstalled& /*installation*/) {
         // A leader also sends its snapshot if it has not heard that the follower has the entries.
-        const bool was_needed = std::ranges::none_of(group_, [&](const RunFact& part) {
+        const bool was_needed = std::ranges::none_of(group_, [&](const Fact& part) {
             const EntryId base =
                 context_.states.After(part.event).server(part.server()).node().log().base();
             return context_.states.Before(part.event)
@@ -833,11 +827,11 @@ class GroupTeller {
                 .Matches(base);
         });
         if (was_needed) {
-            moment_.sentence =
+            item_.sentence =
                 Say(_("{peer} had discarded entries that {servers} needed, so it sent an "
                       "InstallSnapshot instead."));
         }
-        moment_.mark =
+        item_.mark =
             BoxAround(fact_.servers, fact_.last_index, fact_.last_index, Say(_("from {peer}")));
         return true;
     }
@@ -855,36 +849,35 @@ class GroupTeller {
         if (reply.status != RequestStatus::kDone) {
             // The logs show what becomes of a write whose leader has failed.
             const bool has_failed = reply.status == RequestStatus::kFailed;
-            if (has_failed && !reply.read_mode && reply.entry_id.index != 0)
-                moment_.weight = kDetail;
+            if (has_failed && !reply.read_mode && reply.entry_id.index != 0) item_.weight = kMinor;
             if (has_failed) {
-                moment_.title = say(_("{client} gets no result"));
+                item_.title = say(_("{client} gets no result"));
                 // An arrow would claim that the request or a reply has arrived.
                 NoteInLogs(fact_.servers, say(_("no result for {client}")));
             } else if (reply.status == RequestStatus::kRefused && reply.leader_hint) {
-                moment_.title = say(_("{server} redirects {client}"));
+                item_.title = say(_("{server} redirects {client}"));
                 MarkRedirect(reply);
             } else {
-                moment_.title = say(_("{server} rejects {client}"));
+                item_.title = say(_("{server} rejects {client}"));
                 ArrowTo(reply.client, _("rejected", "an arrow"));
             }
             return true;
         }
         if (!reply.read_mode) {
-            moment_.title = _("The duplicate is skipped");
-            moment_.reason = {};
-            moment_.mark = BoxAround(fact_.servers, reply.entry_id.index, reply.entry_id.index,
-                                     _("skipped", "a duplicate"));
+            item_.title = _("The duplicate is skipped");
+            item_.reason = {};
+            item_.mark = BoxAround(fact_.servers, reply.entry_id.index, reply.entry_id.index,
+                                   _("skipped", "a duplicate"));
             return reply.is_duplicate;
         }
         ArrowTo(reply.client, say(reply.value ? _("{key}={value}") : _("{key} not found")));
         if (reply.is_stale) {
-            moment_.weight = kFailure;
+            item_.weight = kFailure;
             return true;
         }
-        moment_.title =
+        item_.title =
             say(reply.value ? _("{client} reads {key}={value}") : _("{client} finds no {key}"));
-        moment_.reason =
+        item_.reason =
             answer.used_lease ? Say(_("{server} relied on its lease, and asked no other server."))
             : reply.read_mode >= ReadMode::kValidated
                 ? Say(_("{server} answered from its own state, without asking another server."))
@@ -900,27 +893,27 @@ class GroupTeller {
             if (write == nullptr || request == state.requests().end() ||
                 write->operation.key != request->key || request->commit_index_at_creation >= index)
                 continue;
-            moment_.reason = Say(_("The read had begun before {entries} was committed."),
-                                 {{"entries", context_.NameEntries(committed, index, index)}});
+            item_.reason = Say(_("The read had begun before {entries} was committed."),
+                               {{"entries", context_.NameEntries(committed, index, index)}});
             Explain();
             break;
         }
         return true;
     }
     bool Refine(const facts::ExecutedTwice& /*execution*/) {
-        moment_.weight = kFailure;
-        moment_.mark =
+        item_.weight = kFailure;
+        item_.mark =
             BoxAround(fact_.servers, fact_.last_index, fact_.last_index, _("executed again"));
         const Cluster state = context_.states.After(fact_.event);
         const Log& log = state.server(fact_.server()).node().log();
         if (fact_.last_index >= log.first_index() && fact_.last_index <= log.last_index() &&
             log.At(fact_.last_index).command() != nullptr &&
             log.At(fact_.last_index).command()->serial == 0)
-            moment_.reason = _("Without a session, a server cannot recognize a duplicate.");
+            item_.reason = _("Without a session, a server cannot recognize a duplicate.");
         return true;
     }
     bool Refine(const facts::Waiting& waiting) {
-        moment_.title =
+        item_.title =
             Say(_("{client} must wait"), {{"client", PrintClient(waiting.operation.client)}});
         ArrowFrom(waiting.operation.client, _("no answer", "an arrow"));
         return true;
@@ -941,17 +934,17 @@ class GroupTeller {
                              : Reaches(state.simulation(), node.id(), progress.id))
                 followers.push_back(progress.id);
         }
-        moment_.weight = is_confirmed ? kReplyRound : kRound;
+        item_.weight = is_confirmed ? kReplyRound : kRound;
         if (is_confirmed) {
-            moment_.title = _("A majority confirms");
-            moment_.brief = Say(_("Once {others} had replied, a majority had confirmed {server} "
-                                  "as leader, so it could serve a read."),
-                                {{"others", NamesOfServers(followers)}});
+            item_.title = _("A majority confirms");
+            item_.brief = Say(_("Once {others} had replied, a majority had confirmed {server} "
+                                "as leader, so it could serve a read."),
+                              {{"others", NamesOfServers(followers)}});
             Arrows(followers, fact_.servers, _("heartbeat reply", "an arrow"));
             return !followers.empty();
         }
-        moment_.title = Say(_("{server} checks that it leads"));
-        moment_.brief =
+        item_.title = Say(_("{server} checks that it leads"));
+        item_.brief =
             Say(_("To serve a read, {server} noted its commitIndex, and asked for a majority's "
                   "confirmation with a round of heartbeats."));
         Arrows(fact_.servers, followers, _("heartbeat", "an arrow"));
@@ -962,27 +955,27 @@ class GroupTeller {
             return Say(text, {{"client", PrintClient(request.client)},
                               {"leader", PrintServer(request.leader_hint.value_or(NodeId{}))}});
         };
-        const auto is_same = [&](const RunFact& other) {
+        const auto is_same = [&](const Fact& other) {
             return ReportedRequest(other, request.step) != nullptr;
         };
         if (Earlier(is_same) != nullptr) return false;
         if (request.step == RequestStep::kReplyInTransit) {
-            moment_.title = _("The reply is lost");
-            moment_.brief = say(_("{server}'s reply did not reach {client}."));
+            item_.title = _("The reply is lost");
+            item_.brief = say(_("{server}'s reply did not reach {client}."));
             ArrowTo(request.client, _("reply", "an arrow"));
-            if (moment_.mark) moment_.mark->is_lost = true;
+            if (item_.mark) item_.mark->is_lost = true;
             return true;
         }
         const bool forwards = request.step == RequestStep::kForwarded;
-        moment_.title = say(forwards ? _("{server} forwards") : _("{server} redirects {client}"));
-        moment_.brief = say(
+        item_.title = say(forwards ? _("{server} forwards") : _("{server} redirects {client}"));
+        item_.brief = say(
             forwards
                 ? _("{server} was not the leader, and forwarded {client}'s request to {leader}.")
                 : _("{server} was not the leader, and redirected {client} to {leader}."));
         forwards ? Arrows(fact_.servers, {*request.leader_hint}, say(_("{client}'s request")))
                  : MarkRedirect(request);
         // After a change of leader, a client's search for it goes without saying.
-        return Earlier([](const RunFact& other) {
+        return Earlier([](const Fact& other) {
                    return other.Is<facts::Elected>() && other.term > 1;
                }) == nullptr;
     }
@@ -990,10 +983,10 @@ class GroupTeller {
     // ---- Others ----
 
     bool Refine(const facts::Stalled& stalled) {
-        // The phases tell of a missing majority.
+        // The intervals tell of a missing majority.
         return stalled.stall.cause > StallCause::kMinority &&
                stalled.stall.cause != StallCause::kCutOff &&
-               Earlier(&RunFact::Is<facts::Stalled>) == nullptr;
+               Earlier(&Fact::Is<facts::Stalled>) == nullptr;
     }
     bool Refine(const facts::Reported& /*report*/) {
         if (ReportedNodeEvent<SnapshotTaken>(fact_) != nullptr) return RefineSnapshot();
@@ -1005,24 +998,24 @@ class GroupTeller {
         const auto* const observed = ReportedBody<ObservedEvent>(fact_);
         if (observed == nullptr || observed->state == ObservedServerState::kLeader) return true;
         const bool is_fault = observed->state >= ObservedServerState::kDown || observed->was_down;
-        moment_.weight = is_fault ? kFault : kDetail;
+        item_.weight = is_fault ? kContext : kMinor;
         return is_fault || observed->has_commit;
     }
 
     const SummaryContext& context_;
     const FactGroup& group_;
-    RunFact fact_;  // The last of the group, with the servers of all.
-    KeyMoment moment_{};
+    Fact fact_;  // The last of the group, with the servers of all.
+    SummaryItem item_{};
 };
 
 }  // namespace
 
-const Event* ReportedEvent(const RunFact& fact) {
+const Event* ReportedEvent(const Fact& fact) {
     if (const auto* const action = fact.As<facts::Acted>()) return action->effect.get();
     return fact.Is<facts::Reported>() ? fact.As<facts::Reported>()->event.get() : nullptr;
 }
 
-const RequestEvent* ReportedRequest(const RunFact& fact, RequestStep step) {
+const RequestEvent* ReportedRequest(const Fact& fact, RequestStep step) {
     const auto* const request = ReportedBody<RequestEvent>(fact);
     return request != nullptr && request->step == step ? request : nullptr;
 }
@@ -1034,13 +1027,13 @@ Annotation ArrowBetween(ScreenTargets from, ScreenTargets to, LocalizedText labe
             .text = std::move(label)};
 }
 
-bool BeginsPhase(const RunFact& fact) {
+bool BeginsInterval(const Fact& fact) {
     if (fact.Is<facts::Requested>()) return fact.entries.empty();  // A read.
     return fact.is_action() || fact.Is<facts::Elected>() ||
            ReportedNodeEvent<SnapshotTaken>(fact) != nullptr;
 }
 
-LocalizedText TitleOfFact(const RunFact& fact) {
+LocalizedText TitleOfFact(const Fact& fact) {
     if (const auto* const violated = fact.As<facts::Violated>()) {
         return FormatText(_("{property} fails"),
                           {{"property", NamesOf(violated->violation.property)}});
@@ -1052,12 +1045,12 @@ LocalizedText TitleOfFact(const RunFact& fact) {
     return LocalizedText(TimeText(fact.at));
 }
 
-std::vector<KeyMoment> MomentsOfFacts(const SummaryContext& context) {
-    std::vector<KeyMoment> moments;
+std::vector<SummaryItem> ItemsOfFacts(const SummaryContext& context) {
+    std::vector<SummaryItem> items;
     for (const FactGroup& group : GroupsOf(context.facts)) {
-        if (auto moment = GroupTeller(context, group).Tell()) moments.push_back(*std::move(moment));
+        if (auto item = GroupTeller(context, group).Tell()) items.push_back(*std::move(item));
     }
-    return moments;
+    return items;
 }
 
 }  // namespace raft::sim

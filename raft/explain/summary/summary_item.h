@@ -1,8 +1,8 @@
-// The moments of a run that a summary can show. Only the summary and the outline use this header.
+// The items of a run that a summary can show. Only the summary and the outline use this header.
 //
 // Actions, elections and answers are read from facts. What becomes of entries is read from the
-// cluster's state, as the reader of a figure does: the run is divided into phases at its actions
-// and elections, and the logs at the end of a phase are compared with those at its start. That
+// cluster's state, as the reader of a figure does: the run is divided into intervals at its actions
+// and elections, and the logs at the end of an interval are compared with those at its start. That
 // treats given entries, generated load and single writes alike.
 #pragma once
 
@@ -16,17 +16,17 @@
 
 namespace raft::sim {
 
-struct KeyMoment {
+struct SummaryItem {
     // How much it deserves a step of its own, in ascending order. Without one, a detail or a round
-    // is left out, and any other moment becomes a clause of the next step.
+    // is left out, and any other item becomes a clause of the next step.
     enum class Weight : std::uint8_t {
         kAside,  // A picture would show little.
-        kDetail,
-        kFault,
+        kMinor,
+        kContext,
         kReplyRound,  // It makes no sense without the round of its requests.
         kRound,
         kRoutine,
-        kElection,
+        kMajor,
         kResult,
         kFailure,  // What correct Raft never does, or a client must never see.
     };
@@ -38,13 +38,13 @@ struct KeyMoment {
     LocalizedText sentence{};  // If not empty, it replaces `brief` at the end of a step.
     LocalizedText reason{};    // A further sentence, for a step that has room.
     std::optional<Annotation> mark{};
-    // The `event` of a moment that this one makes invisible, as a restart does a crash; or 0.
+    // The `event` of an item that this one makes invisible, as a restart does a crash; or 0.
     EventId undoes = 0;
     bool is_commit = false;        // Of commands.
     bool is_about_values = false;  // Only the state machines show it.
 
     [[nodiscard]] bool is_optional() const {
-        return weight == Weight::kDetail || weight == Weight::kReplyRound ||
+        return weight == Weight::kMinor || weight == Weight::kReplyRound ||
                weight == Weight::kRound;
     }
 };
@@ -80,8 +80,8 @@ class StateFinder {
 // What is known of the whole range that is summarized.
 struct SummaryContext {
     StateFinder& states;
-    std::span<const RunFact> facts;  // Ordered by `RunFact::event`.
-    Term last_given_term = 0;        // Of the entries that the logs have after the setup.
+    std::span<const Fact> facts;  // Ordered by `Fact::event`.
+    Term last_given_term = 0;     // Of the entries that the logs have after the setup.
     bool shows_logs = false;
     bool is_plain = false;      // The run is one election, or writes that simply commit.
     bool tells_rounds = false;  // Of that election, or of the last write.
@@ -98,33 +98,33 @@ struct SummaryContext {
 };
 
 // A part of a run in which no leader is elected and nobody intervenes, except by writing.
-struct RunPhase {
+struct RunInterval {
     Cluster start;
     Cluster end;
-    std::span<const RunFact> facts{};
+    std::span<const Fact> facts{};
     Index committed_before = 0;   // The last index that any server had committed before it.
     bool is_interrupted = false;  // A fault, an election or the end of the run follows.
 };
 
-// Both return their moments in any order.
-[[nodiscard]] std::vector<KeyMoment> MomentsOfFacts(const SummaryContext& context);
-[[nodiscard]] std::vector<KeyMoment> MomentsOfPhases(const SummaryContext& context,
-                                                     std::span<const RunPhase> phases);
-// Returns what remains to be said of the final state `end`, if `last` is the last moment so far.
-[[nodiscard]] std::optional<KeyMoment> MomentOfOutcome(const SummaryContext& context,
-                                                       const Cluster& end, const KeyMoment* last);
+// Both return their items in any order.
+[[nodiscard]] std::vector<SummaryItem> ItemsOfFacts(const SummaryContext& context);
+[[nodiscard]] std::vector<SummaryItem> ItemsOfIntervals(const SummaryContext& context,
+                                                        std::span<const RunInterval> intervals);
+// Returns what remains to be said of the final state `end`, if `last` is the last item so far.
+[[nodiscard]] std::optional<SummaryItem> ItemOfOutcome(const SummaryContext& context,
+                                                       const Cluster& end, const SummaryItem* last);
 
-[[nodiscard]] bool BeginsPhase(const RunFact& fact);
+[[nodiscard]] bool BeginsInterval(const Fact& fact);
 // Returns the event that a `facts::Reported` tells, or the effect of an action; or else null.
-[[nodiscard]] const Event* ReportedEvent(const RunFact& fact);
+[[nodiscard]] const Event* ReportedEvent(const Fact& fact);
 // Returns that event if it is this kind of node event, or else null.
 template <class Body>
-[[nodiscard]] const Body* ReportedNodeEvent(const RunFact& fact) {
+[[nodiscard]] const Body* ReportedNodeEvent(const Fact& fact) {
     const Event* const event = ReportedEvent(fact);
     return event != nullptr ? NodeEventAs<Body>(*event) : nullptr;
 }
 // Returns the step of a request that `fact` reports if it is `step`, or else null.
-[[nodiscard]] const RequestEvent* ReportedRequest(const RunFact& fact, RequestStep step);
+[[nodiscard]] const RequestEvent* ReportedRequest(const Fact& fact, RequestStep step);
 
 // A box lists each of its entries, so a step marks a longer range with a note on its servers.
 constexpr Index kBoxedMax = 64;
